@@ -9,6 +9,8 @@ export interface BuildOptions {
   readonly xzLevel?: number;
   /** Builds only for this machine's architecture, so that nothing is downloaded. */
   readonly onlyOwn?: true;
+  /** Includes the manual. Tests and installations from git omit it, because it is slow to build. */
+  readonly withManual?: true;
 }
 
 /** Adds prebuilt agents for both architectures to the published package, so that controllers need not build them. */

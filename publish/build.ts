@@ -4,8 +4,12 @@ import { type BuildOptions, packAgent } from './agent.ts';
 import { checkTypes, compile } from './compile.ts';
 import { copyFiles, renameImports } from './files.ts';
 import { type Common, publishedManifest } from './manifest.ts';
+import { buildManual } from './manual/build.ts';
 import { publishedPackages, ROOT, readJson } from './packages.ts';
 import { packPage } from './web.ts';
+
+/** The options for everything that users download. */
+export const RELEASE: BuildOptions = { xzLevel: 6, withManual: true };
 
 /**
  * Builds each published package's `dist`, which `lerna publish --contents dist` uploads unchanged. Returns those
@@ -23,11 +27,12 @@ export async function buildPackages(options: BuildOptions = {}): Promise<readonl
     writeFileSync(join(ROOT, pkg.folder, 'dist/package.json'), manifest);
   }
   await packPage();
+  if (options.withManual) buildManual(join(ROOT, 'packages/controller/dist/manual'));
   await packAgent(options);
   return all.map(({ folder }) => join(ROOT, folder, 'dist'));
 }
 
 if (import.meta.main) {
   checkTypes();
-  for (const dist of await buildPackages({ xzLevel: 6 })) console.log(dist);
+  for (const dist of await buildPackages(RELEASE)) console.log(dist);
 }

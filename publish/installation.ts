@@ -65,8 +65,8 @@ export class Installation {
     return { status, stdout, stderr };
   }
 
-  /** Starts a controller as a user would, and waits until it is serving. */
-  async serve(): Promise<void> {
+  /** Starts a controller as a user would, and returns its URL once it is serving. */
+  async serve(): Promise<string> {
     const args = ['serve', '--port', '0', '--advertise', '127.0.0.1'];
     const child = spawn('node_modules/.bin/controller', args, { cwd: this.site, env: this.#environment });
     this.#controller = child;
@@ -80,6 +80,7 @@ export class Installation {
       if (tries > 600 || child.exitCode !== null) throw new Error(`controller serve: ${output}`);
       await wait(200);
     }
+    return /https:\/\/[\d.]+:\d+/.exec(output)?.[0] ?? '';
   }
 
   async remove(): Promise<void> {

@@ -7,13 +7,14 @@ import { ROOT } from './packages.ts';
 const SITE = join(import.meta.dirname, 'fixtures/site.ts');
 
 let installed: Installation;
+let url: string;
 
 beforeAll(async () => {
   execFileSync(process.execPath, ['publish/build.ts'], { cwd: ROOT, stdio: ['ignore', 'ignore', 'inherit'] });
   installed = new Installation();
   installed.install();
   copyFileSync(SITE, join(installed.site, 'site.ts'));
-  await installed.serve();
+  url = await installed.serve();
 }, 3_600_000);
 
 afterAll(() => installed.remove());
@@ -31,6 +32,11 @@ test('publishes JavaScript with declarations and every entry point', () => {
     const missing = targets.filter((target) => globSync(join(home, name, '..', target)).length === 0);
     expect([name, missing]).toEqual([name, []]);
   }
+});
+
+test('serves the manual', () => {
+  const { stdout } = installed.run('curl', '-fsSk', '--noproxy', '*', `${url}/manual/how-to/install`);
+  expect(stdout).toContain('<title>Install the controller | Rolecall</title>');
 });
 
 test('keeps the password helper for ssh executable', () => {

@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { relative } from 'node:path';
+import { RELEASE } from './build.ts';
 import { checkTypes } from './compile.ts';
 import { buildDeb } from './deb.ts';
 import { ROOT } from './packages.ts';
@@ -24,6 +25,6 @@ if (import.meta.main) {
     process.exit(1);
   }
   checkTypes();
-  await buildProgram({ xzLevel: 6 });
+  await buildProgram(RELEASE);
   for (const name of formats) console.log(await BUILDERS[name]());
 }

@@ -1,20 +1,12 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { anchorOf } from '../../publish/manual/markdown.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const pages = globSync('**/*.md', { cwd: ROOT, exclude: (name) => /node_modules|^\.|\/dist$/.test(name) });
 
 /** Returns a page without its code blocks, which could otherwise be mistaken for links and headings. */
 const proseOf = (page: string): string => readFileSync(join(ROOT, page), 'utf8').replace(/^```.*?^```/gms, '');
-
-/** Converts a heading to its URL anchor, as GitHub and GitLab do. */
-const anchorOf = (heading: string): string =>
-  heading
-    .replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
-    .trim()
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N}\s_-]/gu, '')
-    .replace(/\s/g, '-');
 
 const anchorsOf = (page: string): string[] =>
   [...proseOf(page).matchAll(/^#+ (.*)$/gm)].map(([, heading]) => anchorOf(heading ?? ''));

@@ -37,6 +37,7 @@ import { identifyPeerHost } from './peer.ts';
 import { type KeptFor, recipeUploadRoutes } from './recipe-uploads.ts';
 import { relayOf } from './relayed-socket.ts';
 import { relayRoutes } from './relays.ts';
+import { manualRoute } from './web/manual.ts';
 import { pageRoutes } from './web/pages.ts';
 import { sessionRoutes } from './web/session.ts';
 import { signInRoutes } from './web/sign-in.ts';
@@ -71,6 +72,7 @@ const routesFor = (
       data: backupRoute(),
       metrics: { GET: metrics },
       ...pageRoutes,
+      manual: manualRoute(),
       session: sessionRoutes,
       'sign-in': signInRoutes,
       api: {
