@@ -4,6 +4,8 @@ export interface Context {
   readonly stderr: NodeJS.WriteStream;
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly options: GlobalOptions;
+  /** Collects the codes of the errors that the command has printed. */
+  readonly errorCodes?: Set<string>;
 }
 
 export interface GlobalOptions {

@@ -12,19 +12,20 @@ export async function main(rawArgv: readonly string[]): Promise<void> {
   process.stderr.on('error', onStderrError);
   const program = describeProgram();
   const argv = rewriteHelpCommand(rawArgv);
+  const context = contextOf(program);
   try {
     await using opened = new AsyncDisposableStack();
     program.hook('preAction', async (_, command) => {
       if (program.opts<GlobalOptions>().standalone !== true) return;
       const { selectStandalone } = await import('./standalone/controller.ts');
-      await selectStandalone(contextOf(program), program, command, opened);
+      await selectStandalone(context, program, command, opened);
     });
     const arg = findCommandName(argv);
     const called = commands.find(({ name }) => name === arg);
     for (const listed of commands) {
       const command = program.command(listed.name).summary(listed.summary).description(listed.summary);
       command.helpGroup(listed.group);
-      if (listed === called) (await listed.load()).define(command, contextOf(program));
+      if (listed === called) (await listed.load()).define(command, context);
     }
     // Commander would accept an unknown command if --help followed it.
     const isMistyped = arg !== undefined && called === undefined;
@@ -38,10 +39,14 @@ export async function main(rawArgv: readonly string[]): Promise<void> {
       process.stderr.write(usageText(error, program, findCommandName(argv)));
     } else {
       printError(error, program.opts<GlobalOptions>().debug === true);
-      const isUndecided = (error as { readonly code?: string } | undefined)?.code === 'undecided_hosts';
-      process.exitCode = isUndecided ? EXIT.hostUnreachable : EXIT.refused;
+      const code = (error as { readonly code?: string } | undefined)?.code;
+      if (code !== undefined) context.errorCodes.add(code);
+      process.exitCode = code === 'undecided_hosts' ? EXIT.hostUnreachable : EXIT.refused;
     }
   }
+  // Only on a terminal, because scripts may take the last line of stderr for the error.
+  if (context.errorCodes.size > 0 && process.stderr.isTTY)
+    await (await import('./manual-links.ts')).printManualLinks(context.errorCodes, context);
 }
 
 /** Exits if stdout fails. EPIPE is not reported: it only means that the reader, such as `head`, has had enough. */
@@ -85,10 +90,11 @@ function rewriteHelpCommand(rawArgv: readonly string[]): readonly string[] {
 /** Detects Terraform-style long options such as `-out`. */
 const hasOneDash = (arg: string): boolean => /^-[a-z]{2}/.test(arg);
 
-const contextOf = (program: Command): Context => ({
+const contextOf = (program: Command): Required<Context> => ({
   stdout: process.stdout,
   stderr: process.stderr,
   environment: process.env,
+  errorCodes: new Set(),
   get options() {
     return program.opts<GlobalOptions>();
   },

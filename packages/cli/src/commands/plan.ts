@@ -20,6 +20,7 @@ import {
 import { type RolloutFlags, rolloutOf, rolloutOptions } from '../options/rollout-options.ts';
 import { mergeSiteParameters, type ParameterOptions, parameterOptions } from '../options/site-parameters.ts';
 import { askForApproval } from '../runs/ask-for-approval.ts';
+import { recordErrorCodes } from '../runs/error-codes.ts';
 import { digestOf } from '../runs/plan-digest.ts';
 import { type MadePlan, type PlanRequest, planRun } from '../runs/plan-run.ts';
 import { printPlan } from '../runs/print-plan.ts';
@@ -86,6 +87,7 @@ export const define: Define = (command, context) => {
 async function plan(client: Client, context: Context, site: string | undefined, options: Options): Promise<number> {
   const planned = await makePlan(client, context, site, options);
   if (planned === undefined) return EXIT.refused;
+  recordErrorCodes(planned.view, context);
   if (options.markdown === true) context.stdout.write(planMarkdown(planned.view, options.diff === true));
   else printPlan(planned.view, context, options);
   if (planned.view.finished?.fault?.code === 'not_reviewed')

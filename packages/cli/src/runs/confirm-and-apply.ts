@@ -11,6 +11,7 @@ import { failedPlanText } from '../views/failed-plan-text.ts';
 import { eventView, type LiveView, lineView, terminalView } from '../views/live.ts';
 import { recapText } from '../views/recap.ts';
 import { styleFor } from '../views/style.ts';
+import { recordErrorCodes } from './error-codes.ts';
 import type { MadePlan } from './plan-run.ts';
 import { printPlan } from './print-plan.ts';
 import { watchRun } from './watch-run.ts';
@@ -43,11 +44,13 @@ export async function confirmAndApply(
   const { view } = planned;
   const detailed = options.detailedExitcode === true;
   if (options.check === true) {
+    recordErrorCodes(view, context);
     printPlan(view, context, options);
     return { code: exitCodeOfPlan(view, detailed) };
   }
   if (view.finished?.outcome === 'failed') {
     if (options.json === true) printPlan(view, context, options);
+    recordErrorCodes(view, context);
     context.stderr.write(failedPlanText(view, styleFor(context.stderr)));
     return { code: exitCodeOfPlan(view, detailed) };
   }
@@ -88,6 +91,7 @@ function printRecap(view: RunView, context: Context, options: ConfirmAndApplyOpt
   const style = styleFor(stream);
   if (options.verbose === true) stream.write(doneText(view, { style, diff: options.diff === true, verbose: true }));
   stream.write(recapText(view, style, options.site));
+  recordErrorCodes(view, context);
 }
 
 function liveView({ stdout, stderr }: Context, options: ConfirmAndApplyOptions): LiveView {

@@ -1,0 +1,45 @@
+import { spawn } from 'node:child_process';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { LiveFleet } from '../browser/live-fleet.ts';
+import { ROOT } from '../runner/files.ts';
+
+const SITE = `import { defineRole, defineSite, file } from '@rolecall/roles';
+const motd = defineRole({ name: 'motd', resources: () => [file('/etc/motd', { content: 'Hello' })] });
+export default defineSite({ name: 'shop', hosts: { 'web-1': {} }, use: () => { motd.on('web-1'); } });`;
+
+let fleet: LiveFleet;
+beforeAll(async () => {
+  fleet = await LiveFleet.open(['web-1']);
+});
+afterAll(() => fleet.close());
+
+/** Runs the CLI in a pseudo-terminal and returns its last line. `args` is parsed by a shell. */
+async function lastLineOnTerminal(args: string): Promise<string | undefined> {
+  const program = { NODE: process.execPath, BIN: join(ROOT, 'packages/controller/bin/controller.js') };
+  const child = spawn('script', ['-qec', `"$NODE" "$BIN" --data "$DATA" ${args}`, '/dev/null'], {
+    cwd: fleet.live.folder,
+    env: { ...process.env, ...program, DATA: fleet.live.data, NODE_OPTIONS: '' },
+  });
+  return (await text(child.stdout)).trimEnd().split('\r\n').at(-1);
+}
+
+test("links an error to the controller's manual, but only on a terminal", async () => {
+  expect(await lastLineOnTerminal('secrets show none')).toBe(`See the manual: ${fleet.live.url}/manual/how-to/secrets`);
+  const { stderr } = await fleet.run('secrets', 'show', 'none', '--raw');
+  expect(stderr).toMatch(/^error: the secret none is not set\n.*\n$/);
+});
+
+test("names the page's file if there is no usable controller", async () => {
+  expect(await lastLineOnTerminal(`--controller ${fleet.live.url} hosts`)).toBe(
+    'See the manual: docs/how-to/operators.md#use-the-controller-from-another-machine',
+  );
+});
+
+test('links the failure of a run', async () => {
+  fleet.site(SITE);
+  fleet.host('web-1').agent.behaviour.fault = () => ({ code: 'disk_full', message: 'The disk is full.' });
+  expect(await lastLineOnTerminal('apply -y')).toBe(
+    `See the manual: ${fleet.live.url}/manual/how-to/when-something-fails#a-disk-is-full`,
+  );
+});
