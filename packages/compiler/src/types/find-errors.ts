@@ -49,7 +49,7 @@ export async function findErrors(config: string, from: string): Promise<Errors> 
   return { findings: errors.slice(0, MAX_ERRORS).map((error) => findingOf(error, from)), files };
 }
 
-interface Snapshot {
+export interface Snapshot {
   readonly snapshot: number;
   readonly projects: readonly { readonly id: string }[];
 }

@@ -103,7 +103,7 @@ export const container = defineKind({
   blobs: ({ archive }) => (archive === undefined ? [] : [archive.sha256]),
   example: `container('shop', {
   image: 'registry.example.net/shop@sha256:4f5c…',
-  environment: { DATABASE_PASSWORD: secret('shop/database') },
+  environment: { DATABASE_PASSWORD: params.password },
   ports: ['127.0.0.1:8080:8080'],
 })
 service('shop', { enabled: true, running: true, restartOn: ['container:shop'] })`,

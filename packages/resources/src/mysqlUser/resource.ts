@@ -21,7 +21,7 @@ export const mysqlUser = defineKind({
       'set `password` or `socket`',
     ),
   key: ({ name, from }) => `${name}@${from}`,
-  example: `mysqlUser('shop', { from: '10.0.8.%', password: secret('shop/database') })`,
+  example: `mysqlUser('shop', { from: '10.0.8.%', password: params.password })`,
   holdsData: false,
   notes: [
     ...MYSQL_NOTES,

@@ -17,7 +17,7 @@ export const postgresUser = defineKind({
     server: postgresServer,
   }),
   key: ({ name }) => name,
-  example: `postgresUser('shop', { password: secret('shop/database') })`,
+  example: `postgresUser('shop', { password: params.password })`,
   holdsData: true,
   notes: [
     ...POSTGRES_NOTES,

@@ -55,7 +55,7 @@ export const object = defineKind({
   apiVersion: 'v1',
   kind: 'Secret',
   metadata: { name: 'database', namespace: 'shop' },
-  stringData: { password: secret('shop/database') },
+  stringData: { password: params.password },
 })`,
   notes: [
     'Uses server-side apply with the field manager `rolecall`. Only fields in the manifest are managed, so values set by an autoscaler, a controller or a default are neither shown as differences nor reverted. A field that you remove from the manifest is removed from the object, unless another manager also owns it.',

@@ -56,7 +56,7 @@ helmRelease('web', {
   namespace: 'shop',
   chart: '/opt/charts/web/current',
   version: '1.4.0',
-  values: { replicas: 3, database: { password: secret('shop/database') } },
+  values: { replicas: 3, database: { password: params.password } },
 })`,
   notes: [
     "A plan compares the chart version and the given values. It does not detect manual changes to the release's objects.",

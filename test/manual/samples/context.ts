@@ -1,0 +1,88 @@
+// What samples may use without declaring it. The values are types, in which `sdk` is @rolecall/roles.
+
+type Names = Readonly<Record<string, string>>;
+
+const bundled = (name: string, from = name): string => `typeof import('@rolecall/${from}').${name}`;
+const useOf = (name: string, from = name): string => `ReturnType<${bundled(name, from)}.on>`;
+/** A role of the reader's own. */
+const role = (params = 'Record<never, never>'): string => `sdk.Role<${params}, never, never, readonly []>`;
+
+const RESOURCE = 'ReturnType<typeof sdk.file>';
+const SECRET = "ReturnType<sdk.SiteContext['secret']>";
+const SECRET_INPUT = 'sdk.z.input<ReturnType<typeof sdk.secretParam>>';
+const SECRET_PARAM = 'sdk.z.output<ReturnType<typeof sdk.secretParam>>';
+const RELEASE = '{ version: string; sha256: string }';
+const PREDICATE = '(result: { stdout: string }) => boolean';
+
+/** In scope in a fragment of a site's `use`. */
+export const SITE_SCOPE: Names = {
+  host: "sdk.SiteContext['host']",
+  members: 'string[]',
+  secret: "sdk.SiteContext['secret']",
+};
+
+/** In scope in a fragment of a role's `resources`. */
+export const ROLE_SCOPE: Names = {
+  host: 'sdk.NetworkedHost',
+  params: `{ password: ${SECRET_PARAM}; token: ${SECRET_PARAM} }`,
+  peers: 'readonly sdk.NetworkedHost[]',
+};
+
+/** For a fragment that starts with a property, the start of the call that takes that property. */
+export const PROPERTY_OWNERS: Readonly<Record<string, string>> = {
+  hosts: 'defineSite({ …,',
+  rollout: 'defineSite({ …,',
+  resources: "defineRole({ name: 'sample',",
+  jobs: "defineRole({ name: 'sample', resources: () => [],",
+  recipes: "defineRole({ name: 'sample', resources: () => [],",
+  nodes: 'elasticsearch.on(members, { …,',
+  plugins: 'elasticsearch.on(members, { …,',
+  snapshots: 'elasticsearch.on(members, { …,',
+  pools: 'minio.on(members, { …,',
+};
+
+/** Names that a page introduces in its text, or in an earlier sample. */
+export const PAGE_SCOPES: Readonly<Record<string, Names>> = {
+  'docs/how-to/ansible-equivalents.md': { web: role(), db: role(`{ password?: ${SECRET_INPUT} }`) },
+  'docs/how-to/files-variables-loops.md': { app: role('{ version: string; workers?: number }') },
+  'docs/how-to/guards.md': { image: 'string' },
+  'docs/how-to/import-ansible-playbooks.md': {
+    t: "import('@rolecall/ansible').Play",
+    vars: "import('@rolecall/ansible').Vars",
+    text: bundled('text', 'ansible'),
+    apache: `ReturnType<${bundled('ansiblePlay', 'ansible')}>`,
+    inventory: '{ groups: Record<string, string[]> }',
+  },
+  'docs/how-to/jobs-and-locks.md': { migrationTool: RESOURCE },
+  'docs/how-to/kubernetes-objects.md': { migration: "import('@rolecall/kubernetes-objects').UnnamedManifest" },
+  'docs/how-to/outputs.md': { web: role('{ clients?: string[] }'), db: role() },
+  'docs/how-to/rhel.md': { vendorKey: 'string' },
+  'docs/how-to/rollouts.md': {
+    web: role(),
+    release: `(version: string) => ${RESOURCE}`,
+    serviceOf: `(version: string) => ${RESOURCE}[]`,
+  },
+  'docs/how-to/rotate-secrets.md': { password: SECRET, clients: 'string[]' },
+  'docs/how-to/staging-and-production.md': { shop: role(`{ domain: string; password: ${SECRET_INPUT} }`) },
+  'docs/how-to/upgrade-cassandra.md': { java11: useOf('java') },
+  'docs/how-to/watch-the-controller.md': { nodes: useOf('nodeExporter', 'node-exporter') },
+  'docs/how-to/write-a-role.md': { isDead: PREDICATE, enough: PREDICATE, withoutIt: PREDICATE },
+  'docs/reference/kinds/aptRepository.md': { grafanaKey: 'string' },
+  'docs/reference/kinds/file.md': { redisConf: '(decided: object) => string', decided: 'object' },
+  'docs/reference/kinds/guardedFile.md': { lan: '(params: object) => string' },
+  'docs/reference/kinds/service.md': { conf: RESOURCE },
+  'docs/reference/kinds/unit.md': { appUnit: 'string' },
+  'docs/reference/sdk.md': {
+    motd: role('{ text: string }'),
+    config: RESOURCE,
+    nginxService: RESOURCE,
+    RELOAD: 'string',
+  },
+  'packages/roles/README.md': { app: role('{ cache: { address: string; port: number }[] }') },
+  'roles/acme/README.md': { mail: role('{ certificate: string }') },
+  'roles/app/README.md': { db: useOf('postgresql') },
+  'roles/control-plane/README.md': { nodes: 'string[]' },
+  'roles/load-balancer/README.md': { pages: useOf('app'), planes: useOf('controlPlane', 'control-plane') },
+  'roles/postgresql/PATRONI.md': { release: RELEASE },
+  'roles/service-set/README.md': { shop: "typeof import('./shop.ts').shop", release: RELEASE },
+};
