@@ -1,4 +1,4 @@
-// What samples may use without declaring it. The values are types, in which `sdk` is @rolecall/roles.
+// Names that samples may use without declaring them. The values are types, in which `sdk` is @rolecall/roles.
 
 type Names = Readonly<Record<string, string>>;
 

@@ -37,7 +37,7 @@ const request = (path: string, headers: Record<string, string> = {}): Promise<In
     );
   });
 
-test('says how to build the manual, and then serves it without a restart', async () => {
+test('explains how to build the manual, and then serves it without a restart', async () => {
   expect(await text(await request('/manual/'))).toContain('npm run docs:build');
   build();
   expect(await text(await request('/manual/'))).toBe('index.html');

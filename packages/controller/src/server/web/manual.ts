@@ -7,7 +7,7 @@ import { brotliCompress, constants } from 'node:zlib';
 import type { WebFile } from '@rolecall/web/build';
 import { memoizeAsync } from '../memoize-async.ts';
 
-/** Where the manual is in a published package, and where `npm run docs:build` puts it in a checkout. */
+/** The directory in a published package, and the output of `npm run docs:build` in a checkout. */
 const DIRECTORIES = ['../../../manual', '../../../../../dist/manual'].map((path) => join(import.meta.dirname, path));
 
 const NOT_BUILT = `The manual has not been built.
