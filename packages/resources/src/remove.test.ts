@@ -218,7 +218,11 @@ test.each<[string, KnownKind, Given, object, readonly string[]]>([
     'container',
     {
       files: { '/etc/systemd/system/x.service': '', '/etc/rolecall-containers/x.env': '' },
-      commands: [{ argv: ['systemctl', 'daemon-reload'] }, { argv: ['podman', 'image', '…'] }],
+      commands: [
+        { argv: ['systemctl', 'daemon-reload'] },
+        { argv: ['podman', 'container', 'inspect', '…'], stdout: ['true false'] },
+        { argv: ['podman', '…'] },
+      ],
     },
     { name: 'x', image: `a.example/x@sha256:${'a'.repeat(64)}` },
     [
@@ -226,6 +230,7 @@ test.each<[string, KnownKind, Given, object, readonly string[]]>([
       'remove /etc/rolecall-containers/x.env',
       'remove /etc/rolecall-containers',
       'systemctl daemon-reload',
+      'podman rm --force x',
       `podman image rm a.example/x@sha256:${'a'.repeat(64)}`,
     ],
   ],

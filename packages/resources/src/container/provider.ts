@@ -154,8 +154,21 @@ async function write(host: Host, { params, found }: Write<ContainerParams, Conta
   await unitProvider.write(host, [{ params: unitOf(params), found: { is: 'absent' } }]);
 }
 
+/** When the unit stops, systemd can kill `run --rm` before that has removed its container. */
+async function removeStoppedContainer(host: Host, { engine, name }: ContainerParams): Promise<void> {
+  const format = '--format={{.HostConfig.AutoRemove}} {{.State.Running}}';
+  const isLeftOver = async (): Promise<boolean> =>
+    (await host.query([engine, 'container', 'inspect', format, name])).stdout.trim() === 'true false';
+  if (!(await isLeftOver())) return;
+  const argv = [engine, 'rm', '--force', name];
+  const completed = await host.run({ argv, timeoutMs: 120_000 });
+  if (!succeeded(completed) && (await isLeftOver()))
+    throw commandFailed(`Failed to remove the container ${name}`, argv, completed);
+}
+
 async function remove(host: Host, params: ContainerParams): Promise<void> {
   await unitProvider.remove(host, unitOf(params));
+  await removeStoppedContainer(host, params);
   if ((await host.stat(environmentPath(params)))?.type === 'file') await host.removeEntry(environmentPath(params));
   const isLast = (await host.stat(ENVIRONMENTS)) !== undefined && (await host.list(ENVIRONMENTS)).length === 0;
   if (isLast) await host.removeEntry(ENVIRONMENTS);
