@@ -11,7 +11,6 @@ let roles: Readonly<Record<string, string>>;
 const FILES = `sdk.directory('/srv/shop'), sdk.file('/srv/shop/index.html', { content: 'shop' }),
   sdk.file('/srv/custom', { content: 'new' }), sdk.hostsEntry('db', { address: '192.0.2.1' })`;
 const SETTINGS = `sdk.selinuxFileContext('/srv/shop', { type: 'httpd_sys_content_t' }), sdk.selinuxBoolean('httpd_can_sendmail')`;
-const UNUSED_ACCOUNTS = 'sys|sync|games|man|lp|mail|news|uucp|proxy|backup|list|irc|_apt|bin|daemon|systemd-timesync';
 const MISLABELED = 'restorecon -nvR /etc /home /opt /root /srv/shop /usr/local /var/lib/rolecall';
 const LOGIN =
   'ssh -i /etc/ssh/ssh_host_ed25519_key -o BatchMode=yes -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null ann@127.0.0.1 whoami';
@@ -41,8 +40,6 @@ beforeAll(async () => {
   // The policy confines ssh-keygen, so the host's key doubles as the admin's.
   const key = await fleet.sh('cat /etc/ssh/ssh_host_ed25519_key.pub');
   await fleet.sh('echo old >/srv/custom; chcon -t net_conf_t /srv/custom; restorecon -R /etc/yum.repos.d');
-  // The base role inspects every account, and must finish within a minute even under emulation.
-  await fleet.sh(`sed -i -E '/^(${UNUSED_ACCOUNTS}):/d' /etc/passwd /etc/shadow`);
   roles = {
     base: `{ admins: [{ name: 'ann', keys: ['${key}'] }], timezone: 'Asia/Tokyo', firewall: {} }`,
     nginx: "{ statusPort: 8008, sites: { shop: { names: ['shop.test'], port: 8471, files: '/srv/shop' } } }",
