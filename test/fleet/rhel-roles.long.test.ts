@@ -47,6 +47,9 @@ async function expectServices(): Promise<void> {
   expect(await sh(`PGPASSWORD=${PASSWORD} psql -h 127.0.0.1 -U shop -Atc 'show max_connections'`)).toBe('42');
   expect(await sh(`REDISCLI_AUTH=${PASSWORD} redis-cli get old`)).toBe('data');
   expect(await sh('systemctl show -p ExecStartPre redis.service')).toContain('guard');
+  // The package's own drop-in stays, and must not override the role's limit.
+  expect(await sh('systemctl show -p DropInPaths redis.service')).toContain('limit.conf');
+  expect(Number(await sh('systemctl show --value -p LimitNOFILE redis.service'))).toBeGreaterThan(10_240);
 }
 
 beforeAll(async () => {

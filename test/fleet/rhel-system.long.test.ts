@@ -70,6 +70,25 @@ longTest("ports are opened in a peer's own zone, but not in a block list", async
   await apply('');
 });
 
+longTest("an administrator's rule with the firewall's priority is not deleted", async () => {
+  const rules = firewall('{ ports: [7001] }');
+  await apply(rules);
+  const [prefix] = /^rule priority="\d+"/.exec(await sh('firewall-cmd --list-rich-rules')) ?? [];
+  const [other, similar] = [`${prefix} service name="http" accept`, `${prefix} port port="81" protocol="tcp" accept`];
+  await sh(`firewall-cmd --add-rich-rule='${other}'`);
+  await apply('');
+  await sh(`firewall-cmd --add-rich-rule='${similar}'`);
+  expect(await failureOf(fleet, 'apply', site.with(rules), '-y')).toContain('already uses its priority');
+  await apply('');
+  expect((await sh('firewall-cmd --list-rich-rules')).split('\n').sort()).toEqual([similar, other]);
+});
+
+longTest('two firewalls with the same priority are refused', async () => {
+  const both = ['app1', 'app250'].map((name) => `sdk.firewall('${name}', { ingressPolicy: 'accept' })`);
+  expect(await failureOf(fleet, 'apply', site.with(both.join()), '-y')).toContain('firewall app1 already uses');
+  await apply('');
+});
+
 longTest('guards cannot write, but may query rpm', async () => {
   const guarded = (script: string) =>
     site.with(`sdk.command('work', { argv: ['true'], unless: ['sh', '-c', '${script}'] })`);
@@ -90,7 +109,10 @@ longTest('an xz archive is unpacked without dpkg', async () => {
 });
 
 longTest('a simulation installs a package only on the copy', async () => {
-  await offerRpms(host, [{ name: 'linux-firmware', version: '99999999' }]);
+  await offerRpms(host, [
+    { name: 'linux-firmware', version: '99999999' },
+    { name: 'driver', version: '1' },
+  ]);
   const plan = await outputOf(
     fleet,
     'plan',
@@ -102,20 +124,29 @@ longTest('a simulation installs a package only on the copy', async () => {
   expect(await sh('rpm -qa linux-firmware')).not.toContain('99999999');
 });
 
-longTest('an update of a core package requires a reboot, until the host has rebooted', async () => {
+async function expectRebootAfterInstalling(name: string): Promise<void> {
   const isPlanned = async () =>
-    (await outputOf(fleet, 'plan', site.with("sdk.reboot('updates')"))).includes('linux-firmware was installed');
+    (await outputOf(fleet, 'plan', site.with("sdk.reboot('updates')"))).includes(`${name} was installed`);
   const patchReboots = async () => /reboot patch/.test(await outputOf(fleet, 'patch', '--check'));
   const reports = (query: string) =>
     until(query, async () => (await fleet.cli(['hosts', query])).stdout.includes('el-1'));
   await reports('reboot.required = false');
-  await sh('dnf -y install linux-firmware');
+  await sh(`dnf -y install ${name}`);
   await reports('reboot.required = true');
   expect([await isPlanned(), await patchReboots()]).toEqual([true, true]);
   await host.stop();
   await host.start();
   await reports('reboot.required = false');
   expect([await isPlanned(), await patchReboots()]).toEqual([false, false]);
+}
+
+longTest('an update of a core package requires a reboot, until the host has rebooted', () =>
+  expectRebootAfterInstalling('linux-firmware'),
+);
+
+longTest('a package that needs-restarting.d names requires a reboot too', async () => {
+  await host.writeFile('/etc/dnf/plugins/needs-restarting.d/own.conf', "# It's ours\ndriver\n");
+  await expectRebootAfterInstalling('driver');
 });
 
 longTest('the agent upgrades', async () => {

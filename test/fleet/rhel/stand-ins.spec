@@ -39,6 +39,7 @@ printf 'port 26379\nsentinel monitor mymaster 127.0.0.1 6379 2\n' | put etc/redi
 ln -s redis-server usr/bin/redis-sentinel
 unit redis Type=notify User=redis RuntimeDirectory=redis 'ExecStart=/usr/bin/redis-server /etc/redis/redis.conf --daemonize no --supervised systemd'
 unit redis-sentinel Type=notify User=redis RuntimeDirectory=redis 'ExecStart=/usr/bin/redis-sentinel /etc/redis/sentinel.conf --daemonize no --supervised systemd'
+for name in redis redis-sentinel; do printf '[Service]\nLimitNOFILE=10240\n' | put etc/systemd/system/$name.service.d/limit.conf; done
 
 for program in postgres initdb pg_ctl pg_isready psql; do ln -s ../lib/postgresql/15/bin/$program usr/bin/; done
 unit postgresql Type=notify User=postgres Environment=PGDATA=/var/lib/pgsql/data ExecStart=/usr/bin/postgres 'ExecReload=/bin/kill -HUP $MAINPID' KillMode=mixed KillSignal=SIGINT
@@ -67,6 +68,7 @@ Summary: -
 %files -n redis
 %attr(750,redis,root) %dir /etc/redis
 %attr(640,redis,root) %config(noreplace) /etc/redis/*
+%config(noreplace) /etc/systemd/system/redis*
 /usr/bin/redis-sentinel
 /usr/lib/systemd/system/redis*
 

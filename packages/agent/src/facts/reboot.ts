@@ -1,10 +1,10 @@
 import type { Details } from '@rolecall/protocol';
 import { compareRpmVersions } from '@rolecall/protocol/rpm-version';
-import { awaitingReboot, bootTimeOf } from '@rolecall/resources/rpm-database';
+import { awaitingReboot, bootTimeOf, NEEDS_RESTARTING_DIR } from '@rolecall/resources/rpm-database';
 import { isRhel } from '../host/family.ts';
 import { allInstalled } from './packages.ts';
 import { installedRpms } from './rpm.ts';
-import { type FactSource, readText, readTextIfAny } from './source.ts';
+import { type FactSource, listIfAny, readText, readTextIfAny } from './source.ts';
 import { containerKind } from './virtualisation.ts';
 
 /** Debian and Ubuntu packages create this file to request a reboot. The `.pkgs` file next to it lists them. */
@@ -49,7 +49,10 @@ function newerKernel(source: Pick<FactSource, 'root'>): string | undefined {
 
 function updatedCorePackages(source: Pick<FactSource, 'root'>): readonly string[] {
   const bootTime = bootTimeOf(readText(source, '/proc/stat'), readText(source, '/proc/1/stat'));
-  return awaitingReboot(installedRpms(source), bootTime, Date.now() / 1000);
+  const configs = listIfAny(source, NEEDS_RESTARTING_DIR)
+    .filter((name) => name.endsWith('.conf'))
+    .map((name) => readTextIfAny(source, `${NEEDS_RESTARTING_DIR}/${name}`) ?? '');
+  return awaitingReboot(installedRpms(source), bootTime, Date.now() / 1000, configs);
 }
 
 /** A release looks like `5.14.0-503.el9.x86_64`. Other flavors add `+rt` or `+64k`, and Oracle's has `el9uek`. */

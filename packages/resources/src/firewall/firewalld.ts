@@ -4,6 +4,7 @@ import type { Host } from '../contract/host.ts';
 import { commandFailed, runChecked, succeeded } from '../host/checked.ts';
 import { isRhel } from '../host/family.ts';
 import type { FirewallParams } from './resource.ts';
+import { RULES_DIR } from './systemd.ts';
 
 type Ingress = Pick<FirewallParams, 'name' | 'ingress'>;
 
@@ -19,6 +20,12 @@ const OTHER_ZONES = /^(docker|libvirt.*|nm-shared|trusted|block|drop)$/;
  */
 const prefixOf = (name: string): string =>
   `rule priority="${10_000 + (createHash('sha256').update(name).digest().readUInt32BE() % 22_000)}" `;
+
+/** Matches every rule that `richRulesOf` can return. */
+const OWN_FORM = /^rule \S+ (family=\S+ source address=\S+ )?(port port=\S+ protocol=\S+ |protocol value=\S+ )?accept$/;
+
+const ownRules = (name: string, lines: readonly string[]): readonly string[] =>
+  lines.filter((line) => line.startsWith(prefixOf(name)) && OWN_FORM.test(line));
 
 /** Rules that were parsed for a rollback have `22-22` for a single port. */
 const portText = (port: number | string): string => [...new Set(String(port).split('-'))].join('-');
@@ -92,15 +99,32 @@ export async function firewalldChanges(host: Host, params: Ingress): Promise<rea
   const isInUse = (zone: string): boolean => zone === defaultZone || getsRules(zone, running.get(zone) ?? []);
   return [running, permanent].flatMap((zones) =>
     [...zones].flatMap(([zone, lines]) => {
-      const [current, desired] = [
-        lines.filter((line) => line.startsWith(prefixOf(params.name))),
-        isInUse(zone) ? rules : [],
-      ];
+      const [current, desired] = [ownRules(params.name, lines), isInUse(zone) ? rules : []];
       const additions = desired.filter((rule) => !current.includes(rule)).map((rule) => `--add-rich-rule=${rule}`);
       const removals = current.filter((rule) => !desired.includes(rule)).map((rule) => `--remove-rich-rule=${rule}`);
       const command = ['firewall-cmd', ...(zones === permanent ? ['--permanent'] : []), `--zone=${zone}`];
       return [additions, removals].filter((options) => options.length > 0).map((options) => [...command, ...options]);
     }),
+  );
+}
+
+/** Refuses a new firewall that would mistake existing rules for its own, and delete them. */
+export async function refusePriorityInUse(host: Host, { name }: Ingress): Promise<void> {
+  if (!(await isRhel(host)) || !(await isActive(host))) return;
+  const firewalls = (await host.list(RULES_DIR)).map((file) => file.replace(/\.nft$/, ''));
+  if (firewalls.includes(name)) return;
+  const zones = [...(await zonesOf(host, ['firewall-cmd'])), ...(await zonesOf(host, ['firewall-cmd', '--permanent']))];
+  const [user] = [
+    ...firewalls.filter((other) => prefixOf(other) === prefixOf(name)).map((other) => `firewall ${other}`),
+    ...zones.flatMap(([zone, lines]) => ownRules(name, lines).map((rule) => `'${rule}' in the zone ${zone}`)),
+  ];
+  if (user === undefined) return;
+  throw new ResourceError(
+    'bad_params',
+    `Cannot add firewall ${name} to firewalld: ${user} already uses its priority.`,
+    {
+      hint: 'The priority is derived from the name. Rename this firewall, or remove the other rules.',
+    },
   );
 }
 

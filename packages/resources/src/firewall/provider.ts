@@ -8,7 +8,7 @@ import { readEach, reasonOf } from '../host/read-each.ts';
 import { textOf } from '../host/regular-file.ts';
 import { closedBy } from './closing.ts';
 import { allowsController, reachOf } from './controller.ts';
-import { closedZones, firewalldChanges, updateFirewalld } from './firewalld.ts';
+import { closedZones, firewalldChanges, refusePriorityInUse, updateFirewalld } from './firewalld.ts';
 import { hasCurrentUsers, listTable, matchesHeader, withHeader, withoutHeader } from './live-table.ts';
 import { Analysis } from './netfilter/analysis.ts';
 import { readNetfilter } from './netfilter/read.ts';
@@ -101,6 +101,7 @@ const deleteTable = (host: Host, name: string): Promise<unknown> =>
 
 async function write(host: Host, params: FirewallParams): Promise<void> {
   const { name } = params;
+  await refusePriorityInUse(host, params);
   const ruleset = rulesetOf(params, await reachOf(host, params));
   await load(host, `The rules of firewall ${name} failed validation, so nothing was changed`, ruleset, ['-c']);
   const listing = await loadGuarded(host, params, ruleset);
@@ -186,7 +187,9 @@ async function restore(host: Host, params: FirewallParams, prior: Prior): Promis
   // Old rules can cut the host off too, because the controller or the host may have moved since.
   if (saved === undefined) await deleteTable(host, name);
   else await loadGuarded(host, params, saved);
-  await updateFirewalld(host, withIngressOf(saved ?? '', params));
+  // A firewall that was refused has no rules in firewalld. Those with its priority are somebody else's.
+  if (saved !== undefined || (await host.stat(rulesPath(name))) !== undefined)
+    await updateFirewalld(host, withIngressOf(saved ?? '', params));
   // Other drop-ins share the directory, so it is not in the snapshot. Snapshots of older agents omit the file too.
   if (paths[dropInPath(name)]) await ensureDirectory(host, DROP_IN_DIR, 0o755);
   else await removeFiles(host, [dropInPath(name)]);
@@ -213,6 +216,7 @@ export const firewallProvider: Provider<FirewallParams, FirewallState> = {
   async write(host, changes) {
     for (const { params } of changes) await write(host, params);
   },
+  foresee: (host, { params }) => refusePriorityInUse(host, params),
   remove,
   warnings: (_params, state) => state?.warnings ?? [],
   affects,

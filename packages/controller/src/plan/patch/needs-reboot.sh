@@ -6,8 +6,9 @@
 if [ -e /etc/redhat-release ] && [ ! -e /etc/debian_version ]; then
   # As in `dnf needs-restarting -r`, a core package counts if it was installed in this boot.
   booted=$(awk '$1 == "btime" { time = $2 } END { printf "%d", time + $22 / 100 + 1 }' /proc/stat /proc/1/stat)
-  rpm -q --qf '%{INSTALLTIME}\n' kernel-core kernel-rt-core kernel-64k-core kernel-uek glibc linux-firmware systemd dbus \
-    dbus-broker dbus-daemon microcode_ctl |
+  grep -hsE '^[[:alnum:]_][[:alnum:]_.+-]*[[:space:]]*$' /etc/dnf/plugins/needs-restarting.d/*.conf | tr -d '\r' |
+    xargs rpm -q --qf '%{INSTALLTIME}\n' kernel-core kernel-rt-core kernel-64k-core kernel-uek glibc linux-firmware systemd dbus \
+      dbus-broker dbus-daemon microcode_ctl |
     awk -v "booted=$booted" -v "now=$(date +%s)" '/^[0-9]+$/ && $1 > booted && $1 <= now { found = 1 } END { exit !found }' && exit 0
   exec grep -qsE ' /(usr/)?lib(64)?/[^ ]*\.so[.0-9]*(;[0-9a-f]+)? \(deleted\)$' /proc/[0-9]*/maps
 fi

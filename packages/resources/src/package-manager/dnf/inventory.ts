@@ -4,7 +4,15 @@ import { commandFailed, succeeded } from '../../host/checked.ts';
 import { textOf } from '../../host/regular-file.ts';
 import type { InstalledPackage, Inventory } from '../manager.ts';
 import { holds, readLocks } from './locks.ts';
-import { awaitingReboot, bootTimeOf, canonicalRpmName, LIST_RPMS, parseRpms, type RpmPackage } from './rpm-database.ts';
+import {
+  awaitingReboot,
+  bootTimeOf,
+  canonicalRpmName,
+  LIST_RPMS,
+  NEEDS_RESTARTING_DIR,
+  parseRpms,
+  type RpmPackage,
+} from './rpm-database.ts';
 
 /** Returns the installed packages, or those among `names`. */
 export async function installedRpms(host: Host, names?: readonly string[]): Promise<readonly RpmPackage[]> {
@@ -61,5 +69,9 @@ export async function isAsPackaged(host: Host, path: string, bytes: Uint8Array):
 
 export async function rpmsAwaitingReboot(host: Host): Promise<readonly string[]> {
   const bootTime = bootTimeOf((await textOf(host, '/proc/stat')) ?? '', (await textOf(host, '/proc/1/stat')) ?? '');
-  return awaitingReboot(await installedRpms(host), bootTime, Date.now() / 1000);
+  const files = (await host.list(NEEDS_RESTARTING_DIR)).filter((name) => name.endsWith('.conf'));
+  const configs = await Promise.all(
+    files.map(async (name) => (await textOf(host, `${NEEDS_RESTARTING_DIR}/${name}`)) ?? ''),
+  );
+  return awaitingReboot(await installedRpms(host), bootTime, Date.now() / 1000, configs);
 }

@@ -21,4 +21,9 @@ test('lists the newest kernel and the oldest duplicate, without signing keys', (
 test('an empty database is an error', () => expect(() => parseRpms('')).toThrow('unexpected list'));
 
 test('only core packages from this boot await a reboot', () =>
-  expect(awaitingReboot(packages, 100, 300)).toEqual(['kernel-core']));
+  expect(awaitingReboot(packages, 100, 300, [])).toEqual(['kernel-core']));
+
+test('packages from needs-restarting.d await a reboot too', () => {
+  const installed = parseRpms('driver noarch 0:1-1 200\nother noarch 0:1-1 200\nold noarch 0:1-1 50\n');
+  expect(awaitingReboot(installed, 100, 300, ['# other\ndriver \n', 'old'])).toEqual(['driver']);
+});

@@ -53,6 +53,9 @@ export function parseRpms(text: string): readonly RpmPackage[] {
 const NEEDS_REBOOT =
   /^(kernel(-rt|-uek|-64k)?(-core)?|glibc|linux-firmware|systemd|dbus(-broker|-daemon)?|microcode_ctl)$/;
 
+/** Its `*.conf` files name more packages that need a reboot, one on each line. */
+export const NEEDS_RESTARTING_DIR = '/etc/dnf/plugins/needs-restarting.d';
+
 /** Returns when init started, in seconds since the epoch, given /proc/stat and /proc/1/stat. */
 export function bootTimeOf(systemStat: string, initStat: string): number {
   const ticks = initStat.slice(initStat.lastIndexOf(')') + 2).split(' ')[19];
@@ -61,8 +64,19 @@ export function bootTimeOf(systemStat: string, initStat: string): number {
   return Math.ceil(seconds);
 }
 
-/** Returns the core packages that were installed in this boot. A time in the future would outlast every reboot. */
-export const awaitingReboot = (packages: readonly RpmPackage[], bootTime: number, now: number): readonly string[] =>
-  packages
-    .filter(({ name, installedAt }) => NEEDS_REBOOT.test(name) && installedAt > bootTime && installedAt <= now)
+/**
+ * Returns the core packages that were installed in this boot. A time in the future would outlast every reboot.
+ * `configs` has the contents of the files in `NEEDS_RESTARTING_DIR`.
+ */
+export function awaitingReboot(
+  packages: readonly RpmPackage[],
+  bootTime: number,
+  now: number,
+  configs: readonly string[],
+): readonly string[] {
+  const configured = new Set(configs.flatMap((text) => text.split('\n').map((line) => line.trimEnd())));
+  return packages
+    .filter(({ name }) => NEEDS_REBOOT.test(name) || configured.has(name))
+    .filter(({ installedAt }) => installedAt > bootTime && installedAt <= now)
     .map(({ name }) => name);
+}
