@@ -175,6 +175,7 @@ export const RULES: { readonly [Method in Verb]?: Rule | readonly Rule[] } = {
   }),
   'schedules.remove': rule(ADMINS, { name: 'none' }),
   'rotations.list': rule(ADMINS),
+  'rotations.preview': rule(ADMINS, { of: { name: 'none' } }),
   'rotations.start': rule(ADMIN, { name: 'none' }),
   'rotations.abort': rule(ADMIN, { name: 'none' }),
   'rotations.seenBy': rule(ADMIN, { host }, { host: 'no-such-host' }),

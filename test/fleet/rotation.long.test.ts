@@ -19,6 +19,8 @@ let fleet: Fleet;
 const secretValue = async (name: string) => (await succeed(fleet, ['secrets', 'show', name, '--raw'])).stdout;
 const sql = (query: string) =>
   out(fleet.host('db-1'), 'runuser', '-u', 'postgres', '--', 'psql', '-Atq', 'shop', '-c', query);
+const mariadb = (query: string) => out(fleet.host('db-3'), 'mariadb', '-Ne', query);
+const refusal = (service: Service) => failureOf(fleet, 'secrets', 'rotate', service, '-y');
 const requests = async () => (await fleet.host('db-2').readFile('/var/log/requests')).trim().split('\n');
 
 async function accepts(service: Service, password: string): Promise<boolean> {
@@ -30,6 +32,17 @@ async function accepts(service: Service, password: string): Promise<boolean> {
     mariadb: ['mariadb', '-h', address, '-u', 'shop', `-p${password}`, '-e', 'SELECT 1'],
   }[service];
   return (await fleet.host('db-2').exec(argv)).exitCode === 0;
+}
+
+/** Opens a session that no apply restarts. Returns a function that closes it. */
+async function holdSession(service: 'postgresql' | 'mariadb', user: string, password: string) {
+  const argv = {
+    postgresql: ['psql', `postgresql://${user}:${password}@${fleet.host('db-1').address}/shop`],
+    mariadb: ['mariadb', '-h', fleet.host('db-3').address, '-u', user, `-p${password}`],
+  }[service];
+  const unit = `hold-${service}-${user}`;
+  await out(fleet.host('db-2'), 'systemd-run', '-u', unit, 'sh', '-c', 'sleep infinity | "$@"', 'hold', ...argv);
+  return () => out(fleet.host('db-2'), 'systemctl', 'stop', unit);
 }
 
 async function expectRotated(service: Service, old: string): Promise<void> {
@@ -86,6 +99,18 @@ longTest('a rotation that would lock out a client changes nothing', async () => 
   await applySite(fleet, SITE);
 });
 
+longTest('a rotation neither takes over an account, nor leaves the old password on one', async () => {
+  await sql('CREATE ROLE shop_rotating');
+  expect(await refusal('postgresql')).toMatch(/NOT rotated: .*no role is named shop_rotating/);
+  await sql('DROP ROLE shop_rotating');
+  await mariadb(`CREATE USER shop_rotating@'192.0.2.1' IDENTIFIED BY '${await secretValue('mariadb')}'`);
+  expect(await refusal('mariadb')).toMatch(/NOT rotated: .*no unlocked account is named shop_rotating/);
+  await mariadb("RENAME USER shop_rotating@'192.0.2.1' TO shop@'192.0.2.1'");
+  expect(await refusal('mariadb')).toMatch(/NOT rotated: .*would keep the old password/);
+  // With a password of its own, the account does not stop the rotations below.
+  await mariadb("ALTER USER shop@'192.0.2.1' IDENTIFIED BY 'another'");
+});
+
 for (const service of ['redis', 'postgresql'] as const) {
   longTest(
     `${service} is rotated without a failed request, although the controller is killed in every phase`,
@@ -95,6 +120,7 @@ for (const service of ['redis', 'postgresql'] as const) {
         outputOf(fleet, 'secrets', 'rotate', service, '-y'),
         killInEachPhase(service),
       ]);
+      expect(output).toContain(`accepted by rotation/${service}, and used by rotation/client`);
       expect(output).toContain(`${service}: rotated`);
       expect(await outputOf(fleet, 'runs', '-n', '100')).not.toMatch(/ apply .* failed/);
       expect(killed).toEqual(['prepare', 'accept', 'switch', 'revoke', 'clean-up']);
@@ -119,8 +145,28 @@ longTest('a client that cannot be moved keeps the old password valid, until the 
   expect(await accepts('mariadb', old)).toBe(true);
   expect(await failureOf(fleet, 'secrets', 'remove', 'mariadb')).toContain('is being rotated');
   await out(fleet.host('db-2'), 'rm', '/broken');
+  const close = await holdSession('mariadb', 'shop', old);
+  expect(await refusal('mariadb')).toContain('shop has no sessions');
+  expect(await accepts('mariadb', old)).toBe(true);
+  await close();
   await outputOf(fleet, 'secrets', 'rotate', 'mariadb', '-y');
   await expectRotated('mariadb', old);
+});
+
+longTest('a login that still has sessions is revoked only with --force', async () => {
+  const old = await secretValue('postgresql');
+  const close = await holdSession('postgresql', 'shop', old);
+  const output = await refusal('postgresql');
+  expect(output).toContain('shop has no sessions');
+  const shown = await fleet.cli(['runs', 'show', /runs show (\S+)/.exec(output)?.[1] ?? '']);
+  expect(await accepts('postgresql', old)).toBe(true);
+  await close();
+  const closeTemporary = await holdSession('postgresql', 'shop_rotating', await secretValue('postgresql'));
+  expect(await refusal('postgresql')).toContain('shop_rotating has no sessions');
+  await outputOf(fleet, 'secrets', 'rotate', 'postgresql', '--force', '-y');
+  await closeTemporary();
+  await expectRotated('postgresql', old);
+  expect(shown.stdout).toContain(`sessions from ${fleet.host('db-2').address}`);
 });
 
 longTest('--seen-by rotates the passwords of a lost host, and reports the key that it cannot rotate', async () => {

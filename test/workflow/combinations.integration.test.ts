@@ -186,8 +186,19 @@ test.each([
   ['jobKey', 'a parameter that cannot be rotated'],
 ])('a password that is also the %s is not rotated', async (parameter, error) => {
   await fleet.apply(await fleet.upload('versions', { [parameter]: 'token' }));
+  expect((await fleet.call('rotations.preview', { of: { name: 'token' } }))[0]?.refusal).toContain(error);
   await fleet.call('rotations.start', { name: 'token' });
   expect(await rotationResult()).toContain(error);
+});
+
+test("a preview lists what would happen to a host's secrets, without revoking it", async () => {
+  await fleet.apply(first);
+  expect(await fleet.call('rotations.preview', { of: { host: 'prod-1' } })).toEqual(
+    expect.arrayContaining([
+      { name: 'token', servers: ['versions/server'], clients: [] },
+      expect.objectContaining({ name: 'job-key', refusal: expect.stringContaining('No applied role') }),
+    ]),
+  );
 });
 
 test('a rotation names the run that it waits for, and cannot be rolled back', async () => {

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { HostName, Rotation, SecretName } from '@rolecall/protocol';
+import type { HostName, Input, Rotation, SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { type Command, Option } from 'commander';
 import { type Client, RefusedError } from './client/client.ts';
@@ -17,6 +17,7 @@ const RECONNECT_TIMEOUT_MS = 120_000;
 interface Options {
   readonly seenBy?: HostName;
   readonly abort?: boolean;
+  readonly force?: boolean;
   readonly yes?: boolean;
 }
 
@@ -45,6 +46,7 @@ export function defineRotation(command: Command, context: Context): void {
     .addOption(
       new Option('--abort', 'take back a rotation that stopped before any client was moved').conflicts('seenBy'),
     )
+    .addOption(new Option('--force', 'revoke a database login even if it still has sessions').conflicts('abort'))
     .option('-y, --yes', 'skip the confirmation prompt')
     .action(async (name: SecretName | undefined, options: Options) => {
       process.exitCode = await rotate(context, name, options);
@@ -63,17 +65,20 @@ export function defineRotation(command: Command, context: Context): void {
 async function rotate(
   context: Context,
   name: SecretName | undefined,
-  { seenBy: host, abort = false, yes }: Options,
+  { seenBy: host, abort = false, force = false, yes }: Options,
 ): Promise<number> {
   if ((name === undefined) === (host === undefined))
     throw new ControllerError('usage', 'Specify either a secret or --seen-by HOST.');
   const client = openClient(context);
+  if (host !== undefined) await printHolders(client, context, { host });
+  if (name !== undefined && !abort) await printHolders(client, context, { name });
   const subject = name ?? `every secret that ${host} has received, after revoking that host`;
   const question = abort
     ? `Abort the rotation of ${name}?`
-    : `Rotate ${subject}? The value is replaced in every role that has it, and clients that no site manages will be locked out.`;
+    : `Rotate ${subject}? The value is replaced in every role above, and clients that no site manages will be locked out.`;
   if (!yes && !(await confirm(question, context, 'rotate'))) return EXIT.refused;
-  if (name !== undefined) await client.call(abort ? 'rotations.abort' : 'rotations.start', { name });
+  if (name !== undefined)
+    await (abort ? client.call('rotations.abort', { name }) : client.call('rotations.start', { name, force }));
   const results = await watch(
     client,
     context,
@@ -82,6 +87,13 @@ async function rotate(
   for (const stopped of results.filter(({ phase }) => phase !== 'done' && phase !== 'prepare'))
     context.stderr.write(`Fix the cause, then run: controller secrets rotate ${stopped.name}\n`);
   return results.every(({ phase, aborted }) => phase === 'done' && (abort || !aborted)) ? EXIT.fine : EXIT.hostFailed;
+}
+
+async function printHolders(client: Client, { stdout }: Context, of: Input<'rotations.preview'>['of']): Promise<void> {
+  for (const { name, servers, clients, refusal } of await client.call('rotations.preview', { of })) {
+    const holders = `is accepted by ${servers.join(', ')}, and used by ${clients.join(', ') || 'no other role'}`;
+    stdout.write(`${name} ${printable(refusal === undefined ? holders : `cannot be rotated: ${refusal}`)}\n`);
+  }
 }
 
 async function revokeHost(client: Client, { stdout, stderr }: Context, host: HostName): Promise<readonly string[]> {

@@ -1,5 +1,11 @@
 import type { SecretName } from '@rolecall/protocol';
-import { companionOf, ROTATIONS_PARAM, type RotationPhase } from '@rolecall/protocol/rotation';
+import {
+  companionOf,
+  ROTATION_CHECKS_PARAM,
+  ROTATIONS_PARAM,
+  type RotationCheck,
+  type RotationPhase,
+} from '@rolecall/protocol/rotation';
 import { Secret } from './secret.ts';
 
 /** Declares that a role's server can accept two values of a secret while `controller secrets rotate` replaces it. */
@@ -43,6 +49,21 @@ export interface RotatingLogin {
   readonly password: Secret;
   /** An account with the same rights, which exists only during a rotation. */
   readonly temporary?: { readonly name: string; readonly password: Secret };
+  /**
+   * What the role should `assert` about an account, in a plan that the rotation makes before it continues.
+   * - `available`: the rotation is about to create it, so it must not belong to anybody else.
+   * - `idle`: the rotation is about to revoke it, so it must have no sessions.
+   */
+  readonly check?: { readonly account: string; readonly is: 'available' | 'idle' } | undefined;
+}
+
+const temporaryNameOf = (user: string): string => `${user}_rotating`;
+
+function checkOf(params: object, user: string, { name }: Secret): RotatingLogin['check'] {
+  const checks = (params as { [ROTATION_CHECKS_PARAM]?: Record<string, RotationCheck> })[ROTATION_CHECKS_PARAM] ?? {};
+  if (!Object.hasOwn(checks, name)) return undefined;
+  const phase = checks[name];
+  return { account: phase === 'switch' ? user : temporaryNameOf(user), is: phase === 'prepare' ? 'available' : 'idle' };
 }
 
 /**
@@ -53,10 +74,11 @@ export interface RotatingLogin {
  */
 export function rotatingLogin(params: object, user: string, secret: Secret): RotatingLogin {
   const rotation = rotationOf(params, secret);
-  if (rotation === undefined) return { login: user, password: secret };
-  const name = `${user}_rotating`;
+  const check = checkOf(params, user, secret);
+  if (rotation === undefined) return { login: user, password: secret, check };
+  const name = temporaryNameOf(user);
   const other = rotation.alsoAccept ?? secret;
   return rotation.phase === 'switch'
-    ? { login: name, password: other, temporary: { name, password: secret } }
-    : { login: user, password: secret, temporary: { name, password: other } };
+    ? { login: name, password: other, temporary: { name, password: secret }, check }
+    : { login: user, password: secret, temporary: { name, password: other }, check };
 }

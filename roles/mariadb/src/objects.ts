@@ -1,5 +1,6 @@
 import { type Declared, mysqlDatabase, mysqlGrant, mysqlUser, rotatingLogin, type Secret } from '@rolecall/roles';
 import type { Params } from './params.ts';
+import { checkResources } from './rotation.ts';
 
 const PRIVILEGES = {
   read: ['SELECT', 'SHOW VIEW'],
@@ -37,8 +38,9 @@ const accountResources = (name: string, { password, clients, databases }: Accoun
   ]);
 
 function userResources(params: Params, name: string, account: Account): readonly Declared[] {
-  const { password, temporary } = rotatingLogin(params, name, account.password);
+  const { password, temporary, check } = rotatingLogin(params, name, account.password);
   return [
+    ...checkResources(name, account.clients.map(hostPart), check),
     ...accountResources(name, { ...account, password }),
     ...(temporary ? accountResources(temporary.name, { ...account, password: temporary.password }) : []),
   ];

@@ -1,4 +1,5 @@
 import {
+  assert,
   command,
   type Declared,
   postgresUser,
@@ -11,6 +12,7 @@ import {
 import type { Common, Connection } from './params.ts';
 
 const ACT_AS = programText(new URL('./act-as.sh', import.meta.url));
+const CHECK_LOGIN = programText(new URL('./check-login.sh', import.meta.url));
 const MAX_NAME_LENGTH = 63;
 
 export const ROTATION = { secrets: ['databases.*.password', 'users.*.password'], loginOutput: 'logins' };
@@ -24,15 +26,31 @@ const accountsOf = (params: Common): readonly (readonly [string, RotatingLogin])
 export const loginsOf = (params: Common): Readonly<Record<string, string>> =>
   Object.fromEntries(accountsOf(params).map(([name, { login }]) => [name, login]));
 
+function checkResources({ check }: RotatingLogin, server: Connection): readonly Declared[] {
+  if (check === undefined) return [];
+  const { account, is } = check;
+  if (account.length > MAX_NAME_LENGTH) refuse(`The name ${account} is too long for PostgreSQL`, 'bad_params');
+  const connection = 'port' in server ? `port=${server.port}` : `service=${server.service}`;
+  const [requirement, hint] =
+    is === 'available'
+      ? [`no role is named ${account}`, 'Rename that role. A rotation creates and drops a role with this name.']
+      : [
+          `${account} has no sessions`,
+          'Restart these clients, and give their services `restartOn`. To lock them out instead, resume with --force.',
+        ];
+  return [assert(requirement, { command: ['sh', '-c', CHECK_LOGIN, 'check-login', is, account, connection], hint })];
+}
+
 /** Returns the users. A role has only one password, so a rotation adds a temporary role that acts as the user. */
 export const userResources = (params: Common, server: Connection): readonly Declared[] =>
-  accountsOf(params).flatMap(([name, { password, temporary }]): readonly Declared[] => {
+  accountsOf(params).flatMap(([name, login]): readonly Declared[] => {
+    const { password, temporary } = login;
+    const checks = checkResources(login, server);
     const user = postgresUser(name, { password, server });
-    if (temporary === undefined) return [user];
-    if (temporary.name.length > MAX_NAME_LENGTH)
-      refuse(`The name ${temporary.name} is too long for PostgreSQL`, 'bad_params');
+    if (temporary === undefined) return [...checks, user];
     const task = (action: string) => ['sh', '-c', ACT_AS, 'act-as', action, temporary.name, name];
     return [
+      ...checks,
       user,
       postgresUser(temporary.name, { password: temporary.password, server, remove: 'always' }),
       command(`let ${temporary.name} act as ${name}`, {

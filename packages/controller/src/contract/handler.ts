@@ -10,6 +10,8 @@ export interface Caller {
   readonly approvedBy?: string | undefined;
   /** For a drift repair: the apply whose version of the site is applied again. */
   readonly repeats?: RunId | undefined;
+  /** Adds the servers' checks for this secret's rotation to a plan. */
+  readonly checksRotation?: string | undefined;
   /** The only hosts that this call may read or change. Omitted if unrestricted. */
   readonly reach?: Reach | undefined;
   /** The hosts whose facts the operator may see, by any grant. Omitted for all hosts. */

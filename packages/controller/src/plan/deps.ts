@@ -11,6 +11,8 @@ const MAX_OPEN = 8;
 
 /** Dependencies of planning. */
 export interface PlanDeps {
+  /** The secret whose rotation this plan checks. */
+  readonly checksRotation?: string | undefined;
   readonly services: Services;
   /** Returns the evaluator for a stored bundle. Its calls reject with `no_bundle` if the bundle is missing. */
   evaluatorOf(bundle: Sha256): Evaluator;

@@ -56,7 +56,7 @@ export async function prepareUse(
   try {
     const params = {
       ...(await paramsOf(deps, evaluator, known, name, document.params)),
-      ...(await rotationParams(deps.services.database, site.name, role, document)),
+      ...(await rotationParams(deps, site.name, role, document)),
     };
     if (peers.length === 0 || (unseen !== undefined && isCluster({ role }) && formsCluster({ role }))) {
       return { ...base, why: deferredUntil(unseen ?? name) };

@@ -2,9 +2,9 @@ import { hash } from 'node:crypto';
 import { type Json, type JsonObject, type RoleDocument, secretsIn, type UseDocument } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { ROTATIONS_PARAM } from '@rolecall/protocol/rotation';
-import type { Database } from '../store/database.ts';
+import { ROTATION_CHECKS_PARAM, ROTATIONS_PARAM } from '@rolecall/protocol/rotation';
 import { rotations } from '../store/records.ts';
+import type { PlanDeps } from './deps.ts';
 
 function valuesAt(value: Json, [key, ...rest]: readonly string[]): readonly Json[] {
   if (key === undefined) return [value];
@@ -26,14 +26,17 @@ export const hashOfParams = ({ params }: UseDocument): string => hash('sha256', 
  * @throws ControllerError `rotating` if the use's parameters have changed, because a role may skip restarts meanwhile
  */
 export async function rotationParams(
-  database: Database,
+  { services: { database }, checksRotation }: PlanDeps,
   site: string,
   role: RoleDocument,
   use: UseDocument,
 ): Promise<JsonObject> {
   const phases: Record<string, string> = {};
+  let checks: JsonObject = {};
   for (const name of rotatableSecrets(role, use)) {
     const rotation = await rotations.get(database, name);
+    if (rotation !== undefined && name === checksRotation)
+      checks = { [ROTATION_CHECKS_PARAM]: { [name]: rotation.phase } };
     if (rotation === undefined || !['accept', 'switch', 'revoke'].includes(rotation.phase)) continue;
     if (rotation.servers[`${site}/${use.use}`] !== hashOfParams(use)) {
       throw new ControllerError(
@@ -47,5 +50,5 @@ export async function rotationParams(
     }
     phases[name] = rotation.phase;
   }
-  return Object.keys(phases).length === 0 ? {} : { [ROTATIONS_PARAM]: phases };
+  return Object.keys(phases).length === 0 ? checks : { ...checks, [ROTATIONS_PARAM]: phases };
 }

@@ -71,7 +71,7 @@ export async function planAgain(
   deps: WorkflowDeps,
   version: SiteVersion,
   part: Pick<Input<'runs.start'>, 'limit' | 'tags' | 'restarts'>,
-  { operator, signal }: Pick<Caller, 'operator' | 'signal'>,
+  { operator, signal, checksRotation }: Pick<Caller, 'operator' | 'signal' | 'checksRotation'>,
 ): Promise<{ readonly plan: FinishedRun; readonly caller: Caller }> {
   const { site, bundle, parameters, git, skips } = version;
   const limits = { reach: reachOfVersion(deps.database, version), scopes: scopesOfVersion(version) };
@@ -79,7 +79,7 @@ export async function planAgain(
   const plan = await makePlan(
     deps,
     { ...PLAN_DEFAULTS, intent: { is: 'converge' }, bundle, parameters, git, skips, ...part },
-    caller,
+    { ...caller, checksRotation },
   );
   const bundles = new Map((await appliedStates(deps.database, site)).map((state) => [state.instance, state.bundle]));
   const other = plan.instances

@@ -33,10 +33,19 @@ export function failureOf({ run, finished: end }: FinishedRun): string | undefin
   return `Run ${run} ended with the outcome ${end?.outcome}${end?.fault ? `: ${end.fault.message}` : ''} (see controller runs show ${run})`;
 }
 
-/** Waits for a plan. @throws ControllerError if it has failed */
+export class FailedPlan extends ControllerError {
+  readonly plan: FinishedRun;
+
+  constructor(plan: FinishedRun) {
+    super('no_plan', failureOf(plan) ?? '');
+    this.plan = plan;
+  }
+}
+
+/** Waits for a plan. @throws FailedPlan if it has failed */
 export async function usablePlan(deps: WorkflowDeps, run: RunId, signal: AbortSignal): Promise<FinishedRun> {
   const plan = await finished(deps, run, signal);
-  if (plan.finished?.outcome === 'failed') throw new ControllerError('no_plan', failureOf(plan) ?? '');
+  if (plan.finished?.outcome === 'failed') throw new FailedPlan(plan);
   return plan;
 }
 

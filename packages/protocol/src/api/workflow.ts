@@ -115,6 +115,8 @@ export const Rotation = z.strictObject({
   error: z.string().optional(),
   /** The secret keeps its old value. */
   aborted: z.boolean().optional(),
+  /** A login is revoked even if it still has sessions. */
+  force: z.boolean().optional(),
   /** The run that occupies one of its sites. */
   waitingFor: RunId.optional(),
   /** A hash of the parameters of each `SITE/USE` that accepts the secret. */
@@ -143,8 +145,21 @@ export const workflowRoutes = {
   'schedules.set': answers('admin', ScheduleSettings, Schedule),
   'schedules.remove': answers('admin', named, empty),
   'schedules.list': answers('view', empty, z.array(Schedule)),
+  /** Lists the uses that a rotation would change, as `SITE/USE`, for one secret or for all that a host has received. */
+  'rotations.preview': answers(
+    'admin',
+    z.strictObject({ of: z.union([z.strictObject({ name: SecretName }), z.strictObject({ host: HostName })]) }),
+    z.array(
+      z.strictObject({
+        name: SecretName,
+        servers: z.array(z.string()),
+        clients: z.array(z.string()),
+        refusal: z.string().optional(),
+      }),
+    ),
+  ),
   /** Starts a rotation, or resumes one that has stopped. */
-  'rotations.start': answers('admin', z.strictObject({ name: SecretName }), empty),
+  'rotations.start': answers('admin', z.strictObject({ name: SecretName, force: z.boolean().optional() }), empty),
   /** Takes back a stopped rotation whose clients still use the old value. */
   'rotations.abort': answers('admin', z.strictObject({ name: SecretName }), empty),
   /** Revokes a host, and starts a rotation for each secret that it has received. */

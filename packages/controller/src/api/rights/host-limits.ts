@@ -162,6 +162,7 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   'schedules.set': fleetWide,
   'schedules.remove': fleetWide,
   'schedules.list': fleetWide,
+  'rotations.preview': fleetWide,
   'rotations.start': fleetWide,
   'rotations.abort': fleetWide,
   'rotations.seenBy': fleetWide,

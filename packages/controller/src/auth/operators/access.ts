@@ -29,7 +29,13 @@ const UNPLANNED: ReadonlySet<string> = new Set([
 export const APPROVING: ReadonlySet<string> = new Set(['approvals.approve', 'approvals.refuse']);
 
 /** With these methods, an admin could lift their own limits on secrets and certificate names. */
-const GRANTING: ReadonlySet<string> = new Set(['tokens.create', 'tokens.update', 'rotations.list', ...DELEGATING]);
+const GRANTING: ReadonlySet<string> = new Set([
+  'tokens.create',
+  'tokens.update',
+  'rotations.list',
+  'rotations.preview',
+  ...DELEGATING,
+]);
 
 function allowsMethod(grant: Grant, verb: string): boolean {
   if (APPROVING.has(verb) && grant.approve === true) return true;

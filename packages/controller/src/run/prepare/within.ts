@@ -18,7 +18,7 @@ import { makePlan, type PlanMade } from './make-plan.ts';
 import { type ApplyOrigin, hostsOf } from './start.ts';
 
 /** The limits on the operator who starts a run. */
-export type Limits = Pick<Caller, 'approvedBy' | 'reach' | 'needsApproval' | 'scopes' | 'repeats'>;
+export type Limits = Pick<Caller, 'approvedBy' | 'reach' | 'needsApproval' | 'scopes' | 'repeats' | 'checksRotation'>;
 
 /**
  * Prepares a plan within an operator's limits.
@@ -28,9 +28,12 @@ export async function makePlanWithin(
   planning: PlanDeps,
   input: Input<'runs.start'>,
   operator: string,
-  { reach, scopes }: Limits,
+  { reach, scopes, checksRotation }: Limits,
 ): Promise<PlanMade> {
-  const scoped = withoutPrivateFiles(withScopes(withinHosts(planning, operator, reach?.where), scopes), scopes);
+  const scoped = withoutPrivateFiles(
+    withScopes(withinHosts({ ...planning, checksRotation }, operator, reach?.where), scopes),
+    scopes,
+  );
   const hasSite = ['converge', 'destroy', 'recipe'].includes(input.intent.is);
   const request = hasSite ? { ...input, bundle: await withEnrolledHosts(scoped, input.bundle) } : input;
   if (reach !== undefined) await checkRequestInScope(scoped, request, reach);

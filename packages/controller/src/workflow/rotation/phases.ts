@@ -7,7 +7,16 @@ import { rotations } from '../../store/records.ts';
 import { planAgain } from '../applied-version.ts';
 import type { WorkflowDeps } from '../deps.ts';
 import { applyRequest, failureOf, finished, whenNotBusy } from '../runs.ts';
-import { cannotRotate, checkTargets, holdersOf, refuseHalfApplied, type Target, targetsOf } from './targets.ts';
+import { checkServers } from './check-servers.ts';
+import {
+  cannotRotate,
+  checkTargets,
+  holdersOf,
+  refuseExternal,
+  refuseHalfApplied,
+  type Target,
+  targetsOf,
+} from './targets.ts';
 import { awaitHolders, settledTargets } from './waiting.ts';
 
 const MIN_LENGTH = 32;
@@ -50,11 +59,16 @@ const applyEverywhere: Phase = (deps, rotation, signal) =>
     }
   });
 
+/** A client may have the new files without having read them. Only its server can tell. */
+const checkSessions: Phase = async (deps, rotation, signal) => {
+  if (rotation.aborted || rotation.force) return;
+  await checkServers(deps, rotation, await settledTargets(deps, rotation.name, signal), signal);
+};
+
 const prepare: Phase = async (deps, rotation, signal) => {
   const { secrets } = deps;
   const { name } = rotation;
-  if (deps.externalSecrets?.has(name))
-    throw cannotRotate(`${name} comes from an external store. Change it there, and apply`);
+  refuseExternal(deps, name);
   const targets = await settledTargets(deps, name, signal);
   checkTargets(name, targets);
   await refuseHalfApplied(deps, name);
@@ -74,6 +88,7 @@ const prepare: Phase = async (deps, rotation, signal) => {
     if (pending !== undefined)
       throw cannotRotate(`${pending.instance} is not up to date (see plan ${plan.run}). Apply the site first`);
   }
+  await checkServers(deps, rotation, targets, signal);
   const declared = targets.flatMap(({ document }) => document.secrets.filter((secret) => secret.name === name));
   const length = Math.max(...declared.flatMap(({ generate = MIN_LENGTH, minLength = 0 }) => [generate, minLength]));
   await secrets.set(companionOf(name, 'old'), secrets.current(name).value);
@@ -105,10 +120,12 @@ export const PHASES: Readonly<Record<Exclude<Rotation['phase'], 'done'>, Phase>>
       );
       if (behind !== undefined) throw cannotRotate(`${behind.instance} still has the old value`);
     }
+    await checkSessions(deps, rotation, signal);
     await commit(deps.database, ...moveTo(rotation, 'revoke'));
   },
   async revoke(deps, rotation, signal) {
     await applyEverywhere(deps, rotation, signal);
+    await checkSessions(deps, rotation, signal);
     await commit(deps.database, ...moveTo(rotation, 'clean-up'));
   },
   async 'clean-up'(deps, rotation, signal) {

@@ -1,4 +1,4 @@
-import type { HostName, Rotation, SecretName } from '@rolecall/protocol';
+import type { HostName, Output, Rotation, SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { rotatedSecretOf } from '@rolecall/protocol/rotation';
 import type { Handlers } from '../../contract/handler.ts';
@@ -14,7 +14,7 @@ import type { WorkflowDeps } from '../deps.ts';
 import { errorText, openApplies } from '../runs.ts';
 import type { RetryIfTransient } from '../tasks.ts';
 import { PHASES } from './phases.ts';
-import { cannotRotate } from './targets.ts';
+import { cannotRotate, checkTargets, refuseExternal, targetsOf } from './targets.ts';
 import { SiteOccupied } from './waiting.ts';
 
 const DELIVERIES = 'secret-deliveries';
@@ -26,6 +26,11 @@ export async function beginRecordingDeliveries({ database }: Pick<WorkflowDeps, 
     database,
     positions.put({ name: DELIVERIES, at: (await currentSecrets(database)).length > 0 ? Date.now() : 0 }),
   );
+}
+
+function requireHost({ database }: WorkflowDeps, host: HostName): void {
+  if (findHost(database, host) === undefined)
+    throw new ControllerError('unknown_host', `No host is named ${host}. List them with: controller hosts`);
 }
 
 async function secretsSeenBy(deps: WorkflowDeps, host: HostName): Promise<SecretName[]> {
@@ -53,22 +58,52 @@ async function resumeOrRequest(
   { database }: WorkflowDeps,
   name: SecretName,
   operator: string,
-  isExposed: boolean,
+  { isExposed, force }: { readonly isExposed: boolean; readonly force: boolean },
 ): Promise<readonly StoreWrite[]> {
-  const current = await rotations.update(database, name, (rotation) => [{ ...rotation, error: undefined }]);
+  const current = await rotations.update(database, name, (rotation) => [
+    { ...rotation, error: undefined, ...(force && { force }) },
+  ]);
   // A lost host may already know the new value of a rotation that is under way.
   const isCovered = current !== undefined && current.phase !== 'done' && (!isExposed || current.phase === 'prepare');
-  const entry = recordDeed({ operator, verb: 'secrets.rotate', subject: `${name} (requested)` });
-  return isCovered ? [entry] : [entry, rotationRequests.put({ name, operator, phase: 'prepare', servers: {} })];
+  const entry = recordDeed({
+    operator,
+    verb: 'secrets.rotate',
+    subject: `${name} (${force ? 'forced' : 'requested'})`,
+  });
+  return isCovered ? [entry] : [entry, rotationRequests.put({ name, operator, phase: 'prepare', servers: {}, force })];
+}
+
+async function preview(deps: WorkflowDeps, name: SecretName): Promise<Output<'rotations.preview'>[number]> {
+  try {
+    refuseExternal(deps, name);
+    const targets = await targetsOf(deps, name);
+    checkTargets(name, targets);
+    return {
+      name,
+      servers: targets.flatMap(({ document, servers }) => servers.map(({ use }) => `${document.name}/${use}`)),
+      clients: targets.flatMap(({ document, clients }) => clients.map((use) => `${document.name}/${use}`)),
+    };
+  } catch (error) {
+    // One broken site must not keep an operator from revoking a lost host.
+    return { name, servers: [], clients: [], refusal: errorText(error) };
+  }
 }
 
 export const rotationHandlers = (
   deps: WorkflowDeps,
-): Handlers<'rotations.start' | 'rotations.abort' | 'rotations.seenBy' | 'rotations.list'> => ({
+): Handlers<'rotations.preview' | 'rotations.start' | 'rotations.abort' | 'rotations.seenBy' | 'rotations.list'> => ({
   'rotations.list': () => listRotations(deps),
-  'rotations.start': async ({ name }, { operator }) => {
+  'rotations.preview': async ({ of }) => {
+    if ('host' in of) requireHost(deps, of.host);
+    else deps.secrets.current(of.name);
+    const previews = [];
+    for (const name of 'host' in of ? await secretsSeenBy(deps, of.host) : [of.name])
+      previews.push(await preview(deps, name));
+    return previews;
+  },
+  'rotations.start': async ({ name, force = false }, { operator }) => {
     deps.secrets.current(name);
-    await commit(deps.database, ...(await resumeOrRequest(deps, name, operator, false)));
+    await commit(deps.database, ...(await resumeOrRequest(deps, name, operator, { isExposed: false, force })));
     return {};
   },
   'rotations.abort': async ({ name }, { operator }) => {
@@ -88,12 +123,13 @@ export const rotationHandlers = (
   },
   'rotations.seenBy': async ({ host }, caller) => {
     const { database, verbs } = deps;
-    if (findHost(database, host) === undefined)
-      throw new ControllerError('unknown_host', `No host is named ${host}. List them with: controller hosts`);
+    requireHost(deps, host);
     await verbs['hosts.revoke']({ host }, caller);
     const names = await secretsSeenBy(deps, host);
     const writes: StoreWrite[] = [];
-    for (const name of names) writes.push(...(await resumeOrRequest(deps, name, caller.operator, true)));
+    // The lost host's own sessions must not keep a leaked password valid.
+    for (const name of names)
+      writes.push(...(await resumeOrRequest(deps, name, caller.operator, { isExposed: true, force: true })));
     await commit(database, ...writes);
     return { names, recordedSince: (await positions.get(database, DELIVERIES))?.at || null };
   },

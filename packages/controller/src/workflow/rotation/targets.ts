@@ -3,6 +3,7 @@ import {
   type Json,
   OutputReference,
   partsOfInstance,
+  type RoleDocument,
   type SecretName,
   type SiteDocument,
   secretMarker,
@@ -62,6 +63,14 @@ export async function refuseHalfApplied(deps: WorkflowDeps, name: SecretName): P
 
 const roleOf = ({ roles }: SiteDocument, { role }: UseDocument) => roles.find(({ name }) => name === role);
 
+export const rotationOfUse = (site: SiteDocument, use: UseDocument): RoleDocument['rotation'] =>
+  roleOf(site, use)?.rotation;
+
+export function refuseExternal({ externalSecrets }: WorkflowDeps, name: SecretName): void {
+  if (externalSecrets?.has(name))
+    throw cannotRotate(`${name} comes from an external store. Change it there, and apply`);
+}
+
 function usesOutput(value: Json, use: UseName, output: string | undefined): boolean {
   if (typeof value !== 'object' || value === null || output === undefined) return false;
   const reference = OutputReference.safeParse(value).data?.$output;
@@ -70,7 +79,7 @@ function usesOutput(value: Json, use: UseName, output: string | undefined): bool
 }
 
 const usesLoginOf = (site: SiteDocument, client: UseDocument | undefined, server: UseDocument): boolean =>
-  usesOutput(client?.params ?? null, server.use, roleOf(site, server)?.rotation?.loginOutput);
+  usesOutput(client?.params ?? null, server.use, rotationOfUse(site, server)?.loginOutput);
 
 /** Finds everything that has the secret, in all sites. Sites with servers come first. */
 export async function targetsOf(deps: WorkflowDeps, name: SecretName): Promise<readonly Target[]> {
@@ -118,7 +127,7 @@ export function checkTargets(name: SecretName, targets: readonly Target[]): void
   for (const target of targets) refuseOtherPurposes(name, target);
   for (const { document, servers } of targets) {
     for (const server of servers) {
-      const output = roleOf(document, server)?.rotation?.loginOutput;
+      const output = rotationOfUse(document, server)?.loginOutput;
       if (output === undefined) continue;
       const [fixed] = targets.flatMap((target) =>
         target.clients.filter(
