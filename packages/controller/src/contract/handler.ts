@@ -1,5 +1,4 @@
-import type { Access, Api, Input, Output, RunId, RunScope, Verb } from '@rolecall/protocol';
-import type { Reach } from '../query/reach.ts';
+import type { Access, Api, Input, Output, RunId, Verb } from '@rolecall/protocol';
 
 /** The identity and permissions of an API caller, and the call's abort signal. */
 export interface Caller {
@@ -12,6 +11,8 @@ export interface Caller {
   readonly repeats?: RunId | undefined;
   /** For a plan that only changes parameters: the apply that uploaded the code. */
   readonly codeFrom?: RunId | undefined;
+  /** Adds the servers' checks for this secret's rotation to a plan. */
+  readonly checksRotation?: string | undefined;
   /** The only hosts that this call may read or change. Omitted if unrestricted. */
   readonly reach?: Reach | undefined;
   /** The hosts whose facts the operator may see, by any grant. Omitted for all hosts. */
