@@ -1,14 +1,17 @@
 import type { FollowedHosts, Input, Output, RunId, Verb } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { driftOnHosts } from '@rolecall/protocol/drift-summary';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { filterAsync, flatMapAsync } from '../../async-arrays.ts';
 import { checkLabelsInScope } from '../../auth/operators/labels.ts';
 import { reachOf } from '../../auth/operators/reach.ts';
-import { checkRun, hostsOfSite, type Limited, seesRun } from '../../auth/operators/visibility.ts';
+import { checkRun, hostsOfSite, type Limited, seesRun, siteSeenBy } from '../../auth/operators/visibility.ts';
 import type { Handler } from '../../contract/handler.ts';
+import { targetsOf } from '../../run/drift/targets.ts';
 import { findHost } from '../../store/hosts.ts';
 import { nextTurn, TURN_MS } from '../../time-slicing.ts';
-import { checkNotForeignBackup } from './artifact-limits.ts';
-import { onPlan, onRun } from './record-limits.ts';
+import { checkNotForeignBackup, visibleArtifactList, visibleArtifacts } from './artifact-limits.ts';
+import { onPlan, onRun, onShell } from './record-limits.ts';
 
 type Answer<V extends Verb> = ReturnType<Handler<V>>;
 
