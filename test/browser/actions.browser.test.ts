@@ -93,6 +93,7 @@ test('shows the version of each group of hosts, and rolls back', async () => {
 });
 
 test('an operator who needs approval can only request it', async () => {
+  await finished(fleet, await deploy(fleet, '4.9'));
   const page = await open('/sites/shop/deploy', await tokenFor('junior', '--needs-approval'));
   await planInForm(page, '5.0');
   await page.getByRole('button', { name: 'Request approval' }).waitFor();

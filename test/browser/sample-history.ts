@@ -1,6 +1,7 @@
 import { commit } from '../../packages/controller/src/store/commit.ts';
 import { defineStatement } from '../../packages/controller/src/store/statements.ts';
 import type { Transaction } from '../../packages/controller/src/store/transaction.ts';
+import { until } from '../fleet/harness/fleet.ts';
 import type { LiveFleet } from './live-fleet.ts';
 import { call, deploy, failOn, finished, planVersion, succeed } from './sample-fleet.ts';
 
@@ -54,6 +55,10 @@ export async function samplePages(fleet: LiveFleet): Promise<Readonly<Record<str
   fleet.host('api-1').agent.alter('file:/etc/api.conf');
   await finished(fleet, (await call(fleet, 'sites.check', { site: 'shop' })).run);
   const running = await deploy(fleet, '9.1', { limit: 'web-1,web-3,web-4', rollout: { manualGate: true } });
+  await until(
+    'the canary has changed',
+    async () => (await call(fleet, 'runs.summary', { run: running })).results.length > 0,
+  );
   const plan = await planVersion(fleet, '9.2', { limit: 'web-3,web-4' });
   fleet.host('worker-1').cut();
   const lists = ['changes', 'runs', 'hosts', 'sites', 'vulnerabilities', 'runbooks', 'schedules', 'terminal', 'admin'];
@@ -67,7 +72,7 @@ export async function samplePages(fleet: LiveFleet): Promise<Readonly<Record<str
     ),
     host: '/hosts/api-1',
     site: '/sites/shop',
-    deploy: '/sites/shop/deploy',
+    deploy: `/sites/shop/deploy?from=${running}`,
     plan: `/plans/${plan.run}`,
     run: `/runs/${running}`,
     'failed-run': `/runs/${failed}`,

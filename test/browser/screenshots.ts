@@ -58,7 +58,7 @@ const [fleet, browser] = await Promise.all([
   openSampleFleet({ web: 28, api: 17, worker: 12, db: 6, cache: 3, spare: 2 }),
   launch(),
 ]);
-await addHistory(fleet);
+if (selected.length === 0 || selected.includes('dashboard')) await addHistory(fleet);
 const pages = await samplePages(fleet);
 mkdirSync(OUTPUT_DIR, { recursive: true });
 const { page } = await signedIn(browser, fleet.live);

@@ -1,4 +1,5 @@
-import type { Access, Api, Input, Output, RunId, Verb } from '@rolecall/protocol';
+import type { Access, Api, Input, Output, RunId, RunScope, Verb } from '@rolecall/protocol';
+import type { Reach } from '../query/reach.ts';
 
 /** The identity and permissions of an API caller, and the call's abort signal. */
 export interface Caller {

@@ -74,7 +74,7 @@ function InstanceRow({ row, view, waits, now, linkTo }: Props & { readonly row: 
       <td>
         <StatusLabel word={word} />
       </td>
-      <td>
+      <td class="instance-names">
         {instances.length === 1 ? (
           <a data-row href={linkTo(first)}>
             {names}
@@ -84,7 +84,7 @@ function InstanceRow({ row, view, waits, now, linkTo }: Props & { readonly row: 
         )}
       </td>
       <td>{word === 'waiting' ? <Sentence pieces={chainOf(view, first, waits, now)} linkTo={linkTo} /> : about}</td>
-      <td class="quiet">
+      <td class="quiet nowrap">
         {since !== undefined && view.created?.mode === 'apply' && durationOf(Math.max(0, now - since))}
       </td>
     </tr>

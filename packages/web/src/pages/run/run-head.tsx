@@ -6,6 +6,7 @@ import { Ago } from '../../parts/ago.tsx';
 import { ErrorBox } from '../../parts/error-box.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
 import { durationOf } from '../../parts/time.ts';
+import { commitText } from '../sites/versions-part.tsx';
 import { Controls } from './controls.tsx';
 import { FollowUp } from './follow-up.tsx';
 import { resumeCommandOf } from './intent-text.ts';
@@ -101,8 +102,7 @@ export function Scope({ created }: { readonly created: RunEventOf<'created'> }) 
       </Fact>
       {git && (
         <Fact name="Commit">
-          {git.commit.slice(0, 12)} by {printable(git.author)}
-          {git.dirty && ', with uncommitted changes'}
+          <code title={`by ${printable(git.author)}`}>{commitText(git)}</code>
         </Fact>
       )}
       {limit !== null && <Fact name="Limited to">{limit}</Fact>}

@@ -1,6 +1,5 @@
 import type { DeployedVersion } from '@rolecall/protocol';
 import { FAILURE_ACTIONS } from '@rolecall/protocol/rollout-choices';
-import { useState } from 'preact/hooks';
 import { useRoute } from 'preact-iso/router';
 import { link } from '../../link/link.ts';
 import { useApiQuery } from '../../link/use.ts';
@@ -11,6 +10,7 @@ import { parametersIn, rolloutIn, type Values } from '../../parts/form/values.ts
 import { Known } from '../../parts/known.tsx';
 import { useOpenPlan } from '../../parts/open-plan.ts';
 import { Page } from '../../parts/page.tsx';
+import { useSearchParam } from '../../shell/search-param.ts';
 import { commitText, VersionsPart } from './versions-part.tsx';
 
 type Origin = NonNullable<DeployedVersion['origin']>;
@@ -40,7 +40,7 @@ export default function DeployPage() {
 }
 
 function NewVersion({ origins }: { readonly origins: readonly Origin[] }) {
-  const [selected, select] = useState('');
+  const [selected, select] = useSearchParam('from');
   // The newest version may have been a trial on a few hosts, so it is not a safe default.
   const origin = origins.length === 1 ? origins[0] : origins.find(({ run }) => run === selected);
   if (origins.length === 0)

@@ -3,6 +3,8 @@ import { Ago } from '../../parts/ago.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
 import { hostsOf, outcomeOf } from './labels.ts';
 
+const MAX_LINKS = 4;
+
 /** One-line summary of a run: outcome, time and operator. */
 export function RunSummaryLine({ run }: { readonly run: RunRow | null }) {
   if (run === null) return <span class="quiet">never</span>;
@@ -20,7 +22,7 @@ export function RunSummaryLine({ run }: { readonly run: RunRow | null }) {
 
 /** Renders a few hosts as links, or many in compact form. */
 export function Hosts({ hosts: { count, names, text } }: { readonly hosts: HostSummary }) {
-  if (count > names.length)
+  if (count > MAX_LINKS)
     return (
       <span title={text}>
         {hostsOf(count)}: <span class="mono">{text}</span>
