@@ -17,7 +17,11 @@ test('every error links to a page and heading of the manual', () => {
 
 test('every linked code is listed once, and occurs in the source', () => {
   const source = projectFiles()
-    .filter((file) => /^packages\/(agent|cli|controller|resources)\/src\/[^.]+\.ts$/.test(file))
+    .filter(
+      (file) =>
+        /^packages\/(agent|cli|controller|protocol|resources)\/src\/[^.]+\.ts$/.test(file) &&
+        file !== 'packages/protocol/src/manual.ts',
+    )
     .map((file) => readFileSync(join(ROOT, file), 'utf8'))
     .join('\n');
   expect([...new Set(codes)].filter((code) => source.includes(`'${code}'`))).toEqual(codes);

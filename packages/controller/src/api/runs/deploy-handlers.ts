@@ -21,7 +21,7 @@ async function versionOf(database: Database, run: RunId): Promise<SiteVersion> {
   throw new ControllerError('no_run', `Run ${run} is not an apply of a site`);
 }
 
-/** The code keeps the limits of the operator who uploaded it, but not of those who have only changed its parameters. */
+/** The code keeps the limits of the operator who uploaded it. Changing a parameter adds none. */
 const uploadOf = async (database: Database, version: SiteVersion): Promise<SiteVersion> =>
   (version.codeFrom && (await createdOf(database, version.codeFrom))) ?? version;
 

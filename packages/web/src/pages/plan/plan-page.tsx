@@ -52,7 +52,7 @@ function Review({ created }: { readonly created: Created }) {
   );
 }
 
-/** Applies exactly the plan on the page. Somebody else's plan goes through an approval instead. */
+/** Applies exactly the plan on the page. Another operator's plan goes through an approval instead. */
 function Apply({ created, page: { digest, hosts } }: { readonly created: Created; readonly page: Plan }) {
   const { run: plan, intent, bundle, limit, resumes, operator, review } = created;
   const isRunbook = runbookOf(created) !== undefined;

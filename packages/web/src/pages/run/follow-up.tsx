@@ -15,7 +15,7 @@ interface Props {
   readonly finished: RunEventOf<'finished'>;
 }
 
-/** Shows what came of a finished apply, and offers to retry it or roll it back. Both start with a plan. */
+/** Shows the consequences of a finished apply, and offers to retry it or roll it back. Both start with a plan. */
 export function FollowUp({ created, finished: { outcome, rollback } }: Props) {
   const { run, intent, bundle, skips, site } = created;
   const [act, openPlan] = [useApiAction(), useOpenPlan()];

@@ -71,7 +71,7 @@ export function Windows() {
         <p>
           This also affects runs in progress.{' '}
           {is === 'freeze'
-            ? 'Those that are only waiting for it continue.'
+            ? 'Runs that are only waiting for it continue.'
             : 'They then follow the remaining windows, if there are any.'}
         </p>
       </DialogButton>
@@ -95,7 +95,7 @@ export function Windows() {
         )}
       </Known>
       <p class="quiet">
-        Those that a site declares in its code also apply. They are listed on <a href="/sites">its page</a>.
+        A site can declare more in its code. They are listed on <a href="/sites">its page</a>.
       </p>
     </Card>
   );

@@ -26,7 +26,8 @@ export const VersionsPart = ({ versions, more, partial }: Output<'site.versions'
   <>
     {partial.map(({ run, hosts }) => (
       <p key={run} class="notice">
-        Run <a href={`/runs/${run}`}>{run}</a> has begun to change <Hosts hosts={hosts} />, and has not succeeded there.
+        Run <a href={`/runs/${run}`}>{run}</a> has started to change <Hosts hosts={hosts} />, and has not succeeded
+        there.
       </p>
     ))}
     <Table

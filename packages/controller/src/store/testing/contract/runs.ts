@@ -15,6 +15,7 @@ import { advanceTermAfterRestore, isSuccessorTerm, nextLease, recordHostTerm, re
 import { dropRun } from '../../pruning.ts';
 import { eventTextsAfter, nodesOfRun, runSummariesAfter, succeededInRun } from '../../references.ts';
 import { copyEvents, createdOf, eventsOf, finishOf } from '../../run-events.ts';
+import { backupRuns, controlEvents, countChangesByRun, countEvents, instanceResults } from '../../run-summaries.ts';
 import {
   appliesSince,
   applyOf,
@@ -94,6 +95,19 @@ export function runsContract(): void {
     expect(await endOf(database, r1, webB)).toEqual(failure);
   });
 
+  test('summarises runs', async () => {
+    const fault = { code: 'not_up', message: 'no "response"' };
+    await write(
+      created(r3, { intent: { is: 'recipe', recipe: 'backup' } }),
+      events(r1, { event: 'ended', instance: webB, outcome: 'failed', fault }),
+      finished(r1),
+    );
+    expect(await instanceResults(database, r1, 'ended')).toEqual([{ instance: webB, outcome: 'failed', ...fault }]);
+    expect(await controlEvents(database, r1)).toMatchObject([{ seq: 1 }, { seq: await countEvents(database, r1) }]);
+    expect(await backupRuns(database)).toMatchObject([{ row: { run: r3 } }]);
+    expect(await listRuns(database, 9, { since: 0, until: 1 })).toEqual([]);
+  });
+
   test('filters and paginates runs', async () => {
     const ids = async (rows: Promise<readonly { run: string }[]>) => (await rows).map(({ run }) => run).join(' ');
     await write(
@@ -171,6 +185,7 @@ export function runsContract(): void {
     expect(await hostsOfChange(database, 1, { most: 1, hosts: manyHosts })).toMatchObject([
       { instance: webB, durationMs: 0.5 },
     ]);
+    expect(await countChangesByRun(database, [r1, r3])).toEqual(new Map([[r1, 1]]));
     expect(await write(dropRun(r1))).toEqual([1]);
     expect(await appliedChangeRow(database, 3)).toMatchObject({ of: use, change: { key: ODD_TEXT } });
     expect(await changesOn(database, a, ALL_TIME)).toMatchObject([
