@@ -1,3 +1,4 @@
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findingsOn, reproduce, SLOW } from './discover/checks.ts';
 import { LASTING, OTHERS } from './discover/manual-changes.ts';
@@ -7,7 +8,7 @@ import { type Fleet, out, startFleet, until } from './harness/fleet.ts';
 const site = join(import.meta.dirname, 'sites/exclusive.ts');
 let fleet: Fleet;
 beforeAll(async () => {
-  fleet = await startFleet({ hosts: ['manual', 'copy'], cachedPackages: ['tree', 'cron'] });
+  fleet = await startFleet({ hosts: ['manual', 'copy'], cachedPackages: ['tree', 'cron', 'acl'] });
 }, 900_000);
 afterAll(() => fleet?.remove(), 120_000);
 
@@ -60,4 +61,26 @@ test('a scheduled apply does not remove an unmanaged file', async () => {
     (await fleet.cli(['schedules', '--json'])).stdout.includes('would remove unmanaged files'),
   );
   expect(await sh('manual', 'ls /etc/sudoers.d')).toContain('late');
+});
+
+test.each([
+  ['apt-get install -y acl; setfacl -m u:nobody:r /etc/sudoers.d/late', '/etc/sudoers.d/late has an ACL'],
+  ['mkdir /etc/sudoers.d/m; mount -t tmpfs none /etc/sudoers.d/m; touch /etc/sudoers.d/m/data', 'm is a mount point'],
+])('removes nothing after: %s', async (script, reason) => {
+  await sh('manual', script);
+  const { stdout, stderr } = await fleet.cli(['apply', site, '-y'], SLOW);
+  expect(stdout + stderr).toContain(reason);
+  expect(await sh('manual', 'ls /etc/sudoers.d')).toContain('late');
+});
+
+test('a generated site does not turn an expiring account into a permanent one', async () => {
+  await sh('copy', 'useradd -e 2020-01-01 former; useradd -e 2099-01-01 temporary');
+  const directory = join(fleet.controller.data, 'accounts');
+  const { stdout, stderr } = await fleet.cli(['discover', 'copy', '--write', directory], SLOW);
+  const code = globSync(`${directory}/**/*.ts`)
+    .map((file) => readFileSync(file, 'utf8'))
+    .join();
+  expect(code).toMatch(/user\('former', [^)]*locked: true/);
+  expect(code).not.toContain("user('temporary'");
+  expect(stdout + stderr).toMatch(/warning.*user temporary/);
 });

@@ -34,11 +34,23 @@ function packagedNames(): ReadonlySet<string> {
   return names;
 }
 
+/** Returns the expiry of each account that has one, in milliseconds since the epoch. */
+const expiries = (): ReadonlyMap<string | undefined, number> =>
+  new Map(
+    recordsOf('/etc/shadow').flatMap((fields) =>
+      /^\d{1,7}$/.test(fields[7] ?? '') ? [[fields[0], Number(fields[7]) * 86_400_000]] : [],
+    ),
+  );
+
+const expiryText = (at: number | undefined): string =>
+  at === undefined ? '' : at <= Date.now() ? ', expired' : `, expires on ${new Date(at).toISOString().slice(0, 10)}`;
+
 /** Finds users, groups and memberships. */
 export function findAccounts(scan: Scan): void {
   const packaged = packagedNames();
   const [users, groups, groupNames] = [recordsOf('/etc/passwd'), recordsOf('/etc/group'), namesById('/etc/group')];
   const passwords = new Map(recordsOf('/etc/shadow').map(([name, hash]) => [name, hash]));
+  const expiry = expiries();
   const isPackaged = (name: string, id: number): boolean =>
     isSystemId(id) && packaged.has(name) && (id > 0 || name === 'root');
   // System IDs depend on the order of installation, so they are left to the host.
@@ -76,6 +88,8 @@ export function findAccounts(scan: Scan): void {
     const params = {
       ...(isSystemId(uid) && uid > 0 ? { system: true } : { uid }),
       ...{ group, groups: memberOf, home, shell },
+      // A site cannot declare an expiry date, and a copy without it would stay usable.
+      ...(expiry.has(name) && { locked: true }),
       ...(comment && { comment }),
       ...(password.length > 2 && { password }),
     };
@@ -86,8 +100,8 @@ export function findAccounts(scan: Scan): void {
     scan.findings.push({
       kind: 'user',
       name,
-      detail: `uid ${uid}, ${shell}, in ${[group, ...memberOf].join(', ')}`,
-      resources,
+      detail: `uid ${uid}, ${shell}, in ${[group, ...memberOf].join(', ')}${expiryText(expiry.get(name))}`,
+      resources: (expiry.get(name) ?? 0) > Date.now() ? undefined : resources,
     });
   }
 }
@@ -104,11 +118,13 @@ function keyResources(user: string, home: string, fingerprint: string): Discover
 }
 
 export function findKeys(scan: Scan, users: NonNullable<Details['users']>): void {
+  const expiry = expiries();
   for (const user of scan.known('users', users)) {
     for (const { fingerprint, type, comment } of scan.known('SSH keys', user.keys)) {
       const name = `${user.name}/${fingerprint}`;
       if (scan.find('authorizedKey', name)) continue;
-      const resources = keyResources(user.name, user.home, fingerprint);
+      const resources =
+        (expiry.get(user.name) ?? 0) > Date.now() ? undefined : keyResources(user.name, user.home, fingerprint);
       const options = resources?.[0]?.params.options;
       scan.findings.push({
         kind: 'key',

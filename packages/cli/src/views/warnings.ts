@@ -40,7 +40,8 @@ const MAX_PER_RESOURCE = 20;
 export const warningLines = (run: RunView, style: Style): readonly string[] =>
   [...Map.groupBy(warningsIn(run), ({ kind, key }) => `${kind} ${printable(key)}`)].flatMap(([resource, all]) => {
     const line = (text: string): string => `${style.yellow('warning')}: ${resource}: ${text}`;
-    const shown = all.slice(0, MAX_PER_RESOURCE).map(({ sentence, hosts }) => {
+    // Each of these warnings announces a removal.
+    const shown = (all[0]?.kind === 'exclusive' ? all : all.slice(0, MAX_PER_RESOURCE)).map(({ sentence, hosts }) => {
       return line(`${printable(sentence)} (${foldNames(hosts)})`);
     });
     const more = all.length - shown.length;

@@ -6,6 +6,7 @@ import type { Provider } from '../contract/provider.ts';
 import { capturePaths, MAX_KEPT_BYTES, restorePaths } from '../host/path-prior.ts';
 import { readEach } from '../host/read-each.ts';
 import { textOf } from '../host/regular-file.ts';
+import { parseMountinfo } from '../mount/bound-from.ts';
 import type { ExclusiveParams } from './resource.ts';
 
 /** The declared parameters, and two that the agent adds. */
@@ -71,6 +72,22 @@ async function packagedFiles(host: Host, params: Params, paths: readonly string[
 
 const listOf = (paths: readonly string[]): string => paths.map((path) => `${JSON.stringify(path)}\n`).join('');
 
+/** Restoring only the mode of a file with an ACL would give its group the rights of the ACL's mask. */
+async function refuseAcls(host: Host, params: Params, paths: readonly string[]): Promise<void> {
+  const { exitCode, stdout, stderr } = await host.query(['ls', '-ldbU', '--', ...paths]);
+  if (exitCode !== 0) throw refusal(params, `its permissions cannot be read: ${stderr.trim()}`);
+  const path = paths[stdout.split('\n').findIndex((line) => line[10] === '+')];
+  if (path !== undefined) throw refusal(params, `${path} has an ACL, which a rollback could not restore`);
+}
+
+async function refuseMounts(host: Host, params: Params, paths: readonly string[]): Promise<void> {
+  const mount = parseMountinfo((await textOf(host, '/proc/1/mountinfo')) ?? '').find(
+    (place) =>
+      place.path.startsWith(`${params.path}/`) && paths.some((path) => `${path}/`.startsWith(`${place.path}/`)),
+  );
+  if (mount !== undefined) throw refusal(params, `${mount.path} is a mount point`);
+}
+
 /** Returns the files to remove. Throws unless a plan can list all of them and a rollback can restore them. */
 async function removals(host: Host, params: Params): Promise<readonly string[]> {
   const files = await undeclaredFiles(host, params);
@@ -83,6 +100,9 @@ async function removals(host: Host, params: Params): Promise<readonly string[]> 
   const bytes = extra.reduce((sum, [, { size }]) => sum + size, 0);
   if (paths.length > MAX_REMOVALS || bytes > MAX_KEPT_BYTES || listOf(paths).length > MAX_LIST_LENGTH)
     throw refusal(params, `${paths.length} files with ${bytes} bytes are too much to quarantine`);
+  if (paths.length === 0) return [];
+  await refuseMounts(host, params, paths);
+  await refuseAcls(host, params, paths);
   return paths;
 }
 
@@ -136,7 +156,10 @@ export const exclusiveProvider: Provider<Params, State> = {
     const taken = Object.keys(current).find(
       (path) => current[path] && canonical(current[path]) !== canonical(paths[path]),
     );
-    return taken && `${taken} has been created again since its removal, and would be overwritten`;
+    return (
+      taken &&
+      `${taken} has been created again since its removal, and would be overwritten. Move it away, and roll back again`
+    );
   },
   restore: (host, _, { paths = {} }) => restorePaths(host, paths),
   gone: () => true,

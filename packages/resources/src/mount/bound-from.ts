@@ -10,7 +10,7 @@ interface Place {
 const unescapeOctal = (field: string): string =>
   field.replace(/\\([0-7]{3})/g, (_, octal: string) => String.fromCharCode(Number.parseInt(octal, 8)));
 
-const parseMountinfo = (mountinfo: string): readonly Place[] =>
+export const parseMountinfo = (mountinfo: string): readonly Place[] =>
   mountinfo.split('\n').flatMap((line) => {
     const [, , device, root, path] = line.split(' ');
     return device === undefined || root === undefined || path === undefined

@@ -19,7 +19,12 @@ beforeEach(async () => {
       '/etc/d/vendor': 'accepted',
       '/etc/d/extra': { content: 'by hand', mode: '0440' },
     },
-    commands: [{ argv: ['dpkg-query', '-S', '*/etc/d/*'], stdout: ['sudo: /etc/d/README'] }],
+    commands: [
+      { argv: ['dpkg-query', '-S', '*/etc/d/*'], stdout: ['sudo: /etc/d/README'] },
+      ...[['extra'], ['adopted', 'extra']].map((names) => ({
+        argv: ['ls', '-ldbU', '--', ...names.map((name) => `/etc/d/${name}`)],
+      })),
+    ],
   });
   site = await TestSite.start();
   const hostFor: AgentOptions['hostFor'] = (work) => ({
@@ -82,4 +87,18 @@ test('a rollback does not overwrite a file that has been created again', async (
   await apply('other', [file('/etc/d/extra')]);
   await apply('tidy', [], { undo: run, outcome: 'failed' });
   expect(Buffer.from(await host.readFile('/etc/d/extra')).toString()).toBe('declared');
+});
+
+test('keeps a file that is written after its snapshot', async () => {
+  const read = host.readFile.bind(host);
+  host.readFile = async (path, only) => {
+    const content = await read(path, only);
+    if (path === '/etc/d/extra')
+      await host.writeFile(path, { content: Buffer.from('newer'), owner: 'root', group: 'root', mode: 0o440 });
+    return content;
+  };
+  await apply('tidy', [declare('exclusive', '/etc/d', { path: '/etc/d', except: ['vendor', 'adopted'] })], {
+    outcome: 'failed',
+  });
+  expect(Buffer.from(await read('/etc/d/extra')).toString()).toBe('newer');
 });

@@ -13,6 +13,7 @@ import { absentAmong, readPersistent } from './absent.ts';
 import { beforeWrite, saveSteps } from './before-write.ts';
 import { bindWork, pastOf, type Task } from './bind-work.ts';
 import type { WorkDeps } from './deps.ts';
+import { withQuarantineCheck } from './quarantine-check.ts';
 import { recoverPhases } from './resume.ts';
 import { prepareStaging, recordPartialSideEffects, recordSideEffects } from './staging.ts';
 import { withGuards } from './with-guards.ts';
@@ -42,7 +43,10 @@ export async function runAssignment(work: ActiveWork, given: WorkDeps, isStopped
   const isWhole = stage === 'converge';
   const { hide, ...bound } = await bindWork(task, { past, leftovers, isWhole }, parts);
   const { onOutput, hostFor } = parts.binding;
-  const unscoped = { ...bound, host: hostFor({ id: assignment, hide, onOutput }) };
+  const checked = bound.resources.map((resource) =>
+    withQuarantineCheck(resource, partsOfAssignment(assignment), parts),
+  );
+  const unscoped = { resources: checked, host: hostFor({ id: assignment, hide, onOutput }) };
   const { resources, host, withResult } = withPackageScope(unscoped, work.message.packages, {
     isStaging: stage === 'stage',
     lists: parts.packageLists?.of(run),
