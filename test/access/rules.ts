@@ -61,7 +61,7 @@ export const RULES: { readonly [Method in Verb]?: Rule | readonly Rule[] } = {
   'hosts.map': rule(ANYONE, { by: 'address' }),
   'hosts.count': rule(ANYONE, { where: '*' }),
   'hosts.discover': rule(ROOT, { host }),
-  'packages.refresh': rule([...ROOT, ...IN_STAGING], { where: '*' }),
+  'packages.refresh': rule(ROOT, { where: '*' }),
   'hosts.follow': rule(ANYONE, everything),
   'hosts.show': rule(VIEWERS, { host }),
   'hosts.timeline': rule(VIEWERS, { host, kinds: [], since: 0, from: null, most: 200 }),

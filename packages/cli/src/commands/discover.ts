@@ -1,11 +1,11 @@
 import { join } from 'node:path';
-import { collect } from '@rolecall/controller/discovery';
+
 import { foldNames } from '@rolecall/protocol/fold-names';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
-import { generateSite } from '../discover/generate.ts';
+
 import { groupFindings, groupText, isUnexplained } from '../discover/group.ts';
-import { newSiteName, writeSite } from '../discover/write-site.ts';
+
 import { EXIT } from '../exit.ts';
 import { openClient } from '../open.ts';
 import { duration } from '../options/duration.ts';
@@ -35,6 +35,10 @@ export const define: Define = (command, context) => {
 
 async function discover(context: Context, where: string, options: Options): Promise<number> {
   const { stdout, stderr } = context;
+  // These load the schema library, which would slow down `--help`.
+  const { collect } = await import('@rolecall/controller/discovery');
+  const { generateSite } = await import('../discover/generate.ts');
+  const { newSiteName, writeSite } = await import('../discover/write-site.ts');
   const client = openClient(context);
   const target =
     options.write === undefined
