@@ -50,8 +50,8 @@ export interface RotatingLogin {
   /** An account with the same rights, which exists only during a rotation. */
   readonly temporary?: { readonly name: string; readonly password: Secret };
   /**
-   * What the role should `assert` about an account, in a plan that the rotation makes before it continues.
-   * - `available`: the rotation is about to create it, so it must not belong to anybody else.
+   * A condition on an account. The role should `assert` it in this plan, before the rotation continues.
+   * - `available`: the rotation is about to create it, so it must not be in use.
    * - `idle`: the rotation is about to revoke it, so it must have no sessions.
    */
   readonly check?: { readonly account: string; readonly is: 'available' | 'idle' } | undefined;

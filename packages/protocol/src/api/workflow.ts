@@ -145,7 +145,7 @@ export const workflowRoutes = {
   'schedules.set': answers('admin', ScheduleSettings, Schedule),
   'schedules.remove': answers('admin', named, empty),
   'schedules.list': answers('view', empty, z.array(Schedule)),
-  /** Lists the uses that a rotation would change, as `SITE/USE`, for one secret or for all that a host has received. */
+  /** Lists the uses that a rotation would change, as `SITE/USE`, for one secret or for a host's secrets. */
   'rotations.preview': answers(
     'admin',
     z.strictObject({ of: z.union([z.strictObject({ name: SecretName }), z.strictObject({ host: HostName })]) }),

@@ -187,7 +187,7 @@ async function restore(host: Host, params: FirewallParams, prior: Prior): Promis
   // Old rules can cut the host off too, because the controller or the host may have moved since.
   if (saved === undefined) await deleteTable(host, name);
   else await loadGuarded(host, params, saved);
-  // A firewall that was refused has no rules in firewalld. Those with its priority are somebody else's.
+  // A firewall that was refused has no rules in firewalld. Rules with its priority have another owner.
   if (saved !== undefined || (await host.stat(rulesPath(name))) !== undefined)
     await updateFirewalld(host, withIngressOf(saved ?? '', params));
   // Other drop-ins share the directory, so it is not in the snapshot. Snapshots of older agents omit the file too.
