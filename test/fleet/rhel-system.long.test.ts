@@ -73,14 +73,14 @@ longTest("ports are opened in a peer's own zone, but not in a block list", async
 longTest("an administrator's rule with the firewall's priority is not deleted", async () => {
   const rules = firewall('{ ports: [7001] }');
   await apply(rules);
-  const [prefix] = /^rule priority="\d+"/.exec(await sh('firewall-cmd --list-rich-rules')) ?? [];
+  const [prefix] = /^rule priority="\d+"/.exec(await sh('firewall-cmd --zone=public --list-rich-rules')) ?? [];
   const [other, similar] = [`${prefix} service name="http" accept`, `${prefix} port port="81" protocol="tcp" accept`];
   await sh(`firewall-cmd --add-rich-rule='${other}'`);
   await apply('');
   await sh(`firewall-cmd --add-rich-rule='${similar}'`);
   expect(await failureOf(fleet, 'apply', site.with(rules), '-y')).toContain('already uses its priority');
   await apply('');
-  expect((await sh('firewall-cmd --list-rich-rules')).split('\n').sort()).toEqual([similar, other]);
+  expect((await sh('firewall-cmd --zone=public --list-rich-rules')).split('\n').sort()).toEqual([similar, other]);
 });
 
 longTest('two firewalls with the same priority are refused', async () => {
