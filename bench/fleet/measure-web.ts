@@ -6,7 +6,7 @@ import { writeSite } from './write-site.ts';
 
 const RUNS = 3;
 
-/** Opens a page with an empty cache. Returns the seconds until each element has appeared, and the bytes downloaded. */
+/** Opens a page with an empty cache. Returns the milliseconds until each element has appeared, and the bytes downloaded. */
 async function load(
   browser: Browser,
   { controller }: Fleet,
@@ -21,7 +21,7 @@ async function load(
   const times: number[] = [];
   for (const selector of selectors) {
     await page.waitForFunction((wanted) => document.querySelector(wanted) !== null, selector);
-    times.push((performance.now() - started) / 1_000);
+    times.push(performance.now() - started);
   }
   const bytes = await page.evaluate(() =>
     performance

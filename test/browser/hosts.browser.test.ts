@@ -54,14 +54,14 @@ describe('a few hosts', () => {
     const { context, page } = await signedIn(browser, fleet.live);
     await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Hosts' }).click();
     await page.getByRole('link', { name: 'db-1', exact: true }).click();
+    const applied = page.getByRole('region', { name: 'Applied roles' });
+    await applied.getByRole('row', { name: /conf shop .* drifted since .* file \/etc\/app.conf/ }).waitFor();
     await page.getByRole('link', { name: 'Timeline' }).click();
     const timeline = page.getByRole('region', { name: 'Timeline' });
     await timeline.getByText('admin ran uptime -p').waitFor();
     await timeline.getByText('admin applied shop').waitFor();
     await timeline.getByText('file /etc/app.conf').waitFor();
     await timeline.getByText(/^Connected/).waitFor();
-    const applied = page.getByRole('region', { name: 'Applied roles' });
-    await applied.getByRole('row', { name: /conf shop .* drifted since .* file \/etc\/app.conf/ }).waitFor();
     fleet.host('db-1').cut();
     await timeline.getByText('Disconnected').waitFor();
     await fleet.host('db-1').link();

@@ -83,7 +83,7 @@ test('a colleague approves a specific plan from the home page', async () => {
   expect(await ann.getByRole('button', { name: /Approve/ }).count()).toBe(0);
 
   await bob.getByRole('link', { name: 'Approve a plan for app' }).click();
-  const plan = region(bob, 'Latest plan');
+  const plan = bob.getByRole('region', { name: 'Plan', exact: true });
   await plan.getByText('ann requested approval: the port moves tonight').waitFor();
   await plan.getByText('2 hosts change').waitFor();
   await plan.getByText('Stops or restarts: service app on db-[1-2] (2)').waitFor();
