@@ -84,7 +84,9 @@ test('shows the output of a failed step', async () => {
 test("shows a host's history and facts", async () => {
   await open('Hosts');
   await open('db-1');
+  await open('Timeline');
   await region('Timeline').getByText('file /etc/store.conf').first().waitFor();
+  await open('All facts');
   await region('Facts').getByText('Debian GNU/Linux').first().waitFor();
 });
 
