@@ -44,7 +44,7 @@ const aboutRecipe = RoleContext.extend({ wish: RecipeWish });
 /** A request from the controller to the site evaluator, sent as a line of JSON on its stdin. */
 export const EvaluatorCall = z.discriminatedUnion('call', [
   z.strictObject({ call: z.literal('site') }),
-  /** Describes the parameters of a runbook or, with null, those of the site. */
+  /** Describes a runbook's parameters, or the site's if `runbook` is null. */
   z.strictObject({ call: z.literal('form'), runbook: UseName.nullable() }),
   /** Validates parameters, with their outputs resolved, against the role's schema and applies its defaults. */
   z.strictObject({ call: z.literal('params'), use: UseName, params: JsonObject }),

@@ -25,7 +25,7 @@ const state = z.enum(VULNERABILITY_STATES);
 export const summaryRoutes = {
   /** Groups all hosts by a label or a fact. Groups beyond the 60 largest are merged. */
   'hosts.map': answers('view', z.strictObject({ by: z.string().max(256).nullable() }), z.array(HostGroup)),
-  /** Counts the hosts that match, and those that have not reported the necessary facts. */
+  /** Counts the hosts that match, and the hosts that have not reported the necessary facts. */
   'hosts.count': answers(
     'view',
     z.strictObject({ where: Expression }),

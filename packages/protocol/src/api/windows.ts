@@ -5,7 +5,7 @@ import { answers } from './route.ts';
 /** Null for all sites. */
 const site = z.string().min(1).max(63).nullable();
 
-/** A maintenance window or a freeze that is stored on the controller. It applies in addition to those that sites declare. */
+/** A maintenance window or a freeze that is stored on the controller. It applies in addition to each site's own calendar. */
 export const Period = z.discriminatedUnion('is', [
   MaintenanceWindow.safeExtend({ is: z.literal('window'), site }),
   Freeze.safeExtend({ is: z.literal('freeze'), site }),

@@ -20,7 +20,7 @@ interface RecipeUse {
 /** Finds the applied uses whose role has a certain recipe. */
 export class RecipeUses {
   readonly #planning: PlanDeps;
-  /** Opening an evaluator for every site on each call would evict those of running plans. */
+  /** Opening an evaluator for every site on each call would evict the evaluators of running plans. */
   readonly #cache = new Map<Sha256, RecipesByUse>();
 
   constructor(planning: PlanDeps) {

@@ -76,6 +76,15 @@ class Reader {
       .map((instance) => this.#instances.get(instance))
       .flatMap((planned) => (planned?.outcome === 'changed' ? planned.host : []));
     const away = instances.filter(({ outcome }) => outcome === 'unreachable');
+    const disturbed = [
+      ...[...this.#drained].map(([what, hosts]) => ({ how: 'drains' as const, what, hosts: summariseHosts(hosts) })),
+      ...changes.flatMap(({ disturbs: how, change: { kind, key }, hosts }) =>
+        how === undefined ? [] : [{ how, what: `${kind} ${key}`, hosts }],
+      ),
+    ];
+    const notes = [...this.#notes]
+      .slice(0, MAX_NOTES)
+      .map(([note, about]) => ({ about: about.every(isOnHost) ? textOf(about) : about.join(', '), note }));
     return {
       digest: this.#digest.end(),
       outcome: this.#finished?.outcome ?? 'failed',
@@ -84,15 +93,12 @@ class Reader {
       hosts: summariseHosts([...inGraphOrder, ...this.#changed]),
       all: new Set(instances.map(({ host }) => host)).size,
       away: summariseHosts(away.map(({ host }) => host)),
-      disturbed: [
-        ...[...this.#drained].map(([what, hosts]) => ({ how: 'drains' as const, what, hosts: summariseHosts(hosts) })),
-        ...changes.flatMap(({ disturbs: how, change: { kind, key }, hosts }) =>
-          how === undefined ? [] : [{ how, what: `${kind} ${key}`, hosts }],
-        ),
-      ].slice(0, MAX_NOTES),
-      notes: [...this.#notes]
-        .slice(0, MAX_NOTES)
-        .map(([note, about]) => ({ about: about.every(isOnHost) ? textOf(about) : about.join(', '), note })),
+      disturbed: disturbed.slice(0, MAX_NOTES),
+      notes: [
+        ...truncationNote(disturbed.length, 'disruptions'),
+        ...truncationNote(this.#notes.size, 'notes and warnings'),
+        ...notes,
+      ],
       changes: [...changes],
     };
   }
@@ -117,6 +123,9 @@ class Reader {
     else known.push(about);
   }
 }
+
+const truncationNote = (count: number, what: string): PlanPage['notes'] =>
+  count > MAX_NOTES ? [{ about: 'warning', note: `only ${MAX_NOTES} of ${count} ${what} are listed here` }] : [];
 
 const isOnHost = (about: string): boolean => about.includes('@') && !about.endsWith('@-');
 

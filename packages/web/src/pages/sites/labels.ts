@@ -1,6 +1,7 @@
 import type { Approval, DriftStatus, HostSummary, PlanPage, RunRow } from '@rolecall/protocol';
+import { pluralize } from '../../parts/text.ts';
 
-export const hostsOf = (count: number): string => `${count.toLocaleString('en')} ${count === 1 ? 'host' : 'hosts'}`;
+export const hostsOf = (count: number): string => pluralize(count, 'host');
 
 /** Returns the label for a site's drift, and the status whose colour it uses. */
 export function driftLabel({ is, hosts }: DriftStatus): { readonly tone: string; readonly text: string } {
