@@ -74,7 +74,7 @@ function serverResources(server: Server): readonly Declared[] {
   const fill =
     params.restoring === undefined
       ? command('create the system tables', { argv: task(server, 'create'), creates: `${decided.data}/mysql` })
-      : command('restore the backup', {
+      : command('restore the MariaDB backup', {
           argv: task(server, 'restore', ARCHIVE),
           unless: task(server, 'restored', ARCHIVE),
           timeoutMs: BACKUP_DEADLINE_MS,
@@ -83,7 +83,7 @@ function serverResources(server: Server): readonly Declared[] {
     // The settings come before the server's package, which initializes the data directory that they name.
     ...restartOn,
     pkg('mariadb-server', { start: false, ...KEPT }),
-    ...(lines.length === 0 ? [] : [command('check that the settings are in effect', { argv: verify, unless: verify })]),
+    ...(lines.length === 0 ? [] : [command('verify the MariaDB settings', { argv: verify, unless: verify })]),
     fill,
     service('mariadb', { enabled: true, running: true, restartOn }),
   ];
