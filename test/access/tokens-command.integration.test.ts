@@ -16,3 +16,18 @@ test('tokens update grants rights to an existing token, and keeps its limits', a
     await fleet.close();
   }
 });
+
+test('tokens revoke can be repeated, but fails for an unknown name', async () => {
+  const fleet = await LiveFleet.open([]);
+  try {
+    await fleet.run('tokens', 'create', 'ci', '--access', 'view');
+    expect(await fleet.run('tokens', 'revoke', 'cj')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('There is no token named cj.'),
+    });
+    expect(await fleet.run('tokens', 'revoke', 'ci')).toMatchObject({ code: 0, stdout: 'revoked ci\n' });
+    expect(await fleet.run('tokens', 'revoke', 'ci')).toMatchObject({ code: 0, stdout: 'ci was already revoked\n' });
+  } finally {
+    await fleet.close();
+  }
+});

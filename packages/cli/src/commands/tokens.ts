@@ -78,7 +78,9 @@ export const define: Define = (command, context) => {
     .description('revoke a token immediately')
     .action(async (name: string) => {
       const { revoked } = await openClient(context).call('tokens.revoke', { name });
-      context.stdout.write(revoked ? `revoked ${name}\n` : `no active token named ${name}\n`);
+      // A mistyped name must fail, because the intended token is still valid.
+      if (!revoked) await requireToken(context, name);
+      context.stdout.write(revoked ? `revoked ${name}\n` : `${name} was already revoked\n`);
     });
 };
 
@@ -128,6 +130,14 @@ function grantsOf(options: Options): Grant[] | undefined {
   return grantsText(grants) === access ? undefined : grants;
 }
 
+async function requireToken(context: Context, name: string): Promise<Output<'tokens.list'>[number]> {
+  const token = (await openClient(context).call('tokens.list', {})).find((row) => row.name === name);
+  if (token !== undefined) return token;
+  throw new ControllerError('not_found', `There is no token named ${name}.`, {
+    hint: 'list them: controller tokens list',
+  });
+}
+
 async function update(context: Context, name: string, options: RightOptions): Promise<void> {
   const changed = rightsOf(options);
   if (Object.keys(changed).length === 0) {
@@ -136,12 +146,7 @@ async function update(context: Context, name: string, options: RightOptions): Pr
     });
   }
   const client = openClient(context);
-  const token = (await client.call('tokens.list', {})).find((row) => row.name === name);
-  if (token === undefined) {
-    throw new ControllerError('not_found', `There is no token named ${name}.`, {
-      hint: 'list them: controller tokens list',
-    });
-  }
+  const token = await requireToken(context, name);
   const settings = tokenSettings(token.grants);
   if (settings === undefined) {
     throw new ControllerError('ambiguous', `Token ${name} has several grants: ${grantsText(token.grants)}`, {
