@@ -6,10 +6,12 @@ import { finishedWith } from '../state/plan-run.ts';
 import type { RunLog } from '../state/run-log.ts';
 
 const RETRY_MS = 2_000;
+/** A store that refuses this many writes ends the process, so that a restart or a standby takes over the run. */
+const MAX_FAILURES = 30;
 
 /**
  * Handles the error that stopped a run. An apply that hit a full disk is resumed, as it would be after a controller
- * restart. Any other run fails as soon as there is space to record that.
+ * restart. Any other run fails as soon as the store can record that.
  */
 export async function recover(
   log: RunLog,
@@ -21,13 +23,14 @@ export async function recover(
     if (!isClosed() && log.state.finished === null) resume();
     return;
   }
+  let failures = 0;
   while (log.state.finished === null) {
     try {
       return await log.append(finishedWith(faultOf(error)));
     } catch (cause) {
       // The next leader resumes the run.
       if (isStoreClosed(cause)) return;
-      if (!isDiskFullError(cause)) throw cause;
+      if (!isDiskFullError(cause) && ++failures >= MAX_FAILURES) throw cause;
       if (isClosed()) return;
       await sleep(RETRY_MS);
     }
