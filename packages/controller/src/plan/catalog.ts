@@ -159,7 +159,8 @@ export async function needsOf(
   blobs: BlobGrants,
   { instance, resources }: Pick<Catalog, 'instance' | 'resources'>,
 ): Promise<Needs> {
-  const named = await flatMapAsync(resources, async (resource) => blobsOf(blobs, resource));
+  const withBlobs = resources.filter((resource) => blobsIn(resource).length > 0);
+  const named = await flatMapAsync(withBlobs, async (resource) => requireBlobs(blobs, resource));
   return {
     named,
     use: partsOfInstance(instance).use,
@@ -167,11 +168,12 @@ export async function needsOf(
   };
 }
 
-async function blobsOf(
-  blobs: BlobGrants,
-  { kind, key, params, source: at }: Catalog['resources'][number],
-): Promise<readonly Sha256[]> {
-  const needed = (kindOf(kind)?.blobs?.(params as never) ?? []) as readonly Sha256[];
+const blobsIn = ({ kind, params }: Catalog['resources'][number]): readonly Sha256[] =>
+  (kindOf(kind)?.blobs?.(params as never) ?? []) as readonly Sha256[];
+
+async function requireBlobs(blobs: BlobGrants, resource: Catalog['resources'][number]): Promise<readonly Sha256[]> {
+  const { kind, key, source: at } = resource;
+  const needed = blobsIn(resource);
   const missing = await findAsync(needed, async (hash) => !(await blobs.has(hash)));
   if (missing === undefined) return needed;
   const alternative = kind === 'artifact' ? '   (or give the resource a `url`)' : '';

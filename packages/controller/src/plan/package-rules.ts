@@ -17,6 +17,7 @@ import { flatMapAsync } from '../async-arrays.ts';
 import { resourcesIn } from '../content/blobs/resources-in.ts';
 import type { Services } from '../contract/services.ts';
 import { appliedByOthers } from '../store/applied.ts';
+import { cached } from './cached.ts';
 import type { Prepared } from './prepared.ts';
 
 /** An instance of a run. */
@@ -51,6 +52,8 @@ export class DeclaredPackages {
   readonly #services: Pick<Services, 'database' | 'blobs'>;
   readonly #site: string;
   readonly #unselected: Prepared['unselectedPackages'];
+  /** Without it, each of a host's instances would parse the catalogs of all the others. */
+  readonly #byCatalog = new Map<Sha256, Promise<DeclaredPackage[]>>();
   #applied: Promise<ReadonlyMap<HostName, Awaited<ReturnType<typeof appliedByOthers>>>> | undefined;
 
   constructor(
@@ -76,11 +79,12 @@ export class DeclaredPackages {
     const applied = ((await this.#applied).get(host) ?? []).filter(
       ({ site, instance }) => site !== this.#site || !superseded.has(instance),
     );
-    const resources = await flatMapAsync(
+    const declared = await flatMapAsync(
       [...known.filter(({ instance }) => instance !== own), ...applied],
-      async ({ catalog }) => (catalog === null ? [] : await resourcesIn(blobs, catalog)),
+      ({ catalog }) =>
+        catalog === null ? [] : cached(this.#byCatalog, catalog, () => resourcesIn(blobs, catalog).then(packagesIn)),
     );
-    const packages = [...packagesIn(resources), ...(this.#unselected?.get(host) ?? [])];
+    const packages = [...declared, ...(this.#unselected?.get(host) ?? [])];
     return packages.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, MAX_DECLARED_PACKAGES);
   }
 }

@@ -4,8 +4,8 @@ import type { Link } from './link.ts';
 /** Returns a catalog's content if it fits in a message, otherwise undefined. */
 export type SmallCatalog = (hash: Sha256) => Promise<Uint8Array | undefined>;
 
-/** Number of sent catalogs to remember per connection. A few are enough, because an apply follows its plan. */
-const REMEMBERED = 4;
+/** Number of sent catalogs to remember per connection. It should cover all roles of a host. An agent keeps 64. */
+const REMEMBERED = 16;
 
 /**
  * Sends a small catalog inline, once per connection, ahead of the work that refers to it. Otherwise the host opens a
