@@ -40,7 +40,7 @@ async function read(host: Host, params: CommandParams): Promise<Observed<Command
 /** Runs the command. Returns a warning if it left programs running. */
 async function run(host: Host, params: CommandParams): Promise<string | undefined> {
   const { name, argv, timeoutMs, user, directory, environment, tty } = params;
-  const hint = 'Fix the error in its output, then apply again. Earlier changes are kept.';
+  const hint = 'Fix the error in its output, then try again. Earlier changes are kept.';
   const command = { argv, timeoutMs, user, directory, environment, tty };
   const { backgroundNotice } = await runChecked(host, `${name} failed`, command, hint);
   // If the guard still fails, the command has failed and its run stays pending.
