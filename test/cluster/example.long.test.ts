@@ -21,7 +21,8 @@ test("examples/controllers sets up a cluster that survives the loss of its leade
   const site = [join(ROOT, 'examples/controllers/site.ts'), '--set', `sha256=${hash('sha256', readFileSync(deb))}`];
   const applied = await fleet.cli(['apply', ...site, '--yes'], { timeoutMs: 900_000 });
   expect(applied.exitCode === 0 ? '' : applied.stdout + applied.stderr).toBe('');
-  expect((await fleet.cli(['plan', ...site, '--check'])).exitCode).toBe(0);
+  const planned = await fleet.cli(['plan', ...site, '--detailed-exitcode']);
+  expect(planned.exitCode === 0 ? '' : planned.stdout + planned.stderr).toBe('');
 
   const states = async (host: string): Promise<string[]> =>
     JSON.parse(await out(fleet.host(host), 'controller', 'cluster', '--json')).controllers.map(

@@ -30,3 +30,12 @@ test('every linked code is listed once, and occurs in the source', () => {
 test.each(['not_found', 'constructor', ''])('the code "%s" has no link', (code) => {
   expect(manualPathFor(code)).toBeUndefined();
 });
+
+test('every link in the web console leads to a page of the manual', () => {
+  const routes = projectFiles()
+    .filter((file) => /^packages\/web\/.*\.tsx$/.test(file))
+    .flatMap((file) => [...readFileSync(join(ROOT, file), 'utf8').matchAll(/(?:manual|ManualLink page)="([^"]+)"/g)])
+    .map(([, page]) => `/how-to/${page}`);
+  expect(routes).toContain('/how-to/runbooks');
+  expect([...collectManual(ROOT).pages.keys()]).toEqual(expect.arrayContaining(routes));
+});

@@ -1,10 +1,13 @@
+import assert from 'node:assert';
 import type { Change, HostName, InstanceId, RunId, Sha256 } from '@rolecall/protocol';
 import { noteApplied } from '../../store/applied.ts';
 import { commit } from '../../store/commit.ts';
+import { appendEvents, createdOf, createRun } from '../../store/runs.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { FoldedChanges } from './fold-changes.ts';
 import { summariseHosts } from './host-summary.ts';
 import { Plans } from './plans.ts';
+import { readPlan } from './read-plan.ts';
 import { Sites } from './site-page.ts';
 
 const bed = bedForEach();
@@ -52,6 +55,20 @@ test("shows a plan's hosts and disruptions, and the run that applied it", async 
   await bed.controller.finished(run);
   expect(await plans().show(plan, 0)).toMatchObject({ run });
   expect((await plans().show(plan, 3)).changes).toHaveLength(1);
+});
+
+test('warns if a plan has more notes than it lists', async () => {
+  const { database } = bed.controller;
+  const created = await createdOf(database, await bed.controller.plan());
+  assert(created);
+  const run = 'r_notes1' as RunId;
+  const notes = Array.from({ length: 101 }, (_, index) => ({
+    event: 'noted' as const,
+    about: 'store',
+    note: `${index}`,
+  }));
+  await commit(database, createRun({ ...created, run }), appendEvents(run, notes));
+  expect((await readPlan(database, run)).notes[0]?.note).toBe('only 100 of 101 notes and warnings are listed here');
 });
 
 test('keeps the response small with ten thousand hosts', async () => {
