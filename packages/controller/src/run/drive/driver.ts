@@ -37,6 +37,7 @@ import { rollBack } from './roll-back.ts';
 import { makeMoves, pauseAfter } from './round.ts';
 import { Soaks } from './soaks.ts';
 import { peersToVerify, verifyClusters } from './verify-clusters.ts';
+import { verifyPatch } from './verify-patch.ts';
 import { WaitReporter } from './wait-reporter.ts';
 
 /** How often offline hosts are checked. */
@@ -162,7 +163,7 @@ export class RunDriver {
     const { site, evaluator } = prepared;
     const verification = { planning, log, instances, abort, proofMs: pace.proofMs, site, evaluator };
     const succeeded = ['ok', 'changed'].includes(outcomeOf(log.state));
-    const fault = succeeded ? await verifyClusters(verification) : undefined;
+    const fault = succeeded ? ((await verifyClusters(verification)) ?? verifyPatch(log.state)) : undefined;
     if (!abort.aborted) await finishRun(log, fault);
   }
 
