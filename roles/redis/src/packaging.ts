@@ -77,8 +77,9 @@ function rhelResources(host: Host, { engine, metrics, port, sentinel }: Params):
       content: rename('[Service]\nExecStartPre=+/usr/bin/chgrp redis /etc/redis\n'),
     }),
     // As in Debian's units. A server fails to start until its address exists, which may take a while at boot.
+    // Redis rewrites its configuration, which has passwords, with mode 0644 less the umask.
     ...[engine, `${engine}-sentinel`].map((name) =>
-      unit(`${name}.service`, { dropIn: 'rolecall-restart', content: '[Service]\nRestart=always\n' }),
+      unit(`${name}.service`, { dropIn: 'rolecall-restart', content: '[Service]\nRestart=always\nUMask=007\n' }),
     ),
     link(rename('/etc/systemd/system/redis-server.service'), {
       target: rename('/usr/lib/systemd/system/redis.service'),
