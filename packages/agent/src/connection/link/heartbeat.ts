@@ -12,7 +12,8 @@ export interface HeartbeatHooks {
 export class Heartbeat {
   readonly #periodMs: number;
   readonly #hooks: HeartbeatHooks;
-  #lastReceivedAt = performance.now();
+  /** Counting heartbeats instead of time keeps a stall of this process from looking like the peer's silence. */
+  #unanswered = 0;
   #timer: NodeJS.Timeout;
 
   constructor(periodMs: number, hooks: HeartbeatHooks) {
@@ -22,7 +23,7 @@ export class Heartbeat {
   }
 
   heard(): void {
-    this.#lastReceivedAt = performance.now();
+    this.#unanswered = 0;
   }
 
   stop(): void {
@@ -34,7 +35,7 @@ export class Heartbeat {
   }
 
   #tick(): void {
-    if (performance.now() - this.#lastReceivedAt > MISSED_BEATS * this.#periodMs) {
+    if (++this.#unanswered > MISSED_BEATS) {
       this.#hooks.silent();
       return;
     }
