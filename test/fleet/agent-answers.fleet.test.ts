@@ -88,3 +88,12 @@ test('kills a command that times out and leaves no unit behind', async () => {
   const { stdout } = await host.exec(['systemctl', 'list-units', '--all', '--no-legend', 'rolecall-ask-*']);
   expect(stdout).toBe('');
 });
+
+test("a script's text reaches neither its unit's settings nor the journal", async () => {
+  expect(await command(['sh', '-c', 'true\n[ private-text ] && echo done'], 60_000)).toMatchObject({
+    value: { stdout: 'done\n' },
+  });
+  const { stdout } = await host.exec(['journalctl', '--no-pager', '--unit=rolecall-ask-*']);
+  expect(stdout).toContain('Rolecall query');
+  expect(stdout).not.toContain('private-text');
+});

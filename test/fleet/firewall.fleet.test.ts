@@ -38,9 +38,9 @@ describe('a firewall', () => {
     await firewall.isAsBefore();
   });
 
-  test('is reverted while the agent is stopped, and the restarted agent reports it', async () => {
+  test('is reverted despite a stopped agent and a daemon-reload, and the restarted agent reports it', async () => {
     const { applying } = await startCuttingApply();
-    await out(firewall.host, 'systemctl', 'stop', 'rolecall-agent');
+    await out(firewall.host, 'sh', '-c', 'systemctl stop rolecall-agent; systemctl daemon-reload');
     await until('the former rules are back', async () => /egress {[^}]*policy accept;/.test(await firewall.rules()));
     await out(firewall.host, 'systemctl', 'start', 'rolecall-agent');
     const done = await applying;

@@ -83,6 +83,8 @@ async function arm(host: Host, guarded: Guarded, link: HostLink): Promise<void> 
     '--quiet',
     '--collect',
     `--unit=${unitOf(guarded)}`,
+    // The default is the command line, whose line breaks would corrupt the unit at the next daemon-reload.
+    '--description=rolecall-undo',
     '--timer-property=AccuracySec=100ms',
   ];
   // RHEL confines the programs that a unit's shell starts, so nft could not read its rules. `env` stays unconfined.

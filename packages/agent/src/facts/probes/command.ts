@@ -76,6 +76,8 @@ const systemdRunArguments = async (
 ): Promise<readonly string[]> => [
   ...['--quiet', '--collect', '--wait', '--slice=rolecall-steps.slice'],
   `--unit=rolecall-ask-${randomBytes(8).toString('hex')}`,
+  // The default is the command line, which systemd writes unescaped to the unit file and the journal.
+  '--description=Rolecall query',
   // systemd enforces the time limit, so the program is stopped even if the agent exits.
   ...[
     ...(await supportedProperties(CONFINED)),

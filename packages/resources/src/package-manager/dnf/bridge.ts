@@ -45,7 +45,15 @@ export type Reply<Action extends keyof Replies> =
   | { readonly failure: DnfFailure };
 
 /** dnf needs several hundred megabytes, and would stall under the memory limit of the agent's own unit. */
-export const OWN_SCOPE = ['systemd-run', '--scope', '--quiet', '--collect', '--slice=rolecall-steps.slice', '--'];
+export const OWN_SCOPE = [
+  'systemd-run',
+  '--scope',
+  '--quiet',
+  '--collect',
+  '--slice=rolecall-steps.slice',
+  '--description=dnf',
+  '--',
+];
 
 const SLOW_QUERY_MS = 600_000;
 
