@@ -1,4 +1,5 @@
 import type { HostName, InstanceId, RunEvent } from '@rolecall/protocol';
+import { disturbanceOf } from '../../plan/disturbance.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isWorking } from '../state/instance-status.ts';
 import { patchIn } from '../state/intent.ts';
@@ -32,8 +33,12 @@ export function offlineTimeoutOf(
   // Ignore waiting instances: everything that could start has already been assigned.
   const open = run.instances.values().filter(({ phase }) => phase !== 'ended' && phase !== 'waiting');
   if (patchIn(run) !== undefined || open.some(reboots)) return Math.max(othersMs, REBOOT_MS);
-  return open.some(({ host }) => awaySince(host) === undefined) ? othersMs : lastMs;
+  return open.some((node) => awaySince(node.host) === undefined || mayLockOut(node)) ? othersMs : lastMs;
 }
+
+/** A host that locks itself out needs a minute to undo the change, and only then can report it. */
+const mayLockOut = ({ planned }: InstanceState): boolean =>
+  planned?.changes.some((change) => disturbanceOf(change) === 'may cut off') === true;
 
 /** Whether the plan reboots the host, which would explain why it is offline. */
 const reboots = ({ planned }: InstanceState): boolean =>
