@@ -1,4 +1,5 @@
 import type { InstanceId, RecipeWish } from '@rolecall/protocol';
+import { shellQuote } from './shell-quote.ts';
 
 /** Returns a recipe's display title, e.g. `replace etcd@kv-2 by kv-4` or `backup etcd`. */
 export function recipeTitle({ recipe, use, host, to, on }: RecipeWish): string {
@@ -17,11 +18,9 @@ export function titleOfHolder(holder: InstanceId): string {
 /** Returns the command-line arguments that request this recipe. */
 export function commandOf({ recipe, use, host, to, given, on }: RecipeWish): string {
   if (recipe === 'runbook')
-    return [
-      'runbook',
-      use,
-      ...Object.entries(given).map(([name, value]) => `--set ${name}='${value.replaceAll("'", "'\\''")}'`),
-    ].join(' ');
+    return ['runbook', use, ...Object.entries(given).map(([name, value]) => `--set ${name}=${shellQuote(value)}`)].join(
+      ' ',
+    );
   const options = Object.entries(given).map(([name, value]) =>
     name === 'from' ? `--from ${value}` : `--with ${name}=${value}`,
   );

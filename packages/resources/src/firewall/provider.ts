@@ -121,7 +121,8 @@ async function loadGuarded(host: Host, { name, undoAfterMs }: FirewallParams, ru
     what: 'firewall',
     change: ruleset,
     files: { former: (await textOf(host, rulesPath(name))) ?? deletionOf(name) },
-    undo: (dir: string) => ['nft', '-f', `${dir}/former`],
+    // SELinux confines nft if a timer starts it, and then it cannot open files in /run.
+    undo: (dir: string) => ['sh', '-c', 'test -r "$1" && cat "$1" | nft -f -', 'undo', `${dir}/former`],
     limitMs: undoAfterMs,
   };
   let listing: string | undefined;

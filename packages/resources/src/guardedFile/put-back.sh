@@ -1,7 +1,6 @@
 #!/bin/sh
 # usage: put-back RECORD FILE COMMAND...
 # Restores the previous version of FILE, then runs COMMAND to activate it. Only root can write to the file's directory.
-# Avoid braces around variable names: a systemd timer also runs this script, and systemd would expand them.
 former=$1/former path=$2
 shift 2
 if [ -e "$former" ]; then

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { shellQuote } from '@rolecall/protocol/shell-quote';
 import { ResourceError } from '../contract/error.ts';
 import type { Host, HostLink } from '../contract/host.ts';
 import { UNDO_UNLESS_LINKED } from '../generated/programs.ts';
@@ -58,7 +59,7 @@ export async function disarm(host: Host, guarded: Guarded): Promise<void> {
   const directory = guardDirectory(guarded);
   if ((await host.stat(directory)) === undefined) return;
   await stop(host, guarded);
-  for (const name of ['undone', 'armed', 'change', ...Object.keys(guarded.files)]) {
+  for (const name of ['undone', 'armed', 'change', 'undo.sh', ...Object.keys(guarded.files)]) {
     if ((await host.stat(`${directory}/${name}`)) !== undefined) await host.removeEntry(`${directory}/${name}`);
   }
   await host.removeEntry(directory);
@@ -77,28 +78,20 @@ async function arm(host: Host, guarded: Guarded, link: HostLink): Promise<void> 
   await ensureDirectory(host, directory);
   for (const [name, text] of Object.entries(guarded.files)) await put(host, `${directory}/${name}`, text);
   await put(host, `${directory}/change`, changeHash(guarded));
+  // A daemon-reload corrupts a transient unit whose command line has line breaks or dollar signs, so use a file.
+  const args = [directory, link.witness, ...guarded.undo(directory)];
+  await put(host, `${directory}/undo.sh`, `set -- ${args.map(shellQuote).join(' ')}\n${UNDO_UNLESS_LINKED}`);
   await put(host, `${directory}/armed`, NEVER);
   const timer = [
     'systemd-run',
     '--quiet',
     '--collect',
     `--unit=${unitOf(guarded)}`,
-    // The default is the command line, whose line breaks would corrupt the unit at the next daemon-reload.
-    '--description=rolecall-undo',
     '--timer-property=AccuracySec=100ms',
   ];
-  // RHEL confines the programs that a unit's shell starts, so nft could not read its rules. `env` stays unconfined.
+  // RHEL confines the programs that a unit's shell starts. Those that `env` starts stay unconfined.
   const launcher = (await host.stat('/sys/fs/selinux/enforce')) === undefined ? [] : ['/usr/bin/env'];
-  const script = [
-    ...launcher,
-    'sh',
-    '-c',
-    UNDO_UNLESS_LINKED,
-    'undo-unless-linked',
-    directory,
-    link.witness,
-    ...guarded.undo(directory),
-  ];
+  const script = [...launcher, 'sh', `${directory}/undo.sh`];
   const argv = [...timer, `--on-active=${guarded.limitMs}ms`, '--', ...script];
   await runChecked(host, `The ${guarded.what} was not changed: failed to set up the automatic undo`, {
     argv,
