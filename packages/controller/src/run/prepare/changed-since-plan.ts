@@ -1,10 +1,12 @@
-import type { Fault, RunEventOf } from '@rolecall/protocol';
+import type { Change, Fault, RunEventOf } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
 import { mapWithConcurrency, type PlanDeps, type Prepared, readInstance, withoutApproval } from '../../plan/index.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
 import { hasUnknown } from './complete-plan.ts';
 import { describeDecisionChange } from './decision-change.ts';
+
+type Reading = Pick<RunEventOf<'planned'>, 'outcome' | 'changes' | 'fault'>;
 
 /**
  * Returns an error if the decisions or catalogs have changed since the plan, because the operator confirmed that exact
@@ -26,23 +28,42 @@ export function changedSincePlan(planned: RunState, now: Prepared): Fault | unde
   return changed === undefined ? undefined : moved(`the desired state of ${changed.instance} changed after planning`);
 }
 
+/**
+ * A service that keeps crashing is running in one reading and stopped in the next. That must not block the rollback,
+ * or a change that restarts it anyway.
+ */
+function withoutServiceStart(change: Change, isRollback: boolean): readonly Change[] {
+  if (change.kind !== 'service') return [change];
+  const differences = change.differences.filter(
+    (difference) => !(difference.how === 'value' && difference.property === 'running' && difference.to === true),
+  );
+  if (isRollback && differences.length === 0) return [];
+  return [isRollback || differences.some(({ property }) => property === 'owed') ? { ...change, differences } : change];
+}
+
+/** Omits warnings, which depend on the time, and the fields that follow from the changes. */
+const comparableForm = ({ created }: RunState, { outcome, changes, fault }: RunEventOf<'planned'>): Reading => ({
+  outcome,
+  fault,
+  changes: changes.flatMap((change) => withoutServiceStart(change, created?.intent.is === 'undo')),
+});
+
 /** Returns an error for the first instance whose state differs from the plan, or undefined if none does. */
 export function firstChangedInstance(planned: RunState, now: readonly RunEventOf<'planned'>[]): Fault | undefined {
   for (const current of now) {
-    const before = planned.instances.get(current.instance)?.planned ?? null;
-    // Warnings depend on the time, so they do not count as a change.
-    if (canonical({ ...before, simulated: null, warnings: [] }) === canonical({ ...current, warnings: [] })) continue;
-    const difference = firstDifference(before, current);
-    return moved(`${current.instance} changed after planning: ${difference}`);
+    const earlier = planned.instances.get(current.instance)?.planned ?? null;
+    const [before, after] = [earlier && comparableForm(planned, earlier), comparableForm(planned, current)];
+    if (canonical(before) !== canonical(after))
+      return moved(`${current.instance} changed after planning: ${firstDifference(before, after)}`);
   }
   return undefined;
 }
 
-function firstDifference(before: RunEventOf<'planned'> | null, now: RunEventOf<'planned'>): string {
+function firstDifference(before: Reading | null, now: Reading): string {
   const outcomes = `it was ${before?.outcome ?? 'not planned'} and is now ${now.outcome}`;
   const isRead = (outcome: string | undefined) => outcome === 'ok' || outcome === 'changed';
   if (!isRead(before?.outcome) || !isRead(now.outcome)) return outcomes;
-  const shown = (planned: RunEventOf<'planned'> | null) =>
+  const shown = (planned: Reading | null) =>
     new Map((planned?.changes ?? []).map((change) => [`${change.kind} ${change.key}`, canonical(change)]));
   const [old, found] = [shown(before), shown(now)];
   const other = [...found.keys(), ...old.keys()].find((id) => old.get(id) !== found.get(id));
