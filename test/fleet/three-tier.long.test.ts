@@ -44,6 +44,10 @@ test(
     expect(await fromEach()).toEqual(['Welcome', 'Welcome']);
     const [first, second] = await certificates();
     expect([first, second]).toEqual([expect.stringContaining('Pebble'), first]);
+    // A push is not drift of the first release.
+    await commitFiles(host('services'), 'shop.git', {});
+    await succeed(lab.fleet, ['drift', '--check']);
+    await runScript(host('services'), 'git -C /srv/git/shop.git reset -q --hard HEAD~');
     expect((await apply()).stdout).not.toMatch(/changed|failed|skipped/);
   },
   TIMEOUT_MS,

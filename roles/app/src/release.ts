@@ -12,7 +12,7 @@ import {
   pythonEnv,
   user,
 } from '@rolecall/roles';
-import type { Decision } from './decide.ts';
+import { type Decision, isCommitId } from './decide.ts';
 import type { Params } from './params.ts';
 import { dataOf, PROGRAM, releasePath, rootOf, searchPath, sshCommand, sshDirectory } from './paths.ts';
 
@@ -46,7 +46,9 @@ function codeResources({ use, params, decided: { release, ref } }: Deployment): 
   if (params.git === undefined || ref === null) return [];
   const { repository, ssh } = params.git;
   const environment = ssh && { environment: { GIT_SSH_COMMAND: sshCommand(use) } };
-  return [git(releasePath(use, release), { repository, ref, depth: 1, user: use, ...environment, ...KEPT })];
+  // The first release is checked out by name. A later push is a new release, and not drift of this one.
+  const pinned = !isCommitId(ref) && { update: false };
+  return [git(releasePath(use, release), { repository, ref, depth: 1, user: use, ...environment, ...pinned, ...KEPT })];
 }
 
 /** Returns the resources that install a release's dependencies and build it. */

@@ -67,6 +67,7 @@ export const EXEMPT_PARAMETERS: Readonly<Record<`${KnownKind}.${string}`, string
   'certificate.renewDays': 'It only takes effect as time passes.',
   'certificate.ports': 'It only adds warnings.',
   'git.depth': 'It only applies to a new checkout.',
+  'git.update': 'It only prevents a change, which three-tier.long covers.',
   'git.user': FIXED_OWNER,
   'pythonEnv.user': FIXED_OWNER,
   'pythonEnv.python': 'The host has only one interpreter.',

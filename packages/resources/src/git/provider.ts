@@ -30,6 +30,13 @@ const headOf = async (host: Host, params: GitParams): Promise<string | null> =>
 const originOf = async (host: Host, params: GitParams): Promise<string | null> =>
   (await queryGit(host, params, 'config', '--get', 'remote.origin.url')) || null;
 
+async function desiredCommit(host: Host, params: GitParams): Promise<string> {
+  const kept =
+    params.update === false &&
+    (await queryGit(host, params, 'rev-parse', '--verify', '--quiet', 'refs/rolecall/current'));
+  return kept || resolveRef(host, params);
+}
+
 async function editedFiles(host: Host, params: GitParams): Promise<readonly string[]> {
   const status = await queryGit(host, params, 'status', '--porcelain', '--untracked-files=no', '--ignore-submodules');
   return status.split('\n').flatMap((line) => (line === '' ? [] : line.slice(3)));
@@ -47,7 +54,7 @@ async function read(host: Host, params: GitParams): Promise<Observed<GitState>> 
     const isFree = type === 'directory' && !(await isNonEmptyDirectory(host, path));
     return isFree ? { is: 'absent' } : { is: 'unknown', reason: `${path} is not a git checkout. Move it away first.` };
   }
-  const [head, desired] = [await headOf(host, params), await resolveRef(host, params)];
+  const [head, desired] = [await headOf(host, params), await desiredCommit(host, params)];
   const target = desired === ref ? '' : ` (${ref} is at ${desired.slice(0, 12)})`;
   const state: GitState = {
     repository: await originOf(host, params),
@@ -111,7 +118,7 @@ async function write(host: Host, params: GitParams): Promise<void> {
       ['remote', 'add', 'origin', params.repository],
     ]);
   }
-  await checkOut(host, params, await resolveRef(host, params), true);
+  await checkOut(host, params, await desiredCommit(host, params), true);
 }
 
 /** Manages checkouts with the host's own git. */

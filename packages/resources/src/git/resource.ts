@@ -22,6 +22,10 @@ export const git = defineKind({
       .max(255)
       .regex(/^[\w][\w.+/@-]*$/, 'must be the name of a branch or tag, or a full commit ID')
       .describe('A branch, a tag or a full commit ID. Every plan asks the repository where a branch or tag points.'),
+    update: z
+      .boolean()
+      .optional()
+      .describe('If false, a checkout stays at the commit that Rolecall last checked out. Default: true.'),
     depth: z.int().min(1).optional().describe('How many commits to download for a new checkout. Default: all.'),
     user: accountName.optional().describe('The user that owns the checkout and runs git. Default: root.'),
     environment: environmentTable.optional().describe('Environment variables for git, such as `GIT_SSH_COMMAND`.'),

@@ -11531,7 +11531,7 @@ return refuse(validate43, instancePath, lacking(missing0));
 else {
 const _errs1 = errors;
 for(const key0 in data){
-if(!((((((key0 === "path") || (key0 === "repository")) || (key0 === "ref")) || (key0 === "depth")) || (key0 === "user")) || (key0 === "environment"))){
+if(!(((((((key0 === "path") || (key0 === "repository")) || (key0 === "ref")) || (key0 === "update")) || (key0 === "depth")) || (key0 === "user")) || (key0 === "environment"))){
 return refuse(validate43, instancePath, 0);
 break;
 }
@@ -11609,23 +11609,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.depth !== undefined){
-let data3 = data.depth;
+if(data.update !== undefined){
 const _errs8 = errors;
-if(!(isInteger(data3))){
-return refuse(validate43, instancePath+"/depth", 3);
-}
-if(errors === _errs8){
-if(isNumber(data3)){
-if(data3 > 9007199254740991 || isNaN(data3)){
-return refuse(validate43, instancePath+"/depth", 4);
-}
-else {
-if(data3 < 1 || isNaN(data3)){
-return refuse(validate43, instancePath+"/depth", 5);
-}
-}
-}
+if(typeof data.update !== "boolean"){
+return refuse(validate43, instancePath+"/update", 28);
 }
 var valid0 = _errs8 === errors;
 }
@@ -11633,17 +11620,22 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.user !== undefined){
-let data4 = data.user;
+if(data.depth !== undefined){
+let data4 = data.depth;
 const _errs10 = errors;
-if(errors === _errs10){
-if(isString(data4)){
-if(!pattern55.test(data4)){
-return refuse(validate43, instancePath+"/user", 82);
+if(!(isInteger(data4))){
+return refuse(validate43, instancePath+"/depth", 3);
 }
+if(errors === _errs10){
+if(isNumber(data4)){
+if(data4 > 9007199254740991 || isNaN(data4)){
+return refuse(validate43, instancePath+"/depth", 4);
 }
 else {
-return refuse(validate43, instancePath+"/user", 1);
+if(data4 < 1 || isNaN(data4)){
+return refuse(validate43, instancePath+"/depth", 5);
+}
+}
 }
 }
 var valid0 = _errs10 === errors;
@@ -11652,14 +11644,33 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.environment !== undefined){
-let data5 = data.environment;
+if(data.user !== undefined){
+let data5 = data.user;
 const _errs12 = errors;
 if(errors === _errs12){
-if(isTable(data5)){
-for(const key1 in data5){
+if(isString(data5)){
+if(!pattern55.test(data5)){
+return refuse(validate43, instancePath+"/user", 82);
+}
+}
+else {
+return refuse(validate43, instancePath+"/user", 1);
+}
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.environment !== undefined){
+let data6 = data.environment;
 const _errs14 = errors;
 if(errors === _errs14){
+if(isTable(data6)){
+for(const key1 in data6){
+const _errs16 = errors;
+if(errors === _errs16){
 if(isString(key1)){
 if(!pattern72.test(key1)){
 vErrors = noted(vErrors, instancePath+"/environment", 97);
@@ -11671,7 +11682,7 @@ vErrors = noted(vErrors, instancePath+"/environment", 1);
 errors++;
 }
 }
-var valid1 = _errs14 === errors;
+var valid1 = _errs16 === errors;
 if(!valid1){
 vErrors = noted(vErrors, instancePath+"/environment", 59);
 errors++;
@@ -11681,12 +11692,12 @@ break;
 }
 }
 if(valid1){
-for(const key2 in data5){
-let data6 = data5[key2];
-const _errs17 = errors;
-if(errors === _errs17){
-if(isString(data6)){
-if(isLonger(data6, 65536)){
+for(const key2 in data6){
+let data7 = data6[key2];
+const _errs19 = errors;
+if(errors === _errs19){
+if(isString(data7)){
+if(isLonger(data7, 65536)){
 return refuse(validate43, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 27);
 }
 }
@@ -11694,7 +11705,7 @@ else {
 return refuse(validate43, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 1);
 }
 }
-var valid2 = _errs17 === errors;
+var valid2 = _errs19 === errors;
 if(!valid2){
 break;
 }
@@ -11705,10 +11716,11 @@ else {
 return refuse(validate43, instancePath+"/environment", 18);
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = _errs14 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
