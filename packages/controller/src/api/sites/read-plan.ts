@@ -56,6 +56,8 @@ class Reader {
   readonly #instances = new Map<InstanceId, Planned>();
   readonly #changes = new FoldedChanges();
   readonly #changed = new Set<string>();
+  /** Hosts whose changes are known only once others have been applied. */
+  readonly #deferred = new Set<string>();
   readonly #drained = new Map<string, string[]>();
   readonly #notes = new Map<string, string[]>();
   #finished: RunEventOf<'finished'> | undefined;
@@ -90,7 +92,7 @@ class Reader {
       outcome: this.#finished?.outcome ?? 'failed',
       fault: this.#finished?.fault ?? null,
       instances: this.#instances,
-      hosts: summariseHosts([...inGraphOrder, ...this.#changed]),
+      hosts: summariseHosts([...inGraphOrder, ...this.#changed, ...(this.#changed.size > 0 ? this.#deferred : [])]),
       all: new Set(instances.map(({ host }) => host)).size,
       away: summariseHosts(away.map(({ host }) => host)),
       disturbed: disturbed.slice(0, MAX_NOTES),
@@ -111,6 +113,7 @@ class Reader {
     this.#instances.set(instance, { host, outcome, catalog: node?.catalog ?? null, said: plannedFingerprint(planned) });
     for (const { kind, key, sentence } of warnings) this.#note(`${kind} ${key}: ${sentence}`, instance);
     if (fault !== null && outcome === 'failed') this.#note(fault.message, instance);
+    if (fault?.code === 'deferred') this.#deferred.add(host);
     if (outcome !== 'changed') return;
     this.#changed.add(host);
     if (drains) this.#drained.set(use, [...(this.#drained.get(use) ?? []), host]);
