@@ -41,6 +41,17 @@ test('the summary names the host that the run waited for', () => {
   );
 });
 
+test('does not blame a host that is staged and waits for its turn', () => {
+  const report = { report: 'finished', assignment: 'r/app@b/stage/1' };
+  const events = story(
+    [0, graph(['app@a'], ['app@b'])],
+    [0, assigned('app@b', 'stage')],
+    [1, { event: 'reported', instance: 'app@b', report }],
+    [1, assigned('app@a')],
+  );
+  expect(spentText(timeSpent(events, 10 * MINUTE))).toBe('9 of 10 minutes were spent waiting for a');
+});
+
 test('lists the longest waits and offline periods first', () => {
   expect(timeSpent(rolling).longest).toEqual([
     { what: 'wait', who: 'web@web-1', about: 'redis@db-2 is not up yet', ms: 35 * MINUTE },
@@ -62,7 +73,7 @@ test('lists drains, probes and resources with details, merging identical ones', 
           instance: `redis@${host}`,
         },
       ],
-      [5, { ...report({ report: 'finished' }), instance: `redis@${host}` }],
+      [5, { ...report({ report: 'finished', assignment: `r/redis@${host}/converge/1` }), instance: `redis@${host}` }],
       [6, { event: 'probed', instance: `redis@${host}`, probe: 'probe', holds: false, why: 'it loads its data' }],
       [9, ended(`redis@${host}`)],
     ] as const;

@@ -129,7 +129,11 @@ class Story {
     at: number,
     report: Extract<RunEvent, { readonly event: 'reported' }>['report'],
   ): void {
-    if (report.report === 'finished') this.#enter(progress, at, 'probe');
+    if (report.report === 'finished' && report.assignment.includes('/stage/')) {
+      // A staged instance waits for its turn, so the run is not waiting for it.
+      delete progress.begun;
+      this.#enter(progress, at);
+    } else if (report.report === 'finished') this.#enter(progress, at, 'probe');
     if (report.report !== 'resource') return;
     const { change, durationMs: ms } = report;
     this.#record({ what: 'resource', who: titleOf(progress.instance), about: `${change.kind} ${change.key}`, ms });
