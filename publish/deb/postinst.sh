@@ -18,14 +18,16 @@ elif [ "$1" = configure ]; then
   fi
   if [ -e "/etc/systemd/system/$unit" ] && [ ! -L "/etc/systemd/system/$unit" ]; then
     echo "rolecall: the service belongs to another installation. Run 'controller install --remove' with that installation, then restart $unit"
-  elif [ -z "$2" ] && [ -d /run/systemd/system ]; then
-    # The first start creates the CA, which takes a few seconds.
+  elif [ -d /run/systemd/system ] && { [ -z "$2" ] || systemctl --quiet is-active "$unit"; }; then
+    # Creating the CA or migrating the store takes a few seconds.
     tries=0
     while [ "$tries" -lt 30 ] && ! controller hosts >/dev/null 2>&1; do
       tries=$((tries + 1))
       sleep 1
     done
-    if [ "$tries" -lt 30 ]; then
+    if [ "$tries" -lt 30 ] && [ -n "$2" ]; then
+      echo 'rolecall: the controller is running; next: sudo controller hosts upgrade'
+    elif [ "$tries" -lt 30 ]; then
       echo 'rolecall: the controller runs as a service; next: sudo controller enroll'
     else
       echo 'rolecall: the controller is not responding yet. See: journalctl -u rolecall-controller'
