@@ -23,3 +23,13 @@ test.each([
   await controller.finished(run);
   expect(await finishOf(controller.database, run)).toMatchObject(expected);
 });
+
+test('refuses a mistyped label, but not facts that match no host', async () => {
+  const { controller } = bed;
+  await controller.finished(await controller.apply(await controller.plan()));
+  const plan = (limit: string) => controller.plan({ intent: PATCH, bundle: NO_BUNDLE, limit });
+  for (const limit of ['label.teir = web', 'label.teir = web and linked = true'])
+    await expect(plan(limit)).rejects.toMatchObject({ code: 'no_host' });
+  for (const limit of ['linked = false', 'a and linked = false', 'role = store and linked = false'])
+    expect(await finishOf(controller.database, await plan(limit))).toMatchObject({ outcome: 'ok' });
+});

@@ -1,6 +1,9 @@
 import type { Input } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { PlanDeps, Prepared } from '../../plan/index.ts';
+import { evaluate } from '../../query/evaluate.ts';
+import { pathNodesIn } from '../../query/path-nodes.ts';
+import { checkedQuery, documentFor, type HostView, viewHosts } from '../../query/select.ts';
 
 /** Maximum number of hosts listed in the hint. */
 const MAX_LISTED = 10;
@@ -29,4 +32,23 @@ export async function refuseEmptyLimit(
   const hosts = Object.keys(site.hosts);
   const hint = `its hosts are ${hosts.slice(0, MAX_LISTED).join(', ')}${hosts.length > MAX_LISTED ? ', …' : ''}`;
   throw new ControllerError('no_host', `no hosts in ${site.name} match "${limit}"`, { hint });
+}
+
+/**
+ * Rejects a patch of no hosts if names, labels and roles alone exclude them all. An expression such as
+ * `updates.security > 0` may rightly match nothing.
+ * @throws ControllerError `no_host`
+ */
+export async function refuseEmptyPatch({ services }: PlanDeps, where: string): Promise<void> {
+  const expression = checkedQuery(where);
+  const views = await viewHosts(services.database, (host) => services.hub.isLinked(host));
+  const parts = (expression.is === 'and' ? expression.parts : [expression]).filter((part) =>
+    pathNodesIn(part).every(({ path }) => /^(host|role|label\..+)$/.test(path)),
+  );
+  const matches = (view: HostView): boolean =>
+    evaluate({ is: 'and', parts }, (path) => documentFor(view, path)) !== false;
+  if (views.some((view) => !view.host.revoked && matches(view))) return;
+  throw new ControllerError('no_host', `no enrolled hosts match "${where}"`, {
+    hint: 'list hosts with: controller hosts',
+  });
 }

@@ -15,7 +15,7 @@ import { newRunId } from '../state/run-id.ts';
 import { checkJoiningHosts, checkStoredPreflight } from './before-apply.ts';
 import { checkLimit } from './check-limit.ts';
 import { continueRecipe } from './continue-recipe.ts';
-import { refuseEmptyLimit } from './empty-limit.ts';
+import { refuseEmptyLimit, refuseEmptyPatch } from './empty-limit.ts';
 import { checkRollouts } from './plan-rollouts.ts';
 import { prepareRun } from './prepare-run.ts';
 import { refuseUndoingRotation } from './undo/rotated-secrets.ts';
@@ -48,6 +48,7 @@ export async function makePlan(planning: PlanDeps, input: Input<'runs.start'>, r
   }
   if (input.intent.is === 'patch') {
     await checkLimit(planning, input.limit, reach);
+    if (input.limit !== null) await refuseEmptyPatch(planning, input.limit);
     const request = { ...input, intent: { ...input.intent, ticket: newRunId() } };
     const prepared = await prepareRun(planning, request);
     return { request, prepared, left: prepared.instances };

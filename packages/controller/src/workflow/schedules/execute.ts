@@ -9,6 +9,7 @@ import { refreshListsCommand } from '../../plan/patch/refresh-lists.ts';
 import { roleWithRecipe } from '../../plan/recipe/refusals.ts';
 import { driftOf } from '../../run/drift/drift.ts';
 import { checkAndRepair } from '../../run/drift/watch.ts';
+import { refuseEmptyPatch } from '../../run/prepare/empty-limit.ts';
 import { schedules } from '../../store/records.ts';
 import { latestVersion, liveInstances, planAgain, refuseClosedWindow } from '../applied-version.ts';
 import type { WorkflowDeps } from '../deps.ts';
@@ -27,7 +28,10 @@ const recipeRequest = ({ planning }: WorkflowDeps, task: Task<'backup' | 'drill'
 /** Catches a wrong name, parameter or expression when the schedule is set, instead of at night. */
 export async function checkTask(deps: WorkflowDeps, task: ScheduledTask, caller: Caller): Promise<void> {
   if (task.is === 'apply') await latestVersion(deps, task.site, await liveInstances(deps, task.site));
-  if (task.is === 'patch') await deps.planning.services.selectHosts(task.where);
+  if (task.is === 'patch') {
+    await deps.planning.services.selectHosts(task.where);
+    await refuseEmptyPatch(deps.planning, task.where);
+  }
   if (!('use' in task)) return;
   const request = await recipeRequest(deps, task, caller.operator);
   const { bundle, intent } = request;
