@@ -3,6 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { PlanDeps } from '../../plan/deps.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
 import { appliedSiteForRecipe } from '../../run/prepare/recipe-site.ts';
+import { runbookVersions } from '../../run/prepare/runbook-version.ts';
 import { appliedStates, sitesOnHosts } from '../../store/applied-state.ts';
 
 export const PLAN_DEFAULTS = {
@@ -39,7 +40,9 @@ export async function appliedRecipe(
     );
   if (another !== undefined)
     throw new ControllerError('ambiguous', `${use} exists in more than one site. Choose one with --site NAME.`);
-  const { bundle } = await appliedSiteForRecipe(planning, { use, host: member.host, joining: on }, operator);
+  const versionsOf = wish.recipe === 'runbook' ? runbookVersions : undefined;
+  const request = { use, host: member.host, joining: on };
+  const { bundle } = await appliedSiteForRecipe(planning, request, operator, versionsOf);
   return {
     ...PLAN_DEFAULTS,
     bundle,

@@ -3,7 +3,8 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { PlanDeps } from '../../plan/deps.ts';
 import type { Reach } from '../../query/reach.ts';
-import { appliedStates, sitesOnHosts } from '../../store/applied-state.ts';
+import { runbookVersions } from '../../run/prepare/runbook-version.ts';
+import { type AppliedState, appliedStates, sitesOnHosts } from '../../store/applied-state.ts';
 import { summariseHosts } from '../sites/host-summary.ts';
 
 const MAX_CACHED_BUNDLES = 1_000;
@@ -15,6 +16,7 @@ interface RecipeUse {
   readonly use: UseName;
   readonly bundle: Sha256;
   readonly hosts: readonly HostName[];
+  readonly members: readonly AppliedState[];
 }
 
 /** Finds the applied uses whose role has a certain recipe. */
@@ -37,7 +39,8 @@ export class RecipeUses {
         const hosts = members.map(({ instance }) => partsOfInstance(instance).host);
         const { bundle } = members.reduce((latest, member) => (member.at > latest.at ? member : latest));
         if (bundle === null || hosts.some((host) => reach?.has(host) === false)) continue;
-        if ((await this.#recipesIn(bundle)).get(use)?.includes(recipe)) found.push({ site, use, bundle, hosts });
+        if ((await this.#recipesIn(bundle)).get(use)?.includes(recipe))
+          found.push({ site, use, bundle, hosts, members });
       }
     }
     return found;
@@ -45,10 +48,12 @@ export class RecipeUses {
 
   async runbooks(reach: Reach | undefined): Promise<RunbookRow[]> {
     const rows: RunbookRow[] = [];
-    for (const { site, use, bundle, hosts } of await this.find('runbook', reach)) {
+    for (const { site, use, bundle, hosts, members } of await this.find('runbook', reach)) {
       const row = { site, name: use, hosts: summariseHosts(hosts) };
       try {
-        rows.push({ ...row, fields: await this.#planning.evaluatorOf(bundle).ask({ call: 'form', runbook: use }) });
+        const [version] = await runbookVersions(this.#planning.services.database, members);
+        const evaluator = this.#planning.evaluatorOf(version?.bundle ?? bundle);
+        rows.push({ ...row, fields: await evaluator.ask({ call: 'form', runbook: use }) });
       } catch (error) {
         if (!(error instanceof ControllerError)) throw error;
         rows.push({ ...row, fields: [], error: error.message });

@@ -1,7 +1,7 @@
 import type { Input, Output } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
-import { filterAsync } from '../../async-arrays.ts';
+import { filterAsync, flatMapAsync } from '../../async-arrays.ts';
 import { listReasons } from '../../plan/availability/refusal.ts';
 import { neededFor } from '../../plan/graph/references.ts';
 import { checkSite, isOfDrill, type PlanDeps } from '../../plan/index.ts';
@@ -25,21 +25,25 @@ export async function appliedSiteForRecipe(
   planning: PlanDeps,
   request: Request,
   caller: string,
+  versionsOf: typeof appliedVersions = appliedVersions,
 ): Promise<Output<'site.applied'>> {
   const { database } = planning.services;
   const site = await siteOf(database, request);
   const states = await appliedStates(database, site);
   const members = states.filter(({ instance }) => partsOfInstance(instance).use === request.use);
   let refusal: ControllerError | undefined;
-  for (const run of new Set(members.toSorted((a, b) => b.at - a.at).map(({ sourceRun }) => sourceRun))) {
-    const version = run === null ? undefined : await createdOf(database, run);
-    if (version === undefined) continue;
+  for (const version of await versionsOf(database, members)) {
     const outside = version.operator === caller ? [] : await hostsOutside(planning, version, states, request);
     if (outside.length === 0) return { site, bundle: version.bundle };
     const message = `${request.use} was last applied by ${version.operator}, whose code may not run on ${listReasons(outside)}`;
     refusal ??= new ControllerError('out_of_scope', message, { hint });
   }
   throw refusal ?? new ControllerError('no_site', `The applied version of ${request.use} is not known`, { hint });
+}
+
+function appliedVersions(database: Database, members: readonly AppliedState[]): Promise<readonly SiteVersion[]> {
+  const runs = new Set(members.toSorted((a, b) => b.at - a.at).flatMap(({ sourceRun }) => sourceRun ?? []));
+  return flatMapAsync([...runs], async (run) => (await createdOf(database, run)) ?? []);
 }
 
 async function siteOf(database: Database, { use, host }: Request): Promise<string> {
