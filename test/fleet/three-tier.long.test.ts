@@ -53,6 +53,15 @@ test(
   TIMEOUT_MS,
 );
 
+test('an edit in the deployed release is drift', async () => {
+  const path = '/opt/shop/current/shop.py';
+  await runScript(host('web-2'), `echo '# hotfix' >> ${path}`);
+  const { exitCode, stdout } = await lab.fleet.cli(['drift', '--check']);
+  await runScript(host('web-2'), `sed -i '$d' ${path}`);
+  expect([exitCode, stdout]).toEqual([2, expect.stringMatching(/web-2 shop.*has edited files: shop.py/s)]);
+  await succeed(lab.fleet, ['drift', '--check']);
+});
+
 test('the issuer gives its keys only to the addresses of the web hosts', async () => {
   const tls = 'cert=peer.crt,key=peer.key,cafile=peer-ca.crt,commonname=nginx.acme.internal';
   const fetchVia = async (address: string) =>

@@ -8,6 +8,7 @@ import type { Database } from '../../store/database.ts';
 import { isCurrent, recordDrift } from '../../store/drift-results.ts';
 import { createRun } from '../../store/runs.ts';
 import { type Comparison, compare, driftIn, findingOf } from '../drift/compare.ts';
+import { withEditedCheckouts } from '../drift/edited-checkouts.ts';
 import { changingRun, checkedSites, type Target, targetOf, targetsOf } from '../drift/targets.ts';
 import { planOutcome } from '../state/plan-run.ts';
 import { newRunId } from '../state/run-id.ts';
@@ -93,6 +94,7 @@ export async function driftFromPlan(
   const target = await targetOf(stores.database, created.site, instance);
   if (target.applied?.catalog !== catalog || target.applied.at > started || target.writes.length > 0) return [];
   if (instances.get(instance)?.applied !== catalog) return [];
-  const changes = [...(await driftIn(stores, target, catalog, planned.changes))];
+  const found = await withEditedCheckouts(stores.blobs, catalog, planned);
+  const changes = [...(await driftIn(stores, target, catalog, found))];
   return [recordDrift(target, findingOf({ ...planned, changes }, started))];
 }

@@ -9,6 +9,7 @@ import { needsOf } from '../../plan/catalog.ts';
 import { clusterRecord } from '../../store/cluster-records.ts';
 import type { DriftFinding } from '../../store/drift-results.ts';
 import { isAnyResource } from '../../store/partial-writes.ts';
+import { withEditedCheckouts } from './edited-checkouts.ts';
 import type { Target } from './targets.ts';
 
 export type Comparison = RunEventOf<'planned'>;
@@ -53,13 +54,14 @@ async function planCatalog({ blobs, secrets, hub }: Services, { instance, host, 
   await Promise.all(expired.map((blob) => blobs.grantTogether(host, blob)));
   const sealed = await secrets.sealVersions(host, catalog.secrets);
   // The guards of a failed run are not applied, so they get no write access.
-  return hub.plan(host, {
+  const planned = await hub.plan(host, {
     instance: catalog.instance,
     catalog: hash,
     sealed,
     simulate: false,
     applied: applied?.catalog,
   });
+  return { ...planned, changes: [...(await withEditedCheckouts(blobs, hash, planned))] };
 }
 
 /** Filters changes down to drift: a declared resource differs, or a command's guard no longer passes. */
@@ -120,10 +122,13 @@ function unexpectedChanges({ applied, writes }: Target, versions: ReadonlyMap<Sh
   });
 }
 
+const describe = ({ action, kind, key, reason }: Change): string =>
+  kind === 'git' && action === 'keep' ? `git ${reason}` : `${action} ${kind} ${key}`;
+
 export const findingOf = ({ instance, outcome, changes, fault }: Comparison, checked: number): DriftFinding => ({
   instance,
   checked,
-  changes: changes.map(({ action, kind, key }) => `${action} ${kind} ${key}`),
+  changes: changes.map(describe),
   problem: outcome === 'ok' || outcome === 'changed' ? null : (fault?.message ?? outcome),
   offline: outcome === 'unreachable',
 });
