@@ -189,10 +189,10 @@ test(
     const timer = '--unit=crash --on-active=10 --on-unit-active=10 --timer-property=AccuracySec=1';
     await offer('2', `systemd-run ${timer} systemctl kill --signal=KILL shop`);
     const stopped = await patch();
+    for (const name of SERVERS) await fleet.host(name).exec(['systemctl', 'stop', 'crash.timer']);
     expect([stopped.exitCode, stopped.stdout]).toEqual([4, expect.stringContaining('shop.service restarted')]);
     expect(await versions()).toEqual(['tool\t2\n', 'tool\t1\n', 'tool\t1\n']);
 
-    await out(fleet.host('web-1'), 'systemctl', 'stop', 'crash.timer');
     await offer('3');
     expect(await patch()).toMatchObject({ exitCode: 0 });
     expect(await versions()).toEqual(SERVERS.map(() => 'tool\t3\n'));

@@ -8,10 +8,10 @@ import { inPages, numberFrom, pluck } from './statements.ts';
 
 export { type AppliedChange, recordAppliedChange } from './change-recording.ts';
 
-/** Returns when a use last changed something on a host, if that was after `since`. */
+/** Returns when a use, or any use if it is undefined, last changed a host, if that was after `since`. */
 export async function lastChangeOf(
   { query }: Reader,
-  use: string,
+  use: string | undefined,
   host: HostName,
   since: number,
 ): Promise<number | undefined> {
@@ -21,7 +21,7 @@ export async function lastChangeOf(
     .select(({ fn }) => fn.max('at').as('at'))
     .where('host', '=', host)
     .where('at', '>', roundDown(since))
-    .where('node', '=', use)
+    .$if(use !== undefined, (changes) => changes.where('node', '=', use ?? ''))
     .executeTakeFirst();
   return row?.at ?? undefined;
 }

@@ -52,8 +52,9 @@ export class Sampler {
     const own = servicesIn(node.catalog === null ? [] : await resourcesIn(services.blobs, node.catalog));
     const named = own.units.length > 0 ? own.units : undefined;
     // What happened before the last change belongs to another release, which may have been a bad one.
+    const use = log.state.created?.intent.is === 'patch' ? undefined : node.use;
     const sinceChangeMs =
-      Date.now() - ((await lastChangeOf(services.database, node.use, node.host, Date.now() - BASELINE_MS)) ?? 0);
+      Date.now() - ((await lastChangeOf(services.database, use, node.host, Date.now() - BASELINE_MS)) ?? 0);
     const reading = await readHealth(services, node.host, named, Math.min(BASELINE_MS, sinceChangeMs));
     if ('unknown' in reading) return reading;
     const changing = new Set(log.state.instances.onHost(node.host).flatMap(changedServices));
