@@ -14,7 +14,7 @@ import {
   viewHosts,
 } from '../../query/select.ts';
 import { certificateExpiries } from '../../store/certificates.ts';
-import { hostChangeCursor, touchedSince } from '../../store/hosts.ts';
+import { hostChangeCursor, listHosts, touchedSince } from '../../store/hosts.ts';
 import { nextTurn, TURN_MS } from '../../time-slicing.ts';
 import { type HostParts, ROW_PATHS, rowOf } from './row.ts';
 
@@ -26,6 +26,8 @@ const FULL_SCAN_SHARE = 1 / 200;
  * Characters of JSON per batch. Batching lets the page render incrementally and applies backpressure for slow readers.
  */
 const BATCH_CHARS = 256 * 1_024;
+/** Number of hosts that are sent before the facts of the others are loaded, which takes a while in a large fleet. */
+const FIRST_HOSTS = 200;
 
 /** The last state sent for each host: a digest of its row, or `UNKNOWN` if it may or may not match. */
 type SentDigests = Map<HostName, string>;
@@ -53,6 +55,8 @@ export async function* followHosts(
   yield { is: 'begins' };
   let moment = await hostChangeCursor(database);
   let startedAt = performance.now();
+  const names = listHosts(database).map(({ name }) => name);
+  if (names.length > FIRST_HOSTS) yield* scan(parts, query, sent, names.slice(0, FIRST_HOSTS));
   yield* scan(parts, query, sent);
   yield { is: 'whole' };
   let nextFullScanAt = performance.now() + (performance.now() - startedAt) / FULL_SCAN_SHARE;
