@@ -1,4 +1,4 @@
-import type { Approval, RunId } from '@rolecall/protocol';
+import type { Approval, RunEventOf, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
@@ -66,6 +66,12 @@ const asRow = ({ plan, site, hosts, operator, asked, state, why, settledBy, reas
   printable(reason ?? why ?? ''),
 ];
 
+const overridesIn = ({ overrideWindow, allowDowntime, skips = [] }: RunEventOf<'created'>): readonly string[] => [
+  ...(overrideWindow === undefined ? [] : [`ignores maintenance windows and freezes: ${printable(overrideWindow)}`]),
+  ...(allowDowntime ? ['allows downtime'] : []),
+  ...(skips.length === 0 ? [] : [`skips preflight checks: ${skips.join(', ')}`]),
+];
+
 async function approve(context: Context, plan: RunId, options: ApplyOptions): Promise<void> {
   const client = openClient(context);
   const [asked] = await client.call('approvals.list', { plan, open: true, limit: 1 });
@@ -84,6 +90,7 @@ async function approve(context: Context, plan: RunId, options: ApplyOptions): Pr
   context.stderr.write(
     `${asked.operator} requested approval for ${asked.hosts} ${asked.hosts === 1 ? 'host' : 'hosts'}${why}\n`,
   );
+  for (const override of overridesIn(created)) context.stderr.write(`warning: this plan ${override}\n`);
   const begin = () => client.call('approvals.approve', { plan, digest });
   const { code } = await confirmAndApply(client, context, made, {
     ...options,
