@@ -25,6 +25,7 @@ describe('disturbanceOf', () => {
     ],
     ['a package that is upgraded', change('package', 'update'), 'stops'],
     ['a command', change('command', 'run'), 'may stop'],
+    ['a command that is no longer declared', change('command', 'keep'), undefined],
     ['a file', change('file', 'update'), undefined],
   ] as const)('%s', (_, input, disturbance) => {
     expect(disturbanceOf(input)).toBe(disturbance);

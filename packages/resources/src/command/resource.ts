@@ -55,7 +55,7 @@ export const command = defineKind({
   user: 'app',
   environment: { DATABASE_PASSWORD: params.password },
 })`,
-  disturbs: () => 'may stop',
+  disturbs: ({ action }) => (action === 'keep' ? undefined : 'may stop'),
   holdsData: false,
   notes: [
     'Without `unless`, `creates` or `runOn`, it runs on every apply, and every plan says so.',

@@ -15,6 +15,7 @@ import type { Caller, Handlers } from '../../contract/handler.ts';
 import type { Hub } from '../../contract/hub.ts';
 import type { RunService } from '../../contract/services.ts';
 import type { CertificateNotes } from '../../pki/renewal/notes.ts';
+import { checkedSites, targetsOf } from '../../run/drift/targets.ts';
 import { expiringCertificates } from '../../store/certificates.ts';
 import type { Database } from '../../store/database.ts';
 import { diskStateOf } from '../../store/disk-state.ts';
@@ -93,6 +94,7 @@ export class OverviewBuilder {
         ),
       ),
       sites: applied.length,
+      ...(by && { hiddenSites: await countHiddenSites(by, applied) }),
       drifted: firstAndCount(withDrift('drifted')),
       unchecked: firstAndCount(withDrift('unchecked', 'unknown')),
       failed: firstAndCount(
@@ -149,6 +151,13 @@ export class OverviewBuilder {
 /** Returns the caller's host limits, or undefined if they may see all hosts. */
 const limitedBy = (database: Database, { operator, reach }: Caller): Limited | undefined =>
   reach && { database, operator, reach };
+
+async function countHiddenSites({ database, reach }: Limited, shown: readonly SiteRow[]): Promise<number> {
+  const others = (await checkedSites(database)).filter((name) => !shown.some(({ site }) => site === name));
+  const isOnOwnHost = async (site: string): Promise<boolean> =>
+    (await targetsOf(database, site)).some(({ host }) => reach.has(host));
+  return (await filterAsync(others, isOnOwnHost)).length;
+}
 
 const FAILED: ReadonlySet<string | null> = new Set(['failed', 'unreachable']);
 

@@ -1,4 +1,5 @@
 import type { DeployedVersion, InstanceId, Output, RunId } from '@rolecall/protocol';
+import { canonical } from '@rolecall/protocol/canonical';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Reach } from '../../query/reach.ts';
 import { type AppliedState, appliedStates } from '../../store/applied-state.ts';
@@ -31,6 +32,27 @@ function hostGroups(states: readonly AppliedState[]): readonly Omit<DeployedVers
   }));
 }
 
+/** Runs with the same bundle, commit and parameters applied one version. The earliest of them represents it. */
+async function versionsOf(database: Database, states: readonly AppliedState[]): Promise<DeployedVersion[]> {
+  const runs = await Promise.all(
+    [...Map.groupBy(states, ({ sourceRun }) => sourceRun)].map(async ([run, members]) => ({
+      origin: await originOf(database, run),
+      members,
+    })),
+  );
+  const byVersion = Map.groupBy(
+    runs.sort((a, b) => (b.origin?.at ?? 0) - (a.origin?.at ?? 0)),
+    ({ origin, members }) =>
+      canonical([members[0]?.bundle ?? null, origin?.git?.commit ?? null, origin?.parameters ?? null]),
+  );
+  return [...byVersion.values()].flatMap((same) =>
+    hostGroups(same.flatMap(({ members }) => members)).map((group) => ({
+      origin: same.at(-1)?.origin ?? null,
+      ...group,
+    })),
+  );
+}
+
 /** Returns which version of a site each group of hosts has. The caller needs access to all of them. */
 export async function deployedVersions(
   database: Database,
@@ -39,11 +61,7 @@ export async function deployedVersions(
 ): Promise<Output<'site.versions'>> {
   const [states, writers] = await Promise.all([appliedStates(database, site), lastWriters(database, site)]);
   reach?.check([...states.map(({ instance }) => instance), ...writers.keys()].map(hostOf));
-  const groups = [...Map.groupBy(states, ({ sourceRun }) => sourceRun)].map(async ([run, same]) => {
-    const origin = await originOf(database, run);
-    return hostGroups(same).map((group) => ({ origin, ...group }));
-  });
-  const versions = (await Promise.all(groups)).flat().sort((a, b) => (b.origin?.at ?? 0) - (a.origin?.at ?? 0));
+  const versions = await versionsOf(database, states);
   return {
     versions: versions.slice(0, MAX_VERSIONS),
     more: Math.max(0, versions.length - MAX_VERSIONS),

@@ -3,6 +3,7 @@ const ACTIONS: ReadonlyMap<string, string> = new Map([
   ['blobs.missing', 'planning'],
   ['runs.start', 'planning or applying'],
   ['runs.cancel', 'cancelling a run'],
+  ['sites.show', 'viewing a site'],
   ['command.run', 'running a command'],
   ['shell.open', 'opening a terminal'],
 ]);

@@ -23,6 +23,7 @@ test('gives no all-clear with a failure, a full disk or an unknown result', () =
   expect(isCalm({ unchecked: listOf({ drift: { is: 'unchecked' } }) })).toBe(true);
   for (const problem of [
     { away: listOf({}) },
+    { hiddenSites: 1 },
     { failed: listOf({ mended: false }) },
     { failed: listOf({ mended: true }) },
     { runs: listOf({ failed: 1 }) },

@@ -16,7 +16,7 @@ export function isAllClear(overview: Overview): boolean {
   const mayHaveUnknownDrift =
     overview.unchecked.count > overview.unchecked.first.length ||
     overview.unchecked.first.some(({ drift }) => drift?.is === 'unknown');
-  return !hasProblems && !hasFullDisk && !mayHaveFailures && !mayHaveUnknownDrift;
+  return !hasProblems && !hasFullDisk && !mayHaveFailures && !mayHaveUnknownDrift && !overview.hiddenSites;
 }
 
 /** Returns the all-clear message. Sites that have not been checked for drift are not counted as up to date. */

@@ -1,14 +1,21 @@
 import type { Overview } from '@rolecall/protocol';
 import type { ComponentChildren } from 'preact';
+import { pluralize } from '../../parts/text.ts';
 import { allClearText, isAllClear } from './all-clear.ts';
 import { ExpiringEntry, Failed, KeptLock, OfflineHostEntry, Request, Running, Site } from './entries.tsx';
 
 /** Lists active runs, and everything that needs attention now or soon. */
 export function Attention({ now }: { readonly now: Overview }) {
-  const { runs, approvals, locks, failed, drifted, away, ending, unchecked, fullDisks } = now;
+  const { runs, approvals, locks, failed, drifted, away, ending, unchecked, fullDisks, hiddenSites = 0 } = now;
   return (
     <>
       {isAllClear(now) && <p class="calm">{allClearText(now)}</p>}
+      {hiddenSites > 0 && (
+        <p>
+          This list omits the runs and drift of {pluralize(hiddenSites, 'site')} with hosts that you cannot access. See{' '}
+          <a href="/hosts">your hosts</a> for their state.
+        </p>
+      )}
       {fullDisks?.controller && <p role="alert">The controller's disk is full. Runs cannot continue.</p>}
       <div class="now">
         <Section title="Disk full" all={fullDisks?.hosts ?? { count: 0 }} more="/hosts">

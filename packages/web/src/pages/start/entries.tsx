@@ -94,7 +94,7 @@ export const Site = ({ row: { site, drift } }: { readonly row: SiteRow }) => (
         <StatusLabel word="drifted">{pluralize(drift.hosts, 'host')} drifted</StatusLabel>{' '}
         {drift.since !== null && (
           <span class="quiet">
-            since at least <Ago at={drift.since} />
+            first seen <Ago at={drift.since} />
           </span>
         )}
       </>

@@ -29,6 +29,7 @@ export function valueText(value: Json): string {
 export function summarizeDifference(difference: Difference): string {
   const transaction = transactionIn(difference);
   if (transaction !== undefined) return transactionSummary(transaction);
+  if (difference.property === 'owed') return 'pending restart or reload';
   const name = printable(difference.property);
   if (difference.how !== 'text') return name;
   const lines = diffLines(difference.diff);
