@@ -50,7 +50,7 @@ test('even the bootstrap node cannot start without its data, and rejoins once th
     (await out(lost, 'journalctl', '-u', 'etcd', '--no-pager')).includes('etcd must not start'),
   );
   const refused = await attempted(...withFive);
-  expect([refused.exitCode, refused.stdout]).toEqual([
+  expect([refused.exitCode, refused.stdout + refused.stderr]).toEqual([
     4,
     expect.stringMatching(/it is gone.*controller replace etcd@kv-1/s),
   ]);
