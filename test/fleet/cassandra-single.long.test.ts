@@ -75,12 +75,15 @@ test('a single member with a blank data disk does not bootstrap a new cluster, a
   await shell('systemctl start --no-block cassandra');
   await journalSays(host(), /must not start: this member had data/);
   expect(await serverRuns(host())).toBe(false);
-  using site = await siteOf();
-  const planned = await fleet.cli(['plan', site.path]);
+  using current = await siteOf({ mode: 'NONE' });
+  const planned = await fleet.cli(['plan', current.path]);
   expect(planned.exitCode).not.toBe(0);
   expect(planned.stdout + planned.stderr).toMatch(/move everything in \/var\/lib\/cassandra away and restore a backup/);
 
   await shell(`mkdir /root/former; mv ${DATA}/* /root/former`);
+  // The import test needs the backup's storage mode. This file remembers the newer one until the next boot.
+  await shell('rm /run/cassandra/cassandra.yaml');
+  using site = await siteOf();
   await operate(fleet, 'restore', 'cassandra', '--from', 'cassandra.backup', '--site', site.path);
   expect(await countRows(host(), 'app.t', 'ONE')).toBe(300);
   expect(await apply()).not.toMatch(/changed=|failed=/);
