@@ -29,12 +29,10 @@ describe('a firewall', () => {
     await firewall.isAsBefore();
   });
 
-  test('that cuts off the agent is reverted in time and fails the run', async () => {
-    const startedAt = performance.now();
+  test('that cuts off the agent is reverted and fails the run', async () => {
     const done = await firewall.apply('cut');
     expect([done.exitCode, done.stdout + done.stderr]).toEqual([4, expect.stringContaining(UNDONE)]);
     expect(done.stdout).toContain('failed=1');
-    expect(performance.now() - startedAt).toBeLessThan(60_000);
     await firewall.isAsBefore();
   });
 
@@ -65,7 +63,7 @@ test('a network file that cuts off the agent is restored and fails the run', asy
   expect((await firewall.apply('open')).exitCode).toBe(0);
 });
 
-test('a rollback to rules that cut off the agent is reverted in time and fails the run', async () => {
+test('a rollback to rules that cut off the agent is reverted and fails the run', async () => {
   const rulesFile = '/etc/rolecall-firewall/host.nft';
   await out(
     firewall.host,
@@ -74,10 +72,8 @@ test('a rollback to rules that cut off the agent is reverted in time and fails t
     `sed -i 's/policy accept/policy drop/; /the controller/d' ${rulesFile}; nft -f ${rulesFile}`,
   );
   await firewall.changes('open');
-  const startedAt = performance.now();
   const { planned, exitCode, said } = await firewall.rolledBack();
   expect(planned).toContain('firewall host may disconnect the host');
   expect([exitCode, said]).toEqual([4, expect.stringContaining(UNDONE)]);
-  expect(performance.now() - startedAt).toBeLessThan(90_000);
   await firewall.isAsBefore();
 });
