@@ -119,7 +119,7 @@ test('blocks approval of a stale plan and shows what has changed', async () => {
 test('the CLI approves a request that was made on the web page', async () => {
   await applied('mail');
   const site = fleet.site(siteAt(90, 'mail'), 'mail.ts');
-  await fleet.run('plan', site);
+  await fleet.run('plan', site, '--override-window', 'urgent');
   const ann = await startPageOf('ann');
   await ann.goto(`${fleet.live.url}/sites/mail`);
   await ann.getByRole('button', { name: 'Request approval' }).click();
@@ -128,6 +128,7 @@ test('the CLI approves a request that was made on the web page', async () => {
   expect(listed).toMatchObject({ schema: 'rolecall/approvals/1', approvals: [{ site: 'mail', operator: 'ann' }] });
   const done = await fleet.run('approvals', 'approve', listed.approvals[0].plan, '-y');
   expect(done.stdout).toContain('Requested by ann, approved by admin');
+  expect(done.stderr).toContain('warning: this plan ignores maintenance windows and freezes: urgent');
   await ann.getByText('admin approved this plan.').waitFor();
   await ann.context().close();
 });
