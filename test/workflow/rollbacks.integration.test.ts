@@ -40,7 +40,7 @@ test.each(['a rollback', 'a second rollback'])('%s restores the earlier runbook'
   expect(await runbookBundle()).toBe(first);
 });
 
-test('the overview tells a limited operator that it omits a site on their hosts', async () => {
+test('the overview counts the sites that it omits for a limited operator', async () => {
   const token = await fleet.token('ann', { access: 'view', where: STAGING });
   expect(await fleet.call('overview', {}, token)).toMatchObject({ sites: 0, hiddenSites: 1 });
 });

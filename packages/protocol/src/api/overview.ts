@@ -44,7 +44,7 @@ export const Overview = z.strictObject({
   /** Locks that outlived their run because their holder's outcome is unknown. */
   locks: truncatedList(z.strictObject({ name: z.string(), holder: z.string(), run: z.string(), since: z.number() })),
   sites: z.int(),
-  /** Sites on the caller's hosts that are left out, because they also have hosts that the caller may not see. */
+  /** Sites on the caller's hosts that are omitted, because they also have hosts that the caller may not see. */
   hiddenSites: z.int().optional(),
   drifted: truncatedList(SiteRow),
   /** Applied sites whose drift is unknown. */
