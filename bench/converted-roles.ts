@@ -9,7 +9,7 @@ import { samplesOf } from './samples.ts';
 
 const USAGE = `npm run bench:converted -- [--runs N]
 
-As root, with Ansible installed. Lets Ansible set up two hosts, and then measures how long ansible-playbook and the converted roles take on them when there is
+As root. Lets Ansible set up two hosts, and then measures how long ansible-playbook and the converted roles take on them when there is
 nothing to do, in turns.
   --runs N     how often each is measured (default 5)`;
 

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { type Fleet, out, startFleet } from '../fleet/harness/fleet.ts';
 import type { LabHost } from '../lab/lab.ts';
 import { type CommandResult, run } from '../lab/machine/command.ts';
+import { ensureAnsible } from './install.ts';
 
 /** Packages that Ansible needs on a host. */
 const BASE = ['python3', 'python3-apt', 'openssh-server', 'rsyslog'];
@@ -48,6 +49,7 @@ export async function startAnsibleFleet(
   packages: readonly string[],
   { hosts, reached }: { readonly hosts: readonly string[]; readonly reached: readonly string[] } = COMPARED,
 ): Promise<AnsibleFleet> {
+  ensureAnsible();
   const directory = mkdtempSync(join(tmpdir(), 'rolecall-ansible-'));
   const key = join(directory, 'key');
   await run(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', key]);

@@ -33,7 +33,13 @@ export function installAnsible(version: string): string {
   const environment = join(CACHE, version);
   once(environment, () => {
     run(pythonFor(version), '-m', 'venv', environment);
-    run(join(environment, 'bin/pip'), 'install', '--quiet', '--no-compile', `ansible-core==${version}.*`);
+    run(join(environment, 'bin/pip'), 'install', '--quiet', `ansible-core==${version}.*`);
   });
   return join(environment, 'bin');
+}
+
+/** Appends a release of Ansible to this process's PATH, unless the machine has its own. */
+export function ensureAnsible(): void {
+  if (spawnSync('ansible-playbook', ['--version'], { env: process.env }).error === undefined) return;
+  process.env.PATH = `${process.env.PATH}:${installAnsible('2.19')}`;
 }

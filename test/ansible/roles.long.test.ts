@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { tryRole } from './try-role.ts';
 
-/** Requires Ansible on this machine: `apt-get install ansible`. */
 const ROLES = join(import.meta.dirname, 'project/roles');
 
 test.each(['common', 'web'])(

@@ -7,6 +7,7 @@ import type { LabHost } from '../lab/lab.ts';
 import type { CommandResult } from '../lab/machine/command.ts';
 import { type Difference, readState, type State, unexplained } from './compare.ts';
 import { type AnsibleFleet, startAnsibleFleet } from './hosts.ts';
+import { ensureAnsible } from './install.ts';
 
 const STATE = readFileSync(join(import.meta.dirname, 'state.sh'), 'utf8');
 
@@ -98,6 +99,7 @@ async function admitPacks(cli: (...words: readonly string[]) => Promise<CommandR
  * caused.
  */
 export async function tryRole({ role, vars, packages }: Trial): Promise<Tried> {
+  ensureAnsible();
   const directory = mkdtempSync(join(tmpdir(), 'rolecall-role-'));
   const given = vars === undefined ? {} : readYaml(readFileSync(vars, 'utf8'), vars).value;
   let hosts: AnsibleFleet | undefined;
