@@ -15,6 +15,8 @@ const common = {
   cacheDirectory: '<rootDir>/.cache/jest',
 };
 
+const onHosts = { ...common, testEnvironment: '<rootDir>/test/runner/host-environment.ts' };
+
 export default {
   watchman: false,
   maxWorkers: 2,
@@ -30,8 +32,8 @@ export default {
       testPathIgnorePatterns: ['/node_modules/', '\\.(browser|fleet|long|publish)\\.test\\.ts$'],
     },
     { ...common, displayName: 'browser', testMatch: ['**/*.browser.test.ts'] },
-    { ...common, displayName: 'fleet', testMatch: ['**/*.fleet.test.ts'] },
-    { ...common, displayName: 'long', testMatch: ['**/*.long.test.ts'] },
+    { ...onHosts, displayName: 'fleet', testMatch: ['**/*.fleet.test.ts'] },
+    { ...onHosts, displayName: 'long', testMatch: ['**/*.long.test.ts'] },
     { ...common, displayName: 'publish', testMatch: ['**/*.publish.test.ts'] },
   ],
 };

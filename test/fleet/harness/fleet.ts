@@ -1,5 +1,6 @@
 import { type Lab, type LabHost, type Suite, startLab } from '../../lab/lab.ts';
 import type { CommandOptions, CommandResult } from '../../lab/machine/command.ts';
+import { scaleTimeout } from '../../lab/machine/timeout-scale.ts';
 import { type ControllerProcess, startControllerProcess } from './controller-process.ts';
 
 /** A controller and throwaway hosts, each enrolled with its own curl command. */
@@ -76,7 +77,7 @@ export async function out(host: LabHost, ...argv: readonly string[]): Promise<st
 
 /** Polls until `holds` returns true. After `timeoutMs`, throws an error that includes the last failure. */
 export async function until(claim: string, holds: () => Promise<boolean>, timeoutMs = 180_000): Promise<void> {
-  const deadline = performance.now() + timeoutMs;
+  const deadline = performance.now() + scaleTimeout(timeoutMs);
   let lastFailure: unknown = 'it answered false';
   while (performance.now() < deadline) {
     try {
@@ -86,7 +87,9 @@ export async function until(claim: string, holds: () => Promise<boolean>, timeou
     }
     await new Promise((resolve) => setTimeout(resolve, 250));
   }
-  throw new Error(`after ${timeoutMs / 1000} s it still does not hold that ${claim}: ${String(lastFailure)}`);
+  throw new Error(
+    `after ${scaleTimeout(timeoutMs) / 1000} s it still does not hold that ${claim}: ${String(lastFailure)}`,
+  );
 }
 
 /** Like `until`, but fails immediately if `work` finishes first. */

@@ -5,6 +5,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { collectOutput } from './command-output.ts';
 import { LabError } from './error.ts';
+import { scaleTimeout } from './timeout-scale.ts';
 
 /** The result of a command. As in a shell, `exitCode` is 128 plus the signal number if a signal killed it. */
 export interface CommandResult {
@@ -36,7 +37,7 @@ export const DEFAULT_TIMEOUT_MS = 180_000;
  * process group is then killed.
  */
 export async function run(argv: readonly string[], options: CommandOptions = {}): Promise<CommandResult> {
-  const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
+  const timeoutMs = scaleTimeout(options.timeoutMs ?? DEFAULT_TIMEOUT_MS);
   const [program = '', ...rest] = argv;
   // Use a separate process group so that its children can be killed with it, even inside a host's PID namespace.
   const child = spawn(program, rest, { detached: true, stdio: 'pipe', env: { ...process.env, PATH: systemPath() } });
