@@ -4,6 +4,8 @@ import {
   aptProvidersCommand,
   aptResolveCommand,
   aptShowCommand,
+  INSTALLED_SOURCES_COMMAND,
+  installedSiblings,
   type PackageUri,
   providersIn,
   repositoryIndex,
@@ -18,8 +20,6 @@ import type { Client } from '../client/client.ts';
 import type { Sources } from './sources.ts';
 
 const TIMEOUT_MS = 300_000;
-/** Maximum number of providers of virtual packages to include. Far more than server packages need in practice. */
-const MAX_PROVIDERS = 64;
 
 /**
  * Builds an archive with an apt repository of the given packages and all their dependencies, as resolved by apt on the
@@ -57,23 +57,35 @@ export async function gatherPackages(
 
 /**
  * Resolves the packages to download. Also includes the other providers of virtual dependencies, because apt may choose
- * differently on other hosts.
+ * differently on other hosts, and the installed packages that apt would upgrade along with them.
  */
 async function urisFor(client: Client, like: string, packageSpecs: readonly string[]): Promise<readonly PackageUri[]> {
   const found = new Map<string, PackageUri>();
   const add = async (names: readonly string[]): Promise<void> => {
     for (const uri of urisOf(await runOnHost(client, like, aptResolveCommand(names)))) found.set(uri.file, uri);
   };
-  await add(packageSpecs);
-  const specs = [...found.values()].map(({ spec }) => spec);
-  const needed = virtualDependencies(stanzasOf(await runOnHost(client, like, aptShowCommand(specs))));
-  if (needed.length === 0) return [...found.values()];
-  const providers = providersIn(await runOnHost(client, like, aptProvidersCommand(needed)));
-  for (const provider of providers.slice(0, MAX_PROVIDERS)) {
-    await add([provider]).catch((error: unknown) => {
-      // Skip providers that apt cannot install. No other host of this release would choose them either.
+  // If apt cannot install a package here, no other host of this release would choose it either.
+  const addAvailable = async (names: readonly string[]): Promise<void> => {
+    try {
+      await add(names);
+    } catch (error) {
       if (!(error instanceof ControllerError && error.code === 'not_resolved')) throw error;
-    });
+      if (names.length > 1) for (const name of names) await addAvailable([name]);
+    }
+  };
+  const stanzas = async () =>
+    stanzasOf(await runOnHost(client, like, aptShowCommand([...found.values()].map(({ spec }) => spec))));
+  await add(packageSpecs);
+  const needed = virtualDependencies(await stanzas());
+  const providers = needed.length === 0 ? [] : providersIn(await runOnHost(client, like, aptProvidersCommand(needed)));
+  for (const provider of providers) await addAvailable([provider]);
+
+  const installed = await runOnHost(client, like, INSTALLED_SOURCES_COMMAND);
+  // The dependencies of a sibling can have siblings too.
+  for (let count = 0; count < found.size; ) {
+    count = found.size;
+    const siblings = installedSiblings(await stanzas(), installed);
+    if (siblings.length > 0) await addAvailable(siblings);
   }
   return [...found.values()];
 }
