@@ -31,6 +31,9 @@ test('apply follows the automatic rollback of a failed canary, and still fails',
   expect(JSON.parse(stdout)).toMatchObject({ fault: { code: 'rollout_stopped' }, rollback: { outcome: 'changed' } });
   expect(stderr).toMatch(/rolling back automatically in run (\S+)\n.*run \1 changed/s);
   expect(stderr).not.toContain('--resume');
+  const { run, rollback } = JSON.parse(stdout);
+  expect((await fleet.run('runs', 'show', run, '--exit-status')).code).toBe(4);
+  expect((await fleet.run('runs', 'show', rollback.run, '--exit-status')).code).toBe(0);
 });
 
 test('a saved plan keeps its manual gate, which `runs promote` opens', async () => {

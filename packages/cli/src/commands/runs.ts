@@ -1,10 +1,12 @@
 import type { InstanceId, RunId, RunRow } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { MAX_STREAM_BYTES } from '@rolecall/protocol/limits';
+import { withUnfinishedPackages } from '@rolecall/protocol/unfinished-packages';
+import { Option } from 'commander';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
-import { EXIT } from '../exit.ts';
+import { EXIT, exitCodeOf, exitCodeOfPlan } from '../exit.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { verboseOption } from '../options/plan-options.ts';
@@ -35,6 +37,7 @@ export const define: Define = (command, context) => {
     .argument('[run]', 'run ID (default: the latest run that is not a plan)')
     .description('show what a run did; with --follow, what it is doing')
     .option('-f, --follow', 'follow the run until it finishes')
+    .addOption(new Option('--exit-status', "follow the run, and exit with the run's status").implies({ follow: true }))
     .option('-D, --diff', 'show changed lines, and all values')
     .addOption(verboseOption())
     .option('--json', 'output as JSON')
@@ -79,6 +82,7 @@ const asRow = ({ run, mode, site, operator, started, outcome }: RunRow): string[
 
 interface ShowOptions {
   readonly follow?: boolean;
+  readonly exitStatus?: boolean;
   readonly diff?: boolean;
   readonly verbose?: boolean;
   readonly json?: boolean;
@@ -103,7 +107,10 @@ async function show(context: Context, runId: RunId | undefined, options: ShowOpt
   if (options.follow !== true) {
     for await (const event of client.stream('runs.events', { run, after: 0, follow: false })) live.see(event);
   }
-  const view = options.follow === true ? await watchRun(client, run, live, context.stderr) : live.end();
+  const stored = options.follow === true ? await watchRun(client, run, live, context.stderr) : live.end();
+  const isPatched =
+    stored.created?.mode === 'apply' && stored.created.intent.is === 'patch' && stored.finished !== undefined;
+  const view = isPatched ? withUnfinishedPackages(stored) : stored;
   const style = styleFor(context.stdout);
   if (options.json !== true) for (const line of commitLines(view)) context.stdout.write(`${line}\n`);
   if (options.json === true) context.stdout.write(`${JSON.stringify(runDocument(view))}\n`);
@@ -112,6 +119,8 @@ async function show(context: Context, runId: RunId | undefined, options: ShowOpt
     context.stdout.write(
       `${doneText(view, { style, diff: options.diff === true, verbose: options.verbose === true })}${recapText(view, style)}`,
     );
+  if (options.exitStatus === true)
+    process.exitCode = (view.created?.mode === 'plan' ? exitCodeOfPlan : exitCodeOf)(view, false);
 }
 
 async function logs(context: Context, run: RunId, instance: InstanceId | null, follow: boolean): Promise<void> {
