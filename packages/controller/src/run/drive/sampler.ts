@@ -2,11 +2,10 @@ import type { Ask, Baseline, HealthReport, Rollout } from '@rolecall/protocol';
 import { unitName } from '@rolecall/resources/unit-name';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import { type PlanDeps, type Prepared, type PreparedInstance, probeOf, probeQueryOf } from '../../plan/index.ts';
-import { lastChangeOf } from '../../store/changes.ts';
 import { findHost } from '../../store/hosts.ts';
 import {
-  BASELINE_MS,
   baselineOf,
+  baselinePeriodMs,
   hasRebooted,
   MAX_PEERS,
   type Reading,
@@ -51,11 +50,13 @@ export class Sampler {
     const { services } = planning;
     const own = servicesIn(node.catalog === null ? [] : await resourcesIn(services.blobs, node.catalog));
     const named = own.units.length > 0 ? own.units : undefined;
-    // What happened before the last change belongs to another release, which may have been a bad one.
     const use = log.state.created?.intent.is === 'patch' ? undefined : node.use;
-    const sinceChangeMs =
-      Date.now() - ((await lastChangeOf(services.database, use, node.host, Date.now() - BASELINE_MS)) ?? 0);
-    const reading = await readHealth(services, node.host, named, Math.min(BASELINE_MS, sinceChangeMs));
+    const reading = await readHealth(
+      services,
+      node.host,
+      named,
+      await baselinePeriodMs(services.database, node.host, use),
+    );
     if ('unknown' in reading) return reading;
     const changing = new Set(log.state.instances.onHost(node.host).flatMap(changedServices));
     const units = named

@@ -7,7 +7,7 @@ import { whyOffline } from '../../contract/why-offline.ts';
 import { mapWithConcurrency } from '../../plan/index.ts';
 import { bootOf } from '../../store/hosts.ts';
 import { batchesOf } from './batches.ts';
-import { BASELINE_MS, baselineOf, hasRebooted, MAX_PEERS, readHealth } from './health.ts';
+import { baselineOf, baselinePeriodMs, hasRebooted, MAX_PEERS, readHealth } from './health.ts';
 import { evidenceIn } from './judge.ts';
 import { CONFIRM_MS, decide, type Sample, unhealthyFault, unknownFault } from './verdict.ts';
 import { zonesOf } from './zones.ts';
@@ -82,7 +82,7 @@ async function* runBatch(
   const refused = await mapWithConcurrency(hosts, async (host): Promise<readonly CommandEvent[]> => {
     if (!services.hub.isLinked(host))
       return [{ is: 'unreachable', host, reason: whyOffline(services.hub, host, 'it') }];
-    const reading = await readHealth(services, host, undefined, BASELINE_MS);
+    const reading = await readHealth(services, host, undefined, await baselinePeriodMs(services.database, host));
     if ('unknown' in reading) return [{ is: 'unhealthy', host, fault: unknownFault(host, [reading.unknown], false) }];
     baselines.set(
       host,

@@ -9,6 +9,7 @@ import { unitName } from '@rolecall/resources/unit-name';
 import { z } from 'zod';
 import { askHost } from '../../agents/hub/ask-host.ts';
 import type { Services } from '../../contract/services.ts';
+import { lastChangeOf } from '../../store/changes.ts';
 import type { Database } from '../../store/database.ts';
 import { bootOf } from '../../store/hosts.ts';
 
@@ -18,7 +19,7 @@ type Asker = Pick<Services, 'hub' | 'secrets'>;
 export type Reading<T> = { readonly value: T } | { readonly unknown: string };
 
 /** How much of a host's past is its baseline. */
-export const BASELINE_MS = 600_000;
+const BASELINE_MS = 600_000;
 /** How many unchanged hosts a suspicious one is compared with. */
 export const MAX_PEERS = 3;
 const TIMEOUT_MS = 20_000;
@@ -122,4 +123,13 @@ function parseJson(text: string): unknown {
   } catch {
     return undefined;
   }
+}
+
+/**
+ * Returns how far back a baseline looks. It starts after the last change by `use`, or by any use, because earlier events
+ * belong to another release, which may have been a bad one.
+ */
+export async function baselinePeriodMs(database: Services['database'], host: HostName, use?: string): Promise<number> {
+  const changedAt = await lastChangeOf(database, use, host, Date.now() - BASELINE_MS);
+  return Math.min(BASELINE_MS, Date.now() - (changedAt ?? 0));
 }
