@@ -13,17 +13,19 @@ export interface PastApply {
   readonly succeeded: ReadonlySet<InstanceId>;
 }
 
-/** Maximum number of applies to search per site. */
-const MAX_APPLIES = 1_000;
+const PAGE_SIZE = 1_000;
 
-/** Returns the applies of a site, newest first. Their fencing terms give the order in which they held the site's lease. */
-export const appliesOf = async (database: Database, site: string): Promise<readonly Created[]> =>
-  (
-    await flatMapAsync(
-      await listRuns(database, MAX_APPLIES, { site, mode: 'apply' }),
-      async ({ run }) => (await createdOf(database, run)) ?? [],
-    )
-  ).sort((a, b) => b.term - a.term);
+interface Page {
+  /** Newest first. Their fencing terms give the order in which they held the site's lease. */
+  readonly applies: readonly Created[];
+  readonly next: RunId | undefined;
+}
+
+async function readPage(database: Database, site: string, before?: RunId): Promise<Page> {
+  const rows = await listRuns(database, PAGE_SIZE, { site, mode: 'apply', ...(before && { before }) });
+  const applies = await flatMapAsync(rows, async ({ run }) => (await createdOf(database, run)) ?? []);
+  return { applies: applies.sort((a, b) => b.term - a.term), next: rows[PAGE_SIZE - 1]?.run };
+}
 
 /**
  * Finds the run that gave an instance its version of the site. Runs are cached, so use a new object for each batch of
@@ -33,10 +35,30 @@ export class ApplyHistory {
   readonly #database: Database;
   readonly #runs = new Map<RunId, Promise<PastApply | undefined>>();
   readonly #created = new Map<RunId, Promise<Created | undefined>>();
-  readonly #applies = new Map<string, Promise<readonly Created[]>>();
+  readonly #pages = new Map<string, Promise<Page>>();
 
   constructor(database: Database) {
     this.#database = database;
+  }
+
+  /** Yields all stored applies of a site, newest first, in pages. Backups and runbooks count as applies. */
+  async *pages(site: string): AsyncIterable<readonly Created[]> {
+    let before: RunId | undefined;
+    do {
+      const page: Page = await cached(this.#pages, `${site} ${before}`, () => readPage(this.#database, site, before));
+      yield page.applies;
+      before = page.next;
+    } while (before !== undefined);
+  }
+
+  /** Returns the applies that followed the given one, newest first. */
+  async after({ site, term }: Pick<Created, 'site' | 'term'>): Promise<readonly Created[]> {
+    const later: Created[] = [];
+    for await (const page of this.pages(site)) {
+      later.push(...page.filter((other) => other.term > term));
+      if (page.some((other) => other.term <= term)) break;
+    }
+    return later;
   }
 
   /** Returns `run`, or for a rollback the run whose state it restored. Undefined if the history has no such run. */
@@ -50,9 +72,11 @@ export class ApplyHistory {
 
   /** Returns the run whose version of the site the instance had when the given run began. */
   async before({ site, term }: Created, instance: InstanceId): Promise<PastApply | undefined> {
-    for (const other of await cached(this.#applies, site, () => appliesOf(this.#database, site))) {
-      if (other.term < term && (await this.#read(other.run))?.succeeded.has(instance))
-        return this.sourceOf(other.run, instance);
+    for await (const page of this.pages(site)) {
+      for (const other of page) {
+        if (other.term < term && (await this.#read(other.run))?.succeeded.has(instance))
+          return this.sourceOf(other.run, instance);
+      }
     }
     return undefined;
   }

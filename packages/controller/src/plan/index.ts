@@ -1,5 +1,5 @@
 export { recipeTitle, titleOfHolder } from '@rolecall/protocol/recipe-title';
-export { ApplyHistory, appliesOf, type PastApply } from './apply-history.ts';
+export { ApplyHistory, type PastApply } from './apply-history.ts';
 export { askDone } from './ask-job.ts';
 export { type Cluster, type DownMember, HealthChecker } from './availability/health-checker.ts';
 export { stillListed, whyNotStop } from './availability/others-down.ts';

@@ -249,6 +249,28 @@ describe('runs', () => {
     expect([await storedRuns(), await rollbackLimitOf(database, 's')]).toEqual([[apply], -1]);
   });
 
+  test('keeps the rollback of a run that an unchanged instance refers to, and the run before', async () => {
+    const nodes = ['web@a', 'runbook@a'];
+    await addRun({ nodes });
+    const [good, bad] = [await addRun({ nodes }), await addRun({ nodes })];
+    const rollback = await addRun({ intent: { is: 'undo', run: bad }, nodes: ['web@a'] });
+    await setApplied('runbook@a', bad);
+    for (let i = 0; i < 8; i++) await setApplied('web@a', await addRun({ nodes: ['web@a'] }));
+    clock.advanceDays(365);
+    await pruneOnce(target());
+    expect((await storedRuns()).slice(0, 3)).toEqual([good, bad, rollback]);
+  });
+
+  test('a rollback finds the applies on the other side of more than 1,000 backups', async () => {
+    await open(':memory:');
+    const first = await addRun({ nodes: ['db@a'] });
+    for (let i = 0; i < 1_001; i++) await addRun({ intent: { is: 'recipe' } });
+    const last = await createdOf(database, await addRun({ nodes: ['db@a'] }));
+    const history = new ApplyHistory(database);
+    expect(last && (await history.before(last, 'db@a' as InstanceId))?.created.run).toBe(first);
+    expect(await history.after({ site: 's', term: 1 })).toHaveLength(1_002);
+  });
+
   test('stops the pass if a rollback of an expired run starts during it', async () => {
     const [old] = [await addRun({ nodes: ['web@a'] }), await addRun({ nodes: ['web@a'] })];
     clock.advanceDays(365);

@@ -46,11 +46,21 @@ export async function findRollbackHistory(
     await pause(pass);
   }
   const undone = new Set(range.map(({ undoes }) => undoes));
+  const rollbacks = Map.groupBy(older, ({ undoes }) => undoes);
+  // An unchanged instance still refers to a run that was rolled back. Without the rollback, that run would look current.
+  const keepRollbacksOf = (run: RunId): void => {
+    for (const rollback of rollbacks.get(run) ?? []) {
+      needed.add(rollback.run);
+      undone.add(run);
+      keepRollbacksOf(rollback.run);
+    }
+  };
   for (const apply of older) {
     const isFound = search.visit(apply, await succeededInRun(pass.database, apply.run));
     if (isFound || undone.has(apply.run) || pinned.has(apply.run)) {
       needed.add(apply.run);
       undone.add(apply.undoes);
+      keepRollbacksOf(apply.run);
     }
     // A rollback restores the state before the run that it undid, so the search restarts there.
     if (undone.has(apply.run)) search.lookFor(await nodesOfRun(pass.database, apply.run));

@@ -3,7 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { flatMapAsync } from '../../async-arrays.ts';
 import type { Services } from '../../contract/services.ts';
 import { type BundleParts, partsOfBundle } from '../../plan/enrolled-hosts.ts';
-import { appliesOf, isAllUses } from '../../plan/index.ts';
+import { ApplyHistory, isAllUses } from '../../plan/index.ts';
 import { type SiteVersion, scopeOf } from '../../plan/site-version.ts';
 import { type AppliedState, appliedStates } from '../../store/applied-state.ts';
 import { automaticVersions } from '../../store/host-policies.ts';
@@ -21,13 +21,26 @@ export interface Candidate {
   covers(host: HostName): boolean;
 }
 
+const isOperatorApply = ({ intent, operator }: SiteVersion): boolean =>
+  intent.is === 'converge' && operator !== OPERATOR;
+
 /**
  * Returns the term of the last rollback or destroy before an operator's last apply. Older versions may have been
  * rolled back. A later reversal blocks all automatic changes anyway.
  */
 function lastReversalIn(applies: readonly SiteVersion[]): number {
-  const last = applies.findIndex(({ intent, operator }) => intent.is === 'converge' && operator !== OPERATOR);
+  const last = applies.findIndex(isOperatorApply);
   return applies.slice(last + 1).find(({ intent }) => ['undo', 'destroy'].includes(intent.is))?.term ?? -1;
+}
+
+/** Reads back at least to an operator's last apply, so that many backups cannot hide a rollback or a destroy after it. */
+async function recentApplies({ database }: Services, site: string): Promise<readonly SiteVersion[]> {
+  const applies: SiteVersion[] = [];
+  for await (const page of new ApplyHistory(database).pages(site)) {
+    applies.push(...page);
+    if (page.some(isOperatorApply)) break;
+  }
+  return applies;
 }
 
 /** The applied state of a site, and the runs that produced it. */
@@ -52,15 +65,15 @@ export class AppliedSite {
   static async open(services: Services, name: string): Promise<AppliedSite> {
     const { database } = services;
     const states = await appliedStates(database, name);
-    const applies = await appliesOf(database, name);
-    // These may be older than the applies that `appliesOf` returns.
+    const applies = await recentApplies(services, name);
+    // These may be older than the applies that `recentApplies` returns.
     const kept = await flatMapAsync(
       await automaticVersions(database),
       async ({ site, run }) => (site === name && (await createdOf(database, run))) || [],
     );
     const lastReversal = lastReversalIn(applies);
     const eligible = [...new Map([...applies, ...kept].map((apply) => [apply.run, apply])).values()]
-      .filter((apply) => apply.intent.is === 'converge' && apply.operator !== OPERATOR && isAllUses(apply))
+      .filter((apply) => isOperatorApply(apply) && isAllUses(apply))
       .filter(({ term }) => term > lastReversal);
     const candidates: Candidate[] = [];
     for (const version of eligible) {

@@ -1,18 +1,18 @@
 import type { RunEventOf, RunId, UseName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
-import { ApplyHistory, appliesOf } from '../../plan/index.ts';
+import { ApplyHistory } from '../../plan/index.ts';
 import { versionOf } from '../../plan/site-version.ts';
 import type { AppliedState } from '../../store/applied-state.ts';
 import type { Database } from '../../store/database.ts';
-import { createdOf, findRun } from '../../store/runs.ts';
+import { rollbacksOf } from '../../store/run-summaries.ts';
+import { createdOf } from '../../store/runs.ts';
 
 /** Returns the runs whose version of a use has been rolled back. */
 async function rolledBackRuns(database: Database, site: string, use: UseName): Promise<ReadonlySet<RunId>> {
   const undone = new Set<RunId>();
-  for (const { run, intent } of await appliesOf(database, site)) {
-    if (intent.is !== 'undo' || undone.has(run) || intent.uses?.includes(use) === false) continue;
-    const outcome = (await findRun(database, run))?.outcome;
+  for (const { run, intent, outcome } of await rollbacksOf(database, site)) {
+    if (undone.has(run) || intent.uses?.includes(use) === false) continue;
     if (outcome === 'ok' || outcome === 'changed') undone.add(intent.run);
   }
   return undone;

@@ -1,7 +1,8 @@
 import type { Input, InstanceId, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { appliesOf, isAllUses, type PreparedInstance } from '../../plan/index.ts';
+import { isAllUses, type PreparedInstance } from '../../plan/index.ts';
 import type { Database } from '../../store/database.ts';
+import { rollbacksOf } from '../../store/run-summaries.ts';
 import { isUp } from './instance-status.ts';
 import { stateOf } from './plan-run.ts';
 import type { RunState } from './state.ts';
@@ -25,9 +26,7 @@ export async function resumedRuns(database: Database, run: RunId): Promise<reado
     throw refused('has not finished yet', `follow it with: controller runs show ${run} --follow`);
   }
   // Resuming would skip the hosts that had succeeded, although they no longer have the change.
-  const undo = (await appliesOf(database, state.created.site)).find(
-    ({ intent }) => intent.is === 'undo' && intent.run === run,
-  );
+  const undo = (await rollbacksOf(database, state.created.site)).find(({ intent }) => intent.run === run);
   if (undo !== undefined) throw refused(`was rolled back by run ${undo.run}`, 'apply the site again, without --resume');
   const chain = [state];
   for (let before = state.created.resumes; before !== null && chain.length < MAX_CHAIN_LENGTH; ) {

@@ -1,8 +1,7 @@
-import type { FollowedSite, RunEventOf } from '@rolecall/protocol';
-import { createdOf, listRuns } from '../../store/runs.ts';
+import type { FollowedSite } from '@rolecall/protocol';
+import { rollbacksOf } from '../../store/run-summaries.ts';
+import { createdOf } from '../../store/runs.ts';
 import type { WorkflowDeps } from '../deps.ts';
-
-const MAX_LATER_APPLIES = 100;
 
 /** Marks a site's latest commit if an operator has rolled its apply back. */
 export async function withRollback({ database }: WorkflowDeps, site: FollowedSite): Promise<FollowedSite> {
@@ -10,10 +9,6 @@ export async function withRollback({ database }: WorkflowDeps, site: FollowedSit
   if (head?.state !== 'applied' || head.run === undefined) return site;
   const applied = await createdOf(database, head.run);
   if (applied === undefined) return site;
-  for (const { run } of await listRuns(database, MAX_LATER_APPLIES, { site: applied.site, mode: 'apply' })) {
-    if (run === head.run) break;
-    const intent: RunEventOf<'created'>['intent'] | undefined = (await createdOf(database, run))?.intent;
-    if (intent?.is === 'undo' && intent.run === head.run) return { ...site, head: { ...head, state: 'rolled-back' } };
-  }
-  return site;
+  const isUndone = (await rollbacksOf(database, applied.site)).some(({ intent }) => intent.run === head.run);
+  return isUndone ? { ...site, head: { ...head, state: 'rolled-back' } } : site;
 }

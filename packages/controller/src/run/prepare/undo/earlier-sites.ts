@@ -5,7 +5,6 @@ import { confinedTo } from '../../../plan/confined.ts';
 import { emptyGraph } from '../../../plan/graph/graph.ts';
 import {
   ApplyHistory,
-  appliesOf,
   loadSite,
   type PastApply,
   type PlanDeps,
@@ -136,7 +135,11 @@ export async function siteBefore(
 
 /** Returns the previous run that applied or destroyed the site, skipping recipes, rollbacks and the runs that those undid. */
 export async function runBefore(database: Database, { site, term }: Created): Promise<Created | undefined> {
-  const former = (await appliesOf(database, site)).find((other) => other.term < term && other.intent.is !== 'recipe');
+  let former: Created | undefined;
+  for await (const page of new ApplyHistory(database).pages(site)) {
+    former = page.find((other) => other.term < term && other.intent.is !== 'recipe');
+    if (former !== undefined) break;
+  }
   if (former?.intent.is !== 'undo') return former;
   const undone = await createdOf(database, former.intent.run);
   return undone === undefined || former.intent.uses !== undefined ? undone : await runBefore(database, undone);

@@ -1,7 +1,7 @@
 import type { InstanceId, RunEventOf, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { jobOf, partsOfInstance } from '@rolecall/protocol/id-parts';
-import { appliesOf, recipeTitle } from '../../../plan/index.ts';
+import { ApplyHistory, recipeTitle } from '../../../plan/index.ts';
 import type { Database } from '../../../store/database.ts';
 import { rollbackLimitOf } from '../../../store/retention.ts';
 import { eventsOf } from '../../../store/runs.ts';
@@ -67,7 +67,7 @@ export async function refuseLater(
   const undone = new Set<RunId>();
   /** For runs that were only partly rolled back, the uses that were. */
   const undoneUses = new Map<RunId, readonly string[]>();
-  for (const later of (await appliesOf(database, site)).filter((other) => other.term > term)) {
+  for (const later of await new ApplyHistory(database).after({ site, term })) {
     if (undone.has(later.run)) continue;
     const { intent } = later;
     if (intent.is !== 'undo') {

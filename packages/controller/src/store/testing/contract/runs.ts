@@ -15,7 +15,14 @@ import { advanceTermAfterRestore, isSuccessorTerm, nextLease, recordHostTerm, re
 import { dropRun } from '../../pruning.ts';
 import { eventTextsAfter, nodesOfRun, runSummariesAfter, succeededInRun } from '../../references.ts';
 import { copyEvents, createdOf, eventsOf, finishOf } from '../../run-events.ts';
-import { backupRuns, controlEvents, countChangesByRun, countEvents, instanceResults } from '../../run-summaries.ts';
+import {
+  backupRuns,
+  controlEvents,
+  countChangesByRun,
+  countEvents,
+  instanceResults,
+  rollbacksOf,
+} from '../../run-summaries.ts';
 import {
   appliesSince,
   applyOf,
@@ -93,6 +100,12 @@ export function runsContract(): void {
     ]).toEqual([[a, b], [webB, 'web.job@-'], [webA]]);
     expect(await failedInstancesOfRun(database, r1)).toEqual([{ instance: webB, outcome: 'failed' }]);
     expect(await endOf(database, r1, webB)).toEqual(failure);
+  });
+
+  test('lists the rollbacks of a site', async () => {
+    await write(created(r3, { site: 'shop', intent: { is: 'undo', run: r1 } }));
+    expect(await rollbacksOf(database, 'shop')).toEqual([{ run: r3, outcome: null, intent: { is: 'undo', run: r1 } }]);
+    expect(await rollbacksOf(database, 'other')).toEqual([]);
   });
 
   test('summarises runs', async () => {
