@@ -23,7 +23,7 @@ const CLIENT = '/etc/elasticsearch/client.curl';
 export const LAB_PARAMS = [
   `java: { home: '/usr/lib/jvm/java-17-openjdk-amd64', package: '${JRE}' }`,
   'mmap: false',
-  "jvmOptions: ['-XX:TieredStopAtLevel=1']",
+  "jvmOptions: ['-XX:TieredStopAtLevel=1', '-XX:+UnlockDiagnosticVMOptions', '-XX:-BytecodeVerificationRemote']",
   `environment: { LD_PRELOAD: '${NOFILE}' }`,
 ].join(', ');
 
