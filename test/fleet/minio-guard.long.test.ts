@@ -158,6 +158,8 @@ describe('a single member', () => {
     minio.site(
       ["['m-1', 'm-2', 'm-3']", "['single']"],
       ["name: 'minio-example',\n  hosts: {", "name: 'minio-single',\n  hosts: { single: {},"],
+      // Its address has changed, which preflight refuses.
+      ["'m-2': { labels: { server: 'rack-b' } },", ''],
     );
   let host: LabHost;
 

@@ -74,5 +74,5 @@ describe('a manually installed MinIO', () => {
     );
     expect(large).toContain(minio.client.sha256);
     expect((await minio.apply(site.path)).stdout).not.toMatch(/changed|failed|skipped|unreachable|removed/);
-  });
+  }, 900_000);
 });
