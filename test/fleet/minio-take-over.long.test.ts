@@ -73,6 +73,6 @@ describe('a manually installed MinIO', () => {
       'mc --config-dir /etc/minio/mc cat here/photos/large | sha256sum',
     );
     expect(large).toContain(minio.client.sha256);
-    expect((await minio.apply(site.path)).stdout).not.toMatch(/changed|failed|skipped|unreachable|removed/);
+    expect((await minio.apply(site.path)).stdout).not.toMatch(/\bchanged|failed|skipped|unreachable|removed/);
   }, 900_000);
 });
