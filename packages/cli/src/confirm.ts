@@ -28,7 +28,9 @@ export async function confirm(
   const { createInterface } = await import('node:readline/promises');
   const lines = createInterface({ input: process.stdin, output: stderr });
   try {
-    return (await lines.question(`${question} Type "yes" to continue: `)).trim() === 'yes';
+    const isConfirmed = (await lines.question(`${question} Type "yes" to continue: `)).trim() === 'yes';
+    if (!isConfirmed) stderr.write('Cancelled, because the answer was not "yes".\n');
+    return isConfirmed;
   } finally {
     lines.close();
   }
