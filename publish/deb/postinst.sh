@@ -26,7 +26,7 @@ elif [ "$1" = configure ]; then
       sleep 1
     done
     if [ "$tries" -lt 30 ] && [ -n "$2" ]; then
-      echo 'rolecall: the controller is running; next: sudo controller hosts upgrade'
+      echo 'rolecall: the controller is running; once the hosts have reconnected, run: sudo controller hosts upgrade'
     elif [ "$tries" -lt 30 ]; then
       echo 'rolecall: the controller runs as a service; next: sudo controller enroll'
     else
