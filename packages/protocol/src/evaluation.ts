@@ -38,6 +38,9 @@ export type SharedPart = (typeof SHARED_PARTS)[number];
  */
 export const APPLIED_ON = '$appliedOn';
 
+/** Another reserved key. If it is present, no host was queried, and the role's `whenBlank` supplies the results. */
+export const ASSUME_BLANK = '$assumeBlank';
+
 const onHost = RoleContext.extend({ host: HostName });
 const aboutRecipe = RoleContext.extend({ wish: RecipeWish });
 

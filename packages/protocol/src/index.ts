@@ -44,6 +44,7 @@ export { Details, detailsIn } from './details.ts';
 export { encodingOf, notUtf8 } from './encoding.ts';
 export {
   APPLIED_ON,
+  ASSUME_BLANK,
   ClusterRecord,
   type EvaluatorAnswer,
   EvaluatorCall,

@@ -103,6 +103,14 @@ export interface Definition<
     ) => Asked<Observed[K]> | null;
   };
   /**
+   * Returns the results that `observe` would get from a blank host. `controller validate` and `artifacts export` query
+   * no hosts, and use these instead. Without it, `decide` gets no results there, as if all hosts were offline.
+   *
+   * @example
+   *   whenBlank: () => ({ setup: [] })
+   */
+  readonly whenBlank?: (context: HostContext<z.output<Params>, NetworkedHost>) => Partial<NoInfer<Observed>>;
+  /**
    * Derives the cluster's state from the query results and the site's record. The result must be plain data. If it has
    * a `restartWarning`, plans show that message for each member that they would stop. Every plan shows the sentences
    * in its `warnings`. `controller patch` holds back the packages in its `patchHolds`, a list of
@@ -201,6 +209,7 @@ export interface ErasedDefinition {
   readonly declaredOnly?: true;
   readonly rotation?: RotationInput;
   readonly observe?: Readonly<Record<string, Erased>>;
+  readonly whenBlank?: Erased;
   readonly decide?: Erased;
   readonly order?: Erased;
   readonly frozen?: Erased;

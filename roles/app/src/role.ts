@@ -60,6 +60,7 @@ export const app = defineRole({
   params,
   cluster: { maxUnavailable: 1 },
   observe: { setup: inspect },
+  whenBlank: () => ({ setup: [] }),
   decide: ({ use, params: options, answers, appliedOn }) => decide(use, options, answers.setup, appliedOn.length === 0),
   stage,
   jobs,

@@ -138,6 +138,7 @@ export const docker = defineRole({
           exitCode === 0 ? stdout.split('\n') : undefined,
       }),
   },
+  whenBlank: () => ({ setup: [] }),
   decide: ({ params: options, peers, answers }) => decide(options, peers, answers.setup),
   resources,
   probe: () => ask.unit('docker.service'),

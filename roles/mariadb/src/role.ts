@@ -37,6 +37,7 @@ export const mariadb = defineRole({
           exitCode === 0 ? stdout.split('\n').map((line) => line.split(' ')) : undefined,
       }),
   },
+  whenBlank: () => ({ setup: [] }),
   decide: ({ params: options, peers, answers, appliedOn }) => {
     const host = bootstrapNode(peers);
     return decide(options, host, appliedOn.length > 0, answers.setup?.[host.name]);

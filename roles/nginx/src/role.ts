@@ -158,6 +158,7 @@ export const nginx = defineRole({
         parse: ({ stdout }): readonly string[] => stdout.split('\n').filter(Boolean),
       }),
   },
+  whenBlank: () => ({ setup: [] }),
   decide,
   stage: (context) => (context.host.name in context.decided.found ? packages(context) : []),
   resources,

@@ -101,7 +101,8 @@ function newCluster({ params, host }: Situation, found: Found): Cluster {
   const version =
     params.version ??
     Number(
-      linesOf(found, 'default')[0]?.[0] ?? refuse(`apt on ${host.name} does not know PostgreSQL. Set \`version\``),
+      linesOf(found, 'default')[0]?.[0] ??
+        refuse(`The default version of PostgreSQL on ${host.name} is not known. Set \`version\``),
     );
   const name = params.cluster ?? 'main';
   return { version, name, port: params.port ?? 5432, data: params.data ?? `/var/lib/postgresql/${version}/${name}` };

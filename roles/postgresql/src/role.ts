@@ -1,5 +1,6 @@
 import { ask, bootstrapNode, byFamily, defineRole, programText } from '@rolecall/roles';
 import { firstBackup, isLocal } from './backups.ts';
+import { foundOnBlank } from './blank-host.ts';
 import { decide, type Found } from './decide.ts';
 import { EXPORTER_PORT } from './exporter.ts';
 import { layoutOf } from './layout.ts';
@@ -26,6 +27,7 @@ export const postgresql = defineRole({
           exitCode === 0 ? stdout.split('\n').map((line) => line.split(' ')) : undefined,
       }),
   },
+  whenBlank: ({ host }) => ({ setup: foundOnBlank(host) }),
   decide: ({ answers, peers, ...context }) => {
     const host = bootstrapNode(peers);
     return decide({ ...context, host }, answers.setup?.[host.name]);

@@ -128,6 +128,7 @@ export const wireguardMesh = defineRole({
           exitCode === 0 ? stdout.split('\n').map((line) => line.split(' ')) : undefined,
       }),
   },
+  whenBlank: () => ({ setup: [] }),
   decide: ({ params: options, peers, answers }) => decide(options, peers, answers.setup),
   resources,
   probe: ({ params: options }) => ask.command(['test', '-e', `/sys/class/net/${options.interface}`]),

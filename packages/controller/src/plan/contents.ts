@@ -20,7 +20,7 @@ export async function contentsOf(deps: PlanDeps, bundle: Sha256, like: HostName 
       hint: 'list hosts with: controller hosts',
     });
   }
-  const { site, instances } = await prepare(deps, { bundle, limit: null, observes: false, like });
+  const { site, instances } = await prepare(deps, { bundle, limit: null, observes: false, assumesBlank: true, like });
   const found = new Found(services);
   const unseen: { instance: InstanceId; why: string }[] = [];
   await mapWithConcurrency(instances, async ({ instance, catalog, why }) => {

@@ -1,4 +1,11 @@
-import { APPLIED_ON, type HostName, type RunEventOf, type SiteDocument, type UseName } from '@rolecall/protocol';
+import {
+  APPLIED_ON,
+  ASSUME_BLANK,
+  type HostName,
+  type RunEventOf,
+  type SiteDocument,
+  type UseName,
+} from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Services } from '../contract/services.ts';
 import { anyHostFound } from './any-host-found.ts';
@@ -18,6 +25,7 @@ export const isCluster = ({ role }: Pick<PreparedUse, 'role'>): boolean =>
 interface QueryOptions {
   readonly site: SiteDocument;
   readonly observes: boolean;
+  readonly assumesBlank?: boolean | undefined;
   readonly asked: boolean;
   /** A use to bootstrap again, ignoring its stored record. */
   readonly anew?: UseName | undefined;
@@ -30,7 +38,7 @@ interface QueryOptions {
 export async function decide(
   services: Services,
   evaluator: Evaluator,
-  { site, observes, asked, anew }: QueryOptions,
+  { site, observes, assumesBlank, asked, anew }: QueryOptions,
   { role, hosts }: Pick<PreparedUse, 'role' | 'hosts'>,
   before: UseContext,
 ): Promise<Decision> {
@@ -49,7 +57,9 @@ export async function decide(
     ? await evaluator.ask({
         call: 'decide',
         ...asking,
-        answers: isNew ? answers : await withAppliedHosts(services, site, before.use, answers),
+        answers: isNew
+          ? { ...answers, ...(assumesBlank && { [ASSUME_BLANK]: {} }) }
+          : await withAppliedHosts(services, site, before.use, answers),
       })
     : {};
   const context = { ...before, record, decided };

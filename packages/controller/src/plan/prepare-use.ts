@@ -22,6 +22,7 @@ export interface UseInputs {
   readonly given: LastGiven;
   readonly recorded: readonly RunEventOf<'decided'>[] | undefined;
   readonly observes: boolean;
+  readonly assumesBlank?: boolean | undefined;
   readonly asked: boolean;
   readonly like: HostName | null;
   /** The use whose cluster is being bootstrapped again. */
@@ -110,13 +111,14 @@ async function paramsOf(
 async function decided(
   { services }: PlanDeps,
   evaluator: Evaluator,
-  { site, recorded, observes, asked, anew }: UseInputs,
+  { site, recorded, observes, assumesBlank, asked, anew }: UseInputs,
   use: Pick<PreparedUse, 'role' | 'hosts'>,
   context: UseContext,
 ): Promise<Pick<PreparedUse, 'context' | 'decision'>> {
   if (!isCluster(use)) return { context, decision: null };
   const before = recorded?.find((event) => event.use === context.use);
-  const decision = before ?? (await decide(services, evaluator, { site, observes, asked, anew }, use, context));
+  const decision =
+    before ?? (await decide(services, evaluator, { site, observes, assumesBlank, asked, anew }, use, context));
   return { context: { ...context, record: decision.record, decided: decision.decided }, decision };
 }
 

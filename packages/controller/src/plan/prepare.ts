@@ -68,6 +68,8 @@ export interface PrepareRequest {
   readonly recorded?: readonly RunEventOf<'decided'>[];
   /** Whether to query live systems. If false, every cluster is treated as new. */
   readonly observes?: boolean;
+  /** With `observes: false`, evaluates roles as if their hosts were blank. The result must never be applied. */
+  readonly assumesBlank?: boolean;
   /** Whether all members were just queried for this plan. If so, the run waits for any that have since gone offline. */
   readonly asked?: boolean;
   /** Host whose facts stand in for hosts that have never connected. For commands that only inspect a site. */
@@ -108,6 +110,7 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
     given: lastGiven(services.database, site.name, request.isAway ?? ((host) => !services.hub.isLinked(host))),
     recorded: request.recorded,
     observes: request.observes ?? true,
+    assumesBlank: request.assumesBlank,
     asked: request.asked ?? false,
     like: request.like ?? null,
     refuseOther: async ({ role, hosts }: Pick<PreparedUse, 'role' | 'hosts'>, context: UseContext) => {

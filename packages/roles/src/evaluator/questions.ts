@@ -1,6 +1,7 @@
 import {
   type Answer,
   APPLIED_ON,
+  ASSUME_BLANK,
   type Ask,
   type EvaluatorAnswer,
   type EvaluatorCallOf,
@@ -58,7 +59,15 @@ function answersOf(
   const answers: Record<string, Record<string, Answered<unknown>>> = Object.fromEntries(
     names.map((name) => [name, {}]),
   );
+  const whenBlank = ASSUME_BLANK in call.answers ? definitionOf(site, call.use).whenBlank : undefined;
   for (const { name: host } of call.peers) {
+    const assumed = whenBlank && run(whenBlank, forHost({ ...call, host }), 'whenBlank');
+    for (const [name, value] of Object.entries(assumed ?? {})) {
+      const results = answers[name];
+      if (results === undefined)
+        throw new RoleError('bad_answer', `whenBlank returned "${name}", which is not a query in observe`);
+      results[host] = { is: 'value', value };
+    }
     const questions = observations(site, { ...call, call: 'observe', host });
     for (const name of names) {
       const answer = call.answers[name]?.[host];

@@ -98,6 +98,7 @@ export const patroni = defineRole({
           exitCode === 0 ? stdout.split('\n') : undefined,
       }),
   },
+  whenBlank: () => ({ setup: [] }),
   decide: ({ answers, ...context }) => decide(context, answers.setup),
   // A member without data can only start after the member with the data.
   order: ({ instances, record, decided: { primary, creator } }) =>

@@ -42,7 +42,7 @@ export const siteHandlers = (
       if (findings.length > 0) return { site, findings };
       await refreshSecrets(planning, { bundle }, operator);
       await checkStoredPreflight(planning, { intent: { is: 'converge' }, bundle, limit: null, skips });
-      const { instances } = await prepare(planning, { bundle, limit: null, observes: false });
+      const { instances } = await prepare(planning, { bundle, limit: null, observes: false, assumesBlank: true });
       await refuseOthers(planning.services, checked.site, instances);
       return { site, findings: [] };
     } catch (error) {
