@@ -15,7 +15,8 @@ test('validate accepts roles that a plan would have to inspect', async () => {
 });
 
 test('an export has the packages of those roles', async () => {
-  const { packages, unseen } = await fleet.call('site.contents', { bundle, like: 'prod-1' });
+  const { packages, unseen, external } = await fleet.call('site.contents', { bundle, like: 'prod-1' });
+  expect(external).toEqual([expect.stringMatching(/^the repository of git \/opt\/app/)]);
   // The mesh waits for its keys, and the export reports that.
   expect(unseen.map(({ instance }) => instance).sort()).toEqual(['wireguard@prod-1', 'wireguard@staging-1']);
   expect(packages.map(({ name }) => name)).toEqual(

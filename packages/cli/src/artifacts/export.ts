@@ -32,11 +32,15 @@ export async function exportSite(context: Context, site: string | undefined, opt
   const contents = await client.call('site.contents', { bundle: loaded.bundle, like });
   if (options.partial !== true) refuseUnseen(contents);
   const sources = new Sources(client, context);
-  const manifest = await gather(client, contents, sources, options);
+  const missing = [...(contents.external ?? [])];
+  const manifest = await gather(client, contents, sources, options, (name) =>
+    missing.push(`optional package ${name}, which apt cannot download on ${like}`),
+  );
   const writing = progressLine(context, `writing ${options.out}`);
   const written = await writeExport(options.out, manifest, sources.contentOf, writing.on).finally(writing.end);
   sources.drop();
   warnAboutMissing(context, manifest);
+  for (const what of missing) context.stderr.write(`not included: ${what}\n`);
   const { artifacts, packages } = manifest;
   const counts = `${artifacts.length} artifacts, ${packages?.count ?? 0} packages, the agent for ${architectures(manifest)}`;
   context.stdout.write(`${options.out}: ${counts}; ${sizeText(written.size)}\n${written.sha256}\n`);
@@ -60,6 +64,7 @@ async function gather(
   contents: SiteContents,
   sources: Sources,
   options: ExportOptions,
+  onSkipped: (name: string) => void,
 ): Promise<Manifest> {
   const packages = options.packages === true;
   const artifacts: Manifest['artifacts'] = [];
@@ -75,7 +80,10 @@ async function gather(
     release,
     agent: await client.call('offline.agent', {}),
     artifacts,
-    packages: packages && packageSpecs.length > 0 ? await gatherPackages(client, sources, packageSpecs, options) : null,
+    packages:
+      packages && packageSpecs.length > 0
+        ? await gatherPackages(client, sources, packageSpecs, options, onSkipped)
+        : null,
     lacks: {
       images: contents.images,
       packages: packages ? [] : packageSpecs,

@@ -20,6 +20,11 @@ import type { Client } from '../client/client.ts';
 import type { Sources } from './sources.ts';
 
 const TIMEOUT_MS = 300_000;
+/** A command on a host takes at most 256 arguments. */
+const MAX_NAMES = 200;
+
+/** Called for an optional package that apt cannot resolve. */
+type OnSkipped = (name: string) => void;
 
 /**
  * Builds an archive with an apt repository of the given packages and all their dependencies, as resolved by apt on the
@@ -30,6 +35,7 @@ export async function gatherPackages(
   sources: Sources,
   packageSpecs: readonly string[],
   { like, out }: { readonly like?: string; readonly out: string },
+  onSkipped: OnSkipped,
 ): Promise<NonNullable<Manifest['packages']>> {
   if (like === undefined) {
     throw new ControllerError(
@@ -37,9 +43,8 @@ export async function gatherPackages(
       '--packages requires --like HOST, a connected host on which apt can resolve the dependencies',
     );
   }
-  const uris = await urisFor(client, like, packageSpecs);
-  const stanzas = stanzasOf(await runOnHost(client, like, aptShowCommand(uris.map(({ spec }) => spec))));
-  const index = repositoryIndex(uris, stanzas);
+  const uris = await urisFor(client, like, packageSpecs, onSkipped);
+  const index = repositoryIndex(uris, await stanzasFor(client, like, uris));
   const files = new Map<string, { readonly path: string; readonly size: number }>();
   for (const { file, url, sha256 } of index.files) files.set(file, await sources.fetch(new URL(url), sha256, file));
   const path = `${out}.packages`;
@@ -59,35 +64,67 @@ export async function gatherPackages(
  * Resolves the packages to download. Also includes the other providers of virtual dependencies, because apt may choose
  * differently on other hosts, and the installed packages that apt would upgrade along with them.
  */
-async function urisFor(client: Client, like: string, packageSpecs: readonly string[]): Promise<readonly PackageUri[]> {
+async function urisFor(
+  client: Client,
+  like: string,
+  packageSpecs: readonly string[],
+  onSkipped: OnSkipped,
+): Promise<readonly PackageUri[]> {
   const found = new Map<string, PackageUri>();
   const add = async (names: readonly string[]): Promise<void> => {
-    for (const uri of urisOf(await runOnHost(client, like, aptResolveCommand(names)))) found.set(uri.file, uri);
+    for (const uri of urisOf(await runInChunks(client, like, aptResolveCommand, names))) found.set(uri.file, uri);
   };
-  // If apt cannot install a package here, no other host of this release would choose it either.
+  const skipped = new Set<string>();
   const addAvailable = async (names: readonly string[]): Promise<void> => {
     try {
       await add(names);
     } catch (error) {
       if (!(error instanceof ControllerError && error.code === 'not_resolved')) throw error;
-      if (names.length > 1) for (const name of names) await addAvailable([name]);
+      for (const name of names) {
+        if (names.length > 1) await addAvailable([name]);
+        else skipped.add(name);
+      }
     }
   };
-  const stanzas = async () =>
-    stanzasOf(await runOnHost(client, like, aptShowCommand([...found.values()].map(({ spec }) => spec))));
-  await add(packageSpecs);
-  const needed = virtualDependencies(await stanzas());
-  const providers = needed.length === 0 ? [] : providersIn(await runOnHost(client, like, aptProvidersCommand(needed)));
-  for (const provider of providers) await addAvailable([provider]);
-
+  const stanzas = () => stanzasFor(client, like, [...found.values()]);
   const installed = await runOnHost(client, like, INSTALLED_SOURCES_COMMAND);
   // The dependencies of a sibling can have siblings too.
-  for (let count = 0; count < found.size; ) {
-    count = found.size;
-    const siblings = installedSiblings(await stanzas(), installed);
-    if (siblings.length > 0) await addAvailable(siblings);
-  }
+  const addSiblings = async (): Promise<void> => {
+    for (let count = 0; count < found.size; ) {
+      count = found.size;
+      await addAvailable(installedSiblings(await stanzas(), installed).filter((name) => !skipped.has(name)));
+    }
+  };
+  await add(packageSpecs);
+  await addSiblings();
+  const providers = providersIn(
+    await runInChunks(client, like, aptProvidersCommand, virtualDependencies(await stanzas())),
+  );
+  for (const provider of providers) await addAvailable([provider]);
+  await addSiblings();
+  for (const name of skipped) onSkipped(name);
   return [...found.values()];
+}
+
+async function stanzasFor(
+  client: Client,
+  like: string,
+  uris: readonly PackageUri[],
+): Promise<ReturnType<typeof stanzasOf>> {
+  const specs = uris.map(({ spec }) => spec);
+  return stanzasOf(await runInChunks(client, like, aptShowCommand, specs));
+}
+
+async function runInChunks(
+  client: Client,
+  host: string,
+  command: (names: readonly string[]) => readonly string[],
+  names: readonly string[],
+): Promise<string> {
+  let output = '';
+  for (let i = 0; i < names.length; i += MAX_NAMES)
+    output += await runOnHost(client, host, command(names.slice(i, i + MAX_NAMES)));
+  return output;
 }
 
 /** Runs a program on a host and returns its standard output. Throws unless it exits with 0. */

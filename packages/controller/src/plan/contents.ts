@@ -33,11 +33,19 @@ export async function contentsOf(deps: PlanDeps, bundle: Sha256, like: HostName 
 const byName = <T>(items: ReadonlyMap<string, T>): T[] =>
   [...items].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
 
+/** What these kinds download from elsewhere. */
+const EXTERNAL: ReadonlyMap<string, string> = new Map([
+  ['compose', 'images'],
+  ['git', 'repository'],
+  ['pythonEnv', 'packages'],
+]);
+
 class Found {
   readonly #services: Services;
   readonly #artifacts = new Map<string, Artifact>();
   readonly #packages = new Map<string, SiteContents['packages'][number]>();
   readonly #images = new Set<string>();
+  readonly #external = new Set<string>();
   readonly #repositories = new Set<string>();
 
   constructor(services: Services) {
@@ -46,7 +54,10 @@ class Found {
 
   async take(catalog: Uint8Array | undefined): Promise<void> {
     const { resources } = JSON.parse(Buffer.from(catalog ?? []).toString('utf8')) as { resources: CatalogResource[] };
-    for (const { kind, params } of resources) await this.#addResource(kind, params);
+    for (const { kind, key, params } of resources) {
+      if (EXTERNAL.has(kind)) this.#external.add(`the ${EXTERNAL.get(kind)} of ${kind} ${key}`);
+      await this.#addResource(kind, params);
+    }
   }
 
   contents(): Omit<SiteContents, 'site' | 'unseen'> {
@@ -54,6 +65,7 @@ class Found {
       artifacts: byName(this.#artifacts),
       packages: byName(this.#packages),
       images: [...this.#images].sort(),
+      external: [...this.#external].sort(),
       repositories: [...this.#repositories].sort(),
     };
   }

@@ -41,6 +41,8 @@ export const SiteContents = z.strictObject({
   packages: z.array(z.strictObject({ name: z.string(), version: z.string().nullable() })),
   /** Container images. */
   images: z.array(z.string()),
+  /** Descriptions of other downloads that an export cannot contain. */
+  external: z.array(z.string()).optional(),
   /** Package repositories. */
   repositories: z.array(z.string()),
   /** Instances whose contents can't be determined until others are up, with the reason. */
