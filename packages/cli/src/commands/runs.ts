@@ -1,6 +1,7 @@
 import type { InstanceId, RunId, RunRow } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { MAX_STREAM_BYTES } from '@rolecall/protocol/limits';
+import type { RunView } from '@rolecall/protocol/run-view';
 import { withUnfinishedPackages } from '@rolecall/protocol/unfinished-packages';
 import { Option } from 'commander';
 import type { Client } from '../client/client.ts';
@@ -23,6 +24,7 @@ import { commitLines } from '../views/run-notices.ts';
 import { since } from '../views/since.ts';
 import { styleFor } from '../views/style.ts';
 import { table } from '../views/table.ts';
+import { verifyFixed } from '../vulnerabilities/report.ts';
 
 /** `controller runs`, `runs show [RUN]`, `runs logs RUN [INSTANCE]`, `runs cancel|pause|promote RUN`. */
 export const define: Define = (command, context) => {
@@ -119,8 +121,15 @@ async function show(context: Context, runId: RunId | undefined, options: ShowOpt
     context.stdout.write(
       `${doneText(view, { style, diff: options.diff === true, verbose: options.verbose === true })}${recapText(view, style)}`,
     );
-  if (options.exitStatus === true)
-    process.exitCode = (view.created?.mode === 'plan' ? exitCodeOfPlan : exitCodeOf)(view, false);
+  if (options.exitStatus === true) process.exitCode = await exitStatusOf(client, context, view);
+}
+
+async function exitStatusOf(client: Client, context: Context, view: RunView): Promise<number> {
+  const { created } = view;
+  if (created?.mode === 'plan') return exitCodeOfPlan(view, false);
+  const code = exitCodeOf(view, false);
+  if (code !== EXIT.fine || created?.intent.is !== 'patch' || created.intent.cve === undefined) return code;
+  return verifyFixed(client, context, created.limit ?? '*', created.intent.cve);
 }
 
 async function logs(context: Context, run: RunId, instance: InstanceId | null, follow: boolean): Promise<void> {
