@@ -1,7 +1,8 @@
 import type { InstanceId, RunEventOf, RunId } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
 import { flatMapAsync } from '../async-arrays.ts';
 import type { Database } from '../store/database.ts';
-import { createdOf, eventsOf, listRuns } from '../store/runs.ts';
+import { createdOf, eventsOf, findRun, listRuns } from '../store/runs.ts';
 import { cached } from './cached.ts';
 
 type Created = RunEventOf<'created'>;
@@ -23,6 +24,10 @@ interface Page {
 
 async function readPage(database: Database, site: string, before?: RunId): Promise<Page> {
   const rows = await listRuns(database, PAGE_SIZE, { site, mode: 'apply', ...(before && { before }) });
+  if (before !== undefined && rows.length === 0 && (await findRun(database, before)) === undefined)
+    throw new ControllerError('no_run', `The history of ${site} was pruned while it was being read`, {
+      hint: 'try again',
+    });
   const applies = await flatMapAsync(rows, async ({ run }) => (await createdOf(database, run)) ?? []);
   return { applies: applies.sort((a, b) => b.term - a.term), next: rows[PAGE_SIZE - 1]?.run };
 }

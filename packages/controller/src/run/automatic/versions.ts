@@ -33,12 +33,16 @@ function lastReversalIn(applies: readonly SiteVersion[]): number {
   return applies.slice(last + 1).find(({ intent }) => ['undo', 'destroy'].includes(intent.is))?.term ?? -1;
 }
 
-/** Reads back at least to an operator's last apply, so that many backups cannot hide a rollback or a destroy after it. */
-async function recentApplies({ database }: Services, site: string): Promise<readonly SiteVersion[]> {
+/** Reads back to an operator's last apply and to the kept versions, so that many backups cannot hide a later reversal. */
+async function recentApplies(
+  { database }: Services,
+  site: string,
+  kept: readonly SiteVersion[],
+): Promise<readonly SiteVersion[]> {
   const applies: SiteVersion[] = [];
   for await (const page of new ApplyHistory(database).pages(site)) {
     applies.push(...page);
-    if (page.some(isOperatorApply)) break;
+    if (applies.some(isOperatorApply) && kept.every(({ term }) => page.some((apply) => apply.term <= term))) break;
   }
   return applies;
 }
@@ -65,14 +69,13 @@ export class AppliedSite {
   static async open(services: Services, name: string): Promise<AppliedSite> {
     const { database } = services;
     const states = await appliedStates(database, name);
-    const applies = await recentApplies(services, name);
-    // These may be older than the applies that `recentApplies` returns.
     const kept = await flatMapAsync(
       await automaticVersions(database),
       async ({ site, run }) => (site === name && (await createdOf(database, run))) || [],
     );
+    const applies = await recentApplies(services, name, kept);
     const lastReversal = lastReversalIn(applies);
-    const eligible = [...new Map([...applies, ...kept].map((apply) => [apply.run, apply])).values()]
+    const eligible = applies
       .filter((apply) => isOperatorApply(apply) && isAllUses(apply))
       .filter(({ term }) => term > lastReversal);
     const candidates: Candidate[] = [];
