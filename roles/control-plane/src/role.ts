@@ -139,6 +139,7 @@ export const controlPlane = defineRole({
   observe: {
     found: () => ask.command(['sh', '-c', FOUND_PROGRAM], { reads: 'everything', parse: readFound }),
   },
+  whenBlank: () => ({ found: { is: 'nothing' as const } }),
   decide: ({ params, peers, record, answers, use }) => {
     const { pods, services, release } = params;
     refuseTaken(peers, { pods, services });

@@ -138,7 +138,8 @@ export const docker = defineRole({
           exitCode === 0 ? stdout.split('\n') : undefined,
       }),
   },
-  whenBlank: () => ({ setup: [] }),
+  // Debian 12 has no package of Compose, but the host may have Docker's own. Only a plan can tell.
+  whenBlank: () => ({ setup: ['compose'] }),
   decide: ({ params: options, peers, answers }) => decide(options, peers, answers.setup),
   resources,
   probe: () => ask.unit('docker.service'),
