@@ -24,6 +24,17 @@ test('an export has the packages of those roles', async () => {
   );
 });
 
+const contentsOfExample = async (name: string) =>
+  fleet.call('site.contents', { bundle: await fleet.upload(`../../../examples/${name}/site`), like: 'prod-1' });
+
+test('the three-tier example can be exported before its hosts exist', async () => {
+  expect((await contentsOfExample('three-tier')).packages).toContainEqual({ name: 'nginx', version: null });
+});
+
+test('the Kubernetes example is evaluated as far as its placeholder checksums', async () => {
+  await expect(contentsOfExample('kubernetes')).rejects.toThrow('the controller has no artifact with checksum');
+});
+
 test('a plan assumes nothing about a host that could not be inspected', async () => {
   fleet.hosts['prod-1'].agent.behaviour.answer = () => ({ is: 'absent', reason: 'no bash' });
   await expect(fleet.apply(bundle, undefined, { tags: ['postgresql'] })).rejects.toThrow('Cannot inspect PostgreSQL');
