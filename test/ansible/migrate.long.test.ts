@@ -31,7 +31,7 @@ test('migrates a project without changing its hosts', async () => {
 
   const imported = await succeed(fleet, ['import', 'ansible', project, ...vault]);
   expect(imported.stdout).toContain('stored 1 encrypted value as a secret on the controller');
-  expect(imported.stdout).toMatch(/wrote \S*site\.ts; next: controller plan/);
+  expect(imported.stdout).toMatch(/wrote \S*site\.ts; next: preview the changes with controller plan/);
   const site = join(project, 'rolecall/site.ts');
   expect(readFileSync(join(project, 'rolecall/inventory.ts'), 'utf8')).not.toContain('battery');
 
