@@ -81,8 +81,6 @@ test('a single member with a blank data disk does not bootstrap a new cluster, a
   expect(planned.stdout + planned.stderr).toMatch(/move everything in \/var\/lib\/cassandra away and restore a backup/);
 
   await shell(`mkdir /root/former; mv ${DATA}/* /root/former`);
-  // The import test needs the backup's storage mode. This file remembers the newer one until the next boot.
-  await shell('rm /run/cassandra/cassandra.yaml');
   using site = await siteOf();
   await operate(fleet, 'restore', 'cassandra', '--from', 'cassandra.backup', '--site', site.path);
   expect(await countRows(host(), 'app.t', 'ONE')).toBe(300);

@@ -203,7 +203,8 @@ describe('a single member', () => {
       await powerCut([host]);
       await untilRefused(host, /must not start: .*no other member/);
       expect(await formatFiles(host)).toBe('');
-      await untilConnected(fleet);
+      // The cluster's hosts are switched off.
+      await until('it is connected', async () => (await fleet.cli(['run', 'single', '--', 'true'])).exitCode === 0);
       using single = site();
       await succeed(fleet, ['destroy', single.path, '-y'], { timeoutMs: 3 * MINUTES });
       await minio.apply(single.path);
