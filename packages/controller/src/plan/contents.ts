@@ -33,7 +33,7 @@ export async function contentsOf(deps: PlanDeps, bundle: Sha256, like: HostName 
 const byName = <T>(items: ReadonlyMap<string, T>): T[] =>
   [...items].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
 
-/** What these kinds download from elsewhere. */
+/** Downloads that an export cannot contain, by resource kind. */
 const EXTERNAL: ReadonlyMap<string, string> = new Map([
   ['compose', 'images'],
   ['git', 'repository'],
