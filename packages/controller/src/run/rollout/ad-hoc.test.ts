@@ -1,7 +1,15 @@
 import type { Ask, CommandEvent, HostName, RolloutOptions } from '@rolecall/protocol';
+import type { Database } from '../../store/database.ts';
+import { openSqlite } from '../../store/sqlite/engine.ts';
 import { commandInBatches } from './ad-hoc.ts';
 
 const HOSTS = ['a', 'b', 'c', 'd', 'e'] as HostName[];
+
+let store: Database;
+beforeAll(async () => {
+  store = await openSqlite(':memory:');
+});
+afterAll(() => store.close());
 
 interface Fleet {
   readonly failing?: string;
@@ -36,7 +44,10 @@ async function run(
     ];
   };
   const services = {
-    database: { hosts: { byName: { get: (host: string) => ({ row: { boot: boots.get(host) ?? 'first' } }) } } },
+    database: {
+      query: store.query,
+      hosts: { byName: { get: (host: string) => ({ row: { boot: boots.get(host) ?? 'first' } }) } },
+    },
     hub: { isLinked: (host: string) => !offline.includes(host), question },
     secrets: { sealFor: () => [] },
   };
