@@ -9,7 +9,7 @@ import { EXIT } from '../exit.ts';
 import { openClient } from '../open.ts';
 import type { ParameterOptions } from '../options/site-parameters.ts';
 import { printFindings, uploadSite } from '../site.ts';
-import { gatherPackages } from './packages.ts';
+import { gatherPackages, type OnSkipped } from './packages.ts';
 import { progressLine } from './progress.ts';
 import { Sources } from './sources.ts';
 
@@ -33,8 +33,8 @@ export async function exportSite(context: Context, site: string | undefined, opt
   if (options.partial !== true) refuseUnseen(contents);
   const sources = new Sources(client, context);
   const missing = [...(contents.external ?? [])];
-  const manifest = await gather(client, contents, sources, options, (name) =>
-    missing.push(`optional package ${name}, which apt cannot download on ${like}`),
+  const manifest = await gather(client, contents, sources, options, (name, reason) =>
+    missing.push(`optional package ${name} (${reason})`),
   );
   const writing = progressLine(context, `writing ${options.out}`);
   const written = await writeExport(options.out, manifest, sources.contentOf, writing.on).finally(writing.end);
@@ -64,7 +64,7 @@ async function gather(
   contents: SiteContents,
   sources: Sources,
   options: ExportOptions,
-  onSkipped: (name: string) => void,
+  onSkipped: OnSkipped,
 ): Promise<Manifest> {
   const packages = options.packages === true;
   const artifacts: Manifest['artifacts'] = [];

@@ -20,11 +20,13 @@ import type { Client } from '../client/client.ts';
 import type { Sources } from './sources.ts';
 
 const TIMEOUT_MS = 300_000;
+/** Maximum number of providers of virtual packages to include. Far more than server packages need in practice. */
+const MAX_PROVIDERS = 64;
 /** A command on a host takes at most 256 arguments. */
 const MAX_NAMES = 200;
 
-/** Called for an optional package that apt cannot resolve. */
-type OnSkipped = (name: string) => void;
+/** Called for an optional package that is left out. */
+export type OnSkipped = (name: string, reason: string) => void;
 
 /**
  * Builds an archive with an apt repository of the given packages and all their dependencies, as resolved by apt on the
@@ -72,7 +74,7 @@ async function urisFor(
 ): Promise<readonly PackageUri[]> {
   const found = new Map<string, PackageUri>();
   const add = async (names: readonly string[]): Promise<void> => {
-    for (const uri of urisOf(await runInChunks(client, like, aptResolveCommand, names))) found.set(uri.file, uri);
+    for (const uri of urisOf(await runOnHost(client, like, aptResolveCommand(names)))) found.set(uri.file, uri);
   };
   const skipped = new Set<string>();
   const addAvailable = async (names: readonly string[]): Promise<void> => {
@@ -92,7 +94,8 @@ async function urisFor(
   const addSiblings = async (): Promise<void> => {
     for (let count = 0; count < found.size; ) {
       count = found.size;
-      await addAvailable(installedSiblings(await stanzas(), installed).filter((name) => !skipped.has(name)));
+      const siblings = installedSiblings(await stanzas(), installed).filter((name) => !skipped.has(name));
+      for (const chunk of chunksOf(siblings)) await addAvailable(chunk);
     }
   };
   await add(packageSpecs);
@@ -100,9 +103,11 @@ async function urisFor(
   const providers = providersIn(
     await runInChunks(client, like, aptProvidersCommand, virtualDependencies(await stanzas())),
   );
-  for (const provider of providers) await addAvailable([provider]);
+  for (const provider of providers.slice(0, MAX_PROVIDERS)) await addAvailable([provider]);
+  for (const name of providers.slice(MAX_PROVIDERS))
+    onSkipped(name, `more than ${MAX_PROVIDERS} providers of virtual packages`);
   await addSiblings();
-  for (const name of skipped) onSkipped(name);
+  for (const name of skipped) onSkipped(name, `apt cannot download it on ${like}`);
   return [...found.values()];
 }
 
@@ -115,6 +120,10 @@ async function stanzasFor(
   return stanzasOf(await runInChunks(client, like, aptShowCommand, specs));
 }
 
+const chunksOf = (names: readonly string[]): readonly (readonly string[])[] => [
+  ...Map.groupBy(names, (_, i) => Math.floor(i / MAX_NAMES)).values(),
+];
+
 async function runInChunks(
   client: Client,
   host: string,
@@ -122,8 +131,7 @@ async function runInChunks(
   names: readonly string[],
 ): Promise<string> {
   let output = '';
-  for (let i = 0; i < names.length; i += MAX_NAMES)
-    output += await runOnHost(client, host, command(names.slice(i, i + MAX_NAMES)));
+  for (const chunk of chunksOf(names)) output += await runOnHost(client, host, command(chunk));
   return output;
 }
 

@@ -15,6 +15,8 @@ export interface PastApply {
 }
 
 const PAGE_SIZE = 1_000;
+/** Maximum number of applies to search per site. */
+const MAX_APPLIES = 100_000;
 
 interface Page {
   /** Newest first. Their fencing terms give the order in which they held the site's lease. */
@@ -46,14 +48,18 @@ export class ApplyHistory {
     this.#database = database;
   }
 
-  /** Yields all stored applies of a site, newest first, in pages. Backups and runbooks count as applies. */
+  /** Yields the applies of a site, newest first, in pages. Backups and runbooks count as applies. */
   async *pages(site: string): AsyncIterable<readonly Created[]> {
     let before: RunId | undefined;
-    do {
+    for (let read = 0; read < MAX_APPLIES; read += PAGE_SIZE) {
       const page: Page = await cached(this.#pages, `${site} ${before}`, () => readPage(this.#database, site, before));
       yield page.applies;
       before = page.next;
-    } while (before !== undefined);
+      if (before === undefined) return;
+    }
+    throw new ControllerError('no_run', `The earlier version of ${site} is not among its last ${MAX_APPLIES} applies`, {
+      hint: 'apply the site again, or shorten its history with: controller data retention',
+    });
   }
 
   /** Returns the applies that followed the given one, newest first. */

@@ -72,12 +72,13 @@ type Rollback = Pick<RunRow, 'run' | 'outcome'> & {
   readonly intent: Extract<RunEventOf<'created'>['intent'], { readonly is: 'undo' }>;
 };
 
-/** Returns the rollbacks of a site, newest first. */
-export async function rollbacksOf(reader: Reader, site: string): Promise<readonly Rollback[]> {
+/** Returns the rollbacks of a site that started at or after `since`, newest first. */
+export async function rollbacksOf(reader: Reader, site: string, since = 0): Promise<readonly Rollback[]> {
   const rows = await runsWithCreated(reader)
     .select(['id as run', 'outcome', 'body'])
     .where('site', '=', site)
     .where('mode', '=', 'apply')
+    .where('started', '>=', since)
     .where(jsonText(reader, 'body', 'intent', 'is'), '=', 'undo')
     .orderBy(jsonInteger(reader, 'body', 'term'), 'desc')
     .execute();

@@ -106,6 +106,7 @@ export function runsContract(): void {
     await write(created(r3, { site: 'shop', intent: { is: 'undo', run: r1 } }));
     expect(await rollbacksOf(database, 'shop')).toEqual([{ run: r3, outcome: null, intent: { is: 'undo', run: r1 } }]);
     expect(await rollbacksOf(database, 'other')).toEqual([]);
+    expect(await rollbacksOf(database, 'shop', Number.MAX_SAFE_INTEGER)).toEqual([]);
   });
 
   test('summarises runs', async () => {
