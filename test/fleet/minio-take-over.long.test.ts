@@ -74,5 +74,7 @@ describe('a manually installed MinIO', () => {
     );
     expect(large).toContain(minio.client.sha256);
     expect((await minio.apply(site.path)).stdout).not.toMatch(/\bchanged|failed|skipped|unreachable|removed/);
-  }, 900_000);
+    // The second apply still lists the take-over's commands as kept. From then on, the plan is empty.
+    expect((await minio.apply(site.path)).stdout).not.toMatch(/changed|failed|skipped|unreachable|removed/);
+  });
 });

@@ -96,5 +96,5 @@ describe('a manually installed Elasticsearch cluster', () => {
     const before = await snapshots();
     expect((await search.apply(site.path)).stdout).not.toMatch(/changed|failed=|skipped=|unreachable=/);
     expect(await snapshots()).toEqual(before);
-  }, 1_200_000);
+  });
 });
