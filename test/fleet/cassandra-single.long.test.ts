@@ -7,6 +7,7 @@ let cassandra: CassandraFleet;
 let upgradeRun = '';
 const DATA = '/var/lib/cassandra';
 const IMPORT = '/usr/local/lib/rolecall/cassandra-import';
+const BACKUP = '/usr/local/lib/rolecall/cassandra-backup';
 const host = (name = 'db-1') => cassandra.fleet.host(name);
 const shell = (script: string, name?: string) => out(host(name), 'sh', '-ec', script);
 
@@ -102,6 +103,25 @@ test('an import fails if Cassandra skips its files, and loads every row once the
   await apply({ mode: 'NONE' });
   await out(host(), IMPORT, 'app', 'newer', `${DATA}/moving`);
   expect(await countRows(host(), 'app.newer', 'ONE')).toBe(300);
+}, 600_000);
+
+test('compaction stays disabled if a member restarts during a restore', async () => {
+  await shell(`${BACKUP} hold; ${BACKUP} pack /root/part; ${BACKUP} let-go; ${BACKUP} take-in /root/part`);
+  await shell('systemctl restart cassandra');
+  expect(await shell('nodetool statusautocompaction app t')).toMatch(/^not running/);
+  using site = await siteOf({ mode: 'NONE' });
+  const planned = await cassandra.fleet.cli(['plan', site.path]);
+  expect(planned.stdout + planned.stderr).toContain('A restore is unfinished on db-1');
+  await shell(`${BACKUP} settle; nodetool compact app t`);
+  expect(await shell('nodetool statusautocompaction app t')).toMatch(/^running/);
+}, 600_000);
+
+test('a stopped member cannot return to the storage mode of 4.x', async () => {
+  await shell('systemctl stop cassandra');
+  using site = await siteOf();
+  const { exitCode, stdout, stderr } = await cassandra.fleet.cli(['plan', site.path]);
+  await shell('systemctl start cassandra');
+  expect([exitCode, stdout + stderr]).toEqual([1, expect.stringContaining('could not read its data with CASSANDRA_4')]);
 }, 600_000);
 
 test('a drill reads the format of 5.0 if an upgrade has set the storage mode, and not the site', async () => {

@@ -172,6 +172,9 @@ take_in() {
   rm -rf "$coming"
   as_account mkdir -m 700 "$coming"
   # Compaction would purge expired tombstones, but a later part may still contain the rows they delete.
+  # The marker keeps it disabled after a restart.
+  as_account touch "$data/restore-unfinished"
+  sync "$data"
   tool disableautocompaction
   as_account tar -C "$coming" -xf - <"$1"
   for folder in "$coming"/*/*/; do
@@ -187,6 +190,8 @@ take_in() {
 }
 settle() {
   tool cleanup
+  rm -f "$data/restore-unfinished"
+  sync "$data"
   tool enableautocompaction
   rm -rf "$coming" /var/backups/cassandra/incoming
 }

@@ -109,6 +109,19 @@ take_up() {
   tool reloadseeds
 }
 
+# Tombstones must survive until a restore has imported every part. 3.11 cannot start with compaction disabled.
+restore_options() {
+  [ -e "$data/restore-unfinished" ] || return 0
+  case "$version" in
+    3.*) echo -Dcassandra.never_purge_tombstones=true ;;
+    *) echo -Dcassandra.autocompaction_on_startup_enabled=false ;;
+  esac
+}
+unfinished_restore() {
+  [ ! -e "$data/restore-unfinished" ] ||
+    echo "A restore is unfinished on $name, so data may be missing and compaction is disabled. Resume it, or run /usr/local/lib/rolecall/cassandra-backup settle there to keep the data as it is."
+}
+
 run() {
   if is_member; then
     why=$(graces away)
@@ -116,7 +129,7 @@ run() {
     [ -z "$why" ] || { echo "$why" >&2; exit 78; }
     /usr/local/lib/rolecall/cassandra-upgrade || exit 78
     # shellcheck disable=SC2046
-    set -- $(/usr/local/lib/rolecall/cassandra-commitlog options)
+    set -- $(/usr/local/lib/rolecall/cassandra-commitlog options) $(restore_options)
   else
     # Discard the progress of an interrupted bootstrap, because it lacks the writes made since.
     case "$(way)" in
@@ -256,7 +269,7 @@ case "$task" in
   gossiping) ! has_withdrawn ;;
   revive) ! has_withdrawn || systemctl restart cassandra ;;
   whole) whole ;;
-  concerns) graces away; graces overdue ;;
+  concerns) unfinished_restore; graces away; graces overdue ;;
   # These tasks have their own scripts.
   leave) exec /usr/local/lib/rolecall/cassandra-leave ;;
   replicated | replicate | keeps-replicas | ready-to-replicate | get-ready-to-replicate) exec /usr/local/lib/rolecall/cassandra-copies "$task" "$@" ;;

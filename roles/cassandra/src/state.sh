@@ -9,5 +9,13 @@ set -u
 [ ! -e /var/lib/cassandra/upgrade-unfinished ] || echo 'upgrade-unfinished yes'
 grep -lsE '^[^#]*(cassandra|nodetool).*repair' /etc/crontab /etc/cron.d/* /var/spool/cron/crontabs/* | sed 's/^/cron /'
 grep -lsE '^[^#]*(cassandra.*backup|nodetool.*clearsnapshot)' /etc/crontab /etc/cron.d/* /var/spool/cron/crontabs/* | sed 's/^/backup-cron /'
-[ ! -e /run/cassandra/cassandra.yaml ] ||
-  sed -En 's/^storage_compatibility_mode: "?([A-Z_0-9]+).*/running-mode \1/p' /run/cassandra/cassandra.yaml
+
+mode_in() { sed -En 's/^storage_compatibility_mode: "?([A-Z_0-9]+).*/running-mode \1/p' "$1"; }
+# shellcheck disable=SC1091,SC2154
+has_new_format() { . /etc/cassandra/node.conf && ls "$first_data"/system/*/[od]a-*-Data.db >/dev/null 2>&1; }
+if [ -e /run/cassandra/cassandra.yaml ]; then
+  mode_in /run/cassandra/cassandra.yaml
+elif [ -e /etc/cassandra/node.conf ] && [ -e /etc/cassandra/cassandra.yaml ] && has_new_format; then
+  # systemd removes /run/cassandra when the service stops.
+  mode_in /etc/cassandra/cassandra.yaml
+fi

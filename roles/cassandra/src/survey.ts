@@ -57,7 +57,7 @@ export interface HostState {
   readonly takenOver: boolean;
   /** The `storage_compatibility_mode` that an upgrade has set. */
   readonly storageMode: string | null;
-  /** The mode of the running server, unless that is Cassandra's default. */
+  /** The mode in which the server last ran, unless that is Cassandra's default. */
   readonly runningMode: string | null;
   readonly upgradeUnfinished: boolean;
   /** Crontabs that run repairs. */

@@ -105,7 +105,7 @@ function checkOrigins(origins: Answers<Origin>, { peers, params }: Pick<View, 'p
 function history({ use = 'cassandra', peers, params }: View, answers: Observed, found: readonly Candidate[]) {
   const states = valuesByHost(answers.state);
   const upgrade = majorUpgrade(answers.version, peers, params);
-  // A host that has lost its data still has the configuration of its last start.
+  // A host that has lost its data may still have the configuration of its last start.
   const withData = states.filter(([host]) => answers.version?.[host]?.is !== 'absent');
   for (const [host, state] of withData) checkStorageMode(host, state, params);
   const takenOver = [
