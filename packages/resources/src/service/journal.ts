@@ -17,16 +17,25 @@ async function failedInvocation(host: Host, name: string): Promise<string | unde
 }
 
 /**
- * Returns the unit's output streams that have logged without an invocation ID since the invocation began. journald
- * looks the ID up when it reads a stream's first line, and finds none if the service has already exited.
+ * Returns the output streams of an invocation. journald looks up the unit's invocation ID when it reads a stream's first
+ * line. It finds none if the service has already exited, and a later one if systemd has restarted it.
  */
-async function untaggedStreams(host: Host, name: string, invocation: string): Promise<readonly string[]> {
+export function streamsOf(entries: readonly Entry[], invocation: string): readonly string[] {
+  const began = Math.min(...entries.filter((entry) => invocationOf(entry) === invocation).map(timeOf));
+  const since = entries.filter((entry) => timeOf(entry) >= began);
+  const restarted = Math.min(
+    ...since.filter((entry) => (entry.INVOCATION_ID ?? invocation) !== invocation).map(timeOf),
+  );
+  const output = since.filter((entry) => typeof entry._STREAM_ID === 'string');
+  const own = output.filter((entry) => (invocationOf(entry) ?? invocation) === invocation && timeOf(entry) < restarted);
+  const chosen = own.length > 0 ? own : output.filter((entry) => timeOf(entry) >= restarted);
+  return [...new Set(chosen.map((entry) => String(entry._STREAM_ID)))];
+}
+
+async function recentEntries(host: Host, name: string): Promise<readonly Entry[]> {
   const options = ['-n', `${MAX_ENTRIES}`, '--no-pager', '-o', 'json', `--output-fields=${FIELDS}`];
   const { stdout } = await host.query(['journalctl', ...options, '-u', name]);
-  const entries = (stdout.match(/^\{.*\}$/gm) ?? []).map((line) => JSON.parse(line) as Entry);
-  const began = Math.min(...entries.filter((entry) => invocationOf(entry) === invocation).map(timeOf));
-  const untagged = entries.filter((entry) => invocationOf(entry) === undefined && timeOf(entry) >= began);
-  return [...new Set(untagged.map((entry) => entry._STREAM_ID).filter((stream) => typeof stream === 'string'))];
+  return (stdout.match(/^\{.*\}$/gm) ?? []).map((line) => JSON.parse(line) as Entry);
 }
 
 /** Returns the last journal lines of the invocation that failed. Errors from earlier starts would be misleading. */
@@ -37,7 +46,7 @@ export async function journalOf(host: Host, name: string, invocation: string | u
   // On a busy host, journald may not have read the service's last lines yet.
   await host.query(['journalctl', '--sync']);
   if (!id) return journal('-u', name);
-  const streams = (await untaggedStreams(host, name, id)).flatMap((stream) => ['+', `_STREAM_ID=${stream}`]);
+  const streams = streamsOf(await recentEntries(host, name), id).flatMap((stream) => ['+', `_STREAM_ID=${stream}`]);
   const lines = await journal(`INVOCATION_ID=${id}`, '+', `_SYSTEMD_INVOCATION_ID=${id}`, ...streams);
   return lines.length > 0 ? lines : journal('-u', name);
 }
