@@ -53,7 +53,7 @@ async function make(
   try {
     parents.noteChanged(parent);
     const attributes = { uid: user.uid, gid, mode };
-    if (!exists(parent, name) && !isVirtual(parent)) await tryAtomicCreate(parent, name, attributes);
+    if (!exists(parent, name) && !isVirtual(parent)) await createOnce(parent, name, attributes);
     if (makeEntry(parent, name)) await label(parent, name);
     return openChanged(parent, name, attributes);
   } catch (thrown) {
@@ -67,8 +67,16 @@ const exists = (parent: OpenDirectory, name: string): boolean =>
 /** In cgroupfs or configfs, a directory is a kernel object and must be created under its real name. */
 const isVirtual = (parent: OpenDirectory): boolean => statfsSync(parent.entry('.')).blocks === 0;
 
-/** Paths that are being prepared. Two roles must not share a temporary directory. */
-const preparing = new Set<string>();
+const creations = new Map<string, Promise<void>>();
+
+/** If two roles create the same directory at once, the second waits for the first. */
+function createOnce(parent: OpenDirectory, name: string, attributes: Attributes): Promise<void> {
+  const path = joined(parent.path, name);
+  const creation =
+    creations.get(path) ?? tryAtomicCreate(parent, name, attributes).finally(() => creations.delete(path));
+  creations.set(path, creation);
+  return creation;
+}
 
 /**
  * Prepares a directory under a temporary name. If a crash left it half-made under its real name, the next apply would
@@ -76,8 +84,6 @@ const preparing = new Set<string>();
  */
 async function tryAtomicCreate(parent: OpenDirectory, name: string, attributes: Attributes): Promise<void> {
   const path = joined(parent.path, name);
-  if (preparing.has(path)) return;
-  preparing.add(path);
   const temporary = temporaryDirectoryName(name);
   removeIfEmpty(parent.entry(temporary));
   try {
@@ -89,7 +95,6 @@ async function tryAtomicCreate(parent: OpenDirectory, name: string, attributes: 
     // Some file systems cannot rename directories. The caller then creates it in place, and reports any error.
   }
   removeIfEmpty(parent.entry(temporary));
-  preparing.delete(path);
 }
 
 function removeIfEmpty(entry: string): void {
