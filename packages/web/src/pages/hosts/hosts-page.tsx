@@ -83,7 +83,7 @@ export default function HostsPage() {
         <LiveForm
           {...live}
           where={expression}
-          hosts={named.filter(({ revoked }) => !revoked).length}
+          hosts={isComplete ? named.filter(({ revoked }) => !revoked).length : undefined}
           only={only}
           showOnly={showOnly}
         />

@@ -8,9 +8,9 @@ import type { Asking, LiveQuestion } from './use-live-question.ts';
 const TIMEOUT_MS = 5_000;
 
 interface Props extends LiveQuestion {
-  /** Expression that selects the hosts to query. `hosts` is their count. */
+  /** Expression that selects the hosts to query. `hosts` is their count, or undefined while the list loads. */
   readonly where: string;
-  readonly hosts: number;
+  readonly hosts: number | undefined;
   /** Shows only the hosts with this result. */
   readonly only: HostResult | '';
   readonly showOnly: (said: HostResult | '') => void;
@@ -24,7 +24,7 @@ export function LiveForm({ where, hosts, asking, ask, forget, only, showOnly }: 
   const question = read(about.trim());
   const submit = (event: Event): void => {
     event.preventDefault();
-    if (question !== undefined) ask({ where, timeoutMs: TIMEOUT_MS, ...question }, hosts);
+    if (question !== undefined && hosts) ask({ where, timeoutMs: TIMEOUT_MS, ...question }, hosts);
   };
   return (
     <form class="fields live" aria-label="Live query" onSubmit={submit}>
@@ -42,8 +42,8 @@ export function LiveForm({ where, hosts, asking, ask, forget, only, showOnly }: 
         value={about}
         onInput={({ currentTarget }) => setAbout(currentTarget.value)}
       />
-      <button type="submit" disabled={question === undefined || hosts === 0}>
-        Query {hosts === 1 ? '1 host' : `${hosts.toLocaleString('en')} hosts`}
+      <button type="submit" disabled={question === undefined || !hosts}>
+        Query {hosts?.toLocaleString('en')} {hosts === 1 ? 'host' : 'hosts'}
       </button>
       {asking && (
         <button type="button" class="plain" onClick={forget}>
