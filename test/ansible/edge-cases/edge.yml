@@ -21,7 +21,6 @@
   tasks:
     - { shell: "echo {{ item }}", with_items: "{{ l }}" }
     - { shell: "echo {{ item }}", with_list: "{{ l }}" }
-    - { shell: "echo {{ item }}", with_flattened: "{{ l }}", when: false }
     - { shell: "echo {{ item.0.name }} {{ item.1 }}", with_subelements: ["{{ users }}", keys] }
     - { shell: "echo {{ item }}", with_nested: [[a, b], [1, 2]] }
     - { shell: "echo {{ item }}", with_together: [[a, b], [1]] }
