@@ -41,7 +41,7 @@ test('a service moves from a host into the cluster and keeps its workflows', asy
   // Pods are reachable only from their node.
   const [pod = ''] = pods.split(' ');
   const response = await cluster.sh(`curl -s http://${pod}:7243/api/v1/namespaces/shop/workflows/order-1`);
-  expect(JSON.parse(response).workflowExecutionInfo.status).toBe(RUNNING);
+  expect(JSON.parse(response)).toHaveProperty('workflowExecutionInfo.status', RUNNING);
   expect((await cluster.fleet.lab.host('app-1').exec(['systemctl', 'is-active', 'temporal'])).exitCode).not.toBe(0);
   expect((await temporal.cli('kubernetes', 'apply', '-y')).stdout).not.toMatch(/changed=|removed=/);
 }, 1_800_000);
