@@ -53,7 +53,7 @@ export interface ServiceSet<Settings extends z.ZodObject, Services extends Reado
   readonly words: (
     running: Running<z.output<Settings>, keyof Services & string> & { readonly configFile: string },
   ) => readonly string[];
-  /** Returns the health probe for a process. By default, all of its ports must accept connections. */
+  /** Returns the health probe for a process on a host. By default, all of its ports must accept connections. */
   readonly probe?: (running: Running<z.output<Settings>, keyof Services & string>) => Asked<unknown>;
   /**
    * How the configuration refers to the pod's address, which is in the `POD_IP` environment variable.
