@@ -11,8 +11,9 @@ grep -lsE '^[^#]*(cassandra|nodetool).*repair' /etc/crontab /etc/cron.d/* /var/s
 grep -lsE '^[^#]*(cassandra.*backup|nodetool.*clearsnapshot)' /etc/crontab /etc/cron.d/* /var/spool/cron/crontabs/* | sed 's/^/backup-cron /'
 
 mode_in() { sed -En 's/^storage_compatibility_mode: "?([A-Z_0-9]+).*/running-mode \1/p' "$1"; }
-# shellcheck disable=SC1091,SC2154
-has_new_format() { . /etc/cassandra/node.conf && ls "$first_data"/system/*/[od]a-*-Data.db >/dev/null 2>&1; }
+# The node.conf of 0.1.0 does not set first_data.
+# shellcheck disable=SC1091
+has_new_format() { . /etc/cassandra/node.conf && ls "${first_data:-/var/lib/cassandra/data}"/system/*/[od]a-*-Data.db >/dev/null 2>&1; }
 if [ -e /run/cassandra/cassandra.yaml ]; then
   mode_in /run/cassandra/cassandra.yaml
 elif [ -e /etc/cassandra/node.conf ] && [ -e /etc/cassandra/cassandra.yaml ] && has_new_format; then
