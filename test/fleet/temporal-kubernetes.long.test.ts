@@ -1,6 +1,6 @@
 import { artifact } from '../artifacts/artifact.ts';
 import { addArtifacts } from './harness/commands.ts';
-import { enrol, out, until } from './harness/fleet.ts';
+import { enrol, out } from './harness/fleet.ts';
 import { type ObjectsFleet, startObjectsFleet } from './harness/kube-objects-fleet.ts';
 import { type TemporalFleet, temporalOn } from './harness/temporal-fleet.ts';
 
@@ -40,10 +40,7 @@ test('a service moves from a host into the cluster and keeps its workflows', asy
   expect(pods.split(' ')).toHaveLength(2);
   // Pods are reachable only from their node.
   const [pod = ''] = pods.split(' ');
-  const request = () => cluster.sh(`curl -s http://${pod}:7243/api/v1/namespaces/shop/workflows/order-1`);
-  // A pod is ready once its port is open, and Temporal opens it before it serves requests.
-  await until('the frontend has started', async () => !(await request()).includes('not healthy yet'), 60_000);
-  const response = await request();
+  const response = await cluster.sh(`curl -s http://${pod}:7243/api/v1/namespaces/shop/workflows/order-1`);
   expect(JSON.parse(response)).toHaveProperty('workflowExecutionInfo.status', RUNNING);
   expect((await cluster.fleet.lab.host('app-1').exec(['systemctl', 'is-active', 'temporal'])).exitCode).not.toBe(0);
   expect((await temporal.cli('kubernetes', 'apply', '-y')).stdout).not.toMatch(/changed=|removed=/);
