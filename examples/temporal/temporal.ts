@@ -1,4 +1,4 @@
-import { secretParam, z } from '@rolecall/roles';
+import { ask, secretParam, z } from '@rolecall/roles';
 import { defineServiceSet } from '@rolecall/service-set';
 
 /** The database that holds all of Temporal's state. */
@@ -17,17 +17,24 @@ const store = (name: string, { address, port }: z.output<typeof database>, passw
   },
 });
 
+/** The frontend opens its ports before it can serve. Until then, this path returns HTTP 503. */
+const READY_PATH = '/api/v1/system-info';
+
 /** The Temporal server: one binary with four services, which discover each other through the database. */
 export const temporal = defineServiceSet({
   name: 'temporal',
   program: 'temporal-server',
   settings: z.object({ database, password: secretParam() }),
   services: {
-    frontend: { ports: { grpc: 7233, membership: 6933, http: 7243 } },
+    frontend: {
+      ports: { grpc: 7233, membership: 6933, http: 7243 },
+      readinessProbe: { httpGet: { path: READY_PATH, port: 'http' } },
+    },
     history: { ports: { grpc: 7234, membership: 6934 } },
     matching: { ports: { grpc: 7235, membership: 6935 } },
     worker: { ports: { membership: 6939 } },
   },
+  probe: ({ services }) => (services.includes('frontend') ? ask.http(`http://127.0.0.1:7243${READY_PATH}`) : undefined),
   podAddress: '{{ env "POD_IP" }}',
   configFile: 'temporal.yaml',
   // The first line enables templating, which fills in the pod's address. The rest is JSON, which is valid YAML.

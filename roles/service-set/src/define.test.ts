@@ -1,16 +1,18 @@
-import { defineSite, z } from '@rolecall/roles';
+import { ask, defineSite, z } from '@rolecall/roles';
 import { evaluate } from '@rolecall/roles/testing';
 import { defineServiceSet, type SetParams } from './define.ts';
 
-const app = defineServiceSet({
-  name: 'app',
-  program: 'bin/app',
-  settings: z.object({ level: z.string() }),
-  services: { front: { ports: { http: 80 } }, store: { hasKey: true } },
-  configFile: 'app.json',
-  config: ({ own, address, services, settings }) => JSON.stringify({ address, services, ...settings, own }),
-  words: ({ configFile, services }) => ['--config', configFile, ...services],
-});
+const defineApp = (front = {}, overrides = {}) =>
+  defineServiceSet({
+    name: 'app',
+    program: 'bin/app',
+    settings: z.object({ level: z.string() }),
+    services: { front: { ports: { http: 80 }, ...front }, store: { hasKey: true } },
+    configFile: 'app.json',
+    config: ({ own, address, services, settings }) => JSON.stringify({ address, services, ...settings, own }),
+    words: ({ configFile, services }) => ['--config', configFile, ...services],
+    ...overrides,
+  });
 const release = { version: '1', sha256: '0'.repeat(64) };
 
 interface Declared {
@@ -21,7 +23,7 @@ interface Declared {
 }
 
 /** Returns the resources of host `a` for the given parameters. */
-function resources(given: object, hosts: readonly string[] = ['a']): readonly Declared[] {
+function resources(given: object, hosts: readonly string[] = ['a'], app = defineApp()): readonly Declared[] {
   const call = evaluate(
     defineSite({
       name: 'test',
@@ -73,6 +75,32 @@ test('gives each service its own pods in Kubernetes, and renames the Secret when
   expect(volumes[0].secret.secretName).toBe(secret.metadata.name);
   expect(containers[0].args).toEqual(['--config', '/etc/app/app.json', 'front']);
   expect(resourcesAt('debug')[1]?.params.manifest.metadata.name).not.toBe(secret.metadata.name);
+});
+
+describe('readiness in Kubernetes', () => {
+  const inCluster = (front = {}, overrides = {}) =>
+    resources({ mode: 'kubernetes', image: 'app:1', release: undefined }, ['a'], defineApp(front, overrides));
+  const httpGet = { path: '/ready', port: 'http' };
+
+  test.each([
+    [undefined, { tcpSocket: { port: 'http' }, periodSeconds: 2 }],
+    [{ httpGet }, { httpGet, periodSeconds: 2 }],
+    [
+      { httpGet, periodSeconds: 9 },
+      { httpGet, periodSeconds: 9 },
+    ],
+  ])('turns the readinessProbe %j into %j', (readinessProbe, expected) => {
+    const probes = inCluster({ readinessProbe })
+      .filter(({ params }) => params.manifest.kind === 'Deployment')
+      .map(({ params }) => params.manifest.spec.template.spec.containers[0].readinessProbe);
+    expect(probes).toEqual([expected, undefined]);
+  });
+
+  test('warns about a probe that no readinessProbe replaces', () => {
+    const probe = () => ask.tcp(80);
+    expect(find(inCluster({}, { probe }), /^probe of app/)?.params.warning).toContain('does not run in pods');
+    expect(find(inCluster({ readinessProbe: { httpGet } }, { probe }), /^probe of app/)).toBeUndefined();
+  });
 });
 
 test.each<[string, object, RegExp]>([

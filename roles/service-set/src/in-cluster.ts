@@ -2,11 +2,13 @@ import { kubeObject, type Manifest, named } from '@rolecall/kubernetes-objects';
 import { type Declared, RoleError } from '@rolecall/roles';
 import type { ClusterParams } from './params.ts';
 import { runningOf } from './running.ts';
-import type { AnySet } from './set.ts';
+import type { AnySet, Service } from './set.ts';
+import { planWarning } from './warning.ts';
 
 /** UID of `nobody` in all distributions. */
 const NOBODY = 65_534;
 const DEFAULT_POD_ADDRESS = '$(POD_IP)';
+const PROBE_PERIOD_SECONDS = 2;
 
 interface Cast {
   readonly set: AnySet;
@@ -47,13 +49,19 @@ const configOf = (context: Cast, service: string): Manifest =>
     stringData: { [context.set.configFile]: context.set.config(processOf(context, service) as never) },
   });
 
+function readinessProbeOf({ readinessProbe, ports = {} }: Service = {}): Service['readinessProbe'] {
+  const [port] = Object.keys(ports);
+  const probe = readinessProbe ?? (port === undefined ? undefined : { tcpSocket: { port } });
+  return probe && { ...probe, periodSeconds: probe.periodSeconds ?? PROBE_PERIOD_SECONDS };
+}
+
 function deploymentOf(context: Cast, service: string, config: string): Manifest {
   const { set, params } = context;
   const labels = labelsOf(context, service);
   const configDir = `/etc/${set.name}`;
   const running = { ...processOf(context, service), configFile: `${configDir}/${set.configFile}` };
   const ports = Object.entries(set.services[service]?.ports ?? {});
-  const [first] = ports;
+  const readinessProbe = readinessProbeOf(set.services[service]);
   const container = {
     name: service,
     image: params.image,
@@ -65,7 +73,7 @@ function deploymentOf(context: Cast, service: string, config: string): Manifest 
       { name: 'HOME', value: '/tmp' },
     ],
     ports: ports.map(([name, containerPort]) => ({ name, containerPort })),
-    ...(first === undefined ? {} : { readinessProbe: { tcpSocket: { port: first[0] }, periodSeconds: 2 } }),
+    ...(readinessProbe === undefined ? {} : { readinessProbe }),
     volumeMounts: [{ name: 'config', mountPath: configDir, readOnly: true }],
   };
   return {
@@ -118,6 +126,14 @@ function validate({ set, params }: Cast): void {
     throw new RoleError('bad_params', `\`replicas\` refers to ${unknown}, which is not a service of ${set.name}`);
 }
 
+/** Warns if the set's only health check is `probe`, which needs an agent and so cannot run in a pod. */
+function probeWarnings({ name, probe, services }: AnySet): readonly Declared[] {
+  if (probe === undefined || Object.values(services).some(({ readinessProbe }) => readinessProbe !== undefined))
+    return [];
+  const warning = `the \`probe\` of ${name} does not run in pods, so the apply may end before they can serve: set \`readinessProbe\` on its services`;
+  return [planWarning(`probe of ${name}`, warning)];
+}
+
 /** Returns all Kubernetes objects of the set, with one Deployment per service. */
 export function objectsOf(context: Cast): readonly Declared[] {
   validate(context);
@@ -127,5 +143,8 @@ export function objectsOf(context: Cast): readonly Declared[] {
     return [config, ...headlessService(context, service), deploymentOf(context, service, config.metadata.name)];
   });
   const namespaceManifest: Manifest = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } };
-  return [namespaceManifest, ...objects].map((manifest) => kubeObject(manifest, { kubeconfig }));
+  return [
+    ...probeWarnings(context.set),
+    ...[namespaceManifest, ...objects].map((manifest) => kubeObject(manifest, { kubeconfig })),
+  ];
 }

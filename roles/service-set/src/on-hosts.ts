@@ -2,7 +2,6 @@ import {
   type Asked,
   artifact,
   ask,
-  assert,
   type Declared,
   directory,
   execWords,
@@ -20,6 +19,7 @@ import { serviceSetPaths } from './paths.ts';
 import { type Placement, servicesOn } from './placement.ts';
 import { runningOf } from './running.ts';
 import type { AnySet, Running } from './set.ts';
+import { planWarning } from './warning.ts';
 
 /** The result of `decide` for a service set. */
 export interface Decision {
@@ -82,16 +82,6 @@ WantedBy=multi-user.target
 `;
 };
 
-/** Shows warnings in the plan, using assertions that always pass. */
-const planWarnings = ({ name }: AnySet, consequences: readonly string[]): readonly Declared[] =>
-  consequences.map((sentence, index) =>
-    assert(`placement of ${name} (${index + 1})`, {
-      path: '/',
-      warning: sentence,
-      hint: 'This check passes on every host.',
-    }),
-  );
-
 /** Returns the set's resources for one host. */
 export function resourcesOn(set: AnySet, member: Member): readonly Declared[] {
   const { name } = set;
@@ -112,7 +102,7 @@ export function resourcesOn(set: AnySet, member: Member): readonly Declared[] {
   const daemon = unit(`${name}.service`, { content: unitText(set, running.services, args) });
   const guard = guardOf(set, running.services);
   return [
-    ...planWarnings(set, decided.consequences),
+    ...decided.consequences.map((warning, index) => planWarning(`placement of ${name} (${index + 1})`, warning)),
     ...guard.before,
     user(name, { system: true }),
     directory(paths.settings),
@@ -133,7 +123,8 @@ export function resourcesOn(set: AnySet, member: Member): readonly Declared[] {
 /** Returns the set's health probe. By default, it checks that all ports accept connections. */
 export function probeOf(set: AnySet, member: Member): Asked<unknown> {
   const running = processOn(set, member);
-  if (set.probe !== undefined) return set.probe(running as never);
+  const custom = set.probe?.(running as never);
+  if (custom !== undefined) return custom;
   const ports = running.services.flatMap((serviceName) => Object.values(set.services[serviceName]?.ports ?? {}));
   return ask.command(['bash', '-c', PORTS_PROGRAM, 'bash', running.address, ...ports.map(String)], {
     until: ({ exitCode, stderr }) => exitCode === 0 || stderr.trim(),

@@ -14,6 +14,14 @@ export interface Service {
   readonly keepsData?: boolean;
   /** Whether the site must provide a secret key for the service. */
   readonly hasKey?: boolean;
+  /**
+   * Readiness probe of the service's pods in `kubernetes` mode, as written in a pod manifest. By default, the first
+   * port must accept connections.
+   *
+   * @example
+   *   { httpGet: { path: '/ready', port: 'http' } }
+   */
+  readonly readinessProbe?: Readonly<Record<string, unknown>>;
 }
 
 /** Resources that are private to a service, in every mode. */
@@ -53,8 +61,11 @@ export interface ServiceSet<Settings extends z.ZodObject, Services extends Reado
   readonly words: (
     running: Running<z.output<Settings>, keyof Services & string> & { readonly configFile: string },
   ) => readonly string[];
-  /** Returns the health probe for a process on a host. By default, all of its ports must accept connections. */
-  readonly probe?: (running: Running<z.output<Settings>, keyof Services & string>) => Asked<unknown>;
+  /**
+   * Returns the health probe for a process on a host. If there is none, all of its ports must accept connections.
+   * Pods use each service's `readinessProbe` instead.
+   */
+  readonly probe?: (running: Running<z.output<Settings>, keyof Services & string>) => Asked<unknown> | undefined;
   /**
    * How the configuration refers to the pod's address, which is in the `POD_IP` environment variable.
    * @default '$(POD_IP)'
@@ -66,5 +77,5 @@ export interface ServiceSet<Settings extends z.ZodObject, Services extends Reado
 export type AnySet = Omit<ServiceSet<z.ZodObject, Readonly<Record<string, Service>>>, 'config' | 'words' | 'probe'> & {
   readonly config: (running: never) => string;
   readonly words: (running: never) => readonly string[];
-  readonly probe?: (running: never) => Asked<unknown>;
+  readonly probe?: (running: never) => Asked<unknown> | undefined;
 };
