@@ -120,6 +120,24 @@ describe.each<[Version, 8 | 11]>([
   );
 
   test(
+    'repeats an import after a restart, and keeps the rows written since',
+    async () => {
+      const shell = (script: string) => out(first(), 'sh', '-ec', script);
+      const load = '/usr/local/lib/rolecall/cassandra-import app copy /var/lib/cassandra/moving';
+      await cql(first(), ['CREATE TABLE app.copy (k text PRIMARY KEY, v text)']);
+      await shell(`nodetool snapshot -t moving app; cd /var/lib/cassandra; cp -a data/app/plain-*/snapshots/moving .`);
+      // Without nodetool, the import stops after it has staged the files.
+      await shell(`chmod -x /usr/local/bin/nodetool; ${load} && exit 1; chmod +x /usr/local/bin/nodetool`);
+      await shell('systemctl restart cassandra; nodetool disableautocompaction app');
+      await cql(first(), ["INSERT INTO app.copy (k, v) VALUES ('later', 'kept')"]);
+      await shell(`nodetool flush app; sha256sum /var/lib/cassandra/data/app/copy-*/*-Data.db >/root/live`);
+      await shell(`${load}; sha256sum --check /root/live`);
+      expect(await countRows(first(), 'app.copy', 'ALL')).toBe(101);
+    },
+    LIMIT_MS,
+  );
+
+  test(
     'is upgraded to 4.1, which reads the same certificates in another format',
     async () => {
       await operate(

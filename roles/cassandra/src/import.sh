@@ -9,29 +9,65 @@ set -eu
 . /etc/cassandra/node.conf
 
 die() { echo "$*" >&2; exit 1; }
+as_account() { runuser -u cassandra -- "$@"; }
 sstables() { find "$@" -maxdepth 1 -name '*-Data.db'; }
 
-# 3.11 loads files from the table's own directory, and renumbers them. Until then they need numbers that it does not use.
+verify_checksums() {
+  for file in "$1"/*-Data.db; do
+    digest=${file%-Data.db}-Digest.crc32
+    [ ! -e "$digest" ] || [ "$(gzip -1 <"$file" | tail -c 8 | od -An -N4 -tu4 --endian=little | tr -d ' ')" = "$(cat "$digest")" ] ||
+      die "$file does not match its checksum."
+  done
+}
+# Prints a generation far above those in use. A server that starts while files are staged continues from their numbers.
+free_generation() {
+  for top in $(echo "$data_dirs" | tr ',' ' '); do
+    [ ! -d "$top/$keyspace/$table-$id" ] || ls "$top/$keyspace/$table-$id"
+  done | awk -F - -v free=1900000000 '/-Data\.db$/ && $2 + 100000 > free { free = $2 + 100000 } END { printf "%d\n", free }'
+}
+# Links or copies a file. It appears whole, and never replaces another.
+place() {
+  as_account ln "$1" "$2" 2>/dev/null ||
+    { as_account cp "$1" "$target/.copy" && sync "$target/.copy" && as_account ln "$target/.copy" "$2" && rm "$target/.copy"; }
+}
+# Data.db goes last, because the server ignores the other components at startup until it exists.
+stage() {
+  name=$(basename "$1" | sed -E "s/-[0-9]+-/-$2-/")
+  echo "$name" | as_account tee "$target/.staging" >/dev/null || return
+  for part in "$1"-*; do
+    [ "$part" = "$1-Data.db" ] || place "$part" "$target/$name${part#"$1"}" || return
+  done
+  place "$1-Data.db" "$target/$name-Data.db" && staged="$staged $name"
+}
+# nodetool refresh fails on an SSTable that is only partly staged.
+clean_staging() {
+  partial=$(grep -sxE '[a-z]+-[0-9]+-big' "$target/.staging") || partial=
+  [ -z "$partial" ] || [ -e "$target/$partial-Data.db" ] || as_account rm -f "$target/$partial"-*
+  rm -f "$target/.staging" "$target/.copy"
+}
+# 3.11 loads files from the table's own directory, and renumbers them. The originals stay until it has done so.
 refresh() {
   id=$(table_id)
   [ -n "$id" ] || die "The table $keyspace.$table does not exist."
-  target=$first_data/$keyspace/$table-$id number=1900000000 began=$(date +%s)
+  target=$first_data/$keyspace/$table-$id staged='' began=$(date +%s)
+  for folder; do verify_checksums "$folder"; done
+  clean_staging
+  trap clean_staging EXIT
+  # Count down, so that a server that starts meanwhile numbers its own files above all of these.
+  number=$(($(free_generation) + $(for folder; do sstables "$folder/"; done | wc -l)))
   for folder; do
     for file in "$folder"/*-Data.db; do
-      number=$((number + 1))
-      digest=${file%-Data.db}-Digest.crc32
-      [ ! -e "$digest" ] || [ "$(gzip -1 <"$file" | tail -c 8 | od -An -N4 -tu4 --endian=little | tr -d ' ')" = "$(cat "$digest")" ] ||
-        die "$file does not match its checksum."
-      for part in "${file%-Data.db}"-*; do
-        runuser -u cassandra -- mv "$part" "$target/$(basename "$part" | sed -E "s/-[0-9]+-/-$number-/")" || return
-      done
+      stage "${file%-Data.db}" "$number" || return
+      number=$((number - 1))
     done
   done
-  sync -f "$target"
-  /usr/local/bin/nodetool refresh "$keyspace" "$table" || return
+  sync -f "$target" && /usr/local/bin/nodetool refresh "$keyspace" "$table" || return
   # It logs the files that it cannot read, and exits with 0.
-  [ -z "$(find "$target" -maxdepth 1 -name '*-19????????-*Data.db')" ] &&
-    ! journalctl -q -o cat -u cassandra --since "@$began" | grep -E '^ERROR.*(Cannot read|Corrupt) sstable' >&2
+  for name in $staged; do [ ! -e "$target/$name-Data.db" ] || return; done
+  ! journalctl -q -o cat -u cassandra --since "@$began" | grep -E '^ERROR.*(Cannot read|Corrupt) sstable' >&2 || return
+  for folder; do
+    for file in "$folder"/*-Data.db; do as_account rm -f "$file" "${file%-Data.db}"-*; done
+  done
 }
 table_id() {
   for kind in table view; do echo "SELECT id FROM system_schema.${kind}s WHERE keyspace_name = '$keyspace' AND ${kind}_name = '$table'"; done |
