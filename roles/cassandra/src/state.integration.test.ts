@@ -22,3 +22,16 @@ describe.each([
     expect(stateOfStoppedMember(sstable, nodeSettings)).toEqual({ status: 0, stdout, stderr: '' });
   });
 });
+
+test.each([
+  ['', '', 'running-mode NONE\n'],
+  ['storage_compatibility_mode: CASSANDRA_4\n', '', 'running-mode NONE\n'],
+  ['storage_compatibility_mode: UPGRADING\n', '', 'running-mode UPGRADING\n'],
+  ['', 'UPGRADING\n', 'storage-mode UPGRADING\n'],
+])('files of 5.0 with the configuration %j and the recorded mode %j give %j', (config, recorded, stdout) => {
+  using host = new FakeCassandraHost();
+  host.write(`${SETTINGS}/cassandra.yaml`, config);
+  host.write(`${DATA}/storage-mode`, recorded);
+  host.write(`${DATA}/data/system/local-1/oa-1-big-Data.db`, '');
+  expect(host.ran(['sh', '-s'], STATE_PROGRAM, [])).toEqual({ status: 0, stdout, stderr: '' });
+});

@@ -14,9 +14,12 @@ mode_in() { sed -En 's/^storage_compatibility_mode: "?([A-Z_0-9]+).*/running-mod
 # The node.conf of 0.1.0 does not set first_data.
 # shellcheck disable=SC1091
 has_new_format() { . /etc/cassandra/node.conf && ls "${first_data:-/var/lib/cassandra/data}"/system/*/[od]a-*-Data.db >/dev/null 2>&1; }
-if [ -e /run/cassandra/cassandra.yaml ]; then
-  mode_in /run/cassandra/cassandra.yaml
-elif [ -e /etc/cassandra/node.conf ] && [ -e /etc/cassandra/cassandra.yaml ] && has_new_format; then
-  # systemd removes /run/cassandra when the service stops.
-  mode_in /etc/cassandra/cassandra.yaml
+# systemd removes /run/cassandra when the service stops.
+config=/run/cassandra/cassandra.yaml
+if [ -e /etc/cassandra/node.conf ] && [ -e /etc/cassandra/cassandra.yaml ] && has_new_format; then
+  [ -e "$config" ] || config=/etc/cassandra/cassandra.yaml
+  # The files prove that the member has left CASSANDRA_4, even if its configuration has been changed back.
+  mode_in "$config" | grep -v CASSANDRA_4 || grep -qsxE 'UPGRADING|NONE' /var/lib/cassandra/storage-mode || echo 'running-mode NONE'
+elif [ -e "$config" ]; then
+  mode_in "$config"
 fi
