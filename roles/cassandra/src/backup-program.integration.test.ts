@@ -222,3 +222,11 @@ test('settle runs cleanup and re-enables compaction', () => {
   expect(run('settle')).toEqual(success);
   expect(host.told()).toEqual(['nodetool cleanup', 'nodetool enableautocompaction']);
 });
+
+test('refuses to back up a member whose restore is unfinished', () => {
+  expect(host.run(BACKUP_PROGRAM, 'begin-restore').status).toBe(0);
+  expect(host.run(BACKUP_PROGRAM, 'hold')).toEqual({
+    status: 1,
+    stderr: expect.stringContaining('A restore is unfinished on db-2'),
+  });
+});

@@ -14,11 +14,12 @@
 #   pack FILE [N OF]   archives the whole snapshot, or part N of OF parts
 #   seal FILE PART…    archives the schema and the names of all parts; runs last
 #   let-go             deletes the snapshot
+#   begin-restore      marks this member's data as incomplete until settle has run
 #   schema [--copies=MAX] FILE PART…
 #                      checks that all parts exist, then creates the sealed schema with at most MAX replicas
 #   adopt-mode FILE    switches to the storage mode that one member's archive needs
 #   take-in FILE       imports one member's archive
-#   settle             drops the rows that this member does not own
+#   settle             drops the rows that this member does not own, enables compaction and ends the restore
 set -eu
 . /etc/cassandra/node.conf
 data=/var/lib/cassandra tag=rolecall-backup held=/var/backups/cassandra/held
@@ -36,6 +37,8 @@ need_room() {
 }
 
 hold() {
+  [ ! -e "$data/restore-unfinished" ] ||
+    die "A restore is unfinished on $name, so a backup would be incomplete. Rerun controller restore to finish it."
   let_go
   umask 077
   mkdir -p "$held"
@@ -166,6 +169,10 @@ adopt_storage_mode() {
   case "$(tar -xOf "$1" about 2>/dev/null | sed -n 's/^mode=//p')" in UPGRADING | NONE) ;; *) return 0 ;; esac
   [ -n "$(storage_mode)" ] || /usr/local/lib/rolecall/cassandra-major set-mode NONE
 }
+begin_restore() {
+  as_account touch "$data/restore-unfinished"
+  sync "$data"
+}
 take_in() {
   adopt_storage_mode "$1"
   need_room "${coming%/*}" "$(stat -c %s "$1")"
@@ -173,8 +180,7 @@ take_in() {
   as_account mkdir -m 700 "$coming"
   # Compaction would purge expired tombstones, but a later part may still contain the rows they delete.
   # The marker keeps it disabled after a restart.
-  as_account touch "$data/restore-unfinished"
-  sync "$data"
+  begin_restore
   tool disableautocompaction
   as_account tar -C "$coming" -xf - <"$1"
   for folder in "$coming"/*/*/; do
@@ -203,6 +209,7 @@ case "$task" in
   pack) pack "$@" ;;
   seal) seal "$@" ;;
   let-go) let_go ;;
+  begin-restore) begin_restore ;;
   schema) schema "$@" ;;
   adopt-mode) adopt_storage_mode "$@" ;;
   take-in) take_in "$@" ;;

@@ -14,7 +14,7 @@
 #   out VERSION, back    drains if all others are up, with a snapshot before a version change; returns to service
 #   gossiping, revive    checks that a running server is still gossiping; restarts it if not
 #   whole                checks that all members are up with one schema, and none is joining, leaving or moving
-#   concerns             prints warnings about deleted rows that may reappear, one per line
+#   concerns             prints warnings about an unfinished restore or deleted rows that may reappear, one per line
 #   leave                see cassandra-leave
 #   replicated, replicate KEYSPACE=COPIES…    see cassandra-copies
 #   repair, repair-again, snapshot            see cassandra-upkeep
@@ -119,7 +119,7 @@ restore_options() {
 }
 unfinished_restore() {
   [ ! -e "$data/restore-unfinished" ] ||
-    echo "A restore is unfinished on $name, so data may be missing and compaction is disabled. Resume it, or run /usr/local/lib/rolecall/cassandra-backup settle there to keep the data as it is."
+    echo "A restore is unfinished on $name, so data may be missing. Rerun controller restore to finish it (docs/how-to/cassandra.md)."
 }
 
 run() {

@@ -20,6 +20,8 @@ describe('a restore', () => {
       'require restore-java-1',
       'require restore-java-2',
       'apply db-7,db-8',
+      'run restore-begin-1',
+      'run restore-begin-2',
       'run restore-schema',
       'wait restore-agreed',
       'run restore-take-in-1-1',
@@ -30,9 +32,9 @@ describe('a restore', () => {
       'run restore-finish-2',
     ]);
     expect(steps.filter(({ noReturn }) => noReturn != null)).toEqual([steps[4]]);
-    expect([steps[5]?.on, steps[5]?.fetches]).toEqual([['db-7'], ['b'.repeat(64)]]);
-    expect(steps[8]?.fetches).toEqual(['0', '1', '2'].map((sum) => sum.repeat(64)));
-    const commands = steps[8]?.run?.map(({ key }) => key) ?? [];
+    expect([steps[7]?.on, steps[7]?.fetches]).toEqual([['db-7'], ['b'.repeat(64)]]);
+    expect(steps[10]?.fetches).toEqual(['0', '1', '2'].map((sum) => sum.repeat(64)));
+    const commands = steps[10]?.run?.map(({ key }) => key) ?? [];
     expect([commands.length, new Set(commands).size]).toEqual([6, 6]);
   });
 
@@ -80,6 +82,8 @@ describe('a drill', () => {
       'require drill-java-1',
       'require drill-java-2',
       'apply spare-1,spare-2',
+      'run drill-begin-1',
+      'run drill-begin-2',
       'run drill-schema',
       'wait drill-agreed',
       'run drill-take-in-1-1',
@@ -90,12 +94,12 @@ describe('a drill', () => {
     ]);
     expect(steps.filter(({ noReturn }) => noReturn != null)).toEqual([]);
     const keys = (step: number) => steps[step]?.run?.map(({ key }) => key).join('; ') ?? '';
-    expect([keys(7), keys(8)]).toEqual([
+    expect([keys(9), keys(10)]).toEqual([
       expect.stringMatching(/adopt-mode (\S+); \S+cassandra-prove measure \1/),
       expect.not.stringContaining('measure'),
     ]);
-    expect(keys(5)).toContain('--copies=2');
-    expect(keys(11)).toContain('all cassandra.db-1.tar cassandra.db-2.tar cassandra.db-3.tar');
+    expect(keys(7)).toContain('--copies=2');
+    expect(keys(13)).toContain('all cassandra.db-1.tar cassandra.db-2.tar cassandra.db-3.tar');
   });
 
   test('caps replication at the host count and references no real members', () => {

@@ -117,6 +117,12 @@ function recreateCluster(context: Context & Members, inputs: RestoreInputs): rea
       params: { restoring: true } satisfies Overrides,
       ...(noReturn === undefined ? {} : { noReturn }),
     }),
+    ...members.map((host, index) =>
+      step.run(`begin-${index + 1}`, `mark the data on ${host.name} as incomplete`, {
+        on: host,
+        run: [act.command(backupTask('begin-restore'))],
+      }),
+    ),
     createSchema(use, members, inputs),
     step.wait('agreed', `all ${members.length} members are up and agree on the restored schema`, {
       ...clusterHealthCheck(members, members.length),

@@ -51,10 +51,14 @@ keys() {
 
 # Prints a setting, unless the site has set it.
 unless_set() { grep -q "^$1:" "$config" || echo "$1: $2"; }
+# The site's value would override the option that keeps compaction disabled during a restore.
+site_settings() {
+  if [ -e "$data/restore-unfinished" ]; then sed '/^autocompaction_on_startup_enabled:/d' "$config"; else cat "$config"; fi
+}
 settings() {
   case "$(way)" in
     found*) sed 's/^rpc_address: .*/rpc_address: "127.0.0.1"/' "$config" ;;
-    *) cat "$config" ;;
+    *) site_settings ;;
   esac
   seed_line
   ! has heartbeat || /usr/local/lib/rolecall/cassandra-graces checks

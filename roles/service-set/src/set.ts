@@ -16,7 +16,7 @@ export interface Service {
   readonly hasKey?: boolean;
   /**
    * Readiness probe of the service's pods in `kubernetes` mode, as written in a pod manifest. By default, the first
-   * port must accept connections.
+   * port must accept connections. `periodSeconds` defaults to 2.
    *
    * @example
    *   { httpGet: { path: '/ready', port: 'http' } }
