@@ -53,7 +53,7 @@ refresh() {
   for folder; do verify_checksums "$folder"; done
   clean_staging
   trap clean_staging EXIT
-  # Count down, so that a server that starts meanwhile numbers its own files above all of these.
+  # Count down, so that a server that starts during this loop numbers its own files above all of these.
   number=$(($(free_generation) + $(for folder; do sstables "$folder/"; done | wc -l)))
   for folder; do
     for file in "$folder"/*-Data.db; do
