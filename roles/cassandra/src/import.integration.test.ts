@@ -53,10 +53,20 @@ describe('on 3.11', () => {
   });
 
   test('can be repeated after a kill in the middle of an SSTable', () => {
-    host.program('/usr/local/bin/ln', '/bin/ln "$@"; rm "$0"; kill -9 $PPID');
+    host.program('/usr/local/bin/ln', '/bin/ln "$@"; rm "$0"; exec 9<&-; kill -9 $PPID');
     expect(runImport().status).toBeNull();
     expect(runImport()).toEqual({ status: 0, stderr: '' });
     expect(contents(TABLE)).toEqual(IMPORTED);
+  });
+
+  test('refuses a second import into the same table', () => {
+    const { status, stderr } = host.ran(['flock', host.inside(TABLE), 'sh', '-s'], IMPORT_PROGRAM, [
+      'app',
+      't',
+      host.inside('moving'),
+    ]);
+    expect([status, stderr]).toEqual([1, expect.stringContaining('Another import into app.t is running')]);
+    expect(contents(TABLE)).toEqual({ [LIVE]: 'live' });
   });
 
   test('fails and keeps the originals if the server skips them', () => {

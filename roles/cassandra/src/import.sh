@@ -50,6 +50,8 @@ refresh() {
   id=$(table_id)
   [ -n "$id" ] || die "The table $keyspace.$table does not exist."
   target=$first_data/$keyspace/$table-$id staged='' began=$(date +%s)
+  exec 9<"$target"
+  flock -n 9 || die "Another import into $keyspace.$table is running. Try again once it has finished."
   for folder; do verify_checksums "$folder"; done
   clean_staging
   trap clean_staging EXIT
