@@ -1,6 +1,7 @@
 import { type Lab, type LabHost, type Suite, startLab } from '../../lab/lab.ts';
 import type { CommandOptions, CommandResult } from '../../lab/machine/command.ts';
 import { scaleTimeout } from '../../lab/machine/timeout-scale.ts';
+import { ensurePackages, FOR_VMS } from '../../lab/requirements.ts';
 import { type ControllerProcess, startControllerProcess } from './controller-process.ts';
 
 /** A controller and throwaway hosts, each enrolled with its own curl command. */
@@ -35,6 +36,7 @@ export async function startFleet({
   vm = false,
   containers = [],
 }: FleetOptions): Promise<Fleet> {
+  if (vm) await ensurePackages(FOR_VMS);
   const lab = await startLab({ hosts, cachedPackages, vm, ...(suite && { suite }) });
   try {
     if (ubuntu.length > 0) await lab.addHosts(ubuntu, { suite: 'noble', cachedPackages });

@@ -2,7 +2,6 @@ import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandResult, LabHost, Suite } from '../../lab/lab.ts';
-import { ensurePackages, FOR_VMS } from '../../lab/requirements.ts';
 import { labFolder } from '../../lab/state/folder.ts';
 import { type Fleet, startFleet, until } from './fleet.ts';
 
@@ -33,7 +32,6 @@ export async function startVmFleet(
   system?: Suite,
 ): Promise<VmFleet> {
   const log = openLog(suite);
-  await ensurePackages(FOR_VMS);
   log('booting and enrolling vm-1');
   const fleet = await startFleet({ hosts: ['vm-1'], cachedPackages, vm: true, ...(system && { suite: system }) });
   const vm = fleet.host('vm-1');
