@@ -60,36 +60,45 @@ const COUNTED = {
 } as const;
 
 export type Counted = keyof typeof COUNTED;
-const COUNTS = Object.keys(COUNTED) as readonly Counted[];
 
 /** Counts the members of one use by state, in rollout order. */
 export class Tally {
   readonly #members: InstanceState[];
-  readonly #counts: Readonly<Record<Counted, RankSet>>;
+  /** Filled on first use, because a round queries only a few categories. */
+  readonly #ranks = new Map<Counted, RankSet>();
 
   constructor(members: readonly InstanceState[]) {
     this.#members = [...members];
-    const sets = COUNTS.map((category) => [category, new RankSet(members.length)]);
-    this.#counts = Object.fromEntries(sets) as Record<Counted, RankSet>;
-    for (const [rank, member] of members.entries()) this.put(rank, member);
   }
 
   /** Updates one member's state. */
   put(rank: number, now: InstanceState): void {
     this.#members[rank] = now;
-    for (const category of COUNTS) this.#counts[category].put(rank, COUNTED[category](now));
+    for (const [category, ranks] of this.#ranks) ranks.put(rank, COUNTED[category](now));
   }
 
   count(category: Counted): number {
-    return this.#counts[category].size;
+    return this.#ranksIn(category).size;
   }
 
   first(category: Counted): InstanceState | undefined {
-    return this.#members[this.#counts[category].lowest() ?? -1];
+    return this.#members[this.#ranksIn(category).lowest() ?? -1];
   }
 
   /** Returns up to `max` members of a category, in rollout order. */
   some(category: Counted, max: number): readonly InstanceState[] {
-    return this.#counts[category].some(max).map((rank) => this.#members[rank] as InstanceState);
+    return this.#ranksIn(category)
+      .some(max)
+      .map((rank) => this.#members[rank] as InstanceState);
+  }
+
+  #ranksIn(category: Counted): RankSet {
+    const cached = this.#ranks.get(category);
+    if (cached !== undefined) return cached;
+    const ranks = new RankSet(this.#members.length);
+    const matches = COUNTED[category];
+    for (const [rank, member] of this.#members.entries()) ranks.put(rank, matches(member));
+    this.#ranks.set(category, ranks);
+    return ranks;
   }
 }
