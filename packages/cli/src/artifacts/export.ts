@@ -41,6 +41,7 @@ export async function exportSite(context: Context, site: string | undefined, opt
   sources.drop();
   warnAboutMissing(context, manifest);
   for (const what of missing) context.stderr.write(`not included: ${what}\n`);
+  warnAboutUnqueried(context, contents);
   const { artifacts, packages } = manifest;
   const counts = `${artifacts.length} artifacts, ${packages?.count ?? 0} packages, the agent for ${architectures(manifest)}`;
   context.stdout.write(`${options.out}: ${counts}; ${sizeText(written.size)}\n${written.sha256}\n`);
@@ -90,6 +91,14 @@ async function gather(
       unseen: contents.unseen.map(({ instance }) => instance),
     },
   };
+}
+
+function warnAboutUnqueried({ stderr }: Context, { unqueried = [] }: SiteContents): void {
+  if (unqueried.length === 0) return;
+  stderr.write(
+    `note: The hosts of ${unqueried.join(', ')} were not queried. ` +
+      'Downloads that depend on their current state may be missing.\n',
+  );
 }
 
 /** Warns about anything that hosts need but the export does not contain. */

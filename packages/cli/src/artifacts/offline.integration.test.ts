@@ -51,10 +51,12 @@ afterAll(async () => {
 
 const siteText = (
   url: string,
-): string => `import { artifact, container, defineRole, defineSite, pkg, z } from '@rolecall/roles';
+): string => `import { artifact, ask, container, defineRole, defineSite, pkg, z } from '@rolecall/roles';
 const app = defineRole({
   name: 'app',
   params: z.object({}),
+  observe: { settings: () => ask.file('/etc/app.conf') },
+  decide: () => ({}),
   resources: () => [
     artifact('/opt/tool', { version: '1', format: 'file', sha256: '${hashOf(stored)}' }),
     artifact('/opt/served', { version: '2', url: '${url}', sha256: '${hashOf(served)}' }),
@@ -107,6 +109,7 @@ test('exports what hosts that are not yet enrolled will download, and reports wh
   expect(made.stderr).toContain('not included: image docker.io/library/nginx@sha256:ccc');
   expect(made.stderr).not.toContain('registry.example/shop');
   expect(made.stderr).toContain('not included: 1 packages');
+  expect(made.stderr).toContain('note: The hosts of app were not queried.');
   expect(made.stdout).toContain(hashOf(readFileSync(out)));
 
   const again = await call(online, 'export', site, '--out', `${out}.2`, '--like', 'model');

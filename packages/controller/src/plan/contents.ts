@@ -27,7 +27,9 @@ export async function contentsOf(deps: PlanDeps, bundle: Sha256, like: HostName 
     if (catalog !== null) await found.take(await services.blobs.get(catalog));
     else unseen.push({ instance, why: why?.message ?? 'no information is available' });
   });
-  return { site: site.name, ...found.contents(), unseen };
+  const observing = new Set(site.roles.filter(({ has }) => has.includes('observe')).map(({ name }) => name));
+  const unqueried = site.uses.filter(({ role }) => observing.has(role)).map(({ use }) => use);
+  return { site: site.name, ...found.contents(), unqueried, unseen };
 }
 
 const byName = <T>(items: ReadonlyMap<string, T>): T[] =>

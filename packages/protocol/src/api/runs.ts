@@ -43,6 +43,8 @@ export const SiteContents = z.strictObject({
   images: z.array(z.string()),
   /** Descriptions of other downloads that an export cannot contain. */
   external: z.array(z.string()).optional(),
+  /** Uses whose roles query their hosts in a plan. Their contents were determined without those results. */
+  unqueried: z.array(z.string()).optional(),
   /** Package repositories. */
   repositories: z.array(z.string()),
   /** Instances whose contents can't be determined until others are up, with the reason. */
