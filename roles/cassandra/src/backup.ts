@@ -103,7 +103,7 @@ export function backup({ members, use, decided }: Context & Members): Recipe {
   return {
     notes: spaceNotes(decided),
     steps: [
-      healthy(members),
+      healthy(members, decided),
       ...requirePartsSupport(members, decided),
       ...perMember(
         'hold',

@@ -25,17 +25,21 @@ const STREAMING_DEADLINE = '7d';
 export const CONVERGE_DEADLINE = '30m';
 
 /** Checks that `members` members are up with one schema, and that none is joining, leaving or moving. */
-export const clusterHealthCheck = (on: readonly Host[], members: number) => ({
+export const clusterHealthCheck = (on: readonly Host[], members: number, down: readonly string[] = []) => ({
   on,
   ask: ask.command(inspect('cluster'), {
     group: ACCOUNT,
     timeoutMs: NODETOOL_MS,
-    until: (answer) => isClusterHealthy(parseClusterSummary(answer), members),
+    until: (answer) => isClusterHealthy(parseClusterSummary(answer), members, down),
   }),
 });
 
-export const healthy = (members: readonly Host[]): Step =>
-  step.require('healthy', 'all members are up and agree on the schema', clusterHealthCheck(members, members.length));
+export const healthy = (members: readonly Host[], { down }: Decision): Step =>
+  step.require(
+    'healthy',
+    'all members are up and agree on the schema',
+    clusterHealthCheck(members, members.length, down),
+  );
 
 /** Requires Java on the new host, because a recipe applies only this role and not its dependencies. */
 export const hasJava = (coming: Host, { params }: Context, name = 'java'): Step =>
@@ -170,7 +174,7 @@ export function move(context: Context & Exchange): Recipe {
   return {
     steps: [
       // Skip the health check when resuming, because there may be an extra member or the old one may be gone.
-      ...(begun ? [] : [healthy([leaving, ...staying])]),
+      ...(begun ? [] : [healthy([leaving, ...staying], context.decided)]),
       hasJava(coming, context),
       step.apply(`add ${coming.name} to the cluster`, coming, { params }),
       ...cleanUp(staying),
@@ -190,7 +194,7 @@ export function decommission(context: Context & Leaving): Recipe {
   checkEnoughReplicas(context, staying);
   return {
     steps: [
-      ...(begun ? [] : [healthy([leaving, ...staying])]),
+      ...(begun ? [] : [healthy([leaving, ...staying], context.decided)]),
       ...cleanUp(staying),
       leave(leaving),
       ...settle(staying, staying),

@@ -212,3 +212,11 @@ test.each([
 ])('a healthy cluster %s', (_, more, expected) => {
   expect(isClusterHealthy({ live: 3, moving: 0, unreachable: 0, schemas: 1, versions: 1, ...more }, 3)).toBe(expected);
 });
+
+test.each([
+  [['db-2'], 0, /: db-2\. .*controller run db-2 -- systemctl restart cassandra$/],
+  [['db-2'], 1, /unreachable$/],
+  [['db-1', 'db-2', 'db-3'], 0, /unreachable$/],
+])('advises a restart only if the unreachable member is known: %j down, %i moving', (down, moving, reason) => {
+  expect(isClusterHealthy({ live: 2, moving, unreachable: 1, schemas: 1, versions: 1 }, 3, down)).toMatch(reason);
+});

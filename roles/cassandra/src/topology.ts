@@ -251,13 +251,27 @@ export function isUp(ring: readonly RingMember[] | undefined, address: string): 
   return own?.state === 'UN' || `it is ${own?.state ?? 'not in the ring'}, not UN`;
 }
 
+/** Does not suggest an apply, which is refused while the site has a new major version. */
+function restartAdvice({ unreachable, moving }: ClusterSummary, down: readonly string[]): string {
+  // `down` may also name members that are leaving or could not be queried. Those must not be restarted.
+  if (moving > 0 || down.length !== unreachable) return '';
+  return (
+    `: ${down.join(', ')}. See journalctl -u cassandra there. ` +
+    `If a disk was full, free some space and run: controller run ${down[0]} -- systemctl restart cassandra`
+  );
+}
+
 /**
  * Returns true if all members are up, none is joining, leaving or moving, and there is at most one schema per running
- * version. Otherwise returns the reason.
+ * version. Otherwise returns the reason. `down` names the members that the plan did not see as up.
  */
-export function isClusterHealthy(summary: ClusterSummary | undefined, members: number): boolean | string {
+export function isClusterHealthy(
+  summary: ClusterSummary | undefined,
+  members: number,
+  down: readonly string[] = [],
+): boolean | string {
   if (summary === undefined) return 'it is not responding yet';
-  if (summary.unreachable > 0) return `${summary.unreachable} members are unreachable`;
+  if (summary.unreachable > 0) return `${summary.unreachable} members are unreachable${restartAdvice(summary, down)}`;
   if (summary.live < members) return `${summary.live} of ${members} members are up`;
   if (summary.moving > 0) return `${summary.moving} members are joining, leaving or moving`;
   const maxSchemas = Math.max(1, summary.versions);

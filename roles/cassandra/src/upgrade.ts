@@ -135,7 +135,7 @@ export function upgrade(context: Upgrade): Recipe {
   return {
     notes: notesOf(context),
     steps: [
-      healthy(members),
+      healthy(members, decided),
       ...perMember(members, (host, number) => hasJava(host, context, `java-${number}`)),
       ...(begins ? preparation(context) : []),
       step.apply(`upgrade the members to ${params.release.version}, one at a time`, members, {

@@ -45,6 +45,21 @@ async function connect(cluster: Cluster): Promise<Store> {
   };
 }
 
+const SKIP_DAMAGE = /controller run (\S+) -- (\S+) skip-damage/;
+
+const runOn = ({ fleet }: Cluster, host: string, ...argv: readonly string[]) =>
+  fleet.cli(['run', host, '--', ...argv], { timeoutMs: 600_000 });
+
+const skipDamage = (cluster: Cluster, [, host = '', program = '']: readonly string[]) =>
+  runOn(cluster, host, program, 'skip-damage');
+
+/** If the restart fails, systemctl refers to the journal, which may have further advice. */
+async function restart(cluster: Cluster, [, host = '']: readonly string[]): Promise<void> {
+  if ((await runOn(cluster, host, 'systemctl', 'restart', 'cassandra')).exitCode === 0) return;
+  const advice = SKIP_DAMAGE.exec(await out(cluster.fleet.host(host), 'journalctl', '-u', 'cassandra', '-n', '200'));
+  if (advice !== null) await skipDamage(cluster, advice);
+}
+
 export const subject: Subject = {
   use: 'cassandra',
   procedures: ['grow', 'shrink', 'replace', 'move', 'upgrade', 'setting', 'rollback', 'restore'],
@@ -79,11 +94,8 @@ export const subject: Subject = {
   },
   commands: { restore: ({ site }) => ['restore', 'cassandra', '--from', 'cassandra.backup', '--site', site] },
   advice: [
-    {
-      when: /controller run (\S+) -- (\S+) skip-damage/,
-      follow: ({ fleet }, [, host = '', program = '']) =>
-        fleet.cli(['run', host, '--', program, 'skip-damage'], { timeoutMs: 600_000 }),
-    },
+    { when: SKIP_DAMAGE, follow: skipDamage },
+    { when: /controller run (\S+) -- systemctl restart cassandra/, follow: restart },
   ],
   connect,
   async health({ fleet, shape: { members } }) {
