@@ -72,3 +72,30 @@ test('drift and rollback report a host that is ahead of a restored controller, u
   await fleet.host('a').link();
   expect(await fleet.run('rollback', run, '-y')).toMatchObject(reported);
 }, 240_000);
+
+test('the command printed after a failed upgrade installs the new version', async () => {
+  site = fleet.site(`import { defineRole, defineSite, file, step, z } from '@rolecall/roles';
+const params = z.object({ version: z.number().default(1) });
+const db = defineRole({
+  name: 'db',
+  params,
+  resources: ({ params: { version } }) => [file('/etc/db', { content: 'version ' + version })],
+  recipes: { upgrade: ({ members }) => ({ steps: [step.apply('upgrade the members', members)] }) },
+});
+export default defineSite({
+  name: 'shop',
+  parameters: params,
+  hosts: { a: {} },
+  use: ({ parameters }) => { db.on(['a'], parameters); },
+});`);
+  await apply();
+  agent('a').behaviour.interrupt = () => ({ after: 0, outcome: 'failed' });
+  const failed = await fleet.run('upgrade', 'db', '--site', site, '--set', 'version=2', '-y');
+  agent('a').behaviour.interrupt = undefined;
+  expect(agent('a').read('file:/etc/db')).toContain('version 1');
+
+  const printed = /then run: controller (.*)/.exec(failed.stdout)?.[1] ?? '';
+  expect(await fleet.run(...printed.split(' '), '-y')).toMatchObject({ code: 0 });
+  expect(agent('a').read('file:/etc/db')).toContain('version 2');
+  expect((await fleet.run('runs', 'show')).stdout).toContain('Parameters: version=2');
+}, 240_000);

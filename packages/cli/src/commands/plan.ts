@@ -18,7 +18,7 @@ import {
   tagOptions,
 } from '../options/plan-options.ts';
 import { type RolloutFlags, rolloutOf, rolloutOptions } from '../options/rollout-options.ts';
-import { mergeSiteParameters, type ParameterOptions, parameterOptions } from '../options/site-parameters.ts';
+import { type ParameterOptions, parameterOptions, parametersOf } from '../options/site-parameters.ts';
 import { askForApproval } from '../runs/ask-for-approval.ts';
 import { recordErrorCodes } from '../runs/error-codes.ts';
 import { digestOf } from '../runs/plan-digest.ts';
@@ -125,7 +125,7 @@ export async function makePlan(
     simulate: options.simulate === true,
     ...(options.tags === undefined ? {} : { tags: [...options.tags] }),
     ...(options.skipTags === undefined ? {} : { skipTags: [...options.skipTags] }),
-    ...((options.set ?? options.env) === undefined ? {} : { parameters: mergeSiteParameters(options) }),
+    ...parametersOf(options),
     ...(options.restart === undefined ? {} : { restarts: [...options.restart] }),
     ...overridesOf(options),
     ...rolloutOf(options),

@@ -17,6 +17,10 @@ export const parameterOptions = (command: Command): Command =>
 /** Merges the site parameters. `--set` takes precedence over `--env`. */
 export const mergeSiteParameters = ({ set, env }: ParameterOptions): GivenParameters => ({ ...env, ...set });
 
+/** Returns the `parameters` field of a run request, which is omitted unless `--set` or `--env` was given. */
+export const parametersOf = (options: ParameterOptions): { readonly parameters?: GivenParameters } =>
+  (options.set ?? options.env) === undefined ? {} : { parameters: mergeSiteParameters(options) };
+
 function collectSet(text: string, previous: GivenParameters = {}): GivenParameters {
   const [, name, value] = /^([^=]+)=([\s\S]*)$/.exec(text) ?? [];
   if (name === undefined || value === undefined) throw new InvalidArgumentError('expected NAME=VALUE');

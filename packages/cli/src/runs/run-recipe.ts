@@ -9,7 +9,7 @@ import { EXIT } from '../exit.ts';
 import { gitOriginOf } from '../git-origin.ts';
 import { openClient } from '../open.ts';
 import { type ApplyOptions, applyOptions, overridesOf } from '../options/plan-options.ts';
-import { type ParameterOptions, parameterOptions } from '../options/site-parameters.ts';
+import { type ParameterOptions, parameterOptions, parametersOf } from '../options/site-parameters.ts';
 import { printFindings, siteFile, uploadSite } from '../site.ts';
 import { confirmAndApply } from './confirm-and-apply.ts';
 import { planRun } from './plan-run.ts';
@@ -97,7 +97,11 @@ async function executeRecipe(context: Context, spec: RecipeWish, options: Recipe
   if (bundle === undefined) return EXIT.refused;
   const git = options.site === undefined ? undefined : await gitOriginOf(siteFile(options.site), context);
   const request = { bundle, git, limit: null, resumes: null, simulate: false, ...overridesOf(options) };
-  const planned = await planRun(client, context, { intent: { is: 'recipe', ...spec }, ...request });
+  const planned = await planRun(client, context, {
+    intent: { is: 'recipe', ...spec },
+    ...request,
+    ...parametersOf(options),
+  });
   const question = `Do you want to ${recipeTitle(spec)}?`;
   return (await confirmAndApply(client, context, planned, { ...options, question })).code;
 }

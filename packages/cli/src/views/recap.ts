@@ -2,11 +2,10 @@ import type { Outcome } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
 import { withoutOwnNames } from '@rolecall/protocol/own-names';
-import { commandOf } from '@rolecall/protocol/recipe-title';
 import type { RunView } from '@rolecall/protocol/run-view';
 import { describeFault } from '../print-error.ts';
 import { preflightTable } from './preflight-text.ts';
-import { printable } from './printable.ts';
+import { resumeHint } from './resume-hint.ts';
 import { approvalLines, parameterLines, partLines } from './run-notices.ts';
 import { skipBlocks } from './skips.ts';
 import { showSource } from './source-location.ts';
@@ -31,7 +30,7 @@ const WORST_FIRST: readonly Outcome[] = [
  * Formats the final summary of a run: failures with their source locations and hints, skip reasons, per-host counts,
  * and the overall result. `site` is the path as the user typed it.
  */
-export function recapText(run: RunView, style: Style, site = 'SITE'): string {
+export function recapText(run: RunView, style: Style, site?: string): string {
   const faults = [...faultBlocks(run, style), ...skipBlocks(run, style)];
   const hosts = hostLines(run, style);
   return `${preflightBlock(run, style)}${[...faults, ...unplannedPackageLines(run, style), ...warningLines(run, style), ...hosts, ...jobLines(run, style), ...parameterLines(run), ...partLines(run), ...approvalLines(run), lastLine(run, site)].join('\n')}\n`;
@@ -107,7 +106,7 @@ function byHost(run: RunView): ReadonlyMap<string, readonly Outcome[]> {
   return hosts;
 }
 
-function lastLine(run: RunView, site: string): string {
+function lastLine(run: RunView, site: string | undefined): string {
   const id = run.created?.run ?? '';
   if (run.finished === undefined)
     return `run ${id} is still in progress; follow it with: controller runs show ${id} --follow`;
@@ -131,24 +130,3 @@ function rollbackHint({ created, finished, instances }: RunView, id: string): re
     ? [`roll back with: controller rollback ${id}`]
     : [];
 }
-
-function resumeHint({ created }: RunView, id: string, site: string): string {
-  const file = shellQuote(site);
-  switch (created?.intent.is) {
-    case 'patch':
-      return 'Fix the cause, then run the same command again to patch the remaining hosts.';
-    case 'recipe':
-      return `Fix the cause, then run: controller ${commandOf(created.intent)}`;
-    // Resuming a destroy or a rollback with `apply` would bring back what it removed.
-    case 'destroy':
-      return `Fix the cause, then run: controller destroy ${file}${created.limit == null ? '' : ` --limit ${shellQuote(created.limit)}`}`;
-    case 'undo':
-      return `Fix the cause, then run: controller rollback ${created.intent.run}`;
-    default:
-      return `resume with: controller apply ${file} --resume ${id}`;
-  }
-}
-
-/** Quotes a shell argument if necessary. */
-const shellQuote = (word: string): string =>
-  /^[\w@%+=:,./-]+$/.test(word) ? word : `'${printable(word).replaceAll("'", "'\\''")}'`;
