@@ -11,6 +11,7 @@ import { ask, fill, SENTINEL, SERVER } from './harness/redis-direct.ts';
 const KEYS = 1_000;
 const GUARD = '/usr/local/sbin/rolecall-guard-redis';
 const MEMBER = '/usr/local/lib/rolecall/redis-member';
+const WATCH_DEAD_ADDRESS = '/^sentinel (known-|config-epoch)/d; s/^(sentinel monitor main) [^ ]+/\\1 127.0.0.9/';
 let cluster: TrialCluster;
 
 async function controller(...args: readonly string[]): Promise<readonly [failed: boolean, output: string]> {
@@ -184,8 +185,7 @@ describe('a new replica', () => {
     await out(replica, 'systemctl', 'stop', 'redis-sentinel');
     for (const { address } of cluster.hosts.filter(({ name }) => name !== replica.name))
       await ask(address, SENTINEL, 'SENTINEL', 'RESET', 'main');
-    const forget = '/^sentinel (known-|config-epoch)/d; s/^(sentinel monitor main) [^ ]+/\\1 127.0.0.9/';
-    await out(replica, 'sed', '-i', '-E', forget, '/etc/redis/sentinel.conf');
+    await out(replica, 'sed', '-i', '-E', WATCH_DEAD_ADDRESS, '/etc/redis/sentinel.conf');
     await out(replica, 'systemctl', 'start', 'redis-sentinel');
     expect(await primaryOf(cluster, replica.name)).toContain('127.0.0.9');
 
@@ -195,6 +195,29 @@ describe('a new replica', () => {
     // It now lists the dead address as a replica. Every apply and recipe ends with this command, which removes it.
     await out(replica, MEMBER, 'agree');
     await healthy(cluster);
+  }, 600_000);
+
+  test('whose primary failed before the first copy follows the new primary', async () => {
+    const primary = cluster.fleet.host(await primaryOf(cluster));
+    const newcomer = cluster.hosts.find(({ name }) => name !== primary.name);
+    if (newcomer === undefined) throw new Error('the cluster needs a replica');
+    await out(newcomer, 'systemctl', 'stop', 'redis-sentinel');
+    await out(newcomer, 'sed', '-i', '-E', WATCH_DEAD_ADDRESS, '/etc/redis/sentinel.conf');
+    await ask(newcomer.address, SERVER, 'REPLICAOF', '127.0.0.9', `${SERVER}`);
+    // The other sentinels would not know this replica, so they must not correct it here.
+    for (const { address } of cluster.hosts.filter(({ name }) => name !== newcomer.name))
+      await ask(address, SENTINEL, 'SENTINEL', 'RESET', 'main');
+    await out(newcomer, 'systemctl', 'start', 'redis-sentinel');
+    const replication = () => ask(newcomer.address, SERVER, 'INFO', 'replication');
+    expect(await replication()).toContain('master_host:127.0.0.9\r');
+
+    await newcomer.writeFile('/var/lib/redis-unsynced', '\n');
+    await out(newcomer, 'systemctl', 'restart', 'redis-first-sync');
+    await until('it follows the primary', async () => (await replication()).includes(`host:${primary.address}\r`));
+    await until('it names the primary', async () => (await primaryOf(cluster, newcomer.name)) === primary.name);
+    await out(newcomer, MEMBER, 'agree');
+    await healthy(cluster);
+    expect(await keysOn(cluster)).toEqual([KEYS, KEYS, KEYS]);
   }, 600_000);
 
   test('that got its first copy from another replica then follows the primary', async () => {

@@ -118,6 +118,7 @@ skip_to_primary() {
   [ "$(field "$info" role)" = slave ] && latest=$(other_primary) && [ "$latest" != "$(field "$info" master_host)" ] &&
     follow "$latest" && ask replicaof "$latest" "$port" >/dev/null
 }
+is_disconnected() { [ "$(field "$info" master_link_status) $(field "$info" master_sync_in_progress)" = 'down 0' ]; }
 first_sync() {
   while [ -e "$unsynced" ]; do
     case "$(systemctl is-active redis-server)" in inactive | failed) return 0 ;; esac
@@ -125,6 +126,8 @@ first_sync() {
       priority=$(cat "$unsynced")
       # Update the server before the file, because Sentinel may make it rewrite the file at any time.
       ask config set replica-priority "${priority:-100}" >/dev/null && unmark && return 0
+    elif is_disconnected; then
+      skip_to_primary
     fi
     sleep 1
   done
