@@ -116,9 +116,11 @@ is_synced() {
 # that for a replica that had not connected yet, because it only discovers replicas through the primary.
 skip_to_primary() {
   [ "$(field "$info" role)" = slave ] && latest=$(other_primary) && [ "$latest" != "$(field "$info" master_host)" ] &&
-    follow "$latest" && ask replicaof "$latest" "$port" >/dev/null
+    follow "$latest" && ask replicaof "$latest" "$port" >/dev/null && echo "following the new primary $latest"
 }
 is_disconnected() { [ "$(field "$info" master_link_status) $(field "$info" master_sync_in_progress)" = 'down 0' ]; }
+# A minority may name a former primary, which would accept writes again once it has a replica.
+reaches_majority() { [ $((($(ask_others view_of | wc -l) + 1) * 2)) -gt "$(echo "$peers" | wc -w)" ]; }
 first_sync() {
   while [ -e "$unsynced" ]; do
     case "$(systemctl is-active redis-server)" in inactive | failed) return 0 ;; esac
@@ -126,7 +128,7 @@ first_sync() {
       priority=$(cat "$unsynced")
       # Update the server before the file, because Sentinel may make it rewrite the file at any time.
       ask config set replica-priority "${priority:-100}" >/dev/null && unmark && return 0
-    elif is_disconnected; then
+    elif is_disconnected && reaches_majority; then
       skip_to_primary
     fi
     sleep 1
