@@ -34,11 +34,16 @@ export const clusterHealthCheck = (on: readonly Host[], members: number, down: r
   }),
 });
 
+/** Queries a member that is up, because one that has stopped after a disk error still lists itself as live. */
 export const healthy = (members: readonly Host[], { down }: Decision): Step =>
   step.require(
     'healthy',
     'all members are up and agree on the schema',
-    clusterHealthCheck(members, members.length, down),
+    clusterHealthCheck(
+      members.toSorted((a, b) => Number(down.includes(a.name)) - Number(down.includes(b.name))),
+      members.length,
+      down,
+    ),
   );
 
 /** Requires Java on the new host, because a recipe applies only this role and not its dependencies. */
@@ -118,7 +123,10 @@ function checkEnoughReplicas({ params, peers }: Context, staying: readonly Host[
 /** Cassandra cannot stream between release series. */
 function refuseDuringUpgrade({ use, decided }: Context): void {
   if (decided.upgrade?.mixed !== true) return;
-  throw new RoleError('bad_site', `the members of ${use} run different versions: run controller upgrade ${use} first`);
+  throw new RoleError(
+    'bad_site',
+    `the members of ${use} run different versions: run controller upgrade ${use} --site FILE first`,
+  );
 }
 
 /** Replaces a lost member. The new host streams its ranges from the other replicas. */

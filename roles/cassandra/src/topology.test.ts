@@ -204,7 +204,7 @@ test('a member is up only if the ring lists it as UN', () => {
 
 test.each([
   ['is whole', {}, true],
-  ['has no missing members', { unreachable: 1 }, '1 members are unreachable'],
+  ['has no missing members', { unreachable: 1 }, '1 of 3 members cannot be reached'],
   ['has all members', { live: 2 }, '2 of 3 members are up'],
   ['has no joining or leaving members', { moving: 1 }, '1 members are joining, leaving or moving'],
   ['has one schema', { schemas: 2 }, 'the members report 2 schema versions'],
@@ -215,8 +215,8 @@ test.each([
 
 test.each([
   [['db-2'], 0, /: db-2\. .*controller run db-2 -- systemctl restart cassandra$/],
-  [['db-2'], 1, /unreachable$/],
-  [['db-1', 'db-2', 'db-3'], 0, /unreachable$/],
+  [['db-2'], 1, /reached$/],
+  [['db-1', 'db-2', 'db-3'], 0, /reached$/],
 ])('advises a restart only if the unreachable member is known: %j down, %i moving', (down, moving, reason) => {
   expect(isClusterHealthy({ live: 2, moving, unreachable: 1, schemas: 1, versions: 1 }, 3, down)).toMatch(reason);
 });

@@ -125,7 +125,7 @@ function history({ use = 'cassandra', peers, params }: View, answers: Observed, 
           `${path} on ${host} runs backups. If it calls nodetool clearsnapshot without a tag, it deletes the role's snapshots`,
       ),
     ),
-    ...(isUnfinished ? [`the upgrade has steps left. Run: controller upgrade ${use}`] : []),
+    ...(isUnfinished ? [`the upgrade has steps left. Run: controller upgrade ${use} --site FILE`] : []),
     ...(params.repair === 'never' ? [] : crontabs).map(
       (crontab) => `${crontab} runs repairs, and so does the role. Remove that cron job, or set repair: 'never'`,
     ),
@@ -271,7 +271,8 @@ export function isClusterHealthy(
   down: readonly string[] = [],
 ): boolean | string {
   if (summary === undefined) return 'it is not responding yet';
-  if (summary.unreachable > 0) return `${summary.unreachable} members are unreachable${restartAdvice(summary, down)}`;
+  if (summary.unreachable > 0)
+    return `${summary.unreachable} of ${members} members cannot be reached${restartAdvice(summary, down)}`;
   if (summary.live < members) return `${summary.live} of ${members} members are up`;
   if (summary.moving > 0) return `${summary.moving} members are joining, leaving or moving`;
   const maxSchemas = Math.max(1, summary.versions);

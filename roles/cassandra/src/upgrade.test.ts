@@ -86,6 +86,10 @@ describe('controller upgrade', () => {
     expect(phases(decided)).toEqual(['healthy', 'java', ...ROLL, ...END]);
   });
 
+  test('checks the health on a member that is up', () => {
+    expect(upgrade({ down: ['db-1'] }).steps[0]?.on).toEqual(['db-2', 'db-3', 'db-1']);
+  });
+
   test('only restarts the members for a patch release', () => {
     expect(phases({})).toEqual(['healthy', 'java', ...ROLL]);
   });
@@ -100,7 +104,7 @@ describe('controller upgrade', () => {
     const check = (from: string, stdout: string) =>
       call({
         ...{ call: 'judgeStep', ...cluster, params: params(), step: 'upgrade-schema' },
-        decided: { members: hosts, upgrade: { from, mixed: false } },
+        decided: { down: [], members: hosts, upgrade: { from, mixed: false } },
         wish: {
           recipe: 'upgrade',
           use: 'cassandra',
