@@ -93,6 +93,8 @@ export default defineSite({
   const failed = await fleet.run('upgrade', 'db', '--site', site, '--set', 'version=2', '-y');
   agent('a').behaviour.interrupt = undefined;
   expect(agent('a').read('file:/etc/db')).toContain('version 1');
+  const { code, stderr } = await fleet.run('upgrade', 'db', '-y');
+  expect([code, stderr]).toEqual([1, expect.stringMatching(/Without --site.*now missing: version/s)]);
 
   const printed = /then run: controller (.*)/.exec(failed.stdout)?.[1] ?? '';
   expect(await fleet.run(...printed.split(' '), '-y')).toMatchObject({ code: 0 });

@@ -22,7 +22,9 @@ export function commandOf({ recipe, use, host, to, given, on }: RecipeWish): str
       ' ',
     );
   const options = Object.entries(given).map(([name, value]) =>
-    name === 'from' ? `--from ${value}` : `--with ${name}=${value}`,
+    name === 'from'
+      ? `--from ${value}`
+      : `--with ${name}=${/^[\w@%+=:,./-]+$/.test(value) ? value : shellQuote(value)}`,
   );
   const hosts = on === undefined ? [] : [`--on ${on.join(',')}`];
   return [recipe, host === null ? use : `${use}@${host}`, ...(to === null ? [] : [to]), ...options, ...hosts].join(' ');

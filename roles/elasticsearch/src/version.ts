@@ -85,7 +85,9 @@ interface Applying {
 /** Only the recipe may start a major upgrade, because it checks and backs up first. Any apply may finish one. */
 export function requireUpgradeRecipe({ use, params, decided: { upgrade } }: Applying): void {
   if (upgrade === undefined || upgrade.started || params.upgrading === true) return;
-  refuse(`${upgrade.from}, and ${params.server.version} is another major version. Run: controller upgrade ${use}`);
+  refuse(
+    `${upgrade.from}, and ${params.server.version} is another major version. Run: controller upgrade ${use} --site FILE`,
+  );
 }
 
 /** Rejects a change of product, which would otherwise be reported as an unsupported version or a downgrade. */

@@ -103,7 +103,7 @@ test("the server starts through the member script, with its version's JVM option
 
 test('only the upgrade recipe starts a major upgrade, but any apply finishes it', () => {
   const { resources } = plan('8.19.21', all('7.17.29'));
-  expect(() => resources('es-1')).toThrow('Run: controller upgrade elasticsearch');
+  expect(() => resources('es-1')).toThrow('Run: controller upgrade elasticsearch --site FILE');
   expect(resources('es-1', { upgrading: true })).not.toEqual([]);
   expect(plan('8.19.21', ['7.17.29', '8.19.21', '7.17.29']).resources('es-1')).not.toEqual([]);
 });

@@ -6,5 +6,9 @@ import { type RecipeOptions, recipeOptions, runRecipe } from '../runs/run-recipe
 export const define: Define = (command, context) => {
   downtimeOption(recipeOptions(command))
     .argument('<use>', 'the cluster to upgrade, for example etcd')
-    .action((what: string, options: RecipeOptions) => runRecipe('upgrade', context)({ what }, options));
+    .action((what: string, options: RecipeOptions) => {
+      if (options.site === undefined)
+        context.stderr.write('warning: Without --site, this installs the version in the last applied site.\n');
+      return runRecipe('upgrade', context)({ what }, options);
+    });
 };

@@ -97,6 +97,14 @@ test('lists the site parameters', () => {
 
 test.each([
   [{ is: 'converge' }, 'resume with: controller apply SITE --resume r-1'],
+  [
+    { is: 'recipe', recipe: 'runbook', use: 'flush', given: {} },
+    'Fix the cause, then run: controller runbook flush --site shop',
+  ],
+  [
+    { is: 'recipe', recipe: 'restore', use: 'db', host: null, to: null, given: { at: '2026-01-02 03:04' } },
+    "Fix the cause, then run: controller restore db --with at='2026-01-02 03:04'",
+  ],
   [{ is: 'destroy' }, 'Fix the cause, then run: controller destroy SITE'],
   [{ is: 'undo', run: 'r-0' }, 'Fix the cause, then run: controller rollback r-0'],
 ])('prints the command to continue a failed run: %j', (intent, line) => {

@@ -11,6 +11,8 @@ export function resumeHint({ created }: RunView, id: string, site: string | unde
     case 'patch':
       return 'Fix the cause, then run the same command again to patch the remaining hosts.';
     case 'recipe':
+      // A runbook's `--site` is a name, and its `--set` is for its own parameters.
+      if (created.intent.recipe === 'runbook') return recipeHint(created.intent, created.site);
       return recipeHint(created.intent, site, created.parameters);
     // Resuming a destroy or a rollback with `apply` would bring back what it removed.
     case 'destroy':
@@ -27,8 +29,7 @@ function recipeHint(spec: RecipeWish, site: string | undefined, parameters: Give
   const line = `Fix the cause, then run: controller ${commandOf(spec)}`;
   if (site === undefined) return `${line}\nIf the failed command had --site, pass it again with the same parameters.`;
   const settings = Object.entries(parameters).map(([name, value]) => `--set ${shellQuote(`${name}=${value}`)}`);
-  // A runbook's `--set` is for its own parameters, which the command already has.
-  return [line, `--site ${shellQuote(site)}`, ...(spec.recipe === 'runbook' ? [] : settings)].join(' ');
+  return [line, `--site ${shellQuote(site)}`, ...settings].join(' ');
 }
 
 /** Quotes a shell argument if necessary. */

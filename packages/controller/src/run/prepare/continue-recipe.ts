@@ -5,14 +5,15 @@ import type { Database } from '../../store/database.ts';
 import { heldLocks } from '../../store/locks.ts';
 import { recipeIn } from '../state/intent.ts';
 import { stateOf } from '../state/plan-run.ts';
-import { resumedRuns } from '../state/resume.ts';
+import { inheritedParameters, resumedRuns } from '../state/resume.ts';
 import { newRunId } from '../state/run-id.ts';
 import type { RunState } from '../state/state.ts';
 
 /**
  * Turns a request into a resume if the same recipe failed earlier and still holds its locks. The original ticket is
  * reused, so that run-once steps are not repeated.
- * @throws ControllerError `recipe_unfinished` if the earlier run targeted different hosts
+ * @throws ControllerError `recipe_unfinished` if the earlier run targeted different hosts, `not_resumable` if one of its
+ * site parameters is missing
  */
 export async function continueRecipe(
   database: Database,
@@ -24,7 +25,8 @@ export async function continueRecipe(
   const holder = recipeHolder(intent);
   const kept = (await heldLocks(database)).find((lock) => lock.holder === holder && lock.site === site && !lock.open);
   if (kept === undefined) return { ...request, intent: { ...intent, ticket: newRunId(), former: 'none' } };
-  const before = recipeIn(await stateOf(database, kept.run));
+  const earlier = await stateOf(database, kept.run);
+  const before = recipeIn(earlier);
   if (before !== undefined && (before.to !== intent.to || !sameHosts(before.on, intent.on))) {
     const same = before.on === undefined ? 'host' : 'hosts';
     throw new ControllerError(
@@ -35,7 +37,8 @@ export async function continueRecipe(
   }
   const former = (await resumedRuns(database, kept.run)).some(passedNoReturn) ? 'passed' : 'begun';
   const ticket = before?.ticket ?? newRunId();
-  return { ...request, resumes: kept.run, intent: { ...intent, ticket, former } };
+  const inherited = earlier.created && inheritedParameters(request, earlier.created);
+  return { ...inherited, ...request, resumes: kept.run, intent: { ...intent, ticket, former } };
 }
 
 /** Whether two lists contain the same hosts, in any order. */

@@ -44,7 +44,25 @@ export async function resumedRuns(database: Database, run: RunId): Promise<reado
  */
 export function asResumed(request: Input<'runs.start'>, resumed: RunState['created'] | undefined): Input<'runs.start'> {
   if (resumed == null) return request;
-  const { run, bundle, limit, tags, skipTags, restarts, rollout, parameters = {} } = resumed;
+  const { limit, tags, skipTags, restarts, rollout } = resumed;
+  return {
+    ...(restarts && { restarts }),
+    ...inheritedParameters(request, resumed),
+    ...request,
+    ...(isAllUses(request) && { ...(tags && { tags }), ...(skipTags && { skipTags }) }),
+    ...(rollout && { rollout: { ...rollout, ...request.rollout } }),
+    limit: request.limit ?? limit,
+  };
+}
+
+/**
+ * Returns the resumed run's parameters if the request has the same bundle but omits them.
+ * @throws ControllerError `not_resumable` if the request has another bundle, which lacks one of them
+ */
+export function inheritedParameters(
+  request: Input<'runs.start'>,
+  { run, bundle, parameters = {} }: NonNullable<RunState['created']>,
+): Pick<Input<'runs.start'>, 'parameters'> {
   const missing = Object.keys(parameters).filter((name) => !Object.hasOwn(request.parameters ?? {}, name));
   if (missing.length > 0 && request.bundle !== bundle) {
     throw new ControllerError(
@@ -55,14 +73,7 @@ export function asResumed(request: Input<'runs.start'>, resumed: RunState['creat
       },
     );
   }
-  return {
-    ...(restarts && { restarts }),
-    ...(missing.length > 0 && { parameters }),
-    ...request,
-    ...(isAllUses(request) && { ...(tags && { tags }), ...(skipTags && { skipTags }) }),
-    ...(rollout && { rollout: { ...rollout, ...request.rollout } }),
-    limit: request.limit ?? limit,
-  };
+  return missing.length > 0 ? { parameters } : {};
 }
 
 /**

@@ -92,9 +92,9 @@ function stateOf({ created, finished, cancelledBy, pausedBy }: RunView): string 
 export function Scope({ created }: { readonly created: RunEventOf<'created'> }) {
   const { limit, tags, skipTags, parameters, plan, resumes, site, git, intent, overrideWindow, allowDowntime, skips } =
     created;
-  const given = Object.entries(intent.is === 'recipe' ? intent.given : (parameters ?? {})).map(([name, value]) =>
-    printable(`${name}=${value}`),
-  );
+  const given = [parameters ?? {}, intent.is === 'recipe' ? intent.given : {}]
+    .flatMap((values) => Object.entries(values))
+    .map(([name, value]) => printable(`${name}=${value}`));
   return (
     <>
       <Fact name="Site">
