@@ -34,7 +34,7 @@ export const clusterHealthCheck = (on: readonly Host[], members: number, down: r
   }),
 });
 
-/** Queries a member that is up, because one that has stopped after a disk error still lists itself as live. */
+/** Queries a member that is up, because a server stopped by a disk error still lists itself as live. */
 export const healthy = (members: readonly Host[], { down }: Decision): Step =>
   step.require(
     'healthy',

@@ -119,7 +119,7 @@ skip_to_primary() {
     follow "$latest" && ask replicaof "$latest" "$port" >/dev/null && echo "following the new primary $latest"
 }
 is_disconnected() { [ "$(field "$info" master_link_status) $(field "$info" master_sync_in_progress)" = 'down 0' ]; }
-# A minority may name a former primary, which would accept writes again once it has a replica.
+# A minority may name a stale primary, which would accept writes again once it has a replica.
 reaches_majority() { [ $((($(ask_others view_of | wc -l) + 1) * 2)) -gt "$(echo "$peers" | wc -w)" ]; }
 first_sync() {
   while [ -e "$unsynced" ]; do
