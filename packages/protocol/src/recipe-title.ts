@@ -1,5 +1,5 @@
 import type { InstanceId, RecipeWish } from '@rolecall/protocol';
-import { shellQuote } from './shell-quote.ts';
+import { quoteIfNeeded, shellQuote } from './shell-quote.ts';
 
 /** Returns a recipe's display title, e.g. `replace etcd@kv-2 by kv-4` or `backup etcd`. */
 export function recipeTitle({ recipe, use, host, to, on }: RecipeWish): string {
@@ -22,9 +22,7 @@ export function commandOf({ recipe, use, host, to, given, on }: RecipeWish): str
       ' ',
     );
   const options = Object.entries(given).map(([name, value]) =>
-    name === 'from'
-      ? `--from ${value}`
-      : `--with ${name}=${/^[\w@%+=:,./-]+$/.test(value) ? value : shellQuote(value)}`,
+    name === 'from' ? `--from ${value}` : `--with ${name}=${quoteIfNeeded(value)}`,
   );
   const hosts = on === undefined ? [] : [`--on ${on.join(',')}`];
   return [recipe, host === null ? use : `${use}@${host}`, ...(to === null ? [] : [to]), ...options, ...hosts].join(' ');
