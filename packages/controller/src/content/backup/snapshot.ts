@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs';
-import { link, mkdir, readdir, rm, stat } from 'node:fs/promises';
+import { mkdir, readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
@@ -16,6 +16,7 @@ import { openSqlite } from '../../store/sqlite/engine.ts';
 import { DRAFT } from '../../store/write-file.ts';
 import { checkDisk, DEFAULT_QUOTA } from '../artifacts/storage-limits.ts';
 import { hashOfStream } from './hash-stream.ts';
+import { linkFile } from './link-file.ts';
 import type { BackupManifest, Part } from './manifest.ts';
 import { exportDirectory } from './postgres.ts';
 
@@ -108,22 +109,6 @@ async function linkAll(data: string, folder: string): Promise<void> {
     for (const file of await readdir(join(data, name))) {
       if (!file.startsWith(DRAFT)) await linkFile(join(data, name, file), join(folder, name, file));
     }
-  }
-}
-
-/**
- * Hard-links a file. Skips files that have been deleted, and relinks keys that have been replaced since the first pass.
- */
-async function linkFile(from: string, to: string): Promise<void> {
-  try {
-    await link(from, to);
-  } catch (cause) {
-    const { code } = cause as NodeJS.ErrnoException;
-    if (code === 'ENOENT') return;
-    if (code !== 'EEXIST') throw cause;
-    if ((await stat(from).catch(() => undefined))?.ino === (await stat(to)).ino) return;
-    await rm(to);
-    await linkFile(from, to);
   }
 }
 
