@@ -5,6 +5,7 @@ import {
   generateKeyPairSync,
   type KeyObject,
   type webcrypto,
+  X509Certificate,
 } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { writeDurably } from '../../store/write-file.ts';
@@ -26,6 +27,11 @@ export function loadOrCreateKey(path: string): KeyPair {
   const privateKey = createPrivateKey(readFileSync(path));
   return { privateKey, publicKey: createPublicKey(privateKey) };
 }
+
+/** Returns true if the key file exists and belongs to the certificate. */
+export const hasMatchingKey = (certificateFile: string, keyFile: string): boolean =>
+  existsSync(keyFile) &&
+  new X509Certificate(readFileSync(certificateFile)).checkPrivateKey(createPrivateKey(readFileSync(keyFile)));
 
 /** Returns the base64 SHA-256 hash of the key's SubjectPublicKeyInfo, as used by curl's `--pinnedpubkey`. */
 export const pinOf = (publicKey: KeyObject): string =>

@@ -52,6 +52,15 @@ test.each(KEYS)('issues a certificate for an %s key that is valid only for its n
   expect(await handshake(cert, key, authority.bundle, 'www.example.org')).toContain('does not match');
 });
 
+test('issues nothing after its key is lost, until it has been rotated', async () => {
+  const key = ec();
+  rmSync(join(dir, 'services-ca/1.key'));
+  await expect(signed(authority, key)).rejects.toMatchObject({ code: 'missing_key' });
+  await authority.prepare();
+  authority.switch();
+  expect(await handshake(await signed(authority, key), key, authority.bundle, 'www.example.net')).toBe('trusted');
+});
+
 test('is separate from the host CA, and neither trusts the other', async () => {
   const agents = await HostCa.open(join(dir, 'ca'));
   const key = ec();

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { writeDurably } from '../../store/write-file.ts';
 import { type Issued, issueCa, issueService, type ServiceSubject } from './issue.ts';
-import { type KeyPair, loadOrCreateKey } from './key.ts';
+import { hasMatchingKey, type KeyPair, loadOrCreateKey } from './key.ts';
 
 /** One generation of the service CA. Several can coexist during key rotation. */
 export interface Generation {
@@ -64,6 +64,12 @@ export class ServiceCa {
     const daysLeft = ((signing?.notAfter ?? 0) - Date.now()) / DAY_MS;
     if (signing === undefined || daysLeft <= 0)
       throw new ControllerError('authority_ended', 'the service CA has expired');
+    const keyFile = this.#file(signing.number, 'key');
+    if (!hasMatchingKey(this.#file(signing.number, 'crt'), keyFile)) {
+      throw new ControllerError('missing_key', `${keyFile} is missing or does not match the service CA's certificate`, {
+        hint: 'Recover the file from a backup, or start a rotation with: controller authority prepare',
+      });
+    }
     return issueService(this.#keysOf(signing.number), nameOf(signing.number), {
       ...subject,
       days: Math.min(subject.days, daysLeft),
