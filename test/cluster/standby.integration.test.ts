@@ -217,11 +217,11 @@ test.each(['SQLite', 'PostgreSQL'])('a backup of PostgreSQL restores to %s', asy
   rmSync(join(live.data, 'blobs', sha256));
   const other = closing(live.sibling());
   rmSync(other.data, { recursive: true });
-  await expect(restoreBackup(other.data, 'backup', clientOf(live).backup(false), database)).rejects.toMatchObject({
+  await expect(restoreBackup(other.data, 'backup', clientOf(live).backup(), database)).rejects.toMatchObject({
     code: 'not_empty',
   });
   const target = kind === 'SQLite' ? undefined : await postgres.createDatabase();
-  await restoreBackup(other.data, 'backup', clientOf(live).backup(false), target);
+  await restoreBackup(other.data, 'backup', clientOf(live).backup(), target);
   expect(existsSync(join(other.data, 'store.db'))).toBe(kind === 'SQLite');
   await other.start(0, { database: target });
   await check(other);

@@ -28,7 +28,7 @@ const RUN = '20260101-000000-aaaaa' as RunId;
 /** Returns an admin client for any controller that shares the original's CA and tokens. */
 const clientOf = ({ url }: LiveController) =>
   connect({ by: 'https', url: new URL(url), token: live.operator, ca: live.ca });
-const takeBackup = (withoutArtifacts = false): Promise<Buffer> => buffer(clientOf(live).backup(withoutArtifacts));
+const takeBackup = (withoutArtifacts = false): Promise<Buffer> => buffer(clientOf(live).backup({ withoutArtifacts }));
 const stream = async function* (content: Uint8Array, chunkSize = 1_000) {
   for (let at = 0; at < content.length; at += chunkSize) yield content.subarray(at, at + chunkSize);
 };

@@ -163,7 +163,7 @@ test('damage under a running controller is reported by doctor, and the refused b
   try {
     const client = connect({ by: 'https', url: new URL(live.url), token: original.operator, ca: original.ca });
     await zeroPage(store, "name = 'enroll_use'");
-    await expect(buffer(client.backup(false))).rejects.toMatchObject({ code: 'damaged_store' });
+    await expect(buffer(client.backup())).rejects.toMatchObject({ code: 'damaged_store' });
     expect(completedBackups(await client.call('audit.list', { limit: 10 }))).toEqual([]);
     await expect(run(process.execPath, [BIN, '--data', data, 'doctor'])).rejects.toMatchObject({
       stdout: expect.stringMatching(/^the controller's store is damaged: .*\n.*controller data restore FILE/),

@@ -69,7 +69,7 @@ test('a backup taken during pruning restores complete runs with all their bundle
   // The first pass deletes runs and compacts bundles, and the second deletes blobs.
   for (const expected of [{ runs: 100 }, { blobs: 100 }]) {
     clock.advanceDays(1.5);
-    const [backup, pruned] = await Promise.all([buffer(client().backup(false)), client().call('data.prune', {})]);
+    const [backup, pruned] = await Promise.all([buffer(client().backup()), client().call('data.prune', {})]);
     expect(pruned).toMatchObject(expected);
     backups.push(backup);
   }

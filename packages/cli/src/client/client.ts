@@ -7,6 +7,11 @@ import { type Answer, type Body, type FileChunk, headersFor } from './request.ts
 import { sendRequest } from './send.ts';
 import { DEFAULT_TIMEOUT_MS, Watchdog } from './watchdog.ts';
 
+export interface BackupScope {
+  readonly withoutArtifacts?: boolean;
+  readonly allowIncomplete?: boolean;
+}
+
 /** An error returned by the controller's API. */
 export class RefusedError extends Error {
   readonly code: string;
@@ -29,7 +34,7 @@ export interface Client {
   /** Streams a blob. The caller is responsible for verifying its hash. */
   blob(hash: Sha256): AsyncIterable<Uint8Array>;
   /** Streams an unencrypted backup of the controller. */
-  backup(withoutArtifacts: boolean): AsyncIterable<Uint8Array>;
+  backup(options?: BackupScope): AsyncIterable<Uint8Array>;
   /** Uploads one chunk of an artifact. Call `artifacts.begin` first. */
   putPiece(hash: Sha256, piece: FileChunk): Promise<Output<'artifacts.begin'>>;
 }
@@ -52,9 +57,12 @@ export function connect(address: Address, timeoutMs = DEFAULT_TIMEOUT_MS): Clien
     async *blob(hash) {
       yield* await exchange('GET', `/blobs/${hash}`, '');
     },
-    async *backup(withoutArtifacts) {
-      const path = withoutArtifacts ? '/data?without=artifacts' : '/data';
-      yield* await exchange('GET', path, '');
+    async *backup({ withoutArtifacts, allowIncomplete } = {}) {
+      const query = new URLSearchParams({
+        ...(withoutArtifacts && { without: 'artifacts' }),
+        ...(allowIncomplete && { allow: 'incomplete' }),
+      });
+      yield* await exchange('GET', query.size === 0 ? '/data' : `/data?${query}`, '');
     },
     async putPiece(hash, chunk) {
       return JSON.parse(await text(await exchange('PATCH', `/artifacts/${hash}`, chunk)));

@@ -15,6 +15,7 @@ export const define: Define = (command, context) => {
     .option('--recipient <age1…>', 'encrypt to this age public key; may be repeated', collect)
     .option('--passphrase-file <file>', 'encrypt with the passphrase in this file')
     .option('--without <what>', 'pass "artifacts" to exclude uploaded files')
+    .option('--allow-incomplete', 'write the backup even if keys or files are missing from the data directory')
     .option('--data <directory>', "the controller's data directory on this machine")
     .action(async (file: string, options: WithData<BackupOptions>) => {
       const { backUp } = await import('../data/backup.ts');

@@ -19,10 +19,12 @@ import { progressLine } from '../artifacts/progress.ts';
 import type { Context } from '../context.ts';
 import type { DatabaseOptions } from '../options/database-options.ts';
 import { type SealOptions, sealedFor } from './keys.ts';
+import { partialPathFor, removeAbandonedPartials } from './partial-files.ts';
 import { backupFrom } from './source.ts';
 
 export interface BackupOptions extends SealOptions, DatabaseOptions {
   readonly without?: string;
+  readonly allowIncomplete?: boolean;
 }
 
 const UNENCRYPTED_WARNING =
@@ -31,7 +33,7 @@ const UNENCRYPTED_WARNING =
 
 /** Writes a backup of the controller to a file or to standard output. */
 export async function backUp(context: Context, file: string, options: BackupOptions): Promise<void> {
-  const { without } = options;
+  const { without, allowIncomplete = false } = options;
   if (without !== undefined && without !== 'artifacts') {
     throw new ControllerError('usage', `--without must be "artifacts", got "${without}"`);
   }
@@ -44,7 +46,8 @@ export async function backUp(context: Context, file: string, options: BackupOpti
   const encryptTo = sealedFor(options);
   const sealing: Sealing =
     encryptTo === undefined ? { seal: async (content) => content, keys: {} } : await sealingFor(encryptTo);
-  const content = await sealing.seal(backupFrom(context, without !== undefined, options));
+  const scope = { withoutArtifacts: without !== undefined, allowIncomplete };
+  const content = await sealing.seal(backupFrom(context, scope, options));
   if (file === '-') {
     await pipeline(Readable.from(content, { objectMode: false }), context.stdout);
     context.stderr.write('backup written; to verify the stored copy, run: controller data check FILE\n');
@@ -52,6 +55,8 @@ export async function backUp(context: Context, file: string, options: BackupOpti
     const manifest = await writeVerified(context, resolve(file), content, sealing);
     context.stdout.write(`${file}: ${sizeText((await stat(file)).size)}, verified; ${contentsOf(manifest)}\n`);
   }
+  if (allowIncomplete)
+    context.stderr.write('the backup was not checked for missing keys or files (--allow-incomplete)\n');
   if (encryptTo === undefined) context.stderr.write(UNENCRYPTED_WARNING);
 }
 
@@ -62,10 +67,10 @@ async function writeVerified(
   content: AsyncIterable<Uint8Array>,
   { keys }: Sealing,
 ): Promise<BackupManifest> {
-  const tempPath = `${path}.part`;
+  const tempPath = partialPathFor(path);
   const writing = progressLine(context, `writing ${path}`);
   try {
-    await rm(tempPath, { force: true });
+    await removeAbandonedPartials(path);
     const file = await open(tempPath, 'wx', 0o600).catch((cause: Error) => {
       throw new ControllerError('unwritable', `cannot write ${path}: ${cause.message}`, { cause });
     });

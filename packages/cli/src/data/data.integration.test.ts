@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LiveController } from '../../../controller/src/testing/live-controller.ts';
@@ -57,5 +57,14 @@ test('keeps the previous backup if a new one fails', () => {
     expect.stringContaining('no controller data in nowhere'),
   ]);
   expect(readFileSync(join(dir, 'kept'), 'utf8')).toBe('the one before');
-  expect(readdirSync(dir)).not.toContain('kept.part');
+  expect(readdirSync(dir).filter((name) => name.startsWith('kept'))).toEqual(['kept']);
+});
+
+test('deletes abandoned temporary files, but not those of a concurrent backup', () => {
+  const concurrent = ['shared.0123456789abcdef.part', 'shared.part'];
+  const old = ['shared.aaaaaaaaaaaaaaaa.part', 'shared.unrelated.part'];
+  for (const name of [...concurrent, ...old]) writeFileSync(join(dir, name), '');
+  for (const name of old) utimesSync(join(dir, name), 0, 0);
+  expect(cli(['backup', 'shared', '--data', 'data']).status).toBe(0);
+  expect(readdirSync(dir).filter((name) => name.startsWith('shared.'))).toEqual([...concurrent, old[1]]);
 });

@@ -5,7 +5,7 @@ import { dataFolder } from '@rolecall/controller/data-directory';
 import { controllerVersion } from '@rolecall/controller/release';
 import { lockData } from '@rolecall/controller/store';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { RefusedError } from '../client/client.ts';
+import { type BackupScope, RefusedError } from '../client/client.ts';
 import { selectedLogin } from '../client/contexts.ts';
 import type { Context } from '../context.ts';
 import { openClient } from '../open.ts';
@@ -14,7 +14,7 @@ import { type DatabaseOptions, databaseUrl } from '../options/database-options.t
 /** Streams a backup from the running controller or, if none is running locally, directly from its data directory. */
 export async function* backupFrom(
   context: Context,
-  withoutArtifacts: boolean,
+  scope: Required<BackupScope>,
   source: DatabaseOptions = {},
 ): AsyncGenerator<Uint8Array> {
   const { options, environment } = context;
@@ -26,7 +26,7 @@ export async function* backupFrom(
         hint: 'Omit the database URL.',
       });
     try {
-      yield* openClient(context).backup(withoutArtifacts);
+      yield* openClient(context).backup(scope);
     } catch (cause) {
       if (!(cause instanceof RefusedError) || cause.code !== 'not_found') throw cause;
       throw new ControllerError('too_old', "this controller's release does not support online backups", {
@@ -45,7 +45,7 @@ export async function* backupFrom(
   const lock = lockData(data);
   try {
     const madeAgain = new Set<never>();
-    yield* streamBackup(data, { database, release: controllerVersion(), url: null, withoutArtifacts, madeAgain });
+    yield* streamBackup(data, { database, release: controllerVersion(), url: null, madeAgain, ...scope });
   } finally {
     lock.release();
   }

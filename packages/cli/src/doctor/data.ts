@@ -26,7 +26,7 @@ export function findDataProblems(status: DataStatus | undefined): readonly Findi
   if (status?.store == null) return [];
   const { folder, lastPass, store } = status;
   const missing = {
-    what: `catalogs, artifacts or packs are missing from ${folder}/blobs: ${store.missingBlobs}`,
+    what: `sites, catalogs, artifacts or packs are missing from ${folder}/blobs: ${store.missingBlobs}`,
     todo: `Copy the files from a backup, or restore it. ${restoreHint(folder)}`,
   };
   const failed = { what: `pruning failed: ${lastPass?.error}`, todo: 'Fix the cause, then run: controller data prune' };

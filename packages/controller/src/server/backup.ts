@@ -13,7 +13,7 @@ const STALLED_MS = 600_000;
 
 /**
  * `GET /data`: streams an unencrypted backup of the controller to an admin. `?without=artifacts` omits uploaded
- * artifacts. Only one backup runs at a time.
+ * artifacts, and `?allow=incomplete` skips the check for missing keys and blobs. Only one backup runs at a time.
  */
 export const backupRoute = () => {
   let busy = false;
@@ -39,12 +39,14 @@ export const backupRoute = () => {
         throw new ControllerError('backup_busy', 'another backup of the controller is in progress', { hint });
       }
       busy = true;
-      const withoutArtifacts = request.url?.endsWith('?without=artifacts') === true;
+      const query = new URLSearchParams(request.url?.split('?')[1]);
+      const withoutArtifacts = query.get('without') === 'artifacts';
       const content = streamBackup(data, {
         database: parts.databaseUrl,
         release: version,
         url,
         withoutArtifacts,
+        allowIncomplete: query.get('allow') === 'incomplete',
         madeAgain,
       });
       const unsubscribe = operators.onEnd(operator, () => request.socket.destroy());

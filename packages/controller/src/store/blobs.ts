@@ -98,13 +98,20 @@ export async function blobHashesAfter({ query }: Reader, after: string, limit: n
   return [...new Set((await Promise.all(pages)).flat())].sort().slice(0, limit);
 }
 
-/** Returns the applied catalogs, artifacts and packs that have no row, and so must have a file. */
+/** Returns the applied catalogs and bundles, artifacts and packs that have no row, and so must have a file. */
 export const requiredFiles = ({ query }: Reader): Promise<readonly Sha256[]> =>
   pluck(
     'hash',
     query
       .selectFrom('applied')
       .select('catalog as hash')
+      .union(
+        query
+          .selectFrom('applied')
+          .select('bundle as hash')
+          .where('bundle', 'is not', null)
+          .$narrowType<{ hash: Sha256 }>(),
+      )
       .union(query.selectFrom('artifact').select('sha256 as hash'))
       .union(query.selectFrom('pack').select('hash'))
       .except(query.selectFrom('delta_blob').select('hash'))

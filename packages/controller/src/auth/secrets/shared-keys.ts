@@ -16,7 +16,7 @@ const SERVICE_CA = 'services-ca';
 const SERVER_CERTIFICATE = 'ca/server.crt';
 const HOST_CA = [CA_KEY, 'ca/ca.crt', 'ca/server.key'];
 /** Without these, a controller would generate its own, and lock hosts out or split the services that trust them. */
-const REQUIRED = [ADMIN_TOKEN, ...HOST_CA, `${SERVICE_CA}/signing`];
+export const REQUIRED_KEYS: readonly string[] = [ADMIN_TOKEN, ...HOST_CA, `${SERVICE_CA}/signing`];
 
 /** @throws ControllerError `missing_key` */
 export function readSecretsKey(data: string): string {
@@ -33,7 +33,7 @@ export const readLocalKeys = (data: string): KeyFiles =>
 
 /** @throws ControllerError `missing_key` */
 export function checkKeys(keys: KeyFiles, source: string): void {
-  const missing = REQUIRED.find((path) => !keys.has(path));
+  const missing = REQUIRED_KEYS.find((path) => !keys.has(path));
   if (missing !== undefined)
     throw new ControllerError('missing_key', `${source} lacks ${missing}`, { hint: 'Restore a backup.' });
 }

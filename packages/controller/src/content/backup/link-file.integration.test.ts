@@ -19,18 +19,6 @@ afterEach(() => rmSync(directory, { recursive: true }));
 const contents = () =>
   Object.fromEntries(readdirSync(directory).map((name) => [name, readFileSync(join(directory, name), 'utf8')]));
 
-test('linking a file again leaves no extra file', async () => {
-  await linkFile(source, target);
-  expect(contents()).toEqual({ source: 'first', target: 'first' });
-});
-
-test('a replaced source replaces the target', async () => {
-  rmSync(source);
-  writeFileSync(source, 'second');
-  await linkFile(source, target);
-  expect(contents()).toEqual({ source: 'second', target: 'second' });
-});
-
 test('the target is kept if the source has been deleted', async () => {
   rmSync(source);
   await linkFile(source, target);

@@ -5,6 +5,8 @@ import { z } from 'zod';
 const PART =
   /^(store\.db|secrets\.key|operator\.token|(ca|services-ca)\/[a-z0-9][a-z0-9.-]{0,60}|blobs\/[0-9a-f]{64})$/;
 
+export const isRestorable = (path: string): boolean => PART.test(path);
+
 /** The first entry of a controller backup. The remaining entries are the files listed in `parts`, in order. */
 export const BackupManifest = z.strictObject({
   schema: z.literal('rolecall/data/1'),

@@ -1,9 +1,10 @@
-import { createReadStream } from 'node:fs';
+import { createReadStream, existsSync, linkSync, readdirSync } from 'node:fs';
 import { mkdir, readdir, rm, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { filterAsync } from '../../async-arrays.ts';
+import { CA_KEY } from '../../auth/secrets/shared-keys.ts';
 import { isArtifact, operatorArtifactSizes } from '../../store/artifacts.ts';
 import { copyStore } from '../../store/copy.ts';
 import { damagedStore, findDamageInWorker } from '../../store/damage.ts';
@@ -15,9 +16,10 @@ import type { Reader } from '../../store/reader.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import { DRAFT } from '../../store/write-file.ts';
 import { checkDisk, DEFAULT_QUOTA } from '../artifacts/storage-limits.ts';
+import { checkSnapshot } from './check-snapshot.ts';
 import { hashOfStream } from './hash-stream.ts';
 import { linkFile } from './link-file.ts';
-import type { BackupManifest, Part } from './manifest.ts';
+import { type BackupManifest, isRestorable, type Part } from './manifest.ts';
 import { exportDirectory } from './postgres.ts';
 
 /**
@@ -25,7 +27,8 @@ import { exportDirectory } from './postgres.ts';
  * backup and at startup.
  */
 export const SNAPSHOT = 'snapshot';
-const DIRECTORIES = ['ca', 'services-ca', 'blobs'] as const;
+const KEY_DIRECTORIES = ['ca', 'services-ca'] as const;
+const DIRECTORIES = [...KEY_DIRECTORIES, 'blobs'] as const;
 const FILES = ['secrets.key', 'operator.token'] as const;
 
 export interface SnapshotOptions {
@@ -35,6 +38,8 @@ export interface SnapshotOptions {
   readonly url: string | null;
   /** Whether to exclude artifacts that users added. */
   readonly withoutArtifacts: boolean;
+  /** Whether to skip the check for missing keys and blobs. */
+  readonly allowIncomplete?: boolean;
   /** Blobs that this release can rebuild, which need no backup. */
   readonly madeAgain: ReadonlySet<Sha256>;
 }
@@ -45,52 +50,70 @@ export interface Snapshot {
   readonly folder: string;
 }
 
+interface ExcludedBlobs {
+  readonly hashes: ReadonlySet<Sha256>;
+  readonly artifactBytes: number;
+}
+
 /** Captures all data that cannot be regenerated, while the controller is running. Both databases give the same files. */
 export async function takeSnapshot(data: string, options: SnapshotOptions): Promise<Snapshot> {
   const folder = join(data, SNAPSHOT);
   await rm(folder, { recursive: true, force: true });
   for (const name of ['', ...DIRECTORIES]) await mkdir(join(folder, name), { recursive: true, mode: 0o700 });
   const { release, url, database } = options;
-  const left = await (database === undefined
+  const { hashes, artifactBytes: left } = await (database === undefined
     ? copySqlite(data, folder, options)
     : withSnapshot(database, (snapshot) => copyPostgres(snapshot, data, folder, options)));
-  const parts = await listParts(folder);
+  const missing = [...FILES, CA_KEY].find((path) => !existsSync(join(folder, path)));
+  if (missing !== undefined) throw incomplete(missing);
+  const paths = await listFiles(folder);
+  if (!options.allowIncomplete) await checkSnapshot(folder, paths, hashes);
+  const parts: Part[] = [];
+  for (const path of paths.filter(isRestorable)) parts.push(await describePart(folder, path));
   return { folder, manifest: { schema: 'rolecall/data/1', release, at: Date.now(), url, left, parts } };
 }
 
-/** Returns the size of the excluded artifacts. */
-async function copyPostgres(snapshot: Reader, data: string, folder: string, options: SnapshotOptions): Promise<number> {
+async function copyPostgres(
+  snapshot: Reader,
+  data: string,
+  folder: string,
+  options: SnapshotOptions,
+): Promise<ExcludedBlobs> {
   await checkUsable(snapshot.execute);
   refuseSqliteStore(data);
-  const { hashes, artifactBytes } = await excludedBlobs(snapshot, options);
-  await exportDirectory(snapshot, data, folder, hashes);
+  const excluded = await excludedBlobs(snapshot, options);
+  await exportDirectory(snapshot, data, folder, excluded.hashes);
   const damage = await findDamageInWorker(join(folder, 'store.db'));
-  if (damage === undefined) return artifactBytes;
+  if (damage === undefined) return excluded;
   throw new ControllerError('damaged_store', `The database is damaged: ${damage}`, {
     hint: 'Restore a backup into an empty database.',
   });
 }
 
 /**
- * Returns the size of the excluded artifacts. Files in the data directory are never modified in place, so a hard link
- * preserves them. The store is copied over a separate connection, which does not block writers.
+ * Files in the data directory are never modified in place, so a hard link preserves them. The store is copied over a
+ * separate connection, which does not block writers.
  */
-async function copySqlite(data: string, folder: string, options: SnapshotOptions): Promise<number> {
+async function copySqlite(data: string, folder: string, options: SnapshotOptions): Promise<ExcludedBlobs> {
+  const copy = join(folder, 'store.db');
   // Only the store needs space. The other files are hard-linked.
   checkDisk(data, (await stat(join(data, 'store.db'))).size, { quota: DEFAULT_QUOTA });
-  // Link both before and after copying, so that every file the store references is present even if it was added or
+  // Link both before and after copying, so that every blob the store references is present even if it was added or
   // removed during the copy.
-  await linkAll(data, folder);
-  await copyIntactStore(data, join(folder, 'store.db'));
-  await linkAll(data, folder);
-  const database = await openSqlite(join(folder, 'store.db'));
-  const { hashes, artifactBytes } = await excludedBlobs(database, options).finally(() => database.close());
-  for (const hash of hashes) await rm(join(folder, 'blobs', hash), { force: true });
-  return artifactBytes;
+  await linkBlobs(data, folder);
+  await copyStoreFile(data, copy);
+  linkKeys(data, folder);
+  await linkBlobs(data, folder);
+  // Verify the copy rather than the original, because a restore will use the copy.
+  const damage = await findDamageInWorker(copy);
+  if (damage !== undefined) throw damagedStore(data, damage);
+  const database = await openSqlite(copy);
+  const excluded = await excludedBlobs(database, options).finally(() => database.close());
+  for (const hash of excluded.hashes) await rm(join(folder, 'blobs', hash), { force: true });
+  return excluded;
 }
 
-/** Copies the store and verifies the copy rather than the original, because a restore will use the copy. */
-async function copyIntactStore(data: string, copy: string): Promise<void> {
+async function copyStoreFile(data: string, copy: string): Promise<void> {
   const file = join(data, 'store.db');
   const empty = findEmptyFile(file);
   if (empty !== undefined) throw damagedStore(data, empty);
@@ -99,23 +122,26 @@ async function copyIntactStore(data: string, copy: string): Promise<void> {
     const damage = await findDamageInWorker(file);
     throw damage === undefined ? error : damagedStore(data, damage);
   });
-  const damage = await findDamageInWorker(copy);
-  if (damage !== undefined) throw damagedStore(data, damage);
 }
 
-async function linkAll(data: string, folder: string): Promise<void> {
-  for (const name of FILES) await linkFile(join(data, name), join(folder, name));
-  for (const name of DIRECTORIES) {
-    for (const file of await readdir(join(data, name))) {
-      if (!file.startsWith(DRAFT)) await linkFile(join(data, name, file), join(folder, name, file));
-    }
+async function linkBlobs(data: string, folder: string): Promise<void> {
+  for (const name of await readdir(join(data, 'blobs'))) {
+    if (!name.startsWith(DRAFT)) await linkFile(join(data, 'blobs', name), join(folder, 'blobs', name));
   }
 }
 
-async function excludedBlobs(
-  reader: Reader,
-  { withoutArtifacts, madeAgain }: SnapshotOptions,
-): Promise<{ readonly hashes: ReadonlySet<Sha256>; readonly artifactBytes: number }> {
+/** Synchronous, so that a CA rotation cannot change the keys halfway through. */
+function linkKeys(data: string, folder: string): void {
+  const exists = (path: string): boolean => existsSync(join(data, path));
+  const keys = KEY_DIRECTORIES.filter(exists).flatMap((directory) =>
+    readdirSync(join(data, directory))
+      .filter((name) => !name.startsWith(DRAFT))
+      .map((name) => join(directory, name)),
+  );
+  for (const path of [...FILES.filter(exists), ...keys]) linkSync(join(data, path), join(folder, path));
+}
+
+async function excludedBlobs(reader: Reader, { withoutArtifacts, madeAgain }: SnapshotOptions): Promise<ExcludedBlobs> {
   const artifacts = withoutArtifacts ? await operatorArtifactSizes(reader) : new Map<Sha256, number>();
   const rebuildable = await filterAsync([...madeAgain], async (sha256) => !(await isArtifact(reader, sha256)));
   return {
@@ -124,24 +150,21 @@ async function excludedBlobs(
   };
 }
 
-/**
- * Lists the snapshot's files: the store, then keys, then blobs. Blobs are named by their hash, so they need no hashing.
- */
-async function listParts(folder: string): Promise<Part[]> {
-  const keys = await Promise.all(
-    ['ca', 'services-ca'].map(async (name) => (await readdir(join(folder, name))).map((file) => `${name}/${file}`)),
+/** Lists the snapshot's files: the store, then keys, then blobs. */
+async function listFiles(folder: string): Promise<string[]> {
+  const nested = await Promise.all(
+    DIRECTORIES.map(async (directory) =>
+      (await readdir(join(folder, directory))).sort().map((name) => `${directory}/${name}`),
+    ),
   );
-  const parts: Part[] = [];
-  for (const path of ['store.db', ...FILES, ...keys.flat().sort()]) {
-    const found = await stat(join(folder, path)).catch(() => undefined);
-    if (found === undefined) throw incomplete(path);
-    parts.push({ path, size: found.size, sha256: await hashOfStream(createReadStream(join(folder, path))) });
-  }
-  for (const sha256 of (await readdir(join(folder, 'blobs'))).sort()) {
-    const { size } = await stat(join(folder, 'blobs', sha256));
-    parts.push({ path: `blobs/${sha256}`, size, sha256: sha256 as Sha256 });
-  }
-  return parts;
+  return ['store.db', ...FILES, ...nested.flat()];
+}
+
+/** Blobs are named by their hash, so they need no hashing. */
+async function describePart(folder: string, path: string): Promise<Part> {
+  const file = join(folder, path);
+  const sha256 = path.startsWith('blobs/') ? (basename(path) as Sha256) : await hashOfStream(createReadStream(file));
+  return { path, size: (await stat(file)).size, sha256 };
 }
 
 const incomplete = (path: string): ControllerError =>
