@@ -30,6 +30,7 @@ function change(path: string, content?: string | Buffer): Disposable {
   return { [Symbol.dispose]: () => write(original) };
 }
 
+const cli = (...args: string[]) => promisify(execFile)(process.execPath, [BIN, 'data', ...args], { cwd: live.folder });
 const deleted = () => undefined;
 const otherKey = () => readFileSync(join(live.data, 'ca/server.key'));
 const requestBackup = (query = '') => live.ask('GET', `/data${query}`, { headers: { authorization: authorization() } });
@@ -57,9 +58,13 @@ test('an excluded artifact may be missing', async () => {
 test('--allow-incomplete writes a backup that can be restored', async () => {
   using _missing = change(`blobs/${sha256}`);
   using _unknown = change('ca/ca.key~', otherKey());
-  const cli = (...args: string[]) =>
-    promisify(execFile)(process.execPath, [BIN, 'data', ...args], { cwd: live.folder });
   await expect(cli('backup', 'file', '--data', live.data)).rejects.toThrow('pass --allow-incomplete');
   expect((await cli('backup', 'file', '--data', live.data, '--allow-incomplete')).stderr).toContain('was not checked');
   expect((await cli('restore', 'file', '--data', 'restored')).stdout).toContain('not in the backup: 1 artifact');
+});
+
+test('a damaged blob fails the backup with a pointer to the log', async () => {
+  using _ = change(`blobs/${sha256}`, 'corrupted');
+  await expect(cli('backup', 'damaged', '--data', live.data)).rejects.toThrow('search its log for "the backup failed"');
+  expect(existsSync(join(live.folder, 'damaged'))).toBe(false);
 });

@@ -60,7 +60,7 @@ test('keeps the previous backup if a new one fails', () => {
   expect(readdirSync(dir).filter((name) => name.startsWith('kept'))).toEqual(['kept']);
 });
 
-test('deletes abandoned temporary files, but not those of a concurrent backup', () => {
+test('deletes temporary files only if they are abandoned', () => {
   const concurrent = ['shared.0123456789abcdef.part', 'shared.part'];
   const old = ['shared.aaaaaaaaaaaaaaaa.part', 'shared.unrelated.part'];
   for (const name of [...concurrent, ...old]) writeFileSync(join(dir, name), '');

@@ -28,6 +28,12 @@ export async function* backupFrom(
     try {
       yield* openClient(context).backup(scope);
     } catch (cause) {
+      if ((cause as NodeJS.ErrnoException).code === 'ECONNRESET') {
+        throw new ControllerError('incomplete', 'The connection to the controller closed during the backup', {
+          hint: 'Check that it is running, and search its log for "the backup failed". A file may be damaged.',
+          cause,
+        });
+      }
       if (!(cause instanceof RefusedError) || cause.code !== 'not_found') throw cause;
       throw new ControllerError('too_old', "this controller's release does not support online backups", {
         hint: 'upgrade it, or stop it and run this command on its machine with --data',

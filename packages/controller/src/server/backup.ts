@@ -61,6 +61,8 @@ export const backupRoute = () => {
         response.setTimeout(STALLED_MS, () => response.destroy());
         await pipeline(Readable.from(prepend(first, content), { objectMode: false }), response);
       } catch (error) {
+        // Once the response has started, the client only sees a closed connection.
+        parts.log.error({ err: error }, 'the backup failed');
         await audit.record({ ...entry, verb: 'data.backup.failed' });
         throw error;
       } finally {

@@ -36,7 +36,8 @@ export async function checkSnapshot(
   const more = problems.length > MAX_LISTED ? `; and ${problems.length - MAX_LISTED} more` : '';
   throw new ControllerError('incomplete', `The backup would be incomplete: ${listed}${more}`, {
     hint:
-      'Recover missing or wrong files from an earlier backup, and move unknown files out of the data directory. ' +
+      'Recover missing or wrong files from an earlier backup, or add missing artifacts again. ' +
+      'Move unknown files out of the data directory. ' +
       'To back up everything else, pass --allow-incomplete and a new file name.',
   });
 }
@@ -58,7 +59,7 @@ async function findKeyProblems(folder: string): Promise<string[]> {
   if (missing.length > 0) return missing;
   const { generations } = await ServiceCa.open(join(folder, 'services-ca'));
   if (!generations.some(({ is }) => is === 'signing')) return ['the signing certificate in services-ca is missing'];
-  // A former CA signs nothing, so it needs no key.
+  // The previous CA no longer signs certificates, so its key is optional.
   const serviceCas = generations.filter(({ is }) => is !== 'former').map(({ number }) => `services-ca/${number}`);
   return ['ca/ca', ...serviceCas]
     .filter((name) => !hasMatchingKey(join(folder, `${name}.crt`), join(folder, `${name}.key`)))

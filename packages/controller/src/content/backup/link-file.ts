@@ -1,4 +1,5 @@
 import { link } from 'node:fs/promises';
+import { ControllerError } from '@rolecall/protocol/controller-error';
 
 /**
  * Hard-links an immutable file, unless it has been deleted. An existing `target` is always kept, because it may be the last
@@ -9,6 +10,11 @@ export async function linkFile(source: string, target: string): Promise<void> {
     await link(source, target);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code !== 'ENOENT' && code !== 'EEXIST') throw error;
+    if (code === 'ENOENT' || code === 'EEXIST') return;
+    if (code !== 'EXDEV' && code !== 'EPERM') throw error;
+    throw new ControllerError('incomplete', `Cannot back up ${source}: creating a hard link failed with ${code}`, {
+      hint: "Keep the data directory on one file system, and only regular files owned by the controller's user in blobs/.",
+      cause: error,
+    });
   }
 }
