@@ -42,6 +42,7 @@ test.each<[string, string, () => Promise<string> | Buffer | undefined]>([
   ['services-ca/1.crt', 'the signing certificate in services-ca is missing', deleted],
   ['services-ca/1.key', 'services-ca/1.key is missing', deleted],
   ['services-ca/1.key', 'does not match services-ca/1.crt', otherKey],
+  ['services-ca/1.key', '1.key is missing or does not match', () => Buffer.alloc(0)],
   ['secrets.key', 'secrets.key cannot decrypt the stored secrets', generateX25519Identity],
   [`blobs/${sha256}`, `blobs/${sha256} is missing`, deleted],
   ['ca/ca.key~', '"ca/ca.key~" is an unknown file', otherKey],

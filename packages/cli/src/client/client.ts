@@ -58,11 +58,9 @@ export function connect(address: Address, timeoutMs = DEFAULT_TIMEOUT_MS): Clien
       yield* await exchange('GET', `/blobs/${hash}`, '');
     },
     async *backup({ withoutArtifacts, allowIncomplete } = {}) {
-      const query = new URLSearchParams({
-        ...(withoutArtifacts && { without: 'artifacts' }),
-        ...(allowIncomplete && { allow: 'incomplete' }),
-      });
-      yield* await exchange('GET', query.size === 0 ? '/data' : `/data?${query}`, '');
+      // Not a second parameter, because that would make a 0.1.0 controller ignore `without`.
+      const path = allowIncomplete ? '/data/incomplete' : '/data';
+      yield* await exchange('GET', withoutArtifacts ? `${path}?without=artifacts` : path, '');
     },
     async putPiece(hash, chunk) {
       return JSON.parse(await text(await exchange('PATCH', `/artifacts/${hash}`, chunk)));

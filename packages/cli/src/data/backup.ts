@@ -56,7 +56,9 @@ export async function backUp(context: Context, file: string, options: BackupOpti
     context.stdout.write(`${file}: ${sizeText((await stat(file)).size)}, verified; ${contentsOf(manifest)}\n`);
   }
   if (allowIncomplete)
-    context.stderr.write('the backup was not checked for missing keys or files (--allow-incomplete)\n');
+    context.stderr.write(
+      'the backup was not checked for missing keys or files, and omits any unknown files (--allow-incomplete)\n',
+    );
   if (encryptTo === undefined) context.stderr.write(UNENCRYPTED_WARNING);
 }
 

@@ -13,12 +13,17 @@ const STALLED_MS = 600_000;
 
 /**
  * `GET /data`: streams an unencrypted backup of the controller to an admin. `?without=artifacts` omits uploaded
- * artifacts, and `?allow=incomplete` skips the check for missing keys and blobs. Only one backup runs at a time.
+ * artifacts, and `/data/incomplete` skips the check for missing keys and blobs. Only one backup runs at a time.
  */
 export const backupRoute = () => {
   let busy = false;
   return {
-    GET: async (parts: Parts, request: IncomingMessage, response: ServerResponse): Promise<void> => {
+    GET: async (
+      parts: Parts,
+      request: IncomingMessage,
+      response: ServerResponse,
+      [variant]: readonly string[],
+    ): Promise<void> => {
       const { operators, audit, database, data, url, version } = parts;
       const operator = await parts.sessions.identify(request.headers.authorization);
       if (operator === undefined)
@@ -46,7 +51,7 @@ export const backupRoute = () => {
         release: version,
         url,
         withoutArtifacts,
-        allowIncomplete: query.get('allow') === 'incomplete',
+        allowIncomplete: variant === 'incomplete',
         madeAgain,
       });
       const unsubscribe = operators.onEnd(operator, () => request.socket.destroy());

@@ -59,7 +59,7 @@ async function findKeyProblems(folder: string): Promise<string[]> {
   if (missing.length > 0) return missing;
   const { generations } = await ServiceCa.open(join(folder, 'services-ca'));
   if (!generations.some(({ is }) => is === 'signing')) return ['the signing certificate in services-ca is missing'];
-  // The previous CA no longer signs certificates, so its key is optional.
+  // The previous CA no longer issues certificates, so its key is optional.
   const serviceCas = generations.filter(({ is }) => is !== 'former').map(({ number }) => `services-ca/${number}`);
   return ['ca/ca', ...serviceCas]
     .filter((name) => !hasMatchingKey(join(folder, `${name}.crt`), join(folder, `${name}.key`)))

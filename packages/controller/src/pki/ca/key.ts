@@ -28,10 +28,18 @@ export function loadOrCreateKey(path: string): KeyPair {
   return { privateKey, publicKey: createPublicKey(privateKey) };
 }
 
+/** Returns true if `key` is the certificate's private key, in PEM. */
+export function matchesKey(certificate: X509Certificate, key: string): boolean {
+  try {
+    return certificate.checkPrivateKey(createPrivateKey(key));
+  } catch {
+    return false;
+  }
+}
+
 /** Returns true if the key file exists and belongs to the certificate. */
 export const hasMatchingKey = (certificateFile: string, keyFile: string): boolean =>
-  existsSync(keyFile) &&
-  new X509Certificate(readFileSync(certificateFile)).checkPrivateKey(createPrivateKey(readFileSync(keyFile)));
+  existsSync(keyFile) && matchesKey(new X509Certificate(readFileSync(certificateFile)), readFileSync(keyFile, 'utf8'));
 
 /** Returns the base64 SHA-256 hash of the key's SubjectPublicKeyInfo, as used by curl's `--pinnedpubkey`. */
 export const pinOf = (publicKey: KeyObject): string =>

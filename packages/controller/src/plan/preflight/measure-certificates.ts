@@ -1,7 +1,8 @@
-import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { X509Certificate } from 'node:crypto';
 import { rootCertificates } from 'node:tls';
 import type { Measured, MeasuredCertificate, SiteRequirements } from '@rolecall/protocol';
 import type { SecretSealer } from '../../contract/hub.ts';
+import { matchesKey } from '../../pki/ca/key.ts';
 
 const PEM = /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g;
 
@@ -38,14 +39,6 @@ export function readCertificate(chain: string, key: string): MeasuredCertificate
 
 const namesOf = ({ subjectAltName = '' }: X509Certificate): string[] =>
   [...subjectAltName.matchAll(/DNS:([^,\s"]+)/g)].map(([, name = '']) => name);
-
-function matchesKey(certificate: X509Certificate, key: string): boolean {
-  try {
-    return certificate.checkPrivateKey(createPrivateKey(key));
-  } catch {
-    return false;
-  }
-}
 
 /** Whether each certificate is signed by the next, and the last is self-signed or signed by a trusted root. */
 function isCompleteChain(certificates: readonly X509Certificate[]): boolean {
