@@ -27,3 +27,20 @@ test('round-trips a saved plan that has tags and parameters', () => {
     rmSync(dir, { recursive: true });
   }
 });
+
+test('reads a plan that commit efc4cbca saved', () => {
+  const saved = {
+    schema: 'rolecall/saved-plan/1',
+    run: '20261231-084652-w0qst',
+    site: 'fleet',
+    intent: {
+      is: 'converge',
+    },
+    bundle: '713d42ea7973223ea2e206b0d915ab0330e0551fb586c299cdfaced33b2de95c',
+    limit: null,
+    resumes: null,
+    simulate: false,
+    digest: 'b8ede4a9dac926965c31410d63873d51ea5428f0245f30a8003db0afb6e54cdb',
+  };
+  expect(parsePlan('friday.plan', JSON.stringify(saved))).toEqual(saved);
+});

@@ -99,3 +99,17 @@ test('opens a format 2 store without losing data, and each host keeps its applie
     }
     expect(await new Audit(database).verify()).toMatchObject({ rows: 2, broken: null });
   }));
+
+// Written by commit efc4cbca: version 1 on two hosts, version 2 with `--limit a`, and version 3, which was rolled back.
+test('opens a format 3 store without losing data, and each host keeps its version from before the rollback', () =>
+  withStore('format-3', async (database, directory) => {
+    const blobs = new Blobs(database, join(directory, 'blobs'));
+    const versions = (await appliedStates(database, 'fleet')).map(async ({ instance, catalog }) => {
+      const { resources } = JSON.parse(Buffer.from((await blobs.get(catalog)) ?? []).toString());
+      return [instance, resources[1].params.content];
+    });
+    expect(Object.fromEntries(await Promise.all(versions))).toEqual({ 'motd@a': '2', 'motd@b': '1' });
+    expect((await currentSecrets(database)).map(({ name }) => name)).toEqual(['word']);
+    expect(await operatorNamed(database, 'ops')).toMatchObject({ access: 'operate', revoked: null });
+    expect(await new Audit(database).verify()).toMatchObject({ broken: null });
+  }));

@@ -38,3 +38,22 @@ test('reads and continues a journal written by release 0.1.0', async () => {
     rmSync(directory, { recursive: true });
   }
 });
+
+// Written by commit efc4cbca: three applies and a rollback.
+test('reads and continues a format 3 journal', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'journal-released-'));
+  try {
+    copyFileSync(join(import.meta.dirname, 'fixtures/format-3.journal'), join(directory, '00000001.journal'));
+    const journal = Journal.open(directory, { reserveBytes: 4096 });
+    expect(journal.state).toMatchObject({
+      lastSeq: 13,
+      acknowledged: 13,
+      active: [],
+      ledger: { made: { 'file:/etc/word': true, 'file:/etc/version': true } },
+    });
+    expect(journal.report({ report: 'command', command: 'next', exitCode: 0, signal: null })).toBe(14);
+    await journal.close();
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
+});
