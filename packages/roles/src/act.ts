@@ -2,7 +2,7 @@ import { fillStepOutputs } from '@rolecall/protocol/step-output';
 import type { InputOf, Kinds } from '@rolecall/resources';
 import { kinds } from '@rolecall/resources';
 import type { Declared } from './declared.ts';
-import { TRANSFER } from './generated/programs.ts';
+import { START_TIMER, TRANSFER } from './generated/programs.ts';
 import { declaredAt, type Written } from './kinds.ts';
 import { placeOf } from './place.ts';
 import { type Duration, millisecondsOf } from './size.ts';
@@ -54,6 +54,24 @@ export const act = {
         argv,
       },
       placeOf(act.command),
+    ),
+  /**
+   * Runs a `timer` now and waits for it, with the same user, limits and environment as on its schedule. Use it for a
+   * first backup, so that the apply fails if the scheduled ones would.
+   *
+   * @example
+   *   act.startTimer('ledger-backup', { deadline: '2h' })
+   */
+  startTimer: (timer: string, { deadline = '24h' }: Pick<Options, 'deadline'> = {}): Declared<'command'> =>
+    declaredAt(
+      kinds.command,
+      {
+        name: `run ${timer} now`,
+        argv: ['sh', '-c', START_TIMER, 'start-timer', `${timer}.service`],
+        onInterrupted: 'rerun',
+        ...timeoutOption(deadline),
+      },
+      placeOf(act.startTimer),
     ),
   /**
    * Uploads a file from the host to the controller's artifact store. The step must declare the same name in `keeps`.

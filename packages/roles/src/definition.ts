@@ -3,6 +3,7 @@ import type { Answers } from './agree.ts';
 import type { Asked } from './ask.ts';
 import type { ClusterContext, Decided, HostContext, NetworkedHost } from './context.ts';
 import type { AnyKindInput } from './custom-kind.ts';
+import type { DataSet } from './data/data-set.ts';
 import type { Declared } from './declared.ts';
 import type { Job } from './job.ts';
 import type { NeedsInput } from './needs.ts';
@@ -66,8 +67,8 @@ export interface Definition<
   readonly rollout?: RolloutInput;
   /**
    * Declares that a newer version of the role's software may rewrite its data. A rollout that changes the role's
-   * packages, artifacts, containers, links or hosts then stops instead of rolling back. Implied by `recipes` and
-   * `identity`.
+   * packages, artifacts, containers, links or hosts then stops instead of rolling back. Implied by `data`,
+   * `recipes` and `identity`.
    */
   readonly storesData?: true;
   /**
@@ -152,6 +153,16 @@ export interface Definition<
    * is not a cluster.
    */
   readonly backends?: (passing: Passing) => AtBackend | null;
+  /**
+   * Declares the data that the role keeps on a host, or returns `null` if it has none there. Rolecall adds a start
+   * guard, which keeps the service from starting on missing, foreign or older data, and installs `dataProgram(name)`.
+   *
+   * @example
+   *   data: () => ({ name: 'ledger', unit: 'ledger.service', paths: ['/var/lib/ledger'] })
+   */
+  readonly data?: (
+    context: HostContext<z.output<Params>, NetworkedHost> & Decided<Decision>,
+  ) => DataSet | readonly DataSet[] | null;
   /** Returns the resources for a host, in the order in which they are applied. */
   readonly resources: (
     context: HostContext<z.output<Params>, NetworkedHost> & Decided<Decision>,
@@ -217,6 +228,7 @@ export interface ErasedDefinition {
   readonly drain?: Erased;
   readonly undrain?: Erased;
   readonly backends?: Erased;
+  readonly data?: Erased;
   readonly resources: Erased;
   readonly probe?: Erased;
   readonly clusterProbe?: Erased;

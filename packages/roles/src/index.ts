@@ -26,6 +26,9 @@ export {
 } from './ask.ts';
 export type { ClusterContext, ClusterRecord, Decided, Host, HostContext, NetworkedHost } from './context.ts';
 export { defineKind, type KindInput } from './custom-kind.ts';
+export { guardData } from './data/add-guards.ts';
+export { type DataSet, dataProgram, guardProgram } from './data/data-set.ts';
+export { type StartGuard, type StartGuardInput, startGuard } from './data/start-guard.ts';
 export type { Declared } from './declared.ts';
 export { argsIn, flagIn, withArgs, withFlag } from './default-args.ts';
 export type { ClusterInput, Definition } from './definition.ts';
@@ -123,7 +126,6 @@ export { Secret, secretParam } from './secret.ts';
 export { servicesAuthority } from './services-authority.ts';
 export { defineSite, type HostInput, type Site, type SiteInput } from './site.ts';
 export { bytes, type Duration, duration, type Size, spanText } from './size.ts';
-export { type StartGuard, type StartGuardInput, startGuard } from './start-guard.ts';
 export { statelessRecipes } from './stateless-recipes.ts';
 export { type Step, step } from './step.ts';
 export { fromTerraform, type TerraformMachine, type TerraformOptions } from './terraform.ts';

@@ -66,6 +66,12 @@ function conflictBetween(first: Member, second: Member): string | undefined {
 const overlap = (first: string, second: string): boolean =>
   first === second || first.startsWith(`${second}/`) || second.startsWith(`${first}/`);
 
+/** Returns the members of the resource's parallel group, or only the resource if it is in none. */
+export function groupAround(resource: Declared, list: readonly Declared[]): readonly Declared[] {
+  const group = groupOf.get(resource);
+  return group === undefined ? [resource] : list.filter((other) => groupOf.get(other) === group);
+}
+
 /** Assigns each resource of a list its position in a parallel group. */
 export class Groups {
   readonly #started = new Set<object>();

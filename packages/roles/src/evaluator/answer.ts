@@ -6,6 +6,7 @@ import {
   type Parallel,
 } from '@rolecall/protocol';
 import type { z } from 'zod';
+import { addGuards } from '../data/add-guards.ts';
 import { type Declared, isDeclared } from '../declared.ts';
 import { RoleError } from '../error.ts';
 import { formFields } from '../form-fields.ts';
@@ -41,17 +42,19 @@ interface Listed {
   readonly parallel: Parallel | undefined;
 }
 
-function declaredList(value: unknown, part: string): readonly Listed[] {
+function declaredList(value: unknown, part: string): readonly Declared[] {
   if (!Array.isArray(value)) throw new RoleError('bad_role', `\`${part}\` must return an array of resources`);
+  if (value.every((item: unknown) => typeof item === 'object' && item !== null && isDeclared(item))) return value;
+  throw new RoleError(
+    'bad_role',
+    `\`${part}\` must only contain resources, such as file(), service() or act.command()`,
+  );
+}
+
+function withGroups(list: readonly Declared[], part: string): readonly Listed[] {
   const seen = new Set<string>();
   const groups = new Groups();
-  return value.map((item: unknown) => {
-    if (typeof item !== 'object' || item === null || !isDeclared(item)) {
-      throw new RoleError(
-        'bad_role',
-        `\`${part}\` must only contain resources, such as file(), service() or act.command()`,
-      );
-    }
+  return list.map((item) => {
     const id = `${item.kind}:${item.key}`;
     if (seen.has(id))
       throw new RoleError('bad_resource', `${id} is declared twice in \`${part}\``, { at: item.source });
@@ -64,14 +67,17 @@ function declaredList(value: unknown, part: string): readonly Listed[] {
 type Listing = EvaluatorCallOf<'stage' | 'drain' | 'undrain' | 'resources'>;
 
 function declared(site: BuiltSite, call: Listing): readonly Declared[] {
-  const listed = declaredList(run(definitionOf(site, call.use)[call.call], forHost(call), call.call), call.call);
+  const [definition, context] = [definitionOf(site, call.use), forHost(call)];
+  const own = declaredList(run(definition[call.call], context, call.call), call.call);
+  const data = call.call === 'resources' && definition.data ? run(definition.data, context, 'data') : null;
+  const listed = withGroups(addGuards(own, data), call.call);
   const list = inheritDirectoryOwners(listed.map(({ resource }) => resource)).map((resource, index) => {
     const parallel = listed[index]?.parallel;
     return { ...resource, ...(parallel === undefined ? {} : { parallel }) };
   });
   validateTriggers(site, call, list);
   const exclusive = list.find(({ kind }) => kind === 'exclusive');
-  if (exclusive !== undefined && definitionOf(site, call.use).repairsDrift !== undefined) {
+  if (exclusive !== undefined && definition.repairsDrift !== undefined) {
     throw new RoleError(
       'bad_resource',
       `exclusive ${exclusive.key}: automatic repair never removes unmanaged files. Move this resource to a role without \`repairsDrift\``,

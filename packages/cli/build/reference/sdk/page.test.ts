@@ -24,7 +24,7 @@ test('every SDK export has a doc comment and the page is up to date (regenerate 
 
 test('lists every value that the SDK exports at run time, except for deprecated ones', () => {
   const documented = readFileSync(PAGE, 'utf8').match(/(?<=^### (?:function|const|namespace|class) )\w+$/gm);
-  const deprecated = ['founder', 'known', 'moving', 'noted', 'withoutData'];
+  const deprecated = ['founder', 'known', 'moving', 'noted', 'startGuard', 'withoutData'];
   expect([...(documented ?? []), ...deprecated].sort()).toEqual(Object.keys(sdk).sort());
 });
 

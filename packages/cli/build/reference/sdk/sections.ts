@@ -80,10 +80,10 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
   },
   {
     title: 'Clusters',
-    introduction: "Helpers for a role's `decide` and `order`, and the [start guard](../how-to/start-guard.md).",
+    introduction: "Helpers for a role's `decide` and `order`, and for [its data](../how-to/declare-data.md).",
     names: names(
       'agreed anyAnswered valuesByHost Answers Answered bootstrapNode replicasFirst',
-      'startGuard StartGuardInput StartGuard',
+      'DataSet guardData guardProgram dataProgram',
     ),
   },
   {

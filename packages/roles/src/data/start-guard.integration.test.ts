@@ -213,6 +213,24 @@ test('a directory that the role adds later is accepted, and guarded from then on
   expect(guard('start', { dataDirectories })).toEqual(fails(path('more')));
 });
 
+test('data in a new place is accepted only if it moved there with its stamp', () => {
+  establish();
+  const moved = { dataDirectories: [path('moved')], hasData: ['test', '-e', path('moved/rows')] };
+  cpSync(path('data/rows'), path('moved/rows'));
+  expect(guard('start', moved)).toEqual(fails('is not the data directory'));
+  cpSync(path('data'), path('moved'), { recursive: true });
+  expect(guard('start', moved)).toEqual(passes);
+});
+
+test('a start waits for a volume that systemd is still mounting', () => {
+  establish();
+  cpSync(path('data'), path('volume'), { recursive: true });
+  blank('data');
+  writeFileSync(path('bin/systemctl'), `#!/bin/sh\ntest -e ${path('data/rows')} || echo 7 srv.mount start running\n`);
+  writeFileSync(path('bin/sleep'), `#!/bin/sh\ncp -aT ${path('volume')} ${path('data')}\n`);
+  expect(guard('start')).toEqual(passes);
+});
+
 test('no resource of the guard restarts a service', () => {
   const services = startGuard(input()).before.filter(({ kind }) => kind === 'service');
   expect(services.map(({ params }) => params)).toEqual([{ name: 'rolecall-guard-db', enabled: true, running: true }]);

@@ -1,10 +1,11 @@
 #!/bin/sh
-# usage: rolecall-guard-NAME TASK    Keeps a cluster member from starting without its data.
+# usage: rolecall-guard-NAME TASK    Keeps a service from starting without its data.
 #   start     runs before each start of the service, and fails if the start is not safe
 #   check     prints why the service must stay down, and fails; changes nothing
 #   reset     accepts whatever is in the data directories now
 #   record    records the member once it has data, and advances its counter
 #   stopped, watch, clear    used by the units
+#   intact, report-held      used by rolecall-data-NAME
 #
 # The record on the system disk holds a state, a random id and a counter, followed by the data directories. Each of those
 # holds a stamp with the id and the counter. Stamps are written first, so a stamp behind the record is an older copy.
@@ -15,6 +16,7 @@ records=/var/lib/rolecall-guard
 reports=/run/rolecall-guard
 record=$records/$name
 report=$reports/$name.refused
+held_report=$reports/$name.held.refused
 stamp=.rolecall-member
 REMOVED=10
 NOT_YET=75
@@ -35,7 +37,20 @@ publish() (
 )
 set_report() { write "$report" "$(printf '%s\t%s\t%s' "$name" "$(printf '%s' "$1" | tr '\t\n' '  ')" "$2")" && publish; }
 clear_report() { [ ! -e "$report" ] || { rm -f "$report" && publish; }; }
+clear_reports() { rm -f "$report" "$held_report" && mkdir -p "$reports" && publish; }
 remedy() { echo "$advice To accept the data that is there now, run on the host: $0 reset"; }
+
+# Publishes the backups that retention has held. Their list is on the system disk, because a reboot empties the reports.
+report_held() {
+  [ -d "$record.held" ] || return 0
+  mkdir -p "$reports" && write "$held_report" "$(cat "$record.held"/* 2>/dev/null)" && publish
+}
+
+has_any_file() {
+  directories | while read -r directory; do
+    find "$directory/" -mindepth 1 -maxdepth 1 ! -name lost+found ! -name '.rolecall-*' -print -quit 2>/dev/null
+  done | grep -q .
+}
 
 read_record() {
   state=new id='' counter=0 recorded=''
@@ -80,10 +95,12 @@ inspect() {
   elif [ "$status" -ne 0 ]; then
     verdict=lost problem="this member had data in $(printf '%s\n' "$current" | paste -sd ' '), and it is gone"
   elif [ "$state" != rejoining ]; then
+    # A directory that was added has no stamp yet. If all of them are new, the data must have moved with its stamps.
+    stamped=$(printf '%s\n' "$current" | grep -xF -- "$recorded") || stamped=$current
     while read -r directory; do
-      if printf '%s\n' "$recorded" | grep -qxF -- "$directory"; then compare_stamp "$directory"; fi
+      compare_stamp "$directory"
     done <<EOF
-$current
+$stamped
 EOF
   fi
 }
@@ -125,9 +142,22 @@ ask_cluster() {
   [ "$state" != removed ] || verdict=removed problem='the cluster has removed or replaced this member'
 }
 
+# RequiresMountsFor misses a volume behind a symbolic link, and one whose path is only known on the host.
+await_mounts() {
+  waited=0
+  while [ "$waited" -lt 30 ] && systemctl list-jobs --no-legend 2>/dev/null | grep -q '\.mount  *start'; do
+    sleep 1
+    waited=$((waited + 1))
+  done
+}
+
 start() {
   lock || refuse 'timed out waiting for the lock of the guard' "See: systemctl status rolecall-guard-$name"
   inspect
+  if [ "$verdict" != intact ]; then
+    await_mounts
+    inspect
+  fi
   # On the first start, a member without data is left to the role.
   if [ "$verdict" = new ] && ! has_data >/dev/null 2>&1; then clear_report; return 0; fi
   case "$verdict" in new | intact) ask_cluster ;; esac
@@ -176,7 +206,19 @@ check() {
   return 1
 }
 
+# Stricter than `check`: a member that may still rejoin has nothing worth backing up.
+intact() {
+  inspect
+  case "$verdict $state" in
+    'intact removed') problem='the cluster has removed or replaced this member' ;;
+    new* | intact*) return 0 ;;
+  esac
+  echo "$name does not have its own data: $problem. $(remedy)" >&2
+  return 1
+}
+
 watch() {
+  report_held
   while :; do
     # A new process each time, so that an updated program takes effect without a restart.
     "$0" record
@@ -186,9 +228,10 @@ watch() {
 }
 
 case "${1:-}" in
-  start | check | record | watch) "$1" ;;
+  start | check | record | watch | intact) "$1" ;;
+  report-held) report_held ;;
   stopped) lock && inspect && if [ "$verdict $state" = 'intact member' ]; then advance; fi ;;
   reset) lock && rm -f "$record" && clear_report ;;
-  clear) clear_report ;;
+  clear) clear_reports ;;
   *) echo "usage: $0 start|check|reset|record" >&2; exit 2 ;;
 esac

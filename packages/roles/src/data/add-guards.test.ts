@@ -1,0 +1,51 @@
+import type { Declared } from '../declared.ts';
+import { testRole } from '../evaluator/test-role.ts';
+import { type DataSet, defineRole, directory, guardData, parallel, service } from '../index.ts';
+
+const DATA = { name: 'db', unit: 'db.service', paths: ['/srv/db'] };
+const CHECK = 'db has its data and may start';
+const RECORD = 'record db in its start guard';
+const GUARD = '/usr/local/sbin/rolecall-guard-db';
+const start = (name = 'db') => service(name, { running: true });
+
+function keysOf(data: unknown, resources: () => readonly Declared[]) {
+  const role = defineRole({ name: 'db', data: () => data as DataSet, resources });
+  return testRole((hosts) => role.on(hosts))
+    .resources()
+    .map(({ key }) => key);
+}
+
+test.each<[string, object, () => Declared[], string[]]>([
+  [
+    'by default',
+    {},
+    () => [directory('/srv/db'), start(), start('web')],
+    [CHECK, '/srv/db', GUARD, 'db', RECORD, 'web'],
+  ],
+  ['at a marker', {}, () => [guardData(), directory('/srv/db'), start()], [GUARD, CHECK, '/srv/db', 'db', RECORD]],
+  ['if the marker is too late', {}, () => [start(), guardData()], [GUARD, CHECK, 'db', RECORD]],
+  ['without a service', {}, () => [guardData(), start('web')], [GUARD, CHECK, 'web', RECORD]],
+  ['in a parallel group', {}, () => [...parallel([start('web'), start()])], [CHECK, GUARD, 'web', 'db', RECORD]],
+  ['without the check', { checkInPlan: false }, () => [start()], [GUARD, 'db', RECORD]],
+])('the guard surrounds the start %s', (_, options, resources, expected) => {
+  const keys = keysOf({ ...DATA, ...options }, resources);
+  expect(keys.filter((key) => [CHECK, ...expected].includes(key))).toEqual(expected);
+});
+
+test('each data set gets a guard and a data program', () => {
+  const keys = keysOf([DATA, { ...DATA, name: 'log', paths: ['/srv/log'] }], () => [start()]);
+  expect(keys.filter((key) => key.startsWith('/usr/local/sbin/'))).toHaveLength(4);
+});
+
+test('a host without data gets no guard', () => {
+  expect(keysOf(null, () => [guardData(), start()])).toEqual(['db']);
+});
+
+test.each([
+  [undefined, '`data` must return'],
+  [{ ...DATA, counts: ['wc'] }, 'unknown property `counts`'],
+  [{ ...DATA, count: 'wc -l' }, '`count` must be an array'],
+  [{ ...DATA, unit: 'database.service' }, 'has no service for database.service'],
+])('rejects %j', (data, message) => {
+  expect(() => keysOf(data, () => [start()])).toThrow(message);
+});

@@ -1,0 +1,60 @@
+import { type Declared, declare } from '../declared.ts';
+import { RoleError } from '../error.ts';
+import { file } from '../kinds.ts';
+import { groupAround } from '../parallel.ts';
+import { placeOf } from '../place.ts';
+import { type DataSet, dataProgram, validateDataSet } from './data-set.ts';
+import { guardResources } from './guard-resources.ts';
+import { dataScript } from './scripts.ts';
+
+const MARKER = 'guardData()';
+
+/**
+ * Marks the place in `resources` where the start guards of the role's `data` are installed. Without it, each comes right
+ * before its `service`. Use it if an earlier resource starts the service, or needs `guardProgram` or `dataProgram`.
+ *
+ * @example
+ *   [guardData(), command('start the ledger', { argv: ['ledgerctl', 'start'], unless: ['ledgerctl', 'status'] })]
+ */
+export const guardData = (): Declared => declare({ kind: MARKER, key: '', params: {}, source: placeOf(guardData) });
+
+const isMarker = ({ kind }: Declared): boolean => kind === MARKER;
+const isAssertion = ({ kind }: Declared): boolean => kind === 'assert';
+
+function addGuard(
+  list: readonly Declared[],
+  set: DataSet,
+  _index: number,
+  all: readonly DataSet[],
+): readonly Declared[] {
+  const marker = list.find(isMarker);
+  const service = list.find(({ kind, key }) => kind === 'service' && `${key}.service` === set.unit);
+  const anchor = marker ?? service;
+  validateDataSet(set, anchor?.source);
+  if (anchor === undefined) {
+    const problem = `\`resources\` has no service for ${set.unit}. Declare it, or add guardData() where the guard belongs`;
+    throw new RoleError('bad_role', `the data of ${set.name}: ${problem}`);
+  }
+  const { source } = anchor;
+  const isFirstOfUnit = all.find(({ unit }) => unit === set.unit) === set;
+  const { before, after } = guardResources(set, source, isFirstOfUnit ? undefined : `start-guard-${set.name}`);
+  const program = declare({ ...file(dataProgram(set.name), { content: dataScript(set), mode: 0o755 }), source });
+  const group = service === undefined ? [] : groupAround(service, list);
+  const start = list.findIndex((resource) => resource === marker || group.includes(resource));
+  const end = service === undefined ? list.length : list.findLastIndex((resource) => group.includes(resource)) + 1;
+  // The check comes first, so that nothing is written to the directory under a missing volume.
+  const first = marker === undefined ? before.filter(isAssertion) : [];
+  const guard = [...before.filter((resource) => !first.includes(resource)), program];
+  return [...first, ...list.slice(0, start), ...guard, ...list.slice(start, end), after, ...list.slice(end)];
+}
+
+/**
+ * Adds the start guards to a role's resources. `data` is what the role's `data` returned.
+ * @throws RoleError `bad_role` if a data set is invalid, or the resources have no place for its guard
+ */
+export function addGuards(resources: readonly Declared[], data: unknown): readonly Declared[] {
+  const sets: readonly unknown[] = data === null ? [] : [data].flat();
+  if (sets.some((set) => typeof set !== 'object' || set === null))
+    throw new RoleError('bad_role', '`data` must return { name, unit, paths }, an array of those, or null');
+  return (sets as readonly DataSet[]).reduce(addGuard, resources).filter((resource) => !isMarker(resource));
+}

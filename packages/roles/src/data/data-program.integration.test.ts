@@ -1,0 +1,172 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseGuardReports } from '@rolecall/protocol/start-guard';
+import type { DataSet } from './data-set.ts';
+import { dataScript, guardScript } from './scripts.ts';
+
+let root: string;
+let taken: number;
+const path = (...names: string[]) => join(root, ...names);
+
+function install(commands: Partial<DataSet>) {
+  const set = { name: 'db', unit: 'db.service', paths: [path('data')], ...commands };
+  for (const [name, text] of Object.entries({ guard: guardScript(set), data: dataScript(set) })) {
+    const local = text
+      .replace('=/var/lib/rolecall-guard', `=${path('records')}`)
+      .replace('=/run/rolecall-guard', `=${path('run')}`)
+      .replace('=/usr/local/sbin', `=${root}`);
+    writeFileSync(path(`rolecall-${name}-db`), local, { mode: 0o755 });
+  }
+}
+
+function setState(state: { identity?: string; position?: string; counts?: string }) {
+  for (const [name, value] of Object.entries(state)) writeFileSync(path('data', name), `${value}\n`);
+}
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'data-program-'));
+  taken = 0;
+  for (const name of ['data', 'backups']) mkdirSync(path(name));
+  const read = (name: string) => ['cat', path('data', name)];
+  install({ identify: read('identity'), position: read('position'), count: read('counts') });
+  setState({ identity: 'one', position: '18446744073709551615', counts: 'rows 1000\nmy tables 4' });
+});
+afterEach(() => rmSync(root, { recursive: true, force: true }));
+
+function data(...args: string[]) {
+  const { status, stdout, stderr } = spawnSync(path('rolecall-data-db'), args, { encoding: 'utf8', cwd: root });
+  return { status, output: stdout + stderr };
+}
+const ends = (status: number, text = '') => ({ status, output: expect.stringContaining(text) });
+const withoutNotes = (manifest: string) => manifest.replace(/^note .*\n/gm, '');
+const reports = () => parseGuardReports(readFileSync(path('run/refusals'), 'utf8'));
+
+/** Takes backups with a retention of two, and returns those that are left. */
+function backUp(times: number) {
+  for (let time = 0; time < times; time++) {
+    const name = `b${++taken}`;
+    expect(data('capture', `backups/.manifests/${name}`, 'touch', `backups/${name}`)).toEqual(ends(0));
+    expect(data('rotate', 'backups', '2', 'b*')).toEqual(ends(0));
+  }
+  return readdirSync(path('backups')).filter((name) => name !== '.manifests');
+}
+
+describe('a manifest', () => {
+  test('has the identity, the position, and the counts from before and after the backup', () => {
+    expect(data('capture', 'manifest', 'sh', '-c', 'echo rows 1010 >data/counts')).toEqual(ends(0));
+    expect(withoutNotes(readFileSync(path('manifest'), 'utf8'))).toBe(
+      'format 1\nidentity one\nposition 18446744073709551615\ncount my%20tables 4 0\ncount rows 1000 1010\n',
+    );
+  });
+
+  test('has a stored identity and the size by default', () => {
+    install({});
+    const output = withoutNotes(data('describe').output);
+    expect(output).toMatch(/^format 1\nidentity [0-9a-f-]{36}\ncount bytes 47\n$/);
+    expect(withoutNotes(data('describe').output)).toBe(output);
+  });
+
+  test.each([
+    ['false', ''],
+    ['echo two >data/identity', 'replaced during the backup'],
+    [': >data/identity', 'could not identify'],
+    [': >data/position', 'could not read the position'],
+    [': >data/counts', 'printed nothing'],
+    ['rm data/counts', 'could not count'],
+    ['echo rows NULL >data/counts', 'rows NULL'],
+    ['echo rows 1 >>data/counts', 'the same name'],
+  ])('is not written after `%s`', (script, message) => {
+    expect(data('capture', 'manifest', 'sh', '-c', script)).toEqual(ends(1, message));
+    expect(existsSync(path('manifest'))).toBe(false);
+  });
+
+  test('is refused, like the backup, if the start guard rejects the data', () => {
+    expect(spawnSync(path('rolecall-guard-db'), ['start']).status).toBe(0);
+    rmSync(path('data/.rolecall-member'));
+    expect(data('capture', 'manifest', 'touch', 'backup')).toEqual(ends(1, 'does not have its own data'));
+    expect(existsSync(path('backup'))).toBe(false);
+  });
+});
+
+describe('retention', () => {
+  test('deletes old backups with their manifests', () => {
+    expect(backUp(4)).toEqual(['b3', 'b4']);
+    expect(readdirSync(path('backups/.manifests'))).toEqual(['b3', 'b4']);
+  });
+
+  test.each([
+    [{ identity: 'two' }, 'b3 is from another data set'],
+    [{ position: '18446744073709551614' }, 'b3 is from an older copy'],
+    [{ position: '9' }, 'b3 is from an older copy'],
+    [{ counts: 'rows 499\nmy tables 4' }, 'b3 is much smaller (rows: 499 instead of 1000)'],
+    [{ counts: 'rows 1000' }, 'tables: 0 instead of 4'],
+  ])('holds the last backup before %j until the advice is followed', (state, reason) => {
+    backUp(2);
+    setState(state);
+    expect(backUp(4)).toEqual(['b2', 'b5', 'b6']);
+    expect(reports()).toMatchObject([{ service: 'db', problem: expect.stringContaining(reason) }]);
+    expect(spawnSync('sh', ['-c', reports()[0]?.advice.split('host: ')[1] ?? 'false']).status).toBe(0);
+    expect(reports()).toEqual([]);
+    expect(backUp(1)).toEqual(['b6', 'b7']);
+  });
+
+  test('ends a hold once the right data is back', () => {
+    backUp(1);
+    setState({ identity: 'two', counts: 'rows 0' });
+    expect(backUp(2)).toEqual(['b1', 'b2', 'b3']);
+    setState({ identity: 'one', counts: 'rows 1000\nmy tables 4' });
+    expect(backUp(2)).toEqual(['b4', 'b5']);
+    expect(reports()).toEqual([]);
+  });
+
+  test('keeps the hold when an older copy overtakes the position', () => {
+    backUp(1);
+    setState({ position: '1' });
+    backUp(1);
+    setState({ position: '99999999999999999999' });
+    expect(backUp(3)).toEqual(['b1', 'b4', 'b5']);
+  });
+
+  test('holds the last backup without a manifest, and one before a much smaller file', () => {
+    for (const size of [100, 100, 10, 10]) writeFileSync(path('backups', `b${++taken}`), 'x'.repeat(size));
+    expect(backUp(2)).toEqual(['b2', 'b4', 'b5', 'b6']);
+  });
+
+  test('keeps the manifest of an expired backup until another store has deleted it', () => {
+    backUp(2);
+    for (const _ of [1, 2]) expect(data('expired', 'backups', '1', 'b1', 'b2')).toEqual({ status: 0, output: 'b1\n' });
+    expect(data('expired', 'backups', '1', 'b2')).toEqual({ status: 0, output: '' });
+    expect(readdirSync(path('backups/.manifests'))).toEqual(['b2']);
+  });
+
+  test('refuses to keep no backup', () => {
+    backUp(1);
+    expect(data('rotate', 'backups', '0', 'b*')).toEqual(ends(1, 'at least 1'));
+    expect(existsSync(path('backups/b1'))).toBe(true);
+  });
+});
+
+describe('verifying a restore', () => {
+  test.each([
+    ['1000', 'rows 1000', [], ends(0, 'restore verified: 1000 rows')],
+    ['1000', 'rows 999', [], ends(1, 'rows: 999, but the backup has 1000')],
+    ['1000', 'other 1000', [], ends(1, 'rows: 0, but')],
+    ['1000', 'rows 1001', [], ends(0, 'warning')],
+    ['1000', 'rows 900', ['--allow', 'rows=100'], ends(0, 'may have expired')],
+    ['1000', 'rows 899', ['--allow', 'rows=100'], ends(1, 'incomplete')],
+    ['1000', 'rows 5', ['--point-in-time'], ends(0, 'recovery target')],
+    ['1000 1010', 'rows 995', [], ends(0, 'changed during the backup')],
+    ['1000 1010', 'rows 900', [], ends(1, 'incomplete')],
+    ['many', 'rows 1000', [], ends(1, 'damaged')],
+  ])('compares a backup of %s rows with "%s" %j', (saved, counts, options, result) => {
+    writeFileSync(path('manifest'), `format 1\nidentity one\ncount rows ${saved}\nnote version 1\n`);
+    setState({ counts });
+    expect(data('verify', 'manifest', ...options)).toEqual(result);
+  });
+
+  test('says that a backup without a manifest was not compared', () => {
+    expect(data('verify', 'missing', '--counts', 'data/counts')).toEqual(ends(0, 'not compared'));
+  });
+});

@@ -1,0 +1,59 @@
+import { DATA_PROGRAM, MANIFEST, RETENTION, START_GUARD } from '../generated/programs.ts';
+import { type DataSet, guardProgram } from './data-set.ts';
+
+/** Timeouts of the role's commands. A plan allows a check 30 s, and systemd allows a start 90 s by default. */
+const TIMEOUT_SECONDS = {
+  directories: 10,
+  has_data: 15,
+  is_member: 30,
+  rejoin: 45,
+  print_identity: 300,
+  print_position: 300,
+  print_counts: 21_600,
+} as const;
+
+const quote = (arg: string): string => `'${arg.replaceAll("'", `'\\''`)}'`;
+
+/** Closes the guard's lock for the command, so that a process it leaves behind cannot hold it. */
+function shellFunction(name: keyof typeof TIMEOUT_SECONDS, argv: readonly string[] | undefined, fallback = ''): string {
+  if (argv === undefined) return `${name}() { ${fallback}; }`;
+  return `${name}() { timeout -k 2 ${TIMEOUT_SECONDS[name]} ${argv.map(quote).join(' ')} "$@" 9>&- </dev/null; }`;
+}
+
+const directoriesFunction = ({ paths }: DataSet): string =>
+  'printedBy' in paths
+    ? shellFunction('directories', paths.printedBy)
+    : `directories() { printf '%s\\n' ${paths.map(quote).join(' ')}; }`;
+
+/** Returns the part of the guard's script that decides whether the data is intact. */
+export const dataChecks = (set: DataSet): string =>
+  `${directoriesFunction(set)}\n${shellFunction('has_data', set.hasData, 'has_any_file')}`;
+
+export const adviceOf = ({ advice, unit }: DataSet): string =>
+  advice ?? `Mount the data disk again, or restore a backup. Then apply the site, or start ${unit}.`;
+
+export function guardScript(set: DataSet): string {
+  const settings = [
+    `name=${quote(set.name)}`,
+    `unit=${quote(set.unit)}`,
+    `advice=${quote(adviceOf(set).replace(/\s+/g, ' '))}`,
+    `can_rejoin=${set.rejoin === undefined ? 'no' : 'yes'}`,
+    dataChecks(set),
+    shellFunction('is_member', set.isMember, 'true'),
+    shellFunction('rejoin', set.rejoin, 'false'),
+  ];
+  return START_GUARD.replace('# SETTINGS', () => settings.join('\n'));
+}
+
+export function dataScript(set: DataSet): string {
+  const settings = [
+    `name=${quote(set.name)}`,
+    `guard=${guardProgram(set.name)}`,
+    `has_position=${set.position === undefined ? 'no' : 'yes'}`,
+    directoriesFunction(set),
+    shellFunction('print_identity', set.identify, 'stored_identity'),
+    shellFunction('print_position', set.position, 'true'),
+    shellFunction('print_counts', set.count, 'count_bytes'),
+  ];
+  return DATA_PROGRAM.replace('# SETTINGS', () => [...settings, MANIFEST, RETENTION].join('\n'));
+}
