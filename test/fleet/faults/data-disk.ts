@@ -11,6 +11,7 @@ const BYTES = 64 * 1024 ** 3;
 /** `/dev` is empty after a boot, and systemd ignores its devices in a container's fstab. */
 const NODE = '/opt/data-disk';
 const FILLER = '.filler';
+const IMAGE_ON_HOST = '/opt/data-disk.tar';
 
 /** A host's data disk: a file system of its own that survives reboots, and can be filled, blanked or rolled back. */
 export class DataDisk implements Disposable {
@@ -18,6 +19,7 @@ export class DataDisk implements Disposable {
   readonly #loop: LoopDisk;
   readonly #mountPoint: string;
   readonly #scratch = mkdtempSync(join(tmpdir(), 'rolecall-faults-'));
+  #isAway = false;
 
   private constructor(host: LabHost, loop: LoopDisk, mountPoint: string) {
     this.#host = host;
@@ -76,6 +78,38 @@ export class DataDisk implements Disposable {
   async restoreImage(): Promise<void> {
     await this.blank();
     await this.#mounted((at) => runOrThrow(['tar', '--numeric-owner', '-xpf', this.#image, '-C', at]));
+  }
+
+  /** Whether the host has booted without this disk, and nobody has mounted it since. */
+  get isAway(): boolean {
+    return this.#isAway;
+  }
+
+  /** Fills the directory that the mount hides. It gets the disk's owner, so the service can start on it. */
+  async putUnderneath(content: 'nothing' | 'image'): Promise<void> {
+    if (content === 'image') await this.#host.copyTo(this.#image, IMAGE_ON_HOST);
+    const script = `mount --bind / /mnt
+      find "/mnt$1" -mindepth 1 -delete
+      chown --reference="$1" "/mnt$1"
+      chmod --reference="$1" "/mnt$1"
+      [ ! -e "$2" ] || tar --numeric-owner -xpf "$2" -C "/mnt$1"
+      rm -f "$2"`;
+    await out(this.#host, 'unshare', '--mount', 'sh', '-ec', script, 'sh', this.#mountPoint, IMAGE_ON_HOST);
+  }
+
+  /** Cuts the power, and boots without the disk's line in fstab, so that systemd does not wait for the mount. */
+  async bootWithout(): Promise<void> {
+    await out(this.#host, 'sed', '-i', `s|^${NODE} |#&|`, '/etc/fstab');
+    await this.#host.kill();
+    this.#isAway = true;
+    await this.#host.start();
+  }
+
+  async mountAgain(): Promise<void> {
+    await out(this.#host, 'sed', '-i', `s|^#${NODE} |${NODE} |`, '/etc/fstab');
+    await out(this.#host, 'mount', this.#mountPoint);
+    await out(this.#host, 'systemctl', 'daemon-reload');
+    this.#isAway = false;
   }
 
   [Symbol.dispose](): void {

@@ -6,12 +6,19 @@ import { FAULTS, PROCEDURES, type Store } from './subject.ts';
 const seeds = (count: number) => [...Array(count).keys()];
 
 test.each([3, 7, 8])('with %i procedures, eight seeds cover everything, and enough seeds every pair', (count) => {
-  const subject = { procedures: PROCEDURES.slice(0, count) };
+  const subject = { procedures: PROCEDURES.slice(0, count), sizes: [3, 5] as const };
   const first = seeds(8).map((seed) => scheduleOf(seed, subject));
   expect(new Set(first.map(({ fault }) => fault))).toEqual(new Set(FAULTS));
   expect(new Set(first.map(({ procedure }) => procedure))).toEqual(new Set(subject.procedures));
   const pairs = seeds(8 * count).map((seed) => scheduleOf(seed, subject));
   expect(new Set(pairs.map(({ procedure, fault }) => `${procedure} ${fault}`)).size).toBe(8 * count);
+});
+
+test('six seeds cover the procedures of a single server, and every fault of its host', () => {
+  const subject = { procedures: ['setting', 'rollback', 'upgrade', 'restore'], sizes: [1, 1] } as const;
+  const first = seeds(6).map((seed) => scheduleOf(seed, subject));
+  expect(new Set(first.map(({ procedure }) => procedure))).toEqual(new Set(subject.procedures));
+  expect(FAULTS.filter((name) => !first.some(({ fault }) => fault === name))).toEqual(['partition', 'returning host']);
 });
 
 describe('the history', () => {

@@ -6,6 +6,7 @@ import type { TrialCluster } from './cluster.ts';
 const COMMAND_MS = 20 * 60_000;
 const ATTEMPTS = 8;
 const RETRY_MS = 10_000;
+const MOUNT = /\bmount (the |its? |\/)/i;
 const APPLY_INSTEAD = 'cannot be rolled back; restore the previous values in the site and apply it';
 
 /** How a `controller` command ended. */
@@ -79,7 +80,24 @@ export class Operator {
     return outcome;
   }
 
+  /** Mounts a volume that is away, if the failed command or else a plan says so. Returns whether it did. */
+  async #mountIfAdvised(output: string): Promise<boolean> {
+    const cluster = this.#cluster;
+    const host = cluster.hosts.find(({ name }) => cluster.disk(name).isAway);
+    if (host === undefined) return false;
+    if ((await cluster.subject.health(cluster).catch(String)) === true) {
+      throw new Error(`${cluster.subject.use} is running on ${host.name} without its volume`);
+    }
+    if (!MOUNT.test(output) && !MOUNT.test((await this.run(['plan', cluster.site])).output)) return false;
+    this.#log(`following the advice to mount the volume of ${host.name}`);
+    await cluster.disk(host.name).mountAgain();
+    // An unfinished procedure may keep the unit from starting. The next command then reports that.
+    await host.exec(['systemctl', 'start', cluster.subject.unit]);
+    return true;
+  }
+
   async #follow(output: string, failed: readonly string[], depth = 2): Promise<void> {
+    if (await this.#mountIfAdvised(output)) return;
     for (const { when, follow } of this.#cluster.subject.advice ?? []) {
       const match = when.exec(output);
       if (match === null) continue;

@@ -1,5 +1,13 @@
 import { createHash } from 'node:crypto';
-import { FAULTS, type FaultName, type ProcedureName, type Scenario, type Shape, type Subject } from './subject.ts';
+import {
+  FAULTS,
+  type FaultName,
+  isSingleServer,
+  type ProcedureName,
+  type Scenario,
+  type Shape,
+  type Subject,
+} from './subject.ts';
 
 /** The choices that a seed makes. */
 export interface Schedule {
@@ -13,6 +21,17 @@ export interface Schedule {
   readonly scenario?: Scenario;
 }
 
+/** A partition comes last, because it only interrupts a single server's clients. */
+const SINGLE_SERVER_FAULTS: readonly FaultName[] = [
+  'kill',
+  'blank disk',
+  'full disk',
+  'power cut',
+  'stall',
+  'old disk',
+  'partition',
+];
+
 const fraction = (seed: number, purpose: string): number =>
   createHash('sha256').update(`${seed} ${purpose}`).digest().readUInt32BE() / 2 ** 32;
 
@@ -22,11 +41,13 @@ const fraction = (seed: number, purpose: string): number =>
  */
 export function scheduleOf(
   seed: number,
-  { procedures, replacesInPlace }: Pick<Subject, 'procedures' | 'replacesInPlace'>,
+  { procedures, replacesInPlace, sizes }: Pick<Subject, 'procedures' | 'replacesInPlace' | 'sizes'>,
 ): Schedule {
   // A host that is replaced in place no longer exists, so it cannot return.
   const canReturn = procedures.includes('replace') && replacesInPlace !== true;
-  const faults = FAULTS.filter((fault) => canReturn || fault !== 'returning host');
+  const faults = isSingleServer({ sizes })
+    ? SINGLE_SERVER_FAULTS
+    : FAULTS.filter((fault) => canReturn || fault !== 'returning host');
   const round = Math.floor(seed / faults.length);
   const step = seed % faults.length;
   return {

@@ -42,7 +42,7 @@ export interface Cluster {
 
 /** A client of the service. Every call must end within about 30 s. */
 export interface Store extends Partial<Disposable> {
-  /** Resolves only once the service guarantees that the write survives the loss of one member. */
+  /** Resolves only once the service guarantees that the write survives the loss of one member, or a single server's crash. */
   put(key: string, value: string): Promise<void>;
   /** Has the same guarantee as `put`. */
   delete(key: string): Promise<void>;
@@ -62,8 +62,17 @@ export interface Scenario {
   readonly fault: FaultName;
   /** The number of members at the start, and after growing. Default: the subject's. */
   readonly sizes?: readonly [small: number, large: number];
-  /** The host that the fault strikes. Hosts are named h1, h2 and so on, and a shrink removes the last ones. */
-  readonly victim: string;
+  /**
+   * The host that the fault strikes. Hosts are named h1, h2 and so on, and a shrink removes the last ones. A function
+   * is called just before the procedure's command.
+   */
+  readonly victim: string | ((cluster: Cluster) => string | Promise<string>);
+  /** The unit that is killed or stalled. Default: the subject's. */
+  readonly unit?: string;
+  /** How long a fault such as a stall lasts. Default: 20 s. */
+  readonly durationMs?: number;
+  /** Replaces the subject's site for this trial. */
+  readonly site?: Subject['site'];
   /** Runs before the procedure, for example to slow down a copy. */
   before?(cluster: Cluster): Promise<unknown>;
   /** Is polled during the procedure. The fault starts once it is true. */
@@ -114,6 +123,9 @@ export interface Subject {
   readonly replacesInPlace?: boolean;
   readonly advice?: readonly Advice[];
 }
+
+/** A single server cannot survive the loss of its only disk, so its disk faults only take the volume away. */
+export const isSingleServer = ({ sizes }: Pick<Subject, 'sizes'>): boolean => sizes[1] === 1;
 
 /** Returns a site whose hosts are `members`, each on its own server. `use` is the body of the site's `use` function. */
 export function siteText(members: readonly string[], imports: string, use: string): string {

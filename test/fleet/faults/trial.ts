@@ -6,7 +6,7 @@ import { runWithFault } from './moment.ts';
 import { Operator } from './operator.ts';
 import { applyArguments, type Prepared, procedures, type Stage } from './procedures.ts';
 import { type Schedule, startingSize } from './schedule.ts';
-import type { Store, Subject } from './subject.ts';
+import { isSingleServer, type Store, type Subject } from './subject.ts';
 
 const FIRST_WRITES = 60;
 /** An apply that changes nothing does not wait for a member that is still catching up. */
@@ -29,7 +29,8 @@ export interface Testbed {
 /** Boots a cluster for a trial, and applies its site. */
 export async function startTestbed(subject: Subject, schedule: Schedule, log: Log): Promise<Testbed> {
   const sizes = schedule.scenario?.sizes ?? subject.sizes;
-  const cluster = await TrialCluster.start({ ...subject, sizes }, startingSize(sizes, schedule));
+  const site = schedule.scenario?.site ?? subject.site;
+  const cluster = await TrialCluster.start({ ...subject, sizes, site }, startingSize(sizes, schedule));
   try {
     const first = await new Operator(cluster, log).run(applyArguments(cluster));
     if (first.exitCode !== 0) throw new Error(`the first apply failed:\n${first.output}`);
@@ -96,21 +97,31 @@ async function disturb(stage: Stage, schedule: Schedule, log: Log): Promise<Prep
   const running = cluster.hosts.filter((host) => host.isRunning()).map(({ name }) => name);
   const losesDisk = fault === 'blank disk' || fault === 'old disk';
   const candidates = (losesDisk ? prepared.expendable : undefined) ?? running;
+  const aimedAt = typeof scenario?.victim === 'function' ? await scenario.victim(cluster) : scenario?.victim;
   // Not the pick of the procedure, or the fault would always strike the member that moves.
-  const victim = scenario?.victim ?? candidates[Math.floor(((member * 7) % 1) * candidates.length)];
+  const victim = aimedAt ?? candidates[Math.floor(((member * 7) % 1) * candidates.length)];
   const host = fault === 'returning host' ? (earlier ?? prepared.replaced) : victim;
   if (host === undefined) throw new Error('no host was replaced, so none can return');
   if (fault === 'old disk' && (!original.includes(host) || prepared.expendable)) await cluster.disk(host).saveImage();
+  if (losesDisk && isSingleServer(cluster.subject))
+    await cluster.disk(host).putUnderneath(fault === 'old disk' ? 'image' : 'nothing');
   const outcome = await runWithFault(stage, prepared.words, schedule, async (when) => {
     log(`fault: ${fault} on ${host}, ${when}`);
-    await faults[fault](cluster, host);
+    await faults[fault](cluster, host, scenario ?? {});
     await scenario?.after?.(cluster);
     log('the fault has ended');
   });
   await cluster.settle();
   await operator.complete(prepared.words, outcome);
+  await requireVolume(stage, host);
   if (!losesDisk) await prepared.verify?.();
   return prepared;
+}
+
+/** The command may have ended before the volume went away. The next apply must then notice. */
+async function requireVolume({ cluster, operator }: Stage, host: string): Promise<void> {
+  if (cluster.disk(host).isAway) await operator.complete(applyArguments(cluster));
+  if (cluster.disk(host).isAway) throw new Error(`the apply exited with 0, although the volume of ${host} is missing`);
 }
 
 /** Replaces a member without any fault, so that its host can return during another procedure. */
