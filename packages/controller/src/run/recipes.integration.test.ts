@@ -165,7 +165,7 @@ describe('an invalid recipe request', () => {
     [
       'for a role that has no such recipe',
       recipeIntent('move', 'b', 'd'),
-      'has no move recipe (available: replace, decommission, backup, drill)',
+      'has no move recipe (available: replace, decommission, backup, restore, drill)',
     ],
     ['for a role without recipes', recipeIntent('decommission', 'a', null, 'plain'), 'it defines no recipes'],
     [

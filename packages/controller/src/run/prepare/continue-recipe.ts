@@ -1,4 +1,5 @@
-import { type HostName, type Input, recipeHolder } from '@rolecall/protocol';
+import { isDeepStrictEqual } from 'node:util';
+import { type HostName, type Input, type RecipeWish, recipeHolder } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { recipeTitle } from '@rolecall/protocol/recipe-title';
 import type { Database } from '../../store/database.ts';
@@ -11,7 +12,7 @@ import type { RunState } from '../state/state.ts';
 
 /**
  * Turns a request into a resume if the same recipe failed earlier and still holds its locks. The original ticket is
- * reused, so that run-once steps are not repeated.
+ * reused, so that run-once steps are not repeated, unless they restored another backup.
  * @throws ControllerError `recipe_unfinished` if the earlier run targeted different hosts, `not_resumable` if one of its
  * site parameters is missing
  */
@@ -36,10 +37,14 @@ export async function continueRecipe(
     );
   }
   const former = (await resumedRuns(database, kept.run)).some(passedNoReturn) ? 'passed' : 'begun';
-  const ticket = before?.ticket ?? newRunId();
+  const ticket = before?.ticket == null || hasOtherBackup(before, intent) ? newRunId() : before.ticket;
   const inherited = earlier.created && inheritedParameters(request, earlier.created);
   return { ...inherited, ...request, resumes: kept.run, intent: { ...intent, ticket, former } };
 }
+
+/** Only the role knows which of its arguments select the data, so any change counts. */
+const hasOtherBackup = (before: RecipeWish, { recipe, given }: RecipeWish): boolean =>
+  (recipe === 'restore' || recipe === 'drill') && !isDeepStrictEqual({ ...before.given }, { ...given });
 
 /** Whether two lists contain the same hosts, in any order. */
 const sameHosts = (a: readonly HostName[] = [], b: readonly HostName[] = []): boolean =>

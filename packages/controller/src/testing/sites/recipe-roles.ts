@@ -48,6 +48,16 @@ export const db = defineRole({
         step.apply('tell', staying),
       ],
     }),
+    restore: ({ members, given }) => ({
+      steps: [
+        step.run(`load-${given.from}`, 'load it', {
+          on: members,
+          run: [act.command(['load'])],
+          noReturn: 'the data is replaced',
+        }),
+        step.run('count', 'count what is there', { on: members, run: [act.command(['count'])] }),
+      ],
+    }),
     backup: ({ members }) => ({
       steps: [step.run('keep', 'keep it', { on: members, run: [act.keep('/db', 'db.tar')], keeps: 'db.tar' })],
     }),
