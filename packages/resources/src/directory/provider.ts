@@ -1,13 +1,16 @@
+import { ResourceError } from '../contract/error.ts';
 import type { Host, Looked, PlacedDirectory } from '../contract/host.ts';
 import type { Observed, Provider, Write } from '../contract/provider.ts';
 import { errorOf } from '../host/error-of.ts';
 import { lookAll } from '../host/look-all.ts';
 import { type OwnershipText, ownershipAfter, ownershipText, statedText } from '../host/ownership.ts';
-import { filePriors } from '../host/path-prior.ts';
+import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { folderOf } from '../host/paths.ts';
 import { precheckParentDirectory } from '../host/precheck-parent.ts';
+import { reasonOf } from '../host/read-each.ts';
 import { insteadOf, needFolder } from '../host/regular-file.ts';
 import { isNonEmptyDirectory, removeTree } from '../host/remove-tree.ts';
+import { followLink } from './follow-link.ts';
 import type { DirectoryParams } from './resource.ts';
 
 export interface DirectoryState extends OwnershipText {
@@ -23,13 +26,32 @@ function read({ path }: DirectoryParams, found: Looked): Observed<DirectoryState
   return { is: 'present', state: { type: 'directory', ...ownershipText(entry) } };
 }
 
+/** A link without a target is not repaired, because its volume is probably not mounted. */
+async function readLinked(host: Host, { path }: DirectoryParams): Promise<Observed<DirectoryState>> {
+  try {
+    const target = await followLink(host, path);
+    const entry = await host.stat(target);
+    if (entry !== undefined) return read({ path: target }, { is: 'there', entry });
+    const reason = `${path} is a symbolic link to ${target}, which does not exist. Mount its volume, or remove the link.`;
+    return { is: 'unknown', reason };
+  } catch (error) {
+    return { is: 'unknown', reason: reasonOf(error) };
+  }
+}
+
 async function readAll(
   host: Host,
   resources: readonly DirectoryParams[],
 ): Promise<readonly Observed<DirectoryState>[]> {
   const paths = resources.map(({ path }) => path);
   const found = await lookAll(host, paths, { digests: false });
-  return resources.map((params, i) => read(params, found[i] ?? { is: 'absent' }));
+  const observed: Observed<DirectoryState>[] = [];
+  for (const [index, params] of resources.entries()) {
+    const looked = found[index] ?? { is: 'absent' };
+    const isLink = looked.is === 'there' && looked.entry.type === 'link';
+    observed.push(isLink ? await readLinked(host, params) : read(params, looked));
+  }
+  return observed;
 }
 
 /** Returns a path's missing ancestors, outermost first. */
@@ -52,7 +74,7 @@ async function write(host: Host, changes: readonly Write<DirectoryParams, Direct
   const failure = await errorOf(async () => {
     for (const change of changes) {
       const { params, found } = change;
-      const { path } = params;
+      const path = found.is === 'absent' ? params.path : await followLink(host, params.path);
       const ownership = ownershipAfter(change, DEFAULT_MODE);
       for (const ancestor of params.parents ? await missingAncestors(host, path, known) : []) {
         known.add(ancestor);
@@ -80,9 +102,14 @@ export const directoryProvider: Provider<DirectoryParams, DirectoryState> = {
   footprint: ({ path, parents = false }) => ({ paths: [path], createsParents: parents }),
   folder: (params) => params,
   holdsData: true,
-  ...filePriors<DirectoryParams>(({ path }) => [path]),
+  capture: async (host, { path }) => ({
+    paths: await capturePaths(host, [...new Set([path, await followLink(host, path)])]),
+  }),
+  restore: (host, _params, prior) => restorePaths(host, prior.paths ?? {}),
   async remove(host, { path }, how) {
-    if ((await host.stat(path)) === undefined) return;
+    const entry = await host.stat(path);
+    if (entry === undefined) return;
+    if (entry.type === 'link') throw new ResourceError('link_in_path', insteadOf('a directory', path, entry));
     const isRecursive = how?.always === true && (await isNonEmptyDirectory(host, path));
     await (isRecursive ? removeTree(host, path) : host.removeEntry(path));
   },

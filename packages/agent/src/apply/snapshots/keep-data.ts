@@ -27,8 +27,7 @@ export function dataKeeper(
     if (isNewAccount(record))
       return { ...bound, instead: { ...instead, whyKeep: (host) => whyOwner(host, directories) } };
     if (!isNewDirectory(record)) return bound;
-    const whyKeep = async (host: Host) =>
-      (await entriesOf(host, resource.key)).length === 0 ? undefined : formatKeepReason('it is not empty');
+    const whyKeep = (host: Host) => whyDirectory(host, resource.key);
     const affects = async (host: Host) => {
       const others = (await entriesOf(host, resource.key)).filter((name) => !created.has(`${resource.key}/${name}`));
       return others.length === 0 ? [] : [`it will be kept if it still contains ${listOf(others)}`];
@@ -40,10 +39,15 @@ export function dataKeeper(
 const entriesOf = async (host: Host, path: string): Promise<readonly string[]> =>
   (await host.stat(path))?.type === 'directory' ? host.list(path) : [];
 
+async function whyDirectory(host: Host, path: string): Promise<string | undefined> {
+  if ((await host.stat(path))?.type === 'link') return formatKeepReason('it was replaced with a symbolic link');
+  return (await entriesOf(host, path)).length === 0 ? undefined : formatKeepReason('it is not empty');
+}
+
 /** The next account to be created would get the same ID, and with it the files. */
 async function whyOwner(host: Host, directories: readonly string[]): Promise<string | undefined> {
   for (const path of directories) {
-    if ((await entriesOf(host, path)).length > 0) return formatKeepReason(`it may own files in ${path}`);
+    if ((await whyDirectory(host, path)) !== undefined) return formatKeepReason(`it may own files in ${path}`);
   }
   return undefined;
 }
