@@ -7,19 +7,24 @@ set -u
 copies=/var/backups/redis
 umask 077
 
+# A primary that is cut off, with or without some replicas, does not know that the others have replaced it.
+is_confirmed() { [ "$peers" = "$1" ] || [ "$(/usr/local/lib/rolecall/redis-member primary)" = "$1" ]; }
+
 # Prints why this server may lack writes that the cluster has acknowledged, or nothing if it has all of them.
 staleness() {
   [ ! -e "$unsynced" ] || { echo 'it has not finished its initial sync'; return; }
   info=$(ask info replication)
   case "$(field "$info" role)" in
-    master)
-      [ "$peers" = "$address" ] || [ "$(ask_at 127.0.0.1 "$sentinel_port" sentinel get-master-addr-by-name main | sed -n 1p)" = "$address" ] ||
-        echo 'it claims to be the primary, but its sentinel does not confirm that' ;;
+    master) is_confirmed "$address" || echo 'it claims to be the primary, but no majority of the sentinels confirms that' ;;
     slave)
       primary=$(field "$info" master_host)
       [ "$(field "$info" master_link_status)" = up ] || { echo "its link to the primary $primary is down"; return; }
       theirs=$(ask_at "$primary" "$port" info replication)
       [ "$(field "$theirs" role)" = master ] || { echo "$primary is not responding as the primary"; return; }
+      if ! is_confirmed "$primary"; then
+        echo "it follows $primary, which no majority of the sentinels confirms as the primary"
+        return
+      fi
       tries=0
       until [ "$(field "$(ask info replication)" slave_repl_offset)" -ge "$(field "$theirs" master_repl_offset)" ] 2>/dev/null; do
         tries=$((tries + 1))

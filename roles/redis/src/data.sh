@@ -13,7 +13,7 @@ set -u
 
 shipped() { [ "$(dpkg-query -W -f='${Conffiles}\n' "$1" 2>/dev/null | sed -n "s|^ $2 ||p")" = "$(md5sum <"$2" | cut -d' ' -f1)" ]; }
 
-# MODULES (programs.ts inserts modules.sh here)
+# INCLUDE modules.sh
 
 # This marker in the configuration identifies data left by a former member.
 mark='# Some keys of this file belong to Rolecall'

@@ -22,7 +22,9 @@ hears() {
 }
 tell() { sed -n "s/\\(.*\\) $1$/ip\\n\\1\\nport\\n$1/p" "knows/$host"; }
 case "$port $*" in
-  '26379 sentinel get-master-addr-by-name main') cat follows/10.0.0.1 2>/dev/null || echo 10.0.0.1 ;;
+  '26379 sentinel get-master-addr-by-name main')
+    [ ! -e "says/$host" ] || exec sed -n 2p "says/$host"
+    cat follows/10.0.0.1 2>/dev/null || echo 10.0.0.1 ;;
   '26379 sentinel master main')
     hears
     if [ -e "says/$host" ]; then cat "says/$host"; else printf 'ip\\n10.0.0.1\\nflags\\nmaster\\n'; fi
@@ -145,6 +147,23 @@ describe('a replica that follows another replica, although all sentinels know it
     },
     90_000,
   );
+});
+
+describe('the primary that backups may be taken from', () => {
+  const view = (primary: number, epoch: number, flags = 'master') =>
+    `ip\n${at(primary)}\nconfig-epoch\n${epoch}\nflags\n${flags}\n`;
+
+  test.each([
+    ['is confirmed although one sentinel is silent', [view(1, 0), view(1, 0), ''], at(1)],
+    ['is the one that the majority has elected', [view(1, 0), view(2, 1), view(2, 1)], at(2)],
+    ['is not confirmed by its own sentinel alone', [view(1, 0), '', ''], ''],
+    ['is not confirmed by a majority that has missed a failover', [view(1, 0), view(1, 0), view(3, 1)], ''],
+    ['is not confirmed during a failover', [view(1, 0), view(1, 0), view(1, 0, 'master,failover_in_progress')], ''],
+  ])('%s', (_, views, primary) => {
+    for (const [index, text] of views.entries()) writeFileSync(path('cluster/says', at(index + 1)), text);
+    const { status, stdout } = member('primary');
+    expect([status, stdout.trim()]).toEqual([primary === '' ? 1 : 0, primary]);
+  });
 });
 
 describe('a replica is ready to be stopped', () => {

@@ -4,6 +4,7 @@
 #   ask server|sentinel ARG…, ask at ADDRESS PORT ARG…    sends a command
 #   ready, make-ready     checks that the server may be stopped; fails over if necessary
 #   hand-over [ADDRESS]   manual failover to another member, or to ADDRESS if given
+#   primary               prints the primary, if a majority of the sentinels confirms it
 #   agreed, agree         checks that all sentinels know exactly the current members, and no replica is chained; corrects both
 #   answers ADDRESS       checks whether a server or sentinel responds at ADDRESS
 #   read-certificates     makes the server reload its certificate and key
@@ -19,8 +20,8 @@ export REDISCLI_AUTH
 data=/usr/local/lib/rolecall/redis-data
 
 die() { echo "$*" >&2; exit 1; }
-patience=5
-cli() { timeout "$patience" redis-cli -e $tls "$@"; }
+timeout_seconds=5
+cli() { timeout "$timeout_seconds" redis-cli -e $tls "$@"; }
 server() { cli -p "$port" "$@"; }
 sentinel() { cli -p "$sentinel_port" "$@"; }
 member() { one=$1; shift; cli -h "$one" -p "$port" "$@"; }
@@ -40,107 +41,27 @@ alone() { [ "$peers" = "$address" ] && case "$(known "$address")" in '' | "$quor
 # Prints the addresses of the replicas that count towards a primary's min-replicas-to-write.
 counted() { field "$(member "$1" info replication)" 'slave[0-9]*' | awk -F '[=,]' '$6 == "online" && $10 <= 10 { print $2 }'; }
 # Checks that the primary $1 accepts writes, and would do so without the replica $2.
-takes() {
+accepts_writes() {
   asked=$(member "$1" config get min-replicas-to-write | sed -n 2p)
   [ -n "$asked" ] && [ "$(counted "$1" | grep -cvxF "${2:-nobody}")" -ge "$asked" ]
 }
 # Checks that the primary accepts writes without this replica. A disconnected replica does not count anyway.
-spared() { [ "$(link)" != connected ] || takes "$(server role | sed -n 2p)" "$address"; }
+is_dispensable() { [ "$(link)" != connected ] || accepts_writes "$(server role | sed -n 2p)" "$address"; }
 ready() {
   # Without an ACL file this is not a member yet. Its data is handled when it joins.
   [ -s /etc/redis/users.acl ] || return 0
   systemctl is-active -q redis-server
   # 3 and 4 mean that it is not running. Any other failure is inconclusive.
   case $? in 3 | 4) return 0 ;; esac
-  if [ "$(role)" = slave ]; then spared; else alone && "$data" kept; fi
-}
-
-hold() { server client pause 5000 write >/dev/null; }
-# A PING after the last write would put some replicas ahead of the new primary, and force them into a full sync.
-hush() { server config set repl-ping-replica-period 86400 >/dev/null; }
-speak() { server config set repl-ping-replica-period "$pings" >/dev/null; }
-release() { speak; server client unpause >/dev/null; }
-in_step() {
-  for each in $1; do
-    has=$(field "$(member "$each" info replication)" slave_repl_offset)
-    [ "${has:-0}" -ge "$2" ] || return 1
-  done
-}
-
-# Demotes this server at the failover, not ten seconds later as Sentinel would. Clients wait until writes resume.
-follow() {
-  if [ "$(role)" = master ]; then
-    server replicaof "$1" "$port" >/dev/null || return 1
-    speak
-    server config rewrite >/dev/null
-    tries=0
-    while hold && [ "$tries" -lt 60 ] && ! takes "$1"; do
-      tries=$((tries + 1))
-      sleep 0.1
-    done
-    server client kill type normal >/dev/null
-    server client kill type pubsub >/dev/null
-    release
+  if [ "$(role)" = slave ]; then
+    ! was_interrupted && is_dispensable
+  else
+    alone && "$data" kept
   fi
-  [ "$(link)" = connected ] && spared
 }
 
-# Sentinel discovers a new replica within ten seconds. An undiscovered one would keep following the old primary.
-all_heard() {
-  heard=$(sentinel sentinel replicas main | with port "$port")
-  for each in $(field "$(server info replication)" 'slave[0-9]*' | sed 's/^ip=\([^,]*\),.*/\1/'); do
-    printf '%s\n' "$heard" | grep -qxF "$each" || return 1
-  done
-}
-
-# Fails while a replica lags or right after another failover. The caller retries.
-switch() {
-  [ "$rounds" -gt 20 ] || all_heard || return 1
-  replicas=$(sentinel sentinel replicas main | with flags slave)
-  [ -n "$replicas" ] && hush && hold || { release; return 1; }
-  wanted=$(field "$(server info replication)" master_repl_offset)
-  tries=0
-  until in_step "$replicas" "$wanted"; do
-    tries=$((tries + 1))
-    [ "$tries" -lt 15 ] || { release; return 1; }
-    sleep 0.1
-  done
-  sentinel sentinel failover main || { release; return 1; }
-  tries=0
-  # Keep writes paused from here on, or they would be lost.
-  while hold && [ "$tries" -lt 75 ]; do
-    tries=$((tries + 1))
-    now=$(primary)
-    [ "$now" = "$address" ] || [ -z "$now" ] || { follow "$now"; return; }
-    sleep 0.2
-  done
-  return 1
-}
-
-hand_over() {
-  pings=$(server config get repl-ping-replica-period | sed -n 2p)
-  # 86400 is left over from an interrupted attempt.
-  case "$pings" in '' | 86400) pings=10 ;; esac
-  rounds=0
-  while [ "$rounds" -lt 40 ]; do
-    rounds=$((rounds + 1))
-    now=$(primary)
-    case "$now" in
-      '') ;;
-      "$address") switch && return 0 ;;
-      *) follow "$now" && return 0 ;;
-    esac
-    sleep 1
-  done
-  speak
-  case "$now" in
-    '' | "$address") ;;
-    *)
-      [ "$(link)" = connected ] || die "$address is not connected to the primary $now: see /var/log/redis/redis-server.log"
-      die "without $address, the primary $now would have too few in-sync replicas to accept writes: fix the other replicas first (redis-member state)" ;;
-  esac
-  die "no other member took over as primary from $address: see redis-cli -p $sentinel_port sentinel master main"
-}
+# INCLUDE sentinels.sh
+# INCLUDE hand-over.sh
 
 make_ready() {
   if [ "$peers" = "$address" ]; then
@@ -153,7 +74,9 @@ make_ready() {
 
 # Sentinel promotes the replica with the lowest priority, and notices a change within ten seconds.
 prefer() {
-  [ "$(primary)" = "$address" ] || die "$(primary) is the primary: run the hand-over there"
+  now=$(primary)
+  [ -n "$now" ] || die "the sentinel on $address is not responding: see /var/log/redis/redis-sentinel.log"
+  [ "$now" = "$address" ] || die "$now is the primary: run the hand-over there"
   printf '%s\n' $(others) | grep -qxF "$1" || die "$1 is not one of the other members: $(others | paste -sd' ')"
   target=$1
   [ "$(member "$target" role | sed -n 4p)" = connected ] || die "$target is not in sync with the primary"
@@ -179,7 +102,7 @@ read_certificates() {
 }
 
 state() {
-  patience=2
+  timeout_seconds=2
   info=$(server info)
   now=$(primary)
   theirs=$(member "${now:-$address}" info)
@@ -208,7 +131,7 @@ known() {
     awk 'NR % 2 { key = $0; next } { of[key] = $0 } END { if (NR) print of["quorum"], of["num-other-sentinels"], of["num-slaves"] }'
 }
 agreed() {
-  patience=1
+  timeout_seconds=1
   others=$(($(count "$peers") - 1))
   for each in $peers; do
     has=$(known "$each")
@@ -216,7 +139,7 @@ agreed() {
   done
   [ -z "$(chained)" ] || [ -z "$(settled_primary)" ]
 }
-# CHAINED REPLICAS (programs.ts inserts chained.sh here)
+# INCLUDE chained.sh
 # Prints every sentinel and replica that any member's sentinel knows.
 heard_of() {
   for each in $peers; do
@@ -227,7 +150,7 @@ heard_of() {
 # Hides departed members, which may keep running until their dependents are updated. Without the password a sentinel
 # does not announce itself, and a server that follows no primary is not discovered as a replica.
 let_go() (
-  patience=2
+  timeout_seconds=2
   now=$(primary)
   [ -n "$now" ] || return
   for gone in $(heard_of); do
@@ -268,7 +191,7 @@ case "${1:-}" in
     case "${2:-}" in
       server) shift 2; server "$@" ;;
       sentinel) shift 2; sentinel "$@" ;;
-      at) patience=2 at=$3 on=$4 && shift 4 && cli -h "$at" -p "$on" "$@" ;;
+      at) timeout_seconds=2 at=$3 on=$4 && shift 4 && cli -h "$at" -p "$on" "$@" ;;
       *) die "ask: expected server, sentinel or at" ;;
     esac ;;
   ready) ready ;;
@@ -276,7 +199,9 @@ case "${1:-}" in
   hand-over)
     [ -z "${2:-}" ] || prefer "$2"
     hand_over
-    [ -z "${2:-}" ] || [ "$(primary)" = "$2" ] || die "$(primary) became the primary instead of $2, which was not in sync" ;;
+    successor=$(server role | sed -n 2p)
+    [ -z "${2:-}" ] || [ "$successor" = "$2" ] || die "$successor became the primary instead of $2, which was not in sync" ;;
+  primary) survey && confirmed_primary ;;
   agreed) agreed ;;
   agree)
     rounds=0
@@ -285,8 +210,8 @@ case "${1:-}" in
       [ "$rounds" -le 5 ] || die "the sentinels did not reach agreement: see redis-cli -p $sentinel_port sentinel master main"
       agree
     done ;;
-  answers) patience=2 && [ -n "$(member "$2" ping)$(cli -h "$2" -p "$sentinel_port" ping)" ] ;;
+  answers) timeout_seconds=2 && [ -n "$(member "$2" ping)$(cli -h "$2" -p "$sentinel_port" ping)" ] ;;
   read-certificates) read_certificates ;;
   backup) /usr/local/lib/rolecall/redis-backup "${2:-}" ;;
-  *) die "usage: redis-member state|ask|ready|make-ready|hand-over|agreed|agree|answers|read-certificates|backup" ;;
+  *) die "usage: redis-member state|ask|ready|make-ready|hand-over|primary|agreed|agree|answers|read-certificates|backup" ;;
 esac

@@ -1,20 +1,20 @@
 import { programText } from '@rolecall/roles';
 
-const CHAINED_FUNCTIONS = programText(new URL('./chained.sh', import.meta.url));
-/**
- * The member's helper script. It fails over without losing acknowledged writes: writes are paused until every replica
- * has caught up, and only then does another member take over. If the script dies, the pause expires after 5 s.
- */
-export const MEMBER_PROGRAM = programText(new URL('./member.sh', import.meta.url)).replace(
-  /^# CHAINED REPLICAS.*\n/m,
-  () => CHAINED_FUNCTIONS,
-);
-const MODULE_FUNCTIONS = programText(new URL('./modules.sh', import.meta.url));
+const INCLUDED: Readonly<Record<string, string>> = {
+  'chained.sh': programText(new URL('./chained.sh', import.meta.url)),
+  'hand-over.sh': programText(new URL('./hand-over.sh', import.meta.url)),
+  'modules.sh': programText(new URL('./modules.sh', import.meta.url)),
+  'sentinels.sh': programText(new URL('./sentinels.sh', import.meta.url)),
+};
+
+/** Replaces each line `# INCLUDE FILE` with the functions in that file. */
+const withIncludes = (script: string): string =>
+  Object.entries(INCLUDED).reduce((text, [name, body]) => text.replace(`# INCLUDE ${name}\n`, () => body), script);
+
+/** The member's helper script, which reports its state and hands over the primary role. */
+export const MEMBER_PROGRAM = withIncludes(programText(new URL('./member.sh', import.meta.url)));
 /** Adopts, sets aside and restores a member's data. */
-export const DATA_PROGRAM = programText(new URL('./data.sh', import.meta.url)).replace(
-  /^# MODULES.*\n/m,
-  () => MODULE_FUNCTIONS,
-);
+export const DATA_PROGRAM = withIncludes(programText(new URL('./data.sh', import.meta.url)));
 /** Creates and verifies a backup. */
 export const BACKUP_PROGRAM = programText(new URL('./backup.sh', import.meta.url));
 /** Decides how a member starts, and keeps one without data from becoming primary. */
