@@ -91,7 +91,8 @@ test('a backup includes all databases and is never taken from a disconnected rep
     await ask(stale.address, SERVER, 'CONFIG', 'SET', 'masterauth', LOGIN.password);
   }
   const { artifacts } = JSON.parse((await succeed(fleet, ['artifacts', 'list', '--json'])).stdout);
-  const [file = ''] = globSync(`${fleet.controller.data}/**/*${artifacts[0].sha256.slice(2)}`);
+  const { sha256 } = artifacts.find(({ name }: { name: string }) => name === 'redis.rdb');
+  const [file = ''] = globSync(`${fleet.controller.data}/**/*${sha256.slice(2)}`);
   await primary.copyTo(file, '/root/backup.rdb');
   expect(await out(primary, 'redis-check-rdb', '/root/backup.rdb')).toContain(` ${before + 3_000} keys read`);
   await healthy(cluster);

@@ -1,44 +1,20 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import {
-  chmodSync,
-  copyFileSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { type Engine, renamer } from '../../roles/redis/src/engines.ts';
-import { COMMON_FUNCTIONS, DATA_PROGRAM, SETTINGS_CHECK_PROGRAM } from '../../roles/redis/src/programs.ts';
+import type { Engine } from '../../roles/redis/src/engines.ts';
+import { SETTINGS_CHECK_PROGRAM } from '../../roles/redis/src/programs.ts';
 import { artifact } from '../artifacts/artifact.ts';
+import { RedisSandbox, unpackServers } from './harness/redis-sandbox.ts';
 
 /** Runs the role's restore and settings scripts with Redis 8 and Valkey 9 on Unix sockets, without hosts. */
 let root: string;
 const options = () =>
   ({ env: { PATH: `${root}/bin:${process.env.PATH}` }, encoding: 'utf8', timeout: 120_000 }) as const;
 
-/** Stubs for the commands that need systemd or the service's account. */
-const STUBS = {
-  systemctl: '',
-  chown: '',
-  setpriv: 'shift 5; exec "$@"',
-  install: 'if [ "$1" = -d ]; then mkdir -p "$8"; else cp "$7" "$8"; fi',
-};
-
 beforeAll(async () => {
-  root = mkdtempSync(join(tmpdir(), 'rolecall-redis-'));
-  for (const build of ['redis-8', 'valkey-9'] as const)
-    execFileSync('tar', ['-xzf', (await artifact(build)).path, '-C', root]);
-  for (const name of readdirSync(join(root, 'bin'))) chmodSync(join(root, 'bin', name), 0o755);
-  for (const engine of ['redis', 'valkey']) symlinkSync(`${engine}-server`, join(root, `bin/${engine}-check-rdb`));
-  for (const [name, body] of Object.entries(STUBS))
-    writeFileSync(join(root, 'bin', name), `#!/bin/sh\n${body}\n`, { mode: 0o755 });
+  root = await unpackServers();
 }, 900_000);
 
 afterAll(() => rmSync(root, { recursive: true }));
@@ -67,14 +43,10 @@ async function backupOf(engine: Engine, commands: readonly (readonly string[])[]
 
 /** Restores over existing data, and reports whether that data is still in place. */
 function restore(engine: Engine, backup: string) {
-  const host = mkdtempSync(join(root, 'host-'));
-  const adapt = (text: string) => renamer(engine)(text).replace(/\/etc\/|\/var\/lib\/|\/usr\/local\//g, `${host}$&`);
-  for (const dir of ['/usr/local/lib/rolecall', '/var/lib/redis']) mkdirSync(adapt(dir), { recursive: true });
-  writeFileSync(adapt('/usr/local/lib/rolecall/redis-member.conf'), 'port=6379\n');
-  writeFileSync(adapt('/usr/local/lib/rolecall/redis-common'), adapt(COMMON_FUNCTIONS));
-  const [dump, old] = [adapt('/var/lib/redis/dump.rdb'), 'old data '.repeat(200)];
+  const host = new RedisSandbox(root, engine);
+  const [dump, old] = [host.path('/var/lib/redis/dump.rdb'), 'old data '.repeat(200)];
   writeFileSync(dump, old);
-  const { status, stderr } = spawnSync('sh', ['-c', adapt(DATA_PROGRAM), 'sh', 'take', 'restore', backup], options());
+  const { status, stderr } = host.script('redis-data', 'take', 'restore', backup);
   return { status, stderr, untouched: readFileSync(dump, 'utf8') === old };
 }
 

@@ -1,10 +1,10 @@
 #!/bin/sh
 # usage: redis-backup [FILE]
-# Copies the data of an up-to-date member, and verifies the copy. The variables come from redis-common.
+# Copies the data of an up-to-date member, and verifies the copy. With FILE, the manifest is FILE.manifest, and no old
+# backup is deleted. The variables come from redis-common.
 # shellcheck disable=SC1091,SC2015,SC2154
 set -u
 . /usr/local/lib/rolecall/redis-common
-copies=/var/backups/redis
 umask 077
 
 # A primary that is cut off, with or without some replicas, does not know that the others have replaced it.
@@ -47,6 +47,13 @@ is_idle() {
 }
 await_idle() { until is_idle; do runs || die 'redis-server is not running'; sleep 1; done; }
 
+# The count comes from the copy, because the server's has moved on.
+write_manifest() {
+  description=$("$data_program" describe) || exit 1
+  write_file "$1" "$(printf '%s\n' "$description" | grep -v '^count ')" "count keys $keys"
+}
+publish() { sync "$part" && mv "$part" "$backup" || die "could not write $backup"; }
+
 # The timer and `controller backup` share the temporary file.
 exec 9>"$copies/.lock" && flock -w 86400 9 || die "another backup holds $copies/.lock"
 tries=0
@@ -75,6 +82,20 @@ keys=$(keys_in "$part") || die "the copy of $dir/$dump is damaged: $(redis-check
 apart=$((from > to ? from - to : to - from))
 off=$((keys > to ? keys - to : to - keys))
 [ "$off" -le $((apart * 2 + to / 100)) ] || die "the copy of $dir/$dump was rejected: it has $keys keys, but the server has $to"
-sync "$part" && mv "$part" "${1:-$copies/redis-$(now).rdb}" || exit 1
-find "$copies" -name 'redis-*.rdb' | sort -r | tail -n "+$((keep + 1))" | while read -r old; do rm -f "$old"; done
+backup=${1:-$copies/redis-$(now).rdb}
+if [ ! -x "$data_program" ]; then
+  # An apply updates this script on all members before it installs that program on each.
+  echo "warning: $data_program is missing, so this backup has no manifest and no old one is deleted: apply the site" >&2
+  publish
+elif [ -n "${1:-}" ]; then
+  write_manifest "$backup.manifest"
+  publish
+else
+  advance_lineage
+  mkdir -p "$copies/.manifests"
+  write_manifest "$copies/.manifests/${backup##*/}"
+  publish
+  write_file "$backed_up" "$(lineage)"
+  "$data_program" rotate "$copies" "$keep" 'redis-*.rdb' || exit 1
+fi
 echo "$keys keys"

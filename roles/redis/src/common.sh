@@ -7,6 +7,8 @@ conf=/etc/redis/redis.conf
 sentinel_conf=/etc/redis/sentinel.conf
 # Exists while this replica lacks a complete copy of the data, and holds the replica-priority that it gets afterwards.
 unsynced=/var/lib/redis-unsynced
+copies=/var/backups/redis
+data_program=/usr/local/sbin/rolecall-data-redis
 
 die() { echo "$*" >&2; exit 1; }
 ask() { /usr/local/lib/rolecall/redis-member ask server "$@"; }
@@ -17,6 +19,14 @@ field() { printf '%s\n' "$1" | tr -d '\r' | sed -n "s/^$2://p"; }
 # not.
 runs() { case "$(systemctl show -p SubState --value redis-server)" in dead* | failed* | auto-restart* | start-pre | '') return 1 ;; esac; }
 now() { date -u +%Y%m%dT%H%M%SZ; }
+# usage: write_file FILE LINE…    The server's account owns the data directory, so never write through an existing name.
+write_file() {
+  target=$1
+  shift
+  rm -f "$target.$$"
+  printf '%s\n' "$@" | dd of="$target.$$" conv=excl,fsync status=none && mv -fT "$target.$$" "$target" && sync "${target%/*}" && return
+  die "could not write $target: is the disk full?"
+}
 
 # Prints a key's value in redis.conf, without quotes. The last occurrence wins.
 written() { sed -n "s/^[[:blank:]]*$1[[:blank:]][[:blank:]]*//Ip" "$conf" 2>/dev/null | tail -n 1 | tr -d "\"'\\r" | sed 's/[[:blank:]]*$//'; }
@@ -54,7 +64,7 @@ keys_of() {
 
 # Checks whether the data directory may contain a key. Redis also writes files without keys.
 holds() {
-  find "$dir/$dump" "$dir/$folder" "$dir/appendonly.aof" -type f -size +0 ! -name '*.manifest' 2>/dev/null | while read -r each; do
+  find -H "$dir/$dump" "$dir/$folder" "$dir/appendonly.aof" -type f -size +0 ! -name '*.manifest' 2>/dev/null | while read -r each; do
     case "$each" in
       "$dir/$dump" | *.rdb) [ "$(stat -c %s "$each")" -ge 1024 ] || [ "$(keys_in "$each")" != 0 ] || continue ;;
     esac
@@ -62,13 +72,24 @@ holds() {
     break
   done | grep -q yes
 }
-aside() {
-  holds || return 0
+# Moves files of the data directory into a new subdirectory. A symbolic link to a directory stays, and is emptied.
+move_aside() {
   aside=$dir/before-$(now)
+  [ ! -e "$aside" ] || aside=$aside-$$
   install -d -o redis -g redis -m 750 "$aside" || exit 1
-  for each in "$dump" "$folder" appendonly.aof; do [ ! -e "$dir/$each" ] || mv "$dir/$each" "$aside/" || exit 1; done
+  for each in "$@"; do
+    if [ -L "$dir/$each" ] && [ -d "$dir/$each" ]; then
+      install -d -o redis -g redis -m 750 "$aside/$each" || exit 1
+      find "$dir/$each/" -maxdepth 1 -type f -name "$(basename "$manifest" .manifest).*" -exec mv -t "$aside/$each" {} + || exit 1
+    elif [ -e "$dir/$each" ]; then
+      mv "$dir/$each" "$aside/" || exit 1
+    fi
+  done
   echo "moved the old data from $dir to $aside"
 }
+aside() { ! holds || move_aside "$dump" "$folder" appendonly.aof; }
+
+# INCLUDE lineage.sh
 
 # Sentinel could promote a replica that has no data yet, and the others would then replicate that. Priority 0 prevents
 # it.

@@ -6,6 +6,8 @@
 #     restore FILE          start the cluster from a backup
 #     join ADDRESS          replicate from another server; local data is moved aside, never deleted
 #   kept, keep              checks that the running server has all its data in the append-only file; writes it
+#   verify FILE new|in-use  compares the running server with the backup that it was restored from
+#   identity, position, count    describe the data set for a backup's manifest
 #   has-modules DATABASES MODULE…, add-modules SEED DATABASES MODULE…    checks that the configuration has these; adds them
 # shellcheck disable=SC1091,SC2015,SC2154
 set -u
@@ -14,6 +16,8 @@ set -u
 shipped() { [ "$(dpkg-query -W -f='${Conffiles}\n' "$1" 2>/dev/null | sed -n "s|^ $2 ||p")" = "$(md5sum <"$2" | cut -d' ' -f1)" ]; }
 
 # INCLUDE modules.sh
+# INCLUDE load.sh
+# INCLUDE restore.sh
 
 # This marker in the configuration identifies data left by a former member.
 mark='# Some keys of this file belong to Rolecall'
@@ -43,48 +47,61 @@ note() {
     die "Redis stores its data in $dir/$dump, but $conf has a different location and Redis cannot rewrite it: set dir and dbfilename there first"
 }
 
-# If `appendonly` is unset, an existing append-only file counts, because removing the role also removes that line.
-reads_all() {
-  ! holds && return
-  case "$(written appendonly)" in yes) ;; no) [ ! -e "$dir/$dump" ] ;; *) [ -s "$manifest" ] ;; esac
+last_modified() { find -H "$@" -type f -printf '%T@\n' 2>/dev/null | awk '$1 > last { last = $1 } END { printf "%.0f\n", last }'; }
+is_from_member() { [ -s "$manifest" ] && [ -e "$dir/.rolecall-member" ]; }
+refuse_two_versions() {
+  die "Redis has run on a former member's data in $dir without reading $dir/$folder, so it may lack writes. Run systemctl stop redis-server, move either $dir/$dump or $dir/$folder away, and apply again to use the other"
+}
+# Checks whether the data is in the append-only file rather than in the dump. `appendonly` alone does not tell: removing
+# the role removes that line, and a reinstalled package sets it to no.
+is_append_only_current() {
+  [ -s "$manifest" ] || [ -s "$dir/$(basename "$manifest" .manifest)" ] || return 1
+  [ "$(written appendonly)" = no ] && [ -e "$dir/$dump" ] || return 0
+  dumped=$(last_modified "$dir/$dump")
+  if is_from_member; then
+    # The start guard renews its stamp every 15 s, so the member itself wrote no later dump.
+    [ "$dumped" -le $(($(last_modified "$dir/$folder" "$dir/.rolecall-member") + 60)) ] || refuse_two_versions
+  else
+    [ "$dumped" -lt "$(last_modified "$dir/$folder")" ]
+  fi
+}
+
+# On a reinstalled system, the account may have another id than the files. A new disk belongs to root.
+is_directory_unwritable() { find "$dir/" -maxdepth 0 ! -user redis ! -perm -o+w ! \( -group redis -perm -g+w \) 2>/dev/null | grep -q .; }
+has_foreign_owner() { is_directory_unwritable || find "$dir/$dump" "$dir/$folder" ! -user redis 2>/dev/null | grep -q .; }
+own_data() {
+  ! is_directory_unwritable || chown redis:redis "$dir/"
+  # Root must not follow a link that the server's account may have created.
+  for each in "$dir/$dump" "$dir/$folder"; do
+    [ ! -e "$each" ] || chown -R -h redis:redis "$each" || die "could not make redis the owner of $each"
+  done
+}
+
+# Records that the data of a stopped server was loaded, and fits into the memory limit.
+examined=/run/redis-examined
+fingerprint() { echo "$maxmemory $dir $(last_modified "$dir/$dump" "$dir/$folder")"; }
+adopt_files() {
+  if is_append_only_current; then
+    load "the data in $dir" "$dir" yes
+    require_fit "the data in $dir" 0
+    # The server would overwrite the dump, which its configuration said to use.
+    [ "$(written appendonly)" != no ] || [ ! -e "$dir/$dump" ] || move_aside "$dump"
+  else
+    [ -s "$dir/$dump" ] || die "$dir has append-only files, but no $manifest: put that back, or move the files away to start empty"
+    load "$dir/$dump" "$dir" no
+    require_fit "the data in $dir" 0
+    [ ! -e "$dir/$folder" ] || move_aside "$folder"
+    write_append_only "$dir"
+  fi
+  stop_loader
+  enable_append_only
+  write_file "$examined" "$(fingerprint)"
 }
 # A server that starts before its disk is mounted comes up empty. The unit already covers the default directory.
 await_disk() {
   [ "$dir" != /var/lib/redis ] || return 0
   drop_in=/etc/systemd/system/redis-server.service.d
   mkdir -p "$drop_in" && printf '[Unit]\nRequiresMountsFor="%s"\n' "$dir" >"$drop_in/data-folder.conf" && systemctl daemon-reload
-}
-# Redis prints a report on the dump after the reason.
-load_error() {
-  { grep ' # ' "$1" | grep -v WARNING || cat "$1"; } | tail -n 3
-  ! grep -q 'matching module\|module data\|more than [0-9]* databases' "$1" || echo "Add the missing loadmodule or databases to the role's settings."
-}
-# Converts a dump to an append-only file, using a temporary server without a TCP port. Sets `info` and `skipped`.
-convert() {
-  at=$(mktemp -d) && chown redis "$at" || die "could not create a temporary directory: is /tmp full?"
-  # The dump cannot be read without its modules and databases. A key with a dot is a setting of a module.
-  grep -is '^[[:blank:]]*\(loadmodule\|databases\|[a-z0-9_-]*\.[a-z0-9._-]*\)[[:blank:]]' "$conf" >"$at/conf"
-  chown redis "$at/conf"
-  setpriv --reuid redis --regid redis --init-groups redis-server "$at/conf" --port 0 --unixsocket "$at/socket" --dir "$dir" --dbfilename "$dump" \
-    --appendonly no --appenddirname "$folder" --appendfilename "$(basename "$manifest" .manifest)" --save '' --daemonize no >"$at/log" 2>&1 &
-  pid=$!
-  alone() { redis-cli -e -s "$at/socket" "$@" 2>/dev/null; }
-  until [ "$(alone ping)" = PONG ]; do
-    kill -0 "$pid" 2>/dev/null || die "Redis cannot read $dir/$dump: $(load_error "$at/log")"
-    sleep 0.2
-  done
-  alone config set appendonly yes >/dev/null || { alone shutdown nosave; die "Redis could not write $dir/$folder: $(tail -n 3 "$at/log")"; }
-  until info=$(alone info persistence) && [ "$(field "$info" aof_rewrite_in_progress)$(field "$info" aof_rewrite_scheduled)" = 00 ]; do
-    kill -0 "$pid" 2>/dev/null || die "Redis could not write $dir/$folder: $(tail -n 3 "$at/log")"
-    sleep 0.2
-  done
-  alone shutdown nosave
-  wait "$pid"
-  is_on_disk && [ -s "$manifest" ] || { rm -rf "${dir:?}/$folder"; die "Redis could not write $dir/$folder: $(tail -n 3 "$at/log")"; }
-  # Valkey 9 counts a hash whose fields have all expired neither as loaded nor as expired.
-  skipped=$(sed -n 's/.*Done loading RDB.*all fields expired hashes: \([0-9]*\).*/\1/p' "$at/log" | head -n 1)
-  rm -rf "$at"
-  [ ! -e "$conf" ] || sed -i 's/^[[:blank:]]*appendonly[[:blank:]].*/appendonly yes/I' "$conf"
 }
 
 # A sentinel that has state about other primaries or a former cluster must start from scratch.
@@ -93,46 +110,35 @@ renew_sentinel() { sentinel_is_new || { systemctl stop redis-sentinel; mv "$sent
 lead() { follow '' && unmark || die "could not write $conf"; }
 
 has_found() {
-  sentinel_is_new && if runs; then kept; else [ -z "$(follows)" ] && reads_all; fi
+  sentinel_is_new || return 1
+  if runs; then
+    kept
+  elif [ -n "$(follows)" ] || has_foreign_owner; then
+    return 1
+  elif holds; then
+    [ "$(cat "$examined" 2>/dev/null)" = "$(fingerprint)" ]
+  else
+    [ ! -e "$dir/.rolecall-lineage" ]
+  fi
 }
 found() {
   if runs; then
+    look
+    # Enabling the append-only file would overwrite the one that is there.
+    [ "$(field "$info" aof_enabled)" != 0 ] || ! is_from_member || was_member || refuse_two_versions
     keep && note
   else
+    own_data
+    if holds; then
+      adopt_files
+    else
+      forget_lineage
+    fi
     lead
-    reads_all || convert
   fi
   await_disk
   sign
   renew_sentinel
-}
-# Record which backup was restored, because other data may have been there before.
-copy_of() { stat -c '%s %Y' "$1"; }
-restored() { [ -s "$manifest" ] && [ "$(cat "$dir/.restored" 2>/dev/null)" = "$(copy_of "$1")" ]; }
-# Sets `expected` to the number of keys in a backup that this server can load.
-check_backup() {
-  report=$(redis-check-rdb "$1" 2>&1)
-  intact=$?
-  # Valkey's check accepts some foreign formats that its server rejects.
-  format=$(printf '%s\n' "$report" | grep -a -m 1 'RDB format version\|\(Foreign\|Future\) RDB version')
-  case "$(head -c 6 "$1" | tr -d '\0') $report" in VALKEY*'Wrong signature'*) format='it is from Valkey 9 or later' ;; esac
-  [ -z "$format" ] || die "this version of Redis cannot read the backup's format, so nothing was changed: $format"
-  expected=$(printf '%s\n' "$report" | sed -n 's/^\[info\] \([0-9]*\) keys read.*/\1/p')
-  [ "$intact" = 0 ] && [ -n "$expected" ] ||
-    die "the backup is damaged, so nothing was changed: $(printf '%s\n' "$report" | grep -a -A 1 'ERROR DETECTED' | tail -n 1)"
-}
-restore() {
-  check_backup "$1"
-  systemctl stop redis-server 2>/dev/null
-  renew_sentinel
-  lead
-  aside
-  install -o redis -g redis -m 640 "$1" "$dir/$dump" || die "could not copy $1 to $dir: is the disk full?"
-  convert
-  loaded=$(($(field "$info" rdb_last_load_keys_loaded) + $(field "$info" rdb_last_load_keys_expired) + ${skipped:-0}))
-  [ "$loaded" = "$expected" ] || die "the backup has $expected keys, but Redis loaded $loaded"
-  sign
-  copy_of "$1" >"$dir/.restored"
 }
 
 follows() { if runs; then field "$(ask info replication)" master_host; else written replicaof | cut -d' ' -f1; fi; }
@@ -142,7 +148,7 @@ joined() {
   if runs; then
     [ "$(follows)" = "$1" ]
   else
-    ! holds && { [ ! -e "$conf" ] || shipped redis-server "$conf" || [ "$(follows)" = "$1" ]; }
+    ! holds && ! has_foreign_owner && { [ ! -e "$conf" ] || shipped redis-server "$conf" || [ "$(follows)" = "$1" ]; }
   fi
 }
 join() {
@@ -154,6 +160,8 @@ join() {
     systemctl stop redis-server || die 'could not stop redis-server'
   fi
   aside
+  own_data
+  forget_lineage
   # Files without keys are not moved, so their presence must not count as a copy of the data.
   [ -e "$unsynced" ] || written '\(replica\|slave\)-priority' >"$unsynced" || die "could not write $unsynced"
   if [ -e "$conf" ] && ! shipped redis-server "$conf"; then
@@ -178,7 +186,11 @@ case "${1:-}" in
   taken | take) way "$1" "${2:-}" "${3:-}" ;;
   kept) kept ;;
   keep) keep ;;
+  verify) verify "$2" "$3" ;;
+  identity) locate && current=$(lineage) && echo "${current% *}" ;;
+  position) locate && current=$(lineage) && echo "${current#* }" ;;
+  count) look && [ "$(field "$info" loading)" = 0 ] && keys=$(keys_of "$info") && echo "keys $keys" ;;
   has-modules) shift && has_modules "$@" ;;
   add-modules) shift && add_modules "$@" ;;
-  *) die "usage: redis-data taken|take|kept|keep|has-modules|add-modules" ;;
+  *) die "usage: redis-data taken|take|kept|keep|verify|identity|position|count|has-modules|add-modules" ;;
 esac

@@ -22,7 +22,7 @@ dump=$(said dbfilename)
 folder=$(said appenddirname)
 cd "${dir:-/var/lib/redis}" 2>/dev/null || exit 0
 # Print the modification time of the newest file that contains a key. Redis also writes files without keys.
-find "${dump:-dump.rdb}" "${folder:-appendonlydir}" appendonly.aof -type f -size +0 ! -name '*.manifest' -printf '%s %T@ %p\n' 2>/dev/null |
+find -H "${dump:-dump.rdb}" "${folder:-appendonlydir}" appendonly.aof -type f -size +0 ! -name '*.manifest' -printf '%s %T@ %p\n' 2>/dev/null |
   while read -r size when file; do
     case "$file" in
       "${dump:-dump.rdb}" | *.rdb) [ "$size" -ge 1024 ] || [ "$(keys "$file")" != 0 ] || continue ;;

@@ -5,10 +5,10 @@ import {
   type Declared,
   directory,
   file,
+  guardData,
   type Host,
   service,
   servicesAuthority,
-  startGuard,
   sysctl,
   timer,
   unit,
@@ -174,23 +174,11 @@ export function server(
     format: 'redis',
     ...ownedByServer(given.engine),
   });
-  const guard = startGuard({
-    name: rename('redis'),
-    unit: rename('redis-server.service'),
-    dataDirectories: { printedBy: [rename(MEMBER_START), 'directory'] },
-    hasData: [rename(MEMBER_START), 'has-data'],
-    isMember: [rename(MEMBER_START), 'is-member'],
-    rejoin: [rename(MEMBER_START), 'rejoin'],
-    advice:
-      members > 1
-        ? 'Start the members that have the data, for example with an apply that uses --limit to skip this host. This member rejoins automatically once one of them is primary. If none has the data, destroy the cluster and restore a backup.'
-        : 'Mount its data disk again, or destroy it and restore a backup.',
-  });
   return [
     unit(rename('redis-server.service'), { dropIn: 'rolecall', content: rename(serverUnit(given)) }),
     unit(rename('redis-first-sync.service'), { content: rename(firstSyncUnit) }),
     unit(rename('redis-server.service'), { dropIn: 'rolecall-start', content: rename(startDropIn) }),
-    ...guard.before,
+    guardData(),
     acl,
     conf,
     service(rename('redis-server'), {
@@ -199,7 +187,6 @@ export function server(
       restartOn: isRotating(given) ? [] : [acl, conf],
       ...(shown.length === 0 ? {} : { reloadOn: shown, reloadCommand: task(given.engine, 'read-certificates') }),
     }),
-    guard.after,
   ];
 }
 

@@ -3,7 +3,10 @@ import { programText } from '@rolecall/roles';
 const INCLUDED: Readonly<Record<string, string>> = {
   'chained.sh': programText(new URL('./chained.sh', import.meta.url)),
   'hand-over.sh': programText(new URL('./hand-over.sh', import.meta.url)),
+  'lineage.sh': programText(new URL('./lineage.sh', import.meta.url)),
+  'load.sh': programText(new URL('./load.sh', import.meta.url)),
   'modules.sh': programText(new URL('./modules.sh', import.meta.url)),
+  'restore.sh': programText(new URL('./restore.sh', import.meta.url)),
   'sentinels.sh': programText(new URL('./sentinels.sh', import.meta.url)),
 };
 
@@ -17,10 +20,12 @@ export const MEMBER_PROGRAM = withIncludes(programText(new URL('./member.sh', im
 export const DATA_PROGRAM = withIncludes(programText(new URL('./data.sh', import.meta.url)));
 /** Creates and verifies a backup. */
 export const BACKUP_PROGRAM = programText(new URL('./backup.sh', import.meta.url));
+/** Creates a backup and its manifest for the controller. */
+export const EXPORT_PROGRAM = programText(new URL('./export-backup.sh', import.meta.url));
 /** Decides how a member starts, and keeps one without data from becoming primary. */
 export const START_PROGRAM = programText(new URL('./start.sh', import.meta.url));
 /** Shell functions shared by the data, backup and start scripts. */
-export const COMMON_FUNCTIONS = programText(new URL('./common.sh', import.meta.url));
+export const COMMON_FUNCTIONS = withIncludes(programText(new URL('./common.sh', import.meta.url)));
 /** Detects an existing Redis installation on a host. */
 export const FIND_EXISTING_PROGRAM = programText(new URL('./look.sh', import.meta.url));
 /** Reports a host's package version and modules. */

@@ -120,9 +120,11 @@ describe('redis recipes', () => {
       ...[1, 2, 3].flatMap((number) => [`require restore-free-${number}`, `require restore-stopped-${number}`]),
       'run restore-fetch',
       'apply db-1',
+      'run restore-verify',
       'apply db-2,db-3',
       'wait restore-whole',
       'run restore-agree',
+      'run restore-recount',
     ]);
     expect(() => restoring('redis.rdb')).toThrow(/specify the backup to restore redis from/);
   });
@@ -131,6 +133,7 @@ describe('redis recipes', () => {
     expect(stepSummaries(recipe(hosts.slice(0, 3), { recipe: 'backup' }))).toEqual([
       'require backup-quorum',
       'run backup-keep',
+      'run backup-manifest',
     ]);
   });
 });

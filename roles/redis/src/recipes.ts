@@ -19,6 +19,7 @@ import { refuseMismatch } from './mismatch.ts';
 import { restoreNotes } from './modules.ts';
 import type { Params } from './params.ts';
 import { BACKUPS } from './paths.ts';
+import { EXPORT_PROGRAM } from './programs.ts';
 import type { Decision } from './topology.ts';
 
 type Context = RecipeContext<Params, Decision>;
@@ -136,17 +137,23 @@ export { restore } from './restore.ts';
 export function backup({ params, members, use, decided }: Context & Members): Recipe {
   const { engine } = params;
   const file = `${renamer(engine)(BACKUPS)}/.kept.rdb`;
+  const on = members.toSorted((a, b) => Number(b.address === decided.primary) - Number(a.address === decided.primary));
   return {
     steps: [
       requireQuorum(engine, members),
       step.run('keep', 'take a snapshot, verify it, and upload it to the controller', {
-        on: members.toSorted((a, b) => Number(b.address === decided.primary) - Number(a.address === decided.primary)),
+        on,
         run: [
-          act.command(task(engine, 'backup', file), { deadline: '1d' }),
+          act.command(['sh', '-c', renamer(engine)(EXPORT_PROGRAM), 'export-backup', file], { deadline: '1d' }),
           act.keep(file, `${use}.rdb`),
           act.command(['rm', '-f', file]),
         ],
         keeps: `${use}.rdb`,
+      }),
+      step.run('manifest', "upload the snapshot's manifest", {
+        on,
+        run: [act.keep(`${file}.manifest`, `${use}.manifest`), act.command(['rm', '-f', `${file}.manifest`])],
+        keeps: `${use}.manifest`,
       }),
     ],
     notes: restoreNotes(params, decided),

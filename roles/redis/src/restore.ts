@@ -14,7 +14,7 @@ import { readFound, readState } from './answers.ts';
 import { ENGINES, type Engine, renamer } from './engines.ts';
 import { task } from './member.ts';
 import type { Params } from './params.ts';
-import { restoredPath, USERS } from './paths.ts';
+import { MEMBER_DATA, restoredPath, USERS } from './paths.ts';
 import { FIND_EXISTING_PROGRAM } from './programs.ts';
 import type { Decision } from './topology.ts';
 
@@ -76,6 +76,10 @@ export function restore({
   if (first === undefined) throw new RoleError('bad_params', `${use} is not assigned to any host`);
   const others = members.filter(({ name }) => name !== first.name);
   const restored = renamer(engine)(restoredPath(from));
+  const verify = (phase: 'new' | 'in-use') => ({
+    on: first,
+    run: [act.command([renamer(engine)(MEMBER_DATA), 'verify', restored, phase], { deadline: CATCH_UP })],
+  });
   return {
     steps: [
       ...members.flatMap((host, index) => requireUnused(engine, host, index)),
@@ -90,9 +94,12 @@ export function restore({
         params: { restoring: restored },
         noReturn: `${use} is recreated: everything written after the backup is lost`,
       }),
+      step.run('verify', `compare the keys on ${first.name} with the backup`, verify('new')),
       ...(others.length === 0 ? [] : [step.apply('add the other members as replicas', others)]),
       waitForReplicas(engine, members),
       agree(engine, members),
+      // Replication takes memory too, so the primary may have evicted keys since.
+      ...(others.length === 0 ? [] : [step.run('recount', 'compare the keys with the backup again', verify('in-use'))]),
     ],
     finally: [
       step.run('tidy', 'remove the copy of the backup', {

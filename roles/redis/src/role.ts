@@ -23,6 +23,7 @@ import {
 } from './answers.ts';
 import { minReplicasFor, quorumOf, readLimit, type Settled } from './config.ts';
 import { askRenamed, configWarnings } from './config-warnings.ts';
+import { dataSet } from './data-set.ts';
 import { type Engine, minPackageVersion, renamer } from './engines.ts';
 import { EXPORTER, EXPORTER_PORT, exporter } from './exporter.ts';
 import { askInstallation } from './installation.ts';
@@ -239,6 +240,7 @@ const defineEngine = (engine: Engine, instead: (params: Readonly<Record<string, 
     // Stage the scripts first, so that a drain uses their current version.
     stage: ({ params, host, peers, decided }) => memberProgram(host, peers, settled(params, decided)),
     drain: ({ record, decided }) => (record?.formed === true ? failOver(engine, decided) : []),
+    data: ({ peers }) => dataSet(engine, peers.length),
     resources,
     probe: ({ params }) => ask.tcp(params.port),
     clusterProbe: ({ host, peers, record, decided }) =>

@@ -51,6 +51,20 @@ survivor() {
     [ "$(field "$info" master_link_down_since_seconds)" != -1 ] && echo "$1"
 }
 
+# Prints such a replica if its sentinel knows it, and has the votes for a failover.
+successor() {
+  [ -n "$(survivor "$1")" ] &&
+    ask_at "$1" "$sentinel_port" sentinel ckquorum main | grep -q '^OK' &&
+    ask_at "$1" "$sentinel_port" sentinel replicas main | grep -m 1 -xF "$1"
+}
+# A stalled sentinel or a split vote can delay a failover for longer than one start may take. systemd tries again.
+require_no_successor() {
+  replica=$(ask_others successor | head -n 1)
+  [ -z "$replica" ] ||
+    die "waiting for a failover, because $replica may have writes that this server has lost. To force one, run there: /usr/local/lib/rolecall/redis-member ask sentinel sentinel failover main. To discard those writes instead, run here: touch $booted"
+  echo 'warning: the sentinels cannot promote a replica, so this server starts with its own data, which may lack the last writes' >&2
+}
+
 # Without an append-only file, Redis ignores its dump, starts empty and later overwrites the dump. It does load a dump
 # that has the name of a single-file AOF, and converts that to the current layout.
 adopt_dump() {
@@ -76,6 +90,8 @@ prepare() {
       if primary=$(await_primary "$seconds"); then
         follow "$primary" || die "could not write $conf: is the disk full?"
         echo "following $primary, which became primary while this server was down"
+      elif [ "$seconds" -gt 0 ] && [ ! -e "$booted" ]; then
+        require_no_successor
       fi
     fi
   fi
@@ -103,8 +119,9 @@ rejoin() {
   locate
   mark_unsynced && follow "$primary" || die "could not write $unsynced or $conf"
   # A blank disk belongs to root.
-  [ "$(stat -c %U "$dir" 2>/dev/null)" = redis ] || install -d -o redis -g redis -m 750 "$dir" || exit 1
+  [ "$(stat -L -c %U "$dir" 2>/dev/null)" = redis ] || install -d -o redis -g redis -m 750 "$dir" || exit 1
   aside
+  resume_lineage
   echo "It will sync its data from $primary."
 }
 
