@@ -215,7 +215,7 @@ test('a directory that the role adds later is accepted, and guarded from then on
 
 test('data in a new place is accepted only if it moved there with its stamp', () => {
   establish();
-  const moved = { dataDirectories: [path('moved')], hasData: ['test', '-e', path('moved/rows')] };
+  const moved = { dataDirectories: [path('moved'), path('log')], hasData: ['test', '-e', path('moved/rows')] };
   cpSync(path('data/rows'), path('moved/rows'));
   expect(guard('start', moved)).toEqual(fails('is not the data directory'));
   cpSync(path('data'), path('moved'), { recursive: true });

@@ -80,6 +80,14 @@ compare_stamp() {
   fi
 }
 
+# A directory that was added has no stamp yet. One that replaces the first directory must have moved with its stamp.
+stamped_directories() {
+  printf '%s\n' "$current" | grep -xF -- "$recorded"
+  # The record lists the directories in reverse.
+  former_first=$(printf '%s\n' "$recorded" | tail -n 1)
+  printf '%s\n' "$current" | grep -qxF -- "$former_first" || printf '%s\n' "$current" | head -n 1
+}
+
 # Sets `verdict` to new, intact, lost, foreign, stale or unknown, and `problem` to a description.
 inspect() {
   read_record
@@ -95,12 +103,10 @@ inspect() {
   elif [ "$status" -ne 0 ]; then
     verdict=lost problem="this member had data in $(printf '%s\n' "$current" | paste -sd ' '), and it is gone"
   elif [ "$state" != rejoining ]; then
-    # A directory that was added has no stamp yet. If all of them are new, the data must have moved with its stamps.
-    stamped=$(printf '%s\n' "$current" | grep -xF -- "$recorded") || stamped=$current
     while read -r directory; do
       compare_stamp "$directory"
     done <<EOF
-$stamped
+$(stamped_directories)
 EOF
   fi
 }
