@@ -1,6 +1,6 @@
 import { succeed } from './harness/commands.ts';
 import { attempt, type EtcdFleet, HOSTS, startEtcdFleet, voters } from './harness/etcd-fleet.ts';
-import { out, until } from './harness/fleet.ts';
+import { enrol, out, until } from './harness/fleet.ts';
 
 /**
  * Tests three members against lost disks, power cuts and a full quota. The tests run in order and share one cluster.
@@ -72,7 +72,7 @@ test(
 test(
   'a member with an old log stays down, and replace brings it back into an idle cluster',
   async () => {
-    // Leaves the start guard's stamp unchanged, as restoring an image of the whole host would.
+    // The start guard is reset below, because it would not notice an image of the whole host.
     await shell(
       'kv-2',
       `${MEMBER} step-down; systemctl stop etcd; cp -a /var/lib/etcd/member /root/old; systemctl start etcd`,
@@ -84,7 +84,7 @@ test(
     );
     await shell(
       'kv-2',
-      'systemctl stop etcd; rm -r /var/lib/etcd/member; mv /root/old /var/lib/etcd/member; systemctl start --no-block etcd',
+      'systemctl stop etcd; rm -r /var/lib/etcd/member; mv /root/old /var/lib/etcd/member; rolecall-guard-etcd reset; systemctl start --no-block etcd',
     );
     await journalHas('kv-2', 'the cluster rejected the data');
     expect(await run('plan', site.path)).toEqual([4, expect.stringContaining('controller replace etcd@kv-2')]);
@@ -191,6 +191,29 @@ test(
     await expectAllKeys();
     await shell('kv-1', 'systemctl start etcd-defragment || { journalctl -u etcd-defragment; exit 1; }');
     expect(await etcd.etcdctl('kv-2', 'put', 'after', '2')).toContain('OK');
+    expect((await etcd.apply(site.path)).stdout).not.toContain('changed=');
+  },
+  TIMEOUT_MS,
+);
+
+test(
+  'an apply brings back a cluster whose hosts were all reinstalled, and kept their data',
+  async () => {
+    for (const name of HOSTS) {
+      const host = etcd.fleet.host(name);
+      const disk = await shell(
+        name,
+        'systemctl stop etcd; tar -C /var/lib --owner=:4321 --numeric-owner -cz etcd | base64',
+      );
+      await host.stop();
+      await host.rebuild();
+      await succeed(etcd.fleet, ['hosts', 'revoke', name]);
+      await enrol(etcd.fleet.controller, host);
+      await host.writeFile('/root/disk', disk);
+      await shell(name, 'base64 -d /root/disk | tar -C /var/lib -xz');
+    }
+    await etcd.apply(site.path);
+    await expectAllKeys();
     expect((await etcd.apply(site.path)).stdout).not.toContain('changed=');
   },
   TIMEOUT_MS,

@@ -131,8 +131,21 @@ describe('the etcd example on three hosts', () => {
   test('every member keeps verified snapshots, and concurrent defragmentation is safe', async () => {
     for (const host of HOSTS) await out(fleet.host(host), 'systemctl', 'start', 'etcd-snapshot');
     for (const host of HOSTS) {
-      const kept = await out(fleet.host(host), 'find', '/var/backups/etcd', '-type', 'f', '-printf', '%f %m\\n');
+      const kept = await out(
+        fleet.host(host),
+        'find',
+        '/var/backups/etcd',
+        '-maxdepth',
+        '1',
+        '-type',
+        'f',
+        '-printf',
+        '%f %m\\n',
+      );
       expect(kept).toMatch(/^etcd-\d{8}T\d{6}Z\.db 600\n/);
+      const manifest = await fleet.host(host).readFile(`/var/backups/etcd/.manifests/${kept.split(' ')[0]}`);
+      expect(manifest).toMatch(/^identity \d+\nposition \d+$/m);
+      expect(manifest).toMatch(/^count keys \d+/m);
       expect(await out(fleet.host(host), 'journalctl', '-u', 'etcd-snapshot', '--no-pager')).toMatch(/Keys.*Size/s);
     }
     await Promise.all(HOSTS.map((host) => out(fleet.host(host), 'systemctl', 'start', 'etcd-defragment')));

@@ -1,6 +1,17 @@
-import { act, ask, type Host, type Members, type Recipe, RoleError, type Step, step } from '@rolecall/roles';
+import {
+  act,
+  ask,
+  dataProgram,
+  type Host,
+  type Members,
+  type Recipe,
+  RoleError,
+  type Step,
+  step,
+} from '@rolecall/roles';
 import { task } from './config.ts';
 import { AS_CLIENT, etcdctl } from './etcdctl.ts';
+import { MAY_RESTORE_PROGRAM } from './member-program.ts';
 import { DATA, RESTORED, SNAPSHOTS } from './paths.ts';
 import { answering, type Context, SNAPSHOT_DEADLINE, waitUntilHealthy } from './steps.ts';
 
@@ -17,6 +28,12 @@ export function backup(context: Context & Members): Recipe {
         on,
         ask: ask.command(etcdctl(params, 'get', 'health'), AS_CLIENT),
       }),
+      step.require('current', 'the host can write a manifest', {
+        on,
+        ask: ask.command(['test', '-e', dataProgram('etcd')], {
+          until: ({ exitCode }) => exitCode === 0 || 'its scripts are from an older Rolecall: apply the site first',
+        }),
+      }),
       step.run('keep', 'take a snapshot, verify it, and upload it to the controller', {
         on,
         run: [
@@ -25,6 +42,11 @@ export function backup(context: Context & Members): Recipe {
           act.command(['rm', '-f', file]),
         ],
         keeps: `${use}.db`,
+      }),
+      step.run('manifest', "upload the snapshot's manifest", {
+        on,
+        run: [act.keep(`${file}.manifest`, `${use}.manifest`), act.command(['rm', '-f', `${file}.manifest`])],
+        keeps: `${use}.manifest`,
       }),
     ],
   };
@@ -48,6 +70,11 @@ function firstOf({ members, record, use }: Context & Members): Host {
   return first;
 }
 
+const mayRestore = (...args: readonly string[]) =>
+  act.command(['sh', '-c', MAY_RESTORE_PROGRAM, 'may-restore', DATA, RESTORED, ...args], {
+    name: 'check the space and the location for the data',
+  });
+
 /** Bootstraps one host from the snapshot, joins the others, and compares all of them with the snapshot. */
 function recreate(context: Context & Members, options: { readonly noReturn?: string } = {}): readonly Step[] {
   const { members, given, use } = context;
@@ -67,9 +94,16 @@ function recreate(context: Context & Members, options: { readonly noReturn?: str
     // With the checksum in its name, the step runs again if the recipe is resumed with another backup.
     step.run(`fetch-${from.slice(0, 12)}`, `download the snapshot to ${first.name}`, {
       on: first,
-      run: [act.fetch(from, RESTORED)],
+      run: [act.fetch(from, RESTORED), mayRestore('compares')],
       fetches: [from],
     }),
+    ...others.map((host, index) =>
+      step.run(`fits-${index + 1}`, `check that the snapshot fits on ${host.name}`, {
+        on: host,
+        run: [act.fetch(from, RESTORED), mayRestore()],
+        fetches: [from],
+      }),
+    ),
     step.apply(`recreate ${use} from the snapshot`, first, { params: { restoring: RESTORED }, ...options }),
     ...(others.length === 0 ? [] : [step.apply('add the other members', others, asNewMembers)]),
     waitUntilHealthy(context, members),

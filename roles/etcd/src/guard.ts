@@ -1,7 +1,9 @@
-import { assert, type Declared, type Host, startGuard } from '@rolecall/roles';
+import { assert, command, type DataSet, type Declared, guardData, type Host } from '@rolecall/roles';
 import { task } from './config.ts';
-import { HAS_DATA_PROGRAM } from './member-program.ts';
-import { DATA, MEMBER, REJECTED } from './paths.ts';
+import { type StepParams, startsOver } from './joining.ts';
+import { HAS_DATA_PROGRAM, OWN_DATA_PROGRAM } from './member-program.ts';
+import { CONFIG, DATA, MEMBER, OWNER, REJECTED } from './paths.ts';
+import type { Decision } from './topology.ts';
 
 /** Exits with 0 if the member has a raft log. */
 export const HAS_DATA: readonly string[] = ['sh', '-c', HAS_DATA_PROGRAM, 'sh', DATA];
@@ -11,37 +13,64 @@ const adviceFor = (use: string, { name }: Host, size: number): string =>
     ? `Mount the right disk on ${DATA}. If it is lost, move ${DATA}/member away and run: controller restore ${use} --from ${use}.db (later writes are lost).`
     : `Mount the right disk on ${DATA}. If it is lost, run: controller replace ${use}@${name} (or, during an unfinished recipe, on ${name}: ${MEMBER} rejoin). If the member was removed, apply the site.`;
 
-interface GuardInput {
+/** The context of the role's functions for one member. */
+export interface Context {
   readonly use: string;
+  readonly params: StepParams;
   readonly host: Host;
   readonly peers: readonly Host[];
-  /** This run may give the host new data, so its old data must not fail the plan. */
-  readonly startsOver: boolean;
+  readonly decided: Decision;
 }
 
 /**
- * Returns a member's start guard. A member never rejoins automatically, because its disk may only be unmounted.
+ * Declares a member's data. A member never rejoins automatically, because its disk may only be unmounted.
  *
  * The guard's own `reset` would let systemd start on the old data before the member script has moved it aside. So the
  * guard stays active, and the member script resets it.
  */
-export function memberGuard({ use, host, peers, startsOver }: GuardInput): {
-  readonly before: readonly Declared[];
-  readonly after: Declared;
-} {
-  const advice = adviceFor(use, host, peers.length);
-  const { before, after } = startGuard({
-    name: 'etcd',
-    unit: 'etcd.service',
-    dataDirectories: [DATA],
-    hasData: HAS_DATA,
-    isMember: task('is-member'),
-    advice,
-  });
-  if (startsOver) return { before: before.filter(({ kind }) => kind !== 'assert'), after };
+export const memberData = ({ use, params, host, peers, decided }: Context): DataSet => ({
+  name: 'etcd',
+  unit: 'etcd.service',
+  paths: [DATA, `${DATA}/member/wal`, `${DATA}/member/snap`],
+  hasData: HAS_DATA,
+  isMember: task('is-member'),
+  advice: adviceFor(use, host, peers.length),
+  ...(startsOver(host, params, decided) && { checkInPlan: false }),
+  identify: task('identify'),
+  position: task('position'),
+  count: task('count'),
+});
+
+/** Returns the start guard and the role's own checks, which must precede the first start. */
+export function memberGuard({ use, params, host, peers, decided }: Context): readonly Declared[] {
   const accepted = assert('the cluster accepts the data of this etcd member', {
     command: ['test', '!', '-e', REJECTED],
-    hint: `${DATA} is an older copy, or belongs to a removed member. ${advice}`,
+    hint: `${DATA} is an older copy, or belongs to a removed member. ${adviceFor(use, host, peers.length)}`,
   });
-  return { before: [accepted, ...before], after };
+  return [...(startsOver(host, params, decided) ? [] : [accepted]), guardData()];
 }
+
+/** Prevents a start on data that belongs to another cluster. */
+export const assertOwnData = ({ name }: Host, { token }: StepParams): Declared =>
+  assert('the data directory belongs to this etcd cluster', {
+    command: ['sh', '-c', OWN_DATA_PROGRAM, 'own-data', DATA, CONFIG, token, name],
+    hint:
+      `${DATA} may contain data from another cluster or member: move it elsewhere, or remove this host from the site. ` +
+      `If ${name} was reinstalled and this is its own disk, run there: echo ${token} ${name} >${OWNER}`,
+  });
+
+/** The user's ID may differ on a reinstalled system. */
+export const repairOwnership = (): Declared =>
+  command('give the data to the user etcd', {
+    argv: task('own-files'),
+    unless: task('owns-files'),
+    onInterrupted: 'rerun',
+  });
+
+/** Lets a reinstalled system, which has lost etcd.yaml, recognize its data disk. */
+export const labelData = (): Declared =>
+  command("label the data with the member's name", {
+    argv: task('label'),
+    unless: task('is-labeled'),
+    onInterrupted: 'rerun',
+  });

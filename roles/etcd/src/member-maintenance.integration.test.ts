@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { readdirSync, writeFileSync } from 'node:fs';
-import { CONFIG, PROGRAMS, SNAPSHOTS } from './paths.ts';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { CONFIG, DATA, PROGRAMS, SNAPSHOTS } from './paths.ts';
 import { createMember, etcdctl, etcdctlCalls, inside, program, removeMember, run } from './testing/fake-member.ts';
 
 beforeEach(createMember);
@@ -39,19 +39,45 @@ describe('a defragmentation under a NOSPACE alarm', () => {
 
 describe('a snapshot', () => {
   const OLD = ['etcd-20200101T000000Z.db', 'etcd-20200102T000000Z.db'];
+  const DATA_PROGRAM = '/usr/local/sbin/rolecall-data-etcd';
   const kept = () => readdirSync(inside(SNAPSHOTS)).filter((name) => name.startsWith('etcd-'));
 
   function cluster(content: string, more = ''): void {
     for (const name of OLD) writeFileSync(inside(`${SNAPSHOTS}/${name}`), '');
     writeFileSync(inside('db'), Buffer.concat([Buffer.from(content), createHash('sha256').update('data').digest()]));
     program(`${PROGRAMS}/etcdutl`, 'exit 0');
+    program(
+      DATA_PROGRAM,
+      `[ "$1" = capture ] || exec echo "$*" >${inside('rotated')}
+      echo 'count keys 1' >"$2"
+      shift 2
+      exec "$@"`,
+    );
     etcdctl(`${more}\n'snapshot save '*) cp ${inside('db')} "$3" ;;`);
   }
 
-  test('replaces the oldest one', () => {
+  test('gets a manifest, and leaves all deletions to retention', () => {
     cluster('data');
     expect(run('snapshot')).toEqual({ status: 0, stderr: '' });
-    expect(kept()).toEqual([OLD[1], expect.anything()]);
+    expect(kept()).toEqual([...OLD, expect.anything()]);
+    expect(readdirSync(inside(`${SNAPSHOTS}/.manifests`))).toEqual(kept().slice(2));
+    expect(readFileSync(inside('rotated'), 'utf8')).toBe(`rotate ${inside(SNAPSHOTS)} 2 etcd-*.db\n`);
+  });
+
+  test('is not kept if the data cannot be described', () => {
+    cluster('data');
+    program(DATA_PROGRAM, 'exit 1');
+    expect([run('snapshot').status, kept()]).toEqual([1, OLD]);
+  });
+
+  test('from a newer release is not restored', () => {
+    cluster('data');
+    program(`${PROGRAMS}/etcdutl`, `echo 'etcdutl version: 3.6.16'\necho '"Version" : 3.7.0'`);
+    expect(run('take-part', 'restore', inside('db'))).toEqual({
+      status: 1,
+      stderr: expect.stringContaining('is from etcd 3.7, which 3.6 cannot read'),
+    });
+    expect(existsSync(inside(`${DATA}/member`))).toBe(false);
   });
 
   test.each([

@@ -8,6 +8,7 @@ export const MEMBER_PROGRAM = [
   programText(new URL('./member/common.sh', import.meta.url)),
   programText(new URL('./member/start.sh', import.meta.url)),
   programText(new URL('./member/membership.sh', import.meta.url)),
+  programText(new URL('./member/data.sh', import.meta.url)),
   programText(new URL('./member/snapshots.sh', import.meta.url)),
   programText(new URL('./member/maintenance.sh', import.meta.url)),
   programText(new URL('./member/main.sh', import.meta.url)),
@@ -23,3 +24,5 @@ export const OWN_DATA_PROGRAM = programText(new URL('./own-data.sh', import.meta
 export const HAS_DATA_PROGRAM = programText(new URL('./has-data.sh', import.meta.url));
 /** Restarts a member that is stuck starting. */
 export const RESTART_IF_STARTING_PROGRAM = programText(new URL('./restart-if-starting.sh', import.meta.url));
+/** Checks the space and the location for a restore. Runs before the role is installed. */
+export const MAY_RESTORE_PROGRAM = programText(new URL('./may-restore.sh', import.meta.url));

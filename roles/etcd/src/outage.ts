@@ -7,6 +7,8 @@ export interface Local {
   readonly data: Answers<boolean>;
   /** The active state of etcd.service. */
   readonly unit: Answers<string>;
+  /** Absent if the host has no etcd.yaml. */
+  readonly origin?: Answers<unknown>;
 }
 
 const hostsWhere = <T>(answers: Answers<T> | undefined, holds: (value: T) => boolean): readonly string[] =>
@@ -14,9 +16,13 @@ const hostsWhere = <T>(answers: Answers<T> | undefined, holds: (value: T) => boo
     .flatMap(([host, value]) => (holds(value) ? [host] : []))
     .sort();
 
+/** Returns the hosts that have data, but no configuration. */
+export const reinstalledHosts = ({ data, origin }: Local): readonly string[] =>
+  hostsWhere(data, (hasData) => hasData).filter((name) => origin?.[name]?.is === 'absent');
+
 /**
  * Returns true if quorum is lost in a way that a corrected site can repair: enough members have their data and keep
- * trying to start. Stopped members count only in a single-member cluster.
+ * trying to start, or were reinstalled. Stopped members count only in a single-member cluster.
  * @throws RoleError `no_majority` if quorum is lost in any other way
  */
 export function needsRepair(answered: readonly string[], voters: readonly string[], local: Local): boolean {
@@ -26,7 +32,8 @@ export function needsRepair(answered: readonly string[], voters: readonly string
   const starting = hostsWhere(local.unit, (state) =>
     voters.length === 1 ? state !== 'active' : state === 'activating' || state === 'failed',
   );
-  const beyondRepair = silent.filter((name) => !withData.includes(name) || !starting.includes(name));
+  const willStart = (name: string): boolean => starting.includes(name) || reinstalledHosts(local).includes(name);
+  const beyondRepair = silent.filter((name) => !withData.includes(name) || !willStart(name));
   if (beyondRepair.length * 2 < voters.length) return true;
   const blank = hostsWhere(local.data, (hasData) => !hasData).filter((name) => silent.includes(name));
   const remedy =

@@ -1,4 +1,4 @@
 #!/bin/sh
-# usage: own-data DATA CONFIG TOKEN
-# Checks that any existing data belongs to the cluster with this token.
-[ ! -e "$1/member" ] || grep -qxF "initial-cluster-token: $3" "$2"
+# usage: own-data DATA CONFIG TOKEN NAME
+# Checks that any existing data belongs to the cluster with this token. A reinstalled system has only the data's label.
+[ ! -e "$1/member" ] || grep -qsxF "initial-cluster-token: $3" "$2" || grep -qsxF "$3 $4" "$1/member/owner" || exit 1

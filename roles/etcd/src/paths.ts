@@ -5,6 +5,8 @@ export const CONFIG = '/etc/etcd/etcd.yaml';
 export const DATA = '/var/lib/etcd';
 /** Exists once etcd has exited because the cluster does not accept this member's data. */
 export const REJECTED = `${DATA}/member/rejected`;
+/** Holds the cluster's token and the name of the member that the data belongs to. */
+export const OWNER = `${DATA}/member/owner`;
 export const SNAPSHOTS = '/var/backups/etcd';
 /**
  * The snapshot that a restore starts from. It is stored in a system directory so that a drill leaves nothing behind.

@@ -109,6 +109,8 @@ describe('etcd recipes', () => {
       'require restore-empty-2',
       'require restore-empty-3',
       'run restore-fetch-bbbbbbbbbbbb',
+      'run restore-fits-1',
+      'run restore-fits-2',
       'apply kv-1',
       'apply kv-2,kv-3',
       'wait restore-whole',
@@ -147,7 +149,7 @@ describe('etcd recipes', () => {
 
   test('store a snapshot as a controller artifact named after the use', () => {
     const { steps, locks } = recipe(hosts.slice(0, 3), { recipe: 'backup' });
-    expect(steps.at(-1)).toMatchObject({ does: 'run', keeps: 'etcd.db' });
+    expect(steps.slice(-2)).toMatchObject([{ keeps: 'etcd.db' }, { keeps: 'etcd.manifest' }]);
     expect(locks).toEqual([{ of: 'cluster', cluster: 'etcd', lock: 'maintenance' }]);
   });
 

@@ -34,15 +34,9 @@ import {
   unitText,
 } from './config.ts';
 import { AS_CLIENT, etcdctl } from './etcdctl.ts';
-import { HAS_DATA, memberGuard } from './guard.ts';
-import { type StepParams, startsOver, takePartArgs } from './joining.ts';
-import {
-  FOUND_PROGRAM,
-  MAY_TAKE_OVER_PROGRAM,
-  MEMBER_PROGRAM,
-  OWN_DATA_PROGRAM,
-  RESTART_IF_STARTING_PROGRAM,
-} from './member-program.ts';
+import { assertOwnData, type Context, HAS_DATA, labelData, memberData, memberGuard, repairOwnership } from './guard.ts';
+import { takePartArgs } from './joining.ts';
+import { FOUND_PROGRAM, MAY_TAKE_OVER_PROGRAM, MEMBER_PROGRAM, RESTART_IF_STARTING_PROGRAM } from './member-program.ts';
 import { type Params, params } from './params.ts';
 import {
   ACCOUNT,
@@ -58,7 +52,7 @@ import {
 } from './paths.ts';
 import { decommission, move, replace, upgrade } from './recipes.ts';
 import { readFound } from './take-over.ts';
-import { checkEtcdHealth, type Decision, decide, order } from './topology.ts';
+import { checkEtcdHealth, decide, order } from './topology.ts';
 
 const HOUR_MS = 3_600_000;
 /** A generous limit, because the member script detects stalls itself. */
@@ -66,14 +60,6 @@ const TAKE_PART_MS = 6 * HOUR_MS;
 
 /** etcdctl times out after 3 s. The rest is slack for a busy host, because a late response stops the plan. */
 const OBSERVE_MS = 15_000;
-
-interface Context {
-  readonly use: string;
-  readonly params: StepParams;
-  readonly host: Host;
-  readonly peers: readonly Host[];
-  readonly decided: Decision;
-}
 
 const links = (taken: readonly string[]): readonly Declared[] =>
   ['etcdctl', 'etcdutl']
@@ -105,16 +91,9 @@ const assertAdoptable = (): Declared =>
     hint: 'Fix the cause, or stop it with systemctl disable --now etcd and move its data elsewhere.',
   });
 
-/** Prevents a start on data that belongs to another cluster. */
-const assertOwnData = ({ token }: Params): Declared =>
-  assert('the data directory belongs to this etcd cluster', {
-    command: ['sh', '-c', OWN_DATA_PROGRAM, 'own-data', DATA, CONFIG, token],
-    hint: `${DATA} contains data from another cluster: move it elsewhere, or remove this host from the site.`,
-  });
-
 /** Resources that every host needs before any member is changed. */
 const beforeMembers = ({ params, host, decided }: Omit<Context, 'use' | 'peers'>): readonly Declared[] => [
-  decided.takesOver && decided.founder === host.name ? assertAdoptable() : assertOwnData(params),
+  decided.takesOver && decided.founder === host.name ? assertAdoptable() : assertOwnData(host, params),
   // No home directory: an adopted etcd is running as this user, which therefore cannot be modified.
   user(ACCOUNT, { system: true }),
   directory('/etc/etcd'),
@@ -132,10 +111,22 @@ function settings(host: Host, params: Params): readonly Declared[] {
   ];
 }
 
+const memberFiles = ({ params, host, peers }: Omit<Context, 'use' | 'decided'>): readonly Declared[] => [
+  directory(DATA, { owner: ACCOUNT, group: ACCOUNT, mode: 0o700 }),
+  directory('/usr/local/lib/rolecall'),
+  file(MEMBER_SETTINGS, { content: memberSettings(host, [...peers, ...(params.formerMembers ?? [])], params) }),
+  file(MEMBER, { content: MEMBER_PROGRAM, mode: 0o755 }),
+];
+
 /** Without a quorum no member finishes starting, so all of them get the corrected settings at the same time. */
-function repair({ host, params }: Omit<Context, 'use' | 'peers'>): readonly Declared[] {
+function repair({ host, params, peers, decided }: Context): readonly Declared[] {
   const runOn = settings(host, params);
-  return [...runOn, restartIfStarting(runOn)];
+  if (!decided.reinstalled?.includes(host.name)) return [...runOn, restartIfStarting(runOn)];
+  const start = command('start etcd together with the other members', {
+    argv: ['systemctl', 'start', '--no-block', 'etcd'],
+    onInterrupted: 'rerun',
+  });
+  return [...memberFiles({ params, host, peers }), ...runOn, repairOwnership(), start];
 }
 
 const restartIfStarting = (runOn: readonly Declared[]): Declared =>
@@ -148,20 +139,17 @@ const restartIfStarting = (runOn: readonly Declared[]): Declared =>
 function resources({ use, params, host, peers, decided }: Context): readonly Declared[] {
   const restartOn = settings(host, params);
   const joinArgs = takePartArgs(host, params, decided);
-  const guard = memberGuard({ use, host, peers, startsOver: startsOver(host, params, decided) });
   const longRunning = { timeoutMs: TAKE_PART_MS, onInterrupted: 'rerun' } as const;
   return [
     ...beforeMembers({ params, host, decided }),
-    directory(DATA, { owner: ACCOUNT, group: ACCOUNT, mode: 0o700 }),
-    directory('/usr/local/lib/rolecall'),
-    file(MEMBER_SETTINGS, { content: memberSettings(host, [...peers, ...(params.formerMembers ?? [])], params) }),
-    file(MEMBER, { content: MEMBER_PROGRAM, mode: 0o755 }),
+    ...memberFiles({ params, host, peers }),
     ...restartOn,
     ...(decided.isDown ? [restartIfStarting(restartOn)] : []),
     ...links(decided.taken?.[host.name] ?? []),
     unit(START_ASSISTANT, { content: startAssistantUnit }),
     unit('etcd.service', { dropIn: 'rolecall', content: unitSupplement }),
-    ...guard.before,
+    ...memberGuard({ use, params, host, peers, decided }),
+    repairOwnership(),
     command('bootstrap or join the etcd cluster', {
       argv: task('take-part', ...joinArgs),
       unless: task('may-start', joinArgs[0]),
@@ -173,7 +161,7 @@ function resources({ use, params, host, peers, decided }: Context): readonly Dec
       unless: task('settled'),
       ...longRunning,
     }),
-    guard.after,
+    labelData(),
     ...timers(params),
   ];
 }
@@ -270,6 +258,7 @@ export const etcd = defineRole({
           }),
         ]
       : [],
+  data: memberData,
   resources: (context) => [
     ...prerequisites(context.host, 'backups'),
     ...withSelinux(context.host, [scriptsContext()]),

@@ -58,6 +58,8 @@ const live = (
   unit: answersFor<string>({}),
 });
 
+const stopped: Observed = { ...live([]), origin: live(names).origin, data: onAll(true) };
+
 describe('bootstrap, leader and membership', () => {
   test.each<[string, Observed, ClusterRecord | null, Decision]>([
     [
@@ -127,7 +129,7 @@ describe('bootstrap, leader and membership', () => {
       { answers: { ...live([]), data: onAll(false), unit: onAll('activating') } },
       /has no data on kv-1, kv-2, kv-3.*controller restore/,
     ],
-    ['a stopped majority', { answers: { ...live([]), data: onAll(true), unit: onAll('inactive') } }, /Start them/],
+    ['a stopped majority', { answers: { ...stopped, unit: onAll('inactive') } }, /Start them/],
     ['a missing member list', { answers: { ...live(names), members: answersFor({}) } }, /returned the member list/],
     [
       'a downgrade',
@@ -169,13 +171,18 @@ describe('bootstrap, leader and membership', () => {
   });
 
   test('a majority that has its data and fails to start can be repaired', () => {
-    const answers = { ...live([]), data: onAll(true), unit: onAll('activating') };
+    const answers = { ...stopped, unit: onAll('activating') };
     expect(decide({ peers, record: formed, answers, wanted })).toEqual({
       founder: null,
       leader: null,
       members: names,
       isDown: true,
     });
+  });
+
+  test('reinstalled members that have their data start together', () => {
+    const answers = { ...live([]), data: onAll(true) };
+    expect(decide({ peers, record: formed, answers, wanted })).toMatchObject({ founder: null, reinstalled: names });
   });
 
   test.each(['3.6.1', '3.7.0'])('data of 3.6 may run with %s', (version) => {

@@ -12,7 +12,7 @@ import {
   type Warning,
 } from '@rolecall/roles';
 import type { Member, Origin, Status } from './answers.ts';
-import { type Local, needsRepair, refuseSecondCluster } from './outage.ts';
+import { type Local, needsRepair, refuseSecondCluster, reinstalledHosts } from './outage.ts';
 import { type AdoptionLimits, type Found, hostToAdopt } from './take-over.ts';
 import { checkVersion } from './versions.ts';
 
@@ -29,6 +29,8 @@ export interface Decision {
   readonly silent?: readonly string[];
   /** The majority cannot start, and only a corrected site can bring it back. */
   readonly isDown?: true;
+  /** Reinstalled members that must start together to regain the quorum. */
+  readonly reinstalled?: readonly string[];
   /** Set if the bootstrap node adopts the data of an unmanaged etcd. */
   readonly takesOver?: true;
   /** Existing binaries where this role would create symlinks, keyed by host. */
@@ -131,8 +133,15 @@ function decideMembership({
   return { founder: known.name, leader: null, members: [] };
 }
 
-const outage = (answered: readonly string[], voters: readonly string[], local: Local): Pick<Decision, 'isDown'> =>
-  needsRepair(answered, voters, local) ? { isDown: true } : {};
+function outage(
+  answered: readonly string[],
+  voters: readonly string[],
+  local: Local,
+): Pick<Decision, 'isDown' | 'reinstalled'> {
+  if (!needsRepair(answered, voters, local)) return {};
+  const reinstalled = voters.length > 1 ? reinstalledHosts(local) : [];
+  return { isDown: true, ...(reinstalled.length > 0 && { reinstalled }) };
+}
 
 /** Returns the decision for a cluster in which at least one member responds. */
 function running(answers: Observed, expired: readonly string[], wanted: TopologyParams): Decision {

@@ -6,6 +6,7 @@ name='' peer='' here='' others='' token='' keep=''
 # shellcheck source=/dev/null
 . /etc/etcd/member.conf
 config=/etc/etcd/etcd.yaml data=/var/lib/etcd snapshots=/var/backups/etcd guard=/usr/local/sbin/rolecall-guard-etcd
+data_program=/usr/local/sbin/rolecall-data-etcd
 # These hold the source path of an adoption: the first during the copy, the second until the member votes.
 taking=/etc/etcd/taking-over taken=/etc/etcd/taken-over
 # Exists once etcd has detected that the cluster rejects this data.

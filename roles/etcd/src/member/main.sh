@@ -13,7 +13,10 @@
 #   take-out NAME PEER [working]   removes another member
 #   retire                   stops a removed member and moves its data aside
 #   follows, step-down       checks that another member is the leader; transfers leadership
-#   keep FILE                saves a current, verified snapshot
+#   keep FILE                saves a current, verified snapshot, and FILE.manifest
+#   identify, position, count    describe the data for a manifest
+#   is-labeled, label        checks that the data names this member; writes that label
+#   owns-files, own-files    checks that the data belongs to the user etcd; changes its owner
 #   compare FILE             checks that every member matches the restored snapshot
 #   snapshot, defragment     run by timers
 #   is-member, assist-start, record-rejection    run around each start of etcd
@@ -28,6 +31,13 @@ case "${1:-}" in
   follows) ! leads ;;
   step-down) step_down ;;
   keep) keep "$2" ;;
+  identify) identify ;;
+  position) position ;;
+  count) count_keys ;;
+  is-labeled) is_labeled ;;
+  label) label ;;
+  owns-files) owns_files ;;
+  own-files) own_files ;;
   compare) compare "$2" ;;
   snapshot) snapshot ;;
   defragment) defragment ;;

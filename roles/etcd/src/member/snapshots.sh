@@ -15,8 +15,9 @@ keep() {
   answers || die "No snapshot was taken: $name cannot reach a quorum to confirm that its data is current."
   alarms=$(ctl "$here" alarm list)
   case "$alarms" in *CORRUPT*) die "No snapshot was taken: etcd reports corrupt data ($alarms)." ;; esac
-  rm -f "$1.part"
-  ctl "$here" --command-timeout=3600s snapshot save "$1.part" >/dev/null
+  rm -f "$1.part" "$1.manifest"
+  "$data_program" capture "$1.manifest" /opt/etcd/current/etcdctl --endpoints="$here" --dial-timeout=2s --command-timeout=3600s \
+    snapshot save "$1.part" >/dev/null
   verify "$1.part"
   sync "$1.part"
   mv "$1.part" "$1"
@@ -24,9 +25,12 @@ keep() {
 
 snapshot() {
   keep "$snapshots/.part"
-  mv "$snapshots/.part" "$snapshots/etcd-$(date -u +%Y%m%dT%H%M%SZ).db"
-  sync "$snapshots"
-  printf '%s\n' "$snapshots"/etcd-*.db | sort -r | tail -n "+$((keep + 1))" | while read -r old; do rm -f "$old"; done
+  file=etcd-$(date -u +%Y%m%dT%H%M%SZ).db
+  mkdir -p "$snapshots/.manifests"
+  mv "$snapshots/.part.manifest" "$snapshots/.manifests/$file"
+  mv "$snapshots/.part" "$snapshots/$file"
+  sync "$snapshots/.manifests" "$snapshots"
+  "$data_program" rotate "$snapshots" "$keep" 'etcd-*.db'
 }
 
 # Revisions continue far beyond those that clients have seen, so that no watch misses a change.
@@ -37,9 +41,19 @@ unpack() {
     --initial-cluster "$name=$peer" --initial-cluster-token "$token" --bump-revision "$bump" --mark-compacted
 }
 
+# usage: check_version STATUS
+# Snapshots from before 3.6 have no version.
+check_version() {
+  written=$(field Version "$1" | cut -d . -f 1,2)
+  installed=$(/opt/etcd/current/etcdutl version | sed -n 's/^etcdutl version: //p' | cut -d . -f 1,2)
+  [ "$(printf '%s\n' "$written" "$installed" | sort -V | tail -n 1)" = "$installed" ] ||
+    die "The snapshot is from etcd $written, which $installed cannot read. Use a $written release in the site."
+}
+
 restore() {
   [ -s "$1" ] || die "The snapshot $1 does not exist."
-  verify "$1"
+  status=$(verify "$1")
+  check_version "$status"
   set_data_aside
   unpack "$1" "$data/restoring"
   chown -R etcd:etcd "$data/restoring"

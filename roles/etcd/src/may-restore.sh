@@ -1,0 +1,52 @@
+#!/bin/sh
+# usage: may-restore DATA SNAPSHOT [COMPARES]
+# Checks that the snapshot can be restored to DATA. A host that compares it afterwards unpacks a second copy.
+# The others only need its size, and delete it.
+set -eu
+die() {
+  echo "$*" >&2
+  exit 1
+}
+# Data that is restored under a missing volume disappears when the volume is mounted again.
+check_location() {
+  path=$1
+  while [ "$path" != / ]; do
+    [ ! -L "$path" ] || [ -e "$path" ] || die "$path links to $(readlink "$path"), which is missing. Mount its disk, or create it."
+    if findmnt --fstab --mountpoint "$path" >/dev/null 2>&1 && ! mountpoint -q "$path"; then
+      die "$path is in /etc/fstab, but is not mounted. Mount it, or remove that line."
+    fi
+    [ ! -L "$path" ] || (check_location "$(realpath "$path")")
+    path=$(dirname "$path")
+  done
+}
+nearest_directory() {
+  path=$1
+  while [ ! -d "$path" ]; do
+    path=$(dirname "$path")
+  done
+  echo "$path/"
+}
+need_space() {
+  free=$(df --output=avail -B 1 "$1" | tail -n 1)
+  [ "$free" -gt "$2" ] || die "Not enough disk space in $1: $free bytes free, $2 needed. Free some, and restore again."
+}
+
+# etcd preallocates two log files of 64 MB.
+needed=$(($(stat -c %s "$2") + 128000000))
+[ -n "${3:-}" ] || rm "$2"
+
+# A restore that is resumed with another backup would otherwise keep the data of the first.
+[ ! -e "$1/member/snap/db" ] || die "$1 already has data. Stop etcd and move $1/member away on every host, then restore again."
+check_location "$1"
+for part in "$1/member" "$1/member/wal" "$1/member/snap"; do
+  if [ -L "$part" ] || mountpoint -q "$part"; then
+    die "$part is a link or a mount point, and a restore would put the data elsewhere. Link or mount that disk at $1 instead."
+  fi
+done
+
+target=$(nearest_directory "$1")
+if [ -n "${3:-}" ]; then
+  need_space "${2%/*}" "$needed"
+  [ "$(stat -c %d "$target")" != "$(stat -c %d "$2")" ] || needed=$((needed * 2))
+fi
+need_space "$target" "$needed"

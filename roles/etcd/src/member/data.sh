@@ -1,0 +1,28 @@
+# shellcheck shell=sh disable=SC2154 # common.sh defines the settings.
+# Describes this member's data, and ties it to the member.
+
+status_field() {
+  reply=$(ctl "$here" endpoint status -w fields)
+  field "$1" "$reply" | grep -m 1 . || die "etcd on $name did not report its $1."
+}
+identify() { status_field ClusterID; }
+# A restore raises the revision, and may keep the cluster ID. Only the raft index shows that the data is older.
+position() { status_field RaftIndex; }
+count_keys() {
+  reply=$(ctl "$here" --command-timeout=300s get '' --from-key --count-only -w fields)
+  keys=$(field Count "$reply")
+  [ -n "$keys" ] || die "Could not count the keys on $name."
+  echo "keys $keys"
+}
+
+is_labeled() { grep -qsxF "$token $name" "$data/member/owner"; }
+label() {
+  # The directory belongs to the user etcd, so root must not write to an existing file in it.
+  draft=$(mktemp "$data/member/owner.XXXX")
+  echo "$token $name" >"$draft"
+  sync "$draft"
+  mv -fT "$draft" "$data/member/owner"
+}
+
+owns_files() { [ ! -e "$data/member" ] || others_run || [ "$(stat -Lc %U "$data/member")" = etcd ]; }
+own_files() { chown -R etcd:etcd "$data/"; }
