@@ -11,6 +11,8 @@ const inside = (path: string): string => join(root, path);
 const AUTHORITIES = 'ca.crt ca.key sa.pub sa.key front-proxy-ca.crt front-proxy-ca.key etcd/ca.crt etcd/ca.key';
 const CLUSTER = '/registry/configmaps/kube-system/kubeadm-config';
 const ETCDCTL = '/opt/kubernetes-etcd/current/etcdctl';
+const DATA_PROGRAM = '/usr/local/sbin/rolecall-data-control-plane';
+const MEMBER = '/lib/kubernetes-etcd';
 
 function write(path: string, content: string | Buffer): void {
   mkdirSync(dirname(inside(path)), { recursive: true });
@@ -37,6 +39,15 @@ beforeEach(() => {
     `if [ "$2" = status ]; then echo "\\"Revision\\" : $(cat revision)"; else echo "$*" >restored; mkdir -p "$5/member"; fi`,
   );
   fake('/bin/sync', '');
+  fake(MEMBER, 'echo "keys $2"');
+  fake(
+    DATA_PROGRAM,
+    `case $1 in
+      describe) printf 'identity 1\\ncount keys 7\\n' ;;
+      rotate) echo "$3 $4" >rotated ;;
+      verify) cat "$2" "$4" >compared ;;
+    esac`,
+  );
   write('revision', '500');
   snapshot(CLUSTER);
 });
@@ -47,15 +58,18 @@ function run(program: string, ...args: readonly string[]) {
   const { status, stderr } = spawnSync(inside(`/lib/kubernetes-${program}`), args, { encoding: 'utf8', env });
   return { status, stderr };
 }
+const read = (path: string): string => readFileSync(inside(path), 'utf8');
 const passes = { status: 0, stderr: '' };
 const fails = (message: string) => ({ status: 1, stderr: expect.stringContaining(message) });
 const stored = (): readonly string[] => readdirSync(inside('/var/backups/kubernetes'));
 const oldBackups = Array.from({ length: 12 }, (_, index) => `kubernetes-2001010${index + 10}Z.tar`);
 
-test('the timer keeps the last twelve backups', () => {
+test('the timer counts the snapshot itself, and leaves all deletions to retention', () => {
   for (const name of oldBackups) write(`/var/backups/kubernetes/${name}`, '');
   expect(run('backup', 'snapshot')).toEqual(passes);
-  expect(stored()).toEqual([...oldBackups.slice(1), expect.stringMatching(/^kubernetes-\d{8}T\d{6}Z\.tar$/)]);
+  expect(stored()).toEqual(['.manifests', ...oldBackups, expect.stringMatching(/^kubernetes-\d{8}T\d{6}Z\.tar$/)]);
+  expect(read(`/var/backups/kubernetes/.manifests/${stored().at(-1)}`)).toBe('identity 1\ncount keys 500\n');
+  expect(read('rotated')).toBe('12 kubernetes-*Z.tar\n');
 });
 
 test.each<[string, () => void, string]>([
@@ -64,11 +78,7 @@ test.each<[string, () => void, string]>([
   ['a snapshot that lags', () => write('revision', '499'), 'ends at revision 499'],
   ['a member without a majority', () => fake(ETCDCTL, 'exit 1'), 'etcd has no quorum'],
   ['an empty reply', () => fake(ETCDCTL, ''), 'did not report a revision'],
-  [
-    'a member that fails its guard',
-    () => fake('/usr/local/sbin/rolecall-guard-control-plane', 'exit 1'),
-    'its own data',
-  ],
+  ['a member that fails its guard', () => fake(DATA_PROGRAM, 'exit 1'), 'its own data'],
 ])('%s is not backed up, and displaces no older backup', (_, damage, message) => {
   for (const name of oldBackups) write(`/var/backups/kubernetes/${name}`, '');
   damage();
@@ -99,8 +109,23 @@ describe('a restore', () => {
     expect(revisionAt(1_800_000_060) - first).toBe(60_000_000);
   });
 
+  test('compares the keys at the restored revision with the manifest', () => {
+    fake('/bin/date', 'echo 2');
+    for (const task of ['unpack', 'compare']) expect(run('backup', task, backup())).toEqual(passes);
+    expect(read('compared')).toBe('identity 1\ncount keys 500\nkeys 2000000\n');
+    fake(MEMBER, 'exit 1');
+    expect(run('backup', 'compare', backup())).toEqual(fails('Could not count'));
+  });
+
+  test('accepts a backup without a manifest, with a warning', () => {
+    spawnSync('tar', ['--delete', '-f', backup(), 'manifest']);
+    expect(run('backup', 'unpack', backup())).toEqual(passes);
+    expect(run('backup', 'compare', backup())).toEqual({ status: 0, stderr: expect.stringContaining('no counts') });
+  });
+
   test('resumes with the data that it unpacked, and rejects any other', () => {
     for (const _ of ['first', 'again']) expect(run('backup', 'unpack', backup())).toEqual(passes);
-    expect(run('backup', 'unpack', inside('other.tar'))).toEqual(fails('not from this backup'));
+    for (const task of ['unpack', 'compare'])
+      expect(run('backup', task, inside('other.tar'))).toEqual(fails('not from this backup'));
   });
 });

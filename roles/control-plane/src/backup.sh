@@ -1,9 +1,11 @@
 #!/bin/sh
 # usage: kubernetes-backup TASK
 # Backs up and restores a cluster whose etcd runs on the control planes.
-#   keep FILE     saves an etcd snapshot together with the cluster's CAs and keys
+#   keep FILE     saves an etcd snapshot together with the cluster's CAs and keys, and FILE.manifest
 #   snapshot      saves the same to a local directory, which keeps the last twelve
 #   unpack FILE   restores both on an empty host, before the cluster is recreated
+#   unpack-keys FILE   restores only the CAs and keys
+#   compare FILE  compares the restored etcd with the backup's manifest
 #   count         reads every object through the API and prints the count
 set -eu
 name='' address=''
@@ -13,9 +15,12 @@ pki=/etc/kubernetes/pki data=/var/lib/etcd backups=/var/backups/kubernetes
 etcd=/opt/kubernetes-etcd/current
 programs=/opt/kubernetes/current
 verify=${0%/*}/kubernetes-verify-backup
-guard=/usr/local/sbin/rolecall-guard-control-plane
+member=${0%/*}/kubernetes-etcd
+data_program=/usr/local/sbin/rolecall-data-control-plane
 # Names the backup that a restore in progress has unpacked. It is removed when the restore ends.
 unpacked=/etc/kubernetes/unpacked
+# Names the backup that was restored last, and the revision that it got.
+restored=/etc/kubernetes/restored-revision
 # Only the CAs and the service account key are backed up. All other certificates are regenerated on each host.
 authorities='ca.crt ca.key sa.pub sa.key front-proxy-ca.crt front-proxy-ca.key etcd/ca.crt etcd/ca.key'
 
@@ -30,35 +35,53 @@ revision_in() {
   printf '%s\n' "$1" | sed -n 's/^"Revision" : \([0-9][0-9]*\)$/\1/p' | grep -m 1 . || die 'etcd did not report a revision.'
 }
 
-# Works in the directory $2, so that a failed backup never looks like a finished one.
+# usage: write_manifest REVISION
+# Counts the snapshot itself, unless the API server has already compacted its revision.
+write_manifest() {
+  if counts=$("$member" count "$1"); then
+    grep -v '^count ' "$work/described"
+    echo "count $counts"
+  else
+    echo 'warning: the snapshot could not be counted, so a restore will not compare its keys.' >&2
+    cat "$work/described"
+    echo 'note counts approximate'
+  fi >"$work/manifest"
+}
+
+# usage: keep FILE WORK MANIFEST
+# Works in the directory WORK, so that a failed backup never looks like a finished one.
 keep() {
   umask 077
   work=$2
   rm -rf "$work"
   trap 'rm -rf "$work"' EXIT
   mkdir -p "$work"
-  [ ! -e "$guard" ] || "$guard" check || die 'No backup was made, because this etcd does not have its own data.'
   # This read needs a quorum. A partitioned member would produce a stale snapshot.
   reply=$(ctl get health --command-timeout=30s -w fields) || die 'No backup was made, because etcd has no quorum.'
   current=$(revision_in "$reply")
+  "$data_program" describe >"$work/described" || die 'No backup was made, because this etcd could not confirm that it has its own data.'
   ctl snapshot save --command-timeout=3600s "$work/etcd.db" >/dev/null
   status=$("$etcd/etcdutl" snapshot status "$work/etcd.db" -w fields)
   saved=$(revision_in "$status")
   [ "$saved" -ge "$current" ] || die "The snapshot ends at revision $saved, but etcd was already at $current."
+  write_manifest "$saved"
   version=$(minor)
   echo "$version" >"$work/version"
   # shellcheck disable=SC2086 # a list of names without spaces
-  tar -cf "$work/backup.tar" -C "$work" etcd.db version -C "$pki" $authorities
+  tar -cf "$work/backup.tar" -C "$work" etcd.db version manifest -C "$pki" $authorities
   "$verify" "$work/backup.tar" "$version"
-  sync "$work/backup.tar"
+  sync "$work/backup.tar" "$work/manifest"
+  mkdir -p "${3%/*}"
+  mv "$work/manifest" "$3"
   mv "$work/backup.tar" "$1"
   sync "${1%/*}"
   echo "$status"
 }
 
 snapshot() {
-  keep "$backups/kubernetes-$(date -u +%Y%m%dT%H%M%SZ).tar" "$backups/.snapshot"
-  printf '%s\n' "$backups"/kubernetes-*Z.tar | sort -r | tail -n +13 | while read -r old; do rm -f "$old"; done
+  file=kubernetes-$(date -u +%Y%m%dT%H%M%SZ).tar
+  keep "$backups/$file" "$backups/.snapshot" "$backups/.manifests/$file"
+  "$data_program" rotate "$backups" 12 'kubernetes-*Z.tar'
 }
 
 # Watchers ignore revisions below the last one they saw, which may come from an earlier restore. The restored cluster
@@ -69,31 +92,59 @@ revision_bump() {
   echo "$bump"
 }
 
+unpack_keys() {
+  version=$(minor)
+  "$verify" "$1" "$version"
+  umask 077
+  rm -f "$restored"
+  mkdir -p "$pki/etcd"
+  # shellcheck disable=SC2086
+  tar -xf "$1" -C "$pki" --no-same-owner $authorities
+}
+
 unpack() {
   if [ -e "$data/member" ]; then
     [ "$(cat "$unpacked" 2>/dev/null)" != "$1" ] || return 0
     die "$data already has data that is not from this backup. Move $data/member away, and run the restore again."
   fi
-  version=$(minor)
-  "$verify" "$1" "$version"
-  umask 077
-  mkdir -p "$pki/etcd" "$data"
-  # shellcheck disable=SC2086
-  tar -xf "$1" -C "$pki" --no-same-owner $authorities
+  unpack_keys "$1"
+  mkdir -p "$data"
   rm -rf "$data/restoring"
   copy=$1.db
   trap 'rm -f "$copy"' EXIT
   tar -xOf "$1" etcd.db >"$copy"
   status=$("$etcd/etcdutl" snapshot status "$copy" -w fields)
   saved=$(revision_in "$status")
+  bump=$(revision_bump "$saved")
   case $address in *:*) address=[$address] ;; esac
   "$etcd/etcdutl" snapshot restore "$copy" --data-dir "$data/restoring" --name "$name" \
     --initial-cluster "$name=https://$address:2380" --initial-advertise-peer-urls "https://$address:2380" \
-    --bump-revision "$(revision_bump "$saved")" --mark-compacted
+    --bump-revision "$bump" --mark-compacted
+  printf '%s\n' "$1" "$((saved + bump))" >"$restored"
   echo "$1" >"$unpacked"
   sync
   mv "$data/restoring/member" "$data/member"
   rmdir "$data/restoring"
+}
+
+# Counts at the restored revision, so neither expired leases nor the controllers' changes matter.
+compare() {
+  grep -qsxF "$1" "$restored" || die "$data has data that is not from this backup. On every control plane, run" \
+    "kubeadm reset --skip-phases=remove-etcd-member, and move $data/member out of $data. Then run the restore again."
+  work=$(mktemp -d)
+  trap 'rm -rf "$work"' EXIT
+  if ! tar -xf "$1" -C "$work" manifest 2>/dev/null || grep -qx 'note counts approximate' "$work/manifest"; then
+    echo 'warning: this backup has no counts to compare. Only its checksum was verified.' >&2
+    return 0
+  fi
+  revision=$(tail -n 1 "$restored")
+  status=0
+  "$member" count "$revision" >"$work/counts" || status=$?
+  case $status in
+    0) "$data_program" verify "$work/manifest" --counts "$work/counts" ;;
+    3) echo 'warning: the keys were not compared, because the API server has already compacted the restored revision.' >&2 ;;
+    *) die 'Could not count the restored keys. Run the restore again.' ;;
+  esac
 }
 
 # The API server fails on objects it cannot decode, such as those encrypted with a lost key.
@@ -112,9 +163,11 @@ count() {
 }
 
 case ${1:-} in
-  keep) keep "$2" "$2.part" ;;
+  keep) keep "$2" "$2.part" "$2.manifest" ;;
   snapshot) snapshot ;;
   unpack) unpack "$2" ;;
+  unpack-keys) unpack_keys "$2" ;;
+  compare) compare "$2" ;;
   count) count ;;
   *) die 'usage: kubernetes-backup TASK' ;;
 esac

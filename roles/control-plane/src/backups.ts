@@ -3,6 +3,7 @@ import {
   artifact,
   ask,
   type Declared,
+  dataProgram,
   directory,
   file,
   type Host,
@@ -16,8 +17,24 @@ import {
 } from '@rolecall/roles';
 import type { Decision } from './decide.ts';
 import type { Params } from './params.ts';
-import { BACKUP, BACKUPS, DATA, ETCD, ETCD_RELEASE, PROGRAM, restoredPath, VERIFY_BACKUP } from './paths.ts';
-import { BACKUP_PROGRAM, END_TRY_PROGRAM, HOLDS_CLUSTER_PROGRAM, VERIFY_BACKUP_PROGRAM } from './programs.ts';
+import {
+  BACKUP,
+  BACKUPS,
+  DATA,
+  ETCD,
+  ETCD_RELEASE,
+  KEEPING_RESET,
+  PROGRAM,
+  restoredPath,
+  VERIFY_BACKUP,
+} from './paths.ts';
+import {
+  BACKUP_PROGRAM,
+  END_TRY_PROGRAM,
+  HOLDS_CLUSTER_PROGRAM,
+  MAY_RESTORE_PROGRAM,
+  VERIFY_BACKUP_PROGRAM,
+} from './programs.ts';
 import { checkCommand } from './recipes.ts';
 
 type Context = RecipeContext<Params, Decision> & Members;
@@ -77,6 +94,12 @@ export function backup(context: Context): Recipe {
         on: members,
         ask: checkCommand('sh', '-c', HOLDS_CLUSTER_PROGRAM),
       }),
+      step.require('current', 'the host can write a manifest', {
+        on: members,
+        ask: ask.command(['test', '-e', dataProgram('control-plane')], {
+          until: ({ exitCode }) => exitCode === 0 || 'its scripts are from an older Rolecall: apply the site first',
+        }),
+      }),
       step.run('keep', "take a snapshot, verify it, and upload it to the controller with the cluster's keys", {
         on: members,
         run: [
@@ -85,6 +108,11 @@ export function backup(context: Context): Recipe {
           act.command(['rm', '-f', path]),
         ],
         keeps: name,
+      }),
+      step.run('manifest', "upload the backup's manifest", {
+        on: members,
+        run: [act.keep(`${path}.manifest`, `${use}.manifest`), act.command(['rm', '-f', `${path}.manifest`])],
+        keeps: `${use}.manifest`,
       }),
     ],
     notes: ["this backup contains the cluster's keys and secrets, so anyone who has it has full access to the cluster"],
@@ -98,25 +126,46 @@ const testPath = (failure: string, ...args: readonly string[]) =>
     until: ({ exitCode }) => exitCode === 0 || failure,
   });
 
-const requireEmpty = (host: Host, index: number): readonly Step[] => [
-  step.require(`empty-${index + 1}`, `${host.name} is not part of a cluster`, {
-    on: host,
-    ask: testPath('it is already a node: reset it with kubeadm reset', '!', '-e', '/etc/kubernetes/kubelet.conf'),
-  }),
-  step.require(`no-data-${index + 1}`, `${host.name} has no etcd data`, {
-    on: host,
-    ask: testPath(`${DATA}/member exists: move it elsewhere`, '!', '-e', `${DATA}/member`),
-  }),
-];
+const MAY_RESTORE = ['sh', '-c', MAY_RESTORE_PROGRAM, 'may-restore', DATA];
+
+function requireReady(host: Host, number: number, keepsData: boolean): readonly Step[] {
+  const member = `${DATA}/member`;
+  return [
+    step.require(`empty-${number}`, `${host.name} is not part of a cluster`, {
+      on: host,
+      ask: testPath(`it is already a node: reset it with ${KEEPING_RESET}`, '!', '-e', '/etc/kubernetes/kubelet.conf'),
+    }),
+    step.require(`place-${number}`, `no disk is missing at ${DATA} on ${host.name}`, {
+      on: host,
+      ask: checkCommand(...MAY_RESTORE),
+    }),
+    keepsData
+      ? step.require(`data-${number}`, `${host.name} has etcd data`, {
+          on: host,
+          ask: testPath(`${member} is missing: mount its disk`, '-e', member),
+        })
+      : step.require(`no-data-${number}`, `${host.name} has no etcd data`, {
+          on: host,
+          ask: testPath(`${member} exists: move it out of ${DATA}`, '!', '-e', member),
+        }),
+  ];
+}
+
+function asksToKeepData({ given: { data }, members }: Context): boolean {
+  if (data === undefined) return false;
+  if (data !== 'keep') throw new RoleError('bad_params', `Invalid --with data=${data}. The only value is "keep".`);
+  if (members.length === 1) return true;
+  throw new RoleError('bad_params', '--with data=keep works only for a cluster with a single control plane');
+}
 
 /** Wraps the steps of a restore or drill in the shared setup and cleanup. */
 function restoreRecipe(
-  context: Context,
+  context: Context & { readonly keepsData?: true },
   members: readonly Host[],
   then: (first: Host, path: string) => readonly Step[],
   last: (first: Host) => readonly Step[] = () => [],
 ): Recipe {
-  const { given, use, record, params } = context;
+  const { given, use, record, params, keepsData = false } = context;
   checkCanBackUp(context);
   const from = /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0];
   const first = members.find(({ name }) => name === record?.founder) ?? members[0];
@@ -128,7 +177,7 @@ function restoreRecipe(
   const minor = `v${params.release.version.split('.').slice(0, 2).join('.')}`;
   return {
     steps: [
-      ...members.flatMap(requireEmpty),
+      ...members.flatMap((host, index) => requireReady(host, index + 1, keepsData)),
       step.run('fetch', `download the backup to ${first.name} and verify it`, {
         on: first,
         run: [
@@ -137,6 +186,7 @@ function restoreRecipe(
             name: 'verify the backup',
             deadline: SNAPSHOT_DEADLINE,
           }),
+          ...(keepsData ? [] : [act.command([...MAY_RESTORE, unverified], { name: 'check the disk space' })]),
           act.command(['mv', unverified, path]),
         ],
         // A failed run removes the copy, so a resumed run must fetch it again.
@@ -156,7 +206,17 @@ function restoreRecipe(
   };
 }
 
+/** Rebuilds a reinstalled control plane around its data, which is newer than the backup. */
+const restoreKeys = (context: Context): Recipe =>
+  restoreRecipe({ ...context, keepsData: true }, context.members, (first, restoring) => [
+    step.apply(`rebuild ${context.use} around the data in ${DATA}`, first, {
+      params: { restoring, keepsData: true },
+      noReturn: `${context.use} starts with the keys from the backup`,
+    }),
+  ]);
+
 export function restore(context: Context): Recipe {
+  if (asksToKeepData(context)) return restoreKeys(context);
   const { members, use } = context;
   return restoreRecipe(context, members, (first, restoring) => {
     const others = members.filter(({ name }) => name !== first.name);
@@ -164,6 +224,11 @@ export function restore(context: Context): Recipe {
       step.apply(`recreate ${use} from the backup`, first, {
         params: { restoring },
         noReturn: `${use} is recreated: everything changed after the backup is lost`,
+      }),
+      // This cannot wait for the others to join, because the API server compacts old revisions every five minutes.
+      step.run('compare', "compare the restored keys with the backup's count", {
+        on: first,
+        run: [act.command([BACKUP, 'compare', restoring], { deadline: '10m' })],
       }),
       ...(others.length === 0 ? [] : [step.apply('add the other control planes', others)]),
       step.wait('whole', `all ${members.length} etcd members are responding and voting`, {

@@ -3,6 +3,7 @@
 # Every task is idempotent.
 #   is-in, join TAINTS      checks that this host is a control plane; joins it to the cluster
 #   found [BACKUP]          creates a cluster, optionally from a backup
+#   reuse [BACKUP]          rebuilds the only control plane around its etcd data, optionally with a backup's keys
 #   try BACKUP, end-try     serves a backup from an API server without controllers; stops it and deletes its data
 #   runs VERSION, upgrade VERSION   checks the version of this control plane; upgrades it
 #   tell                    returns join credentials to an authenticated host
@@ -33,13 +34,22 @@ kubectl() { "$programs/kubectl" --server="https://$address:$port" --request-time
 # kubeadm requires an empty data directory, and the start guard's stamp may have outlived the data.
 remove_stamp() { [ -e /var/lib/etcd/member ] || rm -f /var/lib/etcd/.rolecall-member; }
 phase() { "$programs/kubeadm" init phase "$@" --config "$config"; }
+# kubeadm would reject any file in the data directory, even lost+found or data that was moved aside.
+preflight() {
+  case $ignore in
+    [Aa][Ll][Ll]) phase preflight --ignore-preflight-errors=all ;;
+    *) phase preflight --ignore-preflight-errors="$ignore,DirAvailable--var-lib-etcd" ;;
+  esac
+  "$node_program" clear-pod-network
+}
 # Skip kubeadm's preflight checks when resuming. They passed on the first attempt, and would now fail on its files.
 begin() {
   if [ ! -e "$founding" ]; then
     remove_stamp
     rm -f "$unpacked"
-    phase preflight --ignore-preflight-errors="$ignore"
-    "$node_program" clear-pod-network
+    [ ! -e /var/lib/etcd/member ] || grep -q '"external"' "$config" ||
+      die '/var/lib/etcd has the data of an earlier cluster. Move /var/lib/etcd/member away to create a new one.'
+    preflight
   elif [ -s "$founding" ] && [ -z "$1" ]; then
     die 'A restore was interrupted on this host, and an apply would create an empty cluster. Run the restore again.'
   fi
@@ -53,6 +63,18 @@ found() {
   # The former control planes are gone and will join as new ones. Workers reconnect by themselves.
   [ -z "$1" ] || kubectl delete node --selector="node-role.kubernetes.io/control-plane,kubernetes.io/hostname!=$name"
   rm -f "$founding" "$unpacked"
+}
+# kubeadm keeps the keys that it finds, and etcd ignores its bootstrap flags if it has data.
+reuse() {
+  [ ! -s "$founding" ] || die 'A restore was interrupted on this host. Run that restore again.'
+  grep -qaF /configmaps/kube-system/kubeadm-config /var/lib/etcd/member/snap/db ||
+    die '/var/lib/etcd does not hold a Kubernetes cluster. Mount the right disk, or move /var/lib/etcd/member away and restore a backup.'
+  [ -e "$founding" ] || preflight
+  : >"$founding"
+  sync "$founding"
+  [ -z "$1" ] || "$backup" unpack-keys "$1"
+  "$programs/kubeadm" init --config "$config" --skip-phases=preflight --skip-token-print
+  rm -f "$founding" /etc/kubernetes/new-keys
 }
 # Starts only etcd and the API server, so no pods are scheduled and nothing outside is contacted.
 try() {
@@ -77,7 +99,7 @@ try() {
 end_try() {
   systemctl disable --now kubelet || :
   "$programs/kubeadm" reset --force --skip-phases=remove-etcd-member --cri-socket unix:///run/containerd/containerd.sock
-  rm -rf /var/lib/etcd/member "$founding" "$unpacked"
+  rm -rf /var/lib/etcd/member "$founding" "$unpacked" /etc/kubernetes/restored-revision
 }
 
 # The first host upgrades the cluster-wide configuration, and the others follow. This also renews certificates.
@@ -175,6 +197,7 @@ tell() {
 case ${1:-} in
   is-in) [ ! -e "$founding" ] && "$node_program" joined ;;
   found) found "${2:-}" ;;
+  reuse) reuse "${2:-}" ;;
   try) try "$2" ;;
   end-try) end_try ;;
   join) remove_stamp; "$node_program" join "$2" ;;

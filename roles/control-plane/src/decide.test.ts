@@ -96,3 +96,22 @@ test('requires an adopted cluster to keep its endpoint and address ranges', () =
   expect(() => decide(peers, null, found({ pods: '10.1.0.0/16' }))).toThrow("set pods: '10.1.0.0/16' in the site");
   expect(decide(peers, null, found(FIXED)).founds).toBe(false);
 });
+
+describe('a reinstalled control plane with its old data disk', () => {
+  const reinstalled = readFound({ exitCode: 0, stdout: 'data\n', stderr: '' });
+  const single = peers.slice(0, 1);
+
+  test('is refused until it has its keys, and then reuses the data', () => {
+    expect(() => decide(single, formed, answers({ a: reinstalled }))).toThrow(/Do not run kubeadm reset.*data=keep/);
+    expect(decide(single, formed, answers({ a: { ...reinstalled, hasKeys: true } }))).toMatchObject({
+      founds: true,
+      reusesData: true,
+    });
+  });
+
+  test('never creates a cluster from the data of one of several members', () => {
+    const a = { ...reinstalled, hasKeys: true } as const;
+    expect(() => decide(peers, formed, answers({ a }))).toThrow('Put /etc/kubernetes back on each host');
+    expect(decide(peers, formed, answers({ a, b: plane('1a') }))).toMatchObject({ founds: false, reinstalled: ['a'] });
+  });
+});

@@ -1,10 +1,15 @@
 import { type Answers, type ClusterRecord, type Host, type RawAnswers, refuse } from '@rolecall/roles';
+import { DATA } from './paths.ts';
 
 /** A host's existing Kubernetes state. */
 export interface Found {
   readonly is: 'nothing' | 'node' | 'control plane';
   /** Set if the host has an etcd member whose data is missing. */
   readonly lostData?: true;
+  /** Set if the host has etcd data. */
+  readonly hasData?: true;
+  /** Set if the host has the cluster's keys, or the operator has asked for new ones. */
+  readonly hasKeys?: true;
   /** Checksum of the CA certificate, which identifies the cluster. */
   readonly authority?: string;
   /** Version of the host's control plane. */
@@ -33,6 +38,8 @@ export function readFound({ stdout }: RawAnswers['command']): Found {
   return {
     is,
     ...(has('no-data') ? { lostData: true } : {}),
+    ...(has('data') ? { hasData: true } : {}),
+    ...(has('keys') ? { hasKeys: true } : {}),
     ...(authority === undefined ? {} : { authority }),
     ...(version === undefined ? {} : { version }),
     ...(Object.keys(fixed).length === 0 ? {} : { fixed }),
@@ -50,6 +57,10 @@ export interface Decision {
   readonly emptied?: readonly string[];
   /** Control planes whose etcd data is gone. */
   readonly lostData?: readonly string[];
+  /** Hosts that have etcd data, but no control plane. */
+  readonly reinstalled?: readonly string[];
+  /** Set if the only control plane is rebuilt around its data and keys. */
+  readonly reusesData?: true;
 }
 
 const numbersOf = (version: string): readonly number[] => version.split('.').map(Number);
@@ -83,11 +94,45 @@ function checkImmutableSettings(
   }
 }
 
-function hostStates(known: readonly (Found & { readonly name: string })[]): Pick<Decision, 'emptied' | 'lostData'> {
+function hostStates(
+  known: readonly (Found & { readonly name: string })[],
+): Pick<Decision, 'emptied' | 'lostData' | 'reinstalled'> {
+  const reinstalled = known.filter(({ is, hasData }) => hasData && is !== 'control plane').map(({ name }) => name);
   return {
+    ...(reinstalled.length > 0 && { reinstalled }),
     emptied: known.filter(({ is }) => is === 'nothing').map(({ name }) => name),
     lostData: known.filter(({ lostData }) => lostData).map(({ name }) => name),
   };
+}
+
+/** Decides for a cluster that has existed, but has no control plane on any host. */
+function recover(use: string, knownBy: string, known: readonly (Found & { readonly name: string })[]): Decision {
+  const withData = known.filter(({ hasData }) => hasData);
+  const [first] = withData;
+  if (first === undefined) {
+    return refuse(
+      `the control plane is missing from all of its hosts: recover /etc/kubernetes and ${DATA}, ` +
+        'restore a backup with controller restore, or rename this use to bootstrap a new cluster',
+    );
+  }
+  const problem =
+    `/etc/kubernetes has no control plane on ${withData.map(({ name }) => name).join(', ')}, but ${DATA} still has data. ` +
+    'Do not run kubeadm reset, which deletes it.';
+  const restore = `controller restore ${use} --from ${use}.tar --site SITE`;
+  if (known.length > 1) {
+    refuse(
+      `${problem} Put /etc/kubernetes back on each host, and apply. ` +
+        `Or, losing all changes since the backup, move ${DATA}/member out of ${DATA} and run: ${restore}`,
+    );
+  }
+  if (!first.hasKeys) {
+    refuse(
+      `${problem} To keep the data and take only the cluster's keys from a backup, run "${restore} --with data=keep". ` +
+        'Without a backup, put /etc/kubernetes/pki back and apply. ' +
+        'If the keys are lost, create the file /etc/kubernetes/new-keys and apply; all workers must then join again',
+    );
+  }
+  return { founder: first.name, founds: true, knownBy, reusesData: true, ...hostStates(known) };
 }
 
 /**
@@ -99,6 +144,7 @@ export function decide(
   record: ClusterRecord | null,
   found: Answers<Found>,
   desired: ImmutableClusterSettings & { readonly version: string },
+  use = 'control-plane',
 ): Decision {
   const knownBy = record?.founder ?? peers[0]?.name ?? '';
   const known = peers.flatMap(({ name }) => {
@@ -126,12 +172,7 @@ export function decide(
         'bring it back online, or remove it from the site',
     );
   }
-  if (record?.formed === true && unresponsive === undefined) {
-    refuse(
-      'the control plane is missing from all of its hosts: recover /etc/kubernetes and /var/lib/etcd, ' +
-        'restore a backup with controller restore, or rename this use to bootstrap a new cluster',
-    );
-  }
+  if (record?.formed === true && unresponsive === undefined) return recover(use, knownBy, known);
   const listed = peers.find(({ name }) => name === knownBy) ?? peers[0];
   return { founder: listed?.name ?? '', founds: unresponsive === undefined, knownBy, ...hostStates(known) };
 }

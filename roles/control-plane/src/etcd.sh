@@ -6,6 +6,8 @@
 #   take-out NAME [ADDRESS]   removes the member. ADDRESS identifies a member that never started and has no name.
 #   whole [COUNT]             succeeds if all members respond and vote, and there are COUNT of them
 #   has-data                  succeeds if this host has a member's database and log
+#   identify, position        print the cluster's ID and the raft index, for a manifest
+#   count [REVISION]          prints the number of keys, without events. Exits 3 if the revision was compacted.
 #   is-counted ADDRESS...     queries other control planes about this host. 0: member, 10: removed, 2: unknown
 set -eu
 tls=/etc/kubernetes/pki/etcd
@@ -16,7 +18,7 @@ die() { echo "$*" >&2; exit 1; }
 # Uses etcd's HTTP gateway, so etcdctl is not needed.
 ask() {
   curl -fsS --max-time "$limit" --cacert "$tls/ca.crt" --cert "$tls/healthcheck-client.crt" --key "$tls/healthcheck-client.key" \
-    --data "$3" "$1/v3/$2"
+    ${4:+"$4"} --data "$3" "$1/v3/$2"
 }
 # Prints each member's ID, name, client URL, peer URL and possibly "learner", from a linearizable read. Fails if the
 # list is empty.
@@ -91,6 +93,31 @@ is_counted() {
   return "$verdict"
 }
 
+number_in() { printf '%s\n' "$reply" | sed -n "s/.*\"$1\": *\"\([0-9]*\)\".*/\1/p"; }
+status_field() {
+  reply=$(ask "$own" maintenance/status '{}')
+  number_in "$1" | grep . || die "etcd did not report its $1."
+}
+
+# usage: count_range FROM TO REVISION
+count_range() {
+  range="\"key\":\"$(printf %s "$1" | base64)\",\"range_end\":\"$(printf %s "$2" | base64)\""
+  reply=$(ask "$own" kv/range "{$range,\"count_only\":true,\"revision\":\"$3\"}" --no-fail)
+  case $reply in
+    # A count of zero is omitted.
+    *'"header"'*) number_in count | grep . || echo 0 ;;
+    *'has been compacted'*) exit 3 ;;
+    *) die "Could not count the keys in etcd: $reply" ;;
+  esac
+}
+# Events expire after an hour, and often outnumber all other objects.
+count_keys() {
+  limit=120
+  before_events=$(count_range / /registry/events/ "$1")
+  after_events=$(count_range /registry/events0 0 "$1")
+  echo "keys $((before_events + after_events))"
+}
+
 task=${1:-}
 [ $# = 0 ] || shift
 case $task in outlives | has | whole) all=$(members "$own") || { echo 'etcd has no quorum' >&2; exit 2; } ;; esac
@@ -100,6 +127,10 @@ case $task in
   take-out) take_out "$@" ;;
   whole) whole "${1:-}" ;;
   has-data) set -- /var/lib/etcd/member/wal/*.wal; [ -e "$1" ] && [ -s /var/lib/etcd/member/snap/db ] ;;
+  identify) status_field cluster_id ;;
+  # A restore raises the revision, and may keep the cluster ID. Only the raft index shows that the data is older.
+  position) status_field raftIndex ;;
+  count) count_keys "${1:-0}" ;;
   is-counted) is_counted "$@" ;;
   *) die 'usage: kubernetes-etcd TASK' ;;
 esac

@@ -1,11 +1,16 @@
 #!/bin/sh
+# usage: found local|external    (where the cluster's etcd runs)
 # Prints this host's existing Kubernetes state. Read-only, and prints no secrets.
 set -eu
+[ "$1" != local ] || [ ! -e /var/lib/etcd/member ] || echo data
 cd /etc/kubernetes 2>/dev/null || exit 0
 [ ! -e kubelet.conf ] || echo node
 [ ! -e manifests/kube-apiserver.yaml ] || [ -e founding ] || echo control-plane
 [ ! -e manifests/etcd.yaml ] || [ -e /var/lib/etcd/member ] || echo no-data
 [ ! -e pki/ca.crt ] || echo "authority $(sha256sum <pki/ca.crt | cut -c 1-64)"
+if [ -e new-keys ] || { [ -s pki/ca.key ] && [ -s pki/sa.key ]; }; then
+  echo keys
+fi
 sed -n 's/.*image: .*kube-apiserver:v\([0-9.]*\)$/version \1/p' manifests/kube-apiserver.yaml 2>/dev/null || :
 # The cluster's immutable settings.
 [ ! -e manifests/kube-apiserver.yaml ] || [ -e founding ] || {

@@ -1,19 +1,44 @@
-import { assert, type Declared, type Host, hostInUrl, service, startGuard, unit } from '@rolecall/roles';
-import { DATA, ETCD } from './paths.ts';
+import {
+  assert,
+  type DataSet,
+  type Declared,
+  guardData,
+  guardProgram,
+  type Host,
+  hostInUrl,
+  service,
+  unit,
+} from '@rolecall/roles';
+import type { Decision } from './decide.ts';
+import type { Restoring } from './params.ts';
+import { DATA, ETCD, KEEPING_RESET } from './paths.ts';
 import { HOLDS_CLUSTER_PROGRAM } from './programs.ts';
 
+const GUARD = 'control-plane';
 const WATCH = 'kubernetes-etcd-data';
 
 interface GuardInput {
   readonly use: string;
   readonly host: Host;
   readonly peers: readonly Host[];
-  /** Whether the host is about to join or be restored, so that its previous data no longer matters. */
-  readonly reset: boolean;
+  readonly params: Restoring;
+  readonly decided: Decision;
 }
 
+const isGuarded = ({ params }: GuardInput): boolean => params.etcd === undefined && params.tries !== true;
+
+/** Whether the only control plane is rebuilt around the data on its disk. */
+export const reusesData = ({ params, decided }: Pick<GuardInput, 'params' | 'decided'>): boolean =>
+  params.keepsData === true || decided.reusesData === true;
+
+const isInRecipe = ({ params }: GuardInput): boolean => params.restoring !== undefined || params.replacing === true;
+
+/** Whether the host is about to join or be restored, so that its previous data no longer matters. */
+const startsAfresh = (input: GuardInput): boolean =>
+  !reusesData(input) && (isInRecipe(input) || input.decided.emptied?.includes(input.host.name) === true);
+
 function adviceFor({ use, host, peers }: GuardInput): string {
-  const restore = `run "kubeadm reset" on every control plane, and then: controller restore ${use} --from ${use}.tar --site SITE`;
+  const restore = `run "${KEEPING_RESET}" and move ${DATA}/member out of ${DATA} on every control plane, and then: controller restore ${use} --from ${use}.tar --site SITE`;
   const mount = `Mount the right disk on ${DATA} again.`;
   if (peers.length === 1) return `${mount} If the data is lost, ${restore}.`;
   return `${mount} If the data is lost, run: controller replace ${use}@${host.name}. If most control planes have lost theirs, ${restore}.`;
@@ -47,29 +72,46 @@ WantedBy=multi-user.target
 ];
 
 /**
- * Guards the etcd on a control plane. It is a static pod, and would create a new cluster in a blank directory, so the
- * guard keeps kubelet from starting.
+ * Declares the data of the etcd on a control plane. It is a static pod, and would create a new cluster in a blank
+ * directory, so the guard keeps kubelet from starting.
  */
-export function etcdGuard(input: GuardInput): { readonly before: readonly Declared[]; readonly after: Declared } {
-  const { host, peers, reset } = input;
-  const others = peers.filter(({ name }) => name !== host.name).map(({ address }) => hostInUrl(address));
-  const advice = adviceFor(input);
-  const guard = startGuard({
-    name: 'control-plane',
+export function etcdData(input: GuardInput): DataSet | null {
+  if (!isGuarded(input)) return null;
+  const others = input.peers.filter(({ name }) => name !== input.host.name).map(({ address }) => hostInUrl(address));
+  return {
+    name: GUARD,
     unit: 'kubelet.service',
-    dataDirectories: [DATA],
+    paths: [DATA, `${DATA}/member/wal`, `${DATA}/member/snap`],
     hasData: [ETCD, 'has-data'],
     isMember: [ETCD, 'is-counted', ...others],
-    advice,
-    reset,
-  });
-  // Catches an etcd that was started empty before the guard was installed.
-  const holdsCluster = assert("etcd has the cluster's objects", {
-    command: ['sh', '-c', HOLDS_CLUSTER_PROGRAM, 'holds-cluster', 'or-unknown'],
-    hint: advice,
-  });
-  return {
-    before: [...(reset ? [] : [holdsCluster]), ...guard.before, ...watchData(guard.program)],
-    after: guard.after,
+    advice: adviceFor(input),
+    reset: startsAfresh(input),
+    identify: [ETCD, 'identify'],
+    position: [ETCD, 'position'],
+    count: [ETCD, 'count'],
   };
+}
+
+const assertBlank = ({ use, host, decided }: GuardInput): Declared =>
+  assert('a new control plane has no etcd data', {
+    command: ['test', '!', '-e', `${DATA}/member`],
+    hint: decided.founds
+      ? `${DATA} has the data of an earlier cluster. To create a new one, move ${DATA}/member out of ${DATA}.`
+      : `If ${host.name} was reinstalled, run: controller replace ${use}@${host.name}. Otherwise move ${DATA}/member out of ${DATA}.`,
+  });
+
+/** Catches an etcd that was started empty before the guard was installed. */
+const assertHoldsCluster = (input: GuardInput): Declared =>
+  assert("etcd has the cluster's objects", {
+    command: ['sh', '-c', HOLDS_CLUSTER_PROGRAM, 'holds-cluster', 'or-unknown'],
+    hint: adviceFor(input),
+  });
+
+/** Returns the start guard and the role's own checks, which must precede kubeadm. */
+export function etcdGuard(input: GuardInput): readonly Declared[] {
+  if (!isGuarded(input)) return [];
+  const guard = [guardData(), ...watchData(guardProgram(GUARD))];
+  if (!startsAfresh(input)) return [assertHoldsCluster(input), ...guard];
+  const hasOldData = !isInRecipe(input) && input.decided.reinstalled?.includes(input.host.name) === true;
+  return hasOldData ? [assertBlank(input), ...guard] : guard;
 }

@@ -56,6 +56,8 @@ export type Params = z.output<typeof params>;
 /** The site's parameters, plus the ones that a restore, a drill or a replacement adds. */
 export type Restoring = Params & {
   readonly restoring?: string;
+  /** Takes only the cluster's keys from the backup. */
+  readonly keepsData?: boolean;
   readonly tries?: boolean;
   readonly replacing?: boolean;
 };

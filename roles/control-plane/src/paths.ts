@@ -6,6 +6,8 @@ export const ETCD = '/usr/local/lib/rolecall/kubernetes-etcd';
 export const BACKUP = '/usr/local/lib/rolecall/kubernetes-backup';
 export const VERIFY_BACKUP = '/usr/local/lib/rolecall/kubernetes-verify-backup';
 export const DATA = '/var/lib/etcd';
+/** Without this option, kubeadm deletes everything in `DATA`. */
+export const KEEPING_RESET = 'kubeadm reset --skip-phases=remove-etcd-member';
 /** Installation directory of etcdctl and etcdutl. */
 export const ETCD_RELEASE = '/opt/kubernetes-etcd';
 export const BACKUPS = '/var/backups/kubernetes';

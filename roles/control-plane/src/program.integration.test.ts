@@ -218,3 +218,18 @@ test('fails without restarting anything if kubeadm cannot renew an expiring cert
   const commands = readFileSync(inside('told'), 'utf8');
   expect(commands).toMatch(/^kubectl .* create .*\nkubeadm certs renew all .*\nkubectl .* delete lease .*\n$/);
 });
+
+describe('etcd data on a host without a control plane', () => {
+  beforeEach(() => {
+    mkdirSync(inside('/var/lib/etcd/member/snap'), { recursive: true });
+    writeFileSync(inside('/var/lib/etcd/member/snap/db'), 'no objects');
+    writeFileSync(inside('/etc/kubernetes/kubeadm.yaml'), '{}');
+  });
+
+  test.each([
+    ['found', 'has the data of an earlier cluster'],
+    ['reuse', 'does not hold a Kubernetes cluster'],
+  ])('fails "%s" before kubeadm runs if it %s', (task, message) => {
+    expect(run(CONTROL_PLANE_PROGRAM, [task])).toMatchObject({ status: 1, stderr: expect.stringContaining(message) });
+  });
+});

@@ -18,3 +18,5 @@ export const VERIFY_BACKUP_PROGRAM = programText(new URL('./verify-backup.sh', i
 export const HOLDS_CLUSTER_PROGRAM = programText(new URL('./holds-cluster.sh', import.meta.url));
 /** Resets a host that is replaced in place. */
 export const CLEAR_MEMBER_PROGRAM = programText(new URL('./clear-member.sh', import.meta.url));
+/** Checks the space and the location for a restore. */
+export const MAY_RESTORE_PROGRAM = programText(new URL('./may-restore.sh', import.meta.url));

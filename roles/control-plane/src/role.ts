@@ -35,7 +35,7 @@ import {
   settingsText,
 } from './config.ts';
 import { type Decision, decide, readFound } from './decide.ts';
-import { etcdGuard } from './guard.ts';
+import { etcdData, etcdGuard, reusesData } from './guard.ts';
 import { API_PORT, ETCD_PORTS, JOIN_PORT, KUBELET_PORT } from './network.ts';
 import { type Params, params, type Restoring } from './params.ts';
 import { ACCESS, CERTIFICATES, CONFIG, ETCD, ETCD_TLS, PROGRAM, SETTINGS, TLS } from './paths.ts';
@@ -104,20 +104,16 @@ const upgrade = ({ release: { version } }: Params): Declared =>
   });
 
 /** Returns the task arguments that create or join the cluster. */
-function joinArgs(
-  host: Host,
-  { restoring, tries, taints }: Restoring,
-  { founds, founder }: Decision,
-): readonly string[] {
-  if (!founds || founder !== host.name) return ['join', JSON.stringify(taints)];
-  return [tries ? 'try' : 'found', ...(restoring === undefined ? [] : [restoring])];
+function joinArgs(host: Host, params: Restoring, decided: Decision): readonly string[] {
+  const { restoring, tries, taints } = params;
+  if (!decided.founds || decided.founder !== host.name) return ['join', JSON.stringify(taints)];
+  const backup = restoring === undefined ? [] : [restoring];
+  if (reusesData({ params, decided })) return ['reuse', ...backup];
+  return [tries ? 'try' : 'found', ...backup];
 }
 
 /** Returns true in a drill, where only etcd and the API server run. */
 const isDrill = ({ tries = false }: Restoring): boolean => tries;
-
-const startsAfresh = (host: Host, { restoring, replacing }: Restoring, { emptied = [] }: Decision): boolean =>
-  restoring !== undefined || replacing === true || emptied.includes(host.name);
 
 /** Runs the control plane of a Kubernetes cluster. */
 export const controlPlane = defineRole({
@@ -137,14 +133,18 @@ export const controlPlane = defineRole({
   },
   cluster: { sizes: [1, 3, 5, 7], apartBy: 'server', maxUnavailable: 1, minInProduction: 3 },
   observe: {
-    found: () => ask.command(['sh', '-c', FOUND_PROGRAM], { reads: 'everything', parse: readFound }),
+    found: ({ params }: { readonly params: Params }) =>
+      ask.command(['sh', '-c', FOUND_PROGRAM, 'found', params.etcd === undefined ? 'local' : 'external'], {
+        reads: 'everything',
+        parse: readFound,
+      }),
   },
   whenBlank: () => ({ found: { is: 'nothing' as const } }),
   decide: ({ params, peers, record, answers, use }) => {
     const { pods, services, release } = params;
     refuseTaken(peers, { pods, services });
     const desired = { endpoint: endpointOf(params, use), pods, services, version: release.version };
-    return decide(peers, record, answers.found, desired);
+    return decide(peers, record, answers.found, desired, use);
   },
   // The bootstrap node goes first, because the others join it.
   order: ({ decided, instances }) =>
@@ -160,11 +160,10 @@ export const controlPlane = defineRole({
     const cluster = joinOf(params, { use, peers, knownBy: decided.knownBy }, 'control-plane', host);
     return [...brought({ host, params, cluster, part: 'control-plane' }), ...ownImages(params)];
   },
+  data: etcdData,
   resources: ({ params, host, peers, use, decided }) => {
     const cluster = { use, peers, knownBy: decided.knownBy };
     const own = joinOf(params, cluster, 'control-plane', host);
-    const guarded = params.etcd === undefined && !isDrill(params);
-    const guard = guarded ? etcdGuard({ use, host, peers, reset: startsAfresh(host, params, decided) }) : undefined;
     const bootstrap = [
       ...prepared({ host, params, cluster: own, part: 'control-plane' }),
       ...ownImages(params),
@@ -174,7 +173,7 @@ export const controlPlane = defineRole({
       file(PROGRAM, { content: CONTROL_PLANE_PROGRAM, mode: 0o755 }),
       file(ETCD, { content: ETCD_PROGRAM, mode: 0o755 }),
       ...backups(params),
-      ...(guard?.before ?? []),
+      ...etcdGuard({ use, host, peers, params, decided }),
       command('come into the cluster', {
         argv: task(...joinArgs(host, params, decided)),
         unless: task('is-in'),
@@ -190,7 +189,6 @@ export const controlPlane = defineRole({
       // Upgrade the API server before restarting kubelet, which must not be newer.
       ...(decided.founds ? [] : [upgrade(params)]),
       ...running(params, own),
-      ...(guard === undefined ? [] : [guard.after]),
       ...tokens(host, params),
       ...certificates(),
       ...inService(),
