@@ -1,5 +1,5 @@
 import { existsSync, utimesSync } from 'node:fs';
-import { CONFIG, CQL, DATA, NODE_SETTINGS } from './paths.ts';
+import { CONFIG, CQL, DATA, NODE_SETTINGS, VERSION } from './paths.ts';
 import { GRACES_PROGRAM } from './program-texts.ts';
 import { FakeCassandraHost } from './testing/fake-host.ts';
 
@@ -75,4 +75,28 @@ test.each([
   setAge(HEARTBEAT, 2);
   host.write(CONFIG, `startup_checks: {"check_data_resurrection":{"enabled":${enabled}}}\n`);
   expect([ask('checks'), existsSync(host.inside(HEARTBEAT))]).toEqual(['', stays]);
+});
+
+describe.each(['3.11.5', '4.0.18'])('a member that last ran %s, which has no heartbeat,', (version) => {
+  const SEGMENT = `${DATA}/commitlog/CommitLog-7-1.log`;
+  beforeEach(() => {
+    host.write(VERSION, `${version}\n`);
+    host.says('/usr/local/bin/systemctl', 'is-active) exit 3 ;;');
+    setAge(`${DATA}/data/system/local-1/nb-1-big-Data.db`, 30);
+    // The start guard writes its stamp just before the check.
+    setAge(`${DATA}/commitlog/.rolecall-member`, 0);
+  });
+
+  test('starts if it wrote anything within the grace period', () => {
+    setAge(SEGMENT, 9);
+    expect(ask('away')).toBe('');
+  });
+
+  test('stays down after the grace period, until an operator accepts the downtime', () => {
+    expect(ask('away')).toContain('was down for more than 10 days');
+    setAge(SEGMENT, 11);
+    expect(ask('away')).toContain(`run touch ${host.inside(DATA)}/downtime-accepted`);
+    setAge(`${DATA}/downtime-accepted`, 0);
+    expect(ask('away')).toBe('');
+  });
 });

@@ -18,6 +18,8 @@ data=/var/lib/cassandra
 graces=$data/graces
 # Their mtimes record when Cassandra last ran with these checks, and when a repair last succeeded.
 heartbeat=$first_data/cassandra-heartbeat repaired=$data/repaired
+# An operator touches this file to start a member without a heartbeat after a long downtime.
+accepted=$data/downtime-accepted
 day=86400
 
 # The directory belongs to the cassandra user, so root must not write to an existing file in it.
@@ -42,11 +44,30 @@ note() {
   printf '%s\n' "$found" | awk -F '\t' '$1 > 0 { print $1, $2 "." $3 }' | sort -n | put "$graces"
 }
 
-# A single member cannot miss any writes.
+# Cassandra has no heartbeat before 4.1, but even an idle server writes its size estimates every five minutes.
+newest_write() {
+  find "$commitlog_dir/" "$first_data/system/" "$accepted" -maxdepth 2 -type f \
+    \( -name 'CommitLog-*' -o -name '*-Data.db' -o -path "$accepted" \) -printf '%T@ %p\n' 2>/dev/null |
+    sort -n | tail -n 1 | cut -d ' ' -f 2-
+}
+
 away() {
-  if [ "$members" -le 1 ] || [ ! -e "$heartbeat" ] || [ "$(age "$heartbeat")" -le "$(least "$day")" ]; then return 0; fi
+  # A single member cannot miss any writes.
+  [ "$members" -gt 1 ] || return 0
+  case "$(cat "$data/version" 2>/dev/null || echo "$version")" in
+    3.* | 4.0.*)
+      ! systemctl is-active --quiet cassandra 2>/dev/null || return 0
+      last_seen=$(newest_write)
+      override="run touch $accepted"
+      ;;
+    *)
+      last_seen=$heartbeat
+      override="remove $heartbeat"
+      ;;
+  esac
+  [ -e "$last_seen" ] && [ "$(age "$last_seen")" -gt "$(least "$day")" ] || return 0
   echo "$name was down for more than $(days "$(least "$day")") days (gc_grace_seconds), so starting it would resurrect deleted rows:" \
-    "replace it (controller replace ${use:-cassandra}@$name). If all members were down for that whole time, remove $heartbeat instead"
+    "replace it (controller replace ${use:-cassandra}@$name). If all members were down for that whole time, $override instead"
 }
 overdue() {
   if [ "$repair" = never ] || [ "$members" -le 1 ] || [ ! -e "$repaired" ] || [ "$(age "$repaired")" -le "$(limit)" ]; then return 0; fi
