@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
-import { CQL, DATA, NODETOOL, OUTGOING, SNAPSHOTS } from './paths.ts';
+import { CQL, DATA, HELD_MANIFEST, NODETOOL, OUTGOING, SNAPSHOTS } from './paths.ts';
 import { BACKUP_PROGRAM } from './program-texts.ts';
 import { FakeCassandraHost, version } from './testing/fake-host.ts';
 
@@ -65,6 +65,13 @@ describe("a member's data", () => {
     ]);
     expect(run('pack', host.inside(OUTGOING))).toEqual(success);
     expect(names(OUTGOING)).toEqual([`${table}/nb-1-big-Data.db`, 'system_auth/roles-2/nb-1-big-Data.db', 'about']);
+  });
+
+  test('is described by a manifest with the size and the SSTables of the snapshot', () => {
+    hold();
+    expect(host.read(HELD_MANIFEST)).toBe(
+      'identity an-id\nnote bytes 62\nnote sstables.app.things 1\nnote sstables.system_auth.roles 1\n',
+    );
   });
 
   test('produces an identical file when packed twice', () => {
@@ -168,9 +175,9 @@ test('an empty snapshot is not a backup', () => {
 
 describe('the schema of a backup', () => {
   const sealed = `${SNAPSHOTS}/sealed.tar`;
-  const createSchema = (...parts: readonly string[]) => {
+  const createSchema = () => {
     host.says(CQL, `--zero) cat >${host.folder}/statements ;;`);
-    return run('schema', host.inside(sealed), ...parts);
+    return run('schema', host.inside(sealed));
   };
   beforeEach(() => {
     host.write(`${snapshotOf('system_auth/roles-2')}/manifest.json`, '{}');
@@ -179,7 +186,7 @@ describe('the schema of a backup', () => {
   });
 
   test('is created with idempotent statements, sent one at a time', () => {
-    expect(createSchema('a.tar', 'b.tar')).toEqual(success);
+    expect(createSchema()).toEqual(success);
     expect(host.read('statements').split('\0')).toEqual([
       "CREATE KEYSPACE IF NOT EXISTS app WITH replication = {'dc1': '3'};",
       'CREATE TYPE IF NOT EXISTS app.kind (\n    name text\n);',
@@ -192,29 +199,10 @@ describe('the schema of a backup', () => {
     expect(readdirSync(host.inside(SNAPSHOTS)).sort()).toEqual(['held', 'sealed.tar']);
   });
 
-  test('is created if extra parts are given', () => {
-    expect(createSchema('a.1-of-2.tar', 'a.tar', 'b.tar')).toEqual(success);
-  });
-
   test('caps the replication factor at --copies', () => {
     host.says(CQL, `--zero) cat >${host.folder}/statements ;;`);
-    expect(run('schema', '--copies=1', host.inside(sealed), 'a.tar', 'b.tar')).toEqual(success);
+    expect(run('schema', '--copies=1', host.inside(sealed))).toEqual(success);
     expect(host.read('statements')).toContain("app WITH replication = {'dc1': '1'};");
-  });
-
-  test.each<[string, readonly string[], string, RegExp]>([
-    ['without all parts', ['a.tar'], '', /expected the parts a.tar b.tar, but got a.tar/],
-    ['in another datacenter', ['a.tar', 'b.tar'], 'datacenter=dc2', /in datacenter dc1, but this datacenter is dc2/],
-    [
-      'by an older version',
-      ['a.tar', 'b.tar'],
-      'version=4.0.12 reads=3.11,4.0',
-      /is from Cassandra 4.1.10, which 4.0.12 cannot read/,
-    ],
-  ])('is not created %s', (_, parts, setting, message) => {
-    host.write('/etc/cassandra/node.conf', `${host.read('/etc/cassandra/node.conf')}${setting}\n`);
-    expect(createSchema(...parts)).toEqual({ status: 1, stderr: expect.stringMatching(message) });
-    expect(host.read('statements')).toBe('');
   });
 });
 

@@ -10,13 +10,13 @@
 #
 # usage: cassandra-backup TASK
 # Every task is idempotent.
-#   hold               snapshots this member's data and the schema
+#   hold               snapshots this member's data and the schema, and writes its manifest
 #   pack FILE [N OF]   archives the whole snapshot, or part N of OF parts
 #   seal FILE PART…    archives the schema and the names of all parts; runs last
 #   let-go             deletes the snapshot
 #   begin-restore      marks this member's data as incomplete until settle has run
-#   schema [--copies=MAX] FILE PART…
-#                      checks that all parts exist, then creates the sealed schema with at most MAX replicas
+#   schema [--copies=MAX] FILE
+#                      creates the sealed schema with at most MAX replicas
 #   adopt-mode FILE    switches to the storage mode that one member's archive needs
 #   take-in FILE       imports one member's archive
 #   settle             drops the rows that this member does not own, enables compaction and ends the restore
@@ -24,7 +24,10 @@ set -eu
 . /etc/cassandra/node.conf
 data=/var/lib/cassandra tag=rolecall-backup held=/var/backups/cassandra/held
 # Incoming files must be on the file system of the data, and in a directory that the server may write to.
-case "$first_data" in "$data"/*) coming=$data/coming ;; *) coming=$first_data/.coming ;; esac
+coming=$first_data/.coming
+case "$first_data" in
+  "$data"/*) [ "$(stat -Lc %d "$first_data" 2>/dev/null)" != "$(stat -Lc %d "$data")" ] || coming=$data/coming ;;
+esac
 
 die() { echo "$*" >&2; exit 1; }
 tool() { /usr/local/bin/nodetool "$@"; }
@@ -44,16 +47,32 @@ hold() {
   mkdir -p "$held"
   ! has describe || printf 'DESCRIBE SCHEMA WITH INTERNALS\0' | cql --zero >"$held/schema"
   tool snapshot -t "$tag" >/dev/null
+  /usr/local/sbin/rolecall-data-cassandra describe >"$held/manifest"
   has describe || /usr/local/lib/rolecall/cassandra-describe "$tag" >"$held/schema"
   ran=$(tool version | sed -n 's/^ReleaseVersion: //p')
   [ -n "$ran" ] || die "nodetool version failed on $name, so the backup could not record its version."
   list_snapshot >"$held/files"
   # Every member has at least the tables of system_auth, even if they are empty.
   [ -s "$held/files" ] || die "The snapshot $tag on $name contains no files. See journalctl -u cassandra."
+  count_files >>"$held/manifest"
   # shellcheck disable=SC2046 # The paths contain no spaces.
   sync -f "$held" $(data_directories)
   printf '%s\n' "member=$name" "datacenter=$datacenter" "version=$ran" "held=$(date -u +%Y%m%dT%H%M%SZ)" "mode=$(storage_mode)" >"$held/about.part"
   mv "$held/about.part" "$held/about"
+}
+# These are notes, not counts, because compaction changes them while the data stays the same.
+count_files() {
+  tr '\0' '\n' <"$held/files" | awk -F / '
+    { bytes += $1 }
+    /-Data\.db$/ {
+      table = $(NF - 4) "." $(NF - 3)
+      sub(/-.*/, "", table)
+      sstables[table]++
+    }
+    END {
+      printf "note bytes %.0f\n", bytes
+      for (table in sstables) print "note sstables." table, sstables[table]
+    }' | sort
 }
 storage_mode() { sed -n 's/^storage_compatibility_mode: "\{0,1\}\([A-Z_0-9]*\).*/\1/p' /run/cassandra/cassandra.yaml 2>/dev/null || :; }
 let_go() {
@@ -134,25 +153,12 @@ seal() {
   mv "$file.part" "$file"
 }
 
-first_two() { echo "$1" | cut -d . -f 1,2; }
 schema() {
   most=9999
   case "$1" in --copies=*) most=${1#*=} && shift ;; esac
   folder=$(mktemp -d)
   trap 'rm -rf "$folder"' EXIT
-  tar -C "$folder" -xf "$1" schema whole
-  shift
-  of() { sed -n "s/^$1=//p" "$folder/whole"; }
-  # Extra parts are allowed. They occur if a backup was resumed after its members had grown.
-  for part in $(of parts); do
-    case " $* " in *" $part "*) ;; *) die "The backup is incomplete: expected the parts $(of parts), but got $*" ;; esac
-  done
-  [ "$(of datacenter)" = "$datacenter" ] ||
-    die "The backup's keyspaces are replicated in datacenter $(of datacenter), but this datacenter is $datacenter."
-  case ",$reads," in
-    *",$(first_two "$(of version)"),"*) ;;
-    *) die "The backup is from Cassandra $(of version), which $version cannot read. Restore it with $(of version), and upgrade afterwards." ;;
-  esac
+  tar -C "$folder" -xf "$1" schema
   # The statement is the fourth column. A table's dropped columns follow as separate statements.
   most=$most lacks=$lacks perl -0ne 's/^[^\t]*\t[^\t]*\t[^\t]*\t//;
     s/(?<=: \x27)(\d+)(?=\x27)/$1 > $ENV{most} ? $ENV{most} : $1/ge if /^CREATE KEYSPACE /;

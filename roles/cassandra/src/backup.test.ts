@@ -1,4 +1,3 @@
-import { BACKUP_PROGRAM } from './program-texts.ts';
 import { recipe, stepSummaries } from './testing/recipe.ts';
 import { hosts } from './testing/site.ts';
 
@@ -7,12 +6,14 @@ describe('a backup', () => {
     const { steps } = recipe(hosts, { recipe: 'backup' });
     expect(stepSummaries({ steps })).toEqual([
       'require backup-healthy',
+      ...[1, 2, 3].map((number) => `require backup-current-${number}`),
       'run backup-hold-1',
       'run backup-hold-2',
       'run backup-hold-3',
       'run backup-keep-1',
       'run backup-keep-2',
       'run backup-keep-3',
+      ...[1, 2, 3].map((number) => `run backup-manifest-${number}`),
       'run backup-seal',
       'run backup-let-go-1',
       'run backup-let-go-2',
@@ -22,10 +23,11 @@ describe('a backup', () => {
       'cassandra.db-1.tar',
       'cassandra.db-2.tar',
       'cassandra.db-3.tar',
+      ...hosts.map((host) => `cassandra.${host}.manifest`),
       'cassandra.backup',
     ]);
-    expect(steps[7]?.run?.[0]?.key).toContain('seal');
-    expect(steps[7]?.run?.[0]?.key).toContain('cassandra.db-1.tar cassandra.db-2.tar cassandra.db-3.tar');
+    expect(steps[13]?.run?.[0]?.key).toContain('seal');
+    expect(steps[13]?.run?.[0]?.key).toContain('cassandra.db-1.tar cassandra.db-2.manifest cassandra.db-2.tar');
   });
 
   test('splits a large member into parts and reports the space needed', () => {
@@ -34,11 +36,10 @@ describe('a backup', () => {
       'cassandra.db-1.tar',
       ...[1, 2, 3, 4].map((part) => `cassandra.db-2.${part}-of-4.tar`),
       'cassandra.db-3.tar',
+      ...hosts.map((host) => `cassandra.${host}.manifest`),
       'cassandra.backup',
     ]);
     expect(steps.find(({ name }) => name === 'backup-keep-2-3-of-4')?.run?.[0]?.key).toMatch(/pack .* 3 4$/);
-    expect(steps.map(({ name }) => name).slice(0, 3)).toEqual(['backup-healthy', 'backup-parts-2', 'backup-hold-1']);
-    expect(BACKUP_PROGRAM).toContain('ENV{parts}');
     expect(notes).toEqual([expect.stringContaining('128 GiB')]);
   });
 

@@ -2,6 +2,7 @@ import {
   act,
   ask,
   type Declared,
+  dataProgram,
   type Host,
   type Members,
   type Recipe,
@@ -10,7 +11,7 @@ import {
   step,
 } from '@rolecall/roles';
 import { PART_BYTES } from './parts.ts';
-import { BACKUP, OUTGOING } from './paths.ts';
+import { HELD_MANIFEST, OUTGOING } from './paths.ts';
 import { backupTask } from './programs.ts';
 import { type Context, healthy } from './recipes.ts';
 import type { Decision } from './topology.ts';
@@ -26,6 +27,7 @@ function partsOf(use: string, { name }: Host, { parts = {} }: Decision): readonl
     ? [`${use}.${name}.tar`]
     : Array.from({ length: count }, (_, index) => `${use}.${name}.${index + 1}-of-${count}.tar`);
 }
+const manifestOf = (use: string, { name }: Host): string => `${use}.${name}.manifest`;
 export const sealOf = (use: string): string => `${use}.backup`;
 
 export function firstOf(members: readonly Host[], use: string): Host {
@@ -70,17 +72,17 @@ const uploadSteps = (host: Host, number: number, parts: readonly string[]): read
         return step.run(`keep-${number}-${part}-of-${all}`, title, { on: host, ...upload(name, 'pack', part, all) });
       });
 
-/** Requires a backup script that supports parts. An older one would put all data into every part. */
-const requirePartsSupport = (members: readonly Host[], { parts = {} }: Decision): readonly Step[] =>
-  members.flatMap((host, index) =>
-    parts[host.name] === undefined
-      ? []
-      : step.require(`parts-${index + 1}`, `${host.name} supports multi-part backups`, {
-          on: host,
-          ask: ask.command(['grep', '-qF', 'ENV{parts}', BACKUP], {
-            until: ({ exitCode }) => exitCode === 0 || 'its scripts are from an older release: apply the site first',
-          }),
-        }),
+/** An older backup script writes no manifest, and may put all data into every part. */
+const requireCurrentScripts = (members: readonly Host[]): readonly Step[] =>
+  members.map((host, index) =>
+    step.require(`current-${index + 1}`, `${host.name} can write a manifest`, {
+      on: host,
+      ask: ask.command(['test', '-e', dataProgram('cassandra')], {
+        until: ({ exitCode }) =>
+          exitCode === 0 ||
+          'its scripts are from an older Rolecall: apply the site first, with the Cassandra version that runs',
+      }),
+    }),
   );
 
 /** Returns a note about the space that the controller needs, shown before any upload. */
@@ -99,18 +101,23 @@ export function backup({ members, use, decided }: Context & Members): Recipe {
   const first = firstOf(members, use);
   const perMember = (name: string, title: (name: string) => string, work: (host: Host) => Work): readonly Step[] =>
     members.map((host, index) => step.run(`${name}-${index + 1}`, title(host.name), { on: host, ...work(host) }));
-  const parts = members.flatMap((host) => partsOf(use, host, decided)).sort();
+  const parts = members.flatMap((host) => [...partsOf(use, host, decided), manifestOf(use, host)]).sort();
   return {
     notes: spaceNotes(decided),
     steps: [
       healthy(members, decided),
-      ...requirePartsSupport(members, decided),
+      ...requireCurrentScripts(members),
       ...perMember(
         'hold',
         (name) => `take a snapshot on ${name}`,
         () => runTask('hold'),
       ),
       ...members.flatMap((host, index) => uploadSteps(host, index + 1, partsOf(use, host, decided))),
+      ...perMember(
+        'manifest',
+        (name) => `upload the manifest of ${name}`,
+        (host) => ({ run: [act.keep(HELD_MANIFEST, manifestOf(use, host))], keeps: manifestOf(use, host) }),
+      ),
       step.run('seal', 'upload the schema and mark the backup as complete', {
         on: first,
         ...upload(sealOf(use), 'seal', ...parts),

@@ -1,6 +1,6 @@
-import { command, type Declared, type Host, type StartGuard, startGuard } from '@rolecall/roles';
+import { command, type DataSet, type Declared, guardData, type Host } from '@rolecall/roles';
 import type { Overrides, Params } from './params.ts';
-import { DATA } from './paths.ts';
+import { COUNTS, DATA } from './paths.ts';
 import { membershipTask } from './programs.ts';
 import type { Decision } from './topology.ts';
 
@@ -24,7 +24,7 @@ const outermost = (member: Member): string =>
 
 const advice = (member: Member, { use, host } = member): string =>
   `If a disk is missing, mount it. If the data is lost or out of date, run: controller replace ${use}@${host.name}. ` +
-  `If no other member has the data, move everything in ${outermost(member)} away and restore a backup. ` +
+  `If no other member has the data, move everything in ${outermost(member)} away, except links and mount points, and restore a backup. ` +
   'If you accept older data instead, run nodetool repair --full afterwards. ' +
   'If another host has replaced this one, leave it stopped.';
 
@@ -34,18 +34,27 @@ const isBeingReplaced = ({ host: { name }, params, decided }: Member): boolean =
   params.replace[name] !== undefined &&
   (!decided.members.includes(name) || decided.down.includes(name));
 
+/** Declares a member's data. Cassandra has no position that orders two copies of it. */
+export const memberData = (member: Member): DataSet => ({
+  name: 'cassandra',
+  unit: 'cassandra.service',
+  // Each of these may be a separate file system.
+  paths: guarded(member),
+  hasData: membershipTask('has-data'),
+  isMember: membershipTask('ask'),
+  advice: advice(member),
+  reset: isBeingReplaced(member) || member.params.restoring === true,
+  identify: [COUNTS, 'identify'],
+  count: [COUNTS, 'partitions'],
+});
+
 /** Returns a member's start guard, with the commands that let an apply or a recipe override it. */
-export function guardOf(member: Member): Pick<StartGuard, 'before' | 'after'> {
-  const replacing = isBeingReplaced(member);
-  const guard = startGuard({
-    name: 'cassandra',
-    unit: 'cassandra.service',
-    // Each of these may be a separate file system.
-    dataDirectories: guarded(member),
-    hasData: membershipTask('has-data'),
-    isMember: membershipTask('ask'),
-    advice: advice(member),
-    reset: replacing || member.params.restoring === true,
+export function guardOf(member: Member): readonly Declared[] {
+  const ownFiles = command('give the data to the user cassandra', {
+    argv: membershipTask('own-files'),
+    unless: membershipTask('owns-files'),
+    timeoutMs: SET_ASIDE_MS,
+    onInterrupted: 'rerun',
   });
   const scope = member.params.rebuilding === true ? ['--always'] : [];
   const setAside: Declared = command('set aside data that Cassandra must not use', {
@@ -60,5 +69,5 @@ export function guardOf(member: Member): Pick<StartGuard, 'before' | 'after'> {
     unless: membershipTask('start-allowed'),
     onInterrupted: 'rerun',
   });
-  return { before: [...(replacing ? [setAside] : []), ...guard.before, allowStart], after: guard.after };
+  return [ownFiles, ...(isBeingReplaced(member) ? [setAside] : []), guardData(), allowStart];
 }

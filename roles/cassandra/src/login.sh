@@ -45,7 +45,10 @@ remember() {
 }
 
 change() {
-  if [ "$(user_of "$login")" = "$(user_of "$accepted")" ]; then
+  if [ ! -s "$accepted" ]; then
+    # A reinstalled system has no earlier credentials.
+    can_log_in || die "Cannot log in on $name with the site's password. Put the cluster's password into the secret and apply."
+  elif [ "$(user_of "$login")" = "$(user_of "$accepted")" ]; then
     can_log_in 2>/dev/null || set_password
   else
     # An existing role may belong to an application, so it is never altered.

@@ -7,6 +7,8 @@
 #   ask         checks that the ring still lists this member: 0 yes, 10 no, 75 wait, 1 start without proof
 #   allow-start, start-allowed
 #               lets the member start within 15 minutes even if no other member responds
+#   owns-files, own-files
+#               gives the data to the user cassandra, whose ID may differ on a reinstalled system
 #   set-aside, nothing-to-set-aside [--always]
 #               moves unusable data out of the way of a replacement. With --always, that includes any data of a
 #               stopped member, unless an unfinished replacement wrote it.
@@ -86,7 +88,28 @@ set_aside() {
   [ ! -d "$aside" ] || echo "The previous data of $name is in $aside. Delete it once the replacement has finished."
 }
 
+owns_files() {
+  [ -d "$first_data/system" ] || return 0
+  [ ! -e /etc/cassandra/changing-owner ] || return 1
+  case "$(stat -c %U "$first_data/system")" in
+    cassandra | root) ;;
+    *) systemctl is-active --quiet cassandra ;;
+  esac
+}
+# The directories may be links, so only files of the former ID change, and never those of root.
+own_files() {
+  ! owns_files || return 0
+  [ -s /etc/cassandra/changing-owner ] || stat -c %u "$first_data/system" >/etc/cassandra/changing-owner
+  former=$(cat /etc/cassandra/changing-owner)
+  for folder in $(echo "$data,$data_dirs,$commitlog_dir,$hints_dir,$caches_dir,$cdc_dir" | tr ',' ' '); do
+    [ ! -d "$folder" ] || chown -R --from="$former" cassandra:cassandra "$folder/"
+  done
+  rm /etc/cassandra/changing-owner
+}
+
 case "${1:-}" in
+  owns-files) owns_files ;;
+  own-files) own_files ;;
   has-data) has_data ;;
   ask) ask ;;
   allow-start) touch "$allowed" ;;

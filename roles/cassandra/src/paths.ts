@@ -41,6 +41,10 @@ export const SNAPSHOTS = '/var/backups/cassandra';
 /** Staging paths for transfers to and from the controller. */
 export const OUTGOING = `${SNAPSHOTS}/outgoing.tar`;
 export const INCOMING = `${SNAPSHOTS}/incoming`;
+/** The manifest of the snapshot that a backup is uploading. */
+export const HELD_MANIFEST = `${SNAPSHOTS}/held/manifest`;
+/** Holds a backup's seal and manifests during a restore, which reads them before it installs the role. */
+export const manifestsOf = (sha256: string): string => `/var/backups/.cassandra-${sha256.slice(0, 12)}`;
 /** A drill's measurements of the backup. */
 export const MEASURED = `${SNAPSHOTS}/measured`;
 export const PROGRAMS = '/usr/local/lib/rolecall';
@@ -52,6 +56,8 @@ export const GRACES = `${PROGRAMS}/cassandra-graces`;
 export const UPKEEP = `${PROGRAMS}/cassandra-upkeep`;
 /** Creates and restores backups. */
 export const BACKUP = `${PROGRAMS}/cassandra-backup`;
+/** Describes the data for manifests, and compares a restore with them. */
+export const COUNTS = `${PROGRAMS}/cassandra-counts`;
 /** Verifies in a drill that all data was restored. */
 export const PROVE = `${PROGRAMS}/cassandra-prove`;
 /** The role's part of the start guard. */

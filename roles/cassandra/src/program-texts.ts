@@ -28,3 +28,5 @@ export const TAKE_OVER_PROGRAM = programText(new URL('./take-over.sh', import.me
 export const STATE_PROGRAM = programText(new URL('./state.sh', import.meta.url));
 export const IS_SERIES_PROGRAM = programText(new URL('./is-series.sh', import.meta.url));
 export const STOP_REPAIRS_PROGRAM = programText(new URL('./stop-repairs.sh', import.meta.url));
+export const COUNTS_PROGRAM = programText(new URL('./counts.sh', import.meta.url));
+export const MAY_RESTORE_PROGRAM = programText(new URL('./may-restore.sh', import.meta.url));

@@ -19,6 +19,8 @@ describe('a restore', () => {
       'require restore-empty-2',
       'require restore-java-1',
       'require restore-java-2',
+      'run restore-check-1-1',
+      'run restore-check-2-1',
       'apply db-7,db-8',
       'run restore-begin-1',
       'run restore-begin-2',
@@ -26,16 +28,27 @@ describe('a restore', () => {
       'wait restore-agreed',
       'run restore-take-in-1-1',
       'run restore-take-in-2-1',
+      'run restore-compare-1',
+      'run restore-compare-2',
       'run restore-settle-1',
       'run restore-settle-2',
       'run restore-finish-1',
       'run restore-finish-2',
     ]);
-    expect(steps.filter(({ noReturn }) => noReturn != null)).toEqual([steps[4]]);
-    expect([steps[7]?.on, steps[7]?.fetches]).toEqual([['db-7'], ['b'.repeat(64)]]);
-    expect(steps[10]?.fetches).toEqual(['0', '1', '2'].map((sum) => sum.repeat(64)));
-    const commands = steps[10]?.run?.map(({ key }) => key) ?? [];
+    expect(steps.filter(({ noReturn }) => noReturn != null)).toEqual([steps[6]]);
+    expect([steps[9]?.on, steps[9]?.fetches]).toEqual([['db-7'], ['b'.repeat(64)]]);
+    expect(steps[12]?.fetches).toEqual(['0', '1', '2'].map((sum) => sum.repeat(64)));
+    const commands = steps[12]?.run?.map(({ key }) => key) ?? [];
     expect([commands.length, new Set(commands).size]).toEqual([6, 6]);
+  });
+
+  test('fetches manifests for the check, and does not import them', () => {
+    const manifest = 'c'.repeat(64);
+    const parts = { ...given(1), 'part-2': `cassandra.db-1.manifest=${manifest}` };
+    const steps = recipe(['db-7'], { recipe: 'restore', given: parts }).steps.filter(({ fetches }) =>
+      fetches?.includes(manifest),
+    );
+    expect(stepSummaries({ steps })).toEqual(['run restore-check-1-1']);
   });
 
   test('imports many parts in batches', () => {
@@ -81,6 +94,8 @@ describe('a drill', () => {
       'require drill-empty-2',
       'require drill-java-1',
       'require drill-java-2',
+      'run drill-check-1-1',
+      'run drill-check-2-1',
       'apply spare-1,spare-2',
       'run drill-begin-1',
       'run drill-begin-2',
@@ -88,18 +103,20 @@ describe('a drill', () => {
       'wait drill-agreed',
       'run drill-take-in-1-1',
       'run drill-take-in-2-1',
+      'run drill-compare-1',
+      'run drill-compare-2',
       'run drill-settle-1',
       'run drill-settle-2',
       'run drill-prove',
     ]);
     expect(steps.filter(({ noReturn }) => noReturn != null)).toEqual([]);
     const keys = (step: number) => steps[step]?.run?.map(({ key }) => key).join('; ') ?? '';
-    expect([keys(9), keys(10)]).toEqual([
+    expect([keys(11), keys(12)]).toEqual([
       expect.stringMatching(/adopt-mode (\S+); \S+cassandra-prove measure \1/),
       expect.not.stringContaining('measure'),
     ]);
-    expect(keys(7)).toContain('--copies=2');
-    expect(keys(13)).toContain('all cassandra.db-1.tar cassandra.db-2.tar cassandra.db-3.tar');
+    expect(keys(9)).toContain('--copies=2');
+    expect(keys(17)).toContain('all cassandra.db-1.tar cassandra.db-2.tar cassandra.db-3.tar');
   });
 
   test('caps replication at the host count and references no real members', () => {

@@ -1,9 +1,11 @@
 import { act, ask, type Host, type Members, type Recipe, RoleError, type Step, step } from '@rolecall/roles';
 import { firstOf, QUICK_DEADLINE, sealOf, TRANSFER_DEADLINE } from './backup.ts';
 import type { Overrides } from './params.ts';
-import { INCOMING, MEASURED, MEMBER } from './paths.ts';
+import { COUNTS, INCOMING, MEASURED, MEMBER, manifestsOf } from './paths.ts';
+import { MAY_RESTORE_PROGRAM } from './program-texts.ts';
 import { backupTask, proveTask } from './programs.ts';
 import { type Context, clusterHealthCheck, finish, hasJava } from './recipes.ts';
+import { seriesOf } from './versions.ts';
 
 /** A step can have 64 actions, and a drill needs four for each part. */
 const PARTS_PER_STEP = 16;
@@ -15,6 +17,11 @@ interface Part {
   readonly name: string;
   readonly sha256: string;
 }
+
+const inBatches = (parts: readonly Part[]): readonly (readonly Part[])[] =>
+  Array.from({ length: Math.ceil(parts.length / PARTS_PER_STEP) }, (_, index) =>
+    parts.slice(index * PARTS_PER_STEP, (index + 1) * PARTS_PER_STEP),
+  );
 
 /** Parses the `part-N=NAME=CHECKSUM` entries that the CLI collects for the backup named by `--from`. */
 function partsIn(given: Context['given'], use: string): readonly Part[] {
@@ -42,7 +49,10 @@ function partsIn(given: Context['given'], use: string): readonly Part[] {
 const isEmpty = (host: Host, number: number): Step =>
   step.require(`empty-${number}`, `${host.name} has no data`, {
     on: host,
-    ask: ask.file(MEMBER, { absent: 'holds', until: () => `${MEMBER} exists: move the data elsewhere` }),
+    ask: ask.file(MEMBER, {
+      absent: 'holds',
+      until: () => `${MEMBER} exists: move the data elsewhere, and leave links and mount points in place`,
+    }),
   });
 
 /** sstabledump reads only the formats that the member's storage mode allows. */
@@ -56,9 +66,8 @@ const measureActions = (file: string): readonly ReturnType<typeof act.command>[]
  * verification.
  */
 const importSteps = (host: Host, number: number, parts: readonly Part[], measures: boolean): readonly Step[] =>
-  Array.from({ length: Math.ceil(parts.length / PARTS_PER_STEP) }, (_, chunk) => {
-    const batch = parts.slice(chunk * PARTS_PER_STEP, (chunk + 1) * PARTS_PER_STEP);
-    return step.run(
+  inBatches(parts).map((batch, chunk) =>
+    step.run(
       `take-in-${number}-${chunk + 1}`,
       `import ${batch.map(({ name }) => name).join(', ')} on ${host.name}`.slice(0, 300),
       {
@@ -70,13 +79,15 @@ const importSteps = (host: Host, number: number, parts: readonly Part[], measure
         ]),
         fetches: batch.map(({ sha256 }) => sha256),
       },
-    );
-  });
+    ),
+  );
 
 /** The inputs for recreating a cluster from a backup. */
 interface RestoreInputs {
   readonly first: Host;
   readonly parts: readonly Part[];
+  /** One for each former member. Backups by Rolecall 0.2.0 have none. */
+  readonly manifests: readonly Part[];
   readonly from: string;
   readonly noReturn?: string;
   /** Whether the hosts are disposable. Replication is then capped at their number. */
@@ -90,17 +101,47 @@ function restoreInputs({ members, given, use }: Context & Members): Omit<Restore
       'bad_params',
       `specify the backup to restore ${use} from: --from ${sealOf(use)}, or a checksum`,
     );
-  return { first: firstOf(members, use), parts: partsIn(given, use), from };
+  const all = partsIn(given, use);
+  const manifests = all.filter(({ name }) => name.endsWith('.manifest'));
+  return { first: firstOf(members, use), parts: all.filter((part) => !manifests.includes(part)), manifests, from };
 }
 
-const createSchema = (use: string, members: readonly Host[], { first, from, parts, isDrill }: RestoreInputs): Step => {
-  const names = parts.map(({ name }) => name);
+/** Unlike preconditions, these steps also run if the recipe is resumed with another backup. */
+function checkSteps({ use, params }: Context, host: Host, number: number, inputs: RestoreInputs): readonly Step[] {
+  const { from, parts, manifests } = inputs;
+  const directory = manifestsOf(from);
+  const series = seriesOf(params);
+  const names = [...parts, ...manifests].map(({ name }) => name);
+  const check = act.command(['sh', '-c', MAY_RESTORE_PROGRAM, 'may-restore', `${directory}/${sealOf(use)}`, ...names], {
+    name: 'check the version, the space and the location',
+    environment: {
+      use,
+      version: params.release.version,
+      reads: [...series.upgradesFrom, series.name].join(','),
+      datacenter: params.datacenter,
+      data_dirs: params.directories.data.join(','),
+      commitlog_dir: params.directories.commitlog,
+    },
+  });
+  return inBatches([{ name: sealOf(use), sha256: from }, ...manifests]).map((batch, index, batches) =>
+    step.run(`check-${number}-${index + 1}`, `check that ${host.name} can take the backup`, {
+      on: host,
+      run: [
+        ...batch.map(({ name, sha256 }) => act.fetch(sha256, `${directory}/${name}`)),
+        ...(index === batches.length - 1 ? [check] : []),
+      ],
+      fetches: batch.map(({ sha256 }) => sha256),
+    }),
+  );
+}
+
+const createSchema = (use: string, members: readonly Host[], { first, from, isDrill }: RestoreInputs): Step => {
   const copiesOption = isDrill ? [`--copies=${members.length}`] : [];
   return step.run('schema', 'create the schema', {
     on: first,
     run: [
       act.fetch(from, incoming(sealOf(use))),
-      act.command(backupTask('schema', ...copiesOption, incoming(sealOf(use)), ...names), { deadline: QUICK_DEADLINE }),
+      act.command(backupTask('schema', ...copiesOption, incoming(sealOf(use))), { deadline: QUICK_DEADLINE }),
     ],
     fetches: [from],
   });
@@ -109,10 +150,11 @@ const createSchema = (use: string, members: readonly Host[], { first, from, part
 /** Creates an empty cluster as usual, creates the schema, and imports the backups of all former members. */
 function recreateCluster(context: Context & Members, inputs: RestoreInputs): readonly Step[] {
   const { members, use } = context;
-  const { first, parts, noReturn, isDrill } = inputs;
+  const { first, from, parts, noReturn, isDrill } = inputs;
   return [
     ...members.map((host, index) => isEmpty(host, index + 1)),
     ...members.map((host, index) => hasJava(host, context, `java-${index + 1}`)),
+    ...members.flatMap((host, index) => checkSteps(context, host, index + 1, inputs)),
     step.apply(`recreate ${use} as an empty cluster`, members, {
       params: { restoring: true } satisfies Overrides,
       ...(noReturn === undefined ? {} : { noReturn }),
@@ -130,9 +172,18 @@ function recreateCluster(context: Context & Members, inputs: RestoreInputs): rea
     }),
     ...members.flatMap((host, index) => importSteps(host, index + 1, parts, isDrill && host.name === first.name)),
     ...members.map((host, index) =>
+      step.run(`compare-${index + 1}`, `compare the data on ${host.name} with the backup's counts`, {
+        on: host,
+        run: [act.command([COUNTS, 'compare', manifestsOf(from)], { deadline: QUICK_DEADLINE })],
+      }),
+    ),
+    ...members.map((host, index) =>
       step.run(`settle-${index + 1}`, `keep only the restored data that ${host.name} owns`, {
         on: host,
-        run: [act.command(backupTask('settle'), { deadline: TRANSFER_DEADLINE })],
+        run: [
+          act.command(backupTask('settle'), { deadline: TRANSFER_DEADLINE }),
+          act.command(['rm', '-rf', manifestsOf(from)]),
+        ],
       }),
     ),
   ];
@@ -158,7 +209,7 @@ export function drill(context: Context & Members): Recipe {
     finally: members.map((host, index) =>
       step.run(`tidy-${index + 1}`, `remove the backup files from ${host.name}`, {
         on: host,
-        run: [act.command(['rm', '-rf', INCOMING, MEASURED])],
+        run: [act.command(['rm', '-rf', INCOMING, MEASURED, manifestsOf(inputs.from)])],
       }),
     ),
   };

@@ -24,7 +24,7 @@ import {
 import { backup } from './backup.ts';
 import * as config from './config.ts';
 import { certificates } from './encryption.ts';
-import { guardOf } from './guard.ts';
+import { guardOf, memberData } from './guard.ts';
 import * as install from './installation.ts';
 import { jobs } from './jobs.ts';
 import { exporter } from './metrics.ts';
@@ -125,7 +125,6 @@ const expected = (peers: readonly Host[], decided: Decision | null): number =>
 function resources(member: install.Member): readonly Declared[] {
   const { use, params: given, host, peers, decided } = member;
   if (given.upgrading !== true) refuseUnpreparedUpgrade(use, given, decided.upgrade);
-  const guard = guardOf(member);
   const server = install.release(member);
   const keys = certificates(host, given);
   const access = install.secretsIn(given.settings).length > 0 ? { group: at.ACCOUNT, mode: 0o640 } : {};
@@ -154,10 +153,9 @@ function resources(member: install.Member): readonly Declared[] {
     ...conf,
     daemon,
     ...concerns(host, decided),
-    ...guard.before,
+    ...guardOf(member),
     ...install.storageMode(member),
     ...running(host, given, decided, [server, ...conf, daemon, ...unreloadable]),
-    guard.after,
     ...timers(host, peers, given),
   ];
 }
@@ -234,6 +232,7 @@ export const cassandra = defineRole({
       timeoutMs: 30 * MINUTE_MS,
     }),
   ],
+  data: memberData,
   resources: (context) => [...rhelResources(context.host), ...resources(context)],
   probe: ({ host, params: given, decided }) =>
     // Before a takeover, the role's scripts are missing. The cluster probe covers the rest.

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, statSync, utimesSync } from 'node:fs';
 import { CQL, DATA, NODETOOL, SNAPSHOTS } from './paths.ts';
 import { UPKEEP_PROGRAM } from './program-texts.ts';
-import { FakeCassandraHost, ring } from './testing/fake-host.ts';
+import { DATA_PROGRAM, FakeCassandraHost, ring } from './testing/fake-host.ts';
 
 /** These tests vary the age of a member's last repair. */
 let host: FakeCassandraHost;
@@ -62,11 +62,20 @@ test('an empty list of members does not count as a repair', () => {
   expect([run('repair').status, age() > 8 * DAY]).toEqual([1, true]);
 });
 
-test('failed snapshots do not push out the good ones', () => {
+test('deletes failed snapshots, and of the others only those that retention gives up', () => {
   host.program('/usr/local/bin/sync', ':');
   for (const name of ['rolecall-1Z', 'rolecall-2Z', 'rolecall-20Z.part', 'rolecall-3Z.part']) {
     host.write(`${SNAPSHOTS}/${name.replace('-', '-0')}/schema`, '');
   }
+  host.says(DATA_PROGRAM, 'expired) echo rolecall-02Z ;;');
   expect(run('snapshot').status).toBe(0);
-  expect(readdirSync(host.inside(SNAPSHOTS)).sort()).toEqual(['rolecall-02Z', expect.stringMatching(/T\d{6}Z$/)]);
+  const [latest] = readdirSync(host.inside(`${SNAPSHOTS}/.manifests`));
+  expect(readdirSync(host.inside(SNAPSHOTS)).sort()).toEqual(['.manifests', 'rolecall-01Z', latest]);
+  expect(host.told()).toContainEqual(expect.stringMatching(`expired \\S+ 2 rolecall-01Z rolecall-02Z ${latest}$`));
+});
+
+test('a snapshot of data that cannot be described is not kept', () => {
+  host.program(DATA_PROGRAM, 'exit 1');
+  expect(run('snapshot')).toEqual({ status: 1, stderr: expect.stringContaining('No snapshot was kept') });
+  expect(readdirSync(host.inside(SNAPSHOTS))).toEqual(['.manifests']);
 });

@@ -9,6 +9,7 @@
 set -eu
 . /etc/cassandra/node.conf
 snapshots=/var/backups/cassandra
+data_program=/usr/local/sbin/rolecall-data-cassandra
 
 die() { echo "$*" >&2; exit 1; }
 tool() { /usr/local/bin/nodetool "$@"; }
@@ -32,12 +33,32 @@ repair_again() {
     "Check that all members are up, then run systemctl start cassandra-repair"
 }
 
+delete_snapshot() {
+  tool clearsnapshot -t "${1%.part}"
+  rm -rf "${snapshots:?}/$1" "$snapshots/.manifests/${1%.part}"
+}
+delete_expired() {
+  # Failed attempts do not count towards `keep`, or they would push out the good snapshots.
+  failed=$(find "$snapshots/" -maxdepth 1 -name 'rolecall-*.part' -printf '%f\n')
+  complete=$(find "$snapshots/" -maxdepth 1 -name 'rolecall-*Z' -printf '%f\n' | sort)
+  # shellcheck disable=SC2086 # Tags contain no spaces.
+  expired=$("$data_program" expired "$snapshots" "$keep" $complete)
+  for old in $failed $expired; do
+    delete_snapshot "$old"
+  done
+}
+
 snapshot() {
   umask 077
   tag=rolecall-$(date -u +%Y%m%dT%H%M%SZ)
-  mkdir -p "$snapshots/$tag.part"
+  mkdir -p "$snapshots/$tag.part" "$snapshots/.manifests"
   tool info --tokens >"$snapshots/$tag.part/info"
   tool snapshot -t "$tag"
+  # The snapshot has flushed the memtables, whose partitions would be counted twice.
+  if ! "$data_program" describe >"$snapshots/.manifests/$tag"; then
+    delete_snapshot "$tag.part"
+    die "No snapshot was kept, because the data on $name could not be described. See controller doctor."
+  fi
   # Without its schema the snapshot is still worth keeping, and old ones must still be deleted.
   status=0
   case ",$lacks," in
@@ -48,14 +69,7 @@ snapshot() {
   graces note
   sync
   mv "$snapshots/$tag.part" "$snapshots/$tag"
-  # Failed attempts do not count towards `keep`, or they would push out the good snapshots.
-  {
-    find "$snapshots" -maxdepth 1 -name 'rolecall-*.part' -printf '%f\n'
-    find "$snapshots" -maxdepth 1 -name 'rolecall-*Z' -printf '%f\n' | sort -r | tail -n "+$((keep + 1))"
-  } | while read -r old; do
-    tool clearsnapshot -t "${old%.part}"
-    rm -rf "${snapshots:?}/$old"
-  done
+  delete_expired
   [ "$status" = 0 ] || die "The snapshot $tag was taken, but its schema could not be saved."
 }
 

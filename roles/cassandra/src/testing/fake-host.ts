@@ -20,6 +20,7 @@ import {
 import * as text from '../program-texts.ts';
 
 const SYSTEMCTL = '/usr/local/bin/systemctl';
+export const DATA_PROGRAM = '/usr/local/sbin/rolecall-data-cassandra';
 const PROGRAMS = '/usr/local/lib/rolecall';
 /** Contents of the fake host's node.conf. */
 const NODE_CONF =
@@ -40,11 +41,12 @@ export class FakeCassandraHost implements Disposable {
   readonly folder = mkdtempSync(join(tmpdir(), 'cassandra-host-'));
 
   constructor() {
-    for (const path of [DATA, SETTINGS, SNAPSHOTS, PROGRAMS, dirname(SYSTEMCTL)])
+    for (const path of [DATA, SETTINGS, SNAPSHOTS, PROGRAMS, dirname(SYSTEMCTL), dirname(DATA_PROGRAM)])
       mkdirSync(this.inside(path), { recursive: true });
     this.write(NODE_SETTINGS, NODE_CONF + this.placed(LAYOUT));
     this.write(`${SETTINGS}/login`, 'user admin\npassword secret\n');
     this.program(MAJOR, '');
+    this.program(DATA_PROGRAM, "echo 'identity an-id'");
     this.program(RUNTIME, this.placed(text.RUNTIME_PROGRAM));
     this.program(SUPERUSER, this.placed(text.LOGIN_PROGRAM));
     for (const program of [NODETOOL, CQL, SYSTEMCTL]) this.says(program);

@@ -1,0 +1,80 @@
+#!/bin/sh
+# usage: may-restore SEAL PART…
+# Checks that a backup can be restored on this host. Its manifests are next to SEAL. This runs before the role is
+# installed, so use, version, reads, datacenter, data_dirs and commitlog_dir come from the environment.
+# shellcheck disable=SC2154
+set -eu
+die() {
+  echo "$*" >&2
+  exit 1
+}
+# Data that is restored under a missing volume disappears when the volume is mounted again.
+check_location() {
+  path=$1
+  while [ "$path" != / ]; do
+    [ ! -L "$path" ] || [ -e "$path" ] || die "$path links to $(readlink "$path"), which is missing. Mount its disk, or create it."
+    if findmnt --fstab --mountpoint "$path" >/dev/null 2>&1 && ! mountpoint -q "$path"; then
+      die "$path is in /etc/fstab, but is not mounted. Mount it, or remove that line."
+    fi
+    [ ! -L "$path" ] || (check_location "$(realpath "$path")")
+    path=$(dirname "$path")
+  done
+}
+nearest_directory() {
+  path=$1
+  while [ ! -d "$path" ]; do
+    path=$(dirname "$path")
+  done
+  echo "$path/"
+}
+sealed() { printf '%s\n' "$about" | sed -n "s/^$1=//p"; }
+
+check_backup() {
+  # Extra parts are allowed. They occur if a backup was resumed after its members had grown.
+  for part in $(sealed parts); do
+    case " $* " in
+      *" $part "*) ;;
+      *) die "The backup is incomplete: expected the parts $(sealed parts), but got $*" ;;
+    esac
+  done
+  [ "$(sealed datacenter)" = "$datacenter" ] ||
+    die "The backup's keyspaces are replicated in datacenter $(sealed datacenter), but this datacenter is $datacenter."
+  case ",$reads," in
+    *",$(sealed version | cut -d . -f 1,2),"*) ;;
+    *) die "The backup is from Cassandra $(sealed version), which $version cannot read. Restore it with $(sealed version), and upgrade afterwards." ;;
+  esac
+}
+
+# This also stops a restore that is resumed with another backup, which would mix the two.
+check_empty() {
+  for found in "$1/system" "$1"/CommitLog-*; do
+    [ ! -e "$found" ] ||
+      die "$1 already has data. On every member, stop Cassandra and move the contents of /var/lib/cassandra and its other directories elsewhere. Then restore again."
+  done
+}
+
+# A member holds all parts until the restore settles.
+check_space() {
+  if [ ! -e "$1" ]; then
+    echo 'warning: this backup does not record its size, so the disk space is checked as each part is imported.' >&2
+    return 0
+  fi
+  needed=$(awk '$1 == "note" && $2 == "bytes" { total += $3 } END { printf "%.0f", total }' "$@")
+  free=$(for directory in $directories; do
+    target=$(nearest_directory "$directory")
+    echo "$(stat -c %d "$target") $(df --output=avail -B 1 "$target" | tail -n 1)"
+  done | awk '!seen[$1]++ { total += $2 } END { printf "%.0f", total }')
+  [ "$free" -gt "$needed" ] ||
+    die "Not enough disk space in $data_dirs: $free bytes free, $needed needed. Each member needs room for the whole backup."
+}
+
+seal=$1
+shift
+about=$(tar -xOf "$seal" whole) || die "This is not a backup of Cassandra. Use --from $use.backup."
+directories=$(echo "$data_dirs" | tr ',' ' ')
+check_backup "$@"
+for directory in /var/lib/cassandra $directories "$commitlog_dir"; do
+  check_location "$directory"
+  check_empty "$directory"
+done
+check_space "${seal%/*}"/*.manifest
