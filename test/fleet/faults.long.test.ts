@@ -1,6 +1,6 @@
 import { appendFileSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { canContinue, scheduleFor } from './faults/schedule.ts';
+import { canContinue, needsOwnCluster, scheduleFor } from './faults/schedule.ts';
 import type { Subject } from './faults/subject.ts';
 import { runTrial, startTestbed, type Testbed } from './faults/trial.ts';
 
@@ -35,7 +35,11 @@ for (const name of names) {
         const log = (line: string) => appendFileSync(file, `${new Date().toISOString().slice(11, 19)} ${line}\n`);
         writeFileSync(file, `${JSON.stringify(schedule)}\n`);
         try {
-          if (spare?.subject === subject && canContinue(subject.sizes, spare.testbed.cluster.shape, schedule)) {
+          if (
+            spare?.subject === subject &&
+            spare.testbed.cluster.subject.site === (schedule.scenario?.site ?? subject.site) &&
+            canContinue(subject.sizes, spare.testbed.cluster.shape, schedule)
+          ) {
             log('continuing on the cluster of the previous trial');
             await spare.testbed.cluster.retireFormerMembers();
           } else {
@@ -46,7 +50,7 @@ for (const name of names) {
           log(`verdict: ${JSON.stringify(verdict)}`);
           expect(verdict).toMatchObject({ lost: [], resurrected: [] });
           expect(Math.min(verdict.present, verdict.deleted)).toBeGreaterThan(0);
-          if (schedule.scenario !== undefined) await discardSpare();
+          if (needsOwnCluster(schedule)) await discardSpare();
         } catch (error) {
           log(`FAILED: ${String(error)}`);
           await discardSpare();

@@ -70,8 +70,12 @@ export function scheduleFor(trial: string, subject: Subject): Schedule {
 export const startingSize = ([small, large]: Subject['sizes'], { procedure }: Schedule): number =>
   procedure === 'shrink' ? large : small;
 
-/** Whether a trial can run on the cluster that the previous one left. Scenarios depend on the names of hosts. */
+/** Whether a trial's cluster is its alone, because it depends on the names of hosts or has its own sizes or preparation. */
+export const needsOwnCluster = ({ scenario }: Schedule): boolean =>
+  typeof scenario?.victim === 'string' || scenario?.sizes !== undefined || scenario?.before !== undefined;
+
+/** Whether a trial can run on the cluster that the previous one left, given that both have the same site. */
 export const canContinue = (sizes: Subject['sizes'], shape: Shape, schedule: Schedule): boolean =>
-  schedule.scenario === undefined &&
+  !needsOwnCluster(schedule) &&
   shape.members.length === startingSize(sizes, schedule) &&
   !(schedule.procedure === 'upgrade' && shape.isUpgraded);

@@ -73,6 +73,8 @@ export interface Scenario {
   readonly durationMs?: number;
   /** Replaces the subject's site for this trial. */
   readonly site?: Subject['site'];
+  /** Replaces the subject's client for this trial. */
+  readonly connect?: Subject['connect'];
   /** Runs before the procedure, for example to slow down a copy. */
   before?(cluster: Cluster): Promise<unknown>;
   /** Is polled during the procedure. The fault starts once it is true. */

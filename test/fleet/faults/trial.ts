@@ -53,7 +53,7 @@ export async function runTrial(testbed: Testbed, schedule: Schedule, log: Log): 
 
 async function exercise({ cluster, history }: Testbed, schedule: Schedule, log: Log): Promise<Verdict> {
   const operator = new Operator(cluster, log);
-  const store = await cluster.subject.connect(cluster);
+  const store = await (schedule.scenario?.connect?.(cluster) ?? cluster.subject.connect(cluster));
   const pick = (hosts: readonly string[]): string => hosts[Math.floor(schedule.member * hosts.length)] as string;
   let stop = async (): Promise<void> => {};
   try {

@@ -1,7 +1,60 @@
 import { succeed } from '../../harness/commands.ts';
 import { redisClient } from '../../harness/redis-client.ts';
 import { ask, isCopyWatched, LOGIN, restartCopies, SENTINEL, SERVER, slowCopies } from '../../harness/redis-direct.ts';
-import { type Subject, siteText } from '../subject.ts';
+import { type Cluster, type Scenario, type Shape, type Subject, siteText } from '../subject.ts';
+
+const maxClients = ({ isChanged }: Shape): number => (isChanged ? 5000 : 4000);
+
+const siteWith = (params: string) => (shape: Shape) =>
+  siteText(
+    shape.members,
+    "import { redis } from '@rolecall/redis';",
+    `redis.on(members, { password: secret('redis/password'), metrics: false, maxClients: ${maxClients(shape)}, ${params} });`,
+  );
+
+/** Returns the members whose reply to a command includes `text`. */
+async function membersReplying({ fleet, shape }: Cluster, text: string, port: number, ...command: readonly string[]) {
+  const replies = await Promise.all(
+    shape.members.map((name) => ask(fleet.host(name).address, port, ...command).catch(() => '')),
+  );
+  return shape.members.filter((_, index) => replies[index]?.includes(text));
+}
+
+const memberWithRole = (role: string) => async (cluster: Cluster) => {
+  const [name] = await membersReplying(cluster, `role:${role}`, SERVER, 'INFO', 'replication');
+  if (name === undefined) throw new Error(`no member has the role ${role}`);
+  return name;
+};
+
+/** The primary hands over once both replicas have restarted with the new setting. */
+const isHandOverNext = async (cluster: Cluster) =>
+  (await membersReplying(cluster, `${maxClients(cluster.shape)}`, SERVER, 'CONFIG', 'GET', 'maxclients')).length >= 2;
+
+const isFailingOver = async (cluster: Cluster) =>
+  (await membersReplying(cluster, 'failover_in_progress', SENTINEL, 'SENTINEL', 'MASTER', 'main')).length > 0;
+
+/** Stalls a sentinel around the hand-over of a rolling restart. A stall of over 2 s puts it into TILT mode. */
+function sentinelStalls(name: string, downAfterMs: number): Record<string, Scenario> {
+  const stall: Omit<Scenario, 'isDue'> = {
+    procedure: 'setting',
+    fault: 'stall',
+    unit: 'redis-sentinel.service',
+    victim: memberWithRole('master'),
+    durationMs: 8_000,
+    site: siteWith(`sentinel: { downAfterMs: ${downAfterMs} }`),
+    // A hand-over must also keep the writes that no replica has confirmed, so this client does not use WAIT.
+    connect: ({ hosts }) =>
+      redisClient(
+        hosts.map(({ address }) => address),
+        LOGIN,
+      ),
+  };
+  return {
+    [`${name}-own-sentinel-before`]: { ...stall, durationMs: 3_000, isDue: isHandOverNext },
+    [`${name}-own-sentinel-during`]: { ...stall, isDue: isFailingOver },
+    [`${name}-other-sentinel-during`]: { ...stall, victim: memberWithRole('slave'), isDue: isFailingOver },
+  };
+}
 
 export const subject: Subject = {
   use: 'redis',
@@ -17,18 +70,15 @@ export const subject: Subject = {
       after: ({ fleet }) => restartCopies(fleet.host('h1')),
       isDue: ({ fleet }) => isCopyWatched(fleet.host('h1').address),
     },
+    ...sentinelStalls('short', 1_000),
+    ...sentinelStalls('long', 30_000),
   },
   sizes: [3, 5],
   unit: 'redis-server.service',
   dataDisk: '/var/lib/redis',
   cachedPackages: ['redis-server', 'redis-sentinel'],
   prepare: (fleet) => succeed(fleet, ['secrets', 'set', 'redis/password'], { input: LOGIN.password }),
-  site: ({ members, isChanged }) =>
-    siteText(
-      members,
-      "import { redis } from '@rolecall/redis';",
-      `redis.on(members, { password: secret('redis/password'), metrics: false, maxClients: ${isChanged ? 5000 : 4000} });`,
-    ),
+  site: siteWith(''),
   commands: { restore: ({ site }) => ['restore', 'redis', '--from', 'redis.rdb', '--site', site] },
   connect: (cluster) =>
     redisClient(() => cluster.hosts.map(({ address }) => address), {
