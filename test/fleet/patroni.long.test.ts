@@ -140,6 +140,40 @@ longTest('a primary that boots with an empty disk copies the data instead of rep
   expect(await onAll('select count(*) from orders')).toEqual([rows, rows, rows]);
 });
 
+/** Each checkpoint recycles the WAL that no slot holds. */
+async function writeSegments(leader: string): Promise<void> {
+  for (const _ of [1, 2, 3]) {
+    await on(
+      leader,
+      'select txid_current(), pg_logical_emit_message(false, n::text, n::text), pg_switch_wal() from generate_series(1, 5) n',
+    );
+    await on(leader, 'checkpoint');
+  }
+}
+
+longTest('a replica that was down keeps its slot, and reads the archive if the WAL is gone anyway', async () => {
+  const leader = await primary();
+  const replica = await on(leader, "select application_name from pg_stat_replication where sync_state = 'async'");
+  const slot = (column: string) =>
+    on(leader, `select ${column} from pg_replication_slots where slot_name = '${replica.replace('-', '_')}'`);
+  const members = () => out(fleet.host(leader), 'patronictl', '-c', '/etc/patroni/config.yml', 'list');
+  await runScript(fleet.host(replica), 'systemctl stop patroni');
+  await until('its lease has ended', async () => !(await members()).includes(replica));
+  await writeSegments(leader);
+  expect(await slot('wal_status')).toBe('reserved');
+
+  await slot('pg_drop_replication_slot(slot_name)');
+  await writeSegments(leader);
+  await runScript(
+    fleet.host(replica),
+    'mv /usr/bin/pgbackrest /root/; ln -s false /usr/bin/pgbackrest; systemctl start patroni',
+  );
+  await until('it accepts queries', async () => (await on(replica, 'select 1')) === '1');
+  expect((await fleet.cli(['plan', SITE, ...settings])).stdout).toContain('has caught up with the primary');
+  await runScript(fleet.host(replica), 'mv /root/pgbackrest /usr/bin/');
+  await untilReplicated();
+});
+
 longTest('a restore to a point in time gives exactly the rows of that moment on every member', async () => {
   const digest = "select count(*), md5(string_agg(id::text, ',' order by id)) from orders";
   const restore = (time: string) => ['restore', 'patroni', '--site', SITE, '-y', ...settings, '--with', `time=${time}`];
@@ -171,4 +205,44 @@ longTest('a restore omits the latest changes only on request', async () => {
   await outputOf(fleet, ...restore, '--with', 'unarchived=discard');
   await untilReplicated();
   expect(await onAll(count)).toEqual([rows, rows, rows]);
+});
+
+longTest('a restore to the end has every row, and puts linked data and WAL back in their places', async () => {
+  const data = '/var/lib/postgresql/patroni/data';
+  for (const name of MEMBERS.toReversed()) await runScript(fleet.host(name), 'systemctl stop patroni');
+  for (const name of MEMBERS) {
+    await runScript(
+      fleet.host(name),
+      `rm -r ${data}.before-restore-*; mv ${data}/pg_wal /srv/wal; ln -s /srv/wal ${data}/pg_wal
+      mv ${data} /srv/data; ln -s /srv/data ${data}; systemctl start patroni`,
+    );
+  }
+  await untilReplicated();
+  await sql('insert into orders values (-3)');
+  const rows = await sql('select count(*) from orders');
+  expect(await outputOf(fleet, 'restore', 'patroni', '--site', SITE, '-y', ...settings)).toContain(
+    `restore verified: ${rows} rows`,
+  );
+  await untilReplicated();
+  for (const name of MEMBERS)
+    expect(await out(fleet.host(name), 'readlink', data, `${data}/pg_wal`)).toBe('/srv/data\n/srv/wal\n');
+});
+
+longTest('a restore fails at a gap in the archive, and at a damaged segment', async () => {
+  const restore = ['restore', 'patroni', '--site', SITE, '-y', ...settings];
+  const leader = await primary();
+  await sql('insert into orders values (-4)');
+  const lost = await on(leader, 'select pg_walfile_name(pg_switch_wal())');
+  await writeSegments(leader);
+  await until('the segment is only in the archive', async () =>
+    (
+      await onAll(`select txid_current() where not pg_is_in_recovery(); checkpoint; select name from pg_ls_waldir()`)
+    ).every((names) => !names.includes(lost)),
+  );
+  const file = (await out(fleet.host(leader), 'find', '/mnt/shared', '-name', `${lost}-*`, '-print', '-delete')).trim();
+  expect(await failureOf(fleet, ...restore)).toContain('the archive has a gap');
+  expect(await sql('select count(*) from orders where id = -4')).toBe('1');
+
+  await fleet.host(leader).writeFile(file, 'damaged', '644');
+  expect(await failureOf(fleet, ...restore)).toContain('The latest changes are missing: the WAL ends at');
 });

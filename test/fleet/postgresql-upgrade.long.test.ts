@@ -12,6 +12,7 @@ const [OLD, NEW] = [
 ];
 
 let fleet: Fleet;
+let beforeUpgrade: string;
 
 const db = () => fleet.host('host-1');
 const sql = async (query: string) =>
@@ -50,6 +51,7 @@ longTest('an apply refuses the new version, and a failed upgrade leaves the old 
 
 longTest('the upgrade keeps every row, the settings and the login, and cannot be reverted by mistake', async () => {
   await sql('drop table blocker; insert into orders values (1001)');
+  beforeUpgrade = new Date().toISOString();
   expect(await outputOf(fleet, ...recipe('upgrade', NEW))).toContain('upgrade verified: 1001 rows');
   expect([await state(), await sql('show cluster_name')]).toEqual(['17|9MB|1001|501501', 'own']);
   expect(await db().readFile('/etc/postgresql/17/main/start.conf')).toMatch(/^auto$/m);
@@ -58,6 +60,13 @@ longTest('the upgrade keeps every row, the settings and the login, and cannot be
   expect(await outputOf(fleet, ...apply(NEW))).not.toMatch(CHANGED);
   expect(await failureOf(fleet, ...apply(OLD))).toContain('cannot be downgraded to 15');
   expect(await db().readFile('/srv/pg/PG_VERSION')).toBe('15\n');
+});
+
+longTest('a restore to a time before the upgrade is refused while the server runs', async () => {
+  expect(await failureOf(fleet, ...recipe('restore', NEW), '--with', `time=${beforeUpgrade}`)).toContain(
+    'is from PostgreSQL 15',
+  );
+  expect(await state()).toBe('17|9MB|1001|501501');
 });
 
 longTest('the new cluster can be restored', async () => {

@@ -177,7 +177,7 @@ longTest(
 
     await crash();
     await runScript(db(), 'chmod -R u+w /var/lib/pgbackrest/archive; mv /srv/wal /srv/unmounted');
-    expect(await restoreFails()).toContain('pg_wal lacks the latest changes');
+    expect(await restoreFails()).toContain('pg_wal links to /srv/wal, which is missing');
     // As if the repository had lost a segment after reporting it as archived.
     await runScript(
       db(),
@@ -204,13 +204,25 @@ longTest('a restore fails at a gap in the archive, and also if the previous data
   await sql('drop table marks');
   // Each checkpoint recycles the segments before it, so the previous data no longer has the lost one.
   for (const _ of [1, 2]) await sql('select txid_current(), pg_switch_wal(); checkpoint');
-  await runScript(db(), `find /var/lib/pgbackrest/archive -name '${lost}-*' -delete`);
+  await until(
+    'the later segments are archived',
+    async () => (await sql('select last_archived_wal from pg_stat_archiver')) > lost,
+  );
+  const file = (
+    await out(db(), 'find', '/var/lib/pgbackrest/archive', '-name', `${lost}-*`, '-print', '-delete')
+  ).trim();
+  const before = await startedAt();
+  expect(await restoreFails()).toContain('the archive has a gap');
+  expect(await startedAt()).toBe(before);
+
+  // Only the recovery finds a segment that is damaged.
+  await db().writeFile(file, 'damaged', '644');
   for (const _ of ['first', 'repeated']) expect(await restoreFails()).toContain('The latest changes are missing');
 
   await runScript(
     db(),
     `systemctl stop postgresql@15-main; rm -r /srv/data/pg; mv /srv/data/pg.before-restore-* /srv/data/pg
-    systemctl start postgresql@15-main`,
+    rolecall-guard-postgresql reset; systemctl start postgresql@15-main`,
   );
   expect(await restoreFails()).toContain('Nothing was restored');
   await releaseLocks();

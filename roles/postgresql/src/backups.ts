@@ -24,7 +24,15 @@ function configText({ use, decided }: Archived, { path, keep, options }: Backups
     ...options,
   };
   const lines = Object.entries(all).map(([name, value]) => `${name}=${value}\n`);
-  return `[global]\n${lines.join('')}\n[${use}]\npg1-path=${decided.data}\npg1-port=${decided.port}\n`;
+  // The role's program expires backups, because pgBackRest does not know which ones are held.
+  // A restore must not bring back the start guard's stamp.
+  const excluded = [
+    '.rolecall-member',
+    '.rolecall-member.new',
+    ...(options.exclude === undefined ? [] : [options.exclude]),
+  ];
+  const backup = `[global:backup]\nexpire-auto=n\n${excluded.map((name) => `exclude=${name}\n`).join('')}`;
+  return `[global]\n${lines.join('')}\n${backup}\n[${use}]\npg1-path=${decided.data}\npg1-port=${decided.port}\n`;
 }
 
 /** Returns what the server needs before it can archive or restore anything. */
@@ -49,7 +57,14 @@ export const backupTimers = (
 
 /** Returns the resources that start archiving, and schedule the backups. */
 export const scheduleResources = (server: Server, backups: Backups): readonly Declared[] => [
-  command('create the backup repository', { argv: task(server, 'create-stanza'), unless: task(server, 'has-stanza') }),
+  command('create the backup repository', {
+    argv: task(
+      server,
+      'create-stanza',
+      server.decided.mayBeEmpty || server.params.upgrading || server.params.restoring ? 'may-be-empty' : 'had-data',
+    ),
+    unless: task(server, 'has-stanza'),
+  }),
   ...backupTimers(server.use, backups, (type) => task(server, 'backup', type)),
 ];
 
@@ -58,5 +73,5 @@ export const firstBackup = (server: Server): Job =>
   check('first-backup', {
     lock: 'heavy',
     done: ask.command(task(server, 'has-backup'), { reads: 'everything', timeoutMs: 30_000 }),
-    run: [act.command(task(server, 'backup', 'full'), { name: 'take a full backup', deadline: BACKUP_DEADLINE_MS })],
+    run: [act.startTimer(`${server.use}-backup-full`, { deadline: BACKUP_DEADLINE_MS })],
   });

@@ -1,5 +1,5 @@
 import type { Host } from '@rolecall/roles';
-import type { Found } from './decide.ts';
+import type { Found } from './clusters.ts';
 
 /** The version that the package `postgresql` installs. Plans query apt instead. */
 const VERSION_BY_CODENAME: Readonly<Record<string, number>> = {

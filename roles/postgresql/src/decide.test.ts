@@ -69,3 +69,28 @@ test('a later version is an upgrade into another directory, until the copy is co
   expect(decideFor(`${copied}\nupgrading 17 main`, { version: 17 })).toMatchObject(pending);
   expect(decideFor(copied, {})).toMatchObject({ version: 17, upgradeFrom: null });
 });
+
+describe('a second cluster', () => {
+  const both = `${HAND_MADE}\ncluster 17 main 5434 /new`;
+  const withEmpty = `${both}\nempty 17 main`;
+
+  test.each(['', 'managed 15 main', 'disabled 15 main'])('is not adopted if it is empty (%s)', (fact) => {
+    expect(() => decideFor(`${withEmpty}\n${fact}`, { version: 17 })).toThrow('pg_dropcluster --stop 17 main');
+    expect(decideFor(`${withEmpty}\n${fact}`, { version: 15 }).data).toBe('/srv/pg');
+  });
+
+  test('replaces the managed one only after an upgrade, or on request', () => {
+    const found = `${both}\nmanaged 15 main`;
+    expect(() => decideFor(found, { version: 17 }, ['db-1'])).toThrow('is in PostgreSQL 15/main');
+    expect(decideFor(`${found}\ndisabled 15 main`, { version: 17 }, ['db-1']).data).toBe('/new');
+    expect(decideFor(found, { version: 17, replace: ['db-1'] }, ['db-1']).data).toBe('/new');
+  });
+});
+
+test('a reinstalled system adopts the newest data on its old disk', () => {
+  const found = 'default 18\nunconfigured 15 main /old\nunconfigured 17 main /new';
+  expect(decideFor(found, {}, ['db-1'])).toMatchObject({ version: 17, data: '/new', isLost: false });
+  expect(decideFor(`${found}\nempty 17 main`, {}, ['db-1']).data).toBe('/old');
+  expect(() => decideFor(found, { version: 15 })).toThrow('has data of PostgreSQL 17');
+  expect(() => decideFor(`${found}\ncluster 18 main 5432 /blank\nempty 18 main`)).toThrow('the empty cluster 18/main');
+});

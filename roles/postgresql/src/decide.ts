@@ -1,16 +1,6 @@
-import { type Answered, distributionOf, type Host, refuse } from '@rolecall/roles';
-import type { Params } from './params.ts';
+import { type Answered, distributionOf, refuse } from '@rolecall/roles';
+import { type Cluster, existingCluster, type Found, linesOf, type Situation, unconfiguredCluster } from './clusters.ts';
 import { defaultVersionOn, RHEL_DATA, refuseUnsupportedOnRhel } from './rhel.ts';
-
-/** The lines that inspect.sh printed, each split into words. */
-export type Found = readonly (readonly string[])[];
-
-export interface Cluster {
-  readonly version: number;
-  readonly name: string;
-  readonly port: number;
-  readonly data: string;
-}
 
 export interface Decision extends Cluster {
   readonly hbaFile: string;
@@ -20,6 +10,12 @@ export interface Decision extends Cluster {
   readonly hasRestartFile: boolean;
   /** The use has had data, but this host has no cluster. */
   readonly isLost: boolean;
+  /** The data directory exists without its configuration, as on a reinstalled system. */
+  readonly isUnconfigured: boolean;
+  /** The apply creates an empty cluster in place of the lost one, as the site allows. */
+  readonly isReplaced: boolean;
+  /** The use is new, or the site lists the host in `replace`. */
+  readonly mayBeEmpty: boolean;
   /** A restore was interrupted or failed, so the data directory must not be started as it is. */
   readonly isHalfRestored: boolean;
   /** The cluster that has the data, if the site asks for a later major version. */
@@ -27,47 +23,10 @@ export interface Decision extends Cluster {
   readonly warnings: readonly string[];
 }
 
-interface Situation {
-  readonly use: string;
-  readonly params: Params;
-  readonly host: Host;
-  readonly appliedOn: readonly string[];
-}
-
 const MIN_VERSION = 13;
 
 export const configOf = ({ version, name }: Pick<Cluster, 'version' | 'name'>): string =>
   `/etc/postgresql/${version}/${name}`;
-
-const linesOf = (found: Found, word: string): Found =>
-  found.filter(([first]) => first === word).map((line) => line.slice(1));
-
-function existingCluster({ params, host }: Situation, found: Found): Cluster | undefined {
-  // The target of an unfinished upgrade has no usable data.
-  const isUnfinished = (version = '', name = ''): boolean =>
-    linesOf(found, 'upgrading').some((line) => line[0] === version && line[1] === name);
-  const clusters = linesOf(found, 'cluster')
-    .filter(([version, name]) => !isUnfinished(version, name))
-    .map(([version, name = '', port, data = '']) => ({ version: Number(version), name, port: Number(port), data }))
-    .filter(({ name }) => (params.cluster ?? name) === name);
-  const all = clusters.map(({ version, name }) => `${version}/${name}`).join(', ');
-  // pg_upgradecluster leaves the old cluster in place, and disables it.
-  const isSuperseded = ({ version, name }: Cluster): boolean =>
-    linesOf(found, 'disabled').some((line) => line[0] === `${version}` && line[1] === name) &&
-    clusters.some((other) => other.name === name && other.version > version);
-  const current = clusters.filter((cluster) => !isSuperseded(cluster));
-  const exact = current.filter(({ version }) => (params.version ?? version) === version);
-  const matching = exact.length > 0 ? exact : current.filter(({ version }) => version < (params.version ?? 0));
-  if (matching.length > 1)
-    refuse(`${host.name} has several PostgreSQL clusters: ${all}. Choose one with \`version\` and \`cluster\``);
-  if (matching.length === 0 && clusters.length > 0) {
-    const newest = Math.max(...current.map(({ version }) => version));
-    refuse(
-      `The data on ${host.name} is in PostgreSQL ${newest}, and cannot be downgraded to ${params.version}. Change \`version\``,
-    );
-  }
-  return matching[0];
-}
 
 /** An upgrade copies the data, so the new cluster needs a directory of its own. */
 function upgraded({ params: { version, data }, host }: Situation, old: Cluster): Cluster | undefined {
@@ -122,7 +81,9 @@ export function decide(situation: Situation, answer: Answered<Found> | undefined
   const found = answer.value;
   const [foreign] = linesOf(found, 'foreign');
   if (foreign !== undefined) refuse(`PostgreSQL on ${host.name} cannot be taken over, because ${foreign.join(' ')}`);
-  const existing = existingCluster(situation, found);
+  const configured = existingCluster(situation, found);
+  const existing = configured ?? unconfiguredCluster(situation, found);
+  const mayBeEmpty = appliedOn.length === 0 || params.replace.includes(host.name);
   const isRhel = distributionOf(host).family === 'rhel';
   const cluster = existing ?? (isRhel ? newRhelCluster : newCluster)(situation, found);
   const factOf = (word: string) =>
@@ -137,10 +98,13 @@ export function decide(situation: Situation, answer: Answered<Found> | undefined
     ...(target ?? cluster),
     upgradeFrom: target === undefined ? null : cluster,
     hbaFile: target === undefined ? hbaFile : `${configOf(target)}/pg_hba.conf`,
-    isTuned: params.tune ?? (existing === undefined || has('tuned')),
+    isTuned: params.tune ?? (configured === undefined || has('tuned')),
     isReachable: !has('listens-by-role') && listens.some((address) => ['*', '0.0.0.0', host.address].includes(address)),
     hasRestartFile: has('restart-file'),
-    isLost: existing === undefined && appliedOn.length > 0 && !params.replace.includes(host.name),
+    isLost: existing === undefined && !mayBeEmpty,
+    isUnconfigured: existing !== configured,
+    isReplaced: existing === undefined && params.replace.includes(host.name),
+    mayBeEmpty,
     isHalfRestored: has('restoring'),
     warnings:
       cluster.version <= 14 && target === undefined

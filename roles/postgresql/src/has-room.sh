@@ -10,3 +10,9 @@ if [ "$free" -le "$((${needed:?} * 11 / 10))" ]; then
   echo "The data has $needed MiB, and $parent has $free MiB free." >&2
   exit 1
 fi
+if [ "$(stat -Lc %d "$1")" != "$(stat -Lc %d "$parent")" ]; then
+  echo "$2 is on another disk than $1. Set \`data\` to choose the new directory."
+fi
+if [ -L "$1/pg_wal" ] || mountpoint -q "$1/pg_wal"; then
+  echo "The new cluster keeps its WAL in $2/pg_wal, not in $(realpath "$1/pg_wal"). Move and link it after the upgrade."
+fi

@@ -1,20 +1,32 @@
 #!/bin/bash
+# usage: inspect DATA CLUSTER    Both are from the site, and DATA may be empty.
 # Prints this host's PostgreSQL clusters, one fact per line. It does not connect to them.
 set -u
 apt-cache depends postgresql 2>/dev/null | sed -n 's/^ *Depends: <\?postgresql-\([0-9]*\)>\?$/default \1/p'
 if pgrep -x patroni >/dev/null; then echo 'foreign Patroni manages it'; fi
 
-declare -A known
+# usage: describe_data VERSION NAME DATA
+describe_data() {
+  local relation
+  if [ -e "$3.restoring" ]; then echo "restoring $1 $2"; fi
+  if [ -e "$3.upgrading" ]; then echo "upgrading $1 $2"; fi
+  # The files of users' tables are numbered from 16384.
+  relation=$(find -L "$3/base" "$3/pg_tblspc" -type f -regextype egrep \
+    -regex '.*/(163[89][0-9]|16[4-9][0-9]{2}|1[7-9][0-9]{3}|[2-9][0-9]{4}|[0-9]{6,})' -print -quit 2>/dev/null) || return
+  [ -n "$relation" ] || echo "empty $1 $2"
+}
+
+declare -A known=()
 if command -v pg_lsclusters >/dev/null; then
   clusters=$(pg_lsclusters --no-header) || exit 1
   while read -r version name port status _ data _; do
     [ -n "$version" ] || continue
-    known[$(readlink -f "$data")]=yes
+    known[$(readlink -m "$data")]=yes
     config=/etc/postgresql/$version/$name
     echo "cluster $version $name $port $data"
     if [[ $status == *recovery* ]] && [ -e "$data/standby.signal" ]; then echo "standby $version $name"; fi
-    if [ -e "$data.restoring" ]; then echo "restoring $version $name"; fi
-    if [ -e "$data.upgrading" ]; then echo "upgrading $version $name"; fi
+    describe_data "$version" "$name" "$data"
+    if [ -e "$config/conf.d/zz-rolecall.conf" ]; then echo "managed $version $name"; fi
     if grep -qsE '^\s*(manual|disabled)' "$config/start.conf"; then echo "disabled $version $name"; fi
     if grep -qs '^# tuned' "$config/conf.d/zz-rolecall.conf"; then echo "tuned $version $name"; fi
     if [ -e "$config/conf.d/zz-rolecall-restart.conf" ]; then echo "restart-file $version $name"; fi
@@ -31,4 +43,14 @@ if command -v pg_lsclusters >/dev/null; then
   done <<<"$clusters"
 fi
 if [ ${#known[@]} = 0 ] && pgrep -x postgres >/dev/null; then echo "foreign it is not one of Debian's clusters"; fi
+
+# A reinstalled system has lost /etc/postgresql, but may still have the data disk.
+for data in ${1:-/var/lib/postgresql/[0-9]*/$2}; do
+  [[ -s $data/global/pg_control && -z ${known[$(readlink -m "$data")]:-} ]] || continue
+  version=$(cat "$data/PG_VERSION") || exit 1
+  [ ! -e "/etc/postgresql/$version/$2/postgresql.conf" ] || continue
+  echo "unconfigured $version $2 $data"
+  if [ -e "$data/standby.signal" ]; then echo "standby $version $2"; fi
+  describe_data "$version" "$2" "$data"
+done
 exit 0

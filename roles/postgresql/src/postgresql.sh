@@ -8,21 +8,18 @@ bin=/usr/lib/postgresql/$version/bin
 config=/etc/postgresql/$version/$cluster
 backup_config=/etc/pgbackrest/rolecall-$use.conf
 unit=postgresql@$version-$cluster
+# As in data.ts.
+data_set=postgresql-${use:0:37}
+[ "$use" != postgresql ] || data_set=postgresql
 # Exists from the start of a restore until the server has recovered.
 restoring=$data.restoring
-# Until the restore has been verified, has the previous data's identity, its new path, and the target of its pg_wal link.
+# Until the restore has been verified, describes the previous data.
 replaced=$data.replaced
 # Until then, has the target of the last recovery, and a message if changes are missing.
 outcome=$data.recovered
 cd /
 
-fail() {
-  echo "$1" >&2
-  exit 1
-}
-as_postgres() { if [ "$(id -u)" = 0 ]; then runuser -u postgres -- "$@"; else "$@"; fi; }
-sql() { as_postgres env PGDATABASE="${2:-postgres}" "$bin/psql" -XAtq -v ON_ERROR_STOP=1 -p "$port" <<<"$1"; }
-backrest() { as_postgres pgbackrest --config="$backup_config" --stanza="$use" "$@"; }
+sql() { sql_in postgres "$1"; }
 
 # usage: validate hba|conf.d/NAME CANDIDATE
 # Starts an empty server with this configuration. The real one would fail only after it has been stopped.
@@ -79,12 +76,30 @@ create() {
   systemctl daemon-reload
 }
 
+# Writes the configuration for data that has outlived its system disk.
+adopt() {
+  reclaim_data
+  if [ -e "$data/postgresql.conf" ]; then
+    create
+    return
+  fi
+  # pg_createcluster needs an empty directory. It works on a private configuration, so that a crash leaves no empty cluster.
+  scratch=$(mktemp -d)
+  trap 'rm -rf "$scratch"' EXIT
+  chmod 755 "$scratch"
+  PG_CLUSTER_CONF_ROOT=$scratch/etc pg_createcluster --locale C.UTF-8 --port "$port" --datadir "$scratch/data" "$version" "$cluster" -- --no-sync
+  sed -i "s|$scratch/data|$data|; s|$scratch/etc|/etc/postgresql|" "$scratch/etc/$version/$cluster/postgresql.conf"
+  install -d -o postgres -g postgres "${config%/*}"
+  mv -T "$scratch/etc/$version/$cluster" "$config"
+  systemctl daemon-reload
+}
+
 # pg_createcluster also writes the configuration, but the data will come from a backup.
 create_without_data() {
   [ -z "$(ls -A "$data" 2>/dev/null)" ] || fail "$data is not empty. Move it away first."
   create
   touch "$restoring"
-  find "$data" -mindepth 1 -delete
+  find "$data/" -mindepth 1 -delete
 }
 
 # usage: check_upgradable OLD-CONFIG
@@ -138,57 +153,82 @@ upgrade() {
 The upgrade failed, and PostgreSQL $1 is running again."
   fi
   sync -f "$data" "$config"
+  guard reset
   rm "$marker"
   sync "${data%/*}"
   echo "$start" >"$config/start.conf"
   systemctl daemon-reload
 }
 
-# Reads every table, which also verifies the checksums of its pages.
-count_rows() {
-  local database
-  sql 'SELECT datname FROM pg_database WHERE datallowconn' | while read -r database; do
-    sql "SELECT 'SELECT count(*) FROM ONLY ' || oid::regclass FROM pg_class WHERE relkind = 'r' AND relpersistence = 'p'
-      AND relnamespace NOT IN ('pg_catalog'::regnamespace, 'information_schema'::regnamespace) \\gexec" "$database"
-  done | awk -v what="$1" '{ rows += $1 } END { printf "%s verified: %.0f rows in %d tables\n", what, rows, NR }'
+# usage: create_stanza may-be-empty|had-data
+# After an upgrade or a fresh start, the repository belongs to another cluster. Retention holds its last backup.
+create_stanza() {
+  local counts
+  reclaim_repository
+  if ! backrest stanza-create; then
+    counts=$(print_counts)
+    if [ "$1" = had-data ] && [ -n "$(newest stop)" ] && ! grep -qv ' 0$' <<<"$counts"; then
+      fail "$data has no tables, and the backups of $use are from another cluster. Mount the data disk again, run \"controller restore $use --with unarchived=discard\", or add the host to \`replace\` to start without data."
+    fi
+    backrest stanza-upgrade
+  fi
+  touch "$backup_config"
 }
 
-# Prints the last number with this name in pgBackRest's list of clusters and backups.
-newest() { backrest --output=json info | grep -oE "\"$1\":[0-9]+" | sed -n '$s/.*://p'; }
+# usage: pack REPOSITORY ARCHIVE
+pack() {
+  local manifest members=("backup/$use" "archive/$use")
+  manifest=$(print_manifest "$(list_backups | tail -n 1)")
+  [ -n "$manifest" ] || warn 'The backup has no recorded counts. Apply the site, so that later ones do.'
+  install -m 600 -T /dev/stdin "$2.manifest" <<<"${manifest:-note uncounted $(date +%s%N)}"
+  [ ! -d "$1/rolecall/$use" ] || members+=("rolecall/$use")
+  # WAL that arrives meanwhile is not needed, so tar may find that a directory has changed.
+  (umask 077 && as_postgres tar -c -C "$1" "${members[@]}" >"$2") || [ $? = 1 ]
+}
 
 case $task in
-create) create ;;
+create)
+  if [ -e "$data/PG_VERSION" ]; then
+    adopt
+  else
+    create
+    guard reset
+  fi
+  ;;
+paths | identity | position | counts) "print_$task" ;;
 create-without-data) create_without_data ;;
 validate) validate "$@" ;;
 verify-settings)
   verify_settings "$1"
   verify_rules
   ;;
-has-stanza) [ "$(newest system-id)" = "$("$bin/pg_controldata" "$data" | awk '/system identifier/ { print $NF }')" ] ;;
-# After an upgrade or a fresh start, the repository belongs to another cluster. Its backups stay until they expire.
-create-stanza) { backrest stanza-create || backrest stanza-upgrade; } && touch "$backup_config" ;;
+has-stanza) has_stanza ;;
+create-stanza) create_stanza "$1" ;;
 # Older backups may be followed by a gap in the archive.
 has-backup) [ "$(newest stop)" -ge "$(stat -c %Y "$backup_config")" ] 2>/dev/null ;;
-backup) backrest --log-level-console=info --type="$1" "${@:2}" backup ;;
-# WAL that arrives meanwhile is not needed, so tar may find that a directory has changed.
-pack) (umask 077 && as_postgres tar -c -C "$1" "backup/$use" "archive/$use" >"$2") || [ $? = 1 ] ;;
-set-aside) set_aside "$1" ;;
+backup) take_backup "$@" ;;
+pack) pack "$@" ;;
+check-restore) check_restore "$@" ;;
+set-aside) set_aside "$@" ;;
 restored) [ ! -e "$restoring" ] && [ -e "$data/PG_VERSION" ] ;;
 restore) restore "$@" ;;
 verify-restore) verify_restore "$@" ;;
 finish-restore)
   verify_restore "$@"
-  count_rows restore
-  rm -f "$replaced" "$outcome"
+  compare_with_backup
+  rm -f "$replaced" "$outcome" "$data.manifest"
   ;;
-count-rows) count_rows "$1" ;;
+count-rows)
+  total=$(read_every_table)
+  echo "$1 verified: $total"
+  ;;
 upgrade) upgrade "$1" ;;
 upgraded) [ -e "$config/postgresql.conf" ] && [ ! -e "$data.upgrading" ] ;;
 analyze) as_postgres "$bin/vacuumdb" -p "$port" --all --analyze-in-stages ;;
 drop-drill)
   systemctl stop "$unit" || true
   if [ -e "$config" ]; then pg_dropcluster "$version" "$cluster"; fi
-  rm -rf --one-file-system "$restoring" "$outcome" "$1"
+  rm -rf --one-file-system "$restoring" "$outcome" "$data.manifest" "$1"
   ;;
 *) exit 64 ;;
 esac

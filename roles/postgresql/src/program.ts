@@ -2,9 +2,16 @@ import { programText } from '@rolecall/roles';
 import type { Server } from './settings.ts';
 
 export const PROGRAM = '/usr/local/lib/rolecall/postgresql';
-export const PREVIOUS_DATA = programText(new URL('./previous-data.sh', import.meta.url));
+/** The functions that the programs of the single server and of Patroni share. */
+export const SHARED_FUNCTIONS = [
+  programText(new URL('./shared/cluster.sh', import.meta.url)),
+  programText(new URL('./shared/repository.sh', import.meta.url)),
+  programText(new URL('./shared/backup.sh', import.meta.url)),
+  programText(new URL('./shared/previous-data.sh', import.meta.url)),
+  programText(new URL('./shared/check-restore.sh', import.meta.url)),
+].join('\n');
 export const PROGRAM_TEXT = [
-  PREVIOUS_DATA,
+  SHARED_FUNCTIONS,
   programText(new URL('./restore.sh', import.meta.url)),
   programText(new URL('./postgresql.sh', import.meta.url)),
 ].join('\n');
@@ -20,7 +27,7 @@ export const task = (server: Server, ...args: readonly string[]): string[] => [
   ...args,
 ];
 
-/** Like `task`, for a host that may not have the program yet. */
+/** Like `task`, for a host that may have no program yet, or that of an earlier release. */
 export const inlineTask = (server: Server, ...args: readonly string[]): string[] => [
   ...['bash', '-c', PROGRAM_TEXT, 'postgresql', ...argumentsOf(server), ...args],
 ];

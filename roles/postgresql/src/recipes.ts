@@ -5,6 +5,7 @@ import {
   bootstrapNode,
   type Host,
   type Members,
+  passWithWarning,
   programText,
   type Recipe,
   type RecipeContext,
@@ -23,6 +24,7 @@ type Context = RecipeContext<Params, Decision> & Members;
 export const DRILL_REPOSITORY = '/var/lib/pgbackrest-drill';
 export const RESTORABLE = programText(new URL('./restorable.sh', import.meta.url));
 const HAS_ROOM = programText(new URL('./has-room.sh', import.meta.url));
+const LABEL = /^\d{8}-\d{6}F(_\d{8}-\d{6}[DI])?$/;
 const TIME = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:\.\d{1,6})?)(Z|[+-]\d\d(?::\d\d)?)$/;
 
 /** Returns the server that has the data now, even if the site asks for a later version. */
@@ -49,13 +51,22 @@ const takeBackup = (server: Server, name = 'backup', ...options: readonly string
 export function backup(context: Context): Recipe {
   const [server, backups, archive] = [serverOf(context), backupsOf(context), archiveOf(context)];
   const on = server.host;
-  const long = { deadline: BACKUP_DEADLINE_MS };
+  const long = { name: 'pack the repository', deadline: BACKUP_DEADLINE_MS };
   const take = takeBackup(server);
   if (!isLocal(backups)) return { steps: [take] };
   const name = `${context.use}.tar`;
-  const run = [act.command(task(server, 'pack', backups.path, archive), long), act.keep(archive, name)];
+  const run = [act.command(inlineTask(server, 'pack', backups.path, archive), long), act.keep(archive, name)];
+  const manifest = `${context.use}.manifest`;
   return {
-    steps: [take, step.run('upload', 'copy the repository to the controller', { on, run, keeps: name })],
+    steps: [
+      take,
+      step.run('upload', 'copy the repository to the controller', { on, run, keeps: name }),
+      step.run('manifest', 'record what the copy holds', {
+        on,
+        run: [act.keep(`${archive}.manifest`, manifest)],
+        keeps: manifest,
+      }),
+    ],
     finally: [tidy(context)],
   };
 }
@@ -63,18 +74,28 @@ export function backup(context: Context): Recipe {
 const tidy = (context: Context): Step =>
   step.run('tidy', 'delete the temporary archive', {
     on: context.members,
-    run: [act.command(['rm', '-f', archiveOf(context)])],
+    run: [act.command(['rm', '-f', archiveOf(context), `${archiveOf(context)}.manifest`])],
   });
 
 /** Returns the target time in a format that PostgreSQL, pgBackRest and date all accept, or '' for the latest. */
 export function timeOf({ given }: Pick<Context, 'given'>): string {
-  const unknown = Object.keys(given).find((key) => !/^(time|unarchived|from|part-\d+)$/.test(key));
+  const unknown = Object.keys(given).find((key) => !/^(time|backup|unarchived|from|part-\d+)$/.test(key));
   if (unknown !== undefined)
-    refuse(`Unknown option --with ${unknown}. PostgreSQL takes only time=… and unarchived=discard`);
+    refuse(`Unknown option --with ${unknown}. PostgreSQL takes only time=…, backup=… and unarchived=discard`);
   if (given.time === undefined) return '';
   const [, day, time, zone] =
     TIME.exec(given.time) ?? refuse(`Invalid time "${given.time}". Use, for example, 2027-03-01T14:30:00Z`);
   return `${day} ${time}${zone === 'Z' ? '+00' : zone}`;
+}
+
+/** Returns where the recovery ends: at a time, at the backup with this label, or '' for the end of the archive. */
+export function recoveryTargetOf({ given }: Pick<Context, 'given'>): string {
+  const time = timeOf({ given });
+  if (given.backup === undefined) return time;
+  if (time !== '') refuse('Use either --with time or --with backup');
+  return LABEL.test(given.backup)
+    ? given.backup
+    : refuse(`Invalid backup "${given.backup}". Use its label, for example 20270301-010000F`);
 }
 
 /** Returns `discard` if the operator accepts losing changes that are not in the archive. */
@@ -96,29 +117,36 @@ const restorable = ({ use, decided }: Context, on: Host, ...args: readonly strin
     }),
   });
 
-function restoreSteps(context: Context, isDrill: boolean): readonly Step[] {
-  const [server, backups, time] = [serverOf(context), backupsOf(context), timeOf(context)];
-  const { use, given, decided } = context;
+function refuseUnready({ decided, members }: Context): void {
+  const { name } = bootstrapNode(members);
   if (decided.upgradeFrom !== null)
-    refuse(
-      `${server.host.name} has PostgreSQL ${decided.upgradeFrom.version}. Set \`version\` to that before you restore`,
-    );
+    refuse(`${name} has PostgreSQL ${decided.upgradeFrom.version}. Set \`version\` to that before you restore`);
+  if (decided.isUnconfigured)
+    refuse(`${name} still has data in ${decided.data}. Apply the site to start it, or move it away before you restore`);
+}
+
+function restoreSteps(context: Context, isDrill: boolean): readonly Step[] {
+  const [server, backups, until] = [serverOf(context), backupsOf(context), recoveryTargetOf(context)];
+  const { use, given, decided } = context;
+  refuseUnready(context);
   const on = server.host;
   const from = given.from && (/^[0-9a-f]{64}$/.exec(given.from)?.[0] ?? refuse('--from must name a backup'));
   if (!from && isLocal(backups) && isDrill)
     refuse(`Use --from to name a copy that \`controller backup ${use}\` has made`);
   const archive = from ? archiveOf(context) : '';
   const unarchived = unarchivedOf(context);
-  const target = targetId(time, from);
+  const target = targetId(until, from);
   const verify = (name: string, label: string) =>
-    act.command(task(server, name, time, archive, unarchived), { name: label, deadline: BACKUP_DEADLINE_MS });
+    act.command(task(server, name, until, archive, unarchived), { name: label, deadline: BACKUP_DEADLINE_MS });
   const setAside = step.run(`set-aside-${target}`, 'stop the server, and move its data aside', {
     on,
-    run: [act.command(inlineTask(server, 'set-aside', unarchived), { name: 'move the data aside', deadline: '1h' })],
-    noReturn: `${use} goes back to ${time || 'the end of its archive'}. The present data stays in ${decided.data}.before-restore-DATE`,
+    run: [
+      act.command(inlineTask(server, 'set-aside', unarchived, until), { name: 'move the data aside', deadline: '1h' }),
+    ],
+    noReturn: `${use} goes back to ${until || 'the end of its archive'}. The present data stays in ${decided.data}.before-restore-DATE`,
   });
   return [
-    restorable(context, on, backups.path, time, archive),
+    restorable(context, on, backups.path, timeOf(context), archive),
     ...(from
       ? [
           step.run(`fetch-${from.slice(0, 12)}`, 'download the backup', {
@@ -128,8 +156,17 @@ function restoreSteps(context: Context, isDrill: boolean): readonly Step[] {
           }),
         ]
       : []),
+    step.run(`check-${target}`, 'check the version, the archive, space and memory', {
+      on,
+      run: [
+        act.command(inlineTask(server, 'check-restore', until, archive, backups.path, unarchived), {
+          name: 'check the backup',
+          deadline: '1h',
+        }),
+      ],
+    }),
     ...(isDrill ? [] : [setAside]),
-    step.apply(`restore ${use}`, on, { params: { restoring: { time, archive, isDrill } } }),
+    step.apply(`restore ${use}`, on, { params: { restoring: { time: until, archive, isDrill } } }),
     tidy(context),
     step.run(`verify-${target}`, 'check the result', { on, run: [verify('verify-restore', 'check the result')] }),
     // The operator may want to try another time, which needs the older backups.
@@ -170,7 +207,8 @@ export function upgrade(context: Context): Recipe {
     on,
     ask: ask.command(['bash', '-c', HAS_ROOM, 'has-room', old.decided.data, decided.data], {
       ...{ reads: 'everything', timeoutMs: 30_000 },
-      until: ({ exitCode, stderr }) => exitCode === 0 || stderr.trim(),
+      until: ({ exitCode, stdout, stderr }) =>
+        exitCode === 0 ? stdout === '' || passWithWarning(stdout.trim()) : stderr.trim(),
     }),
   });
   return {

@@ -1,4 +1,4 @@
-import { afterRemoval, assert, command, type Declared, directory, file, requireFact } from '@rolecall/roles';
+import { afterRemoval, assert, command, type Declared, directory, file, guardData, requireFact } from '@rolecall/roles';
 import { BACKUP_DEADLINE_MS, repositoryResources, scheduleResources } from './backups.ts';
 import { exporterResources } from './exporter.ts';
 import { layoutOf } from './layout.ts';
@@ -58,6 +58,8 @@ function serverResources(server: Server): readonly Declared[] {
   const action = params.backups === undefined ? 'try-reload-or-restart' : 'try-restart';
   return [
     ...afterRemoval(`${server.use}-after-removal`, ['systemctl', '--no-block', action, layout.unit]),
+    // Removal goes in reverse order, so the guard is gone before that restart. On RHEL, the files below are in the data.
+    guardData(),
     ...layout.setup,
     ...restartOn,
     ...reloadOn,
@@ -74,11 +76,12 @@ function restoreResources(server: Server): readonly Declared[] {
   return [command('restore the backup', { argv, unless: task(server, 'restored'), timeoutMs: BACKUP_DEADLINE_MS })];
 }
 
-export function resources(server: Server): readonly Declared[] {
+/** Returns a failing assertion if the server must not be applied as it is. */
+export function refusalOf(server: Server): readonly Declared[] | undefined {
   const { use, params, host, decided } = server;
-  const { backups, restoring } = params;
+  const { restoring } = params;
   if (decided.isLost && restoring === undefined) {
-    const hint = `Run "controller restore ${use}", or add ${host.name} to \`replace\` to start without data.`;
+    const hint = `Mount the data disk again, and set \`data\` unless it is ${decided.data}. Otherwise, run "controller restore ${use}", or add ${host.name} to \`replace\` to start without data.`;
     return [assert(`${host.name} has the data of ${use}`, { command: ['false'], hint })];
   }
   if (decided.isHalfRestored && restoring === undefined) {
@@ -89,6 +92,14 @@ export function resources(server: Server): readonly Declared[] {
     const hint = `It has ${decided.upgradeFrom.version}. Run "controller upgrade ${use} --site SITE", which stops the server while it copies the data.`;
     return [assert(`${host.name} has PostgreSQL ${decided.version}`, { command: ['false'], hint })];
   }
+  return undefined;
+}
+
+export function resources(server: Server): readonly Declared[] {
+  const { params, decided } = server;
+  const { backups, restoring } = params;
+  const refusal = refusalOf(server);
+  if (refusal !== undefined) return refusal;
   const running = [
     ...installResources(server),
     ...(backups ? repositoryResources(server, backups) : []),

@@ -1,7 +1,7 @@
 #!/bin/bash
 # usage: restorable USE DATA REPOSITORY TIME ARCHIVE
 #
-# Fails with the reason if a restore could not succeed. It runs before the server is stopped.
+# The checks of a restore's preview, which runs unprivileged. shared/check-restore.sh has the others.
 set -eu -o pipefail
 use=$1 data=$2 repository=$3 time=$4 archive=$5
 config=/etc/pgbackrest/rolecall-$use.conf
@@ -11,7 +11,7 @@ fail() {
   exit 1
 }
 
-! mountpoint -q "$data" || fail "$data is a mount point, so it cannot be moved aside."
+! mountpoint -q "$data" || fail "$data is a mount point, so it cannot be moved aside. Mount the disk elsewhere, and link to a directory on it."
 [ -L "$data/pg_wal" ] || ! mountpoint -q "$data/pg_wal" || fail "$data/pg_wal is a mount point. Mount it elsewhere, and link to it."
 [ -z "$(ls -A "$data/pg_tblspc" 2>/dev/null)" ] || fail 'A cluster with tablespaces can only be restored on another host.'
 if [ -n "$time" ]; then

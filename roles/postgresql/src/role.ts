@@ -1,7 +1,9 @@
 import { ask, bootstrapNode, byFamily, defineRole, programText } from '@rolecall/roles';
 import { firstBackup, isLocal } from './backups.ts';
 import { foundOnBlank } from './blank-host.ts';
-import { decide, type Found } from './decide.ts';
+import type { Found } from './clusters.ts';
+import { data } from './data.ts';
+import { decide } from './decide.ts';
 import { EXPORTER_PORT } from './exporter.ts';
 import { layoutOf } from './layout.ts';
 import { params } from './params.ts';
@@ -20,18 +22,22 @@ export const postgresql = defineRole({
   needs: { families: { debian: 'tested', rhel: 'tested' }, memory: '512MiB' },
   cluster: { sizes: [1] },
   observe: {
-    setup: ({ host }) =>
-      ask.command(['bash', '-c', byFamily(host, { debian: INSPECT, rhel: INSPECT_ON_RHEL })], {
-        ...{ reads: 'everything', timeoutMs: 30_000 },
-        parse: ({ exitCode, stdout }): Found | undefined =>
-          exitCode === 0 ? stdout.split('\n').map((line) => line.split(' ')) : undefined,
-      }),
+    setup: ({ host, params: { data: directory = '', cluster = 'main' } }) =>
+      ask.command(
+        ['bash', '-c', byFamily(host, { debian: INSPECT, rhel: INSPECT_ON_RHEL }), 'inspect', directory, cluster],
+        {
+          ...{ reads: 'everything', timeoutMs: 30_000 },
+          parse: ({ exitCode, stdout }): Found | undefined =>
+            exitCode === 0 ? stdout.split('\n').map((line) => line.split(' ')) : undefined,
+        },
+      ),
   },
   whenBlank: ({ host }) => ({ setup: foundOnBlank(host) }),
   decide: ({ answers, peers, ...context }) => {
     const host = bootstrapNode(peers);
     return decide({ ...context, host }, answers.setup?.[host.name]);
   },
+  data,
   resources,
   probe: (server) =>
     ask.command([`${layoutOf(server).bin}/pg_isready`, `--port=${server.decided.port}`, '--username=postgres']),

@@ -1,5 +1,5 @@
 import { type Host, type HostContext, hostPort, requireFact } from '@rolecall/roles';
-import { archiveSettings, hbaLines, type Settings, tunedSettings } from '../settings.ts';
+import { archiveSettings, backupConfig, hbaLines, type Settings, tunedSettings } from '../settings.ts';
 import type { Decision } from './decide.ts';
 import type { Params } from './params.ts';
 
@@ -26,13 +26,34 @@ export const settingsOf = ({ use, params, host }: Member): Settings => ({
   ...params.settings,
 });
 
+/** Patroni drops a member's slot when its lease ends, unless a permanent slot has the name that it derives. */
+const memberSlots = (members: readonly Host[]): object =>
+  Object.fromEntries(
+    members.map(({ name }) => [name.toLowerCase().replace(/[-.]/g, '_').slice(0, 63), { type: 'physical' }]),
+  );
+
+/**
+ * Lets a replica read WAL that the primary no longer has. The time limit keeps an unreachable repository from blocking a
+ * promotion. PostgreSQL 13 would need a restart for this setting, so it relies on the slots.
+ */
+const archiveRecovery = (use: string, { backups, version }: Params): object =>
+  backups === undefined || version < 14
+    ? {}
+    : {
+        recovery_conf: {
+          restore_command: `timeout 15 pgbackrest --config=${backupConfig(use)} --stanza=${use} archive-get %f %p`,
+        },
+      };
+
 /** Returns the configuration that Patroni keeps in etcd. 20 s is the shortest lease that Patroni allows. */
-export const dynamicConfig = ({ synchronous, settings, patroni }: Params): object => ({
+export const dynamicConfig = ({ use, peers, params, params: { synchronous, settings, patroni } }: Member): object => ({
   ...{ ttl: 20, loop_wait: 2, retry_timeout: 8, failsafe_mode: true },
   ...{ synchronous_mode: synchronous, synchronous_mode_strict: synchronous },
   ...patroni,
+  slots: { ...memberSlots(peers), ...(typeof patroni.slots === 'object' && patroni.slots) },
   postgresql: {
     use_pg_rewind: true,
+    ...archiveRecovery(use, params),
     parameters: {
       wal_level: 'replica',
       ...Object.fromEntries(Object.entries(settings).filter(([name]) => isShared(name))),

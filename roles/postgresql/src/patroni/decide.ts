@@ -10,6 +10,7 @@ export interface Decision {
   /** No member has data, although the cluster has had some. */
   readonly isLost: boolean;
   readonly isHalfRestored: boolean;
+  readonly warnings: readonly string[];
 }
 
 export const directoryOf = ({ use, params }: Pick<ClusterContext<Params>, 'use' | 'params'>): string =>
@@ -37,5 +38,9 @@ export function decide(context: ClusterContext<Params>, answers: Answers<readonl
     primary: hostsWith('primary')[0] ?? null,
     isLost: isEmpty && silent === undefined && (record?.formed === true || hostsWith('was-member').length > 0),
     isHalfRestored: hostsWith('restoring').length > 0,
+    warnings: hostsWith('other-volume').map(
+      (host) =>
+        `${host} has data on another volume than ${directoryOf(context)}. The start guard notices if that volume is missing, but not if it is reverted to a snapshot`,
+    ),
   };
 }

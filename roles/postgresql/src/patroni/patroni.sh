@@ -1,25 +1,21 @@
 #!/bin/bash
 # usage: patroni USE VERSION PORT DATA TASK [ARGUMENT…]
+# shellcheck disable=SC2034 # The other parts of the program use these variables too.
 set -eu -o pipefail
 use=$1 version=$2 port=$3 data=$4 task=$5
 shift 5
 bin=/usr/lib/postgresql/$version/bin
 config=/etc/patroni
+data_set=patroni
 backup_config=/etc/pgbackrest/rolecall-$use.conf
 # Exists on the member that restores, until it has recovered.
 restoring=$data.restoring
-# Until the restore has been verified, has the previous data's identity and its new path.
+# Until the restore has been verified, describes the previous data.
 replaced=$data.replaced
 cd /
 
-fail() {
-  echo "$1" >&2
-  exit 1
-}
-as_postgres() { if [ "$(id -u)" = 0 ]; then runuser -u postgres -- "$@"; else "$@"; fi; }
 # usage: sql QUERY [CONNECTION]
 sql() { as_postgres "$bin/psql" -XAtq -v ON_ERROR_STOP=1 -p "$port" -d "${2:-postgres}" <<<"$1"; }
-backrest() { as_postgres pgbackrest --config="$backup_config" --stanza="$use" "$@"; }
 ctl() { patronictl --config-file "$config/config.yml" "$@"; }
 is_primary() { [ "$(sql 'SELECT pg_is_in_recovery()')" = f ]; }
 has_data() { [ -s "$data/global/pg_control" ]; }
@@ -46,10 +42,13 @@ seed_config() {
 }
 
 create() {
-  rm -rf --one-file-system "$data.new"
-  as_postgres "$bin/initdb" --data-checksums --locale=C.UTF-8 --auth-local=peer --auth-host=reject "$data.new"
-  seed_config "$data.new"
-  mv -T "$data.new" "$data"
+  local directory
+  directory=$(realpath -m "$data")
+  rm -rf --one-file-system "$directory.new"
+  install -d -o postgres -g postgres -m 700 "$directory.new"
+  as_postgres "$bin/initdb" --data-checksums --locale=C.UTF-8 --auth-local=peer --auth-host=reject "$directory.new"
+  seed_config "$directory.new"
+  mv -T "$directory.new" "$directory"
 }
 
 # usage: compare_config [pause]
@@ -75,6 +74,26 @@ await_member() {
     sleep 1
   done
   touch "$config/was-member"
+}
+
+# usage: is_replicating MEMBER
+# Patroni calls a replica healthy even if the WAL that it needs is gone, so the primary is asked.
+is_replicating() {
+  is_primary ||
+    [ -n "$(sql "SELECT 1 FROM pg_stat_replication WHERE application_name = '$1'::name AND state = 'streaming'" "service=$use dbname=postgres")" ]
+}
+
+# usage: await_replication MEMBER
+await_replication() {
+  local position previous=''
+  until is_replicating "$1" 2>/dev/null; do
+    position=$(print_position 2>/dev/null) || position=$previous
+    [ "$position" = "$previous" ] || SECONDS=0
+    previous=$position
+    [ "$SECONDS" -lt 90 ] || fail "$(journalctl -u patroni -n 8 -o cat --no-pager)
+$1 does not catch up with the primary. If the WAL that it needs is gone, run on a member: patronictl -c $config/config.yml reinit $use $1"
+    sleep 1
+  done
 }
 
 verify_settings() {
@@ -132,107 +151,32 @@ write_access() {
         AND privilege_type IN ('INSERT', 'UPDATE', 'DELETE')" "service=$use dbname=$2"
 }
 
-newest() { backrest --output=json info | grep -oE "\"$1\":[0-9]+" | sed -n '$s/.*://p'; }
-has_stanza() { [ "$(newest system-id)" = "$("$bin/pg_controldata" "$data" | awk '/system identifier/ { print $NF }')" ]; }
-
 # usage: backup TYPE [OPTION…]
 backup() {
   local recovering
   recovering=$(sql 'SELECT pg_is_in_recovery()')
-  [ "$recovering" = f ] || return 0
+  if [ "$recovering" != f ]; then
+    report_holds
+    return
+  fi
   has_stanza || backrest stanza-create
-  backrest --log-level-console=info --type="$1" "${@:2}" backup
-}
-
-# A recovery only ends at a time if a later transaction is in the archive.
-archive_everything() {
-  local way_out='To restore without them, add --with unarchived=discard.'
-  is_primary 2>/dev/null || fail "$use has no primary that could archive its latest changes. Start a member. $way_out"
-  sql 'SET synchronous_commit = local; SELECT txid_current()' >/dev/null
-  backrest check || fail "The latest changes could not be archived. Repair the archive. $way_out"
-}
-
-set_aside() {
-  local aside
-  touch "$restoring"
-  systemctl stop patroni
-  if [ -e "$data/postmaster.pid" ]; then as_postgres "$bin/pg_ctl" -s -D "$data" -m fast stop || true; fi
-  aside=$data.before-restore-$(date +%Y%m%dT%H%M%S)
-  if [ -e "$data" ]; then
-    printf '%s\n' "$(identity_of "$data")" "$aside" >"$replaced"
-    mv -T "$data" "$aside"
-    echo "The previous data is in $aside."
-  fi
-  rolecall-guard-patroni reset
-}
-
-# usage: timeline_at TIME
-# Every promotion starts a timeline and archives its history file. The latest timeline may come from a later restore.
-timeline_at() {
-  as_postgres pgbackrest --config="$backup_config" repo-ls "archive/$use" --recurse --filter='\.history$' --output=json | python3 -c '
-import json, sys
-files = json.load(sys.stdin).items()
-begun = [int(name[-16:-8], 16) for name, file in files if name.endswith(".history") and file["time"] <= int(sys.argv[1])]
-print(max(begun, default="current"))' "$(date -d "$1" +%s)"
-}
-
-# usage: recover DIRECTORY TIME
-# Leaves a promoted server running on a private socket, so that no client sees it before Patroni does.
-recover() {
-  local target=() timeline
-  if [ -n "$2" ]; then
-    timeline=$(timeline_at "$2")
-    target=(--type=time --target="$2" --target-action=promote --target-timeline="$timeline")
-  fi
-  rm -rf --one-file-system "$1"
-  install -d -o postgres -g postgres -m 700 "$1"
-  backrest --log-level-console=info --pg1-path="$1" "${target[@]}" restore
-  rm -f "$1/standby.signal"
-  echo 'local all postgres peer' | as_postgres tee "$1/recovery-hba.conf" >/dev/null
-  # Patroni's own file names the settings of the member that took the backup.
-  printf "include '%s'\n" "$config"/{postgresql,shared}.conf | as_postgres tee "$1/postgresql.conf" >/dev/null
-  private="host=$1 dbname=postgres"
-  # Only the real data directory can archive, so the new timeline's files wait until Patroni starts the server there.
-  as_postgres "$bin/pg_ctl" -s -D "$1" -l "$1/recovery.log" -W start \
-    -o "-p $port -k $1 --listen-addresses= --hba-file=$1/recovery-hba.conf --hot-standby=off --ssl=off --archive-command= --logging-collector=off --log-destination=stderr"
-  until [ "$(sql 'SELECT pg_is_in_recovery()' "$private" 2>/dev/null)" = f ]; do
-    sleep 2
-    as_postgres "$bin/pg_ctl" -s -D "$1" status >/dev/null || fail "$(tail -n 15 "$1/recovery.log")"
-  done
-}
-
-# usage: restore TIME keep|discard
-restore() {
-  local replayed gap=''
-  ! has_data || fail "$data has data again. Release the locks of this restore (controller locks), and start a new one."
-  recover "$data.new" "$1"
-  for setting in recovery_target_time recovery_target_{action,timeline} restore_command; do sql "ALTER SYSTEM RESET $setting" "$private"; done
-  replayed=$(sql 'SELECT pg_last_wal_replay_lsn()' "$private")
-  as_postgres "$bin/pg_ctl" -s -D "$data.new" -m fast stop
-  if [ -z "$1" ] && [ "$2" = keep ]; then gap=$(find_gap "$(sed -n 2p "$replaced" 2>/dev/null)" "$data.new" "$replayed"); fi
-  [ -z "$gap" ] || fail "$gap"
-  rm "$data.new"/recovery{.log,-hba.conf}
-  seed_config "$data.new"
-  for _ in {1..60}; do
-    # etcd must forget the old leader and its synchronous replica, or this member could not be promoted.
-    if printf '%s\nYes I am aware\n' "$use" | ctl remove "$use"; then mv -T "$data.new" "$data" && return; fi
-    sleep 1
-  done
-  fail "Cannot remove the state of $use from etcd."
-}
-
-count_rows() {
-  local database
-  sql 'SELECT datname FROM pg_database WHERE datallowconn' "service=$use dbname=postgres" | while read -r database; do
-    PGDATABASE=$database sql "SELECT 'SELECT count(*) FROM ONLY ' || oid::regclass FROM pg_class WHERE relkind = 'r' AND relpersistence = 'p'
-      AND relnamespace NOT IN ('pg_catalog'::regnamespace, 'information_schema'::regnamespace) \\gexec" "service=$use"
-  done | awk '{ rows += $1 } END { printf "restore verified: %.0f rows in %d tables\n", rows, NR }'
+  take_backup "$@"
 }
 
 case $task in
 validate) validate "$@" ;;
 create) create ;;
 has-data) has_data ;;
+identity | position | counts) "print_$task" ;;
+record-volumes) record_volumes ;;
+may-rejoin) [ "$1" = lost ] && require_volumes ;;
+knows-disks) has_recorded_volumes && { ! has_data || [ "$(stat -Lc %U "$data")" = postgres ]; } ;;
+adopt-disks)
+  record_volumes
+  reclaim_data
+  ;;
+is-replicating) is_replicating "$1" ;;
+await-replication) await_replication "$1" ;;
 is-published) compare_config ;;
 publish) publish ;;
 await-member) await_member ;;
@@ -248,11 +192,16 @@ revoke-write) sql "$(write_access "$@")" "service=$use dbname=$2" ;;
 backup) backup "$@" ;;
 backup-primary) { is_primary || fail 'This member is no longer the primary. Try again.'; } && backup "$@" ;;
 has-backup) has_stanza && [ -n "$(newest stop)" ] ;;
-archive) archive_everything ;;
+check-restore) check_restore "$@" ;;
+archive) archive_everything "$1" ;;
 set-aside) set_aside ;;
 restore) restore "$1" "$2" ;;
+prepare-replica) prepare_replica "$@" ;;
 release) rm -f "$restoring" ;;
 verify-replaced) verify_replaced && rm -f "$replaced" ;;
-count-rows) count_rows ;;
+count-rows)
+  compare_with_backup
+  rm -f "$data.manifest"
+  ;;
 *) exit 64 ;;
 esac

@@ -1,12 +1,17 @@
 import { programText } from '@rolecall/roles';
-import { PREVIOUS_DATA } from '../program.ts';
+import { SHARED_FUNCTIONS } from '../program.ts';
 import { directoryOf } from './decide.ts';
 import type { Params } from './params.ts';
 
 type Context = { readonly use: string; readonly params: Params };
 
 export const PROGRAM = '/usr/local/lib/rolecall/patroni';
-export const PROGRAM_TEXT = `${PREVIOUS_DATA}\n${programText(new URL('./patroni.sh', import.meta.url))}`;
+export const PROGRAM_TEXT = [
+  SHARED_FUNCTIONS,
+  programText(new URL('./volumes.sh', import.meta.url)),
+  programText(new URL('./restore.sh', import.meta.url)),
+  programText(new URL('./patroni.sh', import.meta.url)),
+].join('\n');
 const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
 
 const argumentsOf = (context: Context): readonly string[] => [
@@ -16,6 +21,16 @@ const argumentsOf = (context: Context): readonly string[] => [
 /** Returns the command for a task of the role's program. */
 export const task = (context: Context, ...args: readonly string[]): string[] => [
   PROGRAM,
+  ...argumentsOf(context),
+  ...args,
+];
+
+/** Like `task`, for a host that may have the program of an earlier release. */
+export const inlineTask = (context: Context, ...args: readonly string[]): string[] => [
+  'bash',
+  '-c',
+  PROGRAM_TEXT,
+  'patroni',
   ...argumentsOf(context),
   ...args,
 ];

@@ -3,13 +3,13 @@ import {
   bootstrapNode,
   certificate,
   command,
+  type DataSet,
   type Declared,
   directory,
   file,
   pkg,
   service,
   servicesAuthority,
-  startGuard,
   unit,
 } from '@rolecall/roles';
 import { BACKUP_DEADLINE_MS, backupTimers, repositoryResources } from '../backups.ts';
@@ -102,18 +102,6 @@ function serverResources(member: Member): readonly Declared[] {
     }),
     file(`${CONFIG}/config.yml`, { content: jsonText(patroniConfig(member)) }),
   ];
-  const guard = startGuard({
-    ...{
-      name: 'patroni',
-      unit: 'patroni.service',
-      dataDirectories: [directoryOf(member)],
-      hasData: task(member, 'has-data'),
-    },
-    // Patroni copies the primary's data into an empty directory.
-    rejoin: ['test', 'lost', '='],
-    advice: `Mount its data disk again. Or stop patroni, move ${decided.data} away and reset the guard, so that it copies the primary.`,
-    reset: params.restoring !== undefined,
-  });
   const guarded = (name: string, action: string, unless: string, timeoutMs?: number): Declared =>
     command(name, { argv: task(member, action), unless: task(member, unless), timeoutMs });
   const isRunning = record?.formed === true && decided.primary !== null && params.restoring === undefined;
@@ -122,7 +110,7 @@ function serverResources(member: Member): readonly Declared[] {
     ...settings.restartOn,
     ...settings.reloadOn,
     ...access,
-    file(`${CONFIG}/dynamic.json`, { content: jsonText(dynamicConfig(params)) }),
+    file(`${CONFIG}/dynamic.json`, { content: jsonText(dynamicConfig(member)) }),
     file('/etc/postgresql-common/pg_service.conf', {
       blocks: { [use]: serviceEntry(use, params.port, [host, ...peers.filter(({ name }) => name !== host.name)]) },
     }),
@@ -133,13 +121,17 @@ function serverResources(member: Member): readonly Declared[] {
     }),
     ...creation(member),
     ...(isRunning ? [guarded('publish the shared settings', 'publish', 'is-published')] : []),
-    ...guard.before,
+    guarded('record the volumes of the data, and check its owner', 'adopt-disks', 'knows-disks'),
     service('patroni', {
       ...{ enabled: true, running: true, restartOn: settings.restartOn },
       ...{ reloadOn: [...tls, ...settings.reloadOn, ...access], reloadCommand: task(member, 'reload') },
     }),
     guarded('wait until the member serves', 'await-member', 'is-serving', BACKUP_DEADLINE_MS),
-    guard.after,
+    command('wait until the member has caught up with the primary', {
+      argv: task(member, 'await-replication', host.name),
+      unless: task(member, 'is-replicating', host.name),
+      timeoutMs: BACKUP_DEADLINE_MS,
+    }),
     guarded('check that the settings are in effect', 'verify-settings', 'verify-settings'),
   ];
 }
@@ -163,9 +155,31 @@ function clusterObjects(member: Member): readonly Declared[] {
   ];
 }
 
+const needsRestore = ({ params, decided }: Member): boolean =>
+  (decided.isLost || decided.isHalfRestored) && params.restoring === undefined;
+
+export function data(member: Member): DataSet | null {
+  if (needsRestore(member)) return null;
+  return {
+    name: 'patroni',
+    unit: 'patroni.service',
+    // volumes.sh covers the directories inside it.
+    paths: [directoryOf(member)],
+    hasData: task(member, 'has-data'),
+    identify: task(member, 'identity'),
+    position: task(member, 'position'),
+    count: task(member, 'counts'),
+    isMember: task(member, 'record-volumes'),
+    // Patroni copies the primary's data into an empty directory.
+    rejoin: task(member, 'may-rejoin'),
+    advice: `Mount its data disk again. Or stop patroni, move ${member.decided.data} away and reset the guard, so that it copies the primary.`,
+    reset: member.params.restoring !== undefined,
+  };
+}
+
 export function resources(member: Member): readonly Declared[] {
   const { use, params, decided } = member;
-  if ((decided.isLost || decided.isHalfRestored) && params.restoring === undefined) {
+  if (needsRestore(member)) {
     const hint = `Run "controller restore ${use}"${decided.isLost ? ', or mount the data disks again' : ' again'}.`;
     return [
       assert(decided.isLost ? `a member has the data of ${use}` : `the restore of ${use} has finished`, {

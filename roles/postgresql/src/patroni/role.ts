@@ -6,7 +6,7 @@ import { decide, directoryOf } from './decide.ts';
 import { params } from './params.ts';
 import { inspection, task } from './program.ts';
 import { backup, restore } from './recipes.ts';
-import { resources, stage } from './resources.ts';
+import { data, resources, stage } from './resources.ts';
 
 const QUERY = { reads: 'everything', timeoutMs: 30_000 } as const;
 
@@ -60,12 +60,7 @@ function jobs(member: Member): readonly Job[] {
     ...QUERY,
     until: ({ exitCode }) => exitCode === 0 || `this member sees no backup. All members must share the repository`,
   });
-  const run = [
-    act.command(task(member, 'backup', 'full'), {
-      name: 'take a full backup on the primary',
-      deadline: BACKUP_DEADLINE_MS,
-    }),
-  ];
+  const run = [act.startTimer(`${member.use}-backup-full`, { deadline: BACKUP_DEADLINE_MS })];
   // The primary goes first. The others then prove that they see its backup, as they must after a failover.
   const names = replicasFirst(
     peers.map(({ name }) => name),
@@ -121,6 +116,7 @@ export const patroni = defineRole({
           }),
         ]
       : [],
+  data,
   resources,
   probe: (member) =>
     ask.command(api(member, '/health'), {

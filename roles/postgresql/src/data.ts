@@ -1,0 +1,25 @@
+import type { DataSet } from '@rolecall/roles';
+import { layoutOf } from './layout.ts';
+import { task } from './program.ts';
+import { refusalOf } from './resources.ts';
+import type { Server } from './settings.ts';
+
+export function data(server: Server): DataSet | null {
+  if (refusalOf(server) !== undefined) return null;
+  const { use, params, decided } = server;
+  const { unit } = layoutOf(server);
+  const restore = params.backups === undefined ? '' : ` If the disk is lost, run "controller restore ${use}".`;
+  return {
+    // A host can have several uses. postgresql.sh derives the same name.
+    name: use === 'postgresql' ? use : `postgresql-${use.slice(0, 37)}`,
+    unit: `${unit}.service`,
+    paths: { printedBy: task(server, 'paths') },
+    hasData: ['test', '-s', `${decided.data}/global/pg_control`],
+    identify: task(server, 'identity'),
+    position: task(server, 'position'),
+    count: task(server, 'counts'),
+    advice: `Mount the data disk again, and then apply the site or start ${unit}.${restore}`,
+    // The program resets the guard once the new data is in place, so a resumed run cannot accept any other.
+    checkInPlan: params.restoring === undefined && !decided.isReplaced,
+  };
+}

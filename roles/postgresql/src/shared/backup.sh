@@ -1,0 +1,128 @@
+# shellcheck shell=bash disable=SC2154
+# Takes backups, records what they hold, and expires them.
+
+# Prints the directory for manifests and holds. In the repository, all members share it, and it outlives the system disk.
+manifest_store() {
+  local repository store
+  repository=$(backup_option repo1-path)
+  store=$repository/rolecall/$use
+  # Manifests name the databases, so they stay out of an encrypted repository. NFS may also deny root access.
+  if ! grep -qs '^\[backrest\]' "$repository/backup/$use/backup.info" ||
+    ! as_postgres mkdir -p "$store/.manifests" || [ ! -w "$store/.manifests" ]; then
+    store=/var/lib/rolecall-pgbackrest/$use
+    install -d -m 700 "$store/.manifests"
+  fi
+  echo "$store"
+}
+
+# usage: annotate LABEL KEY FILE
+# Annotations work in every type of repository, from pgBackRest 2.41 on.
+annotate() {
+  if pgbackrest help annotate >/dev/null 2>&1; then
+    backrest --repo=1 --set="$1" --annotation="$2=$(base64 -w 0 "$3")" annotate
+  elif [[ $3 == /var/lib/rolecall-pgbackrest/* ]]; then
+    warn "Only this host has $3. Install pgBackRest 2.41 or later to store it with the backup."
+  fi
+}
+
+# usage: load_annotation BACKUP-LINE KEY FILE
+load_annotation() {
+  local value
+  value=$(field "$2" "$1")
+  [ -n "$value" ] && [ ! -s "$3" ] || return 0
+  base64 -d <<<"$value" | install -m 644 -T /dev/stdin "$3"
+}
+
+# usage: print_manifest BACKUP-LINE    Prints nothing if the backup has no manifest.
+print_manifest() {
+  local file
+  file=$(manifest_store)/.manifests/${1%%=*}
+  load_annotation "$1" rolecall-manifest "$file"
+  [ ! -e "$file" ] || cat "$file"
+}
+
+print_notes() {
+  local path
+  echo "note host $(uname -n)"
+  echo "note state $(exact_state)"
+  print_paths | while read -r path; do
+    echo "note mount $(mount_of "$path")"
+  done | sort -u
+}
+
+# usage: take_backup TYPE [--no-expire-auto]
+take_backup() {
+  local notes label file
+  guard intact
+  scratch=$(mktemp -d)
+  trap 'rm -rf "$scratch"' EXIT
+  notes=$(print_notes)
+  data_program capture "$scratch/manifest" runuser -u postgres -- pgbackrest --config="$backup_config" --stanza="$use" \
+    --log-level-console=info --type="$1" --no-expire-auto backup
+  label=$(list_backups | sed -n '$s/=.*//p')
+  printf '%s\n' "note label $label" "$notes" >>"$scratch/manifest"
+  # A backup always advances the position, which would allow a margin even for counts that did not change.
+  sed -Ei 's/^(count \S+ )([0-9]+) \2$/\1\2/' "$scratch/manifest"
+  file=$(manifest_store)/.manifests/$label
+  install -m 644 -T "$scratch/manifest" "$file"
+  annotate "$label" rolecall-manifest "$file"
+  [ "${2:-}" = --no-expire-auto ] || [ "$(backup_option expire-auto)" = n ] || expire_backups
+}
+
+# Prints the backups that are beyond pgBackRest's retention options.
+list_outdated() {
+  backrest --repo=1 --dry-run --log-level-console=info expire |
+    sed -nE 's/.* expire (full|diff|time-based) backup (set:? )?//p' | tr -s ', ' '\n' | LC_ALL=C sort -u
+}
+
+# usage: list_replaced STORE BACKUP-LINES OUTDATED
+# Prints the old backups that later ones replace. Differential backups are compared too, because the full backup that they
+# build on may be older than most of the data.
+list_replaced() {
+  local backup label file labels=() keep=0
+  while read -r backup; do
+    label=${backup%%=*}
+    file=$1/.manifests/$label
+    load_annotation "$backup" rolecall-manifest "$file"
+    [ -e "$file.released" ] || load_annotation "$backup" rolecall-held "$file.held"
+    labels+=("$label")
+    keep=$((keep + 1))
+    ! grep -qxF "$label" <<<"$3" || keep=0
+  done <<<"$2"
+  umask 022
+  data_program expired "$1" "$keep" "${labels[@]}"
+}
+
+expire_backups() {
+  local store backups outdated replaced backup label hold needed=' '
+  store=$(manifest_store)
+  backups=$(list_backups)
+  outdated=$(list_outdated)
+  replaced=$(list_replaced "$store" "$backups" "$outdated")
+  while read -r backup; do
+    hold=$store/.manifests/${backup%%=*}.held
+    [ ! -e "$hold" ] || [ -n "$(field rolecall-held "$backup")" ] || annotate "${backup%%=*}" rolecall-held "$hold"
+  done <<<"$backups"
+  # Newest first, because deleting a backup also deletes those that build on it.
+  while read -r backup; do
+    label=${backup%%=*}
+    if grep -qxF "$label" <<<"$outdated" && grep -qxF "$label" <<<"$replaced" && [[ $needed != *" $label "* ]]; then
+      backrest --repo=1 --log-level-console=info --set="$label" expire
+    else
+      needed+="$(field backup-prior "$backup") "
+    fi
+  done < <(tac <<<"$backups")
+  # WAL can expire while no backup does. For a label that does not exist, pgBackRest expires nothing else.
+  backrest --repo=1 --log-level-console=off --log-level-stderr=error --set=19700101-000000F expire
+}
+
+# Refreshes what `controller doctor` shows on a member that no longer takes the backups.
+report_holds() {
+  local store backups outdated
+  [ -d "/var/lib/rolecall-guard/$data_set.held" ] || return 0
+  store=$(manifest_store)
+  # The primary may not have written the manifest of the last backup yet.
+  backups=$(list_backups | sed '${/rolecall-manifest/!d}')
+  outdated=$(list_outdated)
+  list_replaced "$store" "$backups" "$outdated" >/dev/null
+}

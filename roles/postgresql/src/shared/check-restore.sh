@@ -1,0 +1,190 @@
+# shellcheck shell=bash disable=SC2154
+# Checks a restore before the server is stopped, and compares its result with the backup.
+# A TARGET is a time, the label of a backup, or empty for the end of the archive.
+
+is_label() { [[ $1 =~ ^[0-9]{8}-[0-9]{6}F ]]; }
+is_time() { [ -n "$1" ] && ! is_label "$1"; }
+
+# usage: choose_backup TARGET
+# Sets `chosen` to the backup's line in the repository, `chosen_label`, and `chosen_cluster` to its line in the history.
+choose_backup() {
+  local backups backup found
+  backups=$(list_backups) || fail 'The repository cannot be read. If it is on another disk, mount that disk.'
+  [ -n "$backups" ] || fail 'There is no backup yet.'
+  chosen=''
+  while read -r backup; do
+    if is_label "$1"; then
+      [ "${backup%%=*}" != "$1" ] || chosen=$backup
+    elif [ -z "$1" ] || [ "$(field backup-timestamp-stop "$backup")" -lt "$(date -d "$1" +%s)" ]; then
+      chosen=$backup
+    fi
+  done <<<"$backups"
+  [ -n "$chosen" ] || fail "There is no backup for $1. The backups are: $(cut -d = -f 1 <<<"$backups" | paste -sd ' ')"
+  chosen_label=${chosen%%=*}
+  chosen_cluster=$(read_section backup.info db:history | grep "^$(field db-id "$chosen")=")
+  found=$(field db-version "$chosen_cluster")
+  [ "$found" = "$version" ] ||
+    fail "The backup $chosen_label is from PostgreSQL $found, but $use has version $version. Choose another time, or restore it on another host with \`version: $found\`."
+}
+
+# usage: linked_in_backup PATTERN    Prints where the matching links of the chosen backup led.
+linked_in_backup() {
+  read_section "$chosen_label/backup.manifest" backup:target | sed -nE "s|^$1=.*\"path\":\"(/[^\"]*)\".*|\1|p"
+}
+
+# usage: follow_segments FIRST-SEGMENT
+# Reads lines "SEGMENT TIME". Prints "gap" or "end", and the last line that recovery can reach.
+follow_segments() {
+  LC_ALL=C sort -k 1.9,1.24 -k 2 | awk -v first="$1" '
+    function hex(text,  value, digit) {
+      for (digit = 1; digit <= 8; digit++) value = value * 16 + index("123456789ABCDEF", substr(text, digit, 1))
+      return value
+    }
+    BEGIN { high = hex(substr(first, 9)); low = hex(substr(first, 17)) - 1; wrap = 4; result = "end" }
+    result == "gap" || substr($1, 1, 8) < substr(first, 1, 8) || substr($1, 9) < substr(first, 9) { next }
+    {
+      # The second number wraps around at a power of two, which depends on the size of a segment.
+      while (wrap <= low) wrap *= 2
+      if ((hex(substr($1, 9)) - high) * wrap + hex(substr($1, 17)) - low > 1) { result = "gap"; next }
+      high = hex(substr($1, 9)); low = hex(substr($1, 17)); last = $0
+    }
+    END { print result, last }'
+}
+
+# Recovery also reads the segments of the data that it replaces. Those beyond the archive may be unused.
+list_unarchived() {
+  local last_archived
+  [ -z "$copy" ] && [ -d "$data/pg_wal" ] && [ "$(print_identity)" = "$(field db-system-id "$chosen_cluster")" ] || return 0
+  last_archived=$(cut -c 9-24 <<<"$1" | LC_ALL=C sort | tail -n 1)
+  find "$data/pg_wal/" -maxdepth 1 -regextype egrep -regex '.*/[0-9A-F]{24}' -printf '%f @%Ts\n' |
+    awk -v last="$last_archived" 'substr($1, 9) < last ""'
+}
+
+# usage: check_archive TARGET keep|discard
+check_archive() {
+  local segments reach result last archived_at stop newest_cluster
+  segments=$(list_segments "$version-${chosen_cluster%%=*}")
+  reach=$(printf '%s\n' "$segments" "$(list_unarchived "$segments")" | follow_segments "$(field backup-archive-start "$chosen")")
+  read -r result last archived_at <<<"$reach"
+  stop=$(field backup-archive-stop "$chosen")
+  [[ ! ${last:8} < ${stop:8} ]] || fail "The archive lacks the WAL that the backup $chosen_label needs. Choose another time."
+  if [ -z "$1" ] && [ "$result $2" = 'gap keep' ]; then
+    fail "The latest changes are missing: the archive has a gap after the segment $last. To accept the loss, repeat the restore with --with unarchived=discard."
+  fi
+  is_time "$1" || return 0
+  newest_cluster=$(read_section backup.info db | sed -n 's/^db-id=//p')
+  # The server has yet to archive its latest changes.
+  [[ $result == gap || -n $copy || $newest_cluster != "${chosen_cluster%%=*}" ]] || return 0
+  [ "$(date -d "$1" +%s)" -le "$(date -d "$archived_at" +%s)" ] ||
+    fail "The WAL after the backup $chosen_label ends at $(date -u -d "$archived_at" +%FT%TZ). Choose an earlier time, or restore that backup alone with --with backup=$chosen_label."
+}
+
+# du fails if a file vanishes while it runs.
+bytes_in() { { du -sb "$1/" 2>/dev/null || true; } | awk '{ bytes = $1 } END { printf "%.0f\n", bytes }'; }
+
+# usage: require_space PATH BYTES
+require_space() {
+  local path free
+  path=$(existing_part "$1")
+  free=$(df -B1 --output=avail "$path" | tail -n 1)
+  [ "$free" -gt "$2" ] ||
+    fail "The restore needs $(($2 / 1048576)) MiB in $path, which has $((free / 1048576)) MiB free. Free some space or enlarge the disk."
+}
+
+# usage: check_space REPOSITORY [REMAINS]    REMAINS is a directory that the restore deletes first.
+check_space() {
+  local needed tablespaces
+  # The reserve is for the WAL that is replayed.
+  needed=$(($(field backup-info-size "$chosen") * 11 / 10 + 64 * 1048576))
+  tablespaces=$(read_section "$chosen_label/backup.manifest" target:file |
+    sed -nE 's|^pg_tblspc/.*"size":([0-9]+).*|\1|p' | awk '{ bytes += $1 } END { printf "%.0f\n", bytes }')
+  needed=$((needed - tablespaces))
+  [ ! -L "$data/pg_wal" ] || needed=$((needed + $(bytes_in "$data/pg_wal")))
+  [ -z "${2:-}" ] || needed=$((needed - $(bytes_in "$2")))
+  if [ -n "$copy" ]; then
+    require_space "$1" "$(stat -c %s "$copy")"
+    [ "$(mount_of "$1")" != "$(mount_of "$data")" ] || needed=$((needed + $(stat -c %s "$copy")))
+  fi
+  require_space "$data" "$needed"
+}
+
+check_memory() {
+  local pages memory
+  [ -e "$config/postgresql.conf" ] || return 0
+  pages=$(as_postgres "$bin/postgres" -C shared_buffers -D / --config-file="$config/postgresql.conf") ||
+    fail "The server could not start again with $config/postgresql.conf. Correct it first."
+  memory=$(awk '/^(Mem|Swap)Total:/ { total += $2 } END { printf "%.0f\n", total }' /proc/meminfo)
+  [ $((pages * 8)) -lt "$memory" ] ||
+    fail "shared_buffers is $((pages / 128)) MiB, but the host has $((memory / 1024)) MiB of memory. Lower it and apply the site first."
+}
+
+check_links() {
+  local path tablespaces
+  [ ! -L "$data" ] || [ -d "$(dirname "$(realpath -m "$data")")" ] ||
+    fail "$data links to $(readlink "$data"), which is missing. Mount its disk, or create the directory."
+  [ ! -L "$data/pg_wal" ] || [ -d "$data/pg_wal" ] ||
+    fail "$data/pg_wal links to $(readlink "$data/pg_wal"), which is missing. Mount its disk, or create the directory."
+  for path in "$data"/{base,base/*,global,pg_xact}; do
+    if [ -L "$path" ] || mountpoint -q "$path"; then
+      fail "$path is a link or a mount point, and a restore would not put the data back there. Move it into $data first."
+    fi
+  done
+  tablespaces=$(linked_in_backup 'pg_tblspc/[0-9]+')
+  [ -n "$tablespaces" ] || return 0
+  while read -r path; do
+    [ -z "$(compgen -G "$path/PG_${version}_*/*")" ] || fail "The backup has a tablespace in $path, which is not empty. Move its contents away."
+    [ ! -e "$data/PG_VERSION" ] || as_postgres test -w "$(existing_part "$path")" ||
+      fail "The backup has a tablespace in $path. Create that directory for the user postgres."
+  done <<<"$tablespaces"
+}
+
+# Prints the mount points that the data should be on, according to /etc/fstab and to this host's last backup.
+expected_mounts() {
+  local manifest mount
+  while read -r mount; do
+    [[ $(realpath -m "$data")/ != "$mount"/* ]] || echo "$mount"
+  done < <(findmnt --fstab --noheadings --list --output TARGET)
+  manifest=$(field rolecall-manifest "$(list_backups | tail -n 1)" | base64 -d)
+  ! grep -qxF "note host $(uname -n)" <<<"$manifest" || sed -n 's/^note mount //p' <<<"$manifest"
+}
+
+# A restore under a missing volume would fill the wrong disk, and omit the changes that only the volume has.
+check_volumes() {
+  local mount way_out='If it is lost, repeat the restore with --with unarchived=discard.'
+  if [ -e "$restoring" ] || guard intact 2>/dev/null; then return; fi
+  while read -r mount; do
+    mountpoint -q "$mount" || fail "The data was on $mount, which is not mounted. Mount the disk again. $way_out"
+  done < <(expected_mounts)
+  [ ! -e "$data/global/pg_control" ] || fail "$data is not the data that $use last ran on. Mount its disk again. $way_out"
+}
+
+# usage: recovery_options TARGET    Sets `options` to the arguments of `pgbackrest restore`.
+recovery_options() {
+  options=(--log-level-console=info --repo=1 --set="$chosen_label")
+  if is_label "$1"; then
+    options+=(--type=immediate --target-action=promote)
+  elif [ -n "$1" ]; then
+    options+=(--type=time --target="$1" --target-action=promote)
+  fi
+}
+
+# Keeps the manifest for compare_with_backup, because the restore takes another backup first.
+save_manifest() { print_manifest "$chosen" | install -m 600 -T /dev/stdin "$data.manifest"; }
+
+# Prints one line for the operator. Counts must match unless a transaction has written something since the backup began.
+compare_with_backup() {
+  local manifest=$data.manifest total counts state differences tolerance=(--point-in-time)
+  total=$(read_every_table)
+  if [ ! -s "$manifest" ]; then
+    echo "restored $total, but the backup has no recorded counts to compare them with"
+    return
+  fi
+  grep -qxF "identity $(print_identity)" "$manifest" || fail "$data is another cluster than the backup. Start a new restore."
+  [ "$(print_position)" -ge "$(sed -n 's/^position //p' "$manifest")" ] || fail "$data is older than the backup. Start a new restore."
+  counts=$(print_counts)
+  state=$(exact_state)
+  if [ -n "$state" ] && grep -qxF "note state $state" "$manifest"; then tolerance=(); fi
+  differences=$(data_program verify "$manifest" --counts <(echo "$counts") "${tolerance[@]}" 2>&1 >/dev/null) || fail "$differences"
+  differences=$(sed -E 's/^warning: [^ ]* //; s/\. .*//; 5q' <<<"$differences" | paste -sd ';')
+  echo "restore verified: $total${differences:+. Changed since the backup: ${differences//;/; }}"
+}

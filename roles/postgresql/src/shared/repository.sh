@@ -1,0 +1,55 @@
+# shellcheck shell=bash disable=SC2154
+# Reads the pgBackRest repository, or the copy that open_copy has selected.
+
+copy=''
+copy_index=''
+
+backrest() { as_postgres pgbackrest --config="$backup_config" --stanza="$use" "$@"; }
+backup_option() { sed -n "/^\[global\]/,/^\$/s/^$1=//p" "$backup_config"; }
+
+# Prints the last number with this name in pgBackRest's list of clusters and backups.
+newest() { backrest --output=json info | grep -oE "\"$1\":[0-9]+" | sed -n '$s/.*://p'; }
+has_stanza() { [ "$(newest system-id)" = "$(print_identity)" ]; }
+
+reclaim_repository() { reclaim "$(backup_option repo1-path)"/{archive,backup,rolecall}; }
+
+# usage: field NAME TEXT    Prints a string or number from one line of JSON, or nothing.
+field() {
+  local pattern="\"$1\":(\"([^\"]*)\"|([0-9]+))"
+  [[ ! $2 =~ $pattern ]] || echo "${BASH_REMATCH[2]}${BASH_REMATCH[3]}"
+}
+
+# usage: open_copy TAR-FILE    Unpacks only the files that describe the backups.
+open_copy() {
+  copy=$1
+  copy_index=$(mktemp -d)
+  trap 'rm -rf "$copy_index"' EXIT
+  tar -xf "$copy" -C "$copy_index" --wildcards "backup/$use/backup.info" "backup/$use/*/backup.manifest" ||
+    fail "The backup is damaged, or is not from $use. Choose another one."
+}
+
+is_plain_copy() { [ -n "$copy" ] && grep -q '^\[backrest\]' "$copy_index/backup/$use/backup.info"; }
+
+# usage: read_section FILE SECTION
+read_section() {
+  if is_plain_copy; then
+    cat "$copy_index/backup/$use/$1"
+  elif [ -n "$copy" ]; then
+    pgbackrest --config="$backup_config" --repo1-path="$copy_index" repo-get "backup/$use/$1"
+  else
+    as_postgres pgbackrest --config="$backup_config" repo-get "backup/$use/$1"
+  fi | sed -n "/^\[$2\]/,/^\$/{/=/p}"
+}
+
+# Prints a line LABEL=JSON for each backup, oldest first.
+list_backups() { read_section backup.info backup:current; }
+
+# usage: list_segments ARCHIVE-ID    Prints each archived WAL segment, and the time when it was archived.
+list_segments() {
+  if [ -n "$copy" ]; then
+    tar -tvf "$copy" --full-time --utc | sed -nE "s|.* (\S+ \S+) +archive/$use/$1/.*/([0-9A-F]{24})-.*|\2 \1 UTC|p"
+  else
+    as_postgres pgbackrest --config="$backup_config" repo-ls "archive/$use/$1" --recurse --output=json | tr '}' '\n' |
+      sed -nE 's|.*/([0-9A-F]{24})-.*"time":([0-9]+).*|\1 @\2|p'
+  fi
+}

@@ -1,0 +1,80 @@
+import { runScript } from './contract/host.ts';
+import { type Fleet, out, startFleet } from './harness/fleet.ts';
+import { commandsFor, failureOf, LONG_MS, longTest, outputOf } from './harness/one-role.ts';
+
+/** A server loses most of its rows, and its scheduled backups go on. The tests build on each other. */
+const { apply, recipe } = commandsFor('postgresql');
+const SITE = { tune: false, backups: { keep: 1 } };
+const STORE = '/var/lib/pgbackrest/rolecall/postgresql';
+
+let fleet: Fleet;
+let good: string;
+
+const db = () => fleet.host('host-1');
+const sql = async (query: string) =>
+  (await out(db(), 'runuser', '-u', 'postgres', '--', 'psql', '-Atqc', query)).trim();
+
+async function labels(): Promise<string[]> {
+  const info = await out(
+    db(),
+    'pgbackrest',
+    '--config=/etc/pgbackrest/rolecall-postgresql.conf',
+    '--output=json',
+    'info',
+  );
+  return JSON.parse(info)[0].backup.map(({ label }: { label: string }) => label);
+}
+
+async function backUp(type: 'full' | 'diff'): Promise<string> {
+  await out(db(), 'systemctl', 'start', `postgresql-backup-${type}`);
+  return (await labels()).at(-1) ?? '';
+}
+
+beforeAll(async () => {
+  fleet = await startFleet({ hosts: ['host-1'], cachedPackages: ['postgresql', 'pgbackrest'] });
+  await outputOf(fleet, ...apply(SITE));
+}, LONG_MS);
+
+afterAll(() => fleet?.remove(), 120_000);
+
+longTest('the last differential backup with the rows is held with its full backup, even by another host', async () => {
+  await sql('create table orders as select generate_series(1, 1000) as id');
+  good = await backUp('diff');
+  await sql('delete from orders where id > 10');
+  await backUp('full');
+  // Only the annotations are left, as in a remote repository.
+  await runScript(db(), `rm -r ${STORE}`);
+  const last = await backUp('full');
+  expect(await labels()).toEqual([good.split('_')[0], good, last]);
+  expect((await fleet.cli(['doctor'])).stdout).toContain(good);
+});
+
+longTest('a held backup can be restored, and the result is compared with its counts', async () => {
+  const restore = [...recipe('restore', SITE), '--with', `backup=${good}`];
+  await runScript(db(), `sed -i 's/rows 1000/rows 1001/' ${STORE}/.manifests/${good}`);
+  expect(await failureOf(fleet, ...restore)).toContain('postgres.rows: 1000, but the backup has 1001');
+  await runScript(db(), "sed -i 's/rows 1001/rows 1000/' /var/lib/postgresql/*/main.manifest");
+  expect(await outputOf(fleet, ...restore)).toContain('restore verified: 1000 rows');
+  await backUp('full');
+  expect(await labels()).not.toContain(good);
+});
+
+longTest('a backup without a manifest is restored with a notice', async () => {
+  await runScript(
+    db(),
+    'runuser -u postgres -- pgbackrest --config=/etc/pgbackrest/rolecall-postgresql.conf --stanza=postgresql backup',
+  );
+  expect(await outputOf(fleet, ...recipe('restore', SITE))).toContain('no recorded counts');
+  expect(await sql('select count(*) from orders')).toBe('1000');
+});
+
+longTest('the server does not start on an old copy of a tablespace', async () => {
+  await runScript(db(), 'install -d -o postgres /srv/space');
+  await sql("create tablespace space location '/srv/space'");
+  await runScript(
+    db(),
+    `rolecall-guard-postgresql record; cp -a /srv/space /srv/old; systemctl stop 'postgresql@*'
+    mount --bind /srv/old /srv/space`,
+  );
+  expect(await failureOf(fleet, ...apply(SITE))).toContain('is an older copy');
+});
