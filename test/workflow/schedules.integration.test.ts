@@ -26,6 +26,17 @@ async function setClock(time: string): Promise<void> {
   await until('the scheduler has seen the time', async () => ticks > before + 1);
 }
 
+test('a backup cannot be scheduled with an option that its recipe ignores', async () => {
+  const settings = { name: 'dump', cron: '0 0 1 1 *', timeZone: 'UTC', missed: 'skip', overlap: 'skip' };
+  const set = (given: object) =>
+    fleet.call('schedules.set', { ...settings, task: { is: 'backup', use: 'ledger', given } });
+  await expect(set({ levle: '1' })).rejects.toThrow('does not use --with levle');
+  await expect(set({ to: '/mnt' })).rejects.toThrow('no other destination');
+  expect(await stored()).toBeUndefined();
+  await set({ level: '1' });
+  await fleet.call('schedules.remove', { name: 'dump' });
+});
+
 test('a schedule fires once across a restart during its run and the repeated hour', async () => {
   const settings = { name: 'nightly', cron: '30 2 * * *', timeZone: 'Europe/Berlin', missed: 'run', overlap: 'queue' };
   await expect(

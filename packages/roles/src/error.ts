@@ -14,6 +14,7 @@ export type RoleErrorCode =
   | 'secret_exposed'
   | 'unknown_host'
   | 'unknown_use'
+  | 'unused_option'
   | 'no_majority'
   | 'no_address'
   | 'unknown_fact'

@@ -1,4 +1,4 @@
-import { act, defineRunbook, defineSite, secretParam, step, z } from '@rolecall/roles';
+import { act, defineRole, defineRunbook, defineSite, secretParam, step, z } from '@rolecall/roles';
 
 const report = defineRunbook({
   name: 'report',
@@ -12,8 +12,22 @@ const report = defineRunbook({
   ],
 });
 
+const ledger = defineRole({
+  name: 'ledger',
+  params: z.object({}),
+  resources: () => [],
+  recipes: {
+    backup: ({ members, given }) => ({
+      steps: [step.run('dump', 'dump it', { on: members, run: [act.command(['dump', given.level ?? 'full'])] })],
+    }),
+  },
+});
+
 export default defineSite({
   name: 'scheduled',
   hosts: { 'prod-1': {} },
-  use: ({ secret }) => void report.on('prod-1', { token: secret('report/token', { generate: 16 }) }),
+  use: ({ secret }) => {
+    report.on('prod-1', { token: secret('report/token', { generate: 16 }) });
+    ledger.on('prod-1');
+  },
 });

@@ -2,11 +2,13 @@ import type { EvaluatorAnswer, EvaluatorCallOf, RecipeDocument, RecipeName, Step
 import type { Host } from '../context.ts';
 import { RoleError } from '../error.ts';
 import { type Lock, lockRequestsOf } from '../job.ts';
+import { plain } from '../plain.ts';
 import type { Recipe } from '../recipe.ts';
 import type { BuiltSite } from '../site.ts';
 import { isStep, type Step } from '../step.ts';
 import { definitionOf, forCluster, run } from './context.ts';
 import { judged } from './questions.ts';
+import { checkOptions, type RecipeTrial } from './recipe-options.ts';
 
 type Call = EvaluatorCallOf<'recipe' | 'judgeStep'>;
 
@@ -126,9 +128,8 @@ const DEFAULT_LOCKS: Readonly<Record<RecipeName, readonly Lock[]>> = {
   runbook: ['maintenance'],
 };
 
-export function recipe(site: BuiltSite, call: EvaluatorCallOf<'recipe'>): RecipeDocument {
+function documentOf(call: Call, result: Recipe): RecipeDocument {
   const { recipe: name, use } = call.wish;
-  const result = recipeOf(site, call);
   return {
     steps: result.steps.map((step) => asDocument(call, step)),
     finally: (result.finally ?? []).map((step) => asDocument(call, step)),
@@ -137,10 +138,29 @@ export function recipe(site: BuiltSite, call: EvaluatorCallOf<'recipe'>): Recipe
   };
 }
 
+const questionOf = (step: Step) => (step.does === 'run' ? step.done : 'ask' in step ? step.ask : null);
+
+function trialOf(site: BuiltSite, call: Call, { steps, finally: last = [] }: Recipe): RecipeTrial {
+  const callbacks = [...steps, ...last].map(questionOf).flatMap((question) => [question?.parse, question?.until]);
+  return {
+    code: [definitionOf(site, call.wish.use).recipes?.[call.wish.recipe], ...callbacks].join('\n'),
+    render: (given, begun) => {
+      const varied: Call = { ...call, wish: { ...call.wish, given, former: begun ? 'begun' : 'none' } };
+      return JSON.stringify(plain(documentOf(varied, recipeOf(site, varied)), []));
+    },
+  };
+}
+
+export function recipe(site: BuiltSite, call: EvaluatorCallOf<'recipe'>): RecipeDocument {
+  const result = recipeOf(site, call);
+  const document = documentOf(call, result);
+  return { ...document, notes: [...document.notes, ...checkOptions(trialOf(site, call, result), call.wish)] };
+}
+
 export function judgeStep(site: BuiltSite, call: EvaluatorCallOf<'judgeStep'>): EvaluatorAnswer<'judgeStep'> {
   const { steps, finally: last = [] } = recipeOf(site, call);
   const { recipe: name } = call.wish;
   const found = [...steps, ...last].find((step) => 'name' in step && qualifiedName(name, step.name) === call.step);
-  const question = found === undefined ? null : found.does === 'run' ? found.done : 'ask' in found ? found.ask : null;
+  const question = found === undefined ? null : questionOf(found);
   return question === null ? { holds: false, why: 'it has no `done` probe' } : judged(question, call.answer);
 }

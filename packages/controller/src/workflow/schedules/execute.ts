@@ -36,12 +36,30 @@ export async function checkTask(deps: WorkflowDeps, task: ScheduledTask, caller:
   const request = await recipeRequest(deps, task, caller.operator);
   const { bundle, intent } = request;
   if (intent.is === 'recipe') roleWithRecipe(await deps.planning.evaluatorOf(bundle).ask({ call: 'site' }), intent);
-  if (task.is !== 'runbook') return;
+  if (task.is === 'runbook' || Object.keys(task.given).length > 0) await checkParameters(deps, task, caller);
+}
+
+/** Stands in for the backup of a drill that is scheduled before the first backup. */
+const FUTURE_BACKUP = '0'.repeat(64);
+
+/** Plans the task, because only its recipe knows which parameters it takes. */
+async function checkParameters(
+  deps: WorkflowDeps,
+  task: Task<'backup' | 'drill' | 'runbook'>,
+  caller: Caller,
+): Promise<void> {
+  let fatalCodes = ['unused_option', 'bad_params'];
   try {
+    const request = await requestOf(deps, task, caller).catch((error: unknown) => {
+      if (!(error instanceof ControllerError) || error.code !== 'no_backup') throw error;
+      // The recipe may reject the stand-in.
+      fatalCodes = ['unused_option'];
+      return recipeRequest(deps, { ...task, given: { ...task.given, from: FUTURE_BACKUP } }, caller.operator);
+    });
     await deps.verbs['runs.start'](request, caller);
   } catch (error) {
     // Other obstacles, such as an offline host, may be gone when the task is due.
-    if (!(error instanceof ControllerError) || error.code === 'bad_params') throw error;
+    if (!(error instanceof ControllerError) || fatalCodes.includes(error.code)) throw error;
   }
 }
 
