@@ -3,8 +3,9 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync, statSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Host } from '../contract/host.ts';
+import { reasonToKeep } from './added-files.ts';
 import { refuseLosingFiles } from './layout.ts';
-import { ARTIFACT_RECORD } from './record.ts';
+import { ARTIFACT_RECORD, MAX_RECORDED } from './record.ts';
 
 const host = {
   async query([program = '', ...args]: readonly string[]) {
@@ -49,4 +50,13 @@ test('a version with a missing entry is unpacked again, unless that would discar
   await expect(refuseLosingFiles(host, `${root}/3`, ['bin/file'])).rejects.toThrow(
     `because bin/file is missing, but ${root}/3/bin/state.db was added`,
   );
+});
+
+test('a version with too many entries to list is kept once older files were moved into it', async () => {
+  await unpacked('4');
+  const version = { name: '4', record: { sha256: '', at: '', entries: Array(MAX_RECORDED).fill('bin/file') } };
+  expect(await reasonToKeep(host, root, version)).toBeUndefined();
+
+  renameSync(`${root}/data`, `${root}/4/data`);
+  expect(await reasonToKeep(host, root, version)).toContain(`${root}/4/data was added`);
 });

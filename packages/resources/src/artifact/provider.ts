@@ -6,6 +6,7 @@ import { runChecked } from '../host/checked.ts';
 import { requireRootOwnedPath } from '../host/own-path.ts';
 import { readEach } from '../host/read-each.ts';
 import { insteadOf, MAX_FILE_BYTES, needFolder } from '../host/regular-file.ts';
+import { reasonToKeep } from './added-files.ts';
 import { formatOf } from './format.ts';
 import { desiredLayout, nameOf, ownershipWarning, recordedLayout, refuseLosingFiles } from './layout.ts';
 import { ARTIFACT_PREFIX, ARTIFACT_RECORD } from './record.ts';
@@ -23,6 +24,8 @@ export interface ArtifactState {
   readonly current?: string;
   /** Old versions beyond the `keep` limit. */
   readonly surplus: readonly string[];
+  /** Warnings about old versions that stay because they may hold data. Never compared. */
+  readonly held?: readonly string[];
 }
 
 type Looked =
@@ -74,7 +77,7 @@ async function read(host: Host, params: ArtifactParams): Promise<Observed<Artifa
   if (params.link && link !== undefined && link.type !== 'link') {
     return { is: 'unknown', reason: insteadOf('a link', linkOf(params), link) };
   }
-  const surplus = surplusOf(params, versions, link?.target);
+  const { surplus, held } = await surplusOf(host, params, versions, link?.target);
   if (inspected.content === undefined && versions.length === 0) return { is: 'absent' };
   const layout = recordedLayout(params, versions.find(({ name }) => name === params.version)?.record);
   const isSettled = inspected.content === params.sha256 && layout === desiredLayout(params);
@@ -83,6 +86,7 @@ async function read(host: Host, params: ArtifactParams): Promise<Observed<Artifa
     is: 'present',
     state: {
       surplus,
+      ...(held.length === 0 ? {} : { held }),
       layout,
       ...(warning === undefined ? {} : { warning }),
       ...(inspected.content === undefined ? {} : { content: inspected.content }),
@@ -92,16 +96,25 @@ async function read(host: Host, params: ArtifactParams): Promise<Observed<Artifa
 }
 
 /** Returns the versions beyond `keep`. If the link is unmanaged, the version that it points to always stays. */
-const surplusOf = (
-  { version, keep, link }: ArtifactParams,
+async function surplusOf(
+  host: Host,
+  { path, version, keep, link }: ArtifactParams,
   versions: readonly Version[],
   current: string | undefined,
-): readonly string[] =>
-  versions
-    .map(({ name }) => name)
-    .filter((name) => name !== version)
-    .slice(keep - 1)
-    .filter((name) => link || name !== current);
+): Promise<Required<Pick<ArtifactState, 'surplus' | 'held'>>> {
+  const surplus: string[] = [];
+  const held: string[] = [];
+  for (const old of versions.filter(({ name }) => name !== version).slice(keep - 1)) {
+    if (!link && old.name === current) continue;
+    const reason = await reasonToKeep(host, path, old);
+    if (reason === undefined) surplus.push(old.name);
+    else
+      held.push(
+        `Version ${old.name} is not pruned, because ${reason}. Save what you need, and delete ${path}/${old.name}`,
+      );
+  }
+  return { surplus, held };
+}
 
 /** Throws if the desired version is installed, and unpacking it again would discard files that it did not bring. */
 async function checkUnpacking(host: Host, change: Write<ArtifactParams, ArtifactState>): Promise<void> {
@@ -109,7 +122,14 @@ async function checkUnpacking(host: Host, change: Write<ArtifactParams, Artifact
   if (change.found.is !== 'present') return;
   const folder = folderOf(params);
   const record = (await versionsIn(host, params.path)).find(({ name }) => name === params.version)?.record;
-  if (record?.sha256 !== params.sha256) return;
+  if (record === undefined) return;
+  if (record.sha256 !== params.sha256) {
+    const reason = await reasonToKeep(host, params.path, { name: params.version, record });
+    if (reason === undefined) return;
+    throw new ResourceError('would_lose_files', `${folder} must be replaced, but ${reason}.`, {
+      hint: `Move ${folder} away, or declare another \`version\`.`,
+    });
+  }
   const missing = await missingIn(host, folder, record);
   if (missing.length > 0 || hasOtherLayout(change)) await refuseLosingFiles(host, folder, missing);
 }
@@ -128,8 +148,8 @@ async function write(host: Host, change: Write<ArtifactParams, ArtifactState>): 
   await checkUnpacking(host, change);
   if (state?.content !== params.sha256 || hasOtherLayout(change)) await unpack(host, params);
   if (params.link && state?.current !== params.version) await host.makeLink(linkOf(params), params.version);
-  for (const name of surplusOf(params, await versionsIn(host, params.path), state?.current))
-    await removeVersion(host, params.path, name);
+  const { surplus } = await surplusOf(host, params, await versionsIn(host, params.path), state?.current);
+  for (const name of surplus) await removeVersion(host, params.path, name);
 }
 
 async function unpack(host: Host, params: ArtifactParams): Promise<void> {
@@ -156,6 +176,15 @@ async function removeVersion(host: Host, path: string, name: string): Promise<vo
 const runRemoval = (host: Host, what: string, argv: readonly string[]): Promise<unknown> =>
   runChecked(host, `${what} could not be removed`, { argv, timeoutMs: REMOVE_TIMEOUT_MS });
 
+async function reasonToKeepAny(host: Host, { path }: ArtifactParams): Promise<string | undefined> {
+  if ((await host.stat(path))?.type !== 'directory') return undefined;
+  for (const version of await versionsIn(host, path)) {
+    const reason = await reasonToKeep(host, path, version);
+    if (reason !== undefined) return reason;
+  }
+  return undefined;
+}
+
 /** Removes all unpacked versions and the `current` link, and then the directory if it is empty. */
 async function remove(host: Host, params: ArtifactParams): Promise<void> {
   const { path } = params;
@@ -180,18 +209,27 @@ async function remove(host: Host, params: ArtifactParams): Promise<void> {
 }
 
 /** Versions are too large to back up, so only record which one was current and whether this one existed. */
-async function capture(host: Host, params: ArtifactParams): Promise<Prior> {
+async function capture(host: Host, params: ArtifactParams, _found?: unknown, target?: Prior): Promise<Prior> {
   const link = await host.stat(linkOf(params));
   const current = link?.type === 'link' ? (link.target ?? null) : null;
   const versions = await versionsIn(host, params.path);
   const checksum = (versionName: string | null): string | null =>
     versions.find(({ name }) => name === versionName)?.record.sha256 ?? null;
   const folder = (await host.stat(params.path)) !== undefined;
-  return { state: { folder, current, currentSha256: checksum(current), versionSha256: checksum(params.version) } };
+  const state = { folder, current, currentSha256: checksum(current), versionSha256: checksum(params.version) };
+  // A rollback is complete even if it has to leave the new version's files behind.
+  const isLeft = target?.state?.versionSha256 === null && (await mayHoldData(host, params, versions));
+  return { state: isLeft ? { ...state, folder: target?.state?.folder ?? folder, versionSha256: null } : state };
+}
+
+async function mayHoldData(host: Host, params: ArtifactParams, versions: readonly Version[]): Promise<boolean> {
+  const version = versions.find(({ name }) => name === params.version);
+  return version !== undefined && (await reasonToKeep(host, params.path, version)) !== undefined;
 }
 
 async function restore(host: Host, params: ArtifactParams, { state = {} }: Prior): Promise<void> {
-  const installed = (await versionsIn(host, params.path)).map(({ name, record }) => `${name} ${record.sha256}`);
+  const versions = await versionsIn(host, params.path);
+  const installed = versions.map(({ name, record }) => `${name} ${record.sha256}`);
   const { current, currentSha256, versionSha256 } = state;
   const needed = [
     ...(typeof currentSha256 === 'string' ? [`${current} ${currentSha256}`] : []),
@@ -210,7 +248,8 @@ async function restore(host: Host, params: ArtifactParams, { state = {} }: Prior
   const link = await host.stat(linkOf(params));
   if (typeof current === 'string') await host.makeLink(linkOf(params), current);
   else if (link?.type === 'link') await host.removeEntry(linkOf(params));
-  if (versionSha256 === null && installed.some((version) => version.startsWith(`${params.version} `))) {
+  const isNew = versionSha256 === null && versions.some(({ name }) => name === params.version);
+  if (isNew && !(await mayHoldData(host, params, versions))) {
     await removeVersion(host, params.path, params.version);
   }
   const isEmpty = (await host.list(params.path)).length === 0;
@@ -229,7 +268,9 @@ export const artifactProvider: Provider<ArtifactParams, ArtifactState> = {
     for (const change of changes) await write(host, change);
   },
   foresee: checkUnpacking,
-  warnings: (_params, state) => (state?.warning === undefined ? [] : [state.warning]),
+  warnings: (_params, state) => [state?.warning ?? [], state?.held ?? []].flat(),
+  neededBy: (host, removed, always) =>
+    Promise.all(removed.map((params, i) => (always?.[i] ? undefined : reasonToKeepAny(host, params)))),
   footprint: ({ path }) => ({ paths: [path], trees: [path] }),
   remove,
   capture,
