@@ -247,6 +247,7 @@ export const RULES: { readonly [Method in Verb]?: Rule | readonly Rule[] } = {
   'cluster.handover': rule(ADMINS),
   'data.status': rule(ANYONE),
   'data.retain': rule(ADMINS, { keepMs: 86_400_000 }),
+  'data.confirm': rule(ADMINS),
   'data.prune': rule(ADMINS),
 
   'tokens.create': rule(ADMIN, { name: 'another', access: 'admin', ttlMs: null }),

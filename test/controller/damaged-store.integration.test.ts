@@ -174,6 +174,10 @@ test('damage under a running controller is reported by doctor, and the refused b
 });
 
 test('an interrupted backup does not count as the last backup', () => {
-  const entries = ['data.backup.failed', 'secrets.set', 'data.backup', 'data.backup'].map((verb, i) => ({ verb, i }));
-  expect(completedBackups(entries)).toEqual([{ verb: 'data.backup', i: 3 }]);
+  const entries = ['data.backup.failed', 'secrets.set', 'data.backup', 'data.backup'].map((verb, i) => ({
+    verb,
+    subject: 'all',
+    i,
+  }));
+  expect(completedBackups(entries)).toMatchObject([{ i: 3 }]);
 });

@@ -33,7 +33,7 @@ export interface Client {
   putBlob(hash: Sha256, content: Uint8Array, signal?: AbortSignal): Promise<void>;
   /** Streams a blob. The caller is responsible for verifying its hash. */
   blob(hash: Sha256): AsyncIterable<Uint8Array>;
-  /** Streams an unencrypted backup of the controller. */
+  /** Streams an unencrypted backup of the controller. Call `data.confirm` once it is stored. */
   backup(options?: BackupScope): AsyncIterable<Uint8Array>;
   /** Uploads one chunk of an artifact. Call `artifacts.begin` first. */
   putPiece(hash: Sha256, piece: FileChunk): Promise<Output<'artifacts.begin'>>;
@@ -58,8 +58,8 @@ export function connect(address: Address, timeoutMs = DEFAULT_TIMEOUT_MS): Clien
       yield* await exchange('GET', `/blobs/${hash}`, '');
     },
     async *backup({ withoutArtifacts, allowIncomplete } = {}) {
-      // Not a second parameter, because that would make a 0.1.0 controller ignore `without`.
-      const path = allowIncomplete ? '/data/incomplete' : '/data';
+      // Not query parameters, because a second one would make a 0.1.0 controller ignore `without`.
+      const path = allowIncomplete ? '/data/incomplete/unconfirmed' : '/data/unconfirmed';
       yield* await exchange('GET', withoutArtifacts ? `${path}?without=artifacts` : path, '');
     },
     async putPiece(hash, chunk) {

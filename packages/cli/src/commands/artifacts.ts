@@ -1,7 +1,10 @@
 import type { Output } from '@rolecall/protocol';
+import { artifactTitle } from '@rolecall/protocol/artifact-title';
 import { sizeText } from '@rolecall/protocol/byte-size';
+import { ControllerError } from '@rolecall/protocol/controller-error';
 import { type AddOptions, addArtifacts } from '../artifacts/add.ts';
 import type { ExportOptions } from '../artifacts/export.ts';
+import { type Client, RefusedError } from '../client/client.ts';
 import { confirm } from '../confirm.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
@@ -15,6 +18,7 @@ import { table } from '../views/table.ts';
 
 interface PruneOptions {
   readonly olderThan: string;
+  readonly release?: readonly string[];
   readonly yes?: boolean;
 }
 
@@ -42,6 +46,7 @@ export const define: Define = (command, context) => {
     .command('prune')
     .description('remove files that are not used by any instance or run')
     .option('--older-than <duration>', 'only remove files not added or used in a plan for this long', '7d')
+    .option('--release <version...>', 'also remove these held backups')
     .option('-y, --yes', 'skip the confirmation prompt')
     .action(async (options: PruneOptions) => {
       process.exitCode = await prune(context, options);
@@ -98,10 +103,37 @@ function usedText({ usedBy, uses }: Listed['artifacts'][number]): string {
   return `${named.join('; ')}${uses > shown.length ? ` and ${uses - shown.length} more` : ''}` || '-';
 }
 
-async function prune(context: Context, { olderThan, yes }: PruneOptions): Promise<number> {
+async function fetchUnused(client: Client, olderThanMs: number): Promise<Output<'artifacts.unused'>> {
+  try {
+    return await client.call('artifacts.unused', { olderThanMs, includeHeld: true });
+  } catch (error) {
+    // An older controller holds no backups, and rejects the field.
+    if (!(error instanceof RefusedError) || error.code !== 'malformed') throw error;
+    return client.call('artifacts.unused', { olderThanMs });
+  }
+}
+
+/** Reports the backups that stay held, and returns the other artifacts. */
+function withoutHeld(
+  { stdout }: Context,
+  unused: Output<'artifacts.unused'>,
+  release: readonly string[],
+): Output<'artifacts.unused'> {
+  const unknown = release.find((released) => !unused.some(({ version }) => version === released));
+  if (unknown !== undefined)
+    throw new ControllerError('no_backup', `no unused backup has the version ${unknown}`, {
+      hint: 'to see the held backups, run this command without --release',
+    });
+  const kept = unused.filter(({ held, version }) => held !== undefined && !release.includes(version ?? ''));
+  for (const artifact of kept) stdout.write(`holding ${artifactTitle(artifact)}: ${artifact.held}\n`);
+  if (kept.length > 0) stdout.write('to remove a held backup, add --release VERSION\n');
+  return unused.filter((artifact) => !kept.includes(artifact));
+}
+
+async function prune(context: Context, { olderThan, release = [], yes }: PruneOptions): Promise<number> {
   const client = openClient(context);
   const olderThanMs = durationWithin('--older-than', olderThan, '0s', '3660d');
-  const unused = await client.call('artifacts.unused', { olderThanMs });
+  const unused = withoutHeld(context, await fetchUnused(client, olderThanMs), release);
   if (unused.length === 0) {
     context.stdout.write('no unused artifacts\n');
     return EXIT.fine;
@@ -112,7 +144,11 @@ async function prune(context: Context, { olderThan, yes }: PruneOptions): Promis
   context.stdout.write(table(['NAME', 'VERSION', 'SIZE', 'ADDED', 'SHA256'], rows));
   if (yes !== true && !(await confirm('Remove these artifacts?', context, 'prune'))) return EXIT.refused;
   const hashes = unused.map(({ sha256 }) => sha256);
-  const { removed, freed } = await client.call('artifacts.prune', { hashes, olderThanMs });
+  const { removed, freed } = await client.call('artifacts.prune', {
+    hashes,
+    olderThanMs,
+    ...(release.length > 0 && { includeHeld: true }),
+  });
   context.stdout.write(`removed ${removed.length}, freed ${sizeText(freed)}\n`);
   return EXIT.fine;
 }

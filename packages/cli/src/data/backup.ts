@@ -47,7 +47,8 @@ export async function backUp(context: Context, file: string, options: BackupOpti
   const sealing: Sealing =
     encryptTo === undefined ? { seal: async (content) => content, keys: {} } : await sealingFor(encryptTo);
   const scope = { withoutArtifacts: without !== undefined, allowIncomplete };
-  const content = await sealing.seal(backupFrom(context, scope, options));
+  const source = backupFrom(context, scope, options);
+  const content = await sealing.seal(source.content);
   if (file === '-') {
     await pipeline(Readable.from(content, { objectMode: false }), context.stdout);
     context.stderr.write('backup written; to verify the stored copy, run: controller data check FILE\n');
@@ -55,6 +56,7 @@ export async function backUp(context: Context, file: string, options: BackupOpti
     const manifest = await writeVerified(context, resolve(file), content, sealing);
     context.stdout.write(`${file}: ${sizeText((await stat(file)).size)}, verified; ${contentsOf(manifest)}\n`);
   }
+  await source.confirm();
   if (allowIncomplete)
     context.stderr.write(
       'the backup was not checked for missing keys or files, and omits any unknown files (--allow-incomplete)\n',
@@ -70,12 +72,13 @@ async function writeVerified(
   { keys }: Sealing,
 ): Promise<BackupManifest> {
   const tempPath = partialPathFor(path);
+  const failToWrite = (cause: Error): never => {
+    throw new ControllerError('unwritable', `cannot write ${path}: ${cause.message}`, { cause });
+  };
   const writing = progressLine(context, `writing ${path}`);
   try {
     await removeAbandonedPartials(path);
-    const file = await open(tempPath, 'wx', 0o600).catch((cause: Error) => {
-      throw new ControllerError('unwritable', `cannot write ${path}: ${cause.message}`, { cause });
-    });
+    const file = await open(tempPath, 'wx', 0o600).catch(failToWrite);
     try {
       await writeAll(file, path, withProgress(content, writing.on));
       await file.sync();
@@ -83,7 +86,7 @@ async function writeVerified(
       await file.close();
     }
     const manifest = await readBackup(path, decryptIfSealed(path, createReadStream(tempPath), keys), discardPart);
-    await rename(tempPath, path);
+    await rename(tempPath, path).catch(failToWrite);
     syncDirectory(dirname(path));
     return manifest;
   } finally {

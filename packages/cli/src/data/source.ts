@@ -11,37 +11,65 @@ import type { Context } from '../context.ts';
 import { openClient } from '../open.ts';
 import { type DatabaseOptions, databaseUrl } from '../options/database-options.ts';
 
-/** Streams a backup from the running controller or, if none is running locally, directly from its data directory. */
-export async function* backupFrom(
-  context: Context,
-  scope: Required<BackupScope>,
-  source: DatabaseOptions = {},
-): AsyncGenerator<Uint8Array> {
+export interface BackupSource {
+  readonly content: AsyncGenerator<Uint8Array>;
+  /** Tells a running controller that the backup is stored. */
+  confirm(): Promise<void>;
+}
+
+/** Opens a backup from the running controller or, if none is running locally, directly from its data directory. */
+export function backupFrom(context: Context, scope: Required<BackupScope>, source: DatabaseOptions = {}): BackupSource {
   const { options, environment } = context;
   const isConfigured = (options.controller ?? environment.ROLECALL_CONTROLLER ?? selectedLogin(context)) !== undefined;
-  const data = dataFolder(options.data, environment);
-  if (isConfigured || (await isRunning(context))) {
-    if ((source.database ?? source.databaseFile) !== undefined)
+  let isOnline = false;
+  // Connects only on the first read, because deriving a key from a passphrase can outlast an idle connection.
+  async function* read(): AsyncGenerator<Uint8Array> {
+    isOnline = isConfigured || (await isRunning(context));
+    if (isOnline && (source.database ?? source.databaseFile) !== undefined)
       throw new ControllerError('usage', 'A running controller backs up its own database', {
         hint: 'Omit the database URL.',
       });
-    try {
-      yield* openClient(context).backup(scope);
-    } catch (cause) {
-      if ((cause as NodeJS.ErrnoException).code === 'ECONNRESET') {
-        throw new ControllerError('incomplete', 'The connection to the controller closed during the backup', {
-          hint: 'Check that it is running, and search its log for "the backup failed". A file may be damaged.',
-          cause,
-        });
-      }
-      if (!(cause instanceof RefusedError) || cause.code !== 'not_found') throw cause;
-      throw new ControllerError('too_old', "this controller's release does not support online backups", {
-        hint: 'upgrade it, or stop it and run this command on its machine with --data',
+    yield* isOnline ? fromController(context, scope) : fromDirectory(context, scope, source);
+  }
+  return { content: read(), confirm: async () => (isOnline ? confirmStored(context) : undefined) };
+}
+
+async function confirmStored(context: Context): Promise<void> {
+  try {
+    const confirm = () => openClient(context).call('data.confirm', {});
+    // The controller may have closed the idle connection while the file was being verified.
+    await confirm().catch(confirm);
+  } catch (error) {
+    // An older controller needs no confirmation.
+    if (error instanceof RefusedError && error.code === 'not_found') return;
+    context.stderr.write(`the backup is stored, but doctor will not count it: ${(error as Error).message}\n`);
+  }
+}
+
+async function* fromController(context: Context, scope: BackupScope): AsyncGenerator<Uint8Array> {
+  try {
+    yield* openClient(context).backup(scope);
+  } catch (cause) {
+    if ((cause as NodeJS.ErrnoException).code === 'ECONNRESET') {
+      throw new ControllerError('incomplete', 'The connection to the controller closed during the backup', {
+        hint: 'Check that it is running, and search its log for "the backup failed". A file may be damaged.',
         cause,
       });
     }
-    return;
+    if (!(cause instanceof RefusedError) || cause.code !== 'not_found') throw cause;
+    throw new ControllerError('too_old', "this controller's release does not support online backups", {
+      hint: 'upgrade it, or stop it and run this command on its machine with --data',
+      cause,
+    });
   }
+}
+
+async function* fromDirectory(
+  { options, environment }: Context,
+  scope: Required<BackupScope>,
+  source: DatabaseOptions,
+): AsyncGenerator<Uint8Array> {
+  const data = dataFolder(options.data, environment);
   const database = databaseUrl(source, environment);
   if (!existsSync(join(data, database === undefined ? 'store.db' : 'secrets.key'))) {
     throw new ControllerError('no_controller', `no running controller, and no controller data in ${data}`, {

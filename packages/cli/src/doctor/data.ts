@@ -41,11 +41,20 @@ export function findDataProblems(status: DataStatus | undefined): readonly Findi
   ];
 }
 
+type AuditEntry = Pick<Output<'audit.list'>[number], 'verb' | 'subject'>;
+
+const isRestore = (entry: AuditEntry | undefined): boolean =>
+  entry?.verb === 'data.restore' && entry.subject.startsWith('a backup');
+
 /**
- * Returns the successful backups among audit entries (newest first). Only one backup runs at a time, so a failure entry
- * belongs to the backup just before it.
+ * Returns the stored backups among audit entries (newest first). A backup cannot contain its own confirmation, but a
+ * restore proves as much. Older clients confirm nothing, so their backups count unless a failure entry follows.
  */
-export function completedBackups<Entry extends { readonly verb: string }>(entries: readonly Entry[]): readonly Entry[] {
-  const backups = entries.filter(({ verb }) => verb.startsWith('data.backup'));
-  return backups.filter(({ verb }, i) => verb === 'data.backup' && backups[i - 1]?.verb !== 'data.backup.failed');
+export function completedBackups<Entry extends AuditEntry>(entries: readonly Entry[]): readonly Entry[] {
+  const related = entries.filter((entry) => entry.verb.startsWith('data.backup') || isRestore(entry));
+  return related.filter(({ verb, subject }, i) => {
+    if (verb !== 'data.backup') return verb === 'data.backup.stored';
+    const next = related[i - 1];
+    return subject.endsWith('to be confirmed') ? isRestore(next) : next?.verb !== 'data.backup.failed';
+  });
 }

@@ -7,6 +7,7 @@ export const artifactHandlers = ({
 }: Parts): Handlers<'artifacts.begin' | 'artifacts.list' | 'artifacts.unused' | 'artifacts.prune'> => ({
   'artifacts.begin': async (input, { operator }) => artifacts.begin(input, operator),
   'artifacts.list': async () => artifacts.list(),
-  'artifacts.unused': async ({ olderThanMs }) => [...(await artifacts.unused(olderThanMs))],
-  'artifacts.prune': async ({ hashes, olderThanMs }, { operator }) => artifacts.prune(hashes, olderThanMs, operator),
+  'artifacts.unused': async ({ olderThanMs, includeHeld }) => [...(await artifacts.unused(olderThanMs, includeHeld))],
+  'artifacts.prune': async ({ hashes, olderThanMs, includeHeld }, { operator }) =>
+    artifacts.prune(hashes, olderThanMs, operator, includeHeld),
 });

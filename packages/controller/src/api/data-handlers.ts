@@ -12,11 +12,15 @@ import type { Parts } from './parts.ts';
 export const dataHandlers = (
   parts: Parts,
   maintenance: Maintenance,
-): Handlers<'data.status' | 'data.retain' | 'data.prune'> => ({
+): Handlers<'data.status' | 'data.confirm' | 'data.retain' | 'data.prune'> => ({
   'data.status': async () => {
     const check = (await maintenance.monitor?.current()) ?? null;
     const store = check?.damage == null ? await describeStore(parts) : null;
     return { folder: parts.data, check, lastPass: maintenance.lastPass, store };
+  },
+  'data.confirm': async (_, { operator }) => {
+    await parts.audit.record({ operator, verb: 'data.backup.stored', subject: 'confirmed by the client' });
+    return {};
   },
   'data.retain': async ({ keepMs }, { operator }) => {
     const subject = keepMs === null ? 'forever' : `${keepMs / 86_400_000} days`;

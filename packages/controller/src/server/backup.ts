@@ -14,6 +14,7 @@ const STALLED_MS = 600_000;
 /**
  * `GET /data`: streams an unencrypted backup of the controller to an admin. `?without=artifacts` omits uploaded
  * artifacts, and `/data/incomplete` skips the check for missing keys and blobs. Only one backup runs at a time.
+ * With a final `/unconfirmed`, the backup counts only once the client has called `data.confirm`.
  */
 export const backupRoute = () => {
   let busy = false;
@@ -22,7 +23,7 @@ export const backupRoute = () => {
       parts: Parts,
       request: IncomingMessage,
       response: ServerResponse,
-      [variant]: readonly string[],
+      variants: readonly string[],
     ): Promise<void> => {
       const { operators, audit, database, data, url, version } = parts;
       const operator = await parts.sessions.identify(request.headers.authorization);
@@ -51,12 +52,12 @@ export const backupRoute = () => {
         release: version,
         url,
         withoutArtifacts,
-        allowIncomplete: variant === 'incomplete',
+        allowIncomplete: variants.includes('incomplete'),
         madeAgain,
       });
       const unsubscribe = operators.onEnd(operator, () => request.socket.destroy());
       // `doctor` reads these entries to find the last successful backup.
-      const entry = { operator: operator.name, subject: withoutArtifacts ? 'all but artifacts' : 'all' };
+      const entry = { operator: operator.name, subject: auditSubject(withoutArtifacts, variants) };
       try {
         // Before the snapshot, so that a restored controller has the entry too.
         await audit.record({ ...entry, verb: 'data.backup' });
@@ -79,6 +80,9 @@ export const backupRoute = () => {
     },
   };
 };
+
+const auditSubject = (withoutArtifacts: boolean, variants: readonly string[]): string =>
+  `${withoutArtifacts ? 'all but artifacts' : 'all'}${variants.includes('unconfirmed') ? ', to be confirmed' : ''}`;
 
 async function* prepend<T>(first: IteratorResult<T>, others: AsyncIterable<T>): AsyncGenerator<T> {
   if (first.done !== true) yield first.value;

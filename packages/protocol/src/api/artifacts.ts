@@ -26,6 +26,8 @@ export const ArtifactRow = z.strictObject({
   operator: z.string(),
   /** Uploaded by a backup or other recipe that has not succeeded, so parts may be missing or unverified. */
   incomplete: z.boolean().optional(),
+  /** Why pruning keeps this backup. Only set by `artifacts.unused` with `includeHeld`. */
+  held: z.string().optional(),
   /** The first 100 by name. `uses` is the total. */
   usedBy: z.array(ArtifactUse),
   uses: z.int(),
@@ -50,6 +52,9 @@ const olderThanMs = z
   .int()
   .min(0)
   .max(3_660 * 86_400_000);
+
+/** Includes backups that are held because the next one is from another, older or much smaller data set. */
+const includeHeld = z.literal(true).optional();
 
 /** Files that the controller stores for hosts. Content is uploaded in chunks with `PATCH /artifacts/SHA256`. */
 export const artifactRoutes = {
@@ -81,11 +86,11 @@ export const artifactRoutes = {
     }),
   ),
   /** Lists unreferenced artifacts that haven't been added or used in a plan for `olderThanMs`. */
-  'artifacts.unused': answers('view', z.strictObject({ olderThanMs }), z.array(ArtifactRow)),
+  'artifacts.unused': answers('view', z.strictObject({ olderThanMs, includeHeld }), z.array(ArtifactRow)),
   /** Removes the given artifacts if they are still unused. */
   'artifacts.prune': answers(
     'admin',
-    z.strictObject({ hashes: z.array(Sha256).max(10_000), olderThanMs }),
+    z.strictObject({ hashes: z.array(Sha256).max(10_000), olderThanMs, includeHeld }),
     z.strictObject({ removed: z.array(Sha256), freed: z.int() }),
   ),
 } as const;

@@ -34,6 +34,8 @@ export const dataRoutes = {
         .nullable(),
     }),
   ),
+  /** Records that the client has stored a backup from `GET /data/unconfirmed`, so that `doctor` counts it. */
+  'data.confirm': answers('admin', z.strictObject({}), z.strictObject({})),
   'data.retain': answers('admin', z.strictObject({ keepMs: KeepMs }), z.strictObject({})),
   /** Runs a pruning pass now, and returns how many runs and blobs it deleted. */
   'data.prune': answers('admin', z.strictObject({}), z.strictObject({ runs: z.int(), blobs: z.int() })),

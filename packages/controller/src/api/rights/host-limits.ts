@@ -242,6 +242,7 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   'cluster.handover': fleetWide,
   'data.status': unscoped,
   'data.retain': fleetWide,
+  'data.confirm': fleetWide,
   'data.prune': fleetWide,
   'blobs.missing': unscoped,
   'artifacts.begin': async (input, next, caller) => {

@@ -22,6 +22,7 @@ import { recordDeed } from '../../store/audit.ts';
 import { commit, decideWrites, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import type { Blobs } from '../blobs/blobs.ts';
+import { heldBackups } from './held-backups.ts';
 import { PartialFiles } from './partial-files.ts';
 import { checkDisk, checkQuota, type Limits } from './storage-limits.ts';
 
@@ -33,7 +34,7 @@ const MAX_UPLOADS = 64;
 export interface ArtifactParts {
   readonly database: Database;
   readonly blobs: Blobs;
-  /** Directory for partial uploads. Must be on the same file system as the blobs. */
+  /** Directory for partial uploads. */
   readonly folder: string;
   readonly limits: Limits;
 }
@@ -133,12 +134,31 @@ export class Artifacts {
     };
   }
 
-  async unused(olderThanMs: number): Promise<readonly ArtifactRow[]> {
-    return unusedArtifacts(this.#parts.database, Date.now() - olderThanMs);
+  async unused(olderThanMs: number, includeHeld = false): Promise<readonly ArtifactRow[]> {
+    const { database, blobs } = this.#parts;
+    const unused = await unusedArtifacts(database, Date.now() - olderThanMs);
+    const reasons = await heldBackups(await listArtifacts(database), blobs);
+    return unused.flatMap((artifact) => {
+      const held = reasons.get(artifact.sha256);
+      if (held === undefined) return artifact;
+      return includeHeld ? { ...artifact, held } : [];
+    });
   }
 
-  prune(hashes: readonly Sha256[], olderThanMs: number, operator: string): Promise<Output<'artifacts.prune'>> {
-    return this.#mutex.run(() => this.#prune(hashes, olderThanMs, operator));
+  prune(
+    hashes: readonly Sha256[],
+    olderThanMs: number,
+    operator: string,
+    includeHeld = false,
+  ): Promise<Output<'artifacts.prune'>> {
+    return this.#mutex.run(async () => {
+      const unused = new Set((await this.unused(olderThanMs, includeHeld)).map(({ sha256 }) => sha256));
+      return this.#prune(
+        hashes.filter((hash) => unused.has(hash)),
+        olderThanMs,
+        operator,
+      );
+    });
   }
 
   async #prune(hashes: readonly Sha256[], olderThanMs: number, operator: string): Promise<Output<'artifacts.prune'>> {

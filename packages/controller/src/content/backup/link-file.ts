@@ -13,7 +13,7 @@ export async function linkFile(source: string, target: string): Promise<void> {
     if (code === 'ENOENT' || code === 'EEXIST') return;
     if (code !== 'EXDEV' && code !== 'EPERM') throw error;
     throw new ControllerError('incomplete', `Cannot back up ${source}: creating a hard link failed with ${code}`, {
-      hint: "Keep the data directory on one file system, and only regular files owned by the controller's user in blobs/.",
+      hint: "Keep only regular files owned by the controller's user in blobs/.",
       cause: error,
     });
   }

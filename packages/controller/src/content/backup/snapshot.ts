@@ -1,6 +1,6 @@
 import { createReadStream, existsSync, linkSync, readdirSync } from 'node:fs';
-import { mkdir, readdir, rm, stat } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { mkdir, readdir, rm, stat, symlink } from 'node:fs/promises';
+import { basename, join, resolve } from 'node:path';
 import type { Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { filterAsync } from '../../async-arrays.ts';
@@ -27,6 +27,8 @@ import { exportDirectory } from './postgres.ts';
  * backup and at startup.
  */
 export const SNAPSHOT = 'snapshot';
+/** Hard links cannot leave a file system, and blobs/ may have its own. As a draft, this is removed at startup. */
+const LINKED_BLOBS = join('blobs', `${DRAFT}snapshot`);
 const KEY_DIRECTORIES = ['ca', 'services-ca'] as const;
 const DIRECTORIES = [...KEY_DIRECTORIES, 'blobs'] as const;
 const FILES = ['secrets.key', 'operator.token'] as const;
@@ -58,8 +60,8 @@ interface ExcludedBlobs {
 /** Captures all data that cannot be regenerated, while the controller is running. Both databases give the same files. */
 export async function takeSnapshot(data: string, options: SnapshotOptions): Promise<Snapshot> {
   const folder = join(data, SNAPSHOT);
-  await rm(folder, { recursive: true, force: true });
-  for (const name of ['', ...DIRECTORIES]) await mkdir(join(folder, name), { recursive: true, mode: 0o700 });
+  await removeSnapshot(data);
+  for (const name of ['', ...KEY_DIRECTORIES]) await mkdir(join(folder, name), { recursive: true, mode: 0o700 });
   const { release, url, database } = options;
   const { hashes, artifactBytes: left } = await (database === undefined
     ? copySqlite(data, folder, options)
@@ -71,6 +73,10 @@ export async function takeSnapshot(data: string, options: SnapshotOptions): Prom
   const parts: Part[] = [];
   for (const path of paths.filter(isRestorable)) parts.push(await describePart(folder, path));
   return { folder, manifest: { schema: 'rolecall/data/1', release, at: Date.now(), url, left, parts } };
+}
+
+export async function removeSnapshot(data: string): Promise<void> {
+  for (const path of [SNAPSHOT, LINKED_BLOBS]) await rm(join(data, path), { recursive: true, force: true });
 }
 
 async function copyPostgres(
@@ -98,6 +104,8 @@ async function copySqlite(data: string, folder: string, options: SnapshotOptions
   const copy = join(folder, 'store.db');
   // Only the store needs space. The other files are hard-linked.
   checkDisk(data, (await stat(join(data, 'store.db'))).size, { quota: DEFAULT_QUOTA });
+  await mkdir(join(data, LINKED_BLOBS), { mode: 0o700 });
+  await symlink(resolve(data, LINKED_BLOBS), join(folder, 'blobs'));
   // Link both before and after copying, so that every blob the store references is present even if it was added or
   // removed during the copy.
   await linkBlobs(data, folder);
@@ -126,7 +134,8 @@ async function copyStoreFile(data: string, copy: string): Promise<void> {
 
 async function linkBlobs(data: string, folder: string): Promise<void> {
   for (const name of await readdir(join(data, 'blobs'))) {
-    if (!name.startsWith(DRAFT)) await linkFile(join(data, 'blobs', name), join(folder, 'blobs', name));
+    if (!name.startsWith(DRAFT) && name !== 'lost+found')
+      await linkFile(join(data, 'blobs', name), join(folder, 'blobs', name));
   }
 }
 

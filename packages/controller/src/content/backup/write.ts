@@ -1,11 +1,10 @@
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { paddingOf, TAR_END, tarHeader } from '../tar/header.ts';
 import { MANIFEST } from './manifest.ts';
-import { SNAPSHOT, type SnapshotOptions, takeSnapshot } from './snapshot.ts';
+import { removeSnapshot, type SnapshotOptions, takeSnapshot } from './snapshot.ts';
 
 /**
  * Streams a backup of a data directory as a tar archive whose first entry is the manifest.
@@ -30,7 +29,7 @@ export async function* streamBackup(data: string, options: SnapshotOptions): Asy
     }
     yield TAR_END;
   } finally {
-    await rm(join(data, SNAPSHOT), { recursive: true, force: true });
+    await removeSnapshot(data);
   }
 }
 

@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
-import { open, readdir, rm } from 'node:fs/promises';
+import { createReadStream, mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { open, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
@@ -16,7 +16,8 @@ export class BlobFiles {
   constructor(directory: string) {
     this.directory = directory;
     mkdirSync(directory, { recursive: true, mode: 0o700 });
-    for (const name of readdirSync(directory)) if (name.startsWith(DRAFT)) rmSync(join(directory, name));
+    for (const name of readdirSync(directory))
+      if (name.startsWith(DRAFT)) rmSync(join(directory, name), { recursive: true });
   }
 
   /** Returns the size in bytes, or undefined if there is no such blob. */
@@ -32,9 +33,16 @@ export class BlobFiles {
     return (await readdir(this.directory)).flatMap((name) => Sha256.safeParse(name).data ?? []);
   }
 
-  /** Moves a file in, atomically and durably. It must be verified, synced, and on the same file system. */
+  /** Moves a file in, atomically and durably. It must be verified and synced. */
   async adopt(hash: Sha256, path: string): Promise<void> {
-    renameSync(path, join(this.directory, hash));
+    const target = join(this.directory, hash);
+    try {
+      renameSync(path, target);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EXDEV') throw error;
+      await this.withDraft(hash, createReadStream(path), statSync(path).size, (draft) => rename(draft, target));
+      await rm(path);
+    }
     syncDirectory(this.directory);
   }
 

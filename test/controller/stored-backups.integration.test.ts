@@ -1,0 +1,95 @@
+import { execFile } from 'node:child_process';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { hashOf } from '@rolecall/compiler/hash';
+import { completedBackups } from '../../packages/cli/src/doctor/data.ts';
+import { addArtifact, removeArtifact } from '../../packages/controller/src/store/artifacts.ts';
+import { commit } from '../../packages/controller/src/store/commit.ts';
+import { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
+
+const BIN = join(import.meta.dirname, '../../packages/controller/bin/controller.js');
+
+let live: LiveController;
+beforeEach(async () => {
+  live = await LiveController.open();
+});
+afterEach(() => live.close());
+
+const cli = async (...args: string[]) =>
+  (await promisify(execFile)(process.execPath, [BIN, '--data', live.data, ...args], { cwd: live.folder })).stdout;
+
+async function upload(name: string, content: string) {
+  const body = Buffer.from(content);
+  const artifact = { sha256: hashOf(body), size: body.length, name, version: null };
+  await live.call('artifacts.begin', artifact);
+  const headers = { authorization: `Bearer ${live.operator}`, 'upload-offset': 0 };
+  expect((await live.ask('PATCH', `/artifacts/${artifact.sha256}`, { headers, body })).status).toBe(200);
+  return artifact;
+}
+
+test('a backup counts only once the client has stored it, or it was restored', async () => {
+  const entries = () => live.call('audit.list', { limit: 20 });
+  mkdirSync(join(live.folder, 'directory'));
+  await expect(cli('data', 'backup', 'directory')).rejects.toThrow('cannot write');
+  expect(completedBackups(await entries())).toEqual([]);
+  expect(completedBackups([{ verb: 'data.restore', subject: 'a backup' }, ...(await entries())])).toHaveLength(1);
+  writeFileSync(join(live.folder, 'phrase'), 'a long example passphrase');
+  await cli('data', 'backup', 'file', '--passphrase-file', 'phrase');
+  await cli('data', 'backup', '-');
+  expect(completedBackups(await entries())).toHaveLength(2);
+});
+
+test('blobs on their own file system are stored, backed up and restored', async () => {
+  const disk = mkdtempSync('/dev/shm/rolecall-blobs-');
+  using _ = { [Symbol.dispose]: () => rmSync(disk, { recursive: true }) };
+  expect(statSync(disk).dev).not.toBe(statSync(live.data).dev);
+  mkdirSync(join(disk, 'lost+found'));
+  rmSync(join(live.data, 'blobs'), { recursive: true });
+  symlinkSync(disk, join(live.data, 'blobs'));
+  const { sha256 } = await upload('tool', 'a release');
+  await cli('data', 'backup', 'file');
+  await cli('data', 'restore', 'file', '--data', 'restored');
+  expect(readFileSync(join(live.folder, 'restored/blobs', sha256), 'utf8')).toBe('a release');
+  expect(readdirSync(disk).filter((name) => name.startsWith('.'))).toEqual([]);
+});
+
+test('pruning holds the last backup before a worse one, until it is released', async () => {
+  const manifest = (identity: string, position: number, rows: number) =>
+    `format 1\nidentity ${identity}\nposition ${position}\ncount rows ${rows}\ncount bytes 9000\n`;
+  const changes = [
+    ['other', manifest('a', 5, 100), manifest('b', 6, 100), 'is from another data set'],
+    ['older', manifest('a', 5, 100), manifest('a', 4, 100), 'has older data'],
+    ['fewer', manifest('a', 5, 100), manifest('a', 6, 49), 'has less than half'],
+    ['shorter', 'x'.repeat(100), 'x', 'has less than half'],
+    ['unknown', 'x', manifest('a', 6, 100), 'cannot be compared'],
+  ] as const;
+  for (const [use, good, bad] of changes) {
+    for (const [added, content] of [good, good, bad, bad, bad].entries()) {
+      const version = `${use}-${added}`;
+      const stored = await upload(`${use}.manifest`, `${content}note run ${version}\n`);
+      const fromHost = addArtifact({ ...stored, version, added, operator: 'host a' });
+      await live.inStore((database) => commit(database, removeArtifact(stored.sha256), fromHost));
+    }
+  }
+  const stored = async () => (await live.call('artifacts.list', {})).artifacts;
+  const versions = async () => (await stored()).map(({ version }) => version);
+
+  await live.call('artifacts.prune', { hashes: (await stored()).map(({ sha256 }) => sha256), olderThanMs: 0 });
+  const output = await cli('artifacts', 'prune', '--yes');
+  for (const [use, , , reason] of changes) expect(output).toContain(`${use}-1: the next backup (${use}-2) ${reason}`);
+  const kept = changes.flatMap(([use]) => [`${use}-1`, `${use}-2`, `${use}-4`]).sort();
+  expect(await versions()).toEqual(kept);
+
+  await cli('artifacts', 'prune', '--yes', '--release', 'older-1');
+  expect(await versions()).toEqual(kept.filter((version) => version !== 'older-1'));
+});
