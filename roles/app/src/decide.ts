@@ -13,6 +13,8 @@ export interface Decision {
   /** The ref to check out, if the application comes from git. */
   readonly ref: string | null;
   readonly inspected: readonly string[];
+  /** For each host that has any, the releases in which files were written after their first start. */
+  readonly held?: Readonly<Record<string, readonly string[]>>;
 }
 
 /** Before the first deployment, no host has git or the key, so the commit is not known in time to name a directory. */
@@ -87,5 +89,14 @@ export function decide(use: string, params: Params, answers: Answers<Found>, isN
     found.map(([, lines]) => lines),
     isNew,
   );
-  return { version, ref, release: version + buildSuffix(params), inspected: found.map(([host]) => host) };
+  const held = found
+    .map(([host, lines]) => [host, linesOf(lines, 'held').flat()] as const)
+    .filter(([, paths]) => paths.length > 0);
+  return {
+    version,
+    ref,
+    release: version + buildSuffix(params),
+    inspected: found.map(([host]) => host),
+    ...(held.length > 0 && { held: Object.fromEntries(held) }),
+  };
 }

@@ -13,6 +13,8 @@ if [ -L "$root/current" ]; then echo "current $(basename "$(readlink "$root/curr
 for release in "$root"/releases/*; do
   if [ -f "$release/.git/HEAD" ]; then echo "release ${release##*/} $(cat "$release/.git/HEAD")"; fi
 done
+# This only feeds a warning. Pruning makes its own check.
+timeout 5 /usr/local/lib/rolecall/app held "$root" 2>/dev/null
 [ $# -gt 2 ] || exit 0
 
 if [ -n "$5" ]; then export GIT_SSH_COMMAND="$5"; fi

@@ -33,6 +33,15 @@ function stage(context: HostContext<Params> & Deployment): readonly Declared[] {
   return [assert(`${context.use} was inspected during planning`, { command: ['false'], hint })];
 }
 
+const heldReleases = ({ host, decided }: HostContext<Params> & Deployment): readonly Declared[] =>
+  (decided.held?.[host.name] ?? []).map((path) =>
+    assert(`${path} is kept`, {
+      path: '/',
+      warning: `Files were written in ${path} after it started, so it is never pruned. Move them out of the release.`,
+      hint: 'This check passes on every host.',
+    }),
+  );
+
 function jobs(deployment: Deployment): readonly Job[] {
   const {
     use,
@@ -64,7 +73,7 @@ export const app = defineRole({
   decide: ({ use, params: options, answers, appliedOn }) => decide(use, options, answers.setup, appliedOn.length === 0),
   stage,
   jobs,
-  resources: (context) => [...stage(context), ...serverResources(context)],
+  resources: (context) => [...stage(context), ...heldReleases(context), ...serverResources(context)],
   probe,
   outputs: ({ params: { port }, host: { address } }) => ({ address, port: port ?? 0 }),
 });
