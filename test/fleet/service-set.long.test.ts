@@ -74,7 +74,7 @@ test(
     await untilConnected(fleet);
     expect(await run(['plan'])).toEqual({
       exitCode: 4,
-      output: expect.stringContaining('had data in /var/lib/notes, and it is gone'),
+      output: expect.stringContaining('had data in /var/lib/notes /var/lib/notes/store, and it is gone'),
     });
     expect(await out(host, 'find', '/var/lib/notes', '-type', 'f')).toBe('');
 

@@ -14,6 +14,8 @@ export interface Engine {
   readonly settings: Settings;
   /** Whether a setting has ever needed a restart. */
   readonly tracksRestarts: boolean;
+  /** Set if `--data-root` is a variable or a relative path, which the start guard cannot resolve. */
+  readonly hidesDataRoot?: true;
 }
 
 export interface Decision {
@@ -86,6 +88,7 @@ function engineOf(host: Host, params: Params, lines: readonly string[]): Engine 
   return {
     ...{ isVendors: (fact('engine') ?? 'docker.io') !== 'docker.io', hasCompose: has('compose'), isOurs, settings },
     tracksRestarts: differs || has('restart-file'),
+    ...(lines.some((line) => /^data-option [^/']/.test(line)) && { hidesDataRoot: true }),
   };
 }
 

@@ -34,6 +34,11 @@ export const params = z.object({
   projects: z.record(z.string(), project).default({}),
   /** Compose's executable, for systems without a package of Compose 2. */
   compose: releaseParam.pick({ version: true, sha256: true, url: true }).optional(),
+  /**
+   * Turns off the start guard, for a data disk that is expected to be blank after a boot.
+   * @default false
+   */
+  ephemeral: z.boolean().default(false),
   /** Serves the engine's metrics on port 9323. */
   metrics: z.boolean().default(false),
 });

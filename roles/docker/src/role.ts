@@ -4,6 +4,7 @@ import {
   assert,
   byFamily,
   compose,
+  type DataSet,
   type Declared,
   defineRole,
   directory,
@@ -25,6 +26,7 @@ import { type Params, params } from './params.ts';
 type Context = HostContext<Params> & { readonly decided: Decision };
 
 const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
+const DATA_PATHS = programText(new URL('./data-paths.sh', import.meta.url));
 const VALIDATE = programText(new URL('./validate.sh', import.meta.url));
 const PLUGINS = '/usr/local/lib/docker/cli-plugins';
 /** Other containers may need the engine, and its data is only reachable with the same settings. */
@@ -110,6 +112,26 @@ const projectResources = ({ projects }: Params): readonly Declared[] =>
     }),
   ]);
 
+const unguardedWarning = (): Declared =>
+  assert('the start guard of docker', {
+    path: '/',
+    warning:
+      'Docker has no start guard, because its --data-root is not an absolute path. Write the path out in its unit.',
+    hint: 'This check passes on every host.',
+  });
+
+/** The guard is part of the service's unit, so it also covers a start through docker.socket. */
+function data({ host, params: { ephemeral }, decided }: Context): DataSet | null {
+  const engine = decided.engines[host.name];
+  if (ephemeral || engine === undefined || engine.hidesDataRoot) return null;
+  return {
+    name: 'docker',
+    unit: 'docker.service',
+    paths: { printedBy: ['sh', '-c', DATA_PATHS] },
+    advice: "Mount the disk with Docker's data again, and apply the site.",
+  };
+}
+
 function resources(context: Context): readonly Declared[] {
   const engine = context.decided.engines[context.host.name];
   if (engine === undefined) {
@@ -117,6 +139,7 @@ function resources(context: Context): readonly Declared[] {
     return [assert('the existing Docker was inspected during planning', { command: ['false'], hint })];
   }
   return [
+    ...(engine.hidesDataRoot && !context.params.ephemeral ? [unguardedWarning()] : []),
     ...engineResources(context, engine),
     ...composeResources(context, engine),
     ...loginResources(context.params),
@@ -129,7 +152,6 @@ export const docker = defineRole({
   name: 'docker',
   needs: { families: { debian: 'tested', rhel: 'untested' } },
   params,
-  storesData: true,
   observe: {
     setup: ({ host }) =>
       ask.command(['bash', '-c', inspectScript(host)], {
@@ -141,6 +163,7 @@ export const docker = defineRole({
   // Debian 12 has no package of Compose, but the host may have Docker's own. Only a plan can tell.
   whenBlank: () => ({ setup: ['compose'] }),
   decide: ({ params: options, peers, answers }) => decide(options, peers, answers.setup),
+  data,
   resources,
   probe: () => ask.unit('docker.service'),
   outputs: ({ params: { metrics }, host: { address } }) => ({

@@ -12,6 +12,14 @@ export const logCollector = defineRole({
     listens: [{ name: 'messages', port: USUAL_PORT, param: 'port', unit: `${NAME}.service`, from: ['log-shipping'] }],
   },
   ...detectSystemRsyslog,
+  data: () => ({
+    name: NAME,
+    unit: `${NAME}.service`,
+    paths: [FOLDER],
+    // A directory whose files have all expired is still the right one.
+    hasData: ['test', '-d', FOLDER],
+    advice: 'Mount the disk with the collected logs again. Until then, hosts queue their messages.',
+  }),
   resources: ({ params, host, decided }) => [
     ...instance({
       name: NAME,
@@ -27,6 +35,9 @@ export const logCollector = defineRole({
         FOLDER,
         '-mindepth',
         '1',
+        '!',
+        '-name',
+        '.rolecall-*',
         '(',
         '-type',
         'f',

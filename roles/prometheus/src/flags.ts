@@ -31,7 +31,7 @@ export function webOf(args: readonly string[]): Web {
 
 /** Returns the data directory, falling back to Debian's default. */
 export const dataOf = (args: readonly string[]): string =>
-  flagIn(args, 'storage.tsdb.path') ?? '/var/lib/prometheus/metrics2/';
+  (flagIn(args, 'storage.tsdb.path') ?? '/var/lib/prometheus/metrics2').replace(/^\/*(.*?)\/*$/, '/$1');
 
 function withPort(args: readonly string[], port: number | undefined): readonly string[] {
   if (port === undefined || webOf(args).port === port) return args;

@@ -18,6 +18,11 @@ export const params = z.object({
    * @default false
    */
   deleteOlder: z.boolean().default(false),
+  /**
+   * Turns off the start guard, for a data disk that is expected to be blank after a boot.
+   * @default false
+   */
+  ephemeral: z.boolean().default(false),
   /** Port to listen on. If omitted, the host's current port is kept (9090 on a new host). */
   port: z.int().min(1).max(65_535).optional(),
   /** Rule groups, keyed by file name: `{ disks: [{ name: 'disks', rules: [{ alert: 'Full', expr: '…' }] }] }`. */

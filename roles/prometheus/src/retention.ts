@@ -4,6 +4,7 @@ const FLAG = 'storage.tsdb.retention.time';
 const OLD_FLAG = 'storage.tsdb.retention';
 const SIZE_FLAG = 'storage.tsdb.retention.size';
 const DAY = 86_400_000;
+export const DEFAULT_RETENTION_MS = 15 * DAY;
 const MILLISECONDS: Readonly<Record<string, number>> = {
   ms: 1,
   s: 1_000,
@@ -30,7 +31,7 @@ const days = (ms: number): string => `${Math.round((ms / DAY) * 10) / 10} days`;
 function retentionOf(args: readonly string[]): number {
   const configured = parseDuration(flagIn(args, FLAG) ?? flagIn(args, OLD_FLAG) ?? '');
   if (configured > 0) return configured;
-  return flagIn(args, SIZE_FLAG) === undefined ? 15 * DAY : Number.POSITIVE_INFINITY;
+  return flagIn(args, SIZE_FLAG) === undefined ? DEFAULT_RETENTION_MS : Number.POSITIVE_INFINITY;
 }
 
 /** The site's retention parameters. */

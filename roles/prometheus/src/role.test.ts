@@ -85,7 +85,7 @@ describe('prometheus role', () => {
   test('reloads for new targets and restarts for new settings', () => {
     const declared = call({ call: 'resources', ...on }) as unknown as readonly Declared[];
     expect(declared.find(({ key }) => key === 'prometheus')?.params).toBeDefined();
-    expect(declared.at(-1)?.params).toMatchObject({
+    expect(declared.findLast(({ key }) => key === 'prometheus')?.params).toMatchObject({
       reloadOn: ['file:/etc/prometheus/prometheus.yml'],
       restartOn: ['file:/etc/default/prometheus'],
     });

@@ -10,10 +10,12 @@ import {
   type Host,
   pkg,
   programText,
+  reclaimData,
   service,
   unit,
 } from '@rolecall/roles';
 import { configuration, targetsOf } from './config.ts';
+import { checkHistory, samplesIn } from './data.ts';
 import { type Decision, decide, readStart, type Settled } from './decide.ts';
 import { dataOf, settingsFor, type Web, webOf } from './flags.ts';
 import { type Params, params } from './params.ts';
@@ -73,7 +75,6 @@ const rulesOf = ({ rules }: Params): readonly Declared[] => {
 export const prometheus = defineRole({
   name: 'prometheus',
   params,
-  storesData: true,
   needs: {
     families: { debian: 'tested' },
     memory: '512MiB',
@@ -87,10 +88,12 @@ export const prometheus = defineRole({
     start: () => ask.command(['grep', '-rsH', '^ExecStart=.', OWN_UNIT, `${OWN_UNIT}.d`], { parse: readStart }),
   },
   decide,
+  data: (context) => (context.params.ephemeral ? null : samplesIn(dataOf(argsFor(context)))),
   resources: (context) => {
     const { params } = context;
     const settings = file(DEFAULTS, { content: decisionFor(context)?.settings ?? '' });
     const closed = decisionFor(context)?.closed === true ? { group: 'prometheus', mode: 0o640 } : {};
+    const data = dataOf(argsFor(context));
     const rules = rulesOf(params);
     const conf = file(CONFIG, {
       content: configuration(params, webFor(context)),
@@ -99,13 +102,15 @@ export const prometheus = defineRole({
     });
     return [
       ...offlineAssertion(context),
+      ...checkHistory(data, params),
       pkg('prometheus', { start: false }),
+      reclaimData('prometheus.service', 'prometheus', [data, `${data}/wal`]),
       settings,
       ...rules,
       conf,
       unit('prometheus.service', {
         dropIn: 'rolecall',
-        content: `[Unit]\nRequiresMountsFor=${dataOf(argsFor(context))}\n`,
+        content: `[Unit]\nRequiresMountsFor=${data}\n`,
       }),
       service('prometheus', {
         enabled: true,

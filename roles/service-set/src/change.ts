@@ -36,6 +36,22 @@ export function consequences(before: readonly Applied[], next: Applied): readonl
 /** For each host, the services that have data in their directory. A host without an entry may have any data. */
 export type Data = Readonly<Record<string, readonly string[]>>;
 
+/** Warns about stateful services without data on reinstalled hosts, whose start guard has lost its record. */
+export const emptyStarts = (
+  stateful: readonly string[],
+  reinstalled: readonly string[],
+  data: Data,
+  { placement }: Applied,
+): readonly string[] =>
+  stateful.flatMap((service) =>
+    reinstalled
+      .filter((host) => placement[service]?.includes(host) && data[host]?.includes(service) === false)
+      .map(
+        (host) =>
+          `${host} appears to be reinstalled, and ${service} will start empty there. If it had a data disk, mount that first`,
+      ),
+  );
+
 /** The state of a set before it changes. */
 export interface Current {
   /** The placements recorded on the hosts that responded. */

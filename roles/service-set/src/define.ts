@@ -10,14 +10,14 @@ import {
   valuesByHost,
   type z,
 } from '@rolecall/roles';
-import { type Applied, consequences, type Data, orderOf, refuseLoss } from './change.ts';
-import { listDataCommand, statefulServicesOf } from './data.ts';
-import { guardProgram } from './guard.ts';
+import { type Applied, consequences, type Data, emptyStarts, orderOf, refuseLoss } from './change.ts';
+import { dataCommand, statefulServicesOf } from './data.ts';
+import { dataOf, guardPath } from './guard.ts';
 import { objectsOf } from './in-cluster.ts';
 import { type Decision, type Member, probeOf, processOn, resourcesOn } from './on-hosts.ts';
 import { type ClusterParams, clusterParams, type HostParams, hostParams } from './params.ts';
 import { serviceSetPaths } from './paths.ts';
-import { placementOf } from './placement.ts';
+import { placementOf, servicesOn } from './placement.ts';
 import type { AnySet, Service, ServiceSet } from './set.ts';
 
 /** The address and ports of a service. */
@@ -79,8 +79,6 @@ export function defineServiceSet<
   const statefulServices = statefulServicesOf(set);
   const inCluster = roleInCluster(set);
   const paths = serviceSetPaths(set.name);
-  const portsOf = (names: readonly string[]) =>
-    Object.assign({}, ...names.map((service) => set.services[service]?.ports ?? {})) as Endpoint['ports'];
 
   const role = defineRole({
     name: set.name,
@@ -93,7 +91,7 @@ export function defineServiceSet<
       data: () =>
         statefulServices.length === 0
           ? null
-          : ask.command(listDataCommand(set, guardProgram(set)), { reads: 'everything', parse: readData }),
+          : ask.command(dataCommand(set, 'list', guardPath(set)), { reads: 'everything', parse: readData }),
     },
     decide: ({ params, peers, answers, appliedOn }): Decision => {
       const hosts = peers.map(({ name }) => name);
@@ -103,18 +101,27 @@ export function defineServiceSet<
       const before = valuesByHost(answers.applied).map(([, applied]) => applied);
       const data: Data = Object.fromEntries(valuesByHost(answers.data));
       refuseLoss({ name: set.name, keeping: statefulServices }, { before, appliedOn, data }, next);
-      return { placement, consequences: consequences(before, next), order: orderOf(hosts, before, next) };
+      const reinstalled = appliedOn.filter((host) => answers.applied[host]?.is === 'absent');
+      const warnings = [...consequences(before, next), ...emptyStarts(statefulServices, reinstalled, data, next)];
+      return { placement, consequences: warnings, order: orderOf(hosts, before, next) };
     },
     order: ({ decided, instances }) => decided.order.filter((host) => instances.includes(host)),
+    ...(statefulServices.length > 0 && {
+      data: ({ host, decided }: Pick<Member, 'host' | 'decided'>) =>
+        dataOf(set, servicesOn(decided.placement, host.name)),
+    }),
     resources: (context) => resourcesOn(set, context as unknown as Member),
     probe: (context) => probeOf(set, context as unknown as Member),
     outputs: (context): Endpoint => {
       const { services: localServices, address } = processOn(set, context as unknown as Member);
-      return { address, ports: portsOf(localServices) };
+      return { address, ports: portsOf(set, localServices) };
     },
     clusterOutputs: ({ peers, decided }) =>
       Object.fromEntries(
-        services.map((service) => [service, endpointsOf(peers, decided.placement[service] ?? [], portsOf([service]))]),
+        services.map((service) => [
+          service,
+          endpointsOf(peers, decided.placement[service] ?? [], portsOf(set, [service])),
+        ]),
       ),
     cannot: {
       move: 'add the new host to the site and apply, then remove the old one, so that the services keep running throughout',
@@ -123,6 +130,9 @@ export function defineServiceSet<
   });
   return role as never;
 }
+
+const portsOf = (set: AnySet, names: readonly string[]): Endpoint['ports'] =>
+  Object.assign({}, ...names.map((service) => set.services[service]?.ports ?? {}));
 
 const endpointsOf = (
   peers: readonly NetworkedHost[],

@@ -1,13 +1,10 @@
-import { type Declared, startGuard, unit } from '@rolecall/roles';
-import { hasDataCommand, statefulServicesOf } from './data.ts';
+import { type DataSet, type Declared, guardProgram, reclaimData, unit } from '@rolecall/roles';
+import { dataCommand, statefulServicesOf } from './data.ts';
 import { serviceSetPaths } from './paths.ts';
 import type { AnySet } from './set.ts';
 
-/** The names that `startGuard` accepts. */
+/** The names that a data set may have. */
 const GUARD_NAME = /^[a-z][a-z0-9-]{0,47}$/;
-
-/** Without this, systemd could give up before the data is back. As a drop-in, it does not restart the service. */
-const KEEP_TRYING = '[Unit]\nStartLimitIntervalSec=0\n';
 
 /** Returns the set's name if a guard may have it. Otherwise derives one, with a hash that keeps similar names apart. */
 export function guardName(name: string): string {
@@ -18,28 +15,41 @@ export function guardName(name: string): string {
 }
 
 /** Returns the guard's path on a host that has one. */
-export const guardProgram = ({ name }: AnySet): string => `/usr/local/sbin/rolecall-guard-${guardName(name)}`;
+export const guardPath = ({ name }: AnySet): string => guardProgram(guardName(name));
+
+const statefulAmong = (set: AnySet, services: readonly string[]): readonly string[] =>
+  statefulServicesOf(set).filter((service) => services.includes(service));
+
+/** Returns the data of a host that runs `services`, or null if they are all stateless. */
+export function dataOf(set: AnySet, services: readonly string[]): DataSet | null {
+  const stateful = statefulAmong(set, services);
+  if (stateful.length === 0) return null;
+  return {
+    name: guardName(set.name),
+    unit: `${set.name}.service`,
+    paths: { printedBy: dataCommand(set, 'paths', guardPath(set), stateful) },
+    hasData: dataCommand(set, 'any', guardPath(set)),
+    advice: `Mount the data disk again, or restore ${serviceSetPaths(set.name).data} from a backup.`,
+  };
+}
 
 /**
- * Returns the start guard of a host that runs `services`, or no resources if they are all stateless. It guards the parent
- * of the services' directories, which a placement change does not affect, and where its stamp is not a service's data.
+ * Lets each stateful service have its own volume, also behind a symbolic link, and keeps systemd from giving up before
+ * that is back. A drop-in does not restart the service.
  */
-export function guardOf(
-  set: AnySet,
-  services: readonly string[],
-): { readonly before: readonly Declared[]; readonly after: readonly Declared[] } {
-  if (!statefulServicesOf(set).some((service) => services.includes(service))) return { before: [], after: [] };
+export function volumeResources(set: AnySet, services: readonly string[]): readonly Declared[] {
   const { data } = serviceSetPaths(set.name);
-  const unitName = `${set.name}.service`;
-  const guard = startGuard({
-    name: guardName(set.name),
-    unit: unitName,
-    dataDirectories: [data],
-    hasData: hasDataCommand(set),
-    advice: `Mount the data disk again, or restore ${data} from a backup.`,
-  });
-  return {
-    before: [...guard.before, unit(unitName, { dropIn: 'keep-trying', content: KEEP_TRYING })],
-    after: [guard.after],
-  };
+  const directories = statefulAmong(set, services).map((service) => `${data}/${service}`);
+  if (directories.length === 0) return [];
+  const content = `[Unit]
+StartLimitIntervalSec=0
+RequiresMountsFor=${directories.join(' ')}
+
+[Service]
+ReadWritePaths=${directories.map((path) => `-${path}`).join(' ')}
+`;
+  return [
+    unit(`${set.name}.service`, { dropIn: 'keep-trying', content }),
+    reclaimData(`${set.name}.service`, set.name, [data, ...directories]),
+  ];
 }

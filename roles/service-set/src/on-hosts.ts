@@ -13,7 +13,7 @@ import {
   user,
 } from '@rolecall/roles';
 import type { Applied } from './change.ts';
-import { guardOf } from './guard.ts';
+import { volumeResources } from './guard.ts';
 import type { HostParams } from './params.ts';
 import { serviceSetPaths } from './paths.ts';
 import { type Placement, servicesOn } from './placement.ts';
@@ -100,11 +100,10 @@ export function resourcesOn(set: AnySet, member: Member): readonly Declared[] {
   const applied: Applied = { mode: params.mode, placement: decided.placement };
   const args = set.words({ ...running, configFile } as never);
   const daemon = unit(`${name}.service`, { content: unitText(set, running.services, args) });
-  const guard = guardOf(set, running.services);
   return [
     ...decided.consequences.map((warning, index) => planWarning(`placement of ${name} (${index + 1})`, warning)),
-    ...guard.before,
     user(name, { system: true }),
+    ...volumeResources(set, running.services),
     directory(paths.settings),
     directory(paths.data, { owner: name, group: name, mode: 0o750 }),
     ...running.services.map((serviceName) =>
@@ -114,7 +113,6 @@ export function resourcesOn(set: AnySet, member: Member): readonly Declared[] {
     config,
     daemon,
     service(name, { enabled: true, running: true, restartOn: [release, config, daemon] }),
-    ...guard.after,
     // Written last, so that it only records a placement that was fully applied.
     file(paths.applied, { content: `${JSON.stringify(applied)}\n` }),
   ];

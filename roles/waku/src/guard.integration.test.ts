@@ -63,3 +63,13 @@ test('a node starts on a blank volume only once its key is restored', () => {
   attachVolume({ key: 'ours' });
   expect(start()).toEqual([0, expect.stringContaining('rejoins')]);
 });
+
+test('a node does not start without its messages, or on a copy of them', () => {
+  mkdirSync(at('var/lib/waku/messages'));
+  expect(start()).toEqual([0, '']);
+  rmSync(at('var/lib/waku/messages/.rolecall-member'));
+  expect(start()).toEqual([1, expect.stringContaining('would lose stored messages')]);
+  rmSync(at('var/lib/waku/.rolecall-member'));
+  writeFileSync(at('var/lib/waku/messages/store.db'), 'old');
+  expect(start()).toEqual([1, expect.stringContaining('would lose stored messages')]);
+});

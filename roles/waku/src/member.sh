@@ -109,7 +109,8 @@ nodes() {
 pack() {
   if systemctl --quiet is-active waku; then die "cannot archive the messages while the node is running"; fi
   umask 077
-  tar -C "$data" -czf "$1.part" messages || { rm -f "$1.part"; die "could not archive the messages to $1"; }
+  # With -h, tar archives the messages behind a symbolic link instead of the link.
+  tar -C "$data" --exclude='.rolecall-*' -chzf "$1.part" messages || { rm -f "$1.part"; die "could not archive the messages to $1"; }
   sync "$1.part"
   mv "$1.part" "$1"
 }

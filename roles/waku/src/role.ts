@@ -15,13 +15,14 @@ import {
   type NetworkedHost,
   passWithWarning,
   pkg,
+  reclaimData,
   service,
   unit,
   user,
 } from '@rolecall/roles';
 import { addressesIn, digest } from './addresses.ts';
 import { ADDRESS_UNIT, addressSocket, memberSettings, nodeUnit, PEERS_UNIT, settingsText } from './config.ts';
-import { wakuGuard } from './guard.ts';
+import { nodeData } from './guard.ts';
 import { type Params, params } from './params.ts';
 import { ACCOUNT, BROUGHT, DATA, KEY, MEMBER, MEMBER_SETTINGS, MESSAGES, RELEASE, SETTINGS } from './paths.ts';
 import { FOUND_PROGRAM, MEMBER_PROGRAM } from './programs.ts';
@@ -83,6 +84,7 @@ export const waku = defineRole({
   },
   // With a different cluster ID, a node would lose all of its peers.
   frozen: ({ params }) => ({ cluster: params.cluster }),
+  data: nodeData,
   resources: ({ params, host, peers }) => {
     const { brought }: MoveParams = params;
     const release = program(params);
@@ -92,12 +94,12 @@ export const waku = defineRole({
     const node = unit('waku.service', { content: nodeUnit(params) });
     const finder = unit('waku-peers.service', { content: PEERS_UNIT });
     const socket = unit('waku-address.socket', { content: addressSocket(host, params) });
-    const guard = wakuGuard();
     return [
       pkg('curl'),
       user(ACCOUNT, { system: true }),
       ...volume(params, host),
       directory(DATA),
+      reclaimData('waku.service', ACCOUNT, [MESSAGES]),
       directory(MESSAGES, { owner: ACCOUNT, group: ACCOUNT, mode: 0o700 }),
       directory('/etc/waku'),
       directory('/usr/local/lib/rolecall'),
@@ -120,9 +122,7 @@ export const waku = defineRole({
               onInterrupted: 'rerun',
             }),
           ]),
-      ...guard.before,
       service('waku', { enabled: true, running: true, restartOn: [release, settings, node] }),
-      guard.after,
       service('waku-address.socket', { enabled: true, running: true, restartOn: [socket] }),
       service('waku-peers', { enabled: true, running: true, restartOn: [helper, others, finder] }),
     ];

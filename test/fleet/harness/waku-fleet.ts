@@ -12,7 +12,7 @@ export const HOSTS = ['node-1', 'node-2', 'node-3'] as const;
 const SHARD = '/waku/2/rs/16/0';
 const CONTENT = '/rolecall/1/test/proto';
 /** /etc/hosts entries that keep Waku from contacting public NTP servers. */
-const BLOCKED_NTP_HOSTS = [0, 1, 2, 3].map((index) => `127.0.0.1 ${index}.pool.ntp.org\n`).join('');
+export const BLOCKED_NTP_HOSTS = [0, 1, 2, 3].map((index) => `127.0.0.1 ${index}.pool.ntp.org\n`).join('');
 
 export interface WakuFleet {
   readonly fleet: Fleet;

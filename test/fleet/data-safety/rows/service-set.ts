@@ -1,0 +1,48 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { hashOf } from '@rolecall/compiler/hash';
+import { siteText } from '../../faults/subject.ts';
+import { addArtifacts } from '../../harness/commands.ts';
+import { out } from '../../harness/fleet.ts';
+import type { Row } from '../row.ts';
+
+const ITEMS = '/var/lib/notes/store/items';
+const PROGRAM = '#!/bin/sh -e\ntouch index/words store/items\nexec sleep infinity\n';
+const DEFINITION = `import { z } from '@rolecall/roles';
+import { defineServiceSet } from '@rolecall/service-set';
+
+const notes = defineServiceSet({
+  name: 'notes',
+  program: 'notes',
+  settings: z.object({}),
+  services: { index: { keepsData: true }, store: { keepsData: true } },
+  configFile: 'notes.json',
+  config: () => '{}',
+  words: () => [],
+});`;
+
+let sha256: string;
+
+/** Only one of two services is on the volume, so the other keeps its data in every situation but the last. */
+export const row: Row = {
+  unit: 'notes.service',
+  volume: '/var/lib/notes/store',
+  async prepare(fleet) {
+    const directory = mkdtempSync(join(tmpdir(), 'notes-'));
+    writeFileSync(join(directory, 'notes'), PROGRAM, { mode: 0o755 });
+    const archive = join(directory, 'notes.tar.gz');
+    execFileSync('tar', ['-C', directory, '-czf', archive, 'notes']);
+    sha256 = hashOf(readFileSync(archive));
+    await addArtifacts(fleet, archive).finally(() => rmSync(directory, { recursive: true }));
+  },
+  site: () =>
+    siteText(
+      ['h1'],
+      DEFINITION,
+      `notes.on(members, { mode: 'single', release: { version: '1', sha256: '${sha256}', strip: 0 }, settings: {} });`,
+    ),
+  write: ({ host }, _first, last) => out(host, 'sh', '-ec', `seq ${last} >${ITEMS}`),
+  count: async ({ host }) => Number(await out(host, 'sh', '-ec', `systemctl is-active -q notes; wc -l <${ITEMS}`)),
+};
