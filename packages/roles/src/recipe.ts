@@ -7,7 +7,7 @@ import type { Step } from './step.ts';
 export interface RecipeContext<Params, Decision, H extends Host = Host>
   extends ClusterContext<Params, H>,
     Decided<Decision> {
-  /** Extra arguments from the command line, e.g. `--with from=NAME`. Those that the recipe ignores are refused. */
+  /** Extra arguments from the command line, e.g. `--with from=NAME`. Unused arguments are refused. */
   readonly given: Given;
   /** Whether this resumes an earlier run, whose effects may already be present. */
   readonly begun: boolean;

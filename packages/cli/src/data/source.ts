@@ -13,7 +13,7 @@ import { type DatabaseOptions, databaseUrl } from '../options/database-options.t
 
 export interface BackupSource {
   readonly content: AsyncGenerator<Uint8Array>;
-  /** Tells a running controller that the backup is stored. */
+  /** Notifies a running controller that the backup is stored. */
   confirm(): Promise<void>;
 }
 

@@ -26,7 +26,7 @@ export const ArtifactRow = z.strictObject({
   operator: z.string(),
   /** Uploaded by a backup or other recipe that has not succeeded, so parts may be missing or unverified. */
   incomplete: z.boolean().optional(),
-  /** Why pruning keeps this backup. Only set by `artifacts.unused` with `includeHeld`. */
+  /** The reason that pruning keeps this backup. Only set by `artifacts.unused` with `includeHeld`. */
   held: z.string().optional(),
   /** The first 100 by name. `uses` is the total. */
   usedBy: z.array(ArtifactUse),

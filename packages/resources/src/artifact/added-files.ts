@@ -18,7 +18,7 @@ async function findUnlisted(host: Host, directory: string, known: ReadonlySet<st
   return undefined;
 }
 
-/** Returns why deleting a version could lose data, or undefined if it holds only what was unpacked. */
+/** Returns why deleting a version could lose data, or undefined if it holds only the unpacked files. */
 export async function reasonToKeep(host: Host, path: string, { name, record }: Version): Promise<string | undefined> {
   const folder = `${path}/${name}`;
   const isListed = record.entries.length < MAX_RECORDED;

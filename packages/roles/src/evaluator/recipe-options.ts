@@ -37,7 +37,7 @@ function attempt({ render }: RecipeTrial, given: Given, begun: boolean) {
 const without = (given: Given, name: string): Given =>
   Object.fromEntries(Object.entries(given).filter(([key]) => key !== name && !(name === 'from' && PART.test(key))));
 
-/** The option is left out for the first attempt, because a loop over all options looks each one up without using it. */
+/** The first attempt omits the option, because a loop over all options looks each one up without using it. */
 function isUsed(trial: RecipeTrial, given: Given, name: string, begun: boolean): boolean {
   const omitted = attempt(trial, without(given, name), begun);
   if (omitted.names.has(name)) return true;
@@ -75,7 +75,7 @@ function reportUnused(trial: RecipeTrial, { recipe, use, given, former }: Recipe
 }
 
 /**
- * Checks that a recipe uses the operator's options, and returns warnings for those that it uses only at times.
+ * Checks that a recipe uses the operator's options, and returns warnings for any that it reads conditionally.
  * @throws RoleError `unused_option`
  */
 export function checkOptions(trial: RecipeTrial, request: RecipeWish): readonly string[] {

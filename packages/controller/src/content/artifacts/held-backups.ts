@@ -3,7 +3,7 @@ import type { Blobs } from '../blobs/blobs.ts';
 
 const MAX_MANIFEST_BYTES = 4 * 1024 ** 2;
 
-/** What a backup's manifest says about its data set. */
+/** The fields of a backup's manifest that retention compares. */
 interface Manifest {
   readonly identity: string | undefined;
   readonly position: bigint | undefined;

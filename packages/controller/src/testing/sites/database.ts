@@ -65,9 +65,9 @@ const db = defineRole({
         }),
       ],
     }),
-    restore: ({ members }) => ({
+    restore: ({ members, given }) => ({
       steps: [
-        step.run('verify', 'verify the backup', { on: members, run: [act.command(['verify'])] }),
+        step.run('verify', `verify ${given.from ?? 'the backup'}`, { on: members, run: [act.command(['verify'])] }),
         step.apply('create it again', members, { noReturn: 'later writes are lost' }),
       ],
     }),

@@ -39,7 +39,7 @@ export async function checkTask(deps: WorkflowDeps, task: ScheduledTask, caller:
   if (task.is === 'runbook' || Object.keys(task.given).length > 0) await checkParameters(deps, task, caller);
 }
 
-/** Stands in for the backup of a drill that is scheduled before the first backup. */
+/** Placeholder checksum for a drill that is scheduled before the first backup. */
 const FUTURE_BACKUP = '0'.repeat(64);
 
 /** Plans the task, because only its recipe knows which parameters it takes. */
@@ -52,7 +52,7 @@ async function checkParameters(
   try {
     const request = await requestOf(deps, task, caller).catch((error: unknown) => {
       if (!(error instanceof ControllerError) || error.code !== 'no_backup') throw error;
-      // The recipe may reject the stand-in.
+      // The recipe may reject the placeholder.
       fatalCodes = ['unused_option'];
       return recipeRequest(deps, { ...task, given: { ...task.given, from: FUTURE_BACKUP } }, caller.operator);
     });
