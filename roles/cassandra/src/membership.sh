@@ -96,13 +96,13 @@ owns_files() {
     *) systemctl is-active --quiet cassandra ;;
   esac
 }
-# The directories may be links, so only files of the former ID change, and never those of root.
+# The directories may be links, so only the previous ID's files change. That ID is never root.
 own_files() {
   ! owns_files || return 0
   [ -s /etc/cassandra/changing-owner ] || stat -c %u "$first_data/system" >/etc/cassandra/changing-owner
-  former=$(cat /etc/cassandra/changing-owner)
+  previous=$(cat /etc/cassandra/changing-owner)
   for folder in $(echo "$data,$data_dirs,$commitlog_dir,$hints_dir,$caches_dir,$cdc_dir" | tr ',' ' '); do
-    [ ! -d "$folder" ] || chown -R --from="$former" cassandra:cassandra "$folder/"
+    [ ! -d "$folder" ] || chown -R --from="$previous" cassandra:cassandra "$folder/"
   done
   rm /etc/cassandra/changing-owner
 }

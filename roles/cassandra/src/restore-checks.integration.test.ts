@@ -46,7 +46,7 @@ test.each<[string, () => void, string]>([
   expect(mayRestore()).toEqual(reports(1, message));
 });
 
-test('a restored member must have the SSTables of all former members', () => {
+test('a restored member must have the SSTables of all backed-up members', () => {
   serverHas(4);
   expect(compare()).toEqual(success);
   serverHas(3);

@@ -86,7 +86,7 @@ const importSteps = (host: Host, number: number, parts: readonly Part[], measure
 interface RestoreInputs {
   readonly first: Host;
   readonly parts: readonly Part[];
-  /** One for each former member. Backups by Rolecall 0.2.0 have none. */
+  /** One for each backed-up member. Backups by Rolecall 0.2.0 have none. */
   readonly manifests: readonly Part[];
   readonly from: string;
   readonly noReturn?: string;
@@ -147,7 +147,7 @@ const createSchema = (use: string, members: readonly Host[], { first, from, isDr
   });
 };
 
-/** Creates an empty cluster as usual, creates the schema, and imports the backups of all former members. */
+/** Creates an empty cluster as usual, creates the schema, and imports the backups of all backed-up members. */
 function recreateCluster(context: Context & Members, inputs: RestoreInputs): readonly Step[] {
   const { members, use } = context;
   const { first, from, parts, noReturn, isDrill } = inputs;

@@ -62,7 +62,7 @@ test('an empty list of members does not count as a repair', () => {
   expect([run('repair').status, age() > 8 * DAY]).toEqual([1, true]);
 });
 
-test('deletes failed snapshots, and of the others only those that retention gives up', () => {
+test('deletes only failed and expired snapshots', () => {
   host.program('/usr/local/bin/sync', ':');
   for (const name of ['rolecall-1Z', 'rolecall-2Z', 'rolecall-20Z.part', 'rolecall-3Z.part']) {
     host.write(`${SNAPSHOTS}/${name.replace('-', '-0')}/schema`, '');

@@ -1,8 +1,13 @@
-import { subject } from '../../faults/subjects/kubernetes.ts';
+import { artifact } from '../../../artifacts/artifact.ts';
+import { siteText } from '../../faults/subject.ts';
+import { addArtifacts } from '../../harness/commands.ts';
 import { out } from '../../harness/fleet.ts';
-import { asMachine, PACKAGES } from '../../harness/kubernetes-fleet.ts';
+import { asMachine, NODE, PACKAGES, PROXY } from '../../harness/kubernetes-fleet.ts';
 import { lines } from '../../harness/kubernetes-workloads.ts';
 import type { Row, Server } from '../row.ts';
+
+const ARTIFACTS = ['kubernetes-node', 'kubernetes-node-images', 'kubernetes-control-plane-images', 'etcd'] as const;
+const checksum = async (name: (typeof ARTIFACTS)[number]): Promise<string> => (await artifact(name)).sha256;
 
 const KUBECTL = ['kubectl', '--kubeconfig=/etc/kubernetes/admin.conf', '--request-timeout=20s'];
 
@@ -20,9 +25,22 @@ export const row: Row = {
   unit: 'kubelet.service',
   volume: '/var/lib/etcd',
   cachedPackages: PACKAGES,
-  prepare: async (fleet) => subject.prepare?.(fleet),
+  async prepare(fleet) {
+    for (const name of ARTIFACTS) await addArtifacts(fleet, (await artifact(name)).path);
+  },
   prepareHost: (fleet, host) => asMachine(fleet.host(host)),
-  site: (fleet) => subject.site({ members: ['h1'], isChanged: false, isUpgraded: false }, fleet),
+  site: async () =>
+    siteText(
+      ['h1'],
+      "import { controlPlane } from '@rolecall/control-plane';",
+      `controlPlane.on(members, {
+        ${NODE} ${PROXY}
+        release: { version: '1.34.3', sha256: '${await checksum('kubernetes-node')}' },
+        images: { sha256: '${await checksum('kubernetes-node-images')}' },
+        controlPlaneImages: { sha256: '${await checksum('kubernetes-control-plane-images')}' },
+        etcdRelease: { version: '3.6.16', sha256: '${await checksum('etcd')}' },
+      });`,
+    ),
   stop: ({ host }) => out(host, 'sh', '-ec', STOP),
   write({ host }, first, last) {
     const item = '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"item-%g"}}';
