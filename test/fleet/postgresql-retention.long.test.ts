@@ -2,7 +2,7 @@ import { runScript } from './contract/host.ts';
 import { type Fleet, out, startFleet } from './harness/fleet.ts';
 import { commandsFor, failureOf, LONG_MS, longTest, outputOf } from './harness/one-role.ts';
 
-/** A server loses most of its rows, and its scheduled backups go on. The tests build on each other. */
+/** A server loses most of its rows, and its scheduled backups continue. The tests build on each other. */
 const { apply, recipe } = commandsFor('postgresql');
 const SITE = { tune: false, backups: { keep: 1 } };
 const STORE = '/var/lib/pgbackrest/rolecall/postgresql';
@@ -50,13 +50,15 @@ longTest('the last differential backup with the rows is held with its full backu
 });
 
 longTest('a held backup can be restored, and the result is compared with its counts', async () => {
+  // Two restores later, the history file of timeline 2 has expired.
+  for (const _ of [2, 3]) await outputOf(fleet, ...recipe('restore', SITE));
+  await backUp('full');
   const restore = [...recipe('restore', SITE), '--with', `backup=${good}`];
   await runScript(db(), `sed -i 's/rows 1000/rows 1001/' ${STORE}/.manifests/${good}`);
   expect(await failureOf(fleet, ...restore)).toContain('postgres.rows: 1000, but the backup has 1001');
   await runScript(db(), "sed -i 's/rows 1001/rows 1000/' /var/lib/postgresql/*/main.manifest");
   expect(await outputOf(fleet, ...restore)).toContain('restore verified: 1000 rows');
-  await backUp('full');
-  expect(await labels()).not.toContain(good);
+  expect(await sql('select timeline_id from pg_control_checkpoint()')).toBe('4');
 });
 
 longTest('a backup without a manifest is restored with a notice', async () => {

@@ -90,7 +90,7 @@ const listUnconfigured = ({ port = 5432 }: Params, found: Found): readonly Clust
     .map(([version, name = '', data = '']) => ({ version: Number(version), name, port, data }))
     .filter((cluster) => !is(found, 'upgrading', cluster));
 
-/** Returns the data directory that has outlived its configuration. Upgrades leave older ones beside it. */
+/** Returns the data directory that has outlived its configuration. Upgrades leave older ones next to it. */
 export function unconfiguredCluster({ params, host }: Situation, found: Found): Cluster | undefined {
   const all = listUnconfigured(params, found).toSorted((a, b) => b.version - a.version);
   const newest = all.find((cluster) => !is(found, 'empty', cluster)) ?? all[0];

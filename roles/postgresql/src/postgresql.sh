@@ -182,7 +182,7 @@ pack() {
   [ -n "$manifest" ] || warn 'The backup has no recorded counts. Apply the site, so that later ones do.'
   install -m 600 -T /dev/stdin "$2.manifest" <<<"${manifest:-note uncounted $(date +%s%N)}"
   [ ! -d "$1/rolecall/$use" ] || members+=("rolecall/$use")
-  # WAL that arrives meanwhile is not needed, so tar may find that a directory has changed.
+  # WAL that arrives during the copy is not needed, so tar may find that a directory has changed.
   (umask 077 && as_postgres tar -c -C "$1" "${members[@]}" >"$2") || [ $? = 1 ]
 }
 

@@ -127,6 +127,7 @@ restore() {
   if [ -n "$2" ]; then aside=; fi
   copy_unarchived_wal "$data"
   if [ -z "$1" ]; then follow_live_timeline; fi
+  reserve_timelines "$data" "$1"
   guard reset
   systemctl start "$unit" || true
   until [ "$(sql 'SELECT pg_is_in_recovery()' 2>/dev/null)" = f ]; do
@@ -134,6 +135,7 @@ restore() {
       fail "$(tail -n 15 "/var/log/postgresql/postgresql-$version-$cluster.log")"
     sleep 1
   done
+  release_timelines "$data"
   if [ -z "$1$2" ]; then gap=$(find_gap "$aside" "$data" "$(sql 'SELECT pg_last_wal_replay_lsn()')"); fi
   printf '%s\n' "$1|$2" "$gap" >"$outcome"
   rm "$restoring"

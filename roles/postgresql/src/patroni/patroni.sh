@@ -77,7 +77,7 @@ await_member() {
 }
 
 # usage: is_replicating MEMBER
-# Patroni calls a replica healthy even if the WAL that it needs is gone, so the primary is asked.
+# Patroni calls a replica healthy even if the WAL that it needs is gone, so this queries the primary.
 is_replicating() {
   is_primary ||
     [ -n "$(sql "SELECT 1 FROM pg_stat_replication WHERE application_name = '$1'::name AND state = 'streaming'" "service=$use dbname=postgres")" ]

@@ -64,6 +64,7 @@ recover() {
   fi
   # Even after a clean shutdown, the last checkpoint is in a segment that was never archived.
   copy_unarchived_wal "$1"
+  reserve_timelines "$1" "$2"
   rm -f "$1/standby.signal"
   echo 'local all postgres peer' | as_postgres tee "$1/recovery-hba.conf" >/dev/null
   # Patroni's own file names the settings of the member that took the backup.
@@ -76,6 +77,7 @@ recover() {
     sleep 2
     as_postgres "$bin/pg_ctl" -s -D "$1" status >/dev/null || fail "$(tail -n 15 "$1/recovery.log")"
   done
+  release_timelines "$1"
 }
 
 # usage: restore TARGET keep|discard
@@ -100,7 +102,7 @@ restore() {
   fail "Cannot remove the state of $use from etcd."
 }
 
-# This member may have been ahead of the one that recovered.
+# This member may have been ahead of the recovering member.
 require_previous_changes() {
   local restored gap
   restored=$(sql 'SELECT system_identifier, pg_current_wal_lsn() FROM pg_control_system()' "service=$use dbname=postgres")

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# Takes backups, records what they hold, and expires them.
+# Takes backups, records their contents, and expires them.
 
 # Prints the directory for manifests and holds. In the repository, all members share it, and it outlives the system disk.
 manifest_store() {
@@ -103,7 +103,7 @@ expire_backups() {
     hold=$store/.manifests/${backup%%=*}.held
     [ ! -e "$hold" ] || [ -n "$(field rolecall-held "$backup")" ] || annotate "${backup%%=*}" rolecall-held "$hold"
   done <<<"$backups"
-  # Newest first, because deleting a backup also deletes those that build on it.
+  # Newest first, because deleting a backup also deletes its dependent backups.
   while read -r backup; do
     label=${backup%%=*}
     if grep -qxF "$label" <<<"$outdated" && grep -qxF "$label" <<<"$replaced" && [[ $needed != *" $label "* ]]; then

@@ -168,6 +168,21 @@ recovery_options() {
   fi
 }
 
+# usage: reserve_timelines RESTORED TARGET
+# A promotion takes the first timeline without a history file, and the files after a held backup may have expired.
+# Empty files replace them, because pgBackRest would expire the WAL of a timeline that is lower than its backups'.
+reserve_timelines() {
+  local start highest timeline
+  [ -n "$2" ] || return 0
+  start=$(field backup-archive-start "$chosen")
+  highest=$(list_segments "$version-${chosen_cluster%%=*}" | LC_ALL=C sort | tail -n 1)
+  for ((timeline = 16#${start:0:8} + 1; timeline <= 16#${highest:0:8}; timeline++)); do
+    as_postgres touch "$1/pg_wal/$(printf %08X "$timeline").history"
+  done
+  ! is_label "$2" || echo "recovery_target_timeline = 'current'" >>"$1/postgresql.auto.conf"
+}
+release_timelines() { find "$1/pg_wal/" -maxdepth 1 -name '*.history' -empty -delete; }
+
 # Keeps the manifest for compare_with_backup, because the restore takes another backup first.
 save_manifest() { print_manifest "$chosen" | install -m 600 -T /dev/stdin "$data.manifest"; }
 

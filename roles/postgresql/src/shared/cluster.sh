@@ -61,6 +61,8 @@ reclaim() {
   local path
   for path in "$@"; do
     [[ -e $path && $(stat -Lc %U "$path") != postgres ]] || continue
+    # A network file system may map the owner to another name.
+    ! as_postgres test -w "$path" || continue
     chown -R --from="$(stat -Lc %u "$path")" postgres:postgres "$path/"
   done
 }
@@ -77,7 +79,7 @@ list_databases() { sql_in postgres 'SELECT datname FROM pg_database WHERE datall
 USER_TABLES="pg_catalog.pg_class WHERE relkind = 'r' AND relpersistence = 'p'
   AND relnamespace NOT IN ('pg_catalog'::regnamespace, 'information_schema'::regnamespace)"
 
-# A table that is locked or dropped meanwhile must not fail the backup. Each commit releases a lock.
+# A table that is locked or dropped concurrently must not fail the backup. Each commit releases a lock.
 count_database() {
   sql_in "$1" "SET role = none; SET search_path = pg_catalog; SET statement_timeout = 0; SET lock_timeout = '1s';
     DO \$\$ DECLARE relation record; counted bigint; total bigint := 0; BEGIN
