@@ -101,7 +101,8 @@ longTest('a resumed restore fails if the previous data was put back', async () =
   await runScript(
     db(),
     `rm /run/systemd/system/mariadb.service.d/broken.conf; systemctl daemon-reload; systemctl stop mariadb
-    rm -r /srv/mysql; mv /srv/mysql.before-restore-* /srv/mysql; systemctl reset-failed; systemctl start mariadb`,
+    rm -r /srv/mysql; mv /srv/mysql.before-restore-* /srv/mysql; rolecall-guard-mariadb reset
+    systemctl reset-failed; systemctl start mariadb`,
   );
   expect(await failureOf(fleet, ...restore)).toContain('Nothing was restored');
   const { locks }: { locks: { name: string }[] } = JSON.parse(await outputOf(fleet, 'locks', '--json'));

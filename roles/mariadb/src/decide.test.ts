@@ -25,3 +25,10 @@ test('an empty data directory is only initialized for a new server, or with `rep
   expect(decision({}, false, ...HAND_MADE).isLost).toBe(true);
   expect(decision({ replace: ['db-1'] }, true).isLost).toBe(false);
 });
+
+test("the package's empty server on a reinstalled system does not pass for the data", () => {
+  const packaged = [...HAND_MADE, 'has-data', 'unused'];
+  expect(decision({}, true, ...packaged).isLost).toBe(true);
+  expect(decision({}, false, ...packaged).isLost).toBe(false);
+  expect(decision({ replace: ['db-1'] }, true, ...packaged).isLost).toBe(false);
+});

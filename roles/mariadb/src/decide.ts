@@ -13,9 +13,13 @@ export interface Decision {
   readonly isTuned: boolean;
   /** Whether the host's own configuration already listens on the host's address. */
   readonly isReachable: boolean;
-  /** The server had data, and its data directory is empty now. */
+  readonly isBlank: boolean;
+  /** The server had data, and its data directory is empty now, or has only what the package created. */
   readonly isLost: boolean;
-  readonly isHalfRestored: boolean;
+  /** The file that an interrupted restore has left, if any. */
+  readonly restoreMarker: string | null;
+  /** False until a host that 0.2.0 set up is applied again. */
+  readonly writesManifests: boolean;
 }
 
 export interface Server {
@@ -55,12 +59,15 @@ export function decide(params: Params, host: Host, wasApplied: boolean, answer: 
   const addresses = fact('address')?.[0]?.split(',') ?? [];
   // A hand-made server without data probably has a disk that is not mounted.
   const hadData = wasApplied || (!isNew && !owns('datadir'));
+  const isReinstalled = wasApplied && has('unused');
   return {
     ...{ data, port: Number(port), isOurs: isNew || owns('datadir'), hasOwnFile: has('own-file') },
     isTuned: params.tune ?? (isNew || has('tuned')),
     isReachable:
       !owns('bind_address') && addresses.some((address) => ['*', '::', '0.0.0.0', host.address].includes(address)),
-    isLost: hadData && !has('has-data') && !params.replace.includes(host.name),
-    isHalfRestored: has('restoring'),
+    isBlank: !has('has-data'),
+    isLost: ((hadData && !has('has-data')) || isReinstalled) && !params.replace.includes(host.name),
+    restoreMarker: fact('restoring')?.join(' ') ?? null,
+    writesManifests: has('manifests'),
   };
 }

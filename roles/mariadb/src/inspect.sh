@@ -35,7 +35,11 @@ elif is_running; then
   echo 'foreign it is not from a package'
 fi
 if [ -d "$data/mysql" ]; then echo has-data; fi
-if [ -e "$(readlink -m "$data").restoring" ]; then echo restoring; fi
+marker=$(readlink -m "$data").restoring
+if [ -e "$marker" ]; then echo "restoring $marker"; fi
+databases=$(find -L "$data" -mindepth 1 -maxdepth 1 -type d ! -name mysql ! -name sys ! -name performance_schema ! -name lost+found 2>/dev/null)
+if [[ -z $databases && ! -e $data/.rolecall-member && ! -e /usr/local/lib/rolecall/mariadb ]]; then echo unused; fi
+if [ -e /usr/local/sbin/rolecall-data-mariadb ]; then echo manifests; fi
 if [ -e "$own" ]; then
   echo own-file
   sed -nE 's/^(datadir|port|bind_address) =.*/own \1/p; s/^# tuned$/tuned/p' "$own"

@@ -70,7 +70,7 @@ export const params = z
     /** A host that may start without data, although the use has had data before. */
     replace: z.array(z.string()).default([]),
     /** Set by `controller restore` and `drill`. */
-    restoring: z.enum(['restore', 'drill']).optional(),
+    restoring: z.enum(['restore', 'relocate', 'drill']).optional(),
   })
   .refine(({ databases, users }) => !Object.keys(users).some((key) => databases[key]?.password), {
     path: ['users'],

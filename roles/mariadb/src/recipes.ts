@@ -30,21 +30,35 @@ export function backup(context: Context): Recipe {
     act.command(task(server, 'backup', path), { name: 'take a backup', ...LONG }),
     act.keep(path, name, LONG),
   ];
+  // The archive has its own copy. The controller reads this one when it prunes backups.
+  const manifest = `${context.use}.manifest`;
+  const keepManifest = step.run('manifest', 'copy its manifest to the controller', {
+    on: server.host,
+    run: [act.keep(`${path}.manifest`, manifest)],
+    keeps: manifest,
+  });
+  const { writesManifests } = context.decided;
   return {
-    steps: [step.run('backup', 'take a backup, and copy it to the controller', { on: server.host, run, keeps: name })],
+    steps: [
+      step.run('backup', 'take a backup, and copy it to the controller', { on: server.host, run, keeps: name }),
+      ...(writesManifests ? [keepManifest] : []),
+    ],
+    notes: writesManifests ? [] : ['warning: backups record no counts until the site is applied again'],
     finally: [
-      step.run('tidy', 'delete the temporary archive', { on: server.host, run: [act.command(['rm', '-f', path])] }),
+      step.run('tidy', 'delete the temporary archive', {
+        on: server.host,
+        run: [act.command(['rm', '-f', path, `${path}.manifest`])],
+      }),
     ],
   };
 }
 
 function fetch({ given, members, use }: Context): Step {
-  const unknown = Object.keys(given).find((key) => !/^(from|part-\d+)$/.test(key));
+  const unknown = Object.keys(given).find((key) => !/^(from|relocate|part-\d+)$/.test(key));
   if (unknown !== undefined) refuse(`Unknown option --with ${unknown}. MariaDB restores only whole backups`);
   const from =
     /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0] ?? refuse(`Use --from to name a backup, such as ${use}.xb.zst`);
-  // With the checksum in its name, the step runs again if the recipe is resumed with another backup.
-  return step.run(`fetch-${from.slice(0, 12)}`, 'download the backup', {
+  return step.run('fetch', 'download the backup', {
     on: members,
     run: [act.fetch(from, ARCHIVE, LONG)],
     fetches: [from],
@@ -53,14 +67,17 @@ function fetch({ given, members, use }: Context): Step {
 
 export function restore(context: Context): Recipe {
   const server = serverOf(context);
-  const noReturn = `${context.use} goes back to the backup. The present data stays in ${context.decided.data}.before-restore-DATE`;
+  const noReturn = `${context.use} goes back to the backup. The present data stays in ${context.decided.data}.before-restore-DATE, or in lost+found on a volume of its own`;
+  const { relocate = 'no' } = context.given;
+  if (relocate !== 'yes' && relocate !== 'no') refuse(`Invalid option --with relocate=${relocate}. Use yes or no`);
+  const restoring = relocate === 'yes' ? 'relocate' : 'restore';
   return {
     steps: [
       fetch(context),
-      step.apply(`restore ${context.use}`, server.host, { params: { restoring: 'restore' }, noReturn }),
-      step.run('count', 'read every table', {
+      step.apply(`restore ${context.use}`, server.host, { params: { restoring }, noReturn }),
+      step.run('count', 'read every table, and compare the counts with the backup', {
         on: server.host,
-        run: [act.command(task(server, 'count-rows'), { name: 'count the rows', ...LONG })],
+        run: [act.command(task(server, 'verify-restore', ARCHIVE), { name: 'count the rows', ...LONG })],
       }),
     ],
   };

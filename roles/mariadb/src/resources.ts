@@ -1,9 +1,9 @@
 import {
-  assert,
   command,
   type Declared,
   directory,
   file,
+  guardData,
   mysqlGrant,
   mysqlUser,
   pkg,
@@ -11,6 +11,7 @@ import {
   service,
   timer,
 } from '@rolecall/roles';
+import { refusalOf } from './data.ts';
 import { hasRemoteClients, type Server } from './decide.ts';
 import { objectResources } from './objects.ts';
 import { ARCHIVE, BACKUP_DEADLINE_MS, PROGRAM, PROGRAM_TEXT, task } from './program.ts';
@@ -75,16 +76,23 @@ function serverResources(server: Server): readonly Declared[] {
     params.restoring === undefined
       ? command('create the system tables', { argv: task(server, 'create'), creates: `${decided.data}/mysql` })
       : command('restore the MariaDB backup', {
-          argv: task(server, 'restore', ARCHIVE),
+          argv: task(server, 'restore', ARCHIVE, params.restoring),
           unless: task(server, 'restored', ARCHIVE),
           timeoutMs: BACKUP_DEADLINE_MS,
+          onInterrupted: 'rerun',
         });
   return [
     // The settings come before the server's package, which initializes the data directory that they name.
     ...restartOn,
     pkg('mariadb-server', { start: false, ...KEPT }),
     ...(lines.length === 0 ? [] : [command('verify the MariaDB settings', { argv: verify, unless: verify })]),
+    guardData(),
     fill,
+    command('give the MariaDB data to the user mysql', {
+      argv: task(server, 'take-ownership'),
+      unless: task(server, 'is-owned'),
+      onInterrupted: 'rerun',
+    }),
     service('mariadb', { enabled: true, running: true, restartOn }),
   ];
 }
@@ -119,16 +127,10 @@ function exporterResources(): readonly Declared[] {
 }
 
 export function resources(server: Server): readonly Declared[] {
-  const { use, params, host, decided } = server;
+  const { params } = server;
   if (params.restoring === 'drill') return [...toolResources(server), pkg('mariadb-server', { start: false })];
-  if (decided.isHalfRestored && params.restoring === undefined) {
-    const hint = `Run "controller restore ${use}" again, or put the previous data back and delete ${decided.data}.restoring.`;
-    return [assert(`the restore of ${use} has finished`, { command: ['false'], hint })];
-  }
-  if (decided.isLost && params.restoring === undefined) {
-    const hint = `Mount ${decided.data}, run "controller restore ${use}", or add ${host.name} to \`replace\` to start without data.`;
-    return [assert(`${host.name} has the data of ${use}`, { command: ['false'], hint })];
-  }
+  const refusal = refusalOf(server);
+  if (refusal !== undefined) return [refusal];
   return [
     ...toolResources(server),
     ...serverResources(server),

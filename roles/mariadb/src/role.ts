@@ -1,4 +1,5 @@
 import { act, ask, bootstrapNode, check, defineRole, type Job, programText } from '@rolecall/roles';
+import { data } from './data.ts';
 import { DEFAULT_DATA, decide, type Found, type Server } from './decide.ts';
 import { params } from './params.ts';
 import { BACKUP_DEADLINE_MS, task } from './program.ts';
@@ -13,12 +14,11 @@ const EXPORTER_PORT = 9104;
 function jobs(server: Server): readonly Job[] {
   const { backups } = server.params;
   if (backups === undefined) return [];
-  const argv = task(server, 'scheduled-backup', backups.path, `${backups.keep}`);
   return [
     check('first-backup', {
       lock: 'heavy',
       done: ask.command(task(server, 'has-backup', backups.path), { reads: 'everything' }),
-      run: [act.command(argv, { name: 'take a backup', deadline: BACKUP_DEADLINE_MS })],
+      run: [act.startTimer(`${server.use}-backup`, { deadline: BACKUP_DEADLINE_MS })],
     }),
   ];
 }
@@ -30,8 +30,8 @@ export const mariadb = defineRole({
   needs: { families: { debian: 'tested' }, memory: '512MiB' },
   cluster: { sizes: [1] },
   observe: {
-    setup: ({ params: { data = DEFAULT_DATA } }) =>
-      ask.command(['bash', '-c', INSPECT, 'inspect', data], {
+    setup: ({ params: options }) =>
+      ask.command(['bash', '-c', INSPECT, 'inspect', options.data ?? DEFAULT_DATA], {
         ...{ reads: 'everything', timeoutMs: 30_000 },
         parse: ({ exitCode, stdout }): Found | undefined =>
           exitCode === 0 ? stdout.split('\n').map((line) => line.split(' ')) : undefined,
@@ -42,6 +42,7 @@ export const mariadb = defineRole({
     const host = bootstrapNode(peers);
     return decide(options, host, appliedOn.length > 0, answers.setup?.[host.name]);
   },
+  data,
   resources,
   // The server answers a ping even if it rejects the login.
   probe: ({ params: { restoring } }) =>

@@ -1,0 +1,41 @@
+# shellcheck shell=bash disable=SC2154 # common.sh defines the paths.
+# A drill uses a private server without a network, events or replication, so that the host's own server is not touched.
+
+DRILL_START_SECONDS=3600
+
+# usage: compare_copy MANIFEST COUNTS    A drill's host has no data set, and so no data program that could do this.
+compare_copy() {
+  [ -e "$1" ] || return 0
+  awk -v deleted="$(note "$1" deleted-rows)" '
+    NR == FNR { found[$1] = $2 }
+    NR > FNR && $1 == "count" {
+      low = NF > 3 && $4 < $3 ? $4 : $3
+      if (found[$2] >= low) next
+      is_explained = $2 ~ /\/rows$/ && found[$2] + deleted >= low
+      printf "%s%s: %.0f, but the backup has %.0f\n", (is_explained ? "warning: " : ""), $2, found[$2], low
+      if (!is_explained) is_incomplete = 1
+    }
+    END { exit is_incomplete }' - "$1" <<<"$2" >&2 || fail 'The backup is incomplete. Take another one.'
+}
+
+# usage: drill ARCHIVE
+drill() {
+  local counts
+  copy=/var/lib/mysql-drill
+  trap 'kill $(jobs -p) 2>/dev/null || true; wait; rm -rf --one-file-system "$copy"' EXIT
+  unpack "$1" "$copy" "$SPARE_BYTES"
+  chown -R mysql: "$copy"
+  mariadbd --defaults-file="$copy/backup-my.cnf" --user=mysql --datadir="$copy" --socket="$copy/socket" --pid-file="$copy/pid" \
+    --skip-networking --skip-grant-tables --skip-slave-start --log-error="$copy/log" >/dev/null 2>&1 &
+  connection=(--no-defaults --socket="$copy/socket")
+  SECONDS=0
+  until mariadb-admin "${connection[@]}" --silent ping >/dev/null; do
+    if [ "$SECONDS" -gt "$DRILL_START_SECONDS" ] || ! kill -0 $! 2>/dev/null; then
+      fail "The temporary server did not start: $(tail -n 15 "$copy/log")"
+    fi
+    sleep 1
+  done
+  counts=$(count --skip-force) || fail 'Could not read every restored table.'
+  compare_copy "$copy/$MANIFEST" "$counts"
+  report_counts "$copy/$MANIFEST" "$counts"
+}

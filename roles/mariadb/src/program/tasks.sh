@@ -1,0 +1,21 @@
+# shellcheck shell=bash disable=SC2154 # common.sh defines the paths.
+case $task in
+  validate) validate "$1" ;;
+  verify-settings) verify_settings ;;
+  create) create ;;
+  is-owned) is_owned ;;
+  take-ownership) take_ownership ;;
+  paths) data_paths ;;
+  has-data) has_data ;;
+  position) server_status Innodb_lsn_current ;;
+  count) count --force ;;
+  stream) stream "$1" ;;
+  backup) backup "$1" "$1.manifest" ;;
+  scheduled-backup) scheduled_backup "$@" ;;
+  has-backup) compgen -G "$1/mariadb-*Z.xb.zst" >/dev/null ;;
+  restore) restore "$@" ;;
+  restored) [ ! -e "$1" ] && has_data ;;
+  verify-restore) verify_restore "$1" ;;
+  drill) drill "$1" ;;
+  *) exit 64 ;;
+esac
