@@ -33,8 +33,7 @@ longTest('a scheduled check finds drift, and a scheduled apply corrects it', asy
 longTest('a scheduled drill tests a scheduled backup', async () => {
   await succeed(fleet, ['run', 'host-1', '--', 'mariadb', 'shop', '-e', 'CREATE TABLE orders AS SELECT 1 AS id']);
   expect(await firstResult('backup', 'mariadb')).toEqual(expect.objectContaining({ outcome: 'changed' }));
-  const [{ name }] = JSON.parse(await outputOf(fleet, 'artifacts', 'list', '--json')).artifacts;
-  expect(await firstResult('drill', 'mariadb', '--from', name, '--on', 'spare-1')).toEqual(
+  expect(await firstResult('drill', 'mariadb', '--from', 'mariadb.xb.zst', '--on', 'spare-1')).toEqual(
     expect.objectContaining({ outcome: 'changed' }),
   );
 });

@@ -80,7 +80,7 @@ export class DataDisk implements Disposable {
     await this.#mounted((at) => runOrThrow(['tar', '--numeric-owner', '-xpf', this.#image, '-C', at]));
   }
 
-  /** Whether the host has booted without this disk, and nobody has mounted it since. */
+  /** Whether the host has booted without this disk, and it is still not mounted. */
   get isAway(): boolean {
     return this.#isAway;
   }

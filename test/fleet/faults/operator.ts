@@ -80,7 +80,7 @@ export class Operator {
     return outcome;
   }
 
-  /** Mounts a volume that is away, if the failed command or else a plan says so. Returns whether it did. */
+  /** Mounts a volume that is away, if the failed command or else a plan advises it. Returns whether it did. */
   async #mountIfAdvised(output: string): Promise<boolean> {
     const cluster = this.#cluster;
     const host = cluster.hosts.find(({ name }) => cluster.disk(name).isAway);

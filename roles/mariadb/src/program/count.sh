@@ -16,7 +16,7 @@ END
 }
 
 # usage: count --force|--skip-force
-# With --force, an unreadable table is reported and left out, so that it cannot prevent the backup of the others.
+# With --force, an unreadable table is reported and omitted, so that it cannot prevent the backup of the others.
 count() {
   count_queries | { sql "$@" || true; } | awk -F '\t' '
     NF == 1 { is_finished = 1 }

@@ -60,7 +60,7 @@ other_paths() {
       *) dirname -- "$(absolute "$root/${name%/*}" "$(readlink -- "$root/$name")")" ;;
     esac
   done
-  # Once its volume is missing, only the guard's record tells a mount point from an ordinary database.
+  # Once its volume is missing, only the guard's record distinguishes a mount point from an ordinary database.
   while read -r path; do
     [[ ${path%/*} != "$root" || ! -d $path ]] || echo "$path"
   done < <(cat /var/lib/rolecall-guard/mariadb 2>/dev/null)

@@ -1,12 +1,12 @@
 # shellcheck shell=bash disable=SC2154 # common.sh defines the paths.
-# Exchanges the data for a backup. It moves the entries of each directory, so mount points and links stay where they are.
+# Exchanges the data for a backup. It moves the entries of each directory, so mount points and links stay in place.
 
 # Room for the temporary tablespace, and for the writes of the running server.
 SPARE_BYTES=$((64 << 20))
 
-# usage: beside DIRECTORY NAME    Prints a path on the same file system.
-# Inside a mount point, MariaDB takes any directory for a database, and lost+found is the one that tools expect.
-beside() {
+# usage: work_path DIRECTORY NAME    Prints a path on the same file system.
+# Inside a mount point, MariaDB takes any directory for a database, but tools expect lost+found.
+work_path() {
   if mountpoint -q "$1"; then
     echo "$1/lost+found/$2"
   else
@@ -14,20 +14,20 @@ beside() {
   fi
 }
 
-# usage: add_place DIRECTORY    Adds a directory to those that are exchanged.
+# usage: add_place DIRECTORY    Adds a directory to the exchange.
 add_place() {
   if mountpoint -q "$1"; then
     [ ! -L "$1/lost+found" ] || refuse "$1/lost+found is a symbolic link. Delete it."
     [ -d "$1/lost+found" ] || install -d -m 700 -o mysql -g mysql "$1/lost+found"
   fi
   places+=("$1")
-  rm -rf --one-file-system "$(beside "$1" unpacked)"
+  rm -rf --one-file-system "$(work_path "$1" unpacked)"
 }
 
 delete_unpacked() {
   local place
   for place in "${places[@]}"; do
-    rm -rf --one-file-system "$(beside "$place" unpacked)"
+    rm -rf --one-file-system "$(work_path "$place" unpacked)"
   done
 }
 
@@ -67,15 +67,15 @@ stage_linked_databases() {
     add_place "$place"
     mkdir -p "$1/$entry"
     require_space "$place" "$(du -sB1 "$1/$entry" | cut -f 1)"
-    mv -T "$1/$entry" "$(beside "$place" unpacked)"
+    mv -T "$1/$entry" "$(work_path "$place" unpacked)"
   done < <(linked_entries "$data")
 }
 
 # usage: move_aside DIRECTORY DATE
 move_aside() {
   local aside unpacked entry staying=(! -name lost+found)
-  aside=$(beside "$1" "before-restore-$2")
-  unpacked=$(beside "$1" unpacked)
+  aside=$(work_path "$1" "before-restore-$2")
+  unpacked=$(work_path "$1" unpacked)
   while read -r entry; do
     [ -e "$unpacked/$entry" ] || staying+=(! -name "$entry")
   done < <(linked_entries "$1")
@@ -97,7 +97,7 @@ exchange() {
   : >"$restoring"
   sync "$restoring"
   for place in "${places[@]}"; do
-    find "$(beside "$place" unpacked)" -mindepth 1 -maxdepth 1 -exec mv -t "$place" {} +
+    find "$(work_path "$place" unpacked)" -mindepth 1 -maxdepth 1 -exec mv -t "$place" {} +
     chown mysql "$place"
     sync -f "$place"
   done
@@ -113,7 +113,7 @@ restore() {
   places=()
   trap delete_unpacked EXIT
   add_place "$data"
-  unpacked=$(beside "$data" unpacked)
+  unpacked=$(work_path "$data" unpacked)
   log_size=$(option innodb_log_file_size)
   unpack "$1" "$unpacked" $(($(bytes_of "${log_size:-96M}") + SPARE_BYTES))
   check_settings "$unpacked"

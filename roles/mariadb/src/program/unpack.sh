@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # common.sh defines the paths.
-# Unpacks a backup, and checks that this host can run it. The server keeps running meanwhile.
+# Unpacks a backup, and checks that this host can run it. The server keeps running.
 
 refuse() {
   fail "$1 The data was not changed."
