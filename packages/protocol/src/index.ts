@@ -88,6 +88,7 @@ export {
   UseName,
   UseOrJob,
 } from './ids.ts';
+export { InterruptedCluster, Interruption } from './interruption.ts';
 export { JobDocument, JobForm, JobKey, JobNode } from './job.ts';
 export { Json, JsonObject } from './json.ts';
 export { jsonDepth } from './json-depth.ts';

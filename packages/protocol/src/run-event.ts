@@ -5,6 +5,7 @@ import { ClusterRecord } from './evaluation.ts';
 import { GitOrigin, ReviewMode } from './git-origin.ts';
 import { Baseline } from './health.ts';
 import { AssignmentId, HostName, InstanceId, JobName, RunId, Sha256, Tag, UseName } from './ids.ts';
+import { InterruptedCluster, Interruption } from './interruption.ts';
 import { JobNode } from './job.ts';
 import { Json, JsonObject } from './json.ts';
 import { LockName, LockRequest } from './lock.ts';
@@ -193,6 +194,13 @@ export const RunEvent = z.discriminatedUnion('event', [
     becomes: Sha256.nullable(),
     formed: z.boolean(),
   }),
+  /** The instance's change may reboot a cluster member's host, or stop the members of other roles on it. */
+  z.strictObject({
+    event: z.literal('interrupts'),
+    instance: InstanceId,
+    reboots: z.boolean(),
+    clusters: z.array(InterruptedCluster),
+  }),
   /** The batches of one use. A use that wasn't known at planning time gets another event once it is. */
   Rollout.extend({ event: z.literal('rollout') }),
   /** The host's health before its change. */
@@ -235,6 +243,8 @@ export const RunEvent = z.discriminatedUnion('event', [
     instance: InstanceId,
     assignment: AssignmentId,
     catalog: Sha256,
+    /** Set on the assignment with which the instance begins to interrupt other roles' clusters. */
+    interruptions: z.array(Interruption).optional(),
   }),
   /** A recipe has passed a point of no return. `what` can no longer be undone. */
   z.strictObject({ event: z.literal('passed'), instance: InstanceId, what: z.string().max(300) }),

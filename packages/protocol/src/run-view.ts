@@ -135,6 +135,7 @@ function changeOf(body: InstanceEvent, previous: InstanceView | undefined): Part
       return { planned: body, okCount: body.okCount };
     case 'known':
     case 'passed':
+    case 'interrupts':
     case 'sampled':
       return {};
     case 'judged':

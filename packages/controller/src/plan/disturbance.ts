@@ -25,6 +25,9 @@ const pendingActionsIn = ({ differences }: Change): readonly unknown[] =>
       : [],
   );
 
+export const hasPendingRestart = (change: Change): boolean =>
+  pendingActionsIn(change).some((pending) => String(pending).startsWith('restart: '));
+
 /**
  * Returns the resources in `togetherOn` that trigger a restart in these changes. `togetherOn` lists the resources, as
  * `KIND:KEY`, for which a rolling restart is not possible.

@@ -1,8 +1,10 @@
 import type { Declared, JsonObject, Stage } from '@rolecall/protocol';
 import { type StoredCatalog, storeCatalog } from './catalog.ts';
 import type { PlanDeps } from './deps.ts';
-import { hostDrainActions } from './patch/drain-actions.ts';
+import { type Drainable, hostDrainActions } from './patch/drain-actions.ts';
 import type { Prepared, PreparedInstance } from './prepared.ts';
+
+type StageTarget = Omit<PreparedInstance, 'carries'> & { readonly carries?: readonly Drainable[] };
 
 /**
  * Stores the catalog for a stage that surrounds an instance's change: staging, draining or undraining. Returns null if
@@ -11,7 +13,7 @@ import type { Prepared, PreparedInstance } from './prepared.ts';
 export async function stageCatalog(
   { services }: PlanDeps,
   prepared: Prepared,
-  { instance, host, context, parts, catalog, carries, evaluator = prepared.evaluator }: PreparedInstance,
+  { instance, host, context, parts, catalog, carries, evaluator = prepared.evaluator }: StageTarget,
   stage: Exclude<Stage, 'converge' | 'job'>,
   allowDowntime = false,
 ): Promise<StoredCatalog | null> {

@@ -13,7 +13,8 @@ import { whyServiceIsDown } from './check-services.ts';
 /** A member that is not serving, or whose state could not be checked. */
 export interface DownMember {
   readonly instance: InstanceId;
-  readonly state: 'offline' | 'unhealthy' | 'unknown';
+  /** A `degraded` member passes its own probe, but not its cluster probe. */
+  readonly state: 'offline' | 'unhealthy' | 'degraded' | 'unknown';
   /** A sentence without a final period, for example `etcd@kv-3 is offline`. */
   readonly reason: string;
 }
@@ -24,7 +25,7 @@ export interface Cluster extends UseVersion {
 }
 
 /** Keeps a list of three reasons within the size limit of a message. */
-const MAX_REASON = 250;
+export const MAX_REASON = 250;
 
 /**
  * Checks whether the members of a cluster are serving. Caches the evaluation of earlier sites, but never a probe

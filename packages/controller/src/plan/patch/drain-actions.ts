@@ -1,9 +1,15 @@
 import type { Declared } from '@rolecall/protocol';
-import type { Carried } from '../prepared.ts';
+import type { Prepared, PreparedInstance } from '../prepared.ts';
+
+/** An instance, with the evaluator of its site. */
+export interface Drainable {
+  readonly of: Pick<Prepared, 'evaluator'>;
+  readonly one: Pick<PreparedInstance, 'instance' | 'host' | 'context' | 'parts'>;
+}
 
 /** Returns the actions that drain every instance on a host, dependents first, or undrain them in the opposite order. */
 export async function hostDrainActions(
-  carries: readonly Carried[],
+  carries: readonly Drainable[],
   stage: 'drain' | 'undrain',
 ): Promise<readonly Declared[]> {
   const inOrder = stage === 'drain' ? carries.toReversed() : carries;

@@ -1,8 +1,9 @@
-import type { HostName, InstanceId, Stage } from '@rolecall/protocol';
+import type { HostName, InstanceId, Interruption, Stage } from '@rolecall/protocol';
 import { assignmentId, jobOf, partsOfInstance } from '@rolecall/protocol/id-parts';
 import { isDiskFullError } from '../../disk-full.ts';
 import { faultOf } from '../../fault.ts';
-import { type PreparedInstance, probeOf, stageCatalog } from '../../plan/index.ts';
+import { AppliedClusters } from '../../plan/availability/applied-clusters.ts';
+import type { PreparedInstance } from '../../plan/index.ts';
 import { commit } from '../../store/commit.ts';
 import { isStoreClosed } from '../../store/engine.ts';
 import type { HeldLock } from '../../store/locks.ts';
@@ -22,11 +23,12 @@ import { isClusterMember } from '../state/instance-status.ts';
 import { allowsDowntime } from '../state/intent.ts';
 import { assignWithLocks } from './assign-with-locks.ts';
 import { explainTimeout } from './diagnose.ts';
-import { Dispatcher, type Work } from './dispatcher.ts';
+import { Dispatcher } from './dispatcher.ts';
 import { endJob } from './end-job.ts';
 import { endMember } from './end-member.ts';
 import { finishRun } from './finish-run.ts';
 import { HealthChecks } from './health-checks.ts';
+import { InstanceWork } from './instance-work.ts';
 import { JobWork } from './job-work.ts';
 import type { DriverOptions } from './options.ts';
 import { Proofs } from './proofs.ts';
@@ -55,6 +57,7 @@ export class RunDriver {
   readonly #dispatcher: Dispatcher;
   readonly #holding: WaitReporter;
   readonly #health: HealthChecks;
+  readonly #work: InstanceWork;
   readonly #soaks: Soaks;
   readonly #now: () => number;
   /** Reconnected hosts whose open assignments have not been resent yet. */
@@ -70,12 +73,14 @@ export class RunDriver {
     this.#now = options.pace.now ?? Date.now;
     this.#soaks = new Soaks({ ...options, instances: this.#instances, now: this.#now });
     this.#holding = new WaitReporter(options.pace.momentMs);
-    this.#health = new HealthChecks(options.planning, options.log, (use) =>
+    const clusters = new AppliedClusters(options.planning, options.prepared);
+    this.#work = new InstanceWork(options, this.#instances, clusters);
+    this.#health = new HealthChecks(options.planning, options.log, clusters, (use) =>
       clusterOf(options.log.state, options.prepared, use),
     );
     this.#dispatcher = new Dispatcher({
       ...options,
-      workOf: (instance, stage) => this.#workOf(instance, stage),
+      workOf: (instance, stage) => this.#work.of(options.log.state.instances.get(instance), stage),
       failingAlone: (instance, work) => this.#isolated(instance, work),
     });
     this.#proofs = new Proofs((member, which) => this.#probe(member, which), {
@@ -157,6 +162,7 @@ export class RunDriver {
   async #finish(): Promise<void> {
     const { log, planning, pace, prepared } = this.#options;
     const [abort, instances] = [this.#stop.signal, this.#instances];
+    await this.#work.markUnrecovered();
     const stop = stopOf(log.state);
     if (stop !== undefined)
       return stop.rollsBack.length > 0 ? rollBack(this.#options, stop, abort) : finishRun(log, stop.fault);
@@ -193,13 +199,15 @@ export class RunDriver {
   async #make(move: Move, environment: Environment): Promise<void> {
     switch (move.do) {
       case 'assign':
-        return move.stage === 'job' ? this.#assignJob(move.instance) : this.#assign(move.instance, move.stage);
+        return move.stage === 'job'
+          ? this.#assignJob(move.instance)
+          : this.#assign(move.instance, move.stage, move.interruptions);
       case 'begin':
         return this.#jobs.begin(move.instance, move.host, move.unlocked);
       case 'ask':
         return this.#jobs.ask(move.instance, () => new RoundIndex(this.#options.log.state, this.environment()));
       case 'check health':
-        return this.#health.start(partsOfInstance(move.instance).use);
+        return this.#health.start(move.clusters);
       case 'sample':
         return this.#soaks.sample(move.instance);
       case 'soak':
@@ -214,13 +222,15 @@ export class RunDriver {
     }
   }
 
-  async #assign(instance: InstanceId, stage: Stage): Promise<void> {
+  async #assign(instance: InstanceId, stage: Stage, interruptions?: readonly Interruption[]): Promise<void> {
     const { log } = this.#options;
-    const work = await this.#workOf(instance, stage);
-    const node = log.state.instances.get(instance);
+    const begins = interruptions && { interruptions: [...interruptions] };
+    const before = log.state.instances.get(instance);
+    const node = before && { ...before, ...begins };
+    const work = await this.#work.of(node, stage);
     if (work === null) {
       // Nothing to drain or undrain, so skip to the next stage.
-      if (stage === 'drain') return this.#assign(instance, 'converge');
+      if (stage === 'drain') return this.#assign(instance, 'converge', interruptions);
       if (node !== undefined && needsSoak(log.state, node)) return this.#soaks.begin(node);
       const { result, fault } = node ?? { result: null, fault: null };
       return this.#end({ do: 'end', instance, outcome: result ?? 'ok', fault });
@@ -229,7 +239,7 @@ export class RunDriver {
       await refuseBroken(this.#options.planning, this.#instances.get(instance), allowsDowntime(log.state));
     }
     const assignment = assignmentId(log.run, instance, stage, (node?.attempts ?? 0) + 1);
-    const event = { event: 'assigned' as const, instance, assignment, catalog: work.catalog };
+    const event = { event: 'assigned' as const, instance, assignment, catalog: work.catalog, ...begins };
     if (node === undefined || !(await assignWithLocks(log, node, event))) return;
     await this.#dispatcher.send(partsOfInstance(instance).host, assignment, work);
   }
@@ -238,16 +248,6 @@ export class RunDriver {
     await this.#jobs.assign(instance);
     const node = this.#options.log.state.instances.get(instance);
     if (node !== undefined) await this.#dispatcher.sendAgain(() => true, [node]);
-  }
-
-  async #workOf(instance: InstanceId, stage: Stage): Promise<Work | null> {
-    const { planning, prepared, log } = this.#options;
-    const node = log.state.instances.get(instance);
-    // Use the planned catalog, even if a restarted controller can no longer evaluate the site.
-    if (stage === 'converge') return node?.catalog ? { catalog: node.catalog, secrets: node.secrets } : null;
-    if (stage === 'job') return node?.handed ? { catalog: node.handed, secrets: node.secrets } : null;
-    const found = this.#instances.get(instance);
-    return found === undefined ? null : stageCatalog(planning, prepared, found, stage, allowsDowntime(log.state));
   }
 
   #prove(proof: Proof): void {
@@ -271,10 +271,7 @@ export class RunDriver {
   }
 
   async #probe(member: InstanceId, which: 'probe' | 'clusterProbe') {
-    if (jobOf(member) !== undefined) return this.#jobs.prove(member);
-    const found = this.#instances.get(member);
-    if (found === undefined) return { holds: false, why: `${member} is not part of this run` };
-    return probeOf(this.#options.planning, this.#options.prepared, found, which);
+    return jobOf(member) === undefined ? this.#work.probe(member, which) : this.#jobs.prove(member);
   }
 
   async #end(move: Extract<Move, { readonly do: 'end' }>): Promise<void> {

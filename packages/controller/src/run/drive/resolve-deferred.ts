@@ -7,6 +7,7 @@ import {
   type PreparedInstance,
   readInstance,
 } from '../../plan/index.ts';
+import { planInterruptions } from '../prepare/plan-interruptions.ts';
 import { rolloutEvents } from '../prepare/plan-rollouts.ts';
 import type { Move } from '../schedule/move.ts';
 import { founderChanges } from '../state/founder-changes.ts';
@@ -69,8 +70,16 @@ async function resolve(
   });
   const events = [...decided, ...jobGraph, ...known.map(asKnown), ...planned, ...failed, ...unknown];
   const state = events.reduce<RunState>((run, body) => reduce(run, { body }), log.state);
+  const resolved = planned.flatMap(({ instance }) => state.instances.get(instance) ?? []);
+  const interruptions = await planInterruptions(planning, state, prepared, resolved);
+  const refused = interruptions.refused.map((refusal): RunEvent => ({ event: 'ended', outcome: 'failed', ...refusal }));
   await log.appendAll(
-    [...events, ...(await rolloutEvents(planning.services, state, prepared, uses))],
+    [
+      ...events,
+      ...interruptions.events,
+      ...refused,
+      ...(await rolloutEvents(planning.services, state, prepared, uses)),
+    ],
     ...founderChanges(prepared.site.name, decided),
   );
   return [...known, ...jobs];

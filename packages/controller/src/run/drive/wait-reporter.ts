@@ -39,7 +39,8 @@ export class WaitReporter {
     const news: RunEventOf<'held'>[] = [];
     for (const node of run.instances.values()) {
       if (node.phase !== 'waiting') this.#waiting.delete(node.instance);
-      else if (news.length < MAX_PER_SCAN) news.push(...this.#reportFor(node.instance, waitReasons(node, index), now));
+      else if (news.length < MAX_PER_SCAN)
+        news.push(...this.#reportFor(node.instance, waitReasons(index.placed(node), index), now));
     }
     this.#reported += news.length;
     return news;

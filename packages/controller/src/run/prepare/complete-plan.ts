@@ -11,6 +11,7 @@ import { appliedOf, unprovenOf } from '../../store/applied.ts';
 import { openingEvents } from '../state/plan-run.ts';
 import { emptyState, type RunState, reduce } from '../state/state.ts';
 import { partialChangeError } from './partial-change.ts';
+import { planInterruptions } from './plan-interruptions.ts';
 import { rolloutEvents } from './plan-rollouts.ts';
 
 /** An unapproved plan whose unknown parts have been filled in. */
@@ -54,7 +55,12 @@ export async function completePlan(planning: PlanDeps, plan: RunState, prepared:
   const failed = planned.find(({ outcome }) => outcome === 'failed');
   const fault = failed?.fault && { ...failed.fault, message: `${failed.instance}: ${failed.fault.message}` };
   const rollouts = await rolloutEvents(planning.services, state, prepared);
-  return { events: [...events, ...rollouts], state, fault: fault ?? (await partialChangeError(planning, state)) };
+  const interruptions = await planInterruptions(planning, state, prepared);
+  return {
+    events: [...events, ...interruptions.events, ...rollouts],
+    state,
+    fault: fault ?? interruptions.refused[0]?.fault ?? (await partialChangeError(planning, state)),
+  };
 }
 
 const stillUnapproved = ({ instance }: RunEventOf<'planned'>): Fault => ({

@@ -1,4 +1,4 @@
-import type { Fault, RunEventOf, UseName } from '@rolecall/protocol';
+import type { Fault, RunEventOf } from '@rolecall/protocol';
 import { DOWNTIME_HINT, listReasons } from '../../plan/availability/refusal.ts';
 import {
   HealthChecker,
@@ -29,18 +29,16 @@ export async function availabilityWarnings(
     const subject = recipeIn(plan)?.host;
     const down = (await checker.findDown(cluster)).filter(({ instance }) => instance !== `${use}@${subject}`);
     if (stopping.every(({ host }) => whyNotStop(cluster, down, host) === undefined)) return [];
-    return [warning(plan, use, listReasons(stillListed(cluster, down).map(({ reason }) => reason)))];
+    const reasons = listReasons(stillListed(cluster, down).map(({ reason }) => reason));
+    return [{ event: 'noted' as const, about: use, note: downMembersWarning(plan, reasons) }];
   });
   return warnings.flat();
 }
 
-const warning = (plan: RunState, use: UseName, reasons: string): RunEventOf<'noted'> => ({
-  event: 'noted',
-  about: use,
-  note: allowsDowntime(plan)
+export const downMembersWarning = (plan: RunState, reasons: string): string =>
+  allowsDowntime(plan)
     ? `warning: ${reasons}. With --allow-downtime, healthy members are stopped anyway, which can interrupt the service`
-    : `warning: ${reasons}. Until that is fixed, no healthy member will be stopped: ${DOWNTIME_HINT}`,
-});
+    : `warning: ${reasons}. Until that is fixed, no healthy member will be stopped: ${DOWNTIME_HINT}`;
 
 /**
  * Returns an error if a recipe may not remove a healthy member from its cluster now. Recipe steps stop the member with

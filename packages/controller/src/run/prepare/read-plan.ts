@@ -14,6 +14,7 @@ import type { RunLog } from '../state/run-log.ts';
 import type { PlanMade } from './make-plan.ts';
 import { partialChangeError } from './partial-change.ts';
 import { availabilityWarnings, whyNotRemoveMember } from './plan-availability.ts';
+import { planInterruptions } from './plan-interruptions.ts';
 import { rolloutEvents } from './plan-rollouts.ts';
 import { reviewNotes, settleReview } from './review.ts';
 import { runbookNotes } from './runbook-notes.ts';
@@ -31,7 +32,10 @@ export async function readPlan(planning: PlanDeps, log: RunLog, { prepared, left
     return event;
   });
   const scoped = planningOf(planning, log.state);
+  const interruptions = await planInterruptions(scoped, log.state, prepared);
+  if (interruptions.events.length > 0) await log.appendAll(interruptions.events);
   const refused =
+    interruptions.refused[0]?.fault ??
     (await partialChangeError(scoped, log.state)) ??
     (await whyNotRemoveMember(scoped, log.state, prepared)) ??
     (await settleReview(planning.services, log.state, prepared.site));

@@ -1,4 +1,5 @@
 import { ALL_AT_ONCE, type Fault } from '@rolecall/protocol';
+import { instanceId } from '@rolecall/protocol/id-parts';
 import type { DownMember } from '../../plan/availability/health-checker.ts';
 import { listReasons, MAX_NAMED, tooManyDown } from '../../plan/availability/refusal.ts';
 import type { InstanceState } from '../state/instance-state.ts';
@@ -44,10 +45,25 @@ export const isRepair = (member: InstanceState, index: RoundIndex): boolean =>
 export function otherMembersFoundDown(member: InstanceState, index: RoundIndex): readonly DownMember[] {
   if (!needsHealthCheck(member, index) || allowsDowntime(index.run)) return [];
   const offline = new Set(index.awayBeside(member).map(({ instance }) => instance));
-  return (index.healthOf(member.use)?.down ?? []).filter(({ instance }) => {
+  return foundDown(member, index).filter(({ instance }) => {
     const inRun = index.get(instance);
     return instance !== member.instance && !offline.has(instance) && !(inRun !== undefined && isDown(inRun));
   });
+}
+
+/** A member that another role failed to bring back counts as down, whatever its own probe says. */
+function foundDown({ use }: InstanceState, index: RoundIndex): readonly DownMember[] {
+  const found = index.healthOf(use)?.down ?? [];
+  const { failed } = index.interruptions.of({ site: index.site, use });
+  if (failed.size === 0) return found;
+  const lost = [...failed.values()].map(
+    ({ instance, host, outcome }): DownMember => ({
+      instance: instanceId(use, host),
+      state: 'unknown',
+      reason: `${instance} has status ${outcome}`,
+    }),
+  );
+  return [...new Map([...lost, ...found].map((down) => [down.instance, down])).values()];
 }
 
 /** Returns why the member will not be changed in this run: its cluster already has as many members down as it allows. */
@@ -75,8 +91,12 @@ export function blockedForGood(member: InstanceState, index: RoundIndex): Fault 
  * repair is held back only by staging does not count.
  */
 function overdueMembers(member: InstanceState, index: RoundIndex): readonly DownMember[] {
-  if (index.healthOf(member.use)?.overdue !== true) return [];
+  const isOverdue = index.healthOf(member.use)?.overdue === true;
+  const { failed } = index.interruptions.of({ site: index.site, use: member.use });
+  if (!isOverdue && failed.size === 0) return [];
+  const lost = new Set([...failed.values()].map(({ host }) => instanceId(member.use, host)));
   return otherMembersFoundDown(member, index).filter(({ instance }) => {
+    if (!isOverdue) return lost.has(instance);
     const other = index.get(instance);
     if (other === undefined || other.phase === 'ended' || !isRepair(other, index)) return true;
     return !(isUnstaged(member) || other.phase === 'staging' || other.staged);

@@ -9,7 +9,7 @@ export interface ClusterHealth {
   readonly down: readonly DownMember[];
   /** Members that were already unhealthy before the run changed any member. */
   readonly repairable: ReadonlySet<InstanceId>;
-  /** How many members had finished their change when the check began. The result is outdated once another one has. */
+  /** How many changes and interruptions had finished when the check began. The result is outdated once another one has. */
   readonly progress?: number;
   /** Recent enough to justify stopping a member. */
   readonly fresh: boolean;
@@ -30,8 +30,11 @@ export interface Environment {
   readonly calendars?: readonly Calendar[];
   /** Locks held by other runs, or retained for ended instances of this run. */
   readonly held: readonly HeldLock[];
-  /** Returns undefined until the use has been checked. If omitted, every cluster counts as healthy. */
-  readonly healthOf?: (use: UseName) => ClusterHealth | undefined;
+  /**
+   * Returns undefined until the use has been checked. With `site`, returns the stricter check that precedes an
+   * interruption. If omitted, every cluster counts as healthy.
+   */
+  readonly healthOf?: (use: UseName, site?: string) => ClusterHealth | undefined;
 }
 
 /** An environment in which every host is connected and no other run holds a lock. */

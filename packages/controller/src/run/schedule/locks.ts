@@ -1,8 +1,9 @@
-import { type InstanceId, type LockName, lockName, type RunId } from '@rolecall/protocol';
+import { type InstanceId, type LockName, type LockRequest, lockName, type RunId } from '@rolecall/protocol';
 import { barrierId } from '../../plan/graph/graph.ts';
 import type { Holder } from '../../store/locks.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isUnstaged } from '../state/instance-status.ts';
+import { awaitedInterruptions } from '../state/interruptions.ts';
 import type { RunState } from '../state/state.ts';
 
 /** Returns the lock holder. A use's members share one holder, as do a recipe's steps. Each job is its own holder. */
@@ -10,10 +11,20 @@ export const holderOf = ({ job, use, instance, step }: InstanceState): InstanceI
   step?.holder ?? (job === null ? barrierId(use) : instance);
 
 /** Returns the locks that a node needs. Staging and non-disruptive changes need none, unless they are recipe steps. */
-export const locksOf = (node: InstanceState): readonly LockName[] =>
-  node.job === null && node.step === undefined && (!node.disturbs || isUnstaged(node))
+export function locksOf(node: InstanceState): readonly LockName[] {
+  const needsOwn = node.job !== null || node.step !== undefined || (node.disturbs && !isUnstaged(node));
+  if (!needsOwn && node.interruptions.length === 0) return [];
+  return [...(needsOwn ? node.locks : []), ...interruptionLocks(node)].map((request) => lockName(request, node.host));
+}
+
+/**
+ * Keeps other runs from stopping a second member of an interrupted cluster. A recipe holds its locks between steps, so
+ * it must not wait for further ones.
+ */
+const interruptionLocks = (node: InstanceState): readonly LockRequest[] =>
+  node.step !== undefined || node.soakingSince !== null
     ? []
-    : node.locks.map((wish) => lockName(wish, node.host));
+    : awaitedInterruptions(node).map(({ site, use }) => ({ of: 'cluster', cluster: use, lock: 'maintenance', site }));
 
 /** Whether a job started but has no known result, so it may still be running. */
 export const isUnsettled = ({ job, outcome, begun }: InstanceState): boolean =>
@@ -47,6 +58,8 @@ export const asHolder = ({ created }: RunState, node: InstanceState): Holder => 
   term: created?.term ?? 0,
   holder: holderOf(node),
   scopes: Object.fromEntries(
-    node.locks.flatMap((wish) => (wish.of === 'cluster' && wish.site ? [[lockName(wish, node.host), wish.site]] : [])),
+    [...node.locks, ...interruptionLocks(node)].flatMap((wish) =>
+      wish.of === 'cluster' && wish.site ? [[lockName(wish, node.host), wish.site]] : [],
+    ),
   ),
 });

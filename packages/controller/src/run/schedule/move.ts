@@ -1,17 +1,28 @@
-import type { Fault, HostName, InstanceId, Outcome, Stage } from '@rolecall/protocol';
+import type { Fault, HostName, InstanceId, Interruption, Outcome, Stage, UseName } from '@rolecall/protocol';
 import type { InstanceState } from '../state/instance-state.ts';
+
+/** The instance's own use or, with `site`, a cluster that it interrupts. */
+export interface CheckedCluster {
+  readonly use: UseName;
+  readonly site?: string;
+}
 
 /** An action for the driver to take on an instance. An instance without a move is waiting for an event. */
 export type Move =
   | { readonly do: 'end'; readonly instance: InstanceId; readonly outcome: Outcome; readonly fault: Fault | null }
   /** Send the instance's first or next stage to its host. */
-  | { readonly do: 'assign'; readonly instance: InstanceId; readonly stage: Stage }
+  | {
+      readonly do: 'assign';
+      readonly instance: InstanceId;
+      readonly stage: Stage;
+      readonly interruptions?: readonly Interruption[];
+    }
   /** Start a job on a member and take its locks. With `unlocked`, only check whether it is done. */
   | { readonly do: 'begin'; readonly instance: InstanceId; readonly host: HostName; readonly unlocked: boolean }
   /** Check whether a job is already done. */
   | { readonly do: 'ask'; readonly instance: InstanceId }
-  /** Probe all members of the cluster, to find out whether this one may stop. */
-  | { readonly do: 'check health'; readonly instance: InstanceId }
+  /** Probe all members of these clusters, to find out whether the instance may start. */
+  | { readonly do: 'check health'; readonly instance: InstanceId; readonly clusters: readonly CheckedCluster[] }
   /** Resolve a deferred instance, now that its dependencies are up. */
   | { readonly do: 'work out'; readonly instance: InstanceId }
   /** Record the host's health before its change. */
@@ -32,7 +43,11 @@ export function applyMove(before: InstanceState, move: Move): InstanceState {
     case 'end':
       return { ...before, phase: 'ended', outcome: move.outcome };
     case 'assign':
-      return { ...before, phase: move.stage === 'stage' ? 'staging' : 'working' };
+      return {
+        ...before,
+        phase: move.stage === 'stage' ? 'staging' : 'working',
+        interruptions: move.interruptions ?? before.interruptions,
+      };
     case 'begin':
       return { ...before, phase: 'asking', host: move.host, unlocked: move.unlocked };
     case 'check health':

@@ -4,12 +4,15 @@ import { MAX_NAMED } from '../../plan/availability/refusal.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isDeferred, isUnstaged } from '../state/instance-status.ts';
 import { patchIn } from '../state/intent.ts';
+import { awaitedInterruptions, drainsItself } from '../state/interruptions.ts';
 import type { RunState } from '../state/state.ts';
-import { awaitsHealthCheck, blockedForGood, skipsClusterProbe } from './availability.ts';
+import { awaitsHealthCheck, blockedForGood, needsHealthCheck, skipsClusterProbe } from './availability.ts';
 import { findDeadlock } from './deadlock.ts';
 import { EMPTY_ENVIRONMENT, type Environment } from './environment.ts';
 import { isHeld, waitReasons } from './gates/gates.ts';
+import { ownClusterInterrupted } from './gates/interruption.ts';
 import { lock, lockedForGood } from './gates/lock.ts';
+import { awaitsClusterChecks, inTurnOrder, interruptionRefused } from './interruptions.ts';
 import { applyMove, end, type Move } from './move.ts';
 import { awaitsItsTurn, leftOut, needsBaseline, needsSoak, soak } from './rollout-moves.ts';
 import { RoundIndex } from './round-index.ts';
@@ -19,7 +22,7 @@ import { brokenFor, missingFor, openBefore } from './upstream.ts';
 /** Returns every move that can be made now, in run order. Pure. */
 export function nextMoves(run: RunState, environment: Environment = EMPTY_ENVIRONMENT): readonly Move[] {
   const index = new RoundIndex(run, environment);
-  const moves = run.instances.values().flatMap((instance) => {
+  const moves = inTurnOrder(run.instances.values()).flatMap((instance) => {
     const move = moveOf(instance, index);
     if (move === undefined) return [];
     index.note(applyMove(instance, move));
@@ -67,10 +70,16 @@ function startFinallyStep(instance: InstanceState, index: RoundIndex): Move | un
   return waitReasons(instance, index).length > 0 ? undefined : begin(instance, index);
 }
 
-const begin = (instance: InstanceState, index: RoundIndex, unlocked = false): Move =>
-  instance.job === null
-    ? { do: 'assign', instance: instance.instance, stage: firstStage(instance, index) }
-    : { do: 'begin', instance: instance.instance, host: instance.host, unlocked };
+function begin(node: InstanceState, index: RoundIndex, unlocked = false): Move {
+  const { instance, host, job, interruptions } = node;
+  if (job !== null) return { do: 'begin', instance, host, unlocked };
+  return { do: 'assign', instance, stage: firstStage(node, index), ...(interruptions.length > 0 && { interruptions }) };
+}
+
+function checkHealth(node: InstanceState, index: RoundIndex): Move {
+  const own = needsHealthCheck(node, index) ? [{ use: node.use }] : [];
+  return { do: 'check health', instance: node.instance, clusters: [...own, ...node.interruptions] };
+}
 
 function start(instance: InstanceState, index: RoundIndex): Move | undefined {
   if (instance.step?.always === true) return startFinallyStep(instance, index);
@@ -89,11 +98,11 @@ function start(instance: InstanceState, index: RoundIndex): Move | undefined {
   if (instance.catalog === null) {
     return missingFor(index, instance).count > 0 ? undefined : { do: 'work out', instance: instance.instance };
   }
-  if (awaitsItsTurn(instance, index)) return undefined;
-  if (awaitsHealthCheck(instance, index)) {
-    return missingFor(index, instance).count > 0 ? undefined : { do: 'check health', instance: instance.instance };
+  if (awaitsItsTurn(instance, index) || ownClusterInterrupted(instance, index)) return undefined;
+  if (awaitsHealthCheck(instance, index) || awaitsClusterChecks(instance, index)) {
+    return missingFor(index, instance).count > 0 ? undefined : checkHealth(instance, index);
   }
-  const blocked = blockedForGood(instance, index);
+  const blocked = blockedForGood(instance, index) ?? interruptionRefused(instance, index);
   if (blocked !== undefined) return end(instance, 'skipped', blocked);
   const apart = splitReason(instance, index);
   if (apart !== undefined) return end(instance, 'skipped', { code: 'not_together', message: apart });
@@ -111,9 +120,10 @@ function start(instance: InstanceState, index: RoundIndex): Move | undefined {
 
 function firstStage(instance: InstanceState, index: RoundIndex): Stage {
   if (isUnstaged(instance)) return 'stage';
+  if (awaitedInterruptions(instance).length > 0) return 'drain';
   // There is no point in draining when no member stays up to take over.
   if (areTogether(instance, index.tallyOf(instance.use))) return 'converge';
-  return instance.planned?.drains === true && instance.parts.includes('drain') ? 'drain' : 'converge';
+  return drainsItself(instance) ? 'drain' : 'converge';
 }
 
 function brokenBy({ instance, host, outcome }: InstanceState, { gone }: InstanceState, { run }: RoundIndex): string {
@@ -168,7 +178,8 @@ function prove(instance: InstanceState, index: RoundIndex): Move {
 }
 
 /** Something was restarted in this run, or in an earlier one whose probes did not pass. */
-const needsProbe = ({ disturbed, unproven }: InstanceState): boolean => disturbed || unproven === true;
+const needsProbe = ({ disturbed, reboots, unproven }: InstanceState): boolean =>
+  disturbed || reboots || unproven === true;
 
 /** Returns the probes that still have to pass. */
 function proofOf(
@@ -179,7 +190,7 @@ function proofOf(
   if (job !== null) return job.asks && !proven ? { own: true, clusterOf: [] } : undefined;
   // Patching may restart anything on the host.
   const disturbed = needsProbe(instance) || (patchIn(index.run) !== undefined && instance.result === 'changed');
-  const own = disturbed && instance.parts.includes('probe') && !proven;
+  const own = !proven && ((disturbed && instance.parts.includes('probe')) || awaitedInterruptions(instance).length > 0);
   const clusterOf = instance.clustered ? [] : clusterToProve(instance, index);
   return own || clusterOf.length > 0 ? { own, clusterOf } : undefined;
 }
@@ -206,7 +217,7 @@ function wholeCluster(run: RunState, use: UseName): readonly InstanceId[] {
 }
 
 function leave(instance: InstanceState, index: RoundIndex): Move {
-  if (instance.drained && instance.parts.includes('undrain')) {
+  if (instance.drained && (instance.parts.includes('undrain') || awaitedInterruptions(instance).length > 0)) {
     return { do: 'assign', instance: instance.instance, stage: 'undrain' };
   }
   if (needsSoak(index.run, instance)) return soak(instance, index);

@@ -41,8 +41,8 @@ const mayLockOut = ({ planned }: InstanceState): boolean =>
   planned?.changes.some((change) => disturbanceOf(change) === 'may cut off') === true;
 
 /** Whether the plan reboots the host, which would explain why it is offline. */
-const reboots = ({ planned }: InstanceState): boolean =>
-  planned?.changes.some(({ kind }) => kind === 'reboot') === true;
+const reboots = ({ planned, reboots: mayReboot }: InstanceState): boolean =>
+  (mayReboot && planned?.outcome !== 'unreachable') || planned?.changes.some(({ kind }) => kind === 'reboot') === true;
 
 /**
  * Returns the active instances whose hosts have been offline for too long. `now` and `awaySince` must use the same

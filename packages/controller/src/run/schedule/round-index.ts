@@ -1,11 +1,24 @@
-import { excludedBy, type HostName, type InstanceId, type LockName, type UseName } from '@rolecall/protocol';
+import {
+  excludedBy,
+  type HostName,
+  type InstanceId,
+  type InterruptedCluster,
+  type Interruption,
+  type LockName,
+  type UseName,
+} from '@rolecall/protocol';
 import { instanceId } from '@rolecall/protocol/id-parts';
+import { type ClusterName, clusterKey } from '../../plan/availability/applied-clusters.ts';
+import type { DownMember } from '../../plan/availability/health-checker.ts';
+import { cached } from '../../plan/cached.ts';
 import { barrierId } from '../../plan/graph/graph.ts';
 import { conflictingLock, type HeldLock } from '../../store/locks.ts';
 import type { InstanceState } from '../state/instance-state.ts';
-import { holdsHost, isDown, isEstablished, isUp } from '../state/instance-status.ts';
+import { holdsHost, isDown, isEstablished, isUnstaged, isUp } from '../state/instance-status.ts';
+import { allowsDowntime } from '../state/intent.ts';
 import type { RunState } from '../state/state.ts';
 import { type ClusterHealth, EMPTY_ENVIRONMENT, type Environment, HEALTHY } from './environment.ts';
+import { InterruptionIndex } from './interruption-index.ts';
 import { asHolder, holderOf, holdsLocks, isUnsettled, locksOf } from './locks.ts';
 import { RolloutIndex } from './rollout-index.ts';
 import { Tally } from './tally.ts';
@@ -28,6 +41,9 @@ export interface Obstacle {
 export class RoundIndex {
   readonly run: RunState;
   readonly rollouts: RolloutIndex;
+  readonly interruptions: InterruptionIndex;
+  readonly site: string;
+  readonly #foundDown = new Map<string, ReadonlyMap<InstanceId, DownMember['state']>>();
   readonly #tallies = new Map<UseName, Tally>();
   /** Tallies by barrier id, for dependencies on a whole use. */
   readonly #barriers = new Map<InstanceId, Tally>();
@@ -44,7 +60,9 @@ export class RoundIndex {
     this.run = run;
     this.#environment = environment;
     this.rollouts = new RolloutIndex(run, environment.now, environment.calendars);
+    this.site = run.created?.site ?? '';
     const all = run.instances.values();
+    this.interruptions = new InterruptionIndex(all);
     for (const [use, members] of run.instances.byUse) {
       const tally = new Tally(members.map((index) => all[index] as InstanceState));
       this.#tallies.set(use, tally);
@@ -64,9 +82,18 @@ export class RoundIndex {
     return this.#environment.isGivenUp(host);
   }
 
-  /** Chooses the host for a waiting job: the first connected, healthy member. */
+  /**
+   * Returns a waiting node as it would start now. A job gets its host, which is the first connected, healthy member.
+   * An instance gets its interruptions.
+   */
   placed(node: InstanceState): InstanceState {
-    if (node.job === null || node.phase !== 'waiting') return node;
+    if (node.phase !== 'waiting') return node;
+    if (node.interrupts.length > 0 && !isUnstaged(node))
+      return {
+        ...node,
+        interruptions: node.interrupts.flatMap((cluster) => this.#interruptionOf(cluster, node.host) ?? []),
+      };
+    if (node.job === null) return node;
     const { use, hosts } = node.job;
     const connected = hosts.filter((host) => !this.#environment.isAway(host));
     const healthy = connected.find((host) => {
@@ -74,6 +101,28 @@ export class RoundIndex {
       return member === undefined || isUp(member);
     });
     return { ...node, host: healthy ?? connected[0] ?? node.host };
+  }
+
+  #interruptionOf(cluster: InterruptedCluster, host: HostName): Interruption | undefined {
+    const id = instanceId(cluster.use, host);
+    const member = cluster.site === this.site ? this.get(id) : undefined;
+    const isNew = member?.applied === null && member.formerly.length === 0;
+    // A member that has not joined yet has nothing to lose.
+    if (isNew && (member.phase === 'waiting' || member.phase === 'staging')) return undefined;
+    const down = cached(this.#foundDown, clusterKey(cluster), () => {
+      const found = this.healthOf(cluster.use, cluster.site)?.down ?? [];
+      return new Map(found.map(({ instance, state }) => [instance, state]));
+    });
+    const state = down.get(id);
+    if (state === 'unhealthy' || (state === 'unknown' && allowsDowntime(this.run)))
+      return { ...cluster, awaits: 'nothing' };
+    // A cluster that already lacks a member is not expected to become healthy.
+    return { ...cluster, awaits: down.size === 0 ? 'cluster' : 'member' };
+  }
+
+  /** Returns the tally of a cluster's members, or undefined if none is in this run. */
+  membersOf({ site, use }: ClusterName): Tally | undefined {
+    return site === this.site ? this.tallyOf(use) : undefined;
   }
 
   /** Returns the lock that blocks a node, or undefined if all of its locks are free. */
@@ -123,6 +172,7 @@ export class RoundIndex {
   /** Records a move's effect, so that later moves in the round see it. */
   note(now: InstanceState): void {
     this.#updated.set(now.instance, now);
+    this.interruptions.put(now);
     if (now.job === null) this.#tallies.get(now.use)?.put(this.run.instances.rankInUse(now.instance), now);
     const { instances } = this.run;
     if (instances.byWhole.has(now.use)) {
@@ -156,10 +206,12 @@ export class RoundIndex {
   }
 
   /** Returns the last health check of a use, or undefined if there has been none. */
-  healthOf(use: UseName): ClusterHealth | undefined {
-    const health = this.#environment.healthOf === undefined ? HEALTHY : this.#environment.healthOf(use);
-    const isOutdated =
-      health?.progress !== undefined && health.progress !== this.tallyOf(use)?.count('finishedChanging');
+  healthOf(use: UseName, site?: string): ClusterHealth | undefined {
+    const health = this.#environment.healthOf === undefined ? HEALTHY : this.#environment.healthOf(use, site);
+    if (health?.progress === undefined) return health;
+    const cluster = { site: site ?? this.site, use };
+    const changed = this.membersOf(cluster)?.count('finishedChanging') ?? 0;
+    const isOutdated = health.progress !== changed + this.interruptions.countFinished(cluster);
     return isOutdated ? { ...health, fresh: false, overdue: false } : health;
   }
 

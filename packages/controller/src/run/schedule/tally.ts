@@ -1,7 +1,9 @@
 import { sharedReasons } from '../../plan/disturbance.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import {
+  followsOtherClusters,
   hasFinishedChanging,
+  isChanging,
   isDown,
   isLost,
   isMissing,
@@ -39,6 +41,8 @@ const COUNTED = {
   /** Taken down by this run. */
   takenDown: (member: InstanceState) =>
     member.phase === 'ended' ? failedInRun(member) : member.disturbs && isDown(member),
+  /** Taken down by this run, and expected back. */
+  changing: isChanging,
   finishedChanging: hasFinishedChanging,
   restarting: ({ phase, disturbs }: InstanceState) =>
     disturbs && (phase === 'draining' || phase === 'drained' || phase === 'working'),
@@ -46,7 +50,8 @@ const COUNTED = {
   failed: ({ phase, outcome, attempts }: InstanceState) =>
     phase === 'ended' && attempts > 0 && (outcome === 'failed' || outcome === 'unreachable'),
   /** Will be taken down, but has not started yet. */
-  ahead: (member: InstanceState) => (member.phase === 'waiting' || member.phase === 'staging') && member.disturbs,
+  ahead: (member: InstanceState) =>
+    (member.phase === 'waiting' || member.phase === 'staging') && member.disturbs && !followsOtherClusters(member),
   /** Still has to be staged. */
   unstaged: (member: InstanceState) => member.phase !== 'ended' && isUnstaged(member),
   /** Ended without being staged. */

@@ -1,4 +1,15 @@
-import type { AssignmentId, Baseline, Fault, HostName, Outcome, RunEventOf, Sha256, UseName } from '@rolecall/protocol';
+import type {
+  AssignmentId,
+  Baseline,
+  Fault,
+  HostName,
+  InterruptedCluster,
+  Interruption,
+  Outcome,
+  RunEventOf,
+  Sha256,
+  UseName,
+} from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 
 export type Node = RunEventOf<'graph'>['instances'][number];
@@ -29,6 +40,12 @@ export interface InstanceState extends Node {
   readonly planned: RunEventOf<'planned'> | null;
   /** Whether the planned changes may take the instance down. */
   readonly disturbs: boolean;
+  /** Whether its change may reboot a host that has a cluster member. */
+  readonly reboots: boolean;
+  /** Other roles' clusters whose member on this host its change may stop. */
+  readonly interrupts: readonly InterruptedCluster[];
+  /** How it treats those members. Empty until its change begins. */
+  readonly interruptions: readonly Interruption[];
   /** The host's current, unfinished assignment. */
   readonly assignment: AssignmentId | null;
   readonly attempts: number;
@@ -66,6 +83,8 @@ export interface InstanceState extends Node {
   readonly fault: Fault | null;
 }
 
+const NONE = [] as const;
+
 /** Returns the initial state of a graph node. */
 export const fresh = (node: Node): InstanceState => ({
   ...node,
@@ -74,6 +93,9 @@ export const fresh = (node: Node): InstanceState => ({
   phase: 'waiting',
   planned: null,
   disturbs: false,
+  reboots: false,
+  interrupts: NONE,
+  interruptions: NONE,
   assignment: null,
   attempts: 0,
   passed: false,

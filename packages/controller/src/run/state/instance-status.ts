@@ -1,6 +1,7 @@
 import { ALL_AT_ONCE, type RunEventOf } from '@rolecall/protocol';
 import { disturbanceOf } from '../../plan/disturbance.ts';
 import type { InstanceState } from './instance-state.ts';
+import { progressOf } from './interruptions.ts';
 
 /** Whether the instance ended successfully: it is up and its outputs are usable, or it was removed as planned. */
 export const isUp = ({ outcome }: InstanceState): boolean =>
@@ -22,11 +23,13 @@ export const isWorking = ({ phase }: InstanceState): boolean =>
   phase === 'staging' || phase === 'draining' || phase === 'working' || phase === 'undraining';
 
 /**
- * Whether the instance has exclusive use of its host. A drained instance keeps it until it is back in service, and a
- * job until it ends.
+ * Whether the instance has exclusive use of its host. It keeps it until whatever it drained or interrupted is back in
+ * service. A job keeps it until it ends.
  */
 export const holdsHost = (node: InstanceState): boolean =>
-  isWorking(node) || ((node.drained || (node.job !== null && node.phase !== 'waiting')) && node.phase !== 'ended');
+  isWorking(node) ||
+  node.interruptions.some((interruption) => progressOf(node, interruption) === 'active') ||
+  ((node.drained || (node.job !== null && node.phase !== 'waiting')) && node.phase !== 'ended');
 
 /** Whether applying the planned changes may take the instance down. */
 export const mayDisturb = ({ outcome, changes }: RunEventOf<'planned'>): boolean =>
@@ -48,6 +51,10 @@ export const hasBegunChange = (member: InstanceState): boolean =>
 export const wasTouched = ({ disturbs, attempts, staged }: InstanceState): boolean =>
   disturbs && attempts > (staged ? 1 : 0);
 
+/** Whether such a change is in progress. */
+export const isChanging = ({ disturbs, phase, soakingSince }: InstanceState): boolean =>
+  disturbs && soakingSince === null && phase !== 'waiting' && phase !== 'staging' && phase !== 'ended';
+
 /** Whether such a change is over. A member that is soaking serves requests again. */
 export const hasFinishedChanging = (member: InstanceState): boolean =>
   (member.phase === 'ended' || member.soakingSince !== null) && wasTouched(member);
@@ -59,6 +66,10 @@ export const isDeferred = ({ planned }: InstanceState): boolean =>
 /** Whether it is a member of a use whose hosts depend on each other. */
 export const isClusterMember = (node: Pick<InstanceState, 'together' | 'maxUnavailable' | 'job' | 'gone'>): boolean =>
   node.job === null && !node.gone && (node.together === true || node.maxUnavailable < ALL_AT_ONCE);
+
+/** Whether it takes its turn in the order of the clusters that it interrupts, instead of that of its own host list. */
+export const followsOtherClusters = (node: InstanceState): boolean =>
+  node.interrupts.length > 0 && !isClusterMember(node) && !node.parts.includes('order');
 
 /** Whether its cluster relies on this member: the cluster has formed, or the member has been up before. */
 export const isEstablished = ({ formed, applied, gone }: InstanceState): boolean =>

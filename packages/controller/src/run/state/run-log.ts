@@ -103,7 +103,14 @@ export class RunLog {
 
   /** Copies the plan's events and then appends `bodies`, so that an apply's log is self-contained. */
   async appendPlan(plan: RunId, bodies: readonly RunEvent[], ...also: readonly StoreWrite[]): Promise<void> {
-    const copy = copyEvents({ from: plan, to: this.run }, ['decided', 'graph', 'noted', 'planned', 'rollout']);
+    const copy = copyEvents({ from: plan, to: this.run }, [
+      'decided',
+      'graph',
+      'interrupts',
+      'noted',
+      'planned',
+      'rollout',
+    ]);
     await commit(this.#database, ...also, copy, appendEvents(this.run, bodies));
     await this.catchUp();
   }

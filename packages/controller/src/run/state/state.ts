@@ -99,6 +99,8 @@ function changeOf(before: InstanceState, body: InstanceEvent, run: RunState): Pa
   switch (body.event) {
     case 'planned':
       return { planned: body, disturbs: mayDisturb(body) };
+    case 'interrupts':
+      return { interrupts: body.clusters, reboots: body.reboots, disturbs: before.disturbs || body.reboots };
     case 'known':
       return { catalog: body.catalog, secrets: body.secrets, becomes: body.becomes, formed: body.formed };
     case 'held':
@@ -111,6 +113,7 @@ function changeOf(before: InstanceState, body: InstanceEvent, run: RunState): Pa
         attempts: before.attempts + 1,
         phase: PHASE_OF[stageOf(body.assignment)],
         handed: body.catalog,
+        interruptions: body.interruptions ?? before.interruptions,
         begun: before.job !== null,
       };
     case 'begun':

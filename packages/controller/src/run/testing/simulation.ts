@@ -103,7 +103,9 @@ export function play(start: RunState, world: World, observe: (state: RunState) =
 /** Returns the events that a move produces immediately. */
 export const eventsOf = (state: RunState, move: Move): readonly RunEvent[] => {
   if (move.do === 'end') return [{ event: 'ended', instance: move.instance, outcome: move.outcome, fault: move.fault }];
-  return move.do === 'assign' ? [assigned(state, move.instance, move.stage)] : [];
+  if (move.do !== 'assign') return [];
+  const { instance, stage, interruptions } = move;
+  return [{ ...assigned(state, instance, stage), ...(interruptions && { interruptions: [...interruptions] }) }];
 };
 
 /** Returns the event for a passing probe. */
@@ -116,7 +118,7 @@ export const proved = ({ instance, own }: Extract<Move, { do: 'prove' }>): RunEv
 });
 
 /** Returns the event that assigns a stage to an instance's host. */
-function assigned(state: RunState, instance: InstanceId, stage: Stage): RunEvent {
+function assigned(state: RunState, instance: InstanceId, stage: Stage): RunEventOf<'assigned'> {
   const { attempts, job, host } = state.instances.get(instance) as InstanceState;
   const work = job === null ? instance : jobOn(job.use, job.name, host);
   const assignment = assignmentId(state.created?.run ?? RUN, work, stage, attempts + 1);

@@ -59,6 +59,8 @@ function instanceText(body: InstanceEvent): string {
       return `point of no return: ${body.what}`;
     case 'probed':
       return `${body.holds ? 'probe passed' : 'probe has not passed yet'}${body.why === '' ? '' : `: ${body.why}`}`;
+    case 'interrupts':
+      return body.reboots ? 'may reboot the host' : `may stop ${body.clusters.map(({ use }) => use).join(', ')}`;
     case 'sampled':
       return 'health recorded before the change';
     case 'soaking':

@@ -1,6 +1,7 @@
 import type { InstanceState } from '../../state/instance-state.ts';
 import { isClusterMember, isDown, isUnstaged } from '../../state/instance-status.ts';
 import { isRepair } from '../availability.ts';
+import { mayRepair } from '../interruptions.ts';
 import type { RoundIndex } from '../round-index.ts';
 import type { Gate } from './gate.ts';
 
@@ -33,4 +34,6 @@ export const OFFLINE = 'waiting for the host to reconnect';
  * allows no other member to stop until it is back.
  */
 const goesOutOfTurn = (member: InstanceState, index: RoundIndex): boolean =>
-  isUnstaged(member) || (isClusterMember(member) && (isDown(member) || isRepair(member, index)));
+  isUnstaged(member) ||
+  member.interruptions.some((cluster) => mayRepair(member, cluster, index)) ||
+  (isClusterMember(member) && (isDown(member) || isRepair(member, index)));

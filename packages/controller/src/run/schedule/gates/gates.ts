@@ -6,6 +6,7 @@ import { confirmation } from './confirmation.ts';
 import { earlyJob } from './early-job.ts';
 import type { Gate, Obstruction } from './gate.ts';
 import { hostLock } from './host-lock.ts';
+import { interruption } from './interruption.ts';
 import { lock } from './lock.ts';
 import { needs } from './needs.ts';
 import { atOnce } from './patch-concurrency.ts';
@@ -23,6 +24,7 @@ const gates: readonly Gate[] = [
   earlyJob,
   batch,
   rollout,
+  interruption,
   atOnce,
   lock,
   hostLock,

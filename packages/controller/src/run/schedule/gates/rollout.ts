@@ -1,5 +1,5 @@
 import type { InstanceState } from '../../state/instance-state.ts';
-import { isUnstaged, stopsService } from '../../state/instance-status.ts';
+import { followsOtherClusters, isUnstaged, stopsService } from '../../state/instance-status.ts';
 import { allowsDowntime } from '../../state/intent.ts';
 import { isRepair, otherMembersFoundDown } from '../availability.ts';
 import type { RoundIndex } from '../round-index.ts';
@@ -46,6 +46,7 @@ function tooManyDown(instance: InstanceState, index: RoundIndex): Obstruction | 
 }
 
 function earlierMember(instance: InstanceState, index: RoundIndex): Obstruction | undefined {
+  if (followsOtherClusters(instance)) return undefined;
   // Batches replace the order of the host list, but not an order that the role has chosen.
   if (instance.batch !== null && !instance.parts.includes('order')) return undefined;
   const before = index.tallyOf(instance.use)?.first('ahead');

@@ -1,0 +1,47 @@
+/** What a change takes down. Unit and package names may contain `*`. */
+export type Stop =
+  | { readonly of: 'host' }
+  | { readonly of: 'unit'; readonly name: string }
+  | { readonly of: 'package'; readonly name: string };
+
+const HOST_VERB = /^(reboot|soft-reboot|kexec|poweroff|halt|shutdown)$/;
+const UNIT_VERB = /^(stop|kill|(try-|cond|(try-)?reload-or-)?restart|force-reload)$/;
+/** Programs and shell keywords that are followed by another command. */
+const WRAPPER = /^((ba|da)?sh|sudo|env|exec|nohup|nice|setsid|flock|timeout|systemd-run|if|then|else|do|!|\{)$/;
+/** A wrapper's options, variables, durations and lock files. */
+const WRAPPER_ARGUMENT = /^(-|\d|\w+=|pipefail$|\/.*lock)/;
+
+const CASE_LABEL = /^[\w \t|-]+\)/gm;
+
+const programOf = (word: string): string => word.slice(word.lastIndexOf('/') + 1);
+
+/**
+ * Finds the reboots and service stops that a command line or an inline script spells out. It does not follow variables
+ * or other programs.
+ */
+export const stopsInCommand = (command: string): readonly Stop[] =>
+  command
+    .replaceAll('\\\n', ' ')
+    .replace(/(^|\s)#.*/g, '')
+    .replace(CASE_LABEL, '')
+    .split(/[\n;&|()`]/)
+    .flatMap((statement) => stopsInStatement(statement.match(/[^\s'"]+/g) ?? []));
+
+function stopsInStatement(words: readonly string[]): readonly Stop[] {
+  const start = words.findIndex((word) => !WRAPPER.test(programOf(word)) && !WRAPPER_ARGUMENT.test(word));
+  const program = programOf(words[start] ?? '');
+  const args = words.slice(start + 1);
+  const operands = args.filter((word) => !word.startsWith('-'));
+  // Any operand other than a time or a redirection means that this is part of a message.
+  const takesHostDown = HOST_VERB.test(program) && /^(now$|[+\d<>])/.test(operands[0] ?? 'now');
+  if (takesHostDown) return args.includes('-c') ? [] : [{ of: 'host' }];
+  if (program === 'systemctl' && HOST_VERB.test(operands[0] ?? '')) return [{ of: 'host' }];
+  const isStop = (word: string) => UNIT_VERB.test(word) || (args.includes('--now') && /^(disable|mask)$/.test(word));
+  const verb = operands.findIndex(isStop);
+  if (verb === -1) return [];
+  if (words[start]?.startsWith('/etc/init.d/')) return [{ of: 'unit', name: program }];
+  if (program === 'service' || program === 'invoke-rc.d') return [{ of: 'unit', name: operands[0] ?? '' }];
+  // A `container` resource has a unit with the container's name.
+  if (!['systemctl', 'docker', 'podman'].includes(program)) return [];
+  return operands.slice(verb + 1).map((name) => ({ of: 'unit', name }));
+}

@@ -1,0 +1,64 @@
+import type { EvaluatorAnswer, Stage } from '@rolecall/protocol';
+import { instanceId } from '@rolecall/protocol/id-parts';
+import type { AppliedClusters } from '../../plan/availability/applied-clusters.ts';
+import { type PreparedInstance, probeOf, stageCatalog } from '../../plan/index.ts';
+import { recordUnproven } from '../../store/applied.ts';
+import { commit } from '../../store/commit.ts';
+import type { InstanceState } from '../state/instance-state.ts';
+import { allowsDowntime } from '../state/intent.ts';
+import { awaitedInterruptions, drainsItself, progressOf } from '../state/interruptions.ts';
+import type { Work } from './dispatcher.ts';
+import type { DriverOptions } from './options.ts';
+
+type Instances = ReadonlyMap<InstanceState['instance'], PreparedInstance>;
+
+/** Provides the stages and probes of a run's instances, including those of the cluster members that they interrupt. */
+export class InstanceWork {
+  readonly #options: DriverOptions;
+  readonly #instances: Instances;
+  readonly #clusters: AppliedClusters;
+
+  constructor(options: DriverOptions, instances: Instances, clusters: AppliedClusters) {
+    this.#options = options;
+    this.#instances = instances;
+    this.#clusters = clusters;
+  }
+
+  /** Returns null if there is nothing to do in the stage. */
+  async of(node: InstanceState | undefined, stage: Stage): Promise<Work | null> {
+    const { planning, prepared, log } = this.#options;
+    // Use the planned catalog, even if a restarted controller can no longer evaluate the site.
+    if (stage === 'converge') return node?.catalog ? { catalog: node.catalog, secrets: node.secrets } : null;
+    if (stage === 'job') return node?.handed ? { catalog: node.handed, secrets: node.secrets } : null;
+    const own = node && this.#instances.get(node.instance);
+    if (node === undefined || own === undefined) return null;
+    const awaited = awaitedInterruptions(node);
+    if (awaited.length === 0) return stageCatalog(planning, prepared, own, stage, allowsDowntime(log.state));
+    const carries = [...(await this.#clusters.drainable(awaited, node.host))];
+    if (drainsItself(node) || (stage === 'undrain' && node.unproven === true))
+      carries.push({ of: { evaluator: own.evaluator ?? prepared.evaluator }, one: own });
+    return stageCatalog(planning, prepared, { ...own, carries }, stage, allowsDowntime(log.state));
+  }
+
+  async probe(instance: InstanceState['instance'], which: 'probe' | 'clusterProbe'): Promise<EvaluatorAnswer<'judge'>> {
+    const { planning, prepared, log } = this.#options;
+    const own = this.#instances.get(instance);
+    if (own === undefined) return { holds: false, why: `${instance} is not part of this run` };
+    const node = which === 'probe' ? log.state.instances.get(instance) : undefined;
+    const others = await this.#clusters.recovered(node === undefined ? [] : awaitedInterruptions(node), own.host);
+    return others.holds ? probeOf(planning, prepared, own, which) : others;
+  }
+
+  /** Marks the members whose interruption failed, so that their next apply probes and undrains them. */
+  async markUnrecovered(): Promise<void> {
+    const { services, log } = this.#options;
+    const marks = log.state.instances
+      .values()
+      .flatMap((node) =>
+        node.interruptions
+          .filter((interruption) => progressOf(node, interruption) === 'failed')
+          .map(({ site, use }) => recordUnproven(site, instanceId(use, node.host))),
+      );
+    if (marks.length > 0) await commit(services.database, ...marks);
+  }
+}
