@@ -96,8 +96,9 @@ has_tables() {
 check_places() {
   local volume entry alternative="restore with --with relocate=yes to put it in $data anyway."
   volume=$(note "$1/$MANIFEST" volume)
-  if ! mountpoint -q "${volume:-/}" && ! "$guard" intact 2>/dev/null; then
-    refuse "The data was on $volume, which is not mounted. Mount it, or $alternative"
+  if ! mountpoint -q "${volume:-/}"; then
+    "$guard" intact 2>/dev/null || refuse "The data was on $volume, which is not mounted. Mount it, or $alternative"
+    echo "warning: the backup was taken from a volume at $volume, and this host has none there. It is restored to $data." >&2
   fi
   while read -r entry; do
     [ -n "$entry" ] || continue
