@@ -42,9 +42,11 @@ export async function continueRecipe(
   return { ...inherited, ...request, resumes: kept.run, intent: { ...intent, ticket, former } };
 }
 
-/** Only the role knows which of its arguments select the data, so any change counts. */
+/** Any argument may select the data, except `unarchived`, which confirms the result of a PostgreSQL restore. */
+const selectionOf = (given: RecipeWish['given']) => ({ ...given, unarchived: undefined });
+
 const hasOtherBackup = (before: RecipeWish, { recipe, given }: RecipeWish): boolean =>
-  (recipe === 'restore' || recipe === 'drill') && !isDeepStrictEqual({ ...before.given }, { ...given });
+  (recipe === 'restore' || recipe === 'drill') && !isDeepStrictEqual(selectionOf(before.given), selectionOf(given));
 
 /** Whether two lists contain the same hosts, in any order. */
 const sameHosts = (a: readonly HostName[] = [], b: readonly HostName[] = []): boolean =>
