@@ -6,6 +6,7 @@ import { commandsFor, failureOf, LONG_MS, longTest, outputOf } from './harness/o
 const { apply, recipe } = commandsFor('mariadb');
 const PARAMS = { tune: false, backups: { keep: 1 } };
 const RESTORE = recipe('restore', PARAMS, '--from', 'mariadb.xb.zst');
+const ARCHIVE = '/var/backups/mariadb-transfer.xb.zst';
 const PROGRAM = ['/usr/local/lib/rolecall/mariadb', '/var/lib/mysql'];
 
 let fleet: Fleet;
@@ -53,12 +54,14 @@ longTest('a restore keeps a linked database in its place, and keeps the previous
   expect(previous).toMatch(/items\.ibd.*ibdata1/s);
 });
 
-longTest('the comparison with the backup finds missing rows', async () => {
-  await sql('truncate linked.items');
-  expect(await db().exec([...PROGRAM, 'verify-restore', '/var/backups/mariadb-transfer.xb.zst'])).toMatchObject({
+longTest('the comparison with the backup fails on missing rows, unless clients may have removed them', async () => {
+  await out(db(), 'sed', '-i', 's|linked/rows 1000|linked/rows 1005|', `${ARCHIVE}.manifest`);
+  expect(await db().exec([...PROGRAM, 'verify-restore', ARCHIVE])).toMatchObject({
     exitCode: 1,
-    stderr: expect.stringContaining('linked/rows: 0, but the backup has 1000'),
+    stderr: expect.stringContaining('linked/rows: 1000, but the backup has 1005'),
   });
+  await sql('truncate linked.items');
+  expect(await out(db(), ...PROGRAM, 'verify-restore', ARCHIVE)).toContain('Clients have removed data');
 });
 
 longTest('a backup without a manifest is restored, with a notice', async () => {

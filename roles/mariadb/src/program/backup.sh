@@ -20,25 +20,37 @@ stream() {
   grep -iwE 'warning|error' <<<"$log" >&2 || true
 }
 
+# A count that did not change needs no margin, and retention must not compare the estimated share of a count.
+refine_counts() {
+  awk '
+    $1 == "count" && sub(/\/estimated$/, "", $2) { $0 = "note estimated " $2 " " ($4 > $3 ? $4 : $3) }
+    $1 == "count" && NF == 4 && $3 == $4 { $0 = "count " $2 " " $3 }
+    { print }'
+}
+
 # usage: backup FILE MANIFEST
 # The archive also ends with a copy of the manifest, so it is complete wherever it is copied.
 backup() {
-  local before after
+  local before after file
   umask 077
   "$guard" intact
   require_own_server
   partial=$1.part
   scratch=$(mktemp -d)
   trap 'rm -rf "$partial" "$scratch"' EXIT
-  before=$(server_status Handler_delete)
-  "$data_program" capture "$scratch/$MANIFEST" "$0" "$declared" stream "$partial"
-  after=$(server_status Handler_delete)
+  before=$(removals)
+  "$data_program" capture "$scratch/captured" "$0" "$declared" stream "$partial"
+  after=$(removals)
   {
-    echo "note deleted-rows $((after > before ? after - before : 0))"
+    refine_counts <"$scratch/captured"
+    awk '{ printf "note removals %.0f %.0f\n", ($3 > $1 ? $3 - $1 : 0), ($4 > $2 ? $4 - $2 : 0) }' <<<"$before $after"
     sql <<<"SELECT CONCAT('note lower-case-names ', @@lower_case_table_names)"
     echo "note volume $(findmnt --noheadings --first-only --output TARGET --target "$data")"
+    for file in "${UPGRADE_FILES[@]}"; do
+      [ ! -f "$data/$file" ] || echo "note $file $(head -c 100 "$data/$file" | tr -dc '[:graph:]')"
+    done
     outside_entries | sed 's/^/note outside /'
-  } >>"$scratch/$MANIFEST"
+  } >"$scratch/$MANIFEST"
   env -C "$scratch" mbstream -c "$MANIFEST" | zstd -q >>"$partial"
   mkdir -p "${2%/*}"
   cp "$scratch/$MANIFEST" "$2"

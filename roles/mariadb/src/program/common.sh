@@ -13,6 +13,8 @@ data_program=/usr/local/sbin/rolecall-data-mariadb
 restoring=$data.restoring
 # The name of the manifest inside an archive.
 MANIFEST=rolecall_manifest
+# Without one of these, a restored server alters its system tables, which would pass for changes by clients.
+UPGRADE_FILES=(mysql_upgrade_info mariadb_upgrade_info)
 export HOME=/root
 cd /
 

@@ -5,17 +5,17 @@ DRILL_START_SECONDS=3600
 
 # usage: compare_copy MANIFEST COUNTS    A drill's host has no data set, and so no data program that could do this.
 compare_copy() {
+  local lines line name found saved
+  local -A allowed
   [ -e "$1" ] || return 0
-  awk -v deleted="$(note "$1" deleted-rows)" '
-    NR == FNR { found[$1] = $2 }
-    NR > FNR && $1 == "count" {
-      low = NF > 3 && $4 < $3 ? $4 : $3
-      if (found[$2] >= low) next
-      is_explained = $2 ~ /\/rows$/ && found[$2] + deleted >= low
-      printf "%s%s: %.0f, but the backup has %.0f\n", (is_explained ? "warning: " : ""), $2, found[$2], low
-      if (!is_explained) is_incomplete = 1
-    }
-    END { exit is_incomplete }' - "$1" <<<"$2" >&2 || fail 'The backup is incomplete. Take another one.'
+  lines=$(allowances "$1")
+  while read -r line; do
+    allowed["${line%=*}"]=${line##*=}
+  done <<<"$lines"
+  while read -r name found saved; do
+    [ $((saved - found)) -le "${allowed["$name"]}" ] || fail "The backup is incomplete: $name is $found instead of $saved. Take another one."
+    echo "warning: $name: $found, but the backup has $saved." >&2
+  done < <(shortfalls "$1" "$2")
 }
 
 # usage: drill ARCHIVE
@@ -35,7 +35,7 @@ drill() {
     fi
     sleep 1
   done
-  counts=$(count --skip-force) || fail 'Could not read every restored table.'
+  counts=$(count_restored)
   compare_copy "$copy/$MANIFEST" "$counts"
   report_counts "$copy/$MANIFEST" "$counts"
 }

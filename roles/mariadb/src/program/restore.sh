@@ -106,7 +106,7 @@ exchange() {
 
 # usage: restore ARCHIVE [relocate]
 restore() {
-  local unpacked log_size
+  local unpacked log_size file version
   check_directories
   check_memory
   [ -d "$data" ] || install -d -m 750 -o mysql -g mysql "$data"
@@ -119,6 +119,10 @@ restore() {
   check_settings "$unpacked"
   [ "${2:-}" = relocate ] || check_places "$unpacked"
   carry_over "$unpacked"
+  for file in "${UPGRADE_FILES[@]}"; do
+    version=$(note "$unpacked/$MANIFEST" "$file")
+    [ -z "$version" ] || printf %s "$version" >"$unpacked/$file"
+  done
   rm -f "$1.manifest"
   [ ! -e "$unpacked/$MANIFEST" ] || mv "$unpacked/$MANIFEST" "$1.manifest"
   tee "$1.restored" >"$unpacked/.rolecall-restored" </proc/sys/kernel/random/uuid

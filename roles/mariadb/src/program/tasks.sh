@@ -8,7 +8,7 @@ case $task in
   paths) data_paths ;;
   has-data) has_data ;;
   position) server_status Innodb_lsn_current ;;
-  count) count --force ;;
+  count) count_for_backup ;;
   stream) stream "$1" ;;
   backup) backup "$1" "$1.manifest" ;;
   scheduled-backup) scheduled_backup "$@" ;;
