@@ -83,7 +83,8 @@ describe('a cluster of three', () => {
     async () => {
       await Promise.all(members().map((host) => whileStopped(host, BLANK)));
       await powerCut(members());
-      for (const host of members()) await untilRefused(host, /must not start: .*it is gone.*no read quorum/);
+      for (const host of members())
+        await untilRefused(host, /must not start: .*it is gone.*could not check the drives/);
       for (const host of members()) expect(await formatFiles(host)).toBe('');
       await untilConnected(fleet);
       expect(await run('plan')).toEqual({
@@ -108,6 +109,31 @@ describe('a cluster of three', () => {
       await untilConnected(fleet);
       expect(await run('apply', '-y')).toEqual(SUCCESS);
       expect([await objectsOnDrives(blank), await lostObjects(fleet, HOSTS)]).toEqual([[50, 50], []]);
+    },
+    10 * MINUTES,
+  );
+
+  test(
+    'keeps every object if members boot together with more blank drives than the parity',
+    async () => {
+      const drivesOf = ({ name }: LabHost): string => (name === 'm-1' ? '1 2' : '1');
+      const forEachDrive = (script: string) =>
+        Promise.all(
+          members().map((host) =>
+            whileStopped(host, `cd /var/lib/minio && for d in ${drivesOf(host)}; do ${script}; done`),
+          ),
+        );
+      await forEachDrive('mv $d $d.real && install -d -o minio -g minio -m 700 $d');
+      await powerCut(members());
+      await untilRefused(fleet.host('m-1'), /must not start: .*more than 3 drives/);
+      await untilConnected(fleet);
+      expect(await run('plan')).toEqual({ exitCode: 1, output: expect.stringMatching(/4 .*drives .* empty/) });
+      await forEachDrive('rm -r $d && mv $d.real $d');
+      await powerCut(members());
+      await Promise.all(members().map(untilServing));
+      await untilConnected(fleet);
+      expect(await run('apply', '-y')).toEqual(SUCCESS);
+      expect(await lostObjects(fleet, HOSTS)).toEqual([]);
     },
     10 * MINUTES,
   );

@@ -4,7 +4,7 @@ import { CERTIFICATES, MEMBER, POOLS, ROOT_ALIAS, ROOT_PASSWORD, ROOT_USER, SERV
 import { endpointsOf, type Pool, parityOf, poolOf } from './pools.ts';
 
 /**
- * How long a starting member waits for the others before systemd restarts it. `settle` in member.sh depends on this
+ * How long a starting member waits for the others before systemd restarts it. `settle` in heal.sh depends on this
  * value.
  */
 const START_SECONDS = 300;

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { MEMBER_PROGRAM } from './member-program.ts';
-import { CLIENT, HEALED } from './paths.ts';
+import { CLIENT, CONFIG_FOLDER, GUARD, HEALED } from './paths.ts';
 
 // Checks that member.sh does not treat a missing or outdated response as success. Only `sleep` advances the clock.
 const NOW = 1_000_000;
@@ -11,6 +11,8 @@ let dir: string;
 let environment: Readonly<Record<string, string>>;
 const at = (name: string): string => join(dir, name);
 const program = (name: string, text: string): void => writeFileSync(at(name), `#!/bin/sh\n${text}`, { mode: 0o755 });
+
+const reconnections = (count: number): void => program('curl', `echo '{"rpc":{"reconnectCount":${count}}}'`);
 
 function cluster({ drive = {}, server = {}, file = 'info' } = {}): void {
   // member.sh relies on the order in which MinIO prints the fields.
@@ -25,13 +27,20 @@ beforeEach(() => {
   writeFileSync(at('clock'), `${NOW}`);
   writeFileSync(at('healed'), `${NOW - 100}`);
   writeFileSync(at('calls'), '');
+  program('guard', 'exit 0');
   program('systemctl', 'exit 0');
+  mkdirSync(at('etc/mc'), { recursive: true });
+  writeFileSync(at('etc/mc/config.json'), 'https://127.0.0.1:9000');
+  for (const name of ['etc/root-user', 'etc/root-password', 'metrics']) writeFileSync(at(name), '');
+  writeFileSync(at('healed.reconnections'), '0');
+  reconnections(0);
   program('date', 'cat clock');
   program('sleep', 'now=$(cat clock); echo $((now + 60)) >clock');
   program(
     'mc',
     `case "$*" in
   *' admin info '*) cat info ;;
+  *' prometheus '*) cat metrics ;;
   *' admin user info '*) exit 1 ;;
   *' --force here') echo scan >>calls; [ ! -e after-scan ] || cp after-scan info; echo '{"type":"summary","objects_scanned":2,"objects_healed":1,"size":7}' ;;
 esac`,
@@ -41,7 +50,10 @@ esac`,
 afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
 function member(...argv: readonly string[]) {
-  const text = MEMBER_PROGRAM.replaceAll(`${CLIENT}/current/mc`, at('mc')).replaceAll(HEALED, at('healed'));
+  const text = MEMBER_PROGRAM.replaceAll(`${CLIENT}/current/mc`, at('mc'))
+    .replaceAll(HEALED, at('healed'))
+    .replaceAll(GUARD, at('guard'))
+    .replaceAll(CONFIG_FOLDER, at('etc'));
   const env = { PATH: `${dir}:${process.env.PATH}`, ...environment };
   const { status, stderr } = spawnSync('sh', ['-c', text, 'member', ...argv], { encoding: 'utf8', cwd: dir, env });
   return [status, stderr.trim()];
@@ -80,6 +92,35 @@ test('the timer scans after a server was unreachable, although it did not restar
   expect([member('heal-missed'), scans()]).toEqual([[0, ''], 0]);
   cluster();
   expect([member('heal-missed'), scans()]).toEqual([[0, ''], 1]);
+});
+
+test.each([
+  ['members have reconnected', () => reconnections(2)],
+  ['calls have failed', () => writeFileSync(at('metrics'), 'minio_inter_node_traffic_errors_total{server="m-2"} 3\n')],
+  ['a drive was unavailable', () => cluster({ drive: { metrics: { totalErrorsAvailability: 1 } } })],
+])('the timer scans once if %s since its last run', (_, interrupt) => {
+  expect([member('heal-missed'), scans()]).toEqual([[0, ''], 0]);
+  interrupt();
+  expect([member('heal-missed'), member('heal-missed'), scans()]).toEqual([[0, ''], [0, ''], 1]);
+});
+
+test('the cluster is not healed after a short partition', () => {
+  reconnections(2);
+  expect(member('is-healed')).toEqual([1, expect.stringContaining('lost their connection')]);
+});
+
+test('the timer warns, and scans daily, if the reconnections cannot be read', () => {
+  program('curl', 'exit 22');
+  rmSync(at('healed.reconnections'));
+  expect([member('heal-missed'), scans()]).toEqual([[0, expect.stringContaining('scanned daily')], 0]);
+  utimesSync(at('healed'), 0, 0);
+  expect([member('heal-missed')[0], scans()]).toEqual([0, 1]);
+});
+
+test.each([{ healing: true }, { state: 'unformatted' }])('the timer fails if too many drives are %j', (drive) => {
+  cluster({ drive });
+  program('guard', 'echo too many; exit 1');
+  expect([member('heal-missed'), scans()]).toEqual([[1, expect.stringContaining('Refusing to heal: too many')], 0]);
 });
 
 test.each(['may-stop', 'heal'])('%s does not mistake a failed systemctl for a stopped server', (task) => {

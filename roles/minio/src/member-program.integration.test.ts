@@ -3,7 +3,7 @@ import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { MEMBER_PROGRAM } from './member-program.ts';
-import { CLIENT, HEALED } from './paths.ts';
+import { CLIENT, CONFIG_FOLDER, GUARD, HEALED } from './paths.ts';
 
 /** These tests run the script with a stubbed mc and a running MinIO. Only `sleep` advances the clock. */
 let dir: string;
@@ -15,6 +15,7 @@ const program = (name: string, text: string): void => {
 
 beforeEach(() => {
   dir = mkdtempSync(join(tmpdir(), 'minio-member-'));
+  program('guard', 'exit 0');
   program('systemctl', 'exit 0\n');
   writeFileSync(at('clock'), String(Math.floor(Date.now() / 1000)));
   program('date', `cat ${at('clock')}\n`);
@@ -38,7 +39,10 @@ esac
 afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
 function member(...args: readonly string[]) {
-  const text = MEMBER_PROGRAM.replaceAll(`${CLIENT}/current/mc`, at('mc')).replaceAll(HEALED, at('healed'));
+  const text = MEMBER_PROGRAM.replaceAll(`${CLIENT}/current/mc`, at('mc'))
+    .replaceAll(HEALED, at('healed'))
+    .replaceAll(GUARD, at('guard'))
+    .replaceAll(CONFIG_FOLDER, at('etc'));
   const env = { ...process.env, PATH: `${dir}:${process.env.PATH}` };
   const { status, stdout, stderr } = spawnSync('sh', ['-s', '--', ...args], { input: text, encoding: 'utf8', env });
   return { status, stdout, stderr };

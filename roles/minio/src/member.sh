@@ -6,28 +6,12 @@
 #   is-healed                checks that all drives are online and healed, and scanned since the last server start
 #   heal [always]            if not (or always), copies writes that a member missed while it was offline
 #   heal-missed              like heal, but skipped while a server or drive is offline; the timer retries
+#   count                    prints the number of objects
 #   bucket NAME VERSIONING ANONYMOUS     creates a bucket; "-" leaves a setting unchanged
 #   policy NAME              creates a policy from the POLICY environment variable
 #   user NAME                creates a user with the PASSWORD environment variable
 #   grant NAME POLICIES      attaches these comma-separated policies and detaches all others
 # shellcheck disable=SC2153
-set -eu
-
-die() { echo "$*" >&2; exit 1; }
-# Close descriptor 9, so that leftover child processes do not hold the heal lock.
-mc() { /opt/mc/current/mc --config-dir /etc/minio/mc --no-color "$@" 9>&-; }
-# Without a timeout, 'mc ready' polls until it succeeds.
-ready() { timeout 5 /opt/mc/current/mc --config-dir /etc/minio/mc --no-color ready "$@" here >/dev/null 2>&1; }
-
-# Prints a line for each server (state, address, uptime), drive (state, address, healing flag) and healing progress.
-states() {
-  mc --json admin info here | tr '{' '\n' | sed -n \
-    -e 's/.*"state":"\([^"]*\)","endpoint":"\([^"]*\)".*"uptime":\([0-9]*\).*/server \1 \2 \3/p;t' \
-    -e 's/.*"state":"\([^"]*\)","endpoint":"\([^"]*\)".*/server \1 \2 0/p;t' \
-    -e 's/.*"endpoint":"\([^"]*\)".*"healing":true.*"state":"\([^"]*\)".*/drive \2 \1 healing/p;t' \
-    -e 's/.*"endpoint":"\([^"]*\)".*"state":"\([^"]*\)".*/drive \2 \1/p;t' \
-    -e 's/.*"heal_id":.*"endpoint":"\([^"]*\)".*"objects_total_count":\([0-9]*\).*"items_healed":\([0-9]*\),.*/part \3 \1 \2/p'
-}
 
 whole() {
   ready || die "there is no write quorum"
@@ -87,170 +71,13 @@ may_stop() {
   die "Cannot stop this member: MinIO would lose its write quorum, or drives are still healing. See mc admin info."
 }
 
-# A server that has restarted was offline before, so objects written in that time are on too few drives.
-is_healed() {
-  began=$(cat /var/cache/minio-healed 2>/dev/null) || die "no full healing scan has run from this member yet"
-  states | awk -v age="$(($(date +%s) - began))" '
-    $1 == "server" { known++; if ($4 <= age) late = late " " $3 }
-    $1 == "server" && $2 != "online" || $1 == "drive" && $2 != "ok" { away = away " " $3 }
-    $1 == "drive" && $4 == "healing" { healing = healing " " $3 }
-    END {
-      if (away != "") print "offline:" away
-      else if (healing != "") print "still healing:" healing
-      else if (late != "") print "restarted since the last full scan:" late
-      else if (age < 0) print "the last scan of all objects is dated in the future"
-      else if (!known) print "MinIO could not be queried"
-      else exit 0
-      exit 1
-    }
-  ' >&2
-}
-
-# Prints "up SECONDS" with the lowest uptime if everything is online, or else "offline: ADDRESSES".
-standing() {
-  states | awk '
-    $1 == "server" { known++; if (known == 1 || $4 < up) up = $4 }
-    $1 == "server" && $2 != "online" || $1 == "drive" && $2 != "ok" { away = away " " $3 }
-    END { if (!known) print "offline: the server on this host could not be queried"; else if (away != "") print "offline:" away; else print "up " up }
-  '
-}
-
-# Waits until every member writes to all drives. Otherwise a scan would miss writes that skip a drive after it.
-# The constants, in seconds:
-#   35    Time until a member uses all drives again, which MinIO does not report. It retries a lost connection within
-#         30, for 1 (internal/rest/client.go), and polls every 15 for drives missing at start (cmd/erasure-sets.go).
-#   335   A server that is not ready after 300 is restarted, so one with this uptime has long been ready.
-#   120   Anything longer is not transient: 20 to detect a dead connection (two pings, internal/grid/connection.go)
-#         plus the 15 and 31 above, nearly doubled for busy machines. This excludes a dead host's object locks, which
-#         MinIO awaits itself while healing (300 or more) and releases after 120 (cmd/lock-rest-server.go).
-whole=
-settle() {
-  waits=$(date +%s)
-  while :; do
-    now=$(date +%s)
-    said=$(standing)
-    case "$said" in
-      up*)
-        up=${said#up }
-        [ "$up" -lt 335 ] || return 0
-        # Count from the most recent server start.
-        [ -n "$whole" ] && [ "$((up + 2))" -ge "$((now - whole))" ] || whole=$now
-        [ "$((now - whole))" -lt 35 ] || return 0
-        said='restarting repeatedly'
-        ;;
-      *) whole= ;;
-    esac
-    [ "$((now - waits))" -lt 120 ] ||
-      die "Cannot heal all objects: after 120 s, some servers or drives are still $said. Bring them back (see mc admin info here), then apply again."
-    sleep 5
-  done
-}
-
-# Scans and heals all objects, then prints the outcome. mc prints a line per object. Its colors ignore read failures, so
-# this checks the details and drive states. An unreachable drive aborts the scan, since it affects every object.
-look() {
-  { mc --json admin heal --recursive --force here || :; } | awk '
-    function part(text, from, to, at) {
-      if (!(at = index(text, from))) return ""
-      text = substr(text, at + length(from))
-      return (at = index(text, to)) ? substr(text, 1, at - 1) : text
-    }
-    index($0, "\"status\":\"error\"") == 2 { broken = part($0, "\"message\":\"", "\",\"") " " part($0, "\"cause\":{\"message\":\"", "\",\""); next }
-    /"type":"summary"/ { ended = "scanned " part($0, "\"objects_scanned\":", ",") " objects, healed " part($0, "\"objects_healed\":", ","); next }
-    {
-      why = part($0, "\"detail\":\"", "\",\"type\":")
-      # Deleted during the scan.
-      if (why ~ /^(Object|Version|Bucket) not found/) next
-      rest = substr($0, index($0, "\"after\":"))
-      while (match(rest, /"endpoint":"[^"]*","state":"[^"]*/)) {
-        drive = part(substr(rest, RSTART, RLENGTH), "\"endpoint\":\"", "\",")
-        state = part(substr(rest, RSTART, RLENGTH), "\"state\":\"", "\"")
-        rest = substr(rest, RSTART + RLENGTH)
-        if (state == "missing" || state == "corrupt") why = (why == "" ? "" : why ", ") state " on " drive
-        else if (state != "ok") unseen = unseen " " drive
-      }
-      if (unseen != "") exit
-      if (why != "" && ++left == 1) first = part($0, "\"name\":\"", "\",\"before\":") " (" why ")"
-      if (left > 50) exit
-    }
-    END {
-      if (unseen != "") print "unseen" unseen
-      else if (left) print "left " (left == 1 ? "an object is not on all its drives: " : (left > 50 ? "more than 50" : left) " objects are not on all their drives, first ") first
-      else if (ended == "") print "broken " (broken == "" ? "mc exited before the scan finished" : broken)
-      else print "fine " ended
-    }
-  '
-}
-
-# Exponential backoff with jitter, capped at 15 s.
-pause() {
-  sleep "$(awk -v n="$1" -v seed="$$" 'BEGIN { srand(seed + n); s = 2 ^ n; if (s > 15) s = 15; printf "%.1f", s * (0.5 + rand() / 2) }')"
-}
-
-# MinIO fills a blank drive by itself, which can take days. Give up only after half an hour without progress.
-wait_until_filled() {
-  progress=
-  while current=$(states | grep '^part \| healing$') && printf '%s\n' "$current" | grep -q ' healing$'; do
-    [ "$current" = "$progress" ] || { progress=$current; moved=$(date +%s); }
-    [ "$(($(date +%s) - moved))" -lt 1800 ] ||
-      die "Healing of a new drive made no progress for 30 minutes. Check mc admin heal here and journalctl -u minio, then apply again."
-    sleep 5
-  done
-}
-
-# Makes at least three scans before giving up, however long each takes.
-heal() {
-  # A stopped server is behind the others and has nothing to give them.
-  is_running || return 0
-  [ "${1:-}" != always ] || ! is_downtime_allowed || return 0
-  # Serialize scans. A new scan cancels the previous one, which MinIO then reports as complete.
-  exec 9>/var/cache/minio-healed.lock
-  flock 9
-  [ "${1:-}" != always ] && (is_healed) 2>/dev/null && return 0
-  # If this scan fails, the one before it must not count.
-  rm -f /var/cache/minio-healed
-  looks=0
-  failing=
-  while :; do
-    settle
-    wait_until_filled
-    # Stop any abandoned scan, which would block this one.
-    mc admin heal --recursive --force-stop here >/dev/null 2>&1 || :
-    began=$(date +%s)
-    said=$(look)
-    looks=$((looks + 1))
-    case "$said" in
-      fine*)
-        echo "$began" >/var/cache/minio-healed.part
-        chmod 644 /var/cache/minio-healed.part
-        mv /var/cache/minio-healed.part /var/cache/minio-healed
-        # A server that restarted during the scan has missed objects again.
-        if why=$(is_healed 2>&1); then
-          echo "${said#fine }"
-          return 0
-        fi
-        rm -f /var/cache/minio-healed
-        said="broken $why"
-        ;;
-    esac
-    now=$(date +%s)
-    failing=${failing:-$now}
-    [ "$looks" -ge 3 ] && [ "$((now - failing))" -ge 120 ] && break
-    pause "$looks"
-  done
-  case "$said" in
-    unseen*) die "Could not heal all objects: this member cannot reach drives that their own servers report as healthy:${said#unseen}. Check journalctl -u minio and the network, then apply again." ;;
-    left*) die "Could not heal all objects in $looks scans: ${said#left }. Restore them from another copy or delete them (mc admin heal --recursive here lists them all), then apply again." ;;
-    *) die "Could not heal all objects: ${said#broken }. Check mc admin heal --recursive here, then apply again." ;;
-  esac
-}
-
-heal_missed() {
-  case "$(standing)" in
-    up*) heal ;;
-    # A server that is partitioned or stalled comes back without a restart, so record that a scan is due.
-    *) rm -f /var/cache/minio-healed ;;
-  esac
+# The totals in `mc admin info` lag behind by a run of MinIO's scanner, so this lists the objects.
+count() {
+  { mc --json ls --recursive here || echo '{"status":"error"}'; } | awk '
+    /^."status":"error"/ { failed = 1 }
+    /"type":"file"/ { objects++ }
+    END { if (failed) exit 1; printf "objects %.0f\n", objects }
+  ' || die "Could not list all objects. Check mc ls --recursive here."
 }
 
 bucket() {
@@ -283,10 +110,11 @@ case "$task" in
   is-healed) is_healed ;;
   heal) heal "$@" ;;
   heal-missed) heal_missed ;;
+  count) count ;;
   bucket) bucket "$@" ;;
   policy) printf '%s' "$POLICY" | mc admin policy create here "$1" /dev/stdin ;;
   # Pass the password on stdin to keep it out of the process list.
   user) printf '%s\n' "$PASSWORD" | mc admin user add here "$1" ;;
   grant) grant "$1" "${2:-}" ;;
-  *) die "usage: minio-member whole|names|may-stop|is-healed|heal|heal-missed|bucket|policy|user|grant" ;;
+  *) die "usage: minio-member whole|names|may-stop|is-healed|heal|heal-missed|count|bucket|policy|user|grant" ;;
 esac

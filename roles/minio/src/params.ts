@@ -103,7 +103,8 @@ export const params = z.object({
    */
   allowDowngrade: z.boolean().default(false),
   /**
-   * Starts members although an erasure set has more blank drives than its parity covers. MinIO deletes that set's objects.
+   * Starts members although an erasure set has more blank or outdated drives than its parity covers. MinIO
+   * deletes that set's objects.
    * @default false
    */
   allowDataLoss: z.boolean().default(false),

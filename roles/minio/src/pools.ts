@@ -106,6 +106,12 @@ const endpoint = (host: string, drive: string, port: number, alone: boolean): st
 export const endpointsOf = ({ hosts, drives }: Pool, port: number, alone: boolean): readonly string[] =>
   drives.flatMap((drive) => hosts.map((host) => endpoint(host, drive, port, alone)));
 
+/** Lists a pool's drives in MinIO's order, each with its host, its index on that host, and its erasure set. */
+export const placesOf = ({ hosts, drives, setSize }: Pool): readonly { host: string; drive: number; set: number }[] =>
+  drives.flatMap((_, drive) =>
+    hosts.map((host, index) => ({ host, drive, set: Math.floor((drive * hosts.length + index) / setSize) })),
+  );
+
 /** Returns the pool that contains a host. */
 export function poolOf(pools: readonly Pool[], { name }: Pick<Host, 'name'>): Pool {
   const found = pools.find(({ hosts }) => hosts.includes(name));

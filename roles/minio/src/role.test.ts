@@ -64,8 +64,8 @@ describe('minio role', () => {
   test('checks the drives first, and configures everything before the server starts', () => {
     const ids = resources('m-2').map(({ kind, key }) => `${kind}:${key}`);
     const at = (id: string) => ids.indexOf(id);
-    expect(at('assert:the data on the drives matches this MinIO deployment mode')).toBe(0);
-    expect(at('assert:each MinIO drive is a separate file system')).toBe(1);
+    expect(at('assert:the data on the drives matches this MinIO deployment mode')).toBe(1);
+    expect(at('assert:each MinIO drive is a separate file system')).toBe(2);
     expect(ids.slice(-2)).toEqual(['service:minio', 'command:record minio in its start guard']);
     for (const id of ['hostsEntry:m-3', 'certificate:/etc/minio/certs/public.crt', 'file:/etc/minio/pools.yaml'])
       expect(at(id)).toBeGreaterThan(1);

@@ -30,7 +30,8 @@ import { bootText, clientKeys, dnsCacheText, isAlone, peersText, poolsText, shar
 import { askRelease, refuseDowngrade } from './downgrade.ts';
 import { askDeployments, chownAdoptedDrives, drives, formatOn, guards } from './drives.ts';
 import { parseDrivePosition, readFound } from './found.ts';
-import { minioGuard } from './guard.ts';
+import { data, driveChecks } from './guard/guard.ts';
+import { askConditions, decideRefills, permitRefill } from './guard/refill.ts';
 import { MEMBER_PROGRAM } from './member-program.ts';
 import { type Params, params } from './params.ts';
 import {
@@ -53,8 +54,8 @@ import {
 } from './paths.ts';
 import { effectiveParity, endpointsOf, parityOf, poolsOf, toleratesTwoHosts } from './pools.ts';
 import { askHealed, askWhole, cannot, heal, healAll, replace } from './recipes.ts';
-import { takeOver } from './take-over.ts';
-import { decide, refuseLostSets } from './topology.ts';
+import { reinstallWarning, takeOver } from './take-over.ts';
+import { type Decision, decide } from './topology.ts';
 import { trialStart } from './trial.ts';
 import { refuseUnsupported } from './versions.ts';
 
@@ -175,13 +176,14 @@ export const minio = defineRole({
   observe: {
     pools: () => ask.file(POOLS, { parse: readPools }),
     deployments: askDeployments,
+    conditions: askConditions,
     startedPools: () => ask.file(STARTED_POOLS, { parse: ({ content }) => Number(content) || undefined }),
     release: askRelease,
     place: (context) => ask.file(formatOn(context), { parse: parseDrivePosition }),
     // Also checked on a host that joins a running cluster, because it may have its own data.
     found: () => ask.command(['sh', '-c', FIND, 'find'], { timeoutMs: FIND_MS, parse: readFound }),
   },
-  decide: ({ params, peers, record, answers }) => {
+  decide: ({ params, peers, record, answers }): Decision => {
     refuseUnsupported(params, peers.length);
     const pools = poolsOf(params, peers);
     const desired = pools.map((pool) => ({ ...pool, endpoints: endpointsOf(pool, params.port, isAlone(pools)) }));
@@ -189,9 +191,15 @@ export const minio = defineRole({
     const decision = decide({ record, answers, wanted: { pools: desired } });
     // Check the parity after `decide`, because a changed pool is a more useful error than its reduced redundancy.
     const parity = effectiveParity(params, pools);
-    if (record?.formed === true && !params.allowDataLoss) refuseLostSets(answers, pools, parity);
+    const isFormed = record?.formed === true;
+    const refills = decideRefills(answers, pools, { parity, isFormed, allowDataLoss: params.allowDataLoss });
     refuseDowngrade(params, answers.release);
-    return adopts.length === 0 ? decision : { ...decision, adopts };
+    return {
+      ...decision,
+      ...(adopts.length === 0 ? {} : { adopts }),
+      ...(Object.keys(refills).length === 0 ? {} : { refills }),
+      ...(isFormed && adopts.length > 0 ? { warnings: adopts.map(reinstallWarning) } : {}),
+    };
   },
   // Stored in the site's record, so that they are enforced even if no member can be queried.
   frozen: ({ params, peers }) => {
@@ -202,13 +210,15 @@ export const minio = defineRole({
     ]);
     return { ...Object.fromEntries(poolSettings), parity: parityOf(params, pools) };
   },
-  stage: ({ params, host, peers }) => [
+  stage: ({ params, host, peers, decided }) => [
     ...programs(params, false),
     ...(params.trialStart
       ? [...prerequisites(host, 'diffutils'), account(), trialStart(host, poolsOf(params, peers), params)]
       : []),
+    ...permitRefill(host, params, decided),
   ],
   drain: (cluster) => (hasOthers(cluster) ? drainCommands(cluster) : []),
+  data,
   resources: ({ params, host, peers, decided }) => {
     const pools = poolsOf(params, peers);
     const [server, ...others] = programs(params, true);
@@ -219,7 +229,6 @@ export const minio = defineRole({
     const rootUser = file(ROOT_USER, { content: `${params.root.user}\n`, ...SERVER_READABLE });
     const rootPassword = file(ROOT_PASSWORD, { content: `${params.root.password}\n`, ...SERVER_READABLE });
     const daemon = unit('minio.service', { content: unitText(host, pools, params) });
-    const guard = minioGuard(host, pools);
     const restartOn = [server, authority, poolsFile, shared, rootUser, rootPassword, daemon];
     return [
       ...withSelinux(host, [scriptsContext()]),
@@ -245,7 +254,7 @@ export const minio = defineRole({
       unit('minio.service', { dropIn: 'rolecall-boot', content: bootText(host, pools) }),
       // Sorts first, so that an operator's own ExecStart still wins.
       unit('minio.service', { dropIn: '00-dns-cache', content: dnsCacheText(params) }),
-      ...guard.before,
+      ...driveChecks(host, pools, params),
       service('minio', {
         enabled: true,
         running: true,
@@ -254,7 +263,6 @@ export const minio = defineRole({
         reloadOn: certificates,
         reloadCommand: ['systemctl', 'kill', '--kill-who=main', '--signal=HUP', 'minio.service'],
       }),
-      guard.after,
       // Comes after the service, which is ready only once every pool is formatted.
       ...(pools.length > 1 ? [file(STARTED_POOLS, { content: `${pools.length}\n` })] : []),
       ...healTimer(host, peers),

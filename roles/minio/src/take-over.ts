@@ -70,6 +70,10 @@ function checkPlaces(pool: Pool, places: ReadonlyMap<string, DrivePosition>): vo
   }
 }
 
+/** The start guard's record was on the system disk, so nothing is left to compare the drives with. */
+export const reinstallWarning = (host: string): string =>
+  `${host} was reinstalled, and starts with the objects on its drives. Rolecall cannot tell whether they are the latest copy, so check that the right volumes are mounted`;
+
 /**
  * Returns the hosts whose existing MinIO data is adopted.
  * @throws RoleError if adoption is unsafe or an unmanaged server is running. No host has been changed at that point.

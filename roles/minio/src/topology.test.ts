@@ -1,7 +1,7 @@
 import type { Answers } from '@rolecall/roles';
 import type { ConfiguredPool } from './answers.ts';
 import type { Pool } from './pools.ts';
-import { decide, refuseLostSets } from './topology.ts';
+import { decide } from './topology.ts';
 
 const names = ['m-1', 'm-2', 'm-3'];
 const answersFor = <T>(values: Readonly<Record<string, T>>): Answers<T> =>
@@ -82,15 +82,6 @@ describe('decide', () => {
     expect(decide({ ...base, wanted, answers: added })).toEqual({ deployment: 'one' });
     const lost = { ...added, startedPools: answersFor({ 'm-2': 2 }) };
     expect(() => decide({ ...base, wanted, answers: lost })).toThrow('3 of the 3 drives in MinIO pool 2 are empty');
-  });
-
-  test('rejects more blank drives in one erasure set than the parity covers', () => {
-    // Two sets of three drives: the first drives of all hosts, and the second ones.
-    const pools = [{ hosts: names, drives: ['/1', '/2'], setSize: 3 }];
-    const check = (second: readonly string[]) => () =>
-      refuseLostSets({ ...live(), deployments: answersFor({ 'm-1': ['blank', 'one'], 'm-2': second }) }, pools, 1);
-    expect(check(['unreadable', 'blank'])).not.toThrow();
-    expect(check(['blank', 'one'])).toThrow(/^2 drives of one erasure set .*\(on m-1, m-2\).*allowDataLoss/);
   });
 
   test('rejects dropping a pool, as a rollback of its addition would', () => {

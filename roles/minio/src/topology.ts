@@ -7,6 +7,10 @@ export interface Decision {
   readonly deployment: string | null;
   /** Hosts whose existing data is adopted. */
   readonly adopts?: readonly string[];
+  /** Hosts that may start with blank, stale or healing drives, each with the conditions of all its drives. */
+  readonly refills?: Readonly<Record<string, readonly string[]>>;
+  /** Shown by the plan. */
+  readonly warnings?: readonly string[];
 }
 
 /** Observations from the members. */
@@ -76,7 +80,7 @@ function blankDrives({ hosts, drives }: Pool, { deployments }: Observed): readon
 const hostsOf = (blank: readonly string[]): string => [...new Set(blank)].sort().join(', ');
 
 /** The pools that have held data. Later ones are new, so their drives may be blank. */
-const poolsInUse = (pools: readonly Pool[], { startedPools }: Observed): readonly Pool[] =>
+export const poolsInUse = (pools: readonly Pool[], { startedPools }: Pick<Observed, 'startedPools'>): readonly Pool[] =>
   pools.slice(0, Math.max(1, ...valuesByHost(startedPools).map(([, count]) => count)));
 
 /**
@@ -96,24 +100,6 @@ function refuseLostPools(answers: Observed, pools: readonly Pool[]): void {
       'no_majority',
       `${which}, but they had data before: mount them again. To start from scratch, run controller destroy first`,
     );
-  }
-}
-
-/**
- * Healing deletes the rest of an object if more drives lack it than the parity covers. The old drives cannot help then.
- * @throws RoleError if an erasure set has that many blank drives
- */
-export function refuseLostSets(answers: Observed, pools: readonly Pool[], parity: number): void {
-  for (const [index, pool] of poolsInUse(pools, answers).entries()) {
-    const sets = Map.groupBy(blankDrives(pool, answers), (_, position) => Math.floor(position / pool.setSize));
-    for (const drives of sets.values()) {
-      const blank = drives.filter((host) => host !== null);
-      if (blank.length <= parity) continue;
-      throw new RoleError(
-        'no_majority',
-        `${blank.length} drives of one erasure set in pool ${index + 1} of MinIO are empty (on ${hostsOf(blank)}), and the parity covers only ${parity}. MinIO would delete the objects of that set. Mount the old drives again, or give those objects up with allowDataLoss: true.`,
-      );
-    }
   }
 }
 

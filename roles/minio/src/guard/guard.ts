@@ -1,0 +1,85 @@
+import {
+  type DataSet,
+  type Decided,
+  type Declared,
+  file,
+  type Host,
+  type HostContext,
+  programText,
+  service,
+  unit,
+} from '@rolecall/roles';
+import { isAlone } from '../config.ts';
+import type { Params } from '../params.ts';
+import { ERASURE_SETS, GUARD, MEMBER } from '../paths.ts';
+import { effectiveParity, type Pool, placesOf, poolsOf } from '../pools.ts';
+import type { Decision } from '../topology.ts';
+import { SURVEY } from './refill.ts';
+
+/** The program that is installed at `GUARD`. main.sh lists its tasks. */
+export const GUARD_PROGRAM: string = [
+  SURVEY,
+  programText(new URL('./count.sh', import.meta.url)),
+  programText(new URL('./main.sh', import.meta.url)),
+].join('\n');
+
+const ADVICE = {
+  single: 'Mount the drives that hold the objects again.',
+  cluster:
+    'Mount the drives that hold the objects again, or bring the other members back: this one then rejoins automatically. If the drives are lost, run controller apply, which counts them on all members. If this host was replaced, switch it off. A reset can make MinIO delete objects.',
+} as const;
+
+const WATCHER_UNIT = `[Unit]
+Description=Watch for MinIO drives that are swapped while the server runs
+
+[Service]
+ExecStart=${GUARD} watch
+Restart=always
+RestartSec=5
+
+[Install]
+WantedBy=multi-user.target
+`;
+
+/** Renders the parity, and each drive's host, path, erasure set and position in its pool. */
+export const layoutText = (
+  host: Pick<Host, 'name'>,
+  pools: readonly Pool[],
+  params: Pick<Params, 'parity' | 'settings' | 'allowDataLoss'>,
+): string =>
+  [
+    `self ${host.name}`,
+    `parity ${effectiveParity(params, pools)}`,
+    ...(params.allowDataLoss ? ['allow-data-loss'] : []),
+    ...pools.flatMap((pool, index) =>
+      placesOf(pool).map(
+        ({ host, drive, set }, position) =>
+          `drive ${host} ${pool.drives[drive]} ${index + 1}.${set + 1} ${position + 1}`,
+      ),
+    ),
+    '',
+  ].join('\n');
+
+/** Declares MinIO's part of the start guard. None of it restarts the server. */
+export function driveChecks(host: Host, pools: readonly Pool[], params: Params): readonly Declared[] {
+  const parts = [
+    file(ERASURE_SETS, { content: layoutText(host, pools, params) }),
+    file(GUARD, { content: GUARD_PROGRAM, mode: 0o755 }),
+    unit('minio-drives.service', { content: WATCHER_UNIT }),
+  ];
+  return [...parts, service('minio-drives', { enabled: true, running: true, restartOn: parts })];
+}
+
+/** Keeps a server with blank, stale or foreign drives down, unless the other drives can heal them. */
+export const data = ({ host, params, peers, decided }: HostContext<Params> & Decided<Decision>): DataSet => ({
+  name: 'minio',
+  unit: 'minio.service',
+  paths: { printedBy: [GUARD, 'directories'] },
+  hasData: [GUARD, 'has-data'],
+  identify: [GUARD, 'identify'],
+  count: [MEMBER, 'count'],
+  isMember: [GUARD, 'is-member'],
+  rejoin: [GUARD, 'rejoin'],
+  advice: isAlone(poolsOf(params, peers)) ? ADVICE.single : ADVICE.cluster,
+  checkInPlan: decided.refills?.[host.name] === undefined,
+});
