@@ -10,6 +10,7 @@ export const MEMBER_PROGRAM: string = [
   EVIDENCE,
   programText(new URL('./health.sh', import.meta.url)),
   programText(new URL('./allocation.sh', import.meta.url)),
+  programText(new URL('./reinstalled.sh', import.meta.url)),
   programText(new URL('./membership.sh', import.meta.url)),
   programText(new URL('./setup.sh', import.meta.url)),
   programText(new URL('./quorum.sh', import.meta.url)),

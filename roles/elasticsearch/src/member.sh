@@ -3,6 +3,9 @@
 # Every task is idempotent.
 #   may-start                           checks that the server may start
 #   take-part found|join|replace|adopt  allows its first start
+#   resume CLUSTER_ID                   allows its first start on a reinstalled host
+#   label-data, data-labelled           copies member-of to the data directory; checks the copy
+#   own-data, data-owned                gives the data to the server's account; checks its owner
 #   has-data, is-member, rejoin         used by the start guard
 #   give-up, given-up                   lets the next start discard the data; checks that this is done or not needed
 #   settled, settle                     checks that the node is in its cluster; waits for that and for all copies
@@ -49,6 +52,10 @@ task=${1:-}
 case "$task" in
   may-start) may_start || die "$name must not start, because $data has no cluster data" ;;
   take-part) case "${1:-}" in found | join | replace | adopt) take_part "$1" ;; *) die "usage: take-part found|join|replace|adopt" ;; esac ;;
+  label-data) label_data ;;
+  data-labelled) data_labelled ;;
+  own-data) own_data ;;
+  data-owned) data_owned ;;
   has-data) has_data ;;
   give-up) touch "$consent" ;;
   given-up) is_given_up || answers 2>/dev/null ;;
@@ -72,6 +79,6 @@ case "$task" in
   reindex) reindex "${1:?which index}" "${2:-}" ;;
   launch) launch "$@" ;;
   settled | answers | lapse | returned | look | joined | reinstate | index) "$task" ;;
-  drain | rejoin | lost | empty | emptied | admit | admitted | retire) "$task" "${1:?$task needs an argument}" ${2:+"$2"} ;;
+  drain | resume | rejoin | lost | empty | emptied | admit | admitted | retire) "$task" "${1:?$task needs an argument}" ${2:+"$2"} ;;
   *) die "usage: elasticsearch-member TASK. The comments in $0 list the tasks" ;;
 esac

@@ -24,8 +24,8 @@ describe('a node that fails its start guard', () => {
     writeFileSync(at('founding'), 'FOUNDING=-Ecluster.initial_master_nodes=es-1\n');
     expect(await member('rejoin', 'stale')).toMatchObject({ exitCode: 0, stderr: '' });
     expect((await member('has-data')).exitCode).toBe(1);
-    const [aside = '', ...rest] = readdirSync(at('data'));
-    expect([readdirSync(at('data', aside)), rest]).toEqual([['_state', 'indices'], []]);
+    const [aside = '', ...rest] = readdirSync(at('data')).toReversed();
+    expect([readdirSync(at('data', aside)), rest]).toEqual([['_state', 'indices'], ['.rolecall-member-of']]);
     expect(readFileSync(at('founding'), 'utf8')).toBe('FOUNDING=\n');
   });
 

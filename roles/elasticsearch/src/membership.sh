@@ -33,6 +33,15 @@ take_part() {
   rm -f "$member_of"
 }
 
+record_cluster() { write "$member_of" "$(printf 'cluster=%s\nid=%s\nnode=%s' "$cluster" "$1" "$name")"; }
+
+# usage: resume CLUSTER_ID
+# Allows a reinstalled host to start with the data that the plan found.
+resume() {
+  has_data && grep -qsxF "id=$1" "$label" || die "$data no longer has the data that the plan found: mount its disk, and apply again"
+  record_cluster "$1"
+}
+
 settled() {
   [ -e "$member_of" ] && [ ! -e "$founding" ] && joined 2>/dev/null && reply=$(settings "$here") && ! is_held "$reply"
 }
@@ -57,7 +66,7 @@ is_in_cluster() { joined && id=$(field "$(identity "$here")" cluster_uuid) && [ 
 
 settle() {
   await is_in_cluster 'did not join its cluster'
-  write "$member_of" "$(printf 'cluster=%s\nid=%s\nnode=%s' "$cluster" "$id" "$name")"
+  record_cluster "$id"
   # From now on, a start without data must not create another cluster.
   rm -f "$founding"
   sync "${founding%/*}"
@@ -109,6 +118,7 @@ rejoin() {
   [ ! -e "$founding" ] || write "$founding" FOUNDING=
   set_aside
   install -d -o "${owner:-$account}" -g "$account" -m 700 "$data"
+  label_data
   rm -f "$consent"
 }
 

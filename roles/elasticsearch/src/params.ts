@@ -211,5 +211,11 @@ export const params = z.object({
   moving: duration.prefault('1d'),
   /** Hosts whose data is permanently lost, and which may rejoin empty. They do not start unless listed here. */
   replace: z.array(z.string()).default([]),
+  /**
+   * Reinstalled hosts that may start with the data on their disks, although the role does not recognise it.
+   * @default []
+   * @example reinstalled: ['search-2']
+   */
+  reinstalled: z.array(z.string()).default([]),
 });
 export type Params = z.output<typeof params>;

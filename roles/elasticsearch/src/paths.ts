@@ -9,6 +9,8 @@ export const INDICES = `${CONFIG}/indices`;
 export const FOUNDING = `${CONFIG}/founding`;
 /** Records which cluster this node has joined. */
 export const MEMBER_OF = `${CONFIG}/member-of`;
+/** Name of the copy of that record in the data directory, which outlives the system disk. */
+export const DATA_LABEL = '.rolecall-member-of';
 /** curl configuration for querying the nodes. */
 export const CLIENT = `${CONFIG}/client.curl`;
 /** Plain-text password of the `elastic` user. Exists only if security is enabled. */

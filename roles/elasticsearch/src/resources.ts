@@ -6,13 +6,12 @@ import {
   type Declared,
   directory,
   file,
+  guardData,
   type Host,
   type HostContext,
   pkg,
-  type StartGuard,
   service,
   servicesAuthority,
-  startGuard,
   sysctl,
   timer,
   unit,
@@ -34,6 +33,7 @@ import {
   task,
   unitText,
 } from './config.ts';
+import { giveUp } from './data.ts';
 import { copyConfig, stopPrevious } from './hand-over.ts';
 import { jvmFiles } from './jvm.ts';
 import { MEMBER_PROGRAM } from './member-program.ts';
@@ -48,7 +48,6 @@ import {
   LOGS,
   LONGEST_MS,
   MEMBER,
-  MEMBER_OF,
   MEMBER_SETTINGS,
   PASSWORD,
   RELEASES,
@@ -56,6 +55,7 @@ import {
   TLS,
 } from './paths.ts';
 import { pluginComments, plugins } from './plugins.ts';
+import { labelData, ownData } from './reinstalled.ts';
 import { checkReleaseOrder } from './release-order.ts';
 import { seriesOf } from './series.ts';
 import { repositoryDirectories, s3Access, snapshotProgram } from './snapshots/resources.ts';
@@ -156,8 +156,8 @@ const lapse = (): Declared =>
   });
 
 /** Returns the mode of a node's first start. See `take_part` in membership.sh. */
-const joinMode = (host: Host, { replace }: Params, { founder, adopts = [] }: Decision): string =>
-  adopts.includes(host.name)
+const joinMode = (host: Host, { replace }: Params, { founder, adopts = [], reinstalled }: Decision): string =>
+  adopts.includes(host.name) || reinstalled?.[host.name] !== undefined
     ? 'adopt'
     : founder === host.name
       ? 'found'
@@ -165,31 +165,13 @@ const joinMode = (host: Host, { replace }: Params, { founder, adopts = [] }: Dec
         ? 'replace'
         : 'join';
 
-function guardOf({ use, host, peers, params }: Context): StartGuard {
-  const common = {
-    name: 'elasticsearch',
-    unit: 'elasticsearch.service',
-    dataDirectories: [params.data],
-    hasData: task('has-data'),
-  };
-  if (peers.length === 1) {
-    const advice = `This is the only node, so mount or restore ${params.data}. To start over with an empty cluster, run controller destroy, empty ${params.data}, delete ${MEMBER_OF}, and apply.`;
-    return startGuard({ ...common, advice });
-  }
-  const guard = startGuard({
-    ...common,
-    isMember: task('is-member'),
-    rejoin: task('rejoin'),
-    advice: `Mount ${params.data} again. If its data is permanently lost, run: controller replace ${use}@${host.name}`,
-  });
-  if (!params.replace.includes(host.name)) return guard;
-  const giveUp = command('give up the data of this node', {
-    argv: task('give-up'),
-    unless: task('given-up'),
+function allowFirstStart({ host, params, decided }: Context): Declared {
+  const id = decided.reinstalled?.[host.name];
+  return command('bootstrap or join the Elasticsearch cluster', {
+    argv: typeof id === 'string' ? task('resume', id) : task('take-part', joinMode(host, params, decided)),
+    unless: task('may-start'),
     onInterrupted: 'rerun',
   });
-  // `reset` would let stale data start unchanged. Instead, `rejoin` sets it aside and the earlier refusal is ignored.
-  return { ...guard, before: [giveUp, ...guard.before.filter(({ kind }) => kind !== 'assert')] };
 }
 
 /** Waits for the node. While the cluster recovers, it may need nodes that come later in the apply. */
@@ -228,7 +210,6 @@ export function resources(shared: Context): readonly Declared[] {
   const installed = programs(params);
   const conf = configuration(host, params);
   const daemon = unit('elasticsearch.service', { content: unitText(params) });
-  const guard = guardOf(context);
   const s3 = s3Access(params.snapshots);
   const parents = params.nodes[host.name]?.data === undefined ? {} : { parents: true };
   return [
@@ -252,16 +233,14 @@ export function resources(shared: Context): readonly Declared[] {
     unit('elasticsearch.service', { dropIn: 'rolecall-boot', content: bootText(params) }),
     unit('elasticsearch.service', { dropIn: 'rolecall-launch', content: launchText(params) }),
     ...(peers.length > 1 ? [lapse(), unit(RETURNED_UNIT, { content: returnedText() }), reinstate()] : []),
-    ...guard.before,
-    command('bootstrap or join the Elasticsearch cluster', {
-      argv: task('take-part', joinMode(host, params, decided)),
-      unless: task('may-start'),
-      onInterrupted: 'rerun',
-    }),
+    ...giveUp(context),
+    guardData(),
+    ownData(params),
+    allowFirstStart(context),
     stopPrevious(host, decided),
     service('elasticsearch', { enabled: true, running: true, restartOn: [...installed, ...conf, ...s3, daemon] }),
     settle(decided),
-    guard.after,
+    labelData(),
     ...quorum(params, decided),
   ];
 }

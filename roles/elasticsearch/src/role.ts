@@ -2,6 +2,7 @@ import {
   act,
   ask,
   check,
+  dataProgram,
   defineRole,
   job,
   prerequisites,
@@ -14,6 +15,7 @@ import {
 } from '@rolecall/roles';
 import { isWhole, readMembers, readNode, readOrigin } from './answers.ts';
 import { securityOf, task, urlOf } from './config.ts';
+import { data } from './data.ts';
 import { askFound } from './found.ts';
 import { checkHeap } from './heap.ts';
 import { askJavaVersion, checkJava } from './java.ts';
@@ -23,10 +25,11 @@ import { order } from './order.ts';
 import { readOverview, restartWarning } from './overview.ts';
 import { type Params, params } from './params.ts';
 import { passwordChecks } from './password.ts';
-import { ACCOUNT, DATA, FOUNDING, LONGEST_MS, MEMBER_OF, MEMBER_SETTINGS } from './paths.ts';
+import { ACCOUNT, DATA, DATA_LABEL, FOUNDING, LONGEST_MS, MEMBER_OF, MEMBER_SETTINGS } from './paths.ts';
 import { newPlugins } from './plugins.ts';
 import { askReadiness, readinessWarnings } from './readiness.ts';
 import { decommission, move, replace } from './recipes.ts';
+import { findReinstalled, reinstallWarnings } from './reinstalled.ts';
 import { checkReleaseOrder } from './release-order.ts';
 import { programs, resources } from './resources.ts';
 import { adviceForRemoved, seriesOf, titleOf } from './series.ts';
@@ -88,6 +91,7 @@ export const elasticsearch = defineRole({
   observe: {
     node: () => ask.command(task('look'), { ...AS_CLIENT, timeoutMs: LOOK_MS, parse: readNode }),
     origin: () => ask.file(MEMBER_OF, { parse: readOrigin }),
+    dataOrigin: ({ host, params }) => ask.file(`${paramsOn(host, params).data}/${DATA_LABEL}`, { parse: readOrigin }),
     members: () => ask.file(MEMBER_SETTINGS, { parse: readMembers }),
     java: ({ params }) => askJavaVersion(params),
     overview: () => ask.command(evidence('overview'), { ...AS_CLIENT, timeoutMs: LOOK_MS, parse: readOverview }),
@@ -102,6 +106,7 @@ export const elasticsearch = defineRole({
     found: ({ host, params }) => askFound(host, params),
     lock: ({ host, params }) => ask.file(`${paramsOn(host, params).data}/node.lock`, { parse: exists }),
     olderLock: ({ host, params }) => ask.file(`${paramsOn(host, params).data}/nodes/0/node.lock`, { parse: exists }),
+    dataProgram: () => ask.file(dataProgram('elasticsearch'), { parse: exists }),
     founding: () => ask.file(FOUNDING, { parse: exists }),
   },
   decide: ({ use, params, peers, record, answers }): Decision => {
@@ -112,20 +117,30 @@ export const elasticsearch = defineRole({
     const unused = checkNodes(peers, params);
     const ineligible = peers.filter((host) => !isMasterEligible(host, params)).map(({ name }) => name);
     const { previous, warnings: leftovers } = previousServers(answers.found);
-    const { adopts, unfinished, node } = takeOver(peers, answers, params);
+    const reinstalled = findReinstalled(peers, record, answers, params);
+    const { adopts, unfinished, node } = takeOver(peers, { ...answers, reinstalled }, params);
     const desired = { use, cluster: params.cluster, product: params.server.product, version: params.server.version };
-    const decision = decide({ peers, record, answers: { ...answers, node }, wanted: { ...desired, ineligible } });
+    const decision = decide({
+      peers,
+      record,
+      answers: { ...answers, node, reinstalled },
+      wanted: { ...desired, ineligible },
+    });
     const warnings = [
       ...maintenanceWarnings(params.server),
       ...checkJava(peers, params, answers.java),
       ...unused,
       ...leftovers,
+      ...reinstallWarnings(reinstalled),
       ...readinessWarnings(params, answers.readiness),
     ];
     const warning = peers.length > 1 && decision.master !== null ? restartWarning(answers) : undefined;
+    const lacksManifests = decision.nodes.some((name) => answers.dataProgram?.[name]?.is === 'absent');
     return {
       ...decision,
+      ...(lacksManifests ? { lacksManifests } : {}),
       ...(adopts.length === 0 ? {} : { adopts, previous, unfinished }),
+      ...(Object.keys(reinstalled).length === 0 ? {} : { reinstalled }),
       ...(warning === undefined ? {} : { restartWarning: warning }),
       ...(warnings.length === 0 ? {} : { warnings }),
     };
@@ -172,6 +187,7 @@ export const elasticsearch = defineRole({
           }),
         ]
       : [],
+  data,
   resources: (context) => [
     ...prerequisites(context.host, 'perl', 'tar', 'backups'),
     ...withSelinux(context.host, [scriptsContext()]),

@@ -205,7 +205,7 @@ describe('an unmanaged cluster', () => {
     [
       'of which only data is left',
       { lock: { ...allAbsent, 'es-3': value(true) } },
-      /\/var\/lib\/elasticsearch on es-3 contains another server's data/,
+      /\/var\/lib\/elasticsearch on es-3 contains data that this role does not recognise/,
     ],
   ];
   test.each(refusals)('%s is rejected with instructions', (_, answers, message) => {

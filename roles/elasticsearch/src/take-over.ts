@@ -22,6 +22,7 @@ export interface Before {
 interface Known extends Before {
   readonly node: Answers<Node>;
   readonly origin: Answers<Origin>;
+  readonly reinstalled?: Decision['reinstalled'];
 }
 
 export interface TakenOver {
@@ -90,11 +91,15 @@ function validatedInfo(host: Host, found: Found, params: Params): ExistingNodeIn
 }
 
 /** Rejects data that belongs neither to a running server nor to a node of this role. */
-function checkOrphanedData({ name }: Host, { lock, olderLock, founding, origin }: Known, { data }: Params): void {
+function checkOrphanedData(
+  { name }: Host,
+  { lock, olderLock, founding, origin, reinstalled }: Known,
+  { data }: Params,
+): void {
   const is = (answers: Answers<unknown> | undefined): boolean => answers?.[name]?.is === 'value';
-  if ((!is(lock) && !is(olderLock)) || is(founding) || is(origin)) return;
+  if ((!is(lock) && !is(olderLock)) || is(founding) || is(origin) || reinstalled?.[name] !== undefined) return;
   refuse(
-    `${data} on ${name} contains another server's data: start that server so that it can be adopted, or move the directory elsewhere`,
+    `${data} on ${name} contains data that this role does not recognise. If it is this node's own, and the host was reinstalled, apply once with reinstalled: ['${name}']. If it is another server's, start that server so that it can be adopted, or move the directory elsewhere`,
   );
 }
 

@@ -18,6 +18,10 @@ export interface Decision {
   readonly previous?: Readonly<Record<string, { readonly unit: string; readonly config: string }>>;
   /** Hosts that an earlier take-over has switched to this role, and that are down. */
   readonly unfinished?: readonly string[];
+  /** The cluster ID in the data of each reinstalled host, or null if the data has no label. */
+  readonly reinstalled?: Readonly<Record<string, string | null>>;
+  /** Set if a node still has the backup program of Rolecall 0.2, which writes no manifests. */
+  readonly lacksManifests?: true;
   /** Set if the site names the next major version. */
   readonly upgrade?: Upgrade;
   /** The hosts that cannot become master, if there are any. */
@@ -41,6 +45,7 @@ interface View {
 export interface Observed {
   readonly node: Answers<Node>;
   readonly origin: Answers<Origin>;
+  readonly reinstalled?: Decision['reinstalled'];
   readonly overview?: Answers<Overview>;
   /** The member list that was last applied on each host. */
   readonly members?: Answers<readonly string[]>;
@@ -99,11 +104,17 @@ function checkOrigin(origins: readonly (readonly [string, Origin])[], cluster: s
   }
 }
 
-function checkOneCluster(nodes: readonly (readonly [string, Node])[], origins: readonly (readonly [string, Origin])[]) {
+/** Returns the hosts whose system disk or data shows that they have been in a cluster. */
+const formerMembers = ({ origin, reinstalled = {} }: Observed): readonly string[] => [
+  ...valuesByHost(origin).map(([host]) => host),
+  ...Object.keys(reinstalled),
+];
+
+function checkOneCluster({ node, origin, reinstalled = {} }: Observed): void {
   const known = [
-    ...nodes.flatMap(([host, { id }]) => (id === null ? [] : [{ host, id }])),
-    ...origins.map(([host, { id }]) => ({ host, id })),
-  ];
+    ...[...valuesByHost(node), ...valuesByHost(origin)].map(([host, { id }]) => ({ host, id })),
+    ...Object.entries(reinstalled).map(([host, id]) => ({ host, id })),
+  ].filter(({ id }) => id !== null);
   const [first, ...others] = known;
   const other = others.find(({ id }) => id !== first?.id);
   if (first !== undefined && other !== undefined) {
@@ -142,7 +153,7 @@ function checkNoneDropped({ peers, answers }: DecideInput, problem: string): voi
 /** Handles a cluster without a master. A new one is created only if there is no trace of an earlier one. */
 function withoutMaster(view: DecideInput, answering: readonly string[]): Decision {
   const { peers, record, answers } = view;
-  const members = [...new Set([...answering, ...valuesByHost(answers.origin).map(([host]) => host)])].sort();
+  const members = [...new Set([...answering, ...formerMembers(answers)])].sort();
   const masters = mastersIn(view);
   if (members.length === 0 && record?.formed !== true) {
     const known = masters.find(({ name }) => name === record?.founder) ?? bootstrapNode(masters);
@@ -153,7 +164,7 @@ function withoutMaster(view: DecideInput, answering: readonly string[]): Decisio
   if (peers.length === 1 && only !== undefined) {
     if (members.length === 0 && answers.origin?.[only.name] !== undefined) {
       refuse(
-        `${only.name} was the only node of the cluster, and no longer has ${MEMBER_OF}. Restore the host. To start over with an empty cluster, run controller destroy, and apply again`,
+        `${only.name} was the only node of the cluster, and no longer has ${MEMBER_OF}. Mount its data disk again, or restore the host. To start over with an empty cluster, run controller destroy, and apply again`,
         'no_majority',
       );
     }
@@ -179,7 +190,7 @@ function withMaster(view: DecideInput, { master, nodes: all }: Cluster): Decisio
   if (overview === undefined && answers.overview !== undefined) checkNoneDropped(view, 'its health is unknown');
   if (overview !== undefined && overview.red.length > 0)
     checkNoneDropped(view, `shards of ${someOf(overview.red)} have no copy`);
-  const members = valuesByHost(answers.origin).map(([host]) => host);
+  const members = formerMembers(answers);
   const severalDown = members.filter((host) => !nodes.includes(host)).length > 1;
   return { founder: null, master, nodes, ...(severalDown ? { recovering: members.toSorted() } : {}) };
 }
@@ -191,7 +202,7 @@ export function decide(view: DecideInput): Decision {
   const origins = valuesByHost(answers.origin);
   checkOrigin(origins, wanted.cluster);
   const nodes = valuesByHost(answers.node);
-  checkOneCluster(nodes, origins);
+  checkOneCluster(answers);
   const upgrade = checkVersion(wanted, nodes, valuesByHost(answers.dataVersion));
   const { ineligible = [] } = wanted;
   return {

@@ -1,6 +1,7 @@
 # Takes a snapshot, and describes it so that a restore can be verified.
 
 my $FORMAT = 'rolecall-elasticsearch-1';
+my $GUARD = '/usr/local/sbin/rolecall-guard-elasticsearch';
 
 sub local_directory { return ($_[0]{repositories}{ $_[1] } // {})->{local} }
 sub closed_in { my ($indexes) = @_; return grep { $indexes->{$_}{closed} } sort keys %$indexes }
@@ -113,8 +114,41 @@ sub print_counts {
 
 sub range_text { return $_[0] == $_[1] ? $_[0] : "$_[0] to $_[1]" }
 
+# Leaves out what the server writes for itself, so that it cannot hide the loss of the users' documents.
+sub is_user_index { return $_[0] !~ /^\.(?!ds-)|^\.ds-\.|^(\.ds-)?[is]lm-history-/ }
+
+sub print_document_count {
+    my $indexes = survey(cluster_info())->{indexes};
+    my @measured = map { $indexes->{$_}{measured} // () } grep { is_user_index($_) } keys %$indexes;
+    say_line('documents ' . sum0(map { $_->{documents} } @measured));
+}
+
+# Returns undef if the server does not report it in time, which is no reason to discard the snapshot.
+sub size_of {
+    my ($repository, $snapshot) = @_;
+    my $path = '/_snapshot/' . escaped($repository) . "/$snapshot/_status?filter_path=snapshots.stats.total";
+    my $bytes = eval { api('GET', $path)->{snapshots}[0]{stats}{total}{size_in_bytes} };
+    die $@ if $@ eq "interrupted\n";
+    say_line('warning: the size of the snapshot is unknown, so a restore cannot check for space') unless defined $bytes;
+    return $bytes;
+}
+
+# Has one total instead of a count for each index, because indexes that rotate would make retention hold every backup.
+sub manifest_of {
+    my ($backup, $is_local) = @_;
+    my ($cluster, $indexes) = @$backup{qw(cluster indexes)};
+    my @counted = map { $indexes->{$_} } grep { is_user_index($_) && defined $indexes->{$_}{min} } keys %$indexes;
+    my ($min, $max) = (sum0(map { $_->{min} } @counted), sum0(map { $_->{max} } @counted));
+    return join '', map {"$_\n"} 'format 1', "identity $cluster->{uuid}", 'position ' . position_of($cluster),
+        "count documents $min" . ($min == $max ? '' : " $max"),
+        POSIX::strftime('note taken %Y-%m-%dT%H:%M:%SZ', gmtime), "note snapshot $backup->{snapshot}",
+        "note product $cluster->{product}", "note version $cluster->{version}",
+        'note storage ' . ($is_local ? 'controller' : 'repository'), defined $backup->{bytes} ? "note bytes $backup->{bytes}" : ();
+}
+
 sub backup {
     my ($options) = @_;
+    system($GUARD, 'intact') == 0 or fail("no backup was taken, because the start guard on $NODE{name} does not accept the data");
     my $cluster = cluster_info();
     my $name = check_ready($options, $cluster);
     my ($repository, $local) = (list_repositories()->{$name}, local_directory($options, $name));
@@ -130,10 +164,13 @@ sub backup {
     my %backup = (format => $FORMAT, cluster => $cluster, snapshot => $snapshot, uuid => $info->{uuid},
         repository => { name => $name, %{ without_secrets($repository) } }, describe_contents($info, $before, $after), describe_settings());
     check_closed($options, @{ $backup{omitted} });
+    $backup{bytes} = size_of($name, $snapshot);
+    $backup{manifest} = manifest_of(\%backup, $local);
     # The controller has its own copies of earlier snapshots.
     delete_snapshots($name, grep { $_ ne $snapshot } map { $_->{name} } own_backups($name, $cluster)) if $local;
     run('install', '-d', '-m', '700', $WORK);
     write_file($local ? "$WORK/backup.json" : $options->{file}, to_json(\%backup) . "\n");
     run('tar', '-cf', $options->{file}, '-C', $WORK, 'backup.json', '-C', $local, 'repository') if $local;
+    write_file("$options->{file}.manifest", $backup{manifest});
     print_counts(\%backup);
 }

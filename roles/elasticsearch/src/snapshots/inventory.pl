@@ -17,6 +17,10 @@ sub cluster_info {
         product => $NODE{keystore} =~ m{([^/]+)\.keystore$} };
 }
 
+# The version of the cluster state is the only counter that covers the whole cluster. Elasticsearch 6 resets it when all
+# nodes restart.
+sub position_of { return $_[0]{version} =~ /^6\./ ? 0 : api('GET', '/_cluster/state/version')->{version} }
+
 sub metadata {
     my $filter = join ',', 'cluster_uuid', map {"metadata.$_"} @_;
     return api('GET', "/_cluster/state/metadata?filter_path=$filter")->{metadata} // {};

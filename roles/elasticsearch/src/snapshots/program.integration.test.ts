@@ -43,11 +43,15 @@ const writes = (total: number) => ({
   indices: { people: { shards: { 0: [{ seq_no: { local_checkpoint: total - 1, max_seq_no: total - 1 } }] } } },
 });
 
+const guardExits = (status: number): void =>
+  writeFileSync(join(node.folder, 'rolecall-guard-elasticsearch'), `#!/bin/sh\nexit ${status}`, { mode: 0o755 });
+
 beforeEach(() => {
+  guardExits(0);
   node.set({ keystore: '/x/elasticsearch.keystore', others: 'other' });
   mkdirSync(join(node.folder, 'rolecall-elasticsearch'));
   reply({
-    'GET /_cluster/state/version': { cluster_uuid: 'Own' },
+    'GET /_cluster/state/version': { cluster_uuid: 'Own', version: 7 },
     'GET /_nodes/_local/http': { nodes: { a: { version: '8.19.21' } } },
     'GET /_cluster/settings': { persistent: {} },
     'GET /_cluster/state/metadata': indexes('people'),
@@ -93,6 +97,20 @@ describe('a backup', () => {
     expect(existsSync(file())).toBe(false);
   });
 
+  test('writes a manifest', async () => {
+    reply({ 'GET /_snapshot/backups/NAME/_status': { snapshots: [{ stats: { total: { size_in_bytes: 900 } } }] } });
+    await run('backup');
+    expect(readFileSync(`${file()}.manifest`, 'utf8')).toMatch(
+      /^format 1\nidentity Own\nposition 7\ncount documents 10\n.*note version 8.19.21\n.*note bytes 900\n$/s,
+    );
+    expect((await run('count')).stdout).toBe('documents 10\n');
+  });
+
+  test('takes no snapshot of data that the start guard rejects', async () => {
+    guardExits(1);
+    expect([await run('backup'), node.put]).toMatchObject([failure('does not accept the data'), []]);
+  });
+
   test('keeps credentials out of its description, and escapes other text', async () => {
     const settings = { bucket: 'a "b" \\ ü 😀\n', access_key: 'a', client: { secret_key: 'b' } };
     reply({ 'GET /_snapshot': { backups: { type: 's3', settings } } });
@@ -126,32 +144,6 @@ describe('a backup', () => {
   });
 });
 
-test('pruning counts only backups that the controller has, and deletes only older ones of this cluster', async () => {
-  const [foreign, oldest, kept, unstored, current] = ['other', 'own', 'own', 'own', 'own'].map(
-    (owner, day) => `rolecall-2026010${day}-000000-${owner}`,
-  );
-  const snapshots = [foreign, oldest, kept, unstored, current, 'by-hand'].map((snapshot) => ({
-    snapshot,
-    state: 'SUCCESS',
-  }));
-  reply({
-    'GET /_cluster/settings': { persistent: { 'cluster.metadata.rolecall_unstored': `${unstored},${current}` } },
-    'GET /_snapshot/backups/_all': { snapshots },
-    'DELETE /_snapshot/backups/NAME': OK,
-  });
-  writeFileSync(
-    file(),
-    JSON.stringify({ snapshot: current, repository: { name: 'backups' }, cluster: { uuid: 'Own' } }),
-  );
-  expect(await run('prune', { keep: 2 })).toEqual({
-    exitCode: 0,
-    stdout: `deleted the old snapshot ${oldest}\n`,
-    stderr: '',
-  });
-  expect(node.put).toEqual([expect.stringContaining(`rolecall_unstored":"${unstored}"`)]);
-  expect(await run('prune', { keep: 4 })).toEqual({ exitCode: 0, stdout: '', stderr: '' });
-});
-
 describe('a restore', () => {
   const RESTORE = 'POST /_snapshot/rolecall-reader/NAME/_restore';
   const people = { min: 10, max: 10, applied: 10, begun: 10, aliases: [] };
@@ -172,6 +164,7 @@ describe('a restore', () => {
     describeBackup();
     reply({
       'GET /_snapshot/rolecall-reader/_all': { snapshots: [{ snapshot: SNAPSHOT }] },
+      'GET /_cat/allocation': [{ 'disk.avail': `${2 ** 20}` }, { 'disk.avail': null }],
       'GET /_cat/nodes': [{ 'node.role': 'dm' }],
       'GET /_cluster/state/metadata': () => (isRestored ? indexes('people') : indexes()),
       'GET /_cluster/state/routing_table': {
@@ -204,6 +197,7 @@ describe('a restore', () => {
     ['the snapshot was deleted', { snapshot: 'rolecall-20250101-000000-old' }, '/mnt/backups has no snapshot'],
     ['the snapshot was replaced', { uuid: 'other' }, 'was replaced after the backup'],
     ['the cluster is the original', { cluster: { uuid: 'Own', product: 'elasticsearch' } }, 'needs a new one'],
+    ['the nodes lack the space', { bytes: 2 ** 21 }, 'needs 2 MiB without replicas, but the data nodes have 1 MiB'],
     ['the product differs', { cluster: { product: 'opensearch' } }, 'the backup is from opensearch'],
     ['the file is something else', { format: 'other' }, 'is not a backup of this role'],
   ])('fails if %s', async (_, change, message) => {

@@ -12,6 +12,7 @@ import {
 } from '@rolecall/roles';
 import { isWhole } from '../answers.ts';
 import { task } from '../config.ts';
+import { paramsOn } from '../nodes.ts';
 import type { Params } from '../params.ts';
 import { LONGEST_MS, MEMBER_OF } from '../paths.ts';
 import type { Decision } from '../topology.ts';
@@ -21,11 +22,13 @@ import { QUERY, successOrReason } from './resources.ts';
 type Context = RecipeContext<Params, Decision> & Members;
 
 const IF_INSTALLED = programText(new URL('./if-installed.sh', import.meta.url));
+const RESTORABLE = programText(new URL('./restorable.sh', import.meta.url));
 const OUTGOING = `${WORK}/outgoing`;
 const INCOMING = `${WORK}/incoming`;
 const LONGEST = { deadline: LONGEST_MS } as const;
 
 const artifactOf = (use: string): string => `${use}.snapshot`;
+const manifestOf = (use: string): string => `${use}.manifest`;
 
 /** Returns whether `--with NAME=VALUE` was given, and rejects any other value. */
 function isGiven({ given }: Context, name: string, value: string): boolean {
@@ -37,7 +40,7 @@ function isGiven({ given }: Context, name: string, value: string): boolean {
 export const BACKUP_ARGUMENTS: readonly string[] = ['to', 'closed', 'take-over'];
 
 function checkArguments({ given }: Context, known: readonly string[]): void {
-  const unknown = Object.keys(given).find((name) => !known.includes(name));
+  const unknown = Object.keys(given).find((name) => !known.includes(name) && !/^part-\d+$/.test(name));
   if (unknown !== undefined) refuse(`unknown argument --with ${unknown}: expected ${known.join(', ')}`);
 }
 
@@ -59,10 +62,7 @@ export function backupSteps(context: Context): readonly Step[] {
     skipClosed: isGiven(context, 'closed', 'skip'),
     takeOver: isGiven(context, 'take-over', 'yes'),
   };
-  const prune = act.command(snapshotTask('prune', params.snapshots, { file: OUTGOING }), {
-    name: 'delete old snapshots',
-    ...LONGEST,
-  });
+  const hasManifest = context.decided.lacksManifests !== true;
   return [
     step.require('can-snapshot', 'all indexes can be saved to a repository of this cluster', {
       on,
@@ -82,16 +82,35 @@ export function backupSteps(context: Context): readonly Step[] {
           ...LONGEST,
         }),
         act.keep(OUTGOING, artifactOf(use), LONGEST),
-        ...(params.snapshots.keep === undefined ? [] : [prune]),
-        act.command(['rm', '-f', OUTGOING]),
+        ...(hasManifest ? [] : [act.command(['rm', '-f', OUTGOING])]),
       ],
       keeps: artifactOf(use),
     }),
+    ...(hasManifest ? [finishBackup(context, on)] : []),
   ];
+}
+
+/** Deletes old snapshots only once the controller has both parts of the new backup. */
+function finishBackup({ use, params }: Context, on: readonly Host[]): Step {
+  const prune = act.command(snapshotTask('prune', params.snapshots, { file: OUTGOING }), {
+    name: 'delete old snapshots',
+    ...LONGEST,
+  });
+  return step.run('manifest', `store ${manifestOf(use)} on the controller`, {
+    on,
+    run: [
+      act.keep(`${OUTGOING}.manifest`, manifestOf(use)),
+      ...(params.snapshots.keep === undefined ? [] : [prune]),
+      act.command(['rm', '-f', OUTGOING, `${OUTGOING}.manifest`]),
+    ],
+    keeps: manifestOf(use),
+  });
 }
 
 /** Returns what the operator should know before `backupSteps` run. */
 export function backupNotes(context: Context): readonly string[] {
+  if (context.decided.lacksManifests === true)
+    return ['warning: until the site is applied again, backups have no manifest, and no old ones are deleted'];
   const { repositories, keep } = context.params.snapshots;
   const to = context.given.to ?? context.params.snapshots.to;
   const candidates = Object.entries(repositories).filter(([name]) => to === undefined || name === to);
@@ -100,7 +119,9 @@ export function backupNotes(context: Context): readonly string[] {
     'the data stays in the snapshot repository, and the controller stores only a description of the snapshot',
     ...(keep === undefined
       ? []
-      : [`all but the newest ${keep} of this cluster's backups are deleted from the repository`]),
+      : [
+          `all but the newest ${keep} of this cluster's backups are deleted from the repository, unless no later one replaces them`,
+        ]),
     ...(isGiven(context, 'closed', 'skip') ? ['warning: closed indexes are not backed up'] : []),
   ];
 }
@@ -108,6 +129,30 @@ export function backupNotes(context: Context): readonly string[] {
 export function backup(context: Context): Recipe {
   checkArguments(context, BACKUP_ARGUMENTS);
   return { steps: backupSteps(context), notes: backupNotes(context) };
+}
+
+/** Checks the version and the space. The space of several nodes is added up later, by the new cluster. */
+function checkRestorable(context: Context): readonly Step[] {
+  const { members, given, params } = context;
+  const [manifest] = Object.values(given).flatMap((part) => /\.manifest=([0-9a-f]{64})$/.exec(part)?.[1] ?? []);
+  if (manifest === undefined) return [];
+  const on = firstOf(context);
+  const local = Object.values(params.snapshots.repositories).flatMap((repository) =>
+    repository.type === 'local' ? [repository.location] : [],
+  );
+  const directories = members.length === 1 ? [paramsOn(on, params).data, WORK, ...local] : [];
+  const { product, version } = params.server;
+  const path = `${INCOMING}.manifest`;
+  const check = act.command(['sh', '-c', RESTORABLE, 'restorable', path, product, version, ...directories], {
+    name: "check the backup's version and size",
+  });
+  return [
+    step.run(`check-${manifest.slice(0, 12)}`, 'check that the backup can be restored here', {
+      on,
+      run: [act.fetch(manifest, path), check],
+      fetches: [manifest],
+    }),
+  ];
 }
 
 /** Creates an empty cluster, restores the snapshot into it, and compares the result with the backup's description. */
@@ -119,6 +164,12 @@ function recreate(context: Context, kind: 'restore' | 'drill', noReturn?: string
     refuse(`specify the backup to restore ${use} from: --from ${artifactOf(use)}, or a checksum`);
   const [running] = decided.adopts ?? [];
   if (running !== undefined) refuse(`${running} already runs a server, and a ${kind} needs hosts without data`);
+  const [reinstalled] = Object.keys(decided.reinstalled ?? {});
+  if (reinstalled !== undefined) {
+    refuse(
+      `${reinstalled} still has its data, and a ${kind} needs hosts without data. Apply the site to start it with that data, or move its data directory away`,
+    );
+  }
   const advice = `it has been a node of a cluster. Use other hosts, or run controller destroy, move its data directory away, and delete ${MEMBER_OF}`;
   return [
     ...members.map((host, index) =>
@@ -127,6 +178,7 @@ function recreate(context: Context, kind: 'restore' | 'drill', noReturn?: string
         ask: ask.file(MEMBER_OF, { absent: 'holds', until: () => advice }),
       }),
     ),
+    ...checkRestorable(context),
     step.apply(`create ${use} as an empty cluster`, members, noReturn === undefined ? {} : { noReturn }),
     // With the checksum in its name, the step runs again if the recipe is resumed with another backup.
     step.run(`load-${from.slice(0, 12)}`, 'restore the snapshot, and compare the document count of every index', {

@@ -76,15 +76,36 @@ describe('the recipes', () => {
   const context = { use: 'search', params: withRepository(fs), peers, members: peers, record: null, begun: false };
 
   test('back up through a node that is in the cluster', () => {
-    expect(backup({ ...context, decided, given: {} }).steps.at(-1)).toMatchObject({
-      on: peers.slice(1),
-      keeps: 'search.snapshot',
-    });
+    expect(backup({ ...context, decided, given: {} }).steps.slice(1)).toMatchObject([
+      { on: peers.slice(1), keeps: 'search.snapshot' },
+      { on: peers.slice(1), keeps: 'search.manifest' },
+    ]);
     expect(() => backup({ ...context, decided: { ...decided, nodes: [] }, given: {} })).toThrow('no node has a master');
   });
 
   test.each([{ closed: 'yes' }, { takeover: 'yes' }])('reject the argument %j', (given) => {
     expect(() => backup({ ...context, decided, given })).toThrow('--with');
+  });
+
+  test('back up without a manifest, and say so, until the nodes have the current program', () => {
+    const { steps, notes } = backup({ ...context, decided: { ...decided, lacksManifests: true }, given: {} });
+    expect([steps.at(-1), notes]).toMatchObject([
+      { keeps: 'search.snapshot' },
+      [expect.stringContaining('no manifest')],
+    ]);
+  });
+
+  test('check the manifest before they create a cluster', () => {
+    const given = { from: server.sha256, 'part-1': `search.manifest=${'b'.repeat(64)}` };
+    const steps = restore({ ...context, decided, given }).steps.filter(({ does }) => does !== 'require');
+    expect(steps.slice(0, 2)).toMatchObject([{ fetches: ['b'.repeat(64)] }, { does: 'apply' }]);
+  });
+
+  test('never restore onto the data of a reinstalled host', () => {
+    const reinstalled = { ...decided, reinstalled: { 'es-2': 'Q' } };
+    expect(() => restore({ ...context, decided: reinstalled, given: { from: server.sha256 } })).toThrow(
+      'still has its data',
+    );
   });
 
   test('never restore onto a server that someone else has installed', () => {

@@ -37,6 +37,17 @@ sub check_snapshot {
         or fail("the snapshot $backup->{snapshot} in $where was replaced after the backup");
 }
 
+# Counts what an earlier attempt has restored as available.
+sub check_space {
+    my ($backup) = @_;
+    my $needed = $backup->{bytes} // return say_line('warning: the backup does not record its size, so the free space was not checked');
+    my $nodes = api('GET', '/_cat/allocation?format=json&bytes=b&h=disk.avail,disk.indices');
+    my @sizes = map { defined $_->{'disk.avail'} ? $_->{'disk.avail'} + ($_->{'disk.indices'} // 0) : () } @$nodes
+        or return say_line('warning: the nodes do not report their free space, so it was not checked');
+    sum0(@sizes) >= $needed
+        or fail(sprintf 'the backup needs %.0f MiB without replicas, but the data nodes have %.0f MiB. Add space, and repeat this command', $needed / 2**20, sum0(@sizes) / 2**20);
+}
+
 # Makes room for the indexes. Only those that a server or its tools create for themselves are deleted.
 sub clear_conflicts {
     my ($indexes, @names) = @_;
@@ -159,6 +170,7 @@ sub restore {
     my ($saved, $cluster) = ($backup->{cluster}, cluster_info());
     $saved->{product} eq $cluster->{product} or fail("the backup is from $saved->{product}, but the site runs $cluster->{product}");
     $saved->{uuid} ne $cluster->{uuid} or fail("$NODE{name} belongs to the cluster that was backed up, and a restore needs a new one");
+    check_space($backup);
     my $summary;
     as_temporary_user(sub {
         ($summary) = with_reader($repository, sub {

@@ -85,7 +85,9 @@ export function fakeNode(): FakeNode {
     },
     run: ([program = '', ...args]) =>
       new Promise((resolve) => {
-        const local = args.map((arg) => arg.replaceAll(CONFIG, node.folder).replaceAll('/var/lib', node.folder));
+        const local = args.map((arg) =>
+          arg.replaceAll(CONFIG, node.folder).replaceAll(/\/var\/lib|\/usr\/local\/sbin/g, node.folder),
+        );
         execFile(program, local, (error, stdout, stderr) =>
           resolve({ exitCode: typeof error?.code === 'number' ? error.code : Number(error !== null), stdout, stderr }),
         );

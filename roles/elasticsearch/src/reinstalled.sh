@@ -1,0 +1,30 @@
+#!/bin/sh
+# Labels the data directory, and keeps it usable after the system was reinstalled.
+# shellcheck disable=SC2154 # See client.sh.
+
+label=$data/.rolecall-member-of
+
+data_labelled() {
+  [ ! -e "$member_of" ] || [ "$(cat "$member_of")" = "$(cat "$label" 2>/dev/null)" ]
+}
+
+# The server's account owns the directory. Unlike a redirection, install never writes through an existing name.
+label_data() {
+  ! data_labelled || return 0
+  install -T -m 644 "$member_of" "$label"
+  sync "$label" "$data"
+}
+
+data_owned() {
+  for state in "$data/_state" "$data/nodes/0/_state"; do
+    [ ! -e "$state" ] || [ "$(stat -c %U "$state")" = "$owner" ] || return 1
+  done
+}
+
+# `_state` goes last, so that data_owned fails after an interruption.
+own_data() {
+  cd "$data" || return 1
+  find . -mindepth 1 ! -path ./_state ! -path ./nodes/0/_state ! -name '.rolecall-*' ! -name lost+found \
+    -execdir chown -h "$owner:$account" {} +
+  find . -maxdepth 3 -name _state -execdir chown -h "$owner:$account" {} +
+}
