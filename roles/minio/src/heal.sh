@@ -45,20 +45,20 @@ settle() {
   waits=$(date +%s)
   while :; do
     now=$(date +%s)
-    said=$(standing)
-    case "$said" in
+    outcome=$(standing)
+    case "$outcome" in
       up*)
-        up=${said#up }
+        up=${outcome#up }
         [ "$up" -lt 335 ] || has_changed reconnections || return 0
         # Count from the most recent server start.
         [ -n "$whole" ] && [ "$((up + 2))" -ge "$((now - whole))" ] || whole=$now
         [ "$((now - whole))" -lt 35 ] || return 0
-        said='restarting repeatedly'
+        outcome='restarting repeatedly'
         ;;
       *) whole= ;;
     esac
     [ "$((now - waits))" -lt 120 ] ||
-      die "Cannot heal all objects: after 120 s, some servers or drives are still $said. Bring them back (see mc admin info here), then apply again."
+      die "Cannot heal all objects: after 120 s, some servers or drives are still $outcome. Bring them back (see mc admin info here), then apply again."
     sleep 5
   done
 }
@@ -104,7 +104,7 @@ pause() {
   sleep "$(awk -v n="$1" -v seed="$$" 'BEGIN { srand(seed + n); s = 2 ^ n; if (s > 15) s = 15; printf "%.1f", s * (0.5 + rand() / 2) }')"
 }
 
-# MinIO fills a blank drive by itself, which can take days. Give up only after half an hour without progress.
+# MinIO fills a blank drive automatically, which can take days. Give up only after half an hour without progress.
 wait_until_filled() {
   progress=
   while current=$(states | grep '^part \| healing$') && printf '%s\n' "$current" | grep -q ' healing$'; do
@@ -142,20 +142,20 @@ heal() {
     check_parity
     save_counters
     began=$(date +%s)
-    said=$(look)
+    outcome=$(look)
     looks=$((looks + 1))
-    case "$said" in
+    case "$outcome" in
       fine*)
         echo "$began" >"$healed.part"
         chmod 644 "$healed.part"
         mv "$healed.part" "$healed"
         # A server that restarted during the scan has missed objects again.
         if why=$(is_healed 2>&1); then
-          echo "${said#fine }"
+          echo "${outcome#fine }"
           return 0
         fi
         rm -f "$healed"
-        said="broken $why"
+        outcome="broken $why"
         ;;
     esac
     now=$(date +%s)
@@ -163,15 +163,16 @@ heal() {
     [ "$looks" -ge 3 ] && [ "$((now - failing))" -ge 120 ] && break
     pause "$looks"
   done
-  case "$said" in
-    unseen*) die "Could not heal all objects: this member cannot reach drives that their own servers report as healthy:${said#unseen}. Check journalctl -u minio and the network, then apply again." ;;
-    left*) die "Could not heal all objects in $looks scans: ${said#left }. Restore them from another copy or delete them (mc admin heal --recursive here lists them all), then apply again." ;;
-    *) die "Could not heal all objects: ${said#broken }. Check mc admin heal --recursive here, then apply again." ;;
+  case "$outcome" in
+    unseen*) die "Could not heal all objects: this member cannot reach drives that their own servers report as healthy:${outcome#unseen}. Check journalctl -u minio and the network, then apply again." ;;
+    left*) die "Could not heal all objects in $looks scans: ${outcome#left }. Restore them from another copy or delete them (mc admin heal --recursive here lists them all), then apply again." ;;
+    *) die "Could not heal all objects: ${outcome#broken }. Check mc admin heal --recursive here, then apply again." ;;
   esac
 }
 
 heal_missed() {
-  case "$(standing)" in
+  outcome=$(standing)
+  case "$outcome" in
     up*)
       if may_have_missed_writes; then rm -f "$healed"; fi
       heal if-due
@@ -180,6 +181,7 @@ heal_missed() {
     *)
       rm -f "$healed"
       check_parity
+      echo "Nothing was healed, because servers or drives are $outcome"
       ;;
   esac
 }

@@ -99,9 +99,15 @@ test.each([
   ['calls have failed', () => writeFileSync(at('metrics'), 'minio_inter_node_traffic_errors_total{server="m-2"} 3\n')],
   ['a drive was unavailable', () => cluster({ drive: { metrics: { totalErrorsAvailability: 1 } } })],
 ])('the timer scans once if %s since its last run', (_, interrupt) => {
+  utimesSync(at('healed'), 0, 0);
   expect([member('heal-missed'), scans()]).toEqual([[0, ''], 0]);
   interrupt();
   expect([member('heal-missed'), member('heal-missed'), scans()]).toEqual([[0, ''], [0, ''], 1]);
+});
+
+test('errors cause no scan soon after the last one', () => {
+  cluster({ drive: { metrics: { totalErrorsAvailability: 1 } } });
+  expect([member('heal-missed'), scans()]).toEqual([[0, ''], 0]);
 });
 
 test('the cluster is not healed after a short partition', () => {

@@ -46,11 +46,16 @@ save_counters() {
   done
 }
 
-# Only the timer acts on these signs. Failed calls may never stop on a busy cluster, which must not fail every apply.
+# usage: last_scan_is_older_than HOURS
+last_scan_is_older_than() { [ -n "$(find "$healed" -mmin "+$(($1 * 60))" 2>/dev/null)" ]; }
+
+# Errors may never stop on a busy cluster. So only the timer acts on them, and at most every six hours.
 may_have_missed_writes() {
-  ! has_changed failed_calls || return 0
-  ! has_changed drive_errors || return 0
+  if last_scan_is_older_than 6; then
+    ! has_changed failed_calls || return 0
+    ! has_changed drive_errors || return 0
+  fi
   [ "$(reconnections)" = unknown ] || return 1
   echo 'warning: cannot read how often the members have reconnected, so all objects are scanned daily. Upgrade MinIO or curl.' >&2
-  [ -n "$(find "$healed" -mmin +1440 2>/dev/null)" ]
+  last_scan_is_older_than 24
 }

@@ -275,7 +275,11 @@ describe('healing', () => {
     told(FINE);
     up(5000, undefined);
     const startedAt = clock();
-    expect(member('heal-missed')).toEqual({ status: 0, stdout: '', stderr: '' });
+    expect(member('heal-missed')).toEqual({
+      status: 0,
+      stdout: expect.stringContaining('Nothing was healed'),
+      stderr: '',
+    });
     expect([looked(), waited(startedAt)]).toEqual([0, 0]);
     up(5000, 4000);
     expect(member('heal-missed').stdout).toBe('scanned 2 objects, healed 1\n');

@@ -8,7 +8,7 @@ export const POOLS = `${CONFIG_FOLDER}/pools.yaml`;
 export const STARTED_POOLS = `${CONFIG_FOLDER}/started-pools`;
 /** Each member's address and name, used to restore /etc/hosts at boot. */
 export const PEERS = `${CONFIG_FOLDER}/peers`;
-/** Tells the start guard which drives share an erasure set. */
+/** Lists the drives of each erasure set, for the start guard. */
 export const ERASURE_SETS = `${CONFIG_FOLDER}/erasure-sets`;
 /** The environment that all members share. */
 export const SHARED = `${CONFIG_FOLDER}/shared.env`;

@@ -35,27 +35,30 @@ ask_info() {
   wait
 }
 
-# Also asks for each peer's health, because a server that is waiting for the others cannot list its drives.
+# A server that is waiting for the others may be unable to list its drives. Its health check still responds.
 ask_set_peers() {
-  for peer in $(set_peers); do
-    mc_on "$peer" 4 ready --cluster-read >"$work/$peer.health" &
-  done
+  rm -f "$work"/*.health
   # shellcheck disable=SC2046 # Host names contain no spaces.
   ask_info 12 $(set_peers)
+  for peer in $(set_peers); do
+    grep -qE '"mode":|connection refused' "$work/$peer.info" || mc_on "$peer" 3 ready --cluster-read >"$work/$peer.health" &
+  done
+  wait
 }
 
-# Prints what is known: "own CONDITION DRIVE", "peer STATE HOST DRIVE", and "idle HOST" for a host that is up but not serving.
+# Prints the lines "own CONDITION DRIVE", "peer STATE HOST DRIVE", and "idle HOST" for a host that is up but not serving.
 evidence() {
   sed 's/^/own /' "$work/survey"
   cat "$work"/*.info 2>/dev/null | tr '{' '\n' | sed -n \
     -e 's|.*"endpoint":"https://\([^:"]*\):[0-9]*\([^"]*\)".*"healing":true.*|peer healing \1 \2|p;t' \
     -e 's|.*"endpoint":"https://\([^:"]*\):[0-9]*\([^"]*\)".*"state":"\([^" ]*\).*|peer \3 \1 \2|p'
-  grep -lsE 'connection refused|is not ready' "$work"/*.health | sed 's|.*/\(.*\)\.health$|idle \1|'
+  grep -lsE '"error":"Get .*connection refused|"mode":"initializing"|is not ready' "$work"/*.info "$work"/*.health |
+    sed 's|.*/\(.*\)\.[a-z]*$|idle \1|'
 }
 
 # usage: count_drives known|possible
 # Prints why an erasure set is beyond its parity, and fails. `known` counts the drives that are known to be incomplete.
-# `possible` adds the drives that nobody can vouch for, in the sets to which this host would add an incomplete one.
+# `possible` adds the drives that could not be checked, in the sets to which this host would add an incomplete one.
 #
 # Members that boot together cannot ask each other. So each has an equal share of the parity, and a member within its
 # share may assume the same of the idle ones. A member beyond its share assumes nothing, and waits until it can count.

@@ -1,5 +1,14 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -77,7 +86,8 @@ function damage(condition: string, count: number): void {
 type Peer = number | 'stopped' | 'starting' | 'unreachable';
 
 function peer(name: string, state: Peer, { self = 'offline', via = name } = {}): void {
-  if (state === 'stopped') write(`${name}.ready`, "The cluster 'here' is unreachable: connect: connection refused");
+  if (state === 'stopped')
+    write(`${name}.--json`, '{"status":"error","error":"Get URL: connect: connection refused"}\n');
   if (state === 'starting') write(`${name}.ready`, "The cluster 'here' is not ready");
   if (typeof state !== 'number') return;
   const drives = DRIVES.map((drive, index) => ({
@@ -158,6 +168,28 @@ test("an apply's permit covers one start, with the drives that its plan saw", ()
   expect(guard('is-member').status).toBe(WAITS);
   write('permit', 'within-parity\nblank\nblank\ncurrent\ncurrent\n');
   expect([guard('is-member').status, guard('is-member').status]).toEqual([STARTS, WAITS]);
+});
+
+test('a permit still counts as issued once the guard has used it', () => {
+  write('bin/systemctl', '#!/bin/sh\nexit 3');
+  const script = readFileSync(new URL('./permit.sh', import.meta.url), 'utf8');
+  write('permit.sh', script.replace('/run/rolecall-minio-permit', at('permit')));
+  const args = ['within-parity', 'blank', 'blank', 'current', 'current'];
+  const permit = (task: string) => spawnSync(at('permit.sh'), [task, ...args], { env: environment() }).status;
+  damage('blank', 2);
+  expect([permit('is-issued'), permit('issue'), guard('is-member').status, permit('is-issued')]).toEqual([
+    1,
+    0,
+    STARTS,
+    0,
+  ]);
+});
+
+test('drives are not stale because a rejoining member could stamp only some of them', () => {
+  write('record', 'rejoining id 5\n');
+  utimesSync(at('record'), 0, 0);
+  for (const drive of ['1', '2', '3']) write(`${drive}/.rolecall-member`, 'new-id 1\n');
+  expect([guard('is-member').status, DRIVES.filter(isFormatted)]).toEqual([STARTS, DRIVES]);
 });
 
 test('a single member starts within its parity, and accepts a drive that MinIO has refilled', () => {

@@ -155,7 +155,7 @@ check_sets() {
 fingerprint() { stat -c '%n %d %i' $(printf "%s/$format\n" $drives) 2>/dev/null; }
 
 # usage: find_danger EARLIER_SURVEY SURVEY
-# Prints why the server must not go on with these drives.
+# Prints why the server must not keep running with these drives.
 find_danger() {
   for drive in $(echo "$2" | sed -n 's/^stale //p'); do
     # A drive that MinIO has just formatted has no stamp yet.
@@ -165,7 +165,7 @@ find_danger() {
   if echo "$2" | grep -qE '^(blank|healing) '; then "$0" check-sets 2>&1 | grep '^MinIO deletes'; fi
 }
 
-# MinIO formats a blank drive by itself within half a minute.
+# MinIO formats a blank drive automatically within half a minute.
 watch() {
   last='' conditions='' rounds=0
   while sleep 1; do

@@ -33,7 +33,7 @@ test('counts each erasure set separately', () => {
   expect(check('blank current')).toThrow(/^2 drives of one erasure set .*\(on m-1, m-2\)/);
 });
 
-test('expects blank drives in a new cluster, but not in one that is taken over', () => {
+test('expects blank drives in a new cluster, but not in an adopted cluster', () => {
   expect(refills(['blank blank', 'blank blank', 'blank blank'], { isFormed: false })).toEqual([]);
   expect(() => refills(['blank blank', 'blank blank', GOOD], { isFormed: false })).toThrow('4 drives');
 });

@@ -15,8 +15,7 @@ import { type Decision, type Observed, poolsInUse } from '../topology.ts';
 
 /** Defines the shell function `survey`. */
 export const SURVEY: string = programText(new URL('./survey.sh', import.meta.url));
-/** See `is_permitted` in main.sh. */
-const WRITE_PERMIT = 'printf "%s\\n" "$@" >/run/rolecall-minio-permit';
+const PERMIT = programText(new URL('./permit.sh', import.meta.url));
 
 /** Describes the conditions in which a drive lacks objects. */
 const INCOMPLETE: Readonly<Record<string, string>> = {
@@ -103,10 +102,12 @@ export function decideRefills(
 export function permitRefill(host: Host, { allowDataLoss }: Params, { refills }: Decision): readonly Declared[] {
   const conditions = refills?.[host.name];
   if (conditions === undefined) return [];
+  const scope = allowDataLoss ? 'allow-data-loss' : 'within-parity';
+  const permit = (task: string) => ['sh', '-c', PERMIT, 'permit', task, scope, ...conditions];
   return [
     command('let MinIO start and refill its blank or outdated drives', {
-      argv: ['sh', '-c', WRITE_PERMIT, 'permit', allowDataLoss ? 'allow-data-loss' : 'within-parity', ...conditions],
-      unless: ['systemctl', 'is-active', '--quiet', 'minio'],
+      argv: permit('issue'),
+      unless: permit('is-issued'),
       onInterrupted: 'rerun',
     }),
   ];

@@ -18,8 +18,10 @@ is_stale() {
   # MinIO formats a drive that was swapped while it ran. That drive has a tracker, but no stamp yet.
   [ -e "$1/$stamp" ] || [ ! -e "$1/$tracker" ] || return 1
   [ -f "$1/$stamp" ] || return 0
-  read -r _ id counter <"$record"
+  read -r state id counter <"$record"
   read -r stamp_id stamp_counter <"$1/$stamp"
+  # A rejoining member stamps its drives with a new id, which never reaches the record if one of them is read-only.
+  [ "$state $stamp_counter" != 'rejoining 1' ] || [ -z "$(find "$1/$stamp" -newer "$record")" ] || return 1
   ! { [ "$stamp_id" = "$id" ] && [ "$stamp_counter" -ge "$counter" ]; }
 }
 
