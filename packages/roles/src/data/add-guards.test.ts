@@ -20,7 +20,7 @@ test.each<[string, object, () => Declared[], string[]]>([
     'by default',
     {},
     () => [directory('/srv/db'), start(), start('web')],
-    [CHECK, '/srv/db', GUARD, 'db', RECORD, 'web'],
+    [CHECK, '/srv/db', GUARD, 'check the data of db with its new start guard', 'db', RECORD, 'web'],
   ],
   ['at a marker', {}, () => [guardData(), directory('/srv/db'), start()], [GUARD, CHECK, '/srv/db', 'db', RECORD]],
   ['if the marker is too late', {}, () => [start(), guardData()], [GUARD, CHECK, 'db', RECORD]],

@@ -1,9 +1,9 @@
 import { type Declared, declare } from '../declared.ts';
 import { RoleError } from '../error.ts';
-import { file } from '../kinds.ts';
+import { command, file } from '../kinds.ts';
 import { groupAround } from '../parallel.ts';
 import { placeOf } from '../place.ts';
-import { type DataSet, dataProgram, validateDataSet } from './data-set.ts';
+import { type DataSet, dataProgram, guardProgram, validateDataSet } from './data-set.ts';
 import { guardResources } from './guard-resources.ts';
 import { dataScript } from './scripts.ts';
 
@@ -20,6 +20,14 @@ export const guardData = (): Declared => declare({ kind: MARKER, key: '', params
 
 const isMarker = ({ kind }: Declared): boolean => kind === MARKER;
 const isAssertion = ({ kind }: Declared): boolean => kind === 'assert';
+
+/** The assertion skips an outdated guard. Without this, changed paths would be refused only once the service had stopped. */
+const checkAgain = ({ name }: DataSet): Declared =>
+  command(`check the data of ${name} with its new start guard`, {
+    argv: [guardProgram(name), 'check'],
+    runOn: [`file:${guardProgram(name)}`],
+    onInterrupted: 'rerun',
+  });
 
 function addGuard(
   list: readonly Declared[],
@@ -44,7 +52,11 @@ function addGuard(
   const end = service === undefined ? list.length : list.findLastIndex((resource) => group.includes(resource)) + 1;
   // The check comes first, so that nothing is written to the directory under a missing volume.
   const first = marker === undefined ? before.filter(isAssertion) : [];
-  const guard = [...before.filter((resource) => !first.includes(resource)), program];
+  const guard = [
+    ...before.filter((resource) => !first.includes(resource)),
+    program,
+    ...first.map(() => declare({ ...checkAgain(set), source })),
+  ];
   return [...first, ...list.slice(0, start), ...guard, ...list.slice(start, end), after, ...list.slice(end)];
 }
 

@@ -101,7 +101,7 @@ describe('retention', () => {
     [{ position: '18446744073709551614' }, 'b3 is from an older copy'],
     [{ position: '9' }, 'b3 is from an older copy'],
     [{ counts: 'rows 499\nmy tables 4' }, 'b3 is much smaller (rows: 499 instead of 1000)'],
-    [{ counts: 'rows 1000' }, 'tables: 0 instead of 4'],
+    [{ counts: 'my tables 4' }, 'rows: 0 instead of 1000'],
   ])('holds the last backup before %j until the advice is followed', (state, reason) => {
     backUp(2);
     setState(state);
@@ -139,6 +139,20 @@ describe('retention', () => {
     for (const _ of [1, 2]) expect(data('expired', 'backups', '1', 'b1', 'b2')).toEqual({ status: 0, output: 'b1\n' });
     expect(data('expired', 'backups', '1', 'b2')).toEqual({ status: 0, output: '' });
     expect(readdirSync(path('backups/.manifests'))).toEqual(['b2']);
+  });
+
+  test('goes by age, whatever the names are, and ignores a backup from the future', () => {
+    taken = 7;
+    backUp(2);
+    writeFileSync(path('backups/.manifests/b8'), 'note taken 2999-01-01T00:00:00.000000000Z\n');
+    taken = 0;
+    expect(backUp(2)).toEqual(['b1', 'b2', 'b8']);
+  });
+
+  test('does not hold a backup for a small part that was dropped', () => {
+    backUp(1);
+    setState({ counts: 'rows 1000' });
+    expect(backUp(2)).toEqual(['b2', 'b3']);
   });
 
   test('refuses to keep no backup', () => {

@@ -12,7 +12,7 @@ export interface DataSet {
   readonly unit: string;
   /**
    * The data directories, or a command that prints one on each line. List every directory that may be a volume or a
-   * symbolic link. The start guard keeps `.rolecall-member` in each.
+   * symbolic link, even while it is missing. The start guard keeps `.rolecall-member` in each.
    */
   readonly paths: readonly string[] | { readonly printedBy: readonly string[] };
   /**

@@ -106,6 +106,7 @@ capture() {
     )
   fi
   mkdir -p -- "$(dirname -- "$manifest")"
+  rm -f -- "$manifest".{held,released,expired}
   write_file "$manifest" "$first"
 }
 
@@ -116,7 +117,7 @@ verify_count() {
   local summary="$1: $found, but the backup has $low${high:+ to $high}"
   [ -z "$high" ] || margin=$((margin + high - low + low / 100 + 1))
   if [ "$found" -gt "${high:-$low}" ]; then
-    warn "$summary. The rest was written after the backup was counted."
+    warn "$summary. Unless the rest was written since, this is not the data of that backup."
   elif [ "$found" -ge "$low" ]; then
     return 0
   elif [ "$is_point_in_time" = yes ]; then

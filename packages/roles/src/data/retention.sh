@@ -26,7 +26,7 @@ compare_sizes() {
 
 # usage: why_not_replaced OLD NEW PERCENT    Prints nothing if NEW is as good as OLD.
 why_not_replaced() {
-  local count was now is_empty=yes smaller=''
+  local count was now total=0 is_empty=yes smaller=''
   local -A earlier later
   if [[ ! -e $manifests/$1 && ! -e $manifests/$2 ]]; then
     compare_sizes "$@"
@@ -38,10 +38,16 @@ why_not_replaced() {
     echo "$2 has no readable manifest"
     return
   fi
+  for count in "${!earlier[@]}"; do
+    was=${earlier[$count]}
+    [[ $count != 'low '* ]] || total=$((total + was))
+  done
   while read -r count; do
     was=${earlier["low $count"]}
     now=${later["low $count"]:-0}
     [ "${earlier["high $count"]:-$was}" -eq 0 ] || is_empty=no
+    # Otherwise, a scratch database that is dropped every day would hold every backup.
+    [[ -n ${later["low $count"]:-} || $((was * 10)) -ge $total ]] || continue
     [ $((now * 100)) -ge $((was * $3)) ] || smaller="$count: $now instead of $was"
   done < <(count_names "${!earlier[@]}")
   if [ "$is_empty" = yes ]; then
@@ -122,11 +128,25 @@ expired() {
   [ ${#deletable[@]} -eq 0 ] || printf '%s\n' "${deletable[@]}"
 }
 
+# Prints the backups that match a pattern, oldest first. Those without a manifest come first, by name.
+list_backups() {
+  local backup taken now
+  now=$(date -u +%Y-%m-%dT%H:%M:%S.%NZ)
+  find "$directory/" -mindepth 1 -maxdepth 1 -name "$1" ! -name '.*' ! -name $'*\n*' -printf '%f\n' | while IFS= read -r backup; do
+    taken=$(sed -n '/^note taken /{s///p;q}' "$manifests/$backup" 2>/dev/null)
+    if [[ $taken > $now ]]; then
+      warn "the backup $backup is dated in the future, so it is neither counted nor deleted. Check the clock."
+    else
+      printf '%s\t%s\n' "$taken" "$backup"
+    fi
+  done | LC_ALL=C sort -t $'\t' -k 1,1 -k 2V | cut -f 2-
+}
+
 rotate() {
   local backups deletable backup
   [ -d "$1" ] || fail "the backup directory $1 does not exist."
   open_directory "$1"
-  mapfile -d '' backups < <(find "$directory/" -mindepth 1 -maxdepth 1 -name "$3" ! -name '.*' -printf '%f\0' | LC_ALL=C sort -z)
+  mapfile -t backups < <(list_backups "$3")
   deletable=$(expired "$directory" "$2" "${backups[@]}") || exit 1
   while IFS= read -r backup; do
     [ -n "$backup" ] || continue

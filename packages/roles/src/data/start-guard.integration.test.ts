@@ -207,7 +207,7 @@ test('data that disappears under a running member is reported', () => {
 test('a directory that the role adds later is accepted, and guarded from then on', () => {
   establish();
   mkdirSync(path('more'));
-  const dataDirectories = { printedBy: ['printf', '%s\\n', path('data'), path('more')] };
+  const dataDirectories = { printedBy: ['printf', '%s\\n', path('data'), path('log'), path('more')] };
   expect(guard('start', { dataDirectories })).toEqual(passes);
   blank('more');
   expect(guard('start', { dataDirectories })).toEqual(fails(path('more')));
@@ -219,7 +219,7 @@ test('data in a new place is accepted only if it moved there with its stamp', ()
   cpSync(path('data/rows'), path('moved/rows'));
   expect(guard('start', moved)).toEqual(fails('is not the data directory'));
   cpSync(path('data'), path('moved'), { recursive: true });
-  expect(guard('start', moved)).toEqual(passes);
+  expect(guard('start', moved)).toEqual({ status: 0, stderr: expect.stringContaining(`without ${path('data')}`) });
 });
 
 test('a start waits for a volume that systemd is still mounting', () => {

@@ -157,6 +157,11 @@ await_mounts() {
   done
 }
 
+warn_of_dropped_directories() {
+  dropped=$(printf '%s\n' "$recorded" | grep -vxF -- "$current" | paste -sd ' ')
+  [ -z "$dropped" ] || echo "warning: $name starts without $dropped, which is no longer among its data directories" >&2
+}
+
 start() {
   lock || refuse 'timed out waiting for the lock of the guard' "See: systemctl status rolecall-guard-$name"
   inspect
@@ -166,6 +171,7 @@ start() {
   fi
   # On the first start, a member without data is left to the role.
   if [ "$verdict" = new ] && ! has_data >/dev/null 2>&1; then clear_report; return 0; fi
+  [ "$verdict" != intact ] || warn_of_dropped_directories
   case "$verdict" in new | intact) ask_cluster ;; esac
   case "$verdict" in
     # A full disk must not keep the service down.
