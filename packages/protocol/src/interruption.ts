@@ -13,7 +13,7 @@ export type InterruptedCluster = z.infer<typeof InterruptedCluster>;
 
 /** An interruption of one cluster, as decided when it begins. */
 export const Interruption = InterruptedCluster.extend({
-  /** What must be healthy afterwards. `nothing` is for a member that was already down, which is not drained either. */
+  /** The health check to pass afterwards. `nothing` is for a member that was already down, which is not drained either. */
   awaits: z.enum(['nothing', 'member', 'cluster']),
 });
 export type Interruption = z.infer<typeof Interruption>;

@@ -1,4 +1,4 @@
-/** What a change takes down. Unit and package names may contain `*`. */
+/** The host, unit or package that a change takes down. Unit and package names may contain `*`. */
 export type Stop =
   | { readonly of: 'host' }
   | { readonly of: 'unit'; readonly name: string }

@@ -17,7 +17,7 @@ export interface HostMember extends ClusterName {
   readonly role: RoleDocument | undefined;
 }
 
-/** Lists the cluster members on a host, in all sites: those that are applied, and those that the run adds. */
+/** Lists the cluster members on a host, in all sites, including members that the run adds. */
 export class HostMembers {
   readonly #deps: PlanDeps;
   readonly #prepared: Prepared;

@@ -15,7 +15,7 @@ const MAX_WRAPPER_ARGUMENTS = 16;
 const idOf = ({ kind, key }: Pick<Resource, 'kind' | 'key'>): string => `${kind}:${key}`;
 
 /**
- * Returns what an instance's planned changes may take down. `otherChanges` are those of other roles that may precede it
+ * Returns the stops that planned changes may cause. `otherChanges` come from other roles that may precede it
  * on the host, and so make a conditional reboot necessary.
  */
 export function stopsIn(
@@ -72,7 +72,7 @@ function replacedPackages(change: Change): readonly string[] {
   return transactions.length === 0 || transactions.some(({ unknown }) => unknown !== undefined) ? ['*'] : names;
 }
 
-/** Returns what a reboot, a command or an Ansible task takes down when it runs. */
+/** Returns the stops that a reboot, a command or an Ansible task causes when it runs. */
 export function stopsOfAction(resource: Resource): readonly CausedStop[] {
   const { kind, params } = resource;
   if (kind === 'reboot') return [{ of: 'host', by: resource }];

@@ -129,7 +129,7 @@ export class HealthChecks {
     const interruptions = new InterruptionIndex(instances.values());
     const finished = interruptions.countFinished(name);
     const progress = members.filter(hasFinishedChanging).length + finished;
-    // A role may repair what a different role has finished changing.
+    // A role may repair a member that a different role has finished changing.
     const isTouched =
       site === undefined
         ? members.some((member) => member.phase !== 'staging' && wasTouched(member))
@@ -148,7 +148,7 @@ export class HealthChecks {
     return { down, repairable: new Set(repairable), progress, isLarge: size > LARGE_CLUSTER };
   }
 
-  /** `found` has every member that is down, and `down` those that count against the limit. */
+  /** `found` has every member that is down, and `down` only the members that count against the limit. */
   async #findDown({ site, use }: CheckedCluster) {
     const cluster = site === undefined ? this.#clusterOf(use) : undefined;
     if (cluster === undefined) return this.#findInterruptedDown({ site: site ?? '', use });

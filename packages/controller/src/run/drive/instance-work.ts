@@ -12,7 +12,7 @@ import type { DriverOptions } from './options.ts';
 
 type Instances = ReadonlyMap<InstanceState['instance'], PreparedInstance>;
 
-/** Provides the stages and probes of a run's instances, including those of the cluster members that they interrupt. */
+/** Provides the stages and probes of a run's instances, and of the cluster members that they interrupt. */
 export class InstanceWork {
   readonly #options: DriverOptions;
   readonly #instances: Instances;

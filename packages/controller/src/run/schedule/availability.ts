@@ -51,7 +51,7 @@ export function otherMembersFoundDown(member: InstanceState, index: RoundIndex):
   });
 }
 
-/** A member that another role failed to bring back counts as down, whatever its own probe says. */
+/** A member that another role failed to bring back counts as down, even if its own probe passes. */
 function foundDown({ use }: InstanceState, index: RoundIndex): readonly DownMember[] {
   const found = index.healthOf(use)?.down ?? [];
   const { failed } = index.interruptions.of({ site: index.site, use });

@@ -9,7 +9,7 @@ type Groups = Readonly<Record<ReturnType<typeof progressOf>, Map<InstanceId, Ins
 const emptyGroups = (): Groups => ({ active: new Map(), done: new Map(), failed: new Map() });
 const NONE = emptyGroups();
 
-/** Groups the instances that have begun to interrupt each cluster by their progress. */
+/** Groups the instances that have started to interrupt each cluster by their progress. */
 export class InterruptionIndex {
   readonly #clusters = new Map<string, Groups>();
 

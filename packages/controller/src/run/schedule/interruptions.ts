@@ -79,7 +79,7 @@ export function interruptionRefused(node: InstanceState, index: RoundIndex): Fau
 }
 
 /**
- * Returns the instances in the order in which they are offered a turn. Those of a use that interrupt clusters follow
+ * Returns the instances in the order in which they are offered a turn. Within a use, interrupting instances follow
  * the clusters' order, so that a primary hands over only once. It is only a preference: enforcing it could deadlock
  * with batches, dependencies, or a cluster that has the opposite order.
  */

@@ -11,7 +11,7 @@ export const awaitedInterruptions = ({
 export const drainsItself = ({ parts, planned, reboots, applied }: InstanceState): boolean =>
   parts.includes('drain') && (planned?.drains === true || (reboots && applied !== null));
 
-/** Returns how far an interruption that has begun has got. A member that was already down cannot be lost. */
+/** Returns the progress of a started interruption. A member that was already down cannot be lost. */
 export function progressOf(node: InstanceState, { awaits }: Interruption): 'active' | 'done' | 'failed' {
   const { phase, outcome, soakingSince } = node;
   if (awaits === 'nothing') return ['draining', 'drained', 'working'].includes(phase) ? 'active' : 'done';

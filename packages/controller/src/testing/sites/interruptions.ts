@@ -2,7 +2,7 @@ import { act, ask, command, defineRole, defineSite, file, job, reboot, replicasF
 
 export interface InterruptionSite {
   readonly name?: string;
-  /** The hosts of the cluster, and those of the role that interrupts it. */
+  /** The hosts of the cluster, and of the role that interrupts it. */
   readonly members?: readonly string[];
   readonly tuned?: readonly string[];
   readonly maxUnavailable?: number;
