@@ -141,6 +141,18 @@ describe('with a running cluster', () => {
     expect(outcomeOf(await apply(site, { allowDowntime: true }))).toBe('changed');
   });
 
+  test('refuses a command that reboots more hosts than the cluster can spare', async () => {
+    const [refused] = all(await bed.controller.finished(await plan({ how: 'shutdown' })), 'finished');
+    expect(refused?.fault?.message).toContain('can return before its host reboots');
+    expect(outcomeOf(await apply({ how: 'shutdown' }, { limit: 'b' }))).toBe('changed');
+  });
+
+  test('refuses a job that restarts a member while another is down', async () => {
+    down.add('c');
+    const [refused] = all(await bed.controller.finished(await plan({ how: 'job' })), 'finished');
+    expect(refused?.fault?.message).toContain('can stop members of db, but db@c is unhealthy');
+  });
+
   test('warns about a job that restarts a member', async () => {
     expect(notesIn(await bed.controller.finished(await plan({ how: 'job' })))).toContain('neither checks nor drains');
   });

@@ -7,10 +7,10 @@ export type Stop =
 const HOST_VERB = /^(reboot|soft-reboot|kexec|poweroff|halt|shutdown)$/;
 const UNIT_VERB = /^(stop|kill|(try-|cond|(try-)?reload-or-)?restart|force-reload)$/;
 /** Programs and shell keywords that are followed by another command. */
-const WRAPPER = /^((ba|da)?sh|sudo|env|exec|nohup|nice|setsid|flock|timeout|systemd-run|if|then|else|do|!|\{)$/;
+const WRAPPER = /^((ba|da)?sh|sudo|runuser|env|exec|nohup|nice|setsid|flock|timeout|systemd-run|if|then|else|do|!|\{)$/;
 /** A wrapper's options, variables, durations and lock files. */
-const WRAPPER_ARGUMENT = /^(-|\d|\w+=|pipefail$|\/.*lock)/;
-
+const WRAPPER_ARGUMENT = /^(-|\d|\w+=|\/.*lock)/;
+const OPTION_WITH_VALUE = /^(-[ugsC]|-\w*o|--(user|group|signal|unit))$/;
 const CASE_LABEL = /^[\w \t|-]+\)/gm;
 
 const programOf = (word: string): string => word.slice(word.lastIndexOf('/') + 1);
@@ -28,7 +28,10 @@ export const stopsInCommand = (command: string): readonly Stop[] =>
     .flatMap((statement) => stopsInStatement(statement.match(/[^\s'"]+/g) ?? []));
 
 function stopsInStatement(words: readonly string[]): readonly Stop[] {
-  const start = words.findIndex((word) => !WRAPPER.test(programOf(word)) && !WRAPPER_ARGUMENT.test(word));
+  const start = words.findIndex(
+    (word, index) =>
+      !WRAPPER.test(programOf(word)) && !WRAPPER_ARGUMENT.test(word) && !OPTION_WITH_VALUE.test(words[index - 1] ?? ''),
+  );
   const program = programOf(words[start] ?? '');
   const args = words.slice(start + 1);
   const operands = args.filter((word) => !word.startsWith('-'));

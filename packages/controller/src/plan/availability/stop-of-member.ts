@@ -24,6 +24,7 @@ const packagesOf = ({ kind, key, params }: Resource): readonly string[] =>
 
 /** Returns the units that a resource runs, and those whose restart systemd passes on to it. */
 function unitsOf({ kind, key, params }: Resource): readonly string[] {
+  if (kind === 'compose') return ['docker'];
   if (kind === 'container') return params.engine === 'docker' ? [key, 'docker'] : [key];
   if (kind === 'unit') {
     const lines = String(params.content).matchAll(/^(?:Requires|BindsTo|PartOf)=(.+)$/gm);

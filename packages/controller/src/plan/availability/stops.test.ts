@@ -43,6 +43,7 @@ test.each([
   [['sh', '-c', 'sync && sudo service redis restart'], true],
   [['bash', '-ec', "if true; then systemctl disable --now 'redis-*'; fi"], true],
   [['sh', '-c', '"$@" || :', 'may fail', 'systemctl', 'stop', 'redis-server'], true],
+  [['sudo', '-u', 'root', 'timeout', '-s', 'KILL', '30', 'systemctl', 'restart', 'redis'], true],
   [['shutdown', '-r', 'now'], true],
   [['systemd-run', '--on-active=3s', 'systemctl', 'reboot'], true],
   [['systemctl', 'reload', 'redis-server'], false],
@@ -51,6 +52,11 @@ test.each([
   [['sh', '-c', 'case $1 in\n  shutdown) true ;;\nesac'], false],
 ])('the command %j stops the member: %s', (argv, expected) => {
   expect(stopsMember([resource('command', 'x', { argv })], [change('command', 'x', 'run')])).toBe(expected);
+});
+
+test('a restart of Docker stops a Compose project', () => {
+  const stops = stopsIn([], [change('service', 'docker', 'update', pending('restart'))]);
+  expect(stopOfMember(stops, [resource('compose', 'shop')])).toMatchObject({ name: 'docker' });
 });
 
 test('finds a restart in an Ansible task', () => {

@@ -5,7 +5,7 @@ import { faultOf } from '../../fault.ts';
 import { AppliedClusters, type ClusterName, clusterKey } from '../../plan/availability/applied-clusters.ts';
 import type { DownMember } from '../../plan/availability/health-checker.ts';
 import { type HostMember, HostMembers } from '../../plan/availability/host-members.ts';
-import { listReasons, MAX_NAMED } from '../../plan/availability/refusal.ts';
+import { DOWNTIME_HINT, listReasons, MAX_NAMED } from '../../plan/availability/refusal.ts';
 import { stopOfMember } from '../../plan/availability/stop-of-member.ts';
 import { type CausedStop, likelyChanges, stopsIn, stopsOfAction } from '../../plan/availability/stops.ts';
 import { cached } from '../../plan/cached.ts';
@@ -45,6 +45,15 @@ type Survey =
   | { readonly is: 'single' | 'new' }
   | { readonly is: 'unknown'; readonly fault: Fault }
   | { readonly is: 'running'; readonly order: readonly HostName[]; readonly down: readonly DownMember[] };
+
+const limitOf = ({ role }: HostMember): number =>
+  role === undefined || role.cluster.together ? 1 : role.cluster.maxUnavailable;
+
+const reasonsOf = (down: readonly DownMember[]): string =>
+  listReasons(
+    down.slice(0, MAX_NAMED).map(({ reason }) => reason),
+    down.length,
+  );
 
 class InterruptionPlanner {
   readonly #planning: PlanDeps;
@@ -90,6 +99,8 @@ class InterruptionPlanner {
       const cluster = stop && (await this.#gateFor(node, member, stop));
       if (cluster !== undefined) clusters.push(cluster);
     }
+    const command = stops.find(({ of, by }) => of === 'host' && by.kind !== 'reboot');
+    if (command !== undefined) for (const cluster of clusters) this.#reportRebootCommand(node, cluster, command);
     const reboots = stops.some(({ of }) => of === 'host');
     const matters = clusters.length > 0 || (reboots && isClusterMember(node));
     return matters ? [{ event: 'interrupts', instance: node.instance, reboots, clusters }] : [];
@@ -129,12 +140,9 @@ class InterruptionPlanner {
     if (survey.is === 'single') return undefined;
     const title = site === this.#prepared.site.name ? use : `${use} of site ${site}`;
     const effect = `${stop.by.kind} "${stop.by.key}" can stop members of ${title}`;
+    const maxUnavailable = limitOf(member);
     if (node.job !== null) {
-      const advice = 'Use a reboot or service resource, or controller patch';
-      this.#note(
-        titleOf(node.instance),
-        `warning: ${effect}, and a job or step neither checks nor drains them. ${advice}`,
-      );
+      this.#reportJob(node, member, effect, survey.is === 'running' ? survey.down : []);
     } else if (survey.is === 'unknown') {
       this.#refuse(node, { ...survey.fault, message: `${effect}. ${survey.fault.message}` });
     } else if (survey.is !== 'running') {
@@ -150,34 +158,42 @@ class InterruptionPlanner {
         hint: 'move that resource to a role of its own, or accept an outage with --allow-downtime',
       });
     } else {
-      const maxUnavailable = role === undefined || role.cluster.together ? 1 : role.cluster.maxUnavailable;
       const how = role?.has.includes('drain') ? 'checked and drained' : 'checked';
       this.#note(node.use, `${effect}, so they are ${how} first, and change ${maxUnavailable} at a time`);
-      if (stop.of === 'host' && stop.by.kind !== 'reboot')
-        this.#note(
-          node.use,
-          `warning: "${stop.by.key}" may return before its host goes down, and the next host would then start too early. Use a reboot resource`,
-        );
       if (survey.down.length >= maxUnavailable)
-        this.#note(
-          title,
-          downMembersWarning(
-            this.#run,
-            listReasons(
-              survey.down.slice(0, MAX_NAMED).map(({ reason }) => reason),
-              survey.down.length,
-            ),
-          ),
-        );
+        this.#note(title, downMembersWarning(this.#run, reasonsOf(survey.down)));
       return { site, use, maxUnavailable, position: Math.max(0, indexOfHost(survey.order, node.host)) };
     }
     return undefined;
   }
 
+  #reportJob(job: InstanceState, member: HostMember, effect: string, down: readonly DownMember[]): void {
+    const advice = 'Use a reboot or service resource, or controller patch';
+    this.#note(
+      titleOf(job.instance),
+      `warning: ${effect}, and a job or step neither checks nor drains them. ${advice}`,
+    );
+    const isRepair = down.some(({ instance, state }) => instance === member.instance && state === 'unhealthy');
+    // Runbooks have no --allow-downtime, and must work during an outage.
+    if (job.step === undefined && !isRepair && down.length >= limitOf(member))
+      this.#refuse(job, { code: 'too_many_down', message: `${effect}, but ${reasonsOf(down)}`, hint: DOWNTIME_HINT });
+  }
+
+  /** The member still passes its probes when such a command returns, so the next host would follow at once. */
+  #reportRebootCommand(node: InstanceState, { use, maxUnavailable }: InterruptedCluster, { by }: CausedStop): void {
+    const message = `${by.kind} "${by.key}" can return before its host reboots, so the run cannot wait for ${use} to recover`;
+    const hint = 'use a reboot resource, apply to one host at a time with --limit, or pass --allow-downtime';
+    if (this.#sizeOf(node) > maxUnavailable) this.#refuse(node, { code: 'too_many_down', message, hint });
+    else this.#note(node.use, `warning: ${message}`);
+  }
+
+  #sizeOf({ use }: InstanceState): number {
+    return this.#run.instances.byUse.get(use)?.length ?? 0;
+  }
+
   /** Such members wait for each other to become healthy, so they cannot take turns. */
   #changesAllAtOnce(node: InstanceState): boolean {
-    const size = this.#run.instances.byUse.get(node.use)?.length ?? 0;
-    return size > 1 && mustGoTogether(node, this.#index.tallyOf(node.use));
+    return this.#sizeOf(node) > 1 && mustGoTogether(node, this.#index.tallyOf(node.use));
   }
 
   async #survey(name: ClusterName): Promise<Survey> {

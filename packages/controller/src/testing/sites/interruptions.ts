@@ -7,7 +7,7 @@ export interface InterruptionSite {
   readonly tuned?: readonly string[];
   readonly maxUnavailable?: number;
   readonly version?: number;
-  readonly how?: 'reboot' | 'service' | 'command' | 'job';
+  readonly how?: 'reboot' | 'service' | 'command' | 'shutdown' | 'job';
   readonly together?: boolean;
 }
 
@@ -35,6 +35,7 @@ export function interruptionSite(options: InterruptionSite) {
     reboot: () => [reboot('huge pages', { when: 'once' })],
     service: () => restartedBy('/etc/tuning'),
     command: () => [command('restart', { argv: RESTART })],
+    shutdown: () => [command('reboot soon', { argv: ['shutdown', '-r', '+1'] })],
     job: () => [],
   };
   const tuning = defineRole({
