@@ -70,6 +70,11 @@ END
 controlPlane: {certificateKey: "$key", localAPIEndpoint: {advertiseAddress: "$address"}}
 END
   if [ ! -e "$joining" ]; then
+    # kubeadm would reject any file in etcd's directory, even lost+found. It accepts no name next to "all".
+    case "$part $ignore" in
+      node\ * | *\ [Aa][Ll][Ll]) ;;
+      *) [ -e /var/lib/etcd/member ] || ignore=$ignore,DirAvailable--var-lib-etcd ;;
+    esac
     "$programs/kubeadm" join phase preflight --config "$config" --ignore-preflight-errors="$ignore"
     clear_stale_pod_network
     touch "$joining"
