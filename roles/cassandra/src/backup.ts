@@ -2,7 +2,6 @@ import {
   act,
   ask,
   type Declared,
-  dataProgram,
   type Host,
   type Members,
   type Recipe,
@@ -11,7 +10,7 @@ import {
   step,
 } from '@rolecall/roles';
 import { PART_BYTES } from './parts.ts';
-import { HELD_MANIFEST, OUTGOING } from './paths.ts';
+import { BACKUP, HELD_MANIFEST, OUTGOING } from './paths.ts';
 import { backupTask } from './programs.ts';
 import { type Context, healthy } from './recipes.ts';
 import type { Decision } from './topology.ts';
@@ -72,17 +71,17 @@ const uploadSteps = (host: Host, number: number, parts: readonly string[]): read
         return step.run(`keep-${number}-${part}-of-${all}`, title, { on: host, ...upload(name, 'pack', part, all) });
       });
 
-/** An older backup script writes no manifest, and may put all data into every part. */
-const requireCurrentScripts = (members: readonly Host[]): readonly Step[] =>
-  members.map((host, index) =>
-    step.require(`current-${index + 1}`, `${host.name} can write a manifest`, {
-      on: host,
-      ask: ask.command(['test', '-e', dataProgram('cassandra')], {
-        until: ({ exitCode }) =>
-          exitCode === 0 ||
-          'its scripts are from an older Rolecall: apply the site first, with the Cassandra version that runs',
-      }),
-    }),
+/** Requires a backup script that supports parts. An older one would put all data into every part. */
+const requirePartsSupport = (members: readonly Host[], { parts = {} }: Decision): readonly Step[] =>
+  members.flatMap((host, index) =>
+    parts[host.name] === undefined
+      ? []
+      : step.require(`parts-${index + 1}`, `${host.name} supports multi-part backups`, {
+          on: host,
+          ask: ask.command(['grep', '-qF', 'ENV{parts}', BACKUP], {
+            until: ({ exitCode }) => exitCode === 0 || 'its scripts are from an older release: apply the site first',
+          }),
+        }),
   );
 
 /** Returns a note about the space that the controller needs, shown before any upload. */
@@ -101,22 +100,29 @@ export function backup({ members, use, decided }: Context & Members): Recipe {
   const first = firstOf(members, use);
   const perMember = (name: string, title: (name: string) => string, work: (host: Host) => Work): readonly Step[] =>
     members.map((host, index) => step.run(`${name}-${index + 1}`, title(host.name), { on: host, ...work(host) }));
-  const parts = members.flatMap((host) => [...partsOf(use, host, decided), manifestOf(use, host)]).sort();
+  const described = decided.withoutManifests ? [] : members;
+  const manifests = described.map((host) => manifestOf(use, host));
+  const parts = [...members.flatMap((host) => partsOf(use, host, decided)), ...manifests].sort();
   return {
-    notes: spaceNotes(decided),
+    notes: [
+      ...spaceNotes(decided),
+      ...(decided.withoutManifests ? ['warning: backups record no counts until the site is applied again'] : []),
+    ],
     steps: [
       healthy(members, decided),
-      ...requireCurrentScripts(members),
+      ...requirePartsSupport(members, decided),
       ...perMember(
         'hold',
         (name) => `take a snapshot on ${name}`,
         () => runTask('hold'),
       ),
       ...members.flatMap((host, index) => uploadSteps(host, index + 1, partsOf(use, host, decided))),
-      ...perMember(
-        'manifest',
-        (name) => `upload the manifest of ${name}`,
-        (host) => ({ run: [act.keep(HELD_MANIFEST, manifestOf(use, host))], keeps: manifestOf(use, host) }),
+      ...described.map((host, index) =>
+        step.run(`manifest-${index + 1}`, `upload the manifest of ${host.name}`, {
+          on: host,
+          run: [act.keep(HELD_MANIFEST, manifestOf(use, host))],
+          keeps: manifestOf(use, host),
+        }),
       ),
       step.run('seal', 'upload the schema and mark the backup as complete', {
         on: first,

@@ -75,7 +75,7 @@ function preparation(context: Upgrade): readonly Step[] {
     schemaFits(context),
     // A series reads the files of its predecessors only, so none may be left from an earlier upgrade.
     ...rewrite(members, 'rewrite-old', 'rewrite any SSTables from before the current version'),
-    ...(takesBackup(context) ? backup(context).steps.filter((one) => !('name' in one && one.name === 'healthy')) : []),
+    ...(takesBackup(context) ? backup(context).steps.filter(({ does }) => does !== 'require') : []),
     ...perMember(members, (host, number) =>
       step.run(`stop-repairs-${number}`, `stop any running repair on ${host.name}`, {
         on: host,

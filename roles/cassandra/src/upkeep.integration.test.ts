@@ -5,6 +5,7 @@ import { DATA_PROGRAM, FakeCassandraHost, ring } from './testing/fake-host.ts';
 
 /** These tests vary the age of a member's last repair. */
 let host: FakeCassandraHost;
+const GUARD = '/usr/local/sbin/rolecall-guard-cassandra';
 const DAY = 86_400;
 const REPAIRED = `${DATA}/repaired`;
 const run = (task: string) => host.run(UPKEEP_PROGRAM, task);
@@ -20,6 +21,7 @@ const all = ring({ '10.0.0.1': 'UN', '10.0.0.2': 'UN' });
 beforeEach(() => {
   host = new FakeCassandraHost();
   host.says(NODETOOL, all);
+  host.program(GUARD, '');
   host.program(CQL, `printf '%s\\tapp\\tthings\\n' ${10 * DAY} 0 3600 ${20 * DAY}`);
 });
 afterEach(() => host[Symbol.dispose]());
@@ -74,8 +76,14 @@ test('deletes only failed and expired snapshots', () => {
   expect(host.told()).toContainEqual(expect.stringMatching(`expired \\S+ 2 rolecall-01Z rolecall-02Z ${latest}$`));
 });
 
-test('a snapshot of data that cannot be described is not kept', () => {
+test('a snapshot that cannot be counted is kept, and reported', () => {
+  host.program('/usr/local/bin/sync', ':');
   host.program(DATA_PROGRAM, 'exit 1');
-  expect(run('snapshot')).toEqual({ status: 1, stderr: expect.stringContaining('No snapshot was kept') });
-  expect(readdirSync(host.inside(SNAPSHOTS))).toEqual(['.manifests']);
+  expect(run('snapshot')).toEqual({ status: 1, stderr: expect.stringContaining('could not be counted') });
+  expect(readdirSync(host.inside(SNAPSHOTS))).toEqual(['.manifests', expect.stringMatching(/Z$/)]);
+});
+
+test('no snapshot is taken of the wrong data', () => {
+  host.program(GUARD, 'exit 1');
+  expect([run('snapshot').status, readdirSync(host.inside(SNAPSHOTS))]).toEqual([1, []]);
 });

@@ -49,16 +49,14 @@ delete_expired() {
 }
 
 snapshot() {
+  /usr/local/sbin/rolecall-guard-cassandra intact
   umask 077
   tag=rolecall-$(date -u +%Y%m%dT%H%M%SZ)
   mkdir -p "$snapshots/$tag.part" "$snapshots/.manifests"
   tool info --tokens >"$snapshots/$tag.part/info"
   tool snapshot -t "$tag"
   # The snapshot has flushed the memtables, whose partitions would be counted twice.
-  if ! "$data_program" describe >"$snapshots/.manifests/$tag"; then
-    delete_snapshot "$tag.part"
-    die "No snapshot was kept, because the data on $name could not be described. See controller doctor."
-  fi
+  "$data_program" describe >"$snapshots/.manifests/$tag" || rm "$snapshots/.manifests/$tag"
   # Without its schema the snapshot is still worth keeping, and old ones must still be deleted.
   status=0
   case ",$lacks," in
@@ -69,6 +67,7 @@ snapshot() {
   graces note
   sync
   mv "$snapshots/$tag.part" "$snapshots/$tag"
+  [ -e "$snapshots/.manifests/$tag" ] || die "The snapshot $tag was taken, but could not be counted, so no older one was deleted."
   delete_expired
   [ "$status" = 0 ] || die "The snapshot $tag was taken, but its schema could not be saved."
 }

@@ -3,7 +3,6 @@ import {
   artifact,
   ask,
   type Declared,
-  dataProgram,
   directory,
   file,
   type Host,
@@ -87,18 +86,17 @@ export function backup(context: Context): Recipe {
   }
   const path = `${BACKUPS}/.kept.tar`;
   const name = `${use}.tar`;
+  const keepManifest = step.run('manifest', "upload the backup's manifest", {
+    on: members,
+    run: [act.keep(`${path}.manifest`, `${use}.manifest`), act.command(['rm', '-f', `${path}.manifest`])],
+    keeps: `${use}.manifest`,
+  });
   return {
     steps: [
       step.require('healthy', 'etcd has a quorum', { on: members, ask: checkCommand(ETCD, 'outlives', '') }),
       step.require('not-empty', "etcd has the cluster's objects", {
         on: members,
         ask: checkCommand('sh', '-c', HOLDS_CLUSTER_PROGRAM),
-      }),
-      step.require('current', 'the host can write a manifest', {
-        on: members,
-        ask: ask.command(['test', '-e', dataProgram('control-plane')], {
-          until: ({ exitCode }) => exitCode === 0 || 'its scripts are from an older Rolecall: apply the site first',
-        }),
       }),
       step.run('keep', "take a snapshot, verify it, and upload it to the controller with the cluster's keys", {
         on: members,
@@ -109,13 +107,12 @@ export function backup(context: Context): Recipe {
         ],
         keeps: name,
       }),
-      step.run('manifest', "upload the backup's manifest", {
-        on: members,
-        run: [act.keep(`${path}.manifest`, `${use}.manifest`), act.command(['rm', '-f', `${path}.manifest`])],
-        keeps: `${use}.manifest`,
-      }),
+      ...(decided.withoutManifests ? [] : [keepManifest]),
     ],
-    notes: ["this backup contains the cluster's keys and secrets, so anyone who has it has full access to the cluster"],
+    notes: [
+      "this backup contains the cluster's keys and secrets, so anyone who has it has full access to the cluster",
+      ...(decided.withoutManifests ? ['warning: backups record no counts until the site is applied again'] : []),
+    ],
   };
 }
 

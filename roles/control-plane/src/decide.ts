@@ -10,6 +10,8 @@ export interface Found {
   readonly hasData?: true;
   /** Set if the host has the cluster's keys, or the operator has asked for new ones. */
   readonly hasKeys?: true;
+  /** Set if the host still has a backup script that writes no manifest. */
+  readonly withoutManifests?: true;
   /** Checksum of the CA certificate, which identifies the cluster. */
   readonly authority?: string;
   /** Version of the host's control plane. */
@@ -39,6 +41,7 @@ export function readFound({ stdout }: RawAnswers['command']): Found {
     is,
     ...(has('no-data') ? { lostData: true } : {}),
     ...(has('data') ? { hasData: true } : {}),
+    ...(has('no-manifests') ? { withoutManifests: true } : {}),
     ...(has('keys') ? { hasKeys: true } : {}),
     ...(authority === undefined ? {} : { authority }),
     ...(version === undefined ? {} : { version }),
@@ -61,6 +64,8 @@ export interface Decision {
   readonly reinstalled?: readonly string[];
   /** Set if the only control plane is rebuilt around its data and keys. */
   readonly reusesData?: true;
+  /** Set if a host still has a backup script that writes no manifest. */
+  readonly withoutManifests?: true;
 }
 
 const numbersOf = (version: string): readonly number[] => version.split('.').map(Number);
@@ -96,10 +101,11 @@ function checkImmutableSettings(
 
 function hostStates(
   known: readonly (Found & { readonly name: string })[],
-): Pick<Decision, 'emptied' | 'lostData' | 'reinstalled'> {
+): Pick<Decision, 'emptied' | 'lostData' | 'reinstalled' | 'withoutManifests'> {
   const reinstalled = known.filter(({ is, hasData }) => hasData && is !== 'control plane').map(({ name }) => name);
   return {
     ...(reinstalled.length > 0 && { reinstalled }),
+    ...(known.some(({ withoutManifests }) => withoutManifests) && { withoutManifests: true }),
     emptied: known.filter(({ is }) => is === 'nothing').map(({ name }) => name),
     lostData: known.filter(({ lostData }) => lostData).map(({ name }) => name),
   };

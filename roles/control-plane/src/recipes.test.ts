@@ -59,3 +59,13 @@ test('a restore keeps the data on disk only on request, and only for a single co
   expect(() => restoreOn(context.peers, { data: 'keep' })).toThrow('a single control plane');
   expect(() => restoreOn([first], { data: 'yes' })).toThrow('The only value is "keep"');
 });
+
+test('a control plane with older scripts is backed up without a manifest, with a warning', () => {
+  const recipe = backup({
+    ...context,
+    members: context.peers,
+    decided: { ...context.decided, withoutManifests: true },
+  });
+  expect(recipe.steps.at(-1)).toMatchObject({ keeps: 'control-plane.tar' });
+  expect(recipe.notes).toContainEqual(expect.stringContaining('no counts'));
+});

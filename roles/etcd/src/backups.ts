@@ -1,14 +1,4 @@
-import {
-  act,
-  ask,
-  dataProgram,
-  type Host,
-  type Members,
-  type Recipe,
-  RoleError,
-  type Step,
-  step,
-} from '@rolecall/roles';
+import { act, ask, type Host, type Members, type Recipe, RoleError, type Step, step } from '@rolecall/roles';
 import { task } from './config.ts';
 import { AS_CLIENT, etcdctl } from './etcdctl.ts';
 import { MAY_RESTORE_PROGRAM } from './member-program.ts';
@@ -19,20 +9,19 @@ const DATABASE = `${DATA}/member/snap/db`;
 
 /** Takes a snapshot on one member, since every member has all data. This works even if the quota is exhausted. */
 export function backup(context: Context & Members): Recipe {
-  const { params, use } = context;
+  const { params, use, decided } = context;
   const on = answering(context, context.members);
   const file = `${SNAPSHOTS}/.kept.db`;
+  const keepManifest = step.run('manifest', "upload the snapshot's manifest", {
+    on,
+    run: [act.keep(`${file}.manifest`, `${use}.manifest`), act.command(['rm', '-f', `${file}.manifest`])],
+    keeps: `${use}.manifest`,
+  });
   return {
     steps: [
       step.require('healthy', 'the cluster has a leader and a quorum', {
         on,
         ask: ask.command(etcdctl(params, 'get', 'health'), AS_CLIENT),
-      }),
-      step.require('current', 'the host can write a manifest', {
-        on,
-        ask: ask.command(['test', '-e', dataProgram('etcd')], {
-          until: ({ exitCode }) => exitCode === 0 || 'its scripts are from an older Rolecall: apply the site first',
-        }),
       }),
       step.run('keep', 'take a snapshot, verify it, and upload it to the controller', {
         on,
@@ -43,12 +32,9 @@ export function backup(context: Context & Members): Recipe {
         ],
         keeps: `${use}.db`,
       }),
-      step.run('manifest', "upload the snapshot's manifest", {
-        on,
-        run: [act.keep(`${file}.manifest`, `${use}.manifest`), act.command(['rm', '-f', `${file}.manifest`])],
-        keeps: `${use}.manifest`,
-      }),
+      ...(decided.withoutManifests ? [] : [keepManifest]),
     ],
+    notes: decided.withoutManifests ? ['warning: backups record no counts until the site is applied again'] : [],
   };
 }
 

@@ -24,6 +24,8 @@ export interface Found {
   readonly begun: boolean;
   /** Whether the member or client certificate has expired. */
   readonly ended: boolean;
+  /** Set if the host still has a backup script that writes no manifest. */
+  readonly withoutManifests?: true;
   /** Unmanaged binaries in /usr/local/bin. */
   readonly taken: readonly string[];
 }
@@ -32,7 +34,12 @@ export interface Found {
 export function readFound({ stdout }: RawAnswers['command']): Found {
   const lines = stdout.split('\n').map((line) => [line.split('=', 1)[0] ?? '', line.replace(/^[a-z]*=/, '')] as const);
   const valuesOf = (name: string): readonly string[] => lines.flatMap(([key, value]) => (key === name ? [value] : []));
-  const known = { taken: valuesOf('taken'), begun: valuesOf('begun').length > 0, ended: valuesOf('ended').length > 0 };
+  const known = {
+    taken: valuesOf('taken'),
+    begun: valuesOf('begun').length > 0,
+    ended: valuesOf('ended').length > 0,
+    ...(valuesOf('outdated').length > 0 && { withoutManifests: true as const }),
+  };
   const runs = valuesOf('runs').length > 0;
   if (!runs && valuesOf('starts').length === 0) return known;
   const [status, members, auth] = ['status', 'members', 'auth'].map((name) => jsonIn(valuesOf(name)[0]));

@@ -2,7 +2,7 @@ import { artifact } from '../../../artifacts/artifact.ts';
 import { siteText } from '../../faults/subject.ts';
 import { SMALL, VERSIONS } from '../../harness/cassandra-fleet.ts';
 import { addArtifacts } from '../../harness/commands.ts';
-import { out } from '../../harness/fleet.ts';
+import { out, until } from '../../harness/fleet.ts';
 import type { Row, Server } from '../row.ts';
 
 const cql = ({ host }: Server, ...statements: readonly string[]): Promise<string> =>
@@ -43,6 +43,10 @@ export const row: Row = {
     keep: 1,
     list: async ({ host }) => (await out(host, 'ls', '/var/backups/cassandra')).match(/^rolecall-\w+$/gm) ?? [],
   },
+  // It starts by itself once its disk is back, which may happen between the plan and the apply.
+  advice: [
+    { when: /create a new plan/, follow: (server) => until('it is up', async () => (await row.count(server)) > 0) },
+  ],
   backup: ({ controller }) => controller('backup', 'cassandra', '-y'),
   async restore({ host, controller }) {
     await out(host, 'sh', '-ec', 'systemctl stop cassandra; rm -r /var/lib/cassandra/*');

@@ -2,7 +2,7 @@ import { artifact } from '../../../artifacts/artifact.ts';
 import { siteText } from '../../faults/subject.ts';
 import { addArtifacts } from '../../harness/commands.ts';
 import { etcdctlOn } from '../../harness/etcd-fleet.ts';
-import { out } from '../../harness/fleet.ts';
+import { out, until } from '../../harness/fleet.ts';
 import type { Row } from '../row.ts';
 
 export const row: Row = {
@@ -22,6 +22,10 @@ export const row: Row = {
     return JSON.parse(await out(host, ...etcdctlOn('get', 'item/', '--prefix', '-w', 'json'))).count ?? 0;
   },
   scheduledBackups: { unit: 'etcd-snapshot.service', directory: '/var/backups/etcd', keep: 2 },
+  // It starts by itself once its disk is back, which may happen between the plan and the apply.
+  advice: [
+    { when: /create a new plan/, follow: (server) => until('it is up', async () => (await row.count(server)) > 0) },
+  ],
   backup: ({ controller }) => controller('backup', 'etcd', '-y'),
   async restore({ host, controller }) {
     await out(host, 'sh', '-ec', 'systemctl stop etcd; rm -r /var/lib/etcd/member');
