@@ -50,7 +50,7 @@ note() {
 last_modified() { find -H "$@" -type f -printf '%T@\n' 2>/dev/null | awk '$1 > last { last = $1 } END { printf "%.0f\n", last }'; }
 is_from_member() { [ -s "$manifest" ] && [ -e "$dir/.rolecall-member" ]; }
 refuse_two_versions() {
-  die "Redis has run on a former member's data in $dir without reading $dir/$folder, so it may lack writes. Run systemctl stop redis-server, move either $dir/$dump or $dir/$folder away, and apply again to use the other"
+  die "Redis has run in $dir without reading $dir/$folder, so it may lack writes. Run systemctl stop redis-server, move either $dir/$dump or $dir/$folder away, and apply again to use the other"
 }
 # Checks whether the data is in the append-only file rather than in the dump. `appendonly` alone does not tell: removing
 # the role removes that line, and a reinstalled package sets it to no.
@@ -84,7 +84,7 @@ adopt_files() {
   if is_append_only_current; then
     load "the data in $dir" "$dir" yes
     require_fit "the data in $dir" 0
-    # The server would overwrite the dump, which its configuration said to use.
+    # The server would overwrite the dump, although its configuration selects that.
     [ "$(written appendonly)" != no ] || [ ! -e "$dir/$dump" ] || move_aside "$dump"
   else
     [ -s "$dir/$dump" ] || die "$dir has append-only files, but no $manifest: put that back, or move the files away to start empty"
@@ -124,7 +124,7 @@ has_found() {
 found() {
   if runs; then
     look
-    # Enabling the append-only file would overwrite the one that is there.
+    # Enabling the append-only file would overwrite the member's.
     [ "$(field "$info" aof_enabled)" != 0 ] || ! is_from_member || was_member || refuse_two_versions
     keep && note
   else

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Functions of redis-member that make another member the primary without losing an acknowledged write.
-# Sentinel promotes a replica without telling the old primary, and may do so long after it accepted the request. So
+# Sentinel promotes a replica without telling the old primary, sometimes long after it accepted the request. So
 # writes resume only once this server is a replica, or no sentinel can have a failover pending.
 # shellcheck disable=SC2034,SC2154
 
@@ -13,7 +13,7 @@ OUTCOME_SECONDS=300
 
 uptime_seconds() { cut -d . -f 1 /proc/uptime; }
 
-# `witnesses` is set while writes are paused. It lists the sentinels that could have started a failover meanwhile.
+# `witnesses` is set while writes are paused. It lists the sentinels that could have started a failover since.
 pause_writes() {
   witnesses=$(printf '%s\n' "$address" "$witnesses" "$(responding)" | sort -u)
   # A PING after the last write would put some replicas ahead of the new primary, and force them into a full sync.

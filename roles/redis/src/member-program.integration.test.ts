@@ -155,7 +155,7 @@ describe('the primary that backups may be taken from', () => {
 
   test.each([
     ['is confirmed although one sentinel is silent', [view(1, 0), view(1, 0), ''], at(1)],
-    ['is the one that the majority has elected', [view(1, 0), view(2, 1), view(2, 1)], at(2)],
+    ['is the member elected by the majority', [view(1, 0), view(2, 1), view(2, 1)], at(2)],
     ['is not confirmed by its own sentinel alone', [view(1, 0), '', ''], ''],
     ['is not confirmed by a majority that has missed a failover', [view(1, 0), view(1, 0), view(3, 1)], ''],
     ['is not confirmed during a failover', [view(1, 0), view(1, 0), view(1, 0, 'master,failover_in_progress')], ''],

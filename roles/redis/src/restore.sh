@@ -53,7 +53,7 @@ stage_backup() {
   loaded=$(($(field "$info" rdb_last_load_keys_loaded) + $(field "$info" rdb_last_load_keys_expired) + ${skipped:-0}))
   [ "$loaded" = "$expected" ] || die "the backup has $expected keys, but Redis loaded $loaded, so nothing was changed"
   write_append_only "$staging"
-  # The pause stops expiry, so that the count matches what is on disk.
+  # The pause stops expiry, so that the count matches the files.
   ask_loader client pause 60000 write >/dev/null
   remaining=$(keys_of "$(ask_loader info keyspace)") || die 'Redis did not report how many keys it has loaded'
   expired=$((expected - remaining))

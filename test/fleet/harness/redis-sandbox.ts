@@ -33,7 +33,7 @@ export async function unpackServers(): Promise<string> {
   return root;
 }
 
-/** A single server on a Unix socket with the role's scripts, in a directory that stands in for a host. */
+/** A single server on a Unix socket with the role's scripts, in a directory that simulates a host. */
 export class RedisSandbox implements AsyncDisposable {
   readonly #engine: Engine;
   readonly #directory: string;
