@@ -33,6 +33,18 @@ test("a backup's manifest has the identity, position and number of keys", () => 
   expect(readFileSync(`${backup}.manifest`, 'utf8')).toMatch(/^identity \S{36}\nposition 0\n.*^count keys 10000$/ms);
 });
 
+test.each([
+  ['aaaa', 'bbbb'],
+  ['bbbb', 'aaaa'],
+])("the member with the sentinel %s exports backups with its cluster's identity", async (own, other) => {
+  await using host = await serverWith(1);
+  host.write('/usr/local/lib/rolecall/redis-member.conf', "address=127.0.0.1\npeers='127.0.0.1 127.0.0.2'\n");
+  host.write('/etc/redis/sentinel.conf', `sentinel myid ${own}\nsentinel known-sentinel main 127.0.0.2 1 ${other}\n`);
+  const file = host.path('/var/exported.rdb');
+  expect(host.script('redis-backup', file)).toMatchObject(SUCCESS);
+  expect(readFileSync(`${file}.manifest`, 'utf8').match(/^(identity|position) .*/gm)).toEqual(['identity aaaa']);
+});
+
 describe('retention', () => {
   async function backUp(host: RedisSandbox) {
     // Backups are named by the second.
@@ -76,6 +88,15 @@ describe('retention', () => {
 });
 
 describe('a restore', () => {
+  test.each([
+    [0, SUCCESS],
+    [TOO_LITTLE_MEMORY, failure(/but maxMemory is 5 MiB/)],
+  ])('can be checked next to a running server with maxMemory %d', async (maxMemory, outcome) => {
+    await using host = await serverWith(10, maxMemory);
+    expect(host.script('redis-data', 'check', backup)).toMatchObject(outcome);
+    expect([host.ask('dbsize'), readdirSync(host.path(DATA))]).toEqual(['10', ['appendonlydir']]);
+  });
+
   test('refuses a backup that exceeds maxMemory, and leaves the existing data in place', async () => {
     await using host = await serverWith(10, TOO_LITTLE_MEMORY);
     await host.kill();
@@ -94,6 +115,9 @@ describe('a restore', () => {
     host.ask('config', 'set', 'maxmemory', `${TOO_LITTLE_MEMORY}`);
     for (const phase of ['new', 'in-use'])
       expect(host.script('redis-data', 'verify', backup, phase)).toMatchObject(failure(/evicted.*incomplete/s));
+    host.ask('config', 'set', 'maxmemory', '0');
+    host.ask('eval', "for i = 1, ARGV[1] do redis.call('set', 'new' .. i, i) end", '0', `${KEYS}`);
+    expect(host.script('redis-data', 'verify', backup, 'new')).toMatchObject(failure(/evicted/));
   });
 
   test('allows for keys that have expired since the backup', async () => {

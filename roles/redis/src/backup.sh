@@ -47,9 +47,10 @@ is_idle() {
 }
 await_idle() { until is_idle; do runs || die 'redis-server is not running'; sleep 1; done; }
 
-# The count comes from the copy, because the server's has moved on.
+# usage: write_manifest FILE [IDENTITY]    The count comes from the copy, because the server's has moved on.
 write_manifest() {
   description=$("$data_program" describe) || exit 1
+  [ -z "${2:-}" ] || description=$(printf '%s\n' "$description" | grep -v '^\(identity\|position\) ' && echo "identity $2")
   write_file "$1" "$(printf '%s\n' "$description" | grep -v '^count ')" "count keys $keys"
 }
 publish() { sync "$part" && mv "$part" "$backup" || die "could not write $backup"; }
@@ -88,7 +89,10 @@ if [ ! -x "$data_program" ]; then
   echo "warning: $data_program is missing, so this backup has no manifest and no old one is deleted: apply the site" >&2
   publish
 elif [ -n "${1:-}" ]; then
-  write_manifest "$backup.manifest"
+  # The controller compares the backups of different members, whose lineages are unrelated.
+  identity=
+  [ "$peers" = "$address" ] || identity=$(cluster_identity) || die "could not read the ids of the sentinels from $sentinel_conf"
+  write_manifest "$backup.manifest" "$identity"
   publish
 else
   advance_lineage

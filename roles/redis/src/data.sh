@@ -6,6 +6,7 @@
 #     restore FILE          start the cluster from a backup
 #     join ADDRESS          replicate from another server; local data is moved aside, never deleted
 #   kept, keep              checks that the running server has all its data in the append-only file; writes it
+#   check FILE              checks that a backup could be restored here, without stopping the server
 #   verify FILE new|in-use  compares the running server with the backup that it was restored from
 #   identity, position, count    describe the data set for a backup's manifest
 #   has-modules DATABASES MODULE…, add-modules SEED DATABASES MODULE…    checks that the configuration has these; adds them
@@ -186,11 +187,12 @@ case "${1:-}" in
   taken | take) way "$1" "${2:-}" "${3:-}" ;;
   kept) kept ;;
   keep) keep ;;
+  check) locate && rehearse "${2:?specify the backup file}" && echo "the backup has $expected keys, and can be restored here" ;;
   verify) verify "$2" "$3" ;;
   identity) locate && current=$(lineage) && echo "${current% *}" ;;
   position) locate && current=$(lineage) && echo "${current#* }" ;;
   count) look && [ "$(field "$info" loading)" = 0 ] && keys=$(keys_of "$info") && echo "keys $keys" ;;
   has-modules) shift && has_modules "$@" ;;
   add-modules) shift && add_modules "$@" ;;
-  *) die "usage: redis-data taken|take|kept|keep|verify|identity|position|count|has-modules|add-modules" ;;
+  *) die "usage: redis-data taken|take|kept|keep|check|verify|identity|position|count|has-modules|add-modules" ;;
 esac

@@ -27,4 +27,11 @@ resume_lineage() {
   last=$(read_lineage "$backed_up") || return 0
   write_file "$dir/.rolecall-lineage" "$last"
 }
+
+# Identifies a cluster by the lowest id of its sentinels. All members know those ids, and a new cluster gets new ones.
+cluster_identity() {
+  awk '$1 == "sentinel" && ($2 == "myid" || ($2 == "known-sentinel" && $3 == "main" && NF == 6)) { print $NF }' "$sentinel_conf" |
+    LC_ALL=C sort | grep -m 1 .
+}
+
 forget_lineage() { rm -f "$dir/.rolecall-lineage" "$dir/.restored" "$backed_up"; }

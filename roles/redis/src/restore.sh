@@ -60,7 +60,8 @@ stage_backup() {
   stop_loader
 }
 
-restore() {
+# Runs every check of a restore, and leaves the existing data and its server alone.
+rehearse() {
   check_backup "$1"
   check_location
   staging=$dir/.restoring
@@ -68,6 +69,10 @@ restore() {
   check_space "$1"
   own_data
   stage_backup "$1"
+}
+
+restore() {
+  rehearse "$1"
   systemctl stop redis-server 2>/dev/null
   renew_sentinel
   lead
@@ -100,8 +105,13 @@ verify() {
   done
   allowed=$((${counts#* } + $(total_of 'expired_keys\|expired_subkeys\|expired_fields\|rdb_last_load_keys_expired')))
   # Clients may already be deleting keys. Redis only counts their changes since its last snapshot, which a sync takes.
-  if [ "$(total_of evicted_keys)" != 0 ]; then
-    echo "Redis has evicted $(total_of evicted_keys) keys: raise maxMemory, run controller destroy, and then restore again" >&2
+  evicted=$(total_of evicted_keys)
+  if [ "$evicted" != 0 ]; then
+    problem="Redis has evicted $evicted keys, so the restored data is incomplete: raise maxMemory, run controller destroy, and then restore again"
+    # New keys may hide the loss in the total. Later, evictions are normal for a cache that its clients have filled.
+    [ "$2" != new ] && [ "$(keys_of "$info")" -ge $((expected - allowed)) ] || die "$problem"
+    echo "warning: the restore was complete, but Redis has since evicted $evicted keys to make room for new ones" >&2
+    return
   elif [ "$2" = new ]; then
     allowed=$((allowed + $(total_of rdb_changes_since_last_save)))
   elif ask info commandstats | grep -qE '^cmdstat_(del|unlink|rename|p?expire|getex|[a-z]*(pop|rem|del|trim|move|store))'; then

@@ -49,7 +49,10 @@ export class RedisSandbox implements AsyncDisposable {
       mkdirSync(this.path(path), { recursive: true });
     const settings = `address=127.0.0.1\npeers=127.0.0.1\nport=0\nkeep=1\nmaxmemory=${maxMemory}\n`;
     this.write(`${SCRIPTS}/redis-member.conf`, settings);
-    this.write(`${SCRIPTS}/redis-member`, '#!/bin/sh\nshift 2\nexec redis-cli -e -s "$SOCKET" "$@"\n');
+    this.write(
+      `${SCRIPTS}/redis-member`,
+      '#!/bin/sh\n[ "$1" != primary ] || exec echo 127.0.0.1\nshift 2\nexec redis-cli -e -s "$SOCKET" "$@"\n',
+    );
     this.write(`${SCRIPTS}/redis-common`, COMMON_FUNCTIONS);
     this.write(`${SCRIPTS}/redis-data`, DATA_PROGRAM.replace(/(-user|-group) redis/g, `$1 ${userInfo().uid}`));
     this.write(`${SCRIPTS}/redis-backup`, BACKUP_PROGRAM);
