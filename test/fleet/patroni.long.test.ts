@@ -159,11 +159,24 @@ longTest('a replica that was down keeps its slot, and reads the archive if the W
   const members = () => out(fleet.host(leader), 'patronictl', '-c', '/etc/patroni/config.yml', 'list');
   await runScript(fleet.host(replica), 'systemctl stop patroni');
   await until('its lease has ended', async () => !(await members()).includes(replica));
+  const missed = await on(leader, 'select pg_walfile_name(pg_current_wal_lsn() + 1)');
   await writeSegments(leader);
   expect(await slot('wal_status')).toBe('reserved');
 
-  await slot('pg_drop_replication_slot(slot_name)');
-  await writeSegments(leader);
+  await on(leader, "alter system set max_slot_wal_keep_size = '64MB'");
+  await on(leader, 'select pg_reload_conf()');
+  await until('the slot has lost its WAL', async () => {
+    await on(leader, 'select txid_current(), pg_switch_wal(); checkpoint');
+    return (await slot('wal_status')) !== 'reserved';
+  });
+  await on(leader, 'alter system reset max_slot_wal_keep_size');
+  await on(leader, 'select pg_reload_conf()');
+  await runScript(fleet.host(replica), 'systemctl start patroni-renew-slot');
+  expect(await slot('wal_status')).toBe('reserved');
+  await until('the primary has recycled it', async () => {
+    await on(leader, 'select txid_current(), pg_switch_wal(); checkpoint');
+    return !(await on(leader, 'select name from pg_ls_waldir()')).includes(missed);
+  });
   await runScript(
     fleet.host(replica),
     'mv /usr/bin/pgbackrest /root/; ln -s false /usr/bin/pgbackrest; systemctl start patroni',

@@ -175,15 +175,28 @@ create_stanza() {
   touch "$backup_config"
 }
 
+# usage: mark_end_of_copy REPOSITORY    Makes every time until now restorable from a copy.
+mark_end_of_copy() {
+  local now id file
+  now=$(date -u +%FT%TZ)
+  id=$(commit_marker)
+  backrest check
+  as_postgres mkdir -p "$1/rolecall/$use"
+  as_postgres tee "$1/rolecall/$use/last-commit" <<<"$now" >/dev/null
+  # If the marker is the only transaction since the backup, the counts are still exact.
+  file=$(manifest_store)/.manifests/$(list_backups | sed -n '$s/=.*//p')
+  [ ! -e "$file" ] || sed -i "/^note state $id:$id:\$/a note state $((id + 1)):$((id + 1)):" "$file"
+}
+
 # usage: pack REPOSITORY ARCHIVE
 pack() {
-  local manifest members=("backup/$use" "archive/$use")
+  local manifest
+  mark_end_of_copy "$1"
   manifest=$(print_manifest "$(list_backups | tail -n 1)")
   [ -n "$manifest" ] || warn 'The backup has no recorded counts. Apply the site, so that later ones do.'
   install -m 600 -T /dev/stdin "$2.manifest" <<<"${manifest:-note uncounted $(date +%s%N)}"
-  [ ! -d "$1/rolecall/$use" ] || members+=("rolecall/$use")
   # WAL that arrives during the copy is not needed, so tar may find that a directory has changed.
-  (umask 077 && as_postgres tar -c -C "$1" "${members[@]}" >"$2") || [ $? = 1 ]
+  (umask 077 && as_postgres tar -c -C "$1" {backup,archive,rolecall}/"$use" >"$2") || [ $? = 1 ]
 }
 
 case $task in
@@ -215,7 +228,7 @@ restore) restore "$@" ;;
 verify-restore) verify_restore "$@" ;;
 finish-restore)
   verify_restore "$@"
-  compare_with_backup
+  compare_with_backup "$1"
   rm -f "$replaced" "$outcome" "$data.manifest"
   ;;
 count-rows)

@@ -29,12 +29,9 @@ check_timeline() {
     fail "The last backup follows a restore that $data does not contain. Restore with a time or with --with backup=$chosen_label, or move $data away."
 }
 
-# usage: secure_latest_changes TARGET
-# A recovery only ends at a time if a later transaction is in the archive.
 secure_latest_changes() {
   local segment way_out='To restore without them, add --with unarchived=discard.'
   if "$bin/pg_isready" -q -p "$port"; then
-    if is_time "$1"; then sql 'SELECT txid_current()' >/dev/null; fi
     backrest check || fail "The latest changes could not be archived. Repair the archive. $way_out"
   elif segment=$(control_value "$data" "Latest checkpoint's REDO WAL file") && [ ! -e "$data/pg_wal/$segment" ]; then
     fail "$data/pg_wal lacks the latest changes. If it is on another disk, mount that. $way_out"
@@ -60,7 +57,10 @@ relink_lost_wal() {
 # usage: set_aside keep|discard TARGET
 set_aside() {
   [ -e "$config/postgresql.conf" ] || return 0
-  if has_data && [ "$1" = keep ]; then secure_latest_changes "$2"; fi
+  if has_data && is_time "$2" && "$bin/pg_isready" -q -p "$port"; then
+    commit_marker >/dev/null || [ "$1" = discard ]
+  fi
+  if has_data && [ "$1" = keep ]; then secure_latest_changes; fi
   systemctl stop "$unit"
   relink_lost_wal
   if has_data || { [ -e "$data" ] && [ ! -e "$restoring" ]; }; then move_aside; fi

@@ -26,11 +26,11 @@ export const settingsOf = ({ use, params, host }: Member): Settings => ({
   ...params.settings,
 });
 
+export const slotOf = ({ name }: Host): string => name.toLowerCase().replace(/[-.]/g, '_').slice(0, 63);
+
 /** Patroni drops a member's slot when its lease ends, unless a permanent slot has the name that it derives. */
 const memberSlots = (members: readonly Host[]): object =>
-  Object.fromEntries(
-    members.map(({ name }) => [name.toLowerCase().replace(/[-.]/g, '_').slice(0, 63), { type: 'physical' }]),
-  );
+  Object.fromEntries(members.map((member) => [slotOf(member), { type: 'physical' }]));
 
 /**
  * Lets a replica read WAL that the primary no longer has. The time limit keeps an unreachable repository from blocking a

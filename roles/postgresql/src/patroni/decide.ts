@@ -40,7 +40,7 @@ export function decide(context: ClusterContext<Params>, answers: Answers<readonl
     isHalfRestored: hostsWith('restoring').length > 0,
     warnings: hostsWith('other-volume').map(
       (host) =>
-        `${host} has data on another volume than ${directoryOf(context)}. The start guard notices if that volume is missing, but not if it is reverted to a snapshot`,
+        `${host} has WAL or a tablespace on a separate volume. The start guard notices if that volume is missing, but not if it is reverted to a snapshot`,
     ),
   };
 }

@@ -83,10 +83,18 @@ is_replicating() {
     [ -n "$(sql "SELECT 1 FROM pg_stat_replication WHERE application_name = '$1'::name AND state = 'streaming'" "service=$use dbname=postgres")" ]
 }
 
-# usage: await_replication MEMBER
+# usage: renew_slot SLOT
+# Patroni keeps a permanent slot that has exceeded max_slot_wal_keep_size, and PostgreSQL 18 does not stream from it.
+renew_slot() {
+  sql "SELECT pg_drop_replication_slot(slot_name), pg_create_physical_replication_slot(slot_name, true)
+    FROM pg_replication_slots WHERE slot_name = '$1' AND wal_status = 'lost' AND NOT active" "service=$use dbname=postgres"
+}
+
+# usage: await_replication MEMBER SLOT
 await_replication() {
   local position previous=''
   until is_replicating "$1" 2>/dev/null; do
+    renew_slot "$2" 2>/dev/null || true
     position=$(print_position 2>/dev/null) || position=$previous
     [ "$position" = "$previous" ] || SECONDS=0
     previous=$position
@@ -166,7 +174,11 @@ backup() {
 case $task in
 validate) validate "$@" ;;
 create) create ;;
-has-data) has_data ;;
+has-data)
+  has_data
+  # Plans see a read-only file system.
+  record_progress 2>/dev/null || true
+  ;;
 identity | position | counts) "print_$task" ;;
 record-volumes) record_volumes ;;
 may-rejoin) [ "$1" = lost ] && require_volumes ;;
@@ -176,7 +188,9 @@ adopt-disks)
   reclaim_data
   ;;
 is-replicating) is_replicating "$1" ;;
-await-replication) await_replication "$1" ;;
+await-replication) await_replication "$@" ;;
+# Health checks report a cluster without a primary.
+renew-slot) ! sql '' "service=$use dbname=postgres" 2>/dev/null || renew_slot "$1" ;;
 is-published) compare_config ;;
 publish) publish ;;
 await-member) await_member ;;
@@ -193,14 +207,14 @@ backup) backup "$@" ;;
 backup-primary) { is_primary || fail 'This member is no longer the primary. Try again.'; } && backup "$@" ;;
 has-backup) has_stanza && [ -n "$(newest stop)" ] ;;
 check-restore) check_restore "$@" ;;
-archive) archive_everything "$1" ;;
+archive) archive_everything "$@" ;;
 set-aside) set_aside ;;
 restore) restore "$1" "$2" ;;
 prepare-replica) prepare_replica "$@" ;;
 release) rm -f "$restoring" ;;
 verify-replaced) verify_replaced && rm -f "$replaced" ;;
 count-rows)
-  compare_with_backup
+  compare_with_backup "$1"
   rm -f "$data.manifest"
   ;;
 *) exit 64 ;;

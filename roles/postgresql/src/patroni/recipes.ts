@@ -44,9 +44,12 @@ export function backup(context: Context): Recipe {
 
 /** A restore with a time needs no primary, because it fails if the archive ends before that time. */
 function archiveSteps(context: Context, primary: Host | undefined, until: string): readonly Step[] {
-  if (unarchivedOf(context) === 'discard' || (primary === undefined && until !== '')) return [];
+  const unarchived = unarchivedOf(context);
+  if ((unarchived === 'discard' && timeOf(context) === '') || (primary === undefined && until !== '')) return [];
   const on = primary ?? bootstrapNode(context.members);
-  return [step.run('archive', 'archive the latest changes', { on, run: [runInline(context, 'archive', until)] })];
+  return [
+    step.run('archive', 'archive the latest changes', { on, run: [runInline(context, 'archive', until, unarchived)] }),
+  ];
 }
 
 const checkSteps = (context: Context, repository: string, until: string): readonly Step[] => [
@@ -119,7 +122,7 @@ export function restore(context: Context): Recipe {
         on: members,
         run: [run(context, 'verify-replaced')],
       }),
-      step.run('count', 'read every table', { on: first, run: [run(context, 'count-rows')] }),
+      step.run('count', 'read every table', { on: first, run: [run(context, 'count-rows', until)] }),
     ],
   };
 }

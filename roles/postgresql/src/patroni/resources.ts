@@ -10,6 +10,7 @@ import {
   pkg,
   service,
   servicesAuthority,
+  timer,
   unit,
 } from '@rolecall/roles';
 import { BACKUP_DEADLINE_MS, backupTimers, repositoryResources } from '../backups.ts';
@@ -27,6 +28,7 @@ import {
   patroniConfig,
   serviceEntry,
   settingsOf,
+  slotOf,
   TLS,
 } from './config.ts';
 import { directoryOf } from './decide.ts';
@@ -128,7 +130,7 @@ function serverResources(member: Member): readonly Declared[] {
     }),
     guarded('wait until the member serves', 'await-member', 'is-serving', BACKUP_DEADLINE_MS),
     command('wait until the member has caught up with the primary', {
-      argv: task(member, 'await-replication', host.name),
+      argv: task(member, 'await-replication', host.name, slotOf(host)),
       unless: task(member, 'is-replicating', host.name),
       timeoutMs: BACKUP_DEADLINE_MS,
     }),
@@ -192,6 +194,11 @@ export function resources(member: Member): readonly Declared[] {
     ...stage(member),
     ...serverResources(member),
     ...(params.backups === undefined ? [] : backupTimers(use, params.backups, (type) => task(member, 'backup', type))),
+    timer(`${use}-renew-slot`, {
+      argv: task(member, 'renew-slot', slotOf(member.host)),
+      calendar: '*:0/5',
+      timeoutMs: 120_000,
+    }),
     ...clusterObjects(member),
   ];
 }

@@ -9,17 +9,21 @@ check_restore() {
   check_links
   [ "$2" = discard ] || check_volumes
   [ "$3" = copies ] || check_archive "$1" "$2"
+  check_ancestry "$1"
   check_space '' "$(realpath -m "$data").new"
   check_memory
   timeout 60 patronictl --config-file "$config/config.yml" list >/dev/null || fail 'Patroni cannot reach etcd, which a restore needs. Start etcd first.'
 }
 
-# usage: archive_everything TARGET
-# A recovery only ends at a time if a later transaction is in the archive.
+# usage: archive_everything TARGET keep|discard
 archive_everything() {
   local way_out='To restore without them, add --with unarchived=discard.'
+  if [ "$2" = discard ]; then
+    { commit_marker >/dev/null && backrest check; } || warn 'The latest changes could not be archived.'
+    return
+  fi
   is_primary 2>/dev/null || fail "$use has no primary that could archive its latest changes. Start a member. $way_out"
-  if is_time "$1"; then sql 'SET synchronous_commit = local; SELECT txid_current()' >/dev/null; fi
+  if is_time "$1"; then commit_marker >/dev/null; fi
   backrest check || fail "The latest changes could not be archived. Repair the archive. $way_out"
 }
 
@@ -37,11 +41,28 @@ set_aside() {
 # usage: timeline_at TIME
 # Every promotion starts a timeline and archives its history file. The latest timeline may come from a later restore.
 timeline_at() {
-  as_postgres pgbackrest --config="$backup_config" repo-ls "archive/$use" --recurse --filter='\.history$' --output=json | python3 -c '
+  as_postgres pgbackrest --config="$backup_config" --repo="$repository_number" repo-ls "archive/$use/$version-${chosen_cluster%%=*}" \
+    --recurse --filter='\.history$' --output=json | python3 -c '
 import json, sys
 files = json.load(sys.stdin).items()
 begun = [int(name[-16:-8], 16) for name, file in files if name.endswith(".history") and file["time"] <= int(sys.argv[1])]
 print(max(begun, default="current"))' "$(date -d "$1" +%s)"
+}
+
+# usage: check_ancestry TARGET    Fails unless the timeline to recover branched off after the chosen backup.
+check_ancestry() {
+  local timeline own branch stop
+  ! is_label "$1" || return 0
+  timeline=$(timeline_at "${1:-tomorrow}")
+  own=$(field backup-archive-stop "$chosen")
+  own=$((16#${own:0:8}))
+  [[ $timeline != current && $timeline -gt $own ]] || return 0
+  branch=$(as_postgres pgbackrest --config="$backup_config" --repo="$repository_number" \
+    repo-get "archive/$use/$version-${chosen_cluster%%=*}/$(printf %08X "$timeline").history" | awk -v own="$own" '$1 == own { print $2 }')
+  stop=$(field backup-lsn-stop "$chosen")
+  if [ -z "$branch" ] || is_before "$branch" "${stop:-0/0}"; then
+    fail "Timeline $timeline does not continue the backup $chosen_label. Choose another time, or restore that backup alone with --with backup=$chosen_label."
+  fi
 }
 
 # usage: recover DIRECTORY TARGET

@@ -28,7 +28,36 @@ require_volumes() {
 
 has_recorded_volumes() { [ "$(list_volumes)" = "$(cat "$(volumes_file)" 2>/dev/null)" ]; }
 
+progress_file() { echo "${data%/*}/last-checkpoint"; }
+is_separate() { [ -L "$data" ] || mountpoint -q "$data"; }
+
+# Unlike the position of the checkpoint, this also advances in a rewind.
+control_time() {
+  local time
+  time=$(TZ=UTC control_value "$data" 'pg_control last modified') && date -ud "$time" +%s
+}
+recorded_time() { grep -sxE '[0-9]+' "$(progress_file)" || echo 0; }
+
+# Runs with each of the guard's checks. Only a running member may lower the time, as after a correction of the clock.
+record_progress() {
+  local time
+  is_separate && time=$(control_time) && [ "$time" != "$(recorded_time)" ] || return 0
+  if [ "$time" -gt "$(recorded_time)" ] || systemctl is-active -q patroni; then
+    install -m 644 -T /dev/stdin "$(progress_file)" <<<"$time"
+  fi
+}
+
+# A fresh copy of the primary has a backup_label until it has started.
+require_latest_data() {
+  local time
+  if is_separate && [ ! -e "$data/backup_label" ] && time=$(control_time) && [ "$time" -lt "$(recorded_time)" ]; then
+    echo "$data is an older copy of this member's data. Mount the current disk, or delete $(progress_file) to accept it" >&2
+    exit 75
+  fi
+}
+
 record_volumes() {
   require_volumes
+  require_latest_data
   has_recorded_volumes || list_volumes | install -m 644 -T /dev/stdin "$(volumes_file)"
 }

@@ -112,8 +112,22 @@ expire_backups() {
       needed+="$(field backup-prior "$backup") "
     fi
   done < <(tac <<<"$backups")
-  # WAL can expire while no backup does. For a label that does not exist, pgBackRest expires nothing else.
-  backrest --repo=1 --log-level-console=off --log-level-stderr=error --set=19700101-000000F expire
+  expire_archive "$(cut -d = -f 1 <<<"$backups" | grep -vxF "$outdated" | grep -c 'F$')"
+}
+
+# usage: expire_archive CURRENT-FULL-BACKUPS
+expire_archive() {
+  local number retention=()
+  # With retention by time, pgBackRest derives this only when it chooses the backups itself.
+  if [ "$(backup_option repo1-retention-full-type)" = time ] && [ -z "$(backup_option repo1-retention-archive)" ]; then
+    retention=(--repo1-retention-archive="$1" --repo1-retention-archive-type=full)
+  fi
+  # For a label that does not exist, pgBackRest expires nothing but WAL.
+  backrest --repo=1 --log-level-console=off --log-level-stderr=error --set=19700101-000000F "${retention[@]}" expire
+  # The role takes no backups there.
+  for number in $(other_repositories); do
+    backrest --repo="$number" expire
+  done
 }
 
 # Refreshes what `controller doctor` shows on a member that no longer takes the backups.

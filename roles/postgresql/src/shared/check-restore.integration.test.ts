@@ -45,12 +45,13 @@ function check({ target = '', missing = -1, bytes = 1000, unarchived = 'keep' })
     writeFileSync(path, content);
     utimesSync(path, ARCHIVED_AT, ARCHIVED_AT);
   };
+  write('rolecall/sample/last-commit', '2020-02-01T18:00:00Z');
   write('backup/sample/backup.info', backupInfo(bytes));
   write(`backup/sample/${NEW}/backup.manifest`);
   for (const name of SEGMENTS.filter((_, index) => index !== missing))
     write(`archive/sample/17-2/${name.slice(0, 16)}/${name}-0.zst`);
   const copy = join(directory, 'copy.tar');
-  execFileSync('tar', ['-cf', copy, '-C', directory, 'backup', 'archive']);
+  execFileSync('tar', ['-cf', copy, '-C', directory, 'backup', 'archive', 'rolecall']);
   const server = ['sample', '17', 'sample', '5432', join(directory, 'data')];
   const task = ['check-restore', target, copy, directory, unarchived];
   const { status, stderr } = spawnSync('bash', ['-c', PROGRAM_TEXT, 'postgresql', ...server, ...task], {
@@ -72,7 +73,7 @@ test.each([
   ['a time before the upgrade', { target: '2020-01-15 00:00:00+00' }, 'is from PostgreSQL 15'],
   ['a backup from before the upgrade', { target: OLD }, 'is from PostgreSQL 15'],
   ['a time before the first backup', { target: '2019-01-01 00:00:00+00' }, `The backups are: ${OLD} ${NEW}`],
-  ['a time after the copy', { target: '2020-03-01 00:00:00+00' }, 'ends at 2020-02-02T00:00:00Z'],
+  ['a time after the last commit', { target: '2020-02-01 20:00:00+00' }, 'ends at 2020-02-01T18:00:00Z'],
   ['a backup without its own WAL', { missing: 0, unarchived: 'discard' }, 'lacks the WAL'],
   ['a gap before the numbers wrap', { missing: 1 }, `gap after the segment ${FIRST}`],
   ['a gap after the numbers wrap', { missing: 2 }, `gap after the segment ${SEGMENTS[1]}`],

@@ -5,20 +5,31 @@
 is_label() { [[ $1 =~ ^[0-9]{8}-[0-9]{6}F ]]; }
 is_time() { [ -n "$1" ] && ! is_label "$1"; }
 
-# usage: choose_backup TARGET
-# Sets `chosen` to the backup's line in the repository, `chosen_label`, and `chosen_cluster` to its line in the history.
-choose_backup() {
-  local backups backup found
-  backups=$(list_backups) || fail 'The repository cannot be read. If it is on another disk, mount that disk.'
-  [ -n "$backups" ] || fail 'There is no backup yet.'
+# usage: find_backup TARGET BACKUP-LINES
+find_backup() {
+  local backup
   chosen=''
+  [ -n "$2" ] || return 0
   while read -r backup; do
     if is_label "$1"; then
       [ "${backup%%=*}" != "$1" ] || chosen=$backup
     elif [ -z "$1" ] || [ "$(field backup-timestamp-stop "$backup")" -lt "$(date -d "$1" +%s)" ]; then
       chosen=$backup
     fi
-  done <<<"$backups"
+  done <<<"$2"
+}
+
+# usage: choose_backup TARGET
+# Sets `chosen` to the backup's line in the repository, `chosen_label`, and `chosen_cluster` to its line in the history.
+choose_backup() {
+  local backups found others=''
+  [ -n "$copy" ] || others=$(other_repositories)
+  for repository_number in 1 $others; do
+    backups=$(list_backups) || backups=''
+    find_backup "$1" "$backups"
+    [ -z "$chosen" ] || break
+  done
+  [ -n "$backups" ] || fail 'The repository has no backup, or cannot be read. If it is on another disk, mount that disk.'
   [ -n "$chosen" ] || fail "There is no backup for $1. The backups are: $(cut -d = -f 1 <<<"$backups" | paste -sd ' ')"
   chosen_label=${chosen%%=*}
   chosen_cluster=$(read_section backup.info db:history | grep "^$(field db-id "$chosen")=")
@@ -62,7 +73,7 @@ list_unarchived() {
 
 # usage: check_archive TARGET keep|discard
 check_archive() {
-  local segments reach result last archived_at stop newest_cluster
+  local segments reach result last archived_at stop newest_cluster committed_at
   segments=$(list_segments "$version-${chosen_cluster%%=*}")
   reach=$(printf '%s\n' "$segments" "$(list_unarchived "$segments")" | follow_segments "$(field backup-archive-start "$chosen")")
   read -r result last archived_at <<<"$reach"
@@ -75,7 +86,13 @@ check_archive() {
   newest_cluster=$(read_section backup.info db | sed -n 's/^db-id=//p')
   # The server has yet to archive its latest changes.
   [[ $result == gap || -n $copy || $newest_cluster != "${chosen_cluster%%=*}" ]] || return 0
-  [ "$(date -d "$1" +%s)" -le "$(date -d "$archived_at" +%s)" ] ||
+  if [ "$result" = end ] && [ -n "$copy" ] && [ "$newest_cluster" = "${chosen_cluster%%=*}" ] &&
+    committed_at=$(tar -xOf "$copy" "rolecall/$use/last-commit" 2>/dev/null); then
+    archived_at=$committed_at
+  elif [ "$(date -d "$1" +%s)" -lt "$(date -d "$archived_at" +%s)" ]; then
+    warn 'It is unknown whether the WAL has a transaction after that time. If the recovery fails, repeat it with an earlier time.'
+  fi
+  [ "$(date -d "$1" +%s)" -lt "$(date -d "$archived_at" +%s)" ] ||
     fail "The WAL after the backup $chosen_label ends at $(date -u -d "$archived_at" +%FT%TZ). Choose an earlier time, or restore that backup alone with --with backup=$chosen_label."
 }
 
@@ -160,7 +177,7 @@ check_volumes() {
 
 # usage: recovery_options TARGET    Sets `options` to the arguments of `pgbackrest restore`.
 recovery_options() {
-  options=(--log-level-console=info --repo=1 --set="$chosen_label")
+  options=(--log-level-console=info --repo="$repository_number" --set="$chosen_label")
   if is_label "$1"; then
     options+=(--type=immediate --target-action=promote)
   elif [ -n "$1" ]; then
@@ -186,6 +203,7 @@ release_timelines() { find "$1/pg_wal/" -maxdepth 1 -name '*.history' -empty -de
 # Keeps the manifest for compare_with_backup, because the restore takes another backup first.
 save_manifest() { print_manifest "$chosen" | install -m 600 -T /dev/stdin "$data.manifest"; }
 
+# usage: compare_with_backup TARGET
 # Prints one line for the operator. Counts must match unless a transaction has written something since the backup began.
 compare_with_backup() {
   local manifest=$data.manifest total counts state differences tolerance=(--point-in-time)
@@ -198,7 +216,12 @@ compare_with_backup() {
   [ "$(print_position)" -ge "$(sed -n 's/^position //p' "$manifest")" ] || fail "$data is older than the backup. Start a new restore."
   counts=$(print_counts)
   state=$(exact_state)
-  if [ -n "$state" ] && grep -qxF "note state $state" "$manifest"; then tolerance=(); fi
+  if [ -n "$state" ] && grep -qxF "note state $state" "$manifest"; then
+    tolerance=()
+  elif is_label "$1"; then
+    # Nothing later was replayed, but rows may be estimates, or may have come and gone during the backup.
+    mapfile -t tolerance < <(awk '$1 == "count" && $2 ~ /\.rows$/ { printf "--allow\n%s=%.0f\n", $2, $3 / 2 + 100 }' "$manifest")
+  fi
   differences=$(data_program verify "$manifest" --counts <(echo "$counts") "${tolerance[@]}" 2>&1 >/dev/null) || fail "$differences"
   differences=$(sed -E 's/^warning: [^ ]* //; s/\. .*//; 5q' <<<"$differences" | paste -sd ';')
   echo "restore verified: $total${differences:+. Changed since the backup: ${differences//;/; }}"

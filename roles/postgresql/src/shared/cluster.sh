@@ -19,7 +19,13 @@ sql_in() { as_postgres env PGDATABASE="$1" "$bin/psql" -XAtqw -v ON_ERROR_STOP=1
 
 # usage: guard TASK
 # Succeeds on a host that has no start guard yet.
-guard() { [ ! -e "/usr/local/sbin/rolecall-guard-$data_set" ] || "/usr/local/sbin/rolecall-guard-$data_set" "$1"; }
+guard() {
+  local program=/usr/local/sbin/rolecall-guard-$data_set
+  [ -e "$program" ] || return 0
+  # The guard of 0.2.0 only has `check`.
+  if [ "$1" = intact ] && ! grep -q '^intact()' "$program"; then set -- check; fi
+  "$program" "$1"
+}
 data_program() { "/usr/local/sbin/rolecall-data-$data_set" "$@"; }
 
 # usage: control_value DIRECTORY NAME
@@ -35,6 +41,9 @@ print_identity() { control_value "$data" 'Database system identifier'; }
 print_position() {
   sql_in postgres "SELECT CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - '0/0'"
 }
+
+# Commits an empty transaction, and prints its id. A recovery only ends at a time if the WAL has a later transaction.
+commit_marker() { sql_in postgres 'SET synchronous_commit = local; SELECT txid_current()'; }
 
 # Links are not resolved, so that the start guard notices when one leads to other data.
 print_paths() {
@@ -76,12 +85,13 @@ reclaim_data() {
 # An interrupted DROP DATABASE leaves the limit -2.
 list_databases() { sql_in postgres 'SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 ORDER BY 1'; }
 
+PLAIN_SESSION='SET role = none; SET search_path = pg_catalog; SET statement_timeout = 0;'
 USER_TABLES="pg_catalog.pg_class WHERE relkind = 'r' AND relpersistence = 'p'
   AND relnamespace NOT IN ('pg_catalog'::regnamespace, 'information_schema'::regnamespace)"
 
 # A table that is locked or dropped concurrently must not fail the backup. Each commit releases a lock.
 count_database() {
-  sql_in "$1" "SET role = none; SET search_path = pg_catalog; SET statement_timeout = 0; SET lock_timeout = '1s';
+  sql_in "$1" "$PLAIN_SESSION SET lock_timeout = '1s';
     DO \$\$ DECLARE relation record; counted bigint; total bigint := 0; BEGIN
       FOR relation IN SELECT oid, reltuples, 8192 * sum(relpages) OVER (ORDER BY relpages, oid) AS bytes FROM $USER_TABLES LOOP
         counted := greatest(relation.reltuples, 0);
@@ -117,6 +127,6 @@ exact_state() {
 read_every_table() {
   local database
   list_databases | while IFS= read -r database; do
-    sql_in "$database" "SELECT 'SELECT count(*) FROM ONLY ' || oid::regclass FROM $USER_TABLES \\gexec"
+    sql_in "$database" "$PLAIN_SESSION SELECT 'SELECT count(*) FROM ONLY ' || oid::regclass FROM $USER_TABLES \\gexec"
   done | awk '{ rows += $1 } END { printf "%.0f rows in %d tables\n", rows, NR }'
 }

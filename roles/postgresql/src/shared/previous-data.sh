@@ -82,13 +82,16 @@ previous_value() {
   [ -n "$1" ] && [ "$(control_value "$1" "$id")" = "$(control_value "$2" "$id")" ] && control_value "$1" "$3"
 }
 
+# usage: is_before LSN LSN
+is_before() { ((16#${1%/*} < 16#${2%/*} || (16#${1%/*} == 16#${2%/*} && 16#${1#*/} < 16#${2#*/}))); }
+
 # usage: find_gap PREVIOUS RESTORED REPLAYED-LSN
 # A recovery without a target also ends, without an error, at a gap in the archive. Prints a message if it did.
 find_gap() {
   local checkpoint
   if ! checkpoint=$(previous_value "$1" "$2" 'Latest checkpoint location'); then
     echo 'There is no readable previous data, so it is unknown whether the archive has the latest changes.' >&2
-  elif ((16#${3%/*} < 16#${checkpoint%/*} || (16#${3%/*} == 16#${checkpoint%/*} && 16#${3#*/} < 16#${checkpoint#*/}))); then
+  elif is_before "$3" "$checkpoint"; then
     echo "The latest changes are missing: the WAL ends at $3, but $1 had reached $checkpoint. Keep that directory." \
       'To accept the loss, repeat the restore with --with unarchived=discard.'
   fi

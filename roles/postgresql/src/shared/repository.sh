@@ -1,11 +1,13 @@
 # shellcheck shell=bash disable=SC2154
 # Reads the pgBackRest repository, or the copy that open_copy has selected.
 
+repository_number=1
 copy=''
 copy_index=''
 
 backrest() { as_postgres pgbackrest --config="$backup_config" --stanza="$use" "$@"; }
 backup_option() { sed -n "/^\[global\]/,/^\$/s/^$1=//p" "$backup_config"; }
+other_repositories() { sed -nE '/^repo1-/d; s/^repo([0-9]+)-.*/\1/p' "$backup_config" | sort -nu; }
 
 # Prints the last number with this name in pgBackRest's list of clusters and backups.
 newest() { backrest --output=json info | grep -oE "\"$1\":[0-9]+" | sed -n '$s/.*://p'; }
@@ -37,7 +39,7 @@ read_section() {
   elif [ -n "$copy" ]; then
     pgbackrest --config="$backup_config" --repo1-path="$copy_index" repo-get "backup/$use/$1"
   else
-    as_postgres pgbackrest --config="$backup_config" repo-get "backup/$use/$1"
+    as_postgres pgbackrest --config="$backup_config" --repo="$repository_number" repo-get "backup/$use/$1"
   fi | sed -n "/^\[$2\]/,/^\$/{/=/p}"
 }
 
@@ -49,7 +51,7 @@ list_segments() {
   if [ -n "$copy" ]; then
     tar -tvf "$copy" --full-time --utc | sed -nE "s|.* (\S+ \S+) +archive/$use/$1/.*/([0-9A-F]{24})-.*|\2 \1 UTC|p"
   else
-    as_postgres pgbackrest --config="$backup_config" repo-ls "archive/$use/$1" --recurse --output=json | tr '}' '\n' |
+    as_postgres pgbackrest --config="$backup_config" --repo="$repository_number" repo-ls "archive/$use/$1" --recurse --output=json | tr '}' '\n' |
       sed -nE 's|.*/([0-9A-F]{24})-.*"time":([0-9]+).*|\1 @\2|p'
   fi
 }
