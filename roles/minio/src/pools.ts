@@ -87,6 +87,12 @@ export function effectiveParity(params: Pick<Params, 'parity' | 'settings'>, poo
   return override === undefined ? parity : parityOf({ parity: Number(override) }, pools);
 }
 
+/** How many drives of a set may be incomplete. MinIO goes by each object's own parity, so the lowest declared one counts. */
+export function lowestParity(params: Pick<Params, 'parity' | 'settings'>, pools: readonly Pool[]): number {
+  const reduced = /^EC:(\d+)$/.exec(params.settings.MINIO_STORAGE_CLASS_RRS ?? '')?.[1];
+  return Math.min(effectiveParity(params, pools), Number(reduced ?? Number.POSITIVE_INFINITY));
+}
+
 /**
  * Returns true if an object that one host missed is still readable while another host is offline. One heal after a
  * rolling restart is then enough. This is never true for three hosts, because the parity is at most half of a set and

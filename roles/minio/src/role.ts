@@ -52,7 +52,7 @@ import {
   STARTED_POOLS,
   TLS,
 } from './paths.ts';
-import { effectiveParity, endpointsOf, parityOf, poolsOf, toleratesTwoHosts } from './pools.ts';
+import { effectiveParity, endpointsOf, lowestParity, parityOf, poolsOf, toleratesTwoHosts } from './pools.ts';
 import { askHealed, askWhole, cannot, heal, healAll, replace } from './recipes.ts';
 import { reinstallWarning, takeOver } from './take-over.ts';
 import { type Decision, decide } from './topology.ts';
@@ -190,7 +190,7 @@ export const minio = defineRole({
     const adopts = takeOver(peers, answers, pools, params);
     const decision = decide({ record, answers, wanted: { pools: desired } });
     // Check the parity after `decide`, because a changed pool is a more useful error than its reduced redundancy.
-    const parity = effectiveParity(params, pools);
+    const parity = lowestParity(params, pools);
     const isFormed = record?.formed === true;
     const refills = decideRefills(answers, pools, { parity, isFormed, allowDataLoss: params.allowDataLoss });
     refuseDowngrade(params, answers.release);

@@ -132,6 +132,22 @@ test.each<[number, string, Peer, Peer, number]>([
   expect([result.status, result.output.includes('more than 4 drives')]).toEqual([status, status === WAITS]);
 });
 
+test('while the server is down, a missing drive stays guarded, and a stale one is not offered for a new stamp', () => {
+  write('bin/systemctl', '#!/bin/sh\nexit 3');
+  write('record', `member id 5\n${at('1')}\n${at('3')}\n`);
+  damage('stale', 2);
+  damage('blank', 1);
+  expect(guard('directories').output).toBe(['1', '3', '4'].map(at).join('\n'));
+});
+
+test('counts against the reduced-redundancy parity if the site declares one', () => {
+  const pools = [{ hosts: ['m-1'], drives: DRIVES.map(at), setSize: 4 }];
+  const params = { settings: { MINIO_STORAGE_CLASS_RRS: 'EC:1' }, allowDataLoss: false };
+  write('etc/erasure-sets', layoutText({ name: 'm-1' }, pools, params));
+  damage('blank', 2);
+  expect(guard('rejoin', 'lost')).toEqual(refusal('Found 2'));
+});
+
 test('counts each erasure set separately', () => {
   layout(['m-1', 'm-2', 'm-3'], 6);
   peer('m-2', 2);

@@ -12,7 +12,7 @@ import {
 import { isAlone } from '../config.ts';
 import type { Params } from '../params.ts';
 import { ERASURE_SETS, GUARD, MEMBER } from '../paths.ts';
-import { effectiveParity, type Pool, placesOf, poolsOf } from '../pools.ts';
+import { lowestParity, type Pool, placesOf, poolsOf } from '../pools.ts';
 import type { Decision } from '../topology.ts';
 import { SURVEY } from './refill.ts';
 
@@ -49,7 +49,7 @@ export const layoutText = (
 ): string =>
   [
     `self ${host.name}`,
-    `parity ${effectiveParity(params, pools)}`,
+    `parity ${lowestParity(params, pools)}`,
     ...(params.allowDataLoss ? ['allow-data-loss'] : []),
     ...pools.flatMap((pool, index) =>
       placesOf(pool).map(

@@ -35,6 +35,23 @@ formatted() {
   done
 }
 
+# The start guard also renews its stamps after a start that it refused, if the directories look intact. So while the
+# server is down, a missing drive stays on the list, or it would come back stale. A stale drive is never added to the
+# list, or it would pass as current. A running server gets by without a blank or dead drive, which has no stamp then.
+guarded_drives() {
+  if is_running; then
+    formatted
+    return
+  fi
+  for drive in $drives; do
+    if grep -qs '^member ' "$record" && grep -qxF "$drive" "$record"; then
+      echo "$drive"
+    elif condition_of "$drive" | grep -qE 'current|healing'; then
+      echo "$drive"
+    fi
+  done
+}
+
 prepare() {
   umask 077
   work=$(mktemp -d -p "${TMPDIR:-/run}") || die 'could not create a temporary directory'
@@ -189,8 +206,7 @@ watch() {
 }
 
 case $task in
-  # A blank or dead drive gets no stamp. `is-member` counts it instead.
-  directories) formatted | grep . || echo "$drives" ;;
+  directories) guarded_drives | grep . || echo "$drives" ;;
   has-data) [ -n "$(formatted)" ] ;;
   identify) deployment_on "$(formatted | head -n 1)" || die 'no drive of MinIO is formatted' ;;
   is-member) is_member ;;
