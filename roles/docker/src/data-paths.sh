@@ -1,4 +1,5 @@
 #!/bin/sh
+# usage: data-paths [OTHER-DIRECTORY…]
 # Prints the directories that the engine would use if it started now. Asking the engine would start it through its socket.
 set -u
 unit=$(systemctl show -p ExecStart -p Environment -p EnvironmentFiles docker.service) || exit 1
@@ -15,4 +16,4 @@ if [ -z "$root" ] && [ -e /etc/docker/daemon.json ]; then
   root=$(tr -d '\r\n\134' </etc/docker/daemon.json | sed -nE 's/.*"(data-root|graph)"\s*:\s*"([^"]*)".*/\2/p')
 fi
 root=$(cd / && realpath -ms "${root:-/var/lib/docker}")
-printf '%s\n' "$root" "$root/volumes"
+printf '%s\n' "$root" "$root/volumes" "$@"

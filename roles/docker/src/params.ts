@@ -39,6 +39,10 @@ export const params = z.object({
    * @default false
    */
   ephemeral: z.boolean().default(false),
+  /** More directories that the start guard watches, such as the mount point of a disk with bind mounts. */
+  dataPaths: z
+    .array(z.string().regex(/^\/.*[^\s/]$/, 'expected an absolute path without a trailing slash'))
+    .default([]),
   /** Serves the engine's metrics on port 9323. */
   metrics: z.boolean().default(false),
 });

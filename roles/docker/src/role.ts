@@ -121,13 +121,13 @@ const unguardedWarning = (): Declared =>
   });
 
 /** The guard is part of the service's unit, so it also covers a start through docker.socket. */
-function data({ host, params: { ephemeral }, decided }: Context): DataSet | null {
+function data({ host, params: { ephemeral, dataPaths }, decided }: Context): DataSet | null {
   const engine = decided.engines[host.name];
   if (ephemeral || engine === undefined || engine.hidesDataRoot) return null;
   return {
     name: 'docker',
     unit: 'docker.service',
-    paths: { printedBy: ['sh', '-c', DATA_PATHS] },
+    paths: { printedBy: ['sh', '-c', DATA_PATHS, 'data-paths', ...dataPaths] },
     advice: "Mount the disk with Docker's data again, and apply the site.",
   };
 }

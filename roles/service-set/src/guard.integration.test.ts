@@ -105,3 +105,8 @@ test('does not count the stamp, lost+found or a stateless service as data, and r
     rmSync(root, { recursive: true });
   }
 });
+
+test('a service can opt out of the stamp', () => {
+  const set = { ...app, services: { ...services, store: { keepsData: true, stamp: false } } };
+  expect(dataOf(set, ['index', 'store'])?.paths).toEqual(dataOf(app, ['index'])?.paths);
+});

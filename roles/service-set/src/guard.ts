@@ -24,12 +24,13 @@ const statefulAmong = (set: AnySet, services: readonly string[]): readonly strin
 export function dataOf(set: AnySet, services: readonly string[]): DataSet | null {
   const stateful = statefulAmong(set, services);
   if (stateful.length === 0) return null;
+  const stamped = stateful.filter((service) => set.services[service]?.stamp !== false);
   return {
     name: guardName(set.name),
     unit: `${set.name}.service`,
-    paths: { printedBy: dataCommand(set, 'paths', guardPath(set), stateful) },
+    paths: { printedBy: dataCommand(set, 'paths', guardPath(set), stamped) },
     hasData: dataCommand(set, 'any', guardPath(set)),
-    advice: `Mount the data disk again, or restore ${serviceSetPaths(set.name).data} from a backup.`,
+    advice: `Mount the data disk again, or restore ${serviceSetPaths(set.name).data} from a backup. If the program itself deletes .rolecall-member, set \`stamp: false\` for that service.`,
   };
 }
 

@@ -12,6 +12,12 @@ export interface Service {
   readonly ports?: Readonly<Record<string, number>>;
   /** Whether the service stores data in its directory on the host. If so, it cannot be moved without that data. */
   readonly keepsData?: boolean;
+  /**
+   * Whether the start guard keeps its stamp in the service's directory. Turn it off if the program replaces that
+   * directory, or rejects or deletes unknown files in it. The guard then only stamps the parent.
+   * @default true
+   */
+  readonly stamp?: boolean;
   /** Whether the site must provide a secret key for the service. */
   readonly hasKey?: boolean;
   /**

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { constants, fsyncSync, lstatSync, mkdirSync, readdirSync, renameSync, unlinkSync } from 'node:fs';
-import { chmod, chown, type FileHandle, lutimes, open, writeFile } from 'node:fs/promises';
+import { chmod, chown, type FileHandle, open, writeFile } from 'node:fs/promises';
 import type { Unpacking } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
 import {
@@ -114,17 +114,11 @@ async function unpack(
     await runOrThrow(['sync', '-f', `${folder.path}/${fresh}`]);
     await swapIn(folder, fresh, name);
     // The policy's labels depend on the final path.
-    if (hasSelinux()) await relabel(`${folder.path}/${name}`);
+    if (hasSelinux()) await runOrThrow(['restorecon', '-R', `${folder.path}/${name}`]);
   } catch (thrown) {
     await removeTree(`${folder.path}/${fresh}`);
     throw thrown;
   }
-}
-
-/** Touches the record afterwards, because any file that changed later than it counts as modified. */
-async function relabel(path: string): Promise<void> {
-  await runOrThrow(['restorecon', '-R', path]);
-  await lutimes(`${path}/${ARTIFACT_RECORD}`, new Date(), new Date());
 }
 
 /** A directory can't be renamed over a non-empty one, so the old one is briefly moved aside first. */
