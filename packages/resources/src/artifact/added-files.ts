@@ -26,20 +26,10 @@ export async function reasonToKeep(host: Host, path: string, { name, record }: V
   const added = isListed ? await findUnlisted(host, folder, known) : undefined;
   if (added !== undefined) return `${added} was added after unpacking`;
   if (record.entries.length === 0) return undefined;
-  // Without a full list, only the change time reveals an old file or directory that was moved here.
-  const isNewer = [...(isListed ? ['-type', 'f', '-newer'] : ['-cnewer']), `${folder}/${ARTIFACT_RECORD}`];
+  // Without a full list, only a directory's time reveals that an old file was moved into it.
+  const isNewer = [...(isListed ? ['-type', 'f'] : []), '-newer', `${folder}/${ARTIFACT_RECORD}`];
   const ignored = ['!', '-name', ARTIFACT_RECORD, '!', '-path', `*/${CACHE}*`];
-  const found = await host.query([
-    'find',
-    folder,
-    '-depth',
-    '-mindepth',
-    '1',
-    ...isNewer,
-    ...ignored,
-    '-print',
-    '-quit',
-  ]);
+  const found = await host.query(['find', folder, '-depth', ...isNewer, ...ignored, '-print', '-quit']);
   if (!succeeded(found)) return `${folder} could not be checked for added files (${found.stderr.trim()})`;
   return found.stdout === '' ? undefined : `${found.stdout.trimEnd()} was added or changed after unpacking`;
 }

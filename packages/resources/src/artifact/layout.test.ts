@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Host } from '../contract/host.ts';
@@ -55,8 +55,9 @@ test('a version with a missing entry is unpacked again, unless that would discar
 test('a version with too many entries to list is kept once older files were moved into it', async () => {
   await unpacked('4');
   const version = { name: '4', record: { sha256: '', at: '', entries: Array(MAX_RECORDED).fill('bin/file') } };
+  chmodSync(`${root}/4/bin/file`, 0o600);
   expect(await reasonToKeep(host, root, version)).toBeUndefined();
 
   renameSync(`${root}/data`, `${root}/4/data`);
-  expect(await reasonToKeep(host, root, version)).toContain(`${root}/4/data was added`);
+  expect(await reasonToKeep(host, root, version)).toContain(`${root}/4 was added or changed`);
 });
