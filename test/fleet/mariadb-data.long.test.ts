@@ -4,7 +4,7 @@ import { commandsFor, failureOf, LONG_MS, longTest, outputOf } from './harness/o
 
 /** A server whose data is spread over several places. The tests build on each other. */
 const { apply, recipe } = commandsFor('mariadb');
-const PARAMS = { tune: false, backups: { keep: 1 } };
+const PARAMS = { tune: false, settings: { innodb_page_size: '8k' }, backups: { keep: 1 } };
 const RESTORE = recipe('restore', PARAMS, '--from', 'mariadb.xb.zst');
 const ARCHIVE = '/var/backups/mariadb-transfer.xb.zst';
 const PROGRAM = ['/usr/local/lib/rolecall/mariadb', '/var/lib/mysql'];

@@ -10,6 +10,7 @@ import {
   requireFact,
   service,
   timer,
+  unit,
 } from '@rolecall/roles';
 import { refusalOf } from './data.ts';
 import { hasRemoteClients, type Server } from './decide.ts';
@@ -86,6 +87,8 @@ function serverResources(server: Server): readonly Declared[] {
     ...restartOn,
     pkg('mariadb-server', { start: false, ...KEPT }),
     ...(lines.length === 0 ? [] : [command('verify the MariaDB settings', { argv: verify, unless: verify })]),
+    // The package's unit does not try again if the guard refuses, so it must wait for a slow volume.
+    unit('mariadb.service', { dropIn: 'data-volume', content: `[Unit]\nRequiresMountsFor="${decided.data}"\n` }),
     guardData(),
     fill,
     command('give the MariaDB data to the user mysql', {

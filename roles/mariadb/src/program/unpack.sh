@@ -36,7 +36,8 @@ unpack() {
   [ "$from" = "$to" ] || refuse "The backup is from MariaDB $from, but this host has $to. Restore it with $from, and upgrade afterwards."
   # These links point at the live files of tables with a DATA DIRECTORY. The backup's copy lies next to each link.
   linked_tables=$(find "$2" -name '*.isl' -printf '%P\n' -delete | sed 's/\.isl$/.ibd/')
-  log=$(mariadb-backup --no-defaults --prepare --target-dir="$2" 2>&1) || refuse "Could not prepare the backup: $(tail -n 15 <<<"$log")"
+  # This reads only the backup's own backup-my.cnf, which has its page size.
+  log=$(mariadb-backup --prepare --target-dir="$2" 2>&1) || refuse "Could not prepare the backup: $(tail -n 15 <<<"$log")"
   rm -rf "$2/lost+found"
 }
 
