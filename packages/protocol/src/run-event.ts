@@ -245,6 +245,8 @@ export const RunEvent = z.discriminatedUnion('event', [
     catalog: Sha256,
     /** Set on the assignment with which the instance begins to interrupt other roles' clusters. */
     interruptions: z.array(Interruption).optional(),
+    /** The drain has stopped a member that this change may not restart, so the undrain precedes the probes. */
+    undrainsFirst: z.literal(true).optional(),
   }),
   /** A recipe has passed a point of no return. `what` can no longer be undone. */
   z.strictObject({ event: z.literal('passed'), instance: InstanceId, what: z.string().max(300) }),

@@ -69,6 +69,27 @@ describe('with a running cluster', () => {
     },
   );
 
+  test.each([
+    ['continues', [], inTurn('b', 'c', 'a')],
+    ['stops if it does not rejoin', ['b'], inTurn('b')],
+  ])(
+    'undrains a member that its drain stopped and nothing restarted, then %s',
+    async (_name, broken: string[], expected) => {
+      afterStop = (host) => broken.includes(host) && degraded.add(host);
+      for (const [host, { behaviour }] of bed.agents) {
+        const record = behaviour.changed;
+        behaviour.changed = (change) => {
+          record?.(change);
+          if (steps.at(-1) === `drain ${host}`) down.add(host);
+          if (steps.at(-1) === `undrain ${host}`) down.delete(host);
+        };
+      }
+      const events = await apply({ how: 'command' }, ONLY_TUNING);
+      expect(steps).toEqual(expected);
+      expect(outcomes(events)['tuning@b']).toBe(broken.length === 0 ? 'changed' : 'failed');
+    },
+  );
+
   test('a rollback takes turns too', async () => {
     const run = await start({ how: 'service' }, ONLY_TUNING);
     await bed.controller.finished(run);

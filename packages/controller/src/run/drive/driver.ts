@@ -238,8 +238,10 @@ export class RunDriver {
     if (node?.attempts === 0 && node.disturbs) {
       await refuseBroken(this.#options.planning, this.#instances.get(instance), allowsDowntime(log.state));
     }
+    const order = node?.phase === 'drained' &&
+      (await this.#work.mustUndrainFirst(node)) && { undrainsFirst: true as const };
     const assignment = assignmentId(log.run, instance, stage, (node?.attempts ?? 0) + 1);
-    const event = { event: 'assigned' as const, instance, assignment, catalog: work.catalog, ...begins };
+    const event = { event: 'assigned' as const, instance, assignment, catalog: work.catalog, ...begins, ...order };
     if (node === undefined || !(await assignWithLocks(log, node, event))) return;
     await this.#dispatcher.send(partsOfInstance(instance).host, assignment, work);
   }

@@ -49,6 +49,19 @@ export class InstanceWork {
     return others.holds ? probeOf(planning, prepared, own, which) : others;
   }
 
+  /**
+   * Whether the drain has left a member unable to pass its probe, as Cassandra's does. A stop that the plan only
+   * expected may never happen, and then only the undrain brings that member back.
+   */
+  async mustUndrainFirst(node: InstanceState): Promise<boolean> {
+    const { planning, prepared } = this.#options;
+    const members = awaitedInterruptions(node).map((cluster) => ({ ...cluster, awaits: 'member' as const }));
+    const own = drainsItself(node) && node.planned?.drains !== true ? this.#instances.get(node.instance) : undefined;
+    if ((members.length === 0 && own === undefined) || (await this.of(node, 'undrain')) === null) return false;
+    if (!(await this.#clusters.recovered(members, node.host)).holds) return true;
+    return own !== undefined && !(await probeOf(planning, prepared, own, 'probe')).holds;
+  }
+
   /** Marks the members whose interruption failed, so that their next apply probes and undrains them. */
   async markUnrecovered(): Promise<void> {
     const { services, log } = this.#options;

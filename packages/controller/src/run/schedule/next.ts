@@ -172,6 +172,8 @@ function withoutCatalog({ planned }: InstanceState): Outcome {
 }
 
 function prove(instance: InstanceState, index: RoundIndex): Move {
+  if (instance.drained && instance.undrainsFirst)
+    return { do: 'assign', instance: instance.instance, stage: 'undrain' };
   const proof = proofOf(instance, index);
   if (proof === undefined || index.run.cancelling > 1) return leave(instance, index);
   return { do: 'prove', instance: instance.instance, ...proof };

@@ -67,6 +67,8 @@ export interface InstanceState extends Node {
   /** Whether staging has finished. */
   readonly staged: boolean;
   readonly drained: boolean;
+  /** Whether the probes can only pass after the undrain. */
+  readonly undrainsFirst: boolean;
   /** Whether the instance's own probe and its cluster probe have passed. */
   readonly proven: boolean;
   readonly clustered: boolean;
@@ -108,6 +110,7 @@ export const fresh = (node: Node): InstanceState => ({
   disturbed: false,
   staged: false,
   drained: false,
+  undrainsFirst: false,
   proven: false,
   clustered: false,
   wrote: false,

@@ -113,6 +113,7 @@ function changeOf(before: InstanceState, body: InstanceEvent, run: RunState): Pa
         attempts: before.attempts + 1,
         phase: PHASE_OF[stageOf(body.assignment)],
         handed: body.catalog,
+        undrainsFirst: body.undrainsFirst ?? before.undrainsFirst,
         interruptions: body.interruptions ?? before.interruptions,
         begun: before.job !== null,
       };
@@ -152,7 +153,11 @@ function reported(
   { report }: RunEventOf<'reported'>,
   isKilled: boolean,
 ): Partial<InstanceState> {
-  if (report.report === 'resource') return report.outcome === 'ok' ? {} : { wrote: true };
+  if (report.report === 'resource') {
+    // A reboot restarts every member.
+    const hasRebooted = report.change.kind === 'reboot' && report.change.action === 'run';
+    return report.outcome === 'ok' ? {} : { wrote: true, undrainsFirst: before.undrainsFirst && !hasRebooted };
+  }
   if (report.report !== 'finished' || report.assignment !== before.assignment) return {};
   const fault = report.fault ?? before.fault;
   const result = asResult(report.outcome);
@@ -182,9 +187,12 @@ function reported(
     }
     case 'undrain':
       if (result === 'failed') return { assignment: null, phase: 'settled', drained: false, result, fault };
-      return { assignment: null, phase: 'settled', drained: false };
+      return { assignment: null, phase: awaitsProbes(before) ? 'proving' : 'settled', drained: false };
   }
 }
+
+const awaitsProbes = ({ undrainsFirst, result }: InstanceState): boolean =>
+  undrainsFirst && (result === 'ok' || result === 'changed');
 
 /** Whether a job was cancelled before any of its commands started. */
 export const isUntouched = ({ outcome, counts }: ReportOf<'finished'>): boolean =>
