@@ -35,7 +35,7 @@ export function dataOf(set: AnySet, services: readonly string[]): DataSet | null
 }
 
 /**
- * Lets each stateful service have its own volume, also behind a symbolic link, and keeps systemd from giving up before
+ * Lets each stateful service have its own volume, and keeps systemd from giving up before
  * that is back. A drop-in does not restart the service.
  */
 export function volumeResources(set: AnySet, services: readonly string[]): readonly Declared[] {
@@ -45,9 +45,6 @@ export function volumeResources(set: AnySet, services: readonly string[]): reado
   const content = `[Unit]
 StartLimitIntervalSec=0
 RequiresMountsFor=${directories.join(' ')}
-
-[Service]
-ReadWritePaths=${directories.map((path) => `-${path}`).join(' ')}
 `;
   return [
     unit(`${set.name}.service`, { dropIn: 'keep-trying', content }),

@@ -25,10 +25,9 @@ const notes = defineServiceSet({
 
 let sha256: string;
 
-/** Only one of two services is on the volume, so the other keeps its data in every situation but the last. */
 export const row: Row = {
   unit: 'notes.service',
-  volume: '/var/lib/notes/store',
+  volume: '/var/lib/notes',
   async prepare(fleet) {
     const directory = mkdtempSync(join(tmpdir(), 'notes-'));
     writeFileSync(join(directory, 'notes'), PROGRAM, { mode: 0o755 });
