@@ -15,6 +15,7 @@ import { type Decision, type Observed, poolsInUse } from '../topology.ts';
 
 /** Defines the shell function `survey`. */
 export const SURVEY: string = programText(new URL('./survey.sh', import.meta.url));
+const PRINT_SURVEY = SURVEY + programText(new URL('./print-survey.sh', import.meta.url));
 const PERMIT = programText(new URL('./permit.sh', import.meta.url));
 
 /** Describes the conditions in which a drive lacks objects. */
@@ -36,7 +37,7 @@ interface Surveyed extends Pick<Observed, 'startedPools'> {
 
 /** Queries a host for the condition of each of its drives. */
 export const askConditions = ({ params, host, peers }: HostContext<Params>) =>
-  ask.command(['sh', '-c', `${SURVEY}survey "$@"`, 'survey', ...poolOf(poolsOf(params, peers), host).drives], {
+  ask.command(['sh', '-c', PRINT_SURVEY, 'survey', ...poolOf(poolsOf(params, peers), host).drives], {
     reads: 'everything',
     timeoutMs: 20_000,
     parse: ({ exitCode, stdout, stderr }): readonly string[] =>
