@@ -12,6 +12,7 @@ import {
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { hashOf } from '@rolecall/compiler/hash';
+import type { Output } from '@rolecall/protocol';
 import { completedBackups } from '../../packages/cli/src/doctor/data.ts';
 import { addArtifact, removeArtifact } from '../../packages/controller/src/store/artifacts.ts';
 import { commit } from '../../packages/controller/src/store/commit.ts';
@@ -38,7 +39,7 @@ async function upload(name: string, content: string) {
 }
 
 test('a backup counts only once the client has stored it, or it was restored', async () => {
-  const entries = () => live.call('audit.list', { limit: 20 });
+  const entries = () => live.call<Output<'audit.list'>>('audit.list', { limit: 20 });
   mkdirSync(join(live.folder, 'directory'));
   await expect(cli('data', 'backup', 'directory')).rejects.toThrow('cannot write');
   expect(completedBackups(await entries())).toEqual([]);
@@ -81,7 +82,7 @@ test('pruning holds the last backup before a worse one, until it is released', a
       await live.inStore((database) => commit(database, removeArtifact(stored.sha256), fromHost));
     }
   }
-  const stored = async () => (await live.call('artifacts.list', {})).artifacts;
+  const stored = async () => (await live.call<Output<'artifacts.list'>>('artifacts.list', {})).artifacts;
   const versions = async () => (await stored()).map(({ version }) => version);
 
   await live.call('artifacts.prune', { hashes: (await stored()).map(({ sha256 }) => sha256), olderThanMs: 0 });
