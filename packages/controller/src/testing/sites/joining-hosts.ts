@@ -25,10 +25,10 @@ const kv = defineRole({
   cluster: { maxUnavailable: 1, apartBy: 'server' },
   resources: ({ peers }) => [file('/etc/kv', { content: peers.map(({ name }) => name).join(' ') })],
   recipes: {
-    drill: ({ members }) => ({
+    drill: ({ members, given }) => ({
       steps: [
         step.apply('found it', members),
-        step.run('count', 'count what is there', { on: members, run: [act.command(['count'])] }),
+        step.run('count', 'count what is there', { on: members, run: [act.command(['count', given.from ?? ''])] }),
       ],
     }),
   },
