@@ -30,6 +30,14 @@ upgrading=/etc/kubernetes/upgrading
 
 die() { echo "$*" >&2; exit 1; }
 kubectl() { "$programs/kubectl" --server="https://$address:$port" --request-timeout=10s "$@"; }
+await_api() {
+  tries=0
+  until kubectl get --raw /readyz >/dev/null; do
+    tries=$((tries + 1))
+    [ "$tries" -lt 150 ] || die 'The API server did not become ready within five minutes. See /var/log/pods.'
+    sleep 2
+  done
+}
 
 # kubeadm requires an empty data directory, and the start guard's stamp may have outlived the data.
 remove_stamp() { [ -e /var/lib/etcd/member ] || rm -f /var/lib/etcd/.rolecall-member; }
@@ -85,12 +93,7 @@ try() {
   phase etcd local
   phase control-plane apiserver
   phase kubelet-start
-  tries=0
-  until kubectl get --raw /readyz >/dev/null; do
-    tries=$((tries + 1))
-    [ "$tries" -lt 150 ] || die 'The API server did not become ready within five minutes. See /var/log/pods.'
-    sleep 2
-  done
+  await_api
   rm -f "$founding" "$unpacked"
 }
 
@@ -208,7 +211,11 @@ case ${1:-} in
   tell) tell ;;
   taint) taint "$2" ;;
   nodes-see) kubectl get clusterrolebinding rolecall:see-nodes --output name ;;
-  let-nodes-see) kubectl apply -f /etc/kubernetes/nodes-see-nodes.yaml ;;
+  let-nodes-see)
+    # The API server may still be starting, for example if its disk has just been mounted again.
+    await_api
+    kubectl apply -f /etc/kubernetes/nodes-see-nodes.yaml
+    ;;
   serves) kubectl get --raw /readyz >/dev/null ;;
   ready) kubectl get --raw /readyz >/dev/null && "$node_program" ready ;;
   *) die "usage: kubernetes-control-plane TASK" ;;

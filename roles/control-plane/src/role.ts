@@ -185,7 +185,11 @@ export const controlPlane = defineRole({
     return [
       ...bootstrap,
       file(ACCESS, { content: NODE_RBAC_MANIFESTS }),
-      command('let nodes see where the others are', { argv: task('let-nodes-see'), unless: task('nodes-see') }),
+      command('let nodes see where the others are', {
+        argv: task('let-nodes-see'),
+        unless: task('nodes-see'),
+        timeoutMs: BOOTSTRAP_TIMEOUT_MS,
+      }),
       // Upgrade the API server before restarting kubelet, which must not be newer.
       ...(decided.founds ? [] : [upgrade(params)]),
       ...running(params, own),
