@@ -202,6 +202,7 @@ export const memberSettings = (host: Host, peers: readonly Host[], params: Settl
     `sentinel_port=${params.sentinel.port}`,
     `quorum=${quorumOf(params, peers.length)}`,
     `down_after=${Math.ceil(params.sentinel.downAfterMs / 1000)}`,
+    `down_after_ms=${params.sentinel.downAfterMs}`,
     `keep=${params.backups.keep}`,
     `maxmemory=${params.maxMemory}`,
     `tls='${params.tls ? `--tls --cacert ${renamer(params.engine)(TLS.authority)}` : ''}'`,

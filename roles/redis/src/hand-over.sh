@@ -85,8 +85,7 @@ request_failover() {
   obstacle_unless 'no majority of the sentinels names it as the primary' [ "$now" = "$address" ] || return 1
   can_fail_over || return 1
   [ "$elapsed" -gt 20 ] || are_replicas_discovered || return 1
-  # Otherwise the sentinels would take even a normal pause for a failure, and might promote a second replica.
-  [ "$down_after" -ge 5 ] || postpone_elections
+  raise_down_after
   pause_writes && can_fail_over || return 1
   reply=$(sentinel sentinel failover main 2>&1) && return
   obstacle="its sentinel did not accept the failover (${reply:-no reply})"
@@ -150,13 +149,19 @@ redirect_replicas() {
   done
 }
 
-hand_over() {
+hand_over() (
   [ -n "$(others)" ] || die "no other member took over as primary from $address, because it is the only member"
   witnesses=
   ping_period=$(server config get repl-ping-replica-period | sed -n 2p)
   ! was_interrupted || witnesses=$address
   case "$ping_period" in '' | "$DAY_SECONDS") ping_period=10 ;; esac
   reports=
+  raised=
+  trap restore_down_after EXIT
+  if [ -n "$witnesses" ]; then
+    survey
+    raise_down_after
+  fi
   become_replica
   [ -z "$witnesses" ] || release_clients
   now=$(server role | sed -n 2p)
@@ -170,4 +175,4 @@ hand_over() {
     [ $((tries % 5)) -ne 0 ] || redirect_replicas "$now"
     sleep 1
   done
-}
+)

@@ -198,7 +198,7 @@ case "${1:-}" in
   make-ready) ready || make_ready ;;
   hand-over)
     [ -z "${2:-}" ] || prefer "$2"
-    hand_over
+    hand_over || exit 1
     successor=$(server role | sed -n 2p)
     [ -z "${2:-}" ] || [ "$successor" = "$2" ] || die "$successor became the primary instead of $2, which was not in sync" ;;
   primary) survey && confirmed_primary ;;

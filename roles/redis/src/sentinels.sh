@@ -58,3 +58,39 @@ postpone_elections() (
   done
   wait
 )
+
+# With a short down-after time, the sentinels take paused writes for a failure. Their reports of it outlive the failover
+# by some seconds, so a single slow sentinel could then replace the new primary too. The odd value marks a raised one.
+RAISED_DOWN_AFTER_MS=30001
+down_after_of() { cli -h "$1" -p "$sentinel_port" sentinel master main 2>/dev/null | sed -n '/^down-after-milliseconds$/{n;p;}'; }
+set_down_after() { cli -h "$1" -p "$sentinel_port" sentinel set main down-after-milliseconds "$2" >/dev/null; }
+
+# Adds SENTINEL=MILLISECONDS to `raised` for each value to restore, including those left by an interrupted hand-over.
+raise_down_after() {
+  for each in $(responding); do
+    case "$raised" in *" $each="*) continue ;; esac
+    original=$(down_after_of "$each")
+    if [ "$original" = "$RAISED_DOWN_AFTER_MS" ]; then
+      raised="$raised $each=$down_after_ms"
+    elif [ "${original:-5000}" -lt 5000 ]; then
+      raised="$raised $each=$original"
+      set_down_after "$each" "$RAISED_DOWN_AFTER_MS"
+    fi
+  done
+}
+
+restore_down_after() {
+  [ -n "$raised" ] || return 0
+  # Lets the sentinels reconnect to the servers first.
+  sleep 3
+  end=$(($(uptime_seconds) + 60))
+  for entry in $raised; do
+    until set_down_after "${entry%=*}" "${entry#*=}"; do
+      if [ "$(uptime_seconds)" -ge "$end" ]; then
+        echo "warning: the sentinel on ${entry%=*} is not responding, and takes 30 s to detect a failure until the next apply" >&2
+        break
+      fi
+      sleep 1
+    done
+  done
+}
