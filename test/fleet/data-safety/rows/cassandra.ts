@@ -43,7 +43,7 @@ export const row: Row = {
     keep: 1,
     list: async ({ host }) => (await out(host, 'ls', '/var/backups/cassandra')).match(/^rolecall-\w+$/gm) ?? [],
   },
-  // It starts by itself once its disk is back, which may happen between the plan and the apply.
+  // It starts automatically once its disk is back, which may happen between the plan and the apply.
   advice: [
     { when: /create a new plan/, follow: (server) => until('it is up', async () => (await row.count(server)) > 0) },
   ],

@@ -22,7 +22,7 @@ export const row: Row = {
     return JSON.parse(await out(host, ...etcdctlOn('get', 'item/', '--prefix', '-w', 'json'))).count ?? 0;
   },
   scheduledBackups: { unit: 'etcd-snapshot.service', directory: '/var/backups/etcd', keep: 2 },
-  // It starts by itself once its disk is back, which may happen between the plan and the apply.
+  // It starts automatically once its disk is back, which may happen between the plan and the apply.
   advice: [
     { when: /create a new plan/, follow: (server) => until('it is up', async () => (await row.count(server)) > 0) },
   ],
