@@ -10,7 +10,7 @@ const FILES = join(import.meta.dirname, '../../../.cache/data-safety');
 const COMMAND_MS = 20 * 60_000;
 const MAX_ADVICE_STEPS = 3;
 
-/** What an operator does with the server of one row. */
+/** Operates the server of one row. */
 export class TestedServer implements Server {
   readonly fleet: Fleet;
   readonly host: LabHost;

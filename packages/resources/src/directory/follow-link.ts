@@ -29,7 +29,7 @@ export async function followLink(host: Host, path: string): Promise<string> {
   return real;
 }
 
-/** Whoever controls the link would otherwise choose which directory gets the declared owner. */
+/** A user who controls the link would otherwise choose which directory gets the declared owner. */
 async function requireRootsLink(host: Host, link: string): Promise<void> {
   for (let path = link; path !== '/'; path = posix.dirname(path)) {
     const entry = await host.stat(path);

@@ -43,7 +43,7 @@ const ends = (status: number, text = '') => ({ status, output: expect.stringCont
 const withoutNotes = (manifest: string) => manifest.replace(/^note .*\n/gm, '');
 const reports = () => parseGuardReports(readFileSync(path('run/refusals'), 'utf8'));
 
-/** Takes backups with a retention of two, and returns those that are left. */
+/** Takes backups with a retention of two, and returns the remaining ones. */
 function backUp(times: number) {
   for (let time = 0; time < times; time++) {
     const name = `b${++taken}`;
@@ -180,7 +180,7 @@ describe('verifying a restore', () => {
     expect(data('verify', 'manifest', ...options)).toEqual(result);
   });
 
-  test('says that a backup without a manifest was not compared', () => {
+  test('reports that a backup without a manifest was not compared', () => {
     expect(data('verify', 'missing', '--counts', 'data/counts')).toEqual(ends(0, 'not compared'));
   });
 });

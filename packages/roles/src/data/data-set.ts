@@ -21,7 +21,7 @@ export interface DataSet {
    */
   readonly hasData?: readonly string[];
   /**
-   * Prints one line that tells this data set from any other, such as a cluster id. By default, a random id is kept in
+   * Prints one line that identifies this data set, such as a cluster id. By default, a random id is kept in
    * `.rolecall-data-set` in the first path.
    */
   readonly identify?: readonly string[];
