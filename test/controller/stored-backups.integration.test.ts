@@ -51,7 +51,8 @@ test('a backup counts only once the client has stored it, or it was restored', a
 });
 
 test('blobs on their own file system are stored, backed up and restored', async () => {
-  const disk = mkdtempSync('/dev/shm/rolecall-blobs-');
+  const parent = statSync('/dev/shm').dev === statSync(live.data).dev ? '/var/tmp' : '/dev/shm';
+  const disk = mkdtempSync(join(parent, 'rolecall-blobs-'));
   using _ = { [Symbol.dispose]: () => rmSync(disk, { recursive: true }) };
   expect(statSync(disk).dev).not.toBe(statSync(live.data).dev);
   mkdirSync(join(disk, 'lost+found'));
