@@ -231,6 +231,23 @@ test('a start waits for a volume that systemd is still mounting', () => {
   expect(guard('start')).toEqual(passes);
 });
 
+test('after a crash, even a copy with the current stamp is refused while its volume is missing', () => {
+  const setMounted = (isMounted: boolean) =>
+    writeFileSync(path('bin/mountpoint'), `#!/bin/sh\n${isMounted}\n`, { mode: 0o755 });
+  writeFileSync(path('bin/findmnt'), '#!/bin/sh\necho /mnt/volume\n', { mode: 0o755 });
+  establish();
+  setMounted(false);
+  expect(guard('start')).toEqual(fails('/mnt/volume, which is not mounted'));
+  guard('stopped');
+  expect(guard('check')).toEqual(fails('not mounted'));
+  setMounted(true);
+  expect(guard('start')).toEqual(passes);
+  // After a clean stop, the data may move to another disk.
+  guard('stopped');
+  setMounted(false);
+  expect(guard('start')).toEqual(passes);
+});
+
 test('no resource of the guard restarts a service', () => {
   const services = startGuard(input()).before.filter(({ kind }) => kind === 'service');
   expect(services.map(({ params }) => params)).toEqual([{ name: 'rolecall-guard-db', enabled: true, running: true }]);

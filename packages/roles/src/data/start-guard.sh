@@ -15,6 +15,7 @@ set -u
 records=/var/lib/rolecall-guard
 reports=/run/rolecall-guard
 record=$records/$name
+mounts=$records/.$name.mounts
 report=$reports/$name.refused
 held_report=$reports/$name.held.refused
 stamp=.rolecall-member
@@ -80,12 +81,31 @@ compare_stamp() {
   fi
 }
 
-# A directory that was added has no stamp yet. One that replaces the first directory must have moved with its stamp.
+# A directory that was added has no stamp yet. A new first directory must have moved with its stamp.
 stamped_directories() {
   printf '%s\n' "$current" | grep -xF -- "$recorded"
   # The record lists the directories in reverse.
   former_first=$(printf '%s\n' "$recorded" | tail -n 1)
   printf '%s\n' "$current" | grep -qxF -- "$former_first" || printf '%s\n' "$current" | head -n 1
+}
+
+# After a crash, a copy from the last seconds has the current stamp, and only its missing volume reveals it. So while the
+# service runs, each directory is saved with its mount point on the next line.
+save_mounts() {
+  listing=$(printf '%s\n' "$recorded" | while read -r directory; do
+    printf '%s\n' "$directory" "$(findmnt --noheadings --first-only --output TARGET --target "$directory")"
+  done)
+  [ "$listing" = "$(cat "$mounts" 2>/dev/null)" ] || write "$mounts" "$listing"
+}
+
+compare_mounts() {
+  [ -f "$mounts" ] || return 0
+  while read -r directory && read -r volume; do
+    # findmnt escapes some characters, and such a name cannot be checked.
+    case "$volume" in '' | / | *\\*) continue ;; esac
+    printf '%s\n' "$current" | grep -qxF -- "$directory" || continue
+    mountpoint -q "$volume" || verdict=unknown problem="$directory was on the volume $volume, which is not mounted"
+  done <"$mounts"
 }
 
 # Sets `verdict` to new, intact, lost, foreign, stale or unknown, and `problem` to a description.
@@ -108,12 +128,17 @@ inspect() {
     done <<EOF
 $(stamped_directories)
 EOF
+    [ "$verdict" != intact ] || compare_mounts
   fi
 }
 
 # Stamps the data directories and then the record. A new id makes every earlier copy of the data foreign.
 advance() {
-  case "$state" in new | rejoining) id=$(cat /proc/sys/kernel/random/uuid) counter=0 state=member ;; esac
+  case "$state" in
+    new | rejoining)
+      rm -f "$mounts"
+      id=$(cat /proc/sys/kernel/random/uuid) counter=0 state=member ;;
+  esac
   counter=$((counter + 1)) recorded=''
   current=$(directories) || return 1
   while read -r directory; do
@@ -197,7 +222,7 @@ record() {
     'lost rejoining') return 0 ;;
     *) set_report "it is running, but $problem" "$(remedy)"; return 0 ;;
   esac
-  if advance; then clear_report; return 0; fi
+  if advance && save_mounts; then clear_report; return 0; fi
   set_report 'its start guard cannot write to the data directory or the system disk' 'Check whether a disk is full or read-only.'
   return 1
 }
@@ -242,7 +267,7 @@ watch() {
 case "${1:-}" in
   start | check | record | watch | intact) "$1" ;;
   report-held) report_held ;;
-  stopped) lock && inspect && if [ "$verdict $state" = 'intact member' ]; then advance; fi ;;
+  stopped) lock && inspect && if [ "$verdict $state" = 'intact member' ]; then rm -f "$mounts" && advance; fi ;;
   reset) lock && rm -f "$record" && clear_report ;;
   clear) clear_reports ;;
   *) echo "usage: $0 start|check|reset|record" >&2; exit 2 ;;
