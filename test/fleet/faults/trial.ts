@@ -1,4 +1,4 @@
-import { out, until } from '../harness/fleet.ts';
+import { until } from '../harness/fleet.ts';
 import { TrialCluster } from './cluster.ts';
 import { faults } from './faults.ts';
 import { type Anomalies, History } from './history.ts';
@@ -93,7 +93,6 @@ async function disturb(stage: Stage, schedule: Schedule, log: Log): Promise<Prep
   const earlier = fault === 'returning host' && procedure !== 'replace' ? await replaceFirst(stage) : undefined;
   const original = cluster.shape.members;
   if (fault === 'old disk') for (const name of original) await cluster.disk(name).saveImage();
-  if (fault === 'old disk' && isSingleServer(cluster.subject)) await untilGuardAdvances(cluster);
   const prepared = await procedures[procedure](stage);
   const running = cluster.hosts.filter((host) => host.isRunning()).map(({ name }) => name);
   const losesDisk = fault === 'blank disk' || fault === 'old disk';
@@ -117,16 +116,6 @@ async function disturb(stage: Stage, schedule: Schedule, log: Log): Promise<Prep
   await requireVolume(stage, host);
   if (!losesDisk) await prepared.verify?.();
   return prepared;
-}
-
-/** The start guard only recognizes a copy as old once its counter has advanced, which takes up to 15 seconds. */
-async function untilGuardAdvances({ fleet }: TrialCluster): Promise<void> {
-  const readRecords = () => out(fleet.host('h1'), 'grep', '-rh', '', '/var/lib/rolecall-guard');
-  // The image may already have the stamp of the first advance.
-  for (let advances = 0; advances < 2; advances++) {
-    const before = await readRecords();
-    await until('the start guard has advanced its counter', async () => (await readRecords()) !== before);
-  }
 }
 
 /** The command may have ended before the volume went away. The next apply must then notice. */
