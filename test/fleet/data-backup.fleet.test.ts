@@ -102,7 +102,8 @@ test('a restore recovers everything in the backup, the next apply changes nothin
   expect(await stateOf(second.cli)).toEqual(before.known);
   expect(await rows(second.cli, [0, 1, 2], 'runs')).toEqual(before.runs);
   const since = new Map((await auditOf(second.cli)).map(({ seq, hash }) => [seq, hash]));
-  expect(audit.filter(({ seq, hash }) => since.get(seq) !== hash)).toEqual([]);
+  // A backup cannot contain its own confirmation.
+  expect(audit.filter(({ seq, hash }) => since.get(seq) !== hash)).toMatchObject([{ verb: 'data.backup.stored' }]);
 
   const line = restored.split('\n').find((text) => text.includes('sed -i')) ?? '';
   const followTo = (port: number): string => line.replace('https://NEW:PORT', `https://${fleet.lab.gateway}:${port}`);
