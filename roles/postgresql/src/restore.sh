@@ -65,6 +65,8 @@ set_aside() {
   relink_lost_wal
   if has_data || { [ -e "$data" ] && [ ! -e "$restoring" ]; }; then move_aside; fi
   rm -f "$outcome"
+  # A blank disk lacks the directory of the version too.
+  [ -d "${restoring%/*}" ] || (umask 022 && install -d -o postgres -g postgres "${restoring%/*}")
   touch "$restoring"
 }
 
