@@ -1,5 +1,5 @@
 #!/bin/sh
-# usage: start-timer UNIT    Runs a timer's service, and prints what it logged.
+# usage: start-timer UNIT    Runs a timer's service, and prints the last 30 lines of its log.
 started=$(date +%s)
 systemctl start -- "$1"
 status=$?

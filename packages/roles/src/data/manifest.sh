@@ -1,9 +1,9 @@
 # shellcheck shell=bash disable=SC2154 # data-program.sh defines the settings.
-# A manifest records what a backup holds. Its lines are:
+# A manifest describes the contents of a backup. Its lines are:
 #   format 1
 #   identity TEXT
 #   position NUMBER            optional
-#   count NAME NUMBER [AFTER]  AFTER is the count once the backup had ended, if the data may have changed meanwhile
+#   count NAME NUMBER [AFTER]  AFTER is the count once the backup had ended, if the data may have changed during it
 #   note KEY TEXT              for the role's own use
 
 NUMBER='(0|[1-9][0-9]{0,15})'
