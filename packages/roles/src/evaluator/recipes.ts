@@ -151,10 +151,25 @@ function trialOf(site: BuiltSite, call: Call, { steps, finally: last = [] }: Rec
   };
 }
 
+/** A resumed restore may name another backup, which the skipped requirements have never checked. */
+function skippedRequirements({ wish }: Call, { steps }: Recipe): readonly string[] {
+  if (wish.recipe !== 'restore' || wish.former !== 'passed' || !steps.some(({ does }) => does === 'require')) return [];
+  return [
+    'warning: this restore is past its point of no return, so its earlier requirements are not checked again, even for another backup',
+  ];
+}
+
 export function recipe(site: BuiltSite, call: EvaluatorCallOf<'recipe'>): RecipeDocument {
   const result = recipeOf(site, call);
   const document = documentOf(call, result);
-  return { ...document, notes: [...document.notes, ...checkOptions(trialOf(site, call, result), call.wish)] };
+  return {
+    ...document,
+    notes: [
+      ...document.notes,
+      ...skippedRequirements(call, result),
+      ...checkOptions(trialOf(site, call, result), call.wish),
+    ],
+  };
 }
 
 export function judgeStep(site: BuiltSite, call: EvaluatorCallOf<'judgeStep'>): EvaluatorAnswer<'judgeStep'> {
