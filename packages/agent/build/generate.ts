@@ -103,7 +103,9 @@ const shrink = (generated: string): string => {
     .replaceAll(/typeof (\w+) === "string"/g, 'isString($1)')
     .replaceAll(/typeof (\w+) !== "string"/g, '!isString($1)')
     .replaceAll('Array.isArray(', 'isArray(')
-    .replaceAll(/(?<=^let errors = 0;\n).*?(?=^return errors === 0;)/gms, dropUnusedErrorCounts)
+    .replaceAll(/(?<=^let errors = 0;\n).*?(?=^return errors === 0;)/gms, (body) =>
+      inlineConstantFlags(dropUnusedErrorCounts(body)),
+    )
     .concat(HELPERS);
   return code.replaceAll(/^const (schema\d+) = (\{.*\});$/gm, namesOnly(code));
 };
@@ -124,6 +126,14 @@ function dropUnusedErrorCounts(body: string): string {
     .replaceAll(/^const _errs\d+ = errors;\n/gm, '')
     .replaceAll(/_errs\d+ === errors|errors === _errs\d+/g, 'true');
   return shorter.includes('_errs') ? body : shorter;
+}
+
+/** Without error counts, most of ajv's `valid` flags are only ever set to true. */
+function inlineConstantFlags(body: string): string {
+  const variable = new Set(body.match(/\bvalid\d+(?= = (?!true;))|(?<=\b(?:let|const) )valid\d+/g));
+  return body
+    .replaceAll(/^(?:var )?(valid\d+) = true;\n/gm, (line, flag: string) => (variable.has(flag) ? line : ''))
+    .replaceAll(/\bvalid\d+\b/g, (flag) => (variable.has(flag) ? flag : 'true'));
 }
 
 const shortRefusal = (_: string, validator: string, location = 'instancePath', message = ''): string =>

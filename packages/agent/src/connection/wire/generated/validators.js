@@ -5930,16 +5930,13 @@ else {
 return refuse(validate24, instancePath+"/path", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(typeof data.recursive !== "boolean"){
 return refuse(validate24, instancePath+"/recursive", 28);
 }
-var valid0 = true;
 }
 }
 }
@@ -5990,12 +5987,10 @@ else {
 return refuse(validate25, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.path !== undefined){
 let data1 = data.path;
 if(true){
@@ -6013,10 +6008,8 @@ else {
 return refuse(validate25, instancePath+"/path", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -6075,12 +6068,10 @@ else {
 return refuse(validate26, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.uris !== undefined){
 let data1 = data.uris;
 if(true){
@@ -6093,7 +6084,6 @@ if(data1.length < 1){
 return refuse(validate26, instancePath+"/uris", 36);
 }
 else {
-var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
@@ -6112,8 +6102,7 @@ else {
 return refuse(validate26, instancePath+"/uris/" + i0, 1);
 }
 }
-var valid1 = true;
-if(!valid1){
+if(!true){
 break;
 }
 }
@@ -6124,12 +6113,10 @@ else {
 return refuse(validate26, instancePath+"/uris", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.suites !== undefined){
 let data3 = data.suites;
 if(true){
@@ -6142,7 +6129,6 @@ if(data3.length < 1){
 return refuse(validate26, instancePath+"/suites", 36);
 }
 else {
-var valid2 = true;
 const len1 = data3.length;
 for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
@@ -6161,8 +6147,7 @@ else {
 return refuse(validate26, instancePath+"/suites/" + i1, 1);
 }
 }
-var valid2 = true;
-if(!valid2){
+if(!true){
 break;
 }
 }
@@ -6173,12 +6158,10 @@ else {
 return refuse(validate26, instancePath+"/suites", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data5 = data.components;
 if(true){
 if(isArray(data5)){
@@ -6186,7 +6169,6 @@ if(data5.length > 50){
 return refuse(validate26, instancePath+"/components", 72);
 }
 else {
-var valid3 = true;
 const len2 = data5.length;
 for(let i2=0; i2<len2; i2++){
 let data6 = data5[i2];
@@ -6205,8 +6187,7 @@ else {
 return refuse(validate26, instancePath+"/components/" + i2, 1);
 }
 }
-var valid3 = true;
-if(!valid3){
+if(!true){
 break;
 }
 }
@@ -6216,8 +6197,7 @@ else {
 return refuse(validate26, instancePath+"/components", 14);
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 let data7 = data.types;
 if(true){
 if(isArray(data7)){
@@ -6225,7 +6205,6 @@ if(data7.length < 1){
 return refuse(validate26, instancePath+"/types", 36);
 }
 else {
-var valid4 = true;
 const len3 = data7.length;
 for(let i3=0; i3<len3; i3++){
 let data8 = data7[i3];
@@ -6235,8 +6214,7 @@ return refuse(validate26, instancePath+"/types/" + i3, 1);
 if(!((data8 === "deb") || (data8 === "deb-src"))){
 return refuse(validate26, instancePath+"/types/" + i3, 43);
 }
-var valid4 = true;
-if(!valid4){
+if(!true){
 break;
 }
 }
@@ -6246,8 +6224,7 @@ else {
 return refuse(validate26, instancePath+"/types", 14);
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 let data9 = data.architectures;
 if(true){
 if(isArray(data9)){
@@ -6255,7 +6232,6 @@ if(data9.length > 20){
 return refuse(validate26, instancePath+"/architectures", 69);
 }
 else {
-var valid5 = true;
 const len4 = data9.length;
 for(let i4=0; i4<len4; i4++){
 let data10 = data9[i4];
@@ -6274,8 +6250,7 @@ else {
 return refuse(validate26, instancePath+"/architectures/" + i4, 1);
 }
 }
-var valid5 = true;
-if(!valid5){
+if(!true){
 break;
 }
 }
@@ -6285,8 +6260,7 @@ else {
 return refuse(validate26, instancePath+"/architectures", 14);
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.key !== undefined){
 let data11 = data.key;
 if(true){
@@ -6304,12 +6278,10 @@ else {
 return refuse(validate26, instancePath+"/key", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.keyFile !== undefined){
 let data12 = data.keyFile;
 if(true){
@@ -6327,12 +6299,10 @@ else {
 return refuse(validate26, instancePath+"/keyFile", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.trusted !== undefined){
 let data13 = data.trusted;
 if(typeof data13 !== "boolean"){
@@ -6341,10 +6311,8 @@ return refuse(validate26, instancePath+"/trusted", 28);
 if(true !== data13){
 return refuse(validate26, instancePath+"/trusted", 2);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -7174,12 +7142,10 @@ else {
 return refuse(validate29, instancePath+"/user", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.key !== undefined){
 let data1 = data.key;
 if(true){
@@ -7197,12 +7163,10 @@ else {
 return refuse(validate29, instancePath+"/key", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.options !== undefined){
 let data2 = data.options;
 if(true){
@@ -7220,12 +7184,10 @@ else {
 return refuse(validate29, instancePath+"/options", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.exclusive !== undefined){
 let data3 = data.exclusive;
 if(true){
@@ -7247,7 +7209,6 @@ if(data4.length > 100){
 return refuse(validate29, instancePath+"/exclusive/except", 81);
 }
 else {
-var valid2 = true;
 const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
@@ -7266,8 +7227,7 @@ else {
 return refuse(validate29, instancePath+"/exclusive/except/" + i0, 1);
 }
 }
-var valid2 = true;
-if(!valid2){
+if(!true){
 break;
 }
 }
@@ -7283,10 +7243,8 @@ else {
 return refuse(validate29, instancePath+"/exclusive", 18);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -7364,12 +7322,10 @@ else {
 return refuse(validate30, instancePath+"/path", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.keyPath !== undefined){
 let data1 = data.keyPath;
 if(true){
@@ -7387,12 +7343,10 @@ else {
 return refuse(validate30, instancePath+"/keyPath", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.pair !== undefined){
 let data2 = data.pair;
 if(true){
@@ -7426,12 +7380,10 @@ else {
 return refuse(validate30, instancePath+"/pair/certificate", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data2.key !== undefined){
 let data4 = data2.key;
 if(true){
@@ -7449,10 +7401,8 @@ else {
 return refuse(validate30, instancePath+"/pair/key", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
 }
 }
@@ -7462,12 +7412,10 @@ else {
 return refuse(validate30, instancePath+"/pair", 18);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.authority !== undefined){
 let data5 = data.authority;
 if(true){
@@ -7501,12 +7449,10 @@ else {
 return refuse(validate30, instancePath+"/authority/certificate", 1);
 }
 }
-var valid2 = true;
 }
 else {
-var valid2 = true;
 }
-if(valid2){
+if(true){
 if(data5.key !== undefined){
 let data7 = data5.key;
 if(true){
@@ -7524,10 +7470,8 @@ else {
 return refuse(validate30, instancePath+"/authority/key", 1);
 }
 }
-var valid2 = true;
 }
 else {
-var valid2 = true;
 }
 }
 }
@@ -7537,12 +7481,10 @@ else {
 return refuse(validate30, instancePath+"/authority", 18);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.from !== undefined){
 let data8 = data.from;
 if(!isString(data8)){
@@ -7551,12 +7493,10 @@ return refuse(validate30, instancePath+"/from", 1);
 if("controller" !== data8){
 return refuse(validate30, instancePath+"/from", 2);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.trusted !== undefined){
 let data9 = data.trusted;
 if(true){
@@ -7569,12 +7509,10 @@ else {
 return refuse(validate30, instancePath+"/trusted", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data10 = data.names;
 if(true){
 if(isArray(data10)){
@@ -7582,7 +7520,6 @@ if(data10.length > 100){
 return refuse(validate30, instancePath+"/names", 81);
 }
 else {
-var valid3 = true;
 const len0 = data10.length;
 for(let i0=0; i0<len0; i0++){
 let data11 = data10[i0];
@@ -7601,8 +7538,7 @@ else {
 return refuse(validate30, instancePath+"/names/" + i0, 1);
 }
 }
-var valid3 = true;
-if(!valid3){
+if(!true){
 break;
 }
 }
@@ -7612,8 +7548,7 @@ else {
 return refuse(validate30, instancePath+"/names", 14);
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 let data12 = data.usages;
 if(true){
 if(isArray(data12)){
@@ -7621,7 +7556,6 @@ if(data12.length < 1){
 return refuse(validate30, instancePath+"/usages", 36);
 }
 else {
-var valid4 = true;
 const len1 = data12.length;
 for(let i1=0; i1<len1; i1++){
 let data13 = data12[i1];
@@ -7631,8 +7565,7 @@ return refuse(validate30, instancePath+"/usages/" + i1, 1);
 if(!((data13 === "server") || (data13 === "client"))){
 return refuse(validate30, instancePath+"/usages/" + i1, 43);
 }
-var valid4 = true;
-if(!valid4){
+if(!true){
 break;
 }
 }
@@ -7642,8 +7575,7 @@ else {
 return refuse(validate30, instancePath+"/usages", 14);
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 let data14 = data.keyType;
 if(!isString(data14)){
 return refuse(validate30, instancePath+"/keyType", 1);
@@ -7651,8 +7583,7 @@ return refuse(validate30, instancePath+"/keyType", 1);
 if(!(((data14 === "ec") || (data14 === "rsa")) || (data14 === "ed25519"))){
 return refuse(validate30, instancePath+"/keyType", 43);
 }
-var valid0 = true;
-if(valid0){
+if(true){
 let data15 = data.days;
 if(!(isInteger(data15))){
 return refuse(validate30, instancePath+"/days", 3);
@@ -7669,8 +7600,7 @@ return refuse(validate30, instancePath+"/days", 5);
 }
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.renewDays !== undefined){
 let data16 = data.renewDays;
 if(!(isInteger(data16))){
@@ -7688,12 +7618,10 @@ return refuse(validate30, instancePath+"/renewDays", 5);
 }
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.ports !== undefined){
 let data17 = data.ports;
 if(true){
@@ -7706,7 +7634,6 @@ if(data17.length < 1){
 return refuse(validate30, instancePath+"/ports", 36);
 }
 else {
-var valid5 = true;
 const len2 = data17.length;
 for(let i2=0; i2<len2; i2++){
 let data18 = data17[i2];
@@ -7725,8 +7652,7 @@ return refuse(validate30, instancePath+"/ports/" + i2, 5);
 }
 }
 }
-var valid5 = true;
-if(!valid5){
+if(!true){
 break;
 }
 }
@@ -7737,12 +7663,10 @@ else {
 return refuse(validate30, instancePath+"/ports", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data19 = data.owner;
 if(true){
 if(isString(data19)){
@@ -7754,8 +7678,7 @@ else {
 return refuse(validate30, instancePath+"/owner", 1);
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 let data20 = data.group;
 if(true){
 if(isString(data20)){
@@ -7767,8 +7690,7 @@ else {
 return refuse(validate30, instancePath+"/group", 1);
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 let data21 = data.mode;
 if(!(isInteger(data21))){
 return refuse(validate30, instancePath+"/mode", 3);
@@ -7785,8 +7707,7 @@ return refuse(validate30, instancePath+"/mode", 7);
 }
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 let data22 = data.keyMode;
 if(!(isInteger(data22))){
 return refuse(validate30, instancePath+"/keyMode", 3);
@@ -7803,7 +7724,6 @@ return refuse(validate30, instancePath+"/keyMode", 7);
 }
 }
 }
-var valid0 = true;
 }
 }
 }
@@ -9213,12 +9133,10 @@ else {
 return refuse(validate35, instancePath+"/path", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.owner !== undefined){
 let data1 = data.owner;
 if(true){
@@ -9231,12 +9149,10 @@ else {
 return refuse(validate35, instancePath+"/owner", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.group !== undefined){
 let data2 = data.group;
 if(true){
@@ -9249,12 +9165,10 @@ else {
 return refuse(validate35, instancePath+"/group", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.mode !== undefined){
 let data3 = data.mode;
 if(!(isInteger(data3))){
@@ -9272,20 +9186,16 @@ return refuse(validate35, instancePath+"/mode", 7);
 }
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.parents !== undefined){
 if(typeof data.parents !== "boolean"){
 return refuse(validate35, instancePath+"/parents", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -9451,12 +9361,10 @@ else {
 return refuse(validate37, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.urls !== undefined){
 let data1 = data.urls;
 if(true){
@@ -9469,7 +9377,6 @@ if(data1.length < 1){
 return refuse(validate37, instancePath+"/urls", 36);
 }
 else {
-var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
@@ -9488,8 +9395,7 @@ else {
 return refuse(validate37, instancePath+"/urls/" + i0, 1);
 }
 }
-var valid1 = true;
-if(!valid1){
+if(!true){
 break;
 }
 }
@@ -9500,12 +9406,10 @@ else {
 return refuse(validate37, instancePath+"/urls", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.metalink !== undefined){
 let data3 = data.metalink;
 if(true){
@@ -9523,12 +9427,10 @@ else {
 return refuse(validate37, instancePath+"/metalink", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.mirrorlist !== undefined){
 let data4 = data.mirrorlist;
 if(true){
@@ -9546,12 +9448,10 @@ else {
 return refuse(validate37, instancePath+"/mirrorlist", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.key !== undefined){
 let data5 = data.key;
 if(true){
@@ -9569,12 +9469,10 @@ else {
 return refuse(validate37, instancePath+"/key", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.keyFile !== undefined){
 let data6 = data.keyFile;
 if(true){
@@ -9592,12 +9490,10 @@ else {
 return refuse(validate37, instancePath+"/keyFile", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.trusted !== undefined){
 let data7 = data.trusted;
 if(typeof data7 !== "boolean"){
@@ -9606,17 +9502,14 @@ return refuse(validate37, instancePath+"/trusted", 28);
 if(true !== data7){
 return refuse(validate37, instancePath+"/trusted", 2);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(typeof data.signedMetadata !== "boolean"){
 return refuse(validate37, instancePath+"/signedMetadata", 28);
 }
-var valid0 = true;
-if(valid0){
+if(true){
 let data9 = data.priority;
 if(!(isInteger(data9))){
 return refuse(validate37, instancePath+"/priority", 3);
@@ -9633,12 +9526,10 @@ return refuse(validate37, instancePath+"/priority", 5);
 }
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(typeof data.moduleHotfixes !== "boolean"){
 return refuse(validate37, instancePath+"/moduleHotfixes", 28);
 }
-var valid0 = true;
 }
 }
 }
@@ -9708,12 +9599,10 @@ else {
 return refuse(validate38, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data1 = data.type;
 if(!isString(data1)){
 return refuse(validate38, instancePath+"/type", 1);
@@ -9721,8 +9610,7 @@ return refuse(validate38, instancePath+"/type", 1);
 if(!(((((((((data1 === "A") || (data1 === "AAAA")) || (data1 === "CAA")) || (data1 === "CNAME")) || (data1 === "MX")) || (data1 === "NS")) || (data1 === "PTR")) || (data1 === "SRV")) || (data1 === "TXT"))){
 return refuse(validate38, instancePath+"/type", 43);
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.values !== undefined){
 let data2 = data.values;
 if(true){
@@ -9735,7 +9623,6 @@ if(data2.length < 1){
 return refuse(validate38, instancePath+"/values", 36);
 }
 else {
-var valid1 = true;
 const len0 = data2.length;
 for(let i0=0; i0<len0; i0++){
 let data3 = data2[i0];
@@ -9759,8 +9646,7 @@ else {
 return refuse(validate38, instancePath+"/values/" + i0, 1);
 }
 }
-var valid1 = true;
-if(!valid1){
+if(!true){
 break;
 }
 }
@@ -9771,12 +9657,10 @@ else {
 return refuse(validate38, instancePath+"/values", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data4 = data.ttl;
 if(!(isInteger(data4))){
 return refuse(validate38, instancePath+"/ttl", 3);
@@ -9793,8 +9677,7 @@ return refuse(validate38, instancePath+"/ttl", 7);
 }
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.server !== undefined){
 let data5 = data.server;
 if(true){
@@ -9812,12 +9695,10 @@ else {
 return refuse(validate38, instancePath+"/server", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data6 = data.port;
 if(!(isInteger(data6))){
 return refuse(validate38, instancePath+"/port", 3);
@@ -9834,8 +9715,7 @@ return refuse(validate38, instancePath+"/port", 5);
 }
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.keyFile !== undefined){
 let data7 = data.keyFile;
 if(true){
@@ -9853,10 +9733,8 @@ else {
 return refuse(validate38, instancePath+"/keyFile", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -9916,12 +9794,10 @@ else {
 return refuse(validate39, instancePath+"/path", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data1 = data.except;
 if(true){
 if(isArray(data1)){
@@ -9929,7 +9805,6 @@ if(data1.length > 1000){
 return refuse(validate39, instancePath+"/except", 29);
 }
 else {
-var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
@@ -9953,8 +9828,7 @@ else {
 return refuse(validate39, instancePath+"/except/" + i0, 1);
 }
 }
-var valid1 = true;
-if(!valid1){
+if(!true){
 break;
 }
 }
@@ -9964,7 +9838,6 @@ else {
 return refuse(validate39, instancePath+"/except", 14);
 }
 }
-var valid0 = true;
 }
 }
 }
@@ -10750,12 +10623,10 @@ else {
 return refuse(validate41, instancePath+"/device", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.type !== undefined){
 let data1 = data.type;
 if(!isString(data1)){
@@ -10764,12 +10635,10 @@ return refuse(validate41, instancePath+"/type", 1);
 if(!(((data1 === "ext4") || (data1 === "xfs")) || (data1 === "btrfs"))){
 return refuse(validate41, instancePath+"/type", 43);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.label !== undefined){
 let data2 = data.label;
 if(true){
@@ -10782,12 +10651,10 @@ else {
 return refuse(validate41, instancePath+"/label", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.options !== undefined){
 let data3 = data.options;
 if(true){
@@ -10800,7 +10667,6 @@ if(data3.length < 1){
 return refuse(validate41, instancePath+"/options", 36);
 }
 else {
-var valid1 = true;
 const len0 = data3.length;
 for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
@@ -10814,8 +10680,7 @@ else {
 return refuse(validate41, instancePath+"/options/" + i0, 1);
 }
 }
-var valid1 = true;
-if(!valid1){
+if(!true){
 break;
 }
 }
@@ -10826,20 +10691,16 @@ else {
 return refuse(validate41, instancePath+"/options", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.grow !== undefined){
 if(typeof data.grow !== "boolean"){
 return refuse(validate41, instancePath+"/grow", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -11779,12 +11640,10 @@ else {
 return refuse(validate44, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.gid !== undefined){
 let data1 = data.gid;
 if(!(isInteger(data1))){
@@ -11802,16 +11661,13 @@ return refuse(validate44, instancePath+"/gid", 7);
 }
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(typeof data.system !== "boolean"){
 return refuse(validate44, instancePath+"/system", 28);
 }
-var valid0 = true;
 }
 }
 }
@@ -11874,12 +11730,10 @@ else {
 return refuse(validate45, instancePath+"/path", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.content !== undefined){
 let data1 = data.content;
 if(true){
@@ -11892,12 +11746,10 @@ else {
 return refuse(validate45, instancePath+"/content", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.apply !== undefined){
 let data2 = data.apply;
 if(true){
@@ -11910,7 +11762,6 @@ if(data2.length < 1){
 return refuse(validate45, instancePath+"/apply", 36);
 }
 else {
-var valid1 = true;
 const len0 = data2.length;
 for(let i0=0; i0<len0; i0++){
 let data3 = data2[i0];
@@ -11924,8 +11775,7 @@ else {
 return refuse(validate45, instancePath+"/apply/" + i0, 1);
 }
 }
-var valid1 = true;
-if(!valid1){
+if(!true){
 break;
 }
 }
@@ -11936,12 +11786,10 @@ else {
 return refuse(validate45, instancePath+"/apply", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data4 = data.owner;
 if(true){
 if(isString(data4)){
@@ -11953,8 +11801,7 @@ else {
 return refuse(validate45, instancePath+"/owner", 1);
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 let data5 = data.group;
 if(true){
 if(isString(data5)){
@@ -11966,8 +11813,7 @@ else {
 return refuse(validate45, instancePath+"/group", 1);
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 let data6 = data.mode;
 if(!(isInteger(data6))){
 return refuse(validate45, instancePath+"/mode", 3);
@@ -11984,8 +11830,7 @@ return refuse(validate45, instancePath+"/mode", 7);
 }
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.validate !== undefined){
 let data7 = data.validate;
 if(true){
@@ -11998,7 +11843,6 @@ if(data7.length < 1){
 return refuse(validate45, instancePath+"/validate", 36);
 }
 else {
-var valid2 = true;
 const len1 = data7.length;
 for(let i1=0; i1<len1; i1++){
 let data8 = data7[i1];
@@ -12012,8 +11856,7 @@ else {
 return refuse(validate45, instancePath+"/validate/" + i1, 1);
 }
 }
-var valid2 = true;
-if(!valid2){
+if(!true){
 break;
 }
 }
@@ -12024,12 +11867,10 @@ else {
 return refuse(validate45, instancePath+"/validate", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data9 = data.undoAfterMs;
 if(!(isInteger(data9))){
 return refuse(validate45, instancePath+"/undoAfterMs", 3);
@@ -12046,7 +11887,6 @@ return refuse(validate45, instancePath+"/undoAfterMs", 132);
 }
 }
 }
-var valid0 = true;
 }
 }
 }
@@ -12413,12 +12253,10 @@ return refuse(validate48, instancePath+"/enabled", 1);
 if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
 return refuse(validate48, instancePath+"/enabled", 43);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.defrag !== undefined){
 let data1 = data.defrag;
 if(!isString(data1)){
@@ -12427,10 +12265,8 @@ return refuse(validate48, instancePath+"/defrag", 1);
 if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
 return refuse(validate48, instancePath+"/defrag", 43);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -12858,12 +12694,10 @@ else {
 return refuse(validate51, instancePath+"/path", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.target !== undefined){
 let data1 = data.target;
 if(true){
@@ -12881,20 +12715,16 @@ else {
 return refuse(validate51, instancePath+"/target", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.requireTarget !== undefined){
 if(typeof data.requireTarget !== "boolean"){
 return refuse(validate51, instancePath+"/requireTarget", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -12954,12 +12784,10 @@ else {
 return refuse(validate52, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data1 = data.charset;
 if(true){
 if(isString(data1)){
@@ -12976,12 +12804,10 @@ else {
 return refuse(validate52, instancePath+"/charset", 1);
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(typeof data.default !== "boolean"){
 return refuse(validate52, instancePath+"/default", 28);
 }
-var valid0 = true;
 }
 }
 }
@@ -13046,12 +12872,10 @@ else {
 return refuse(validate53, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.paths !== undefined){
 let data1 = data.paths;
 if(true){
@@ -13064,7 +12888,6 @@ if(data1.length < 1){
 return refuse(validate53, instancePath+"/paths", 36);
 }
 else {
-var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
@@ -13078,8 +12901,7 @@ else {
 return refuse(validate53, instancePath+"/paths/" + i0, 1);
 }
 }
-var valid1 = true;
-if(!valid1){
+if(!true){
 break;
 }
 }
@@ -13090,12 +12912,10 @@ else {
 return refuse(validate53, instancePath+"/paths", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data3 = data.every;
 if(!isString(data3)){
 return refuse(validate53, instancePath+"/every", 1);
@@ -13103,8 +12923,7 @@ return refuse(validate53, instancePath+"/every", 1);
 if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
 return refuse(validate53, instancePath+"/every", 43);
 }
-var valid0 = true;
-if(valid0){
+if(true){
 let data4 = data.keep;
 if(!(isInteger(data4))){
 return refuse(validate53, instancePath+"/keep", 3);
@@ -13121,8 +12940,7 @@ return refuse(validate53, instancePath+"/keep", 7);
 }
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.size !== undefined){
 let data5 = data.size;
 if(true){
@@ -13135,22 +12953,18 @@ else {
 return refuse(validate53, instancePath+"/size", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(typeof data.compress !== "boolean"){
 return refuse(validate53, instancePath+"/compress", 28);
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(typeof data.copyTruncate !== "boolean"){
 return refuse(validate53, instancePath+"/copyTruncate", 28);
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.create !== undefined){
 let data8 = data.create;
 if(true){
@@ -13184,12 +12998,10 @@ return refuse(validate53, instancePath+"/create/mode", 7);
 }
 }
 }
-var valid2 = true;
 }
 else {
-var valid2 = true;
 }
-if(valid2){
+if(true){
 if(data8.owner !== undefined){
 let data10 = data8.owner;
 if(true){
@@ -13202,12 +13014,10 @@ else {
 return refuse(validate53, instancePath+"/create/owner", 1);
 }
 }
-var valid2 = true;
 }
 else {
-var valid2 = true;
 }
-if(valid2){
+if(true){
 if(data8.group !== undefined){
 let data11 = data8.group;
 if(true){
@@ -13220,10 +13030,8 @@ else {
 return refuse(validate53, instancePath+"/create/group", 1);
 }
 }
-var valid2 = true;
 }
 else {
-var valid2 = true;
 }
 }
 }
@@ -13234,12 +13042,10 @@ else {
 return refuse(validate53, instancePath+"/create", 18);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.runAs !== undefined){
 let data12 = data.runAs;
 if(true){
@@ -13268,12 +13074,10 @@ else {
 return refuse(validate53, instancePath+"/runAs/user", 1);
 }
 }
-var valid3 = true;
 }
 else {
-var valid3 = true;
 }
-if(valid3){
+if(true){
 if(data12.group !== undefined){
 let data14 = data12.group;
 if(true){
@@ -13286,10 +13090,8 @@ else {
 return refuse(validate53, instancePath+"/runAs/group", 1);
 }
 }
-var valid3 = true;
 }
 else {
-var valid3 = true;
 }
 }
 }
@@ -13299,12 +13101,10 @@ else {
 return refuse(validate53, instancePath+"/runAs", 18);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.afterwards !== undefined){
 let data15 = data.afterwards;
 if(true){
@@ -13313,7 +13113,6 @@ if(data15.length > 50){
 return refuse(validate53, instancePath+"/afterwards", 72);
 }
 else {
-var valid4 = true;
 const len1 = data15.length;
 for(let i1=0; i1<len1; i1++){
 let data16 = data15[i1];
@@ -13332,8 +13131,7 @@ else {
 return refuse(validate53, instancePath+"/afterwards/" + i1, 1);
 }
 }
-var valid4 = true;
-if(!valid4){
+if(!true){
 break;
 }
 }
@@ -13343,10 +13141,8 @@ else {
 return refuse(validate53, instancePath+"/afterwards", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -13414,12 +13210,10 @@ else {
 return refuse(validate54, instancePath+"/path", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.source !== undefined){
 let data1 = data.source;
 if(true){
@@ -13437,12 +13231,10 @@ else {
 return refuse(validate54, instancePath+"/source", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.type !== undefined){
 let data2 = data.type;
 if(true){
@@ -13455,12 +13247,10 @@ else {
 return refuse(validate54, instancePath+"/type", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data3 = data.options;
 if(true){
 if(isArray(data3)){
@@ -13468,7 +13258,6 @@ if(data3.length > 64){
 return refuse(validate54, instancePath+"/options", 35);
 }
 else {
-var valid1 = true;
 const len0 = data3.length;
 for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
@@ -13482,8 +13271,7 @@ else {
 return refuse(validate54, instancePath+"/options/" + i0, 1);
 }
 }
-var valid1 = true;
-if(!valid1){
+if(!true){
 break;
 }
 }
@@ -13493,12 +13281,10 @@ else {
 return refuse(validate54, instancePath+"/options", 14);
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(typeof data.nofail !== "boolean"){
 return refuse(validate54, instancePath+"/nofail", 28);
 }
-var valid0 = true;
 }
 }
 }
@@ -13558,12 +13344,10 @@ else {
 return refuse(validate55, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.characterSet !== undefined){
 let data1 = data.characterSet;
 if(true){
@@ -13576,12 +13360,10 @@ else {
 return refuse(validate55, instancePath+"/characterSet", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.collation !== undefined){
 let data2 = data.collation;
 if(true){
@@ -13594,12 +13376,10 @@ else {
 return refuse(validate55, instancePath+"/collation", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.server !== undefined){
 let data3 = data.server;
 if(true){
@@ -13628,12 +13408,10 @@ else {
 return refuse(validate55, instancePath+"/server/host", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data3.port !== undefined){
 let data5 = data3.port;
 if(!(isInteger(data5))){
@@ -13651,12 +13429,10 @@ return refuse(validate55, instancePath+"/server/port", 5);
 }
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data3.optionFile !== undefined){
 let data6 = data3.optionFile;
 if(true){
@@ -13674,10 +13450,8 @@ else {
 return refuse(validate55, instancePath+"/server/optionFile", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
 }
 }
@@ -13687,10 +13461,8 @@ else {
 return refuse(validate55, instancePath+"/server", 18);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -13753,12 +13525,10 @@ else {
 return refuse(validate56, instancePath+"/user", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data1 = data.from;
 if(true){
 if(isString(data1)){
@@ -13770,8 +13540,7 @@ else {
 return refuse(validate56, instancePath+"/from", 1);
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.database !== undefined){
 let data2 = data.database;
 if(true){
@@ -13794,12 +13563,10 @@ else {
 return refuse(validate56, instancePath+"/database", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.privileges !== undefined){
 let data3 = data.privileges;
 if(true){
@@ -13812,7 +13579,6 @@ if(data3.length < 1){
 return refuse(validate56, instancePath+"/privileges", 36);
 }
 else {
-var valid1 = true;
 const len0 = data3.length;
 for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
@@ -13826,8 +13592,7 @@ else {
 return refuse(validate56, instancePath+"/privileges/" + i0, 1);
 }
 }
-var valid1 = true;
-if(!valid1){
+if(!true){
 break;
 }
 }
@@ -13838,12 +13603,10 @@ else {
 return refuse(validate56, instancePath+"/privileges", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.server !== undefined){
 let data5 = data.server;
 if(true){
@@ -13872,12 +13635,10 @@ else {
 return refuse(validate56, instancePath+"/server/host", 1);
 }
 }
-var valid2 = true;
 }
 else {
-var valid2 = true;
 }
-if(valid2){
+if(true){
 if(data5.port !== undefined){
 let data7 = data5.port;
 if(!(isInteger(data7))){
@@ -13895,12 +13656,10 @@ return refuse(validate56, instancePath+"/server/port", 5);
 }
 }
 }
-var valid2 = true;
 }
 else {
-var valid2 = true;
 }
-if(valid2){
+if(true){
 if(data5.optionFile !== undefined){
 let data8 = data5.optionFile;
 if(true){
@@ -13918,10 +13677,8 @@ else {
 return refuse(validate56, instancePath+"/server/optionFile", 1);
 }
 }
-var valid2 = true;
 }
 else {
-var valid2 = true;
 }
 }
 }
@@ -13931,10 +13688,8 @@ else {
 return refuse(validate56, instancePath+"/server", 18);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -13996,12 +13751,10 @@ else {
 return refuse(validate57, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data1 = data.from;
 if(true){
 if(isString(data1)){
@@ -14013,8 +13766,7 @@ else {
 return refuse(validate57, instancePath+"/from", 1);
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.password !== undefined){
 let data2 = data.password;
 if(true){
@@ -14032,12 +13784,10 @@ else {
 return refuse(validate57, instancePath+"/password", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.socket !== undefined){
 let data3 = data.socket;
 if(typeof data3 !== "boolean"){
@@ -14046,12 +13796,10 @@ return refuse(validate57, instancePath+"/socket", 28);
 if(true !== data3){
 return refuse(validate57, instancePath+"/socket", 2);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.server !== undefined){
 let data4 = data.server;
 if(true){
@@ -14080,12 +13828,10 @@ else {
 return refuse(validate57, instancePath+"/server/host", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data4.port !== undefined){
 let data6 = data4.port;
 if(!(isInteger(data6))){
@@ -14103,12 +13849,10 @@ return refuse(validate57, instancePath+"/server/port", 5);
 }
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data4.optionFile !== undefined){
 let data7 = data4.optionFile;
 if(true){
@@ -14126,10 +13870,8 @@ else {
 return refuse(validate57, instancePath+"/server/optionFile", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
 }
 }
@@ -14139,10 +13881,8 @@ else {
 return refuse(validate57, instancePath+"/server", 18);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -14201,12 +13941,10 @@ else {
 return refuse(validate58, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.version !== undefined){
 let data1 = data.version;
 if(true){
@@ -14224,12 +13962,10 @@ else {
 return refuse(validate58, instancePath+"/version", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.atLeast !== undefined){
 let data2 = data.atLeast;
 if(true){
@@ -14247,32 +13983,26 @@ else {
 return refuse(validate58, instancePath+"/atLeast", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.newest !== undefined){
 if(typeof data.newest !== "boolean"){
 return refuse(validate58, instancePath+"/newest", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.absent !== undefined){
 if(typeof data.absent !== "boolean"){
 return refuse(validate58, instancePath+"/absent", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.replaces !== undefined){
 let data5 = data.replaces;
 if(true){
@@ -14281,7 +14011,6 @@ if(data5.length > 100){
 return refuse(validate58, instancePath+"/replaces", 81);
 }
 else {
-var valid1 = true;
 const len0 = data5.length;
 for(let i0=0; i0<len0; i0++){
 let data6 = data5[i0];
@@ -14300,8 +14029,7 @@ else {
 return refuse(validate58, instancePath+"/replaces/" + i0, 1);
 }
 }
-var valid1 = true;
-if(!valid1){
+if(!true){
 break;
 }
 }
@@ -14311,36 +14039,29 @@ else {
 return refuse(validate58, instancePath+"/replaces", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.recommends !== undefined){
 if(typeof data.recommends !== "boolean"){
 return refuse(validate58, instancePath+"/recommends", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.hold !== undefined){
 if(typeof data.hold !== "boolean"){
 return refuse(validate58, instancePath+"/hold", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(typeof data.start !== "boolean"){
 return refuse(validate58, instancePath+"/start", 28);
 }
-var valid0 = true;
 }
 }
 }
@@ -14390,8 +14111,7 @@ return refuse(validate59, instancePath+"/only", 1);
 if(!((data0 === "all") || (data0 === "security"))){
 return refuse(validate59, instancePath+"/only", 43);
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.packages !== undefined){
 let data1 = data.packages;
 if(true){
@@ -14400,7 +14120,6 @@ if(data1.length > 1000){
 return refuse(validate59, instancePath+"/packages", 29);
 }
 else {
-var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
@@ -14414,8 +14133,7 @@ else {
 return refuse(validate59, instancePath+"/packages/" + i0, 1);
 }
 }
-var valid1 = true;
-if(!valid1){
+if(!true){
 break;
 }
 }
@@ -14425,12 +14143,10 @@ else {
 return refuse(validate59, instancePath+"/packages", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data3 = data.except;
 if(true){
 if(isArray(data3)){
@@ -14438,7 +14154,6 @@ if(data3.length > 1000){
 return refuse(validate59, instancePath+"/except", 29);
 }
 else {
-var valid2 = true;
 const len1 = data3.length;
 for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
@@ -14457,8 +14172,7 @@ else {
 return refuse(validate59, instancePath+"/except/" + i1, 1);
 }
 }
-var valid2 = true;
-if(!valid2){
+if(!true){
 break;
 }
 }
@@ -14468,7 +14182,6 @@ else {
 return refuse(validate59, instancePath+"/except", 14);
 }
 }
-var valid0 = true;
 }
 }
 }
@@ -14524,12 +14237,10 @@ else {
 return refuse(validate60, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.owner !== undefined){
 let data1 = data.owner;
 if(true){
@@ -14552,22 +14263,18 @@ else {
 return refuse(validate60, instancePath+"/owner", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.changeOwner !== undefined){
 if(typeof data.changeOwner !== "boolean"){
 return refuse(validate60, instancePath+"/changeOwner", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.encoding !== undefined){
 let data3 = data.encoding;
 if(true){
@@ -14580,12 +14287,10 @@ else {
 return refuse(validate60, instancePath+"/encoding", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.locale !== undefined){
 let data4 = data.locale;
 if(true){
@@ -14608,12 +14313,10 @@ else {
 return refuse(validate60, instancePath+"/locale", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.server !== undefined){
 let data5 = data.server;
 if(true){
@@ -14642,12 +14345,10 @@ else {
 return refuse(validate60, instancePath+"/server/host", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data5.port !== undefined){
 let data7 = data5.port;
 if(!(isInteger(data7))){
@@ -14665,12 +14366,10 @@ return refuse(validate60, instancePath+"/server/port", 5);
 }
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data5.user !== undefined){
 let data8 = data5.user;
 if(true){
@@ -14693,12 +14392,10 @@ else {
 return refuse(validate60, instancePath+"/server/user", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data5.passwordFile !== undefined){
 let data9 = data5.passwordFile;
 if(true){
@@ -14716,12 +14413,10 @@ else {
 return refuse(validate60, instancePath+"/server/passwordFile", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data5.sslMode !== undefined){
 let data10 = data5.sslMode;
 if(!isString(data10)){
@@ -14730,12 +14425,10 @@ return refuse(validate60, instancePath+"/server/sslMode", 1);
 if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
 return refuse(validate60, instancePath+"/server/sslMode", 43);
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data5.authority !== undefined){
 let data11 = data5.authority;
 if(true){
@@ -14753,12 +14446,10 @@ else {
 return refuse(validate60, instancePath+"/server/authority", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data5.service !== undefined){
 let data12 = data5.service;
 if(true){
@@ -14781,10 +14472,8 @@ else {
 return refuse(validate60, instancePath+"/server/service", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
 }
 }
@@ -14798,10 +14487,8 @@ else {
 return refuse(validate60, instancePath+"/server", 18);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -14861,12 +14548,10 @@ else {
 return refuse(validate61, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.database !== undefined){
 let data1 = data.database;
 if(true){
@@ -14889,12 +14574,10 @@ else {
 return refuse(validate61, instancePath+"/database", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.version !== undefined){
 let data2 = data.version;
 if(true){
@@ -14917,12 +14600,10 @@ else {
 return refuse(validate61, instancePath+"/version", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.server !== undefined){
 let data3 = data.server;
 if(true){
@@ -14951,12 +14632,10 @@ else {
 return refuse(validate61, instancePath+"/server/host", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data3.port !== undefined){
 let data5 = data3.port;
 if(!(isInteger(data5))){
@@ -14974,12 +14653,10 @@ return refuse(validate61, instancePath+"/server/port", 5);
 }
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data3.user !== undefined){
 let data6 = data3.user;
 if(true){
@@ -15002,12 +14679,10 @@ else {
 return refuse(validate61, instancePath+"/server/user", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data3.passwordFile !== undefined){
 let data7 = data3.passwordFile;
 if(true){
@@ -15025,12 +14700,10 @@ else {
 return refuse(validate61, instancePath+"/server/passwordFile", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data3.sslMode !== undefined){
 let data8 = data3.sslMode;
 if(!isString(data8)){
@@ -15039,12 +14712,10 @@ return refuse(validate61, instancePath+"/server/sslMode", 1);
 if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
 return refuse(validate61, instancePath+"/server/sslMode", 43);
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data3.authority !== undefined){
 let data9 = data3.authority;
 if(true){
@@ -15062,12 +14733,10 @@ else {
 return refuse(validate61, instancePath+"/server/authority", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data3.service !== undefined){
 let data10 = data3.service;
 if(true){
@@ -15090,10 +14759,8 @@ else {
 return refuse(validate61, instancePath+"/server/service", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
 }
 }
@@ -15107,10 +14774,8 @@ else {
 return refuse(validate61, instancePath+"/server", 18);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -15171,12 +14836,10 @@ else {
 return refuse(validate62, instancePath+"/user", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.privilege !== undefined){
 let data1 = data.privilege;
 if(!isString(data1)){
@@ -15185,12 +14848,10 @@ return refuse(validate62, instancePath+"/privilege", 1);
 if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
 return refuse(validate62, instancePath+"/privilege", 43);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.on !== undefined){
 let data2 = data.on;
 if(!isString(data2)){
@@ -15199,12 +14860,10 @@ return refuse(validate62, instancePath+"/on", 1);
 if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
 return refuse(validate62, instancePath+"/on", 43);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.database !== undefined){
 let data3 = data.database;
 if(true){
@@ -15227,12 +14886,10 @@ else {
 return refuse(validate62, instancePath+"/database", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data4 = data.schema;
 if(true){
 if(isString(data4)){
@@ -15254,8 +14911,7 @@ else {
 return refuse(validate62, instancePath+"/schema", 1);
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.role !== undefined){
 let data5 = data.role;
 if(true){
@@ -15278,12 +14934,10 @@ else {
 return refuse(validate62, instancePath+"/role", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.server !== undefined){
 let data6 = data.server;
 if(true){
@@ -15312,12 +14966,10 @@ else {
 return refuse(validate62, instancePath+"/server/host", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
@@ -15335,12 +14987,10 @@ return refuse(validate62, instancePath+"/server/port", 5);
 }
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data6.user !== undefined){
 let data9 = data6.user;
 if(true){
@@ -15363,12 +15013,10 @@ else {
 return refuse(validate62, instancePath+"/server/user", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data6.passwordFile !== undefined){
 let data10 = data6.passwordFile;
 if(true){
@@ -15386,12 +15034,10 @@ else {
 return refuse(validate62, instancePath+"/server/passwordFile", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
 if(!isString(data11)){
@@ -15400,12 +15046,10 @@ return refuse(validate62, instancePath+"/server/sslMode", 1);
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
 return refuse(validate62, instancePath+"/server/sslMode", 43);
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data6.authority !== undefined){
 let data12 = data6.authority;
 if(true){
@@ -15423,12 +15067,10 @@ else {
 return refuse(validate62, instancePath+"/server/authority", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data6.service !== undefined){
 let data13 = data6.service;
 if(true){
@@ -15451,10 +15093,8 @@ else {
 return refuse(validate62, instancePath+"/server/service", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
 }
 }
@@ -15468,10 +15108,8 @@ else {
 return refuse(validate62, instancePath+"/server", 18);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -15535,12 +15173,10 @@ else {
 return refuse(validate63, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.password !== undefined){
 let data1 = data.password;
 if(true){
@@ -15558,47 +15194,38 @@ else {
 return refuse(validate63, instancePath+"/password", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(typeof data.login !== "boolean"){
 return refuse(validate63, instancePath+"/login", 28);
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.superuser !== undefined){
 if(typeof data.superuser !== "boolean"){
 return refuse(validate63, instancePath+"/superuser", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.createDatabases !== undefined){
 if(typeof data.createDatabases !== "boolean"){
 return refuse(validate63, instancePath+"/createDatabases", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.replication !== undefined){
 if(typeof data.replication !== "boolean"){
 return refuse(validate63, instancePath+"/replication", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.server !== undefined){
 let data6 = data.server;
 if(true){
@@ -15627,12 +15254,10 @@ else {
 return refuse(validate63, instancePath+"/server/host", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
@@ -15650,12 +15275,10 @@ return refuse(validate63, instancePath+"/server/port", 5);
 }
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data6.user !== undefined){
 let data9 = data6.user;
 if(true){
@@ -15678,12 +15301,10 @@ else {
 return refuse(validate63, instancePath+"/server/user", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data6.passwordFile !== undefined){
 let data10 = data6.passwordFile;
 if(true){
@@ -15701,12 +15322,10 @@ else {
 return refuse(validate63, instancePath+"/server/passwordFile", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
 if(!isString(data11)){
@@ -15715,12 +15334,10 @@ return refuse(validate63, instancePath+"/server/sslMode", 1);
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
 return refuse(validate63, instancePath+"/server/sslMode", 43);
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data6.authority !== undefined){
 let data12 = data6.authority;
 if(true){
@@ -15738,12 +15355,10 @@ else {
 return refuse(validate63, instancePath+"/server/authority", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
-if(valid1){
+if(true){
 if(data6.service !== undefined){
 let data13 = data6.service;
 if(true){
@@ -15766,10 +15381,8 @@ else {
 return refuse(validate63, instancePath+"/server/service", 1);
 }
 }
-var valid1 = true;
 }
 else {
-var valid1 = true;
 }
 }
 }
@@ -15783,10 +15396,8 @@ else {
 return refuse(validate63, instancePath+"/server", 18);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -16077,12 +15688,10 @@ else {
 return refuse(validate65, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data1 = data.when;
 if(!isString(data1)){
 return refuse(validate65, instancePath+"/when", 1);
@@ -16090,8 +15699,7 @@ return refuse(validate65, instancePath+"/when", 1);
 if(!((data1 === "required") || (data1 === "once"))){
 return refuse(validate65, instancePath+"/when", 43);
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.path !== undefined){
 let data2 = data.path;
 if(true){
@@ -16109,12 +15717,10 @@ else {
 return refuse(validate65, instancePath+"/path", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.command !== undefined){
 let data3 = data.command;
 if(true){
@@ -16127,7 +15733,6 @@ if(data3.length < 1){
 return refuse(validate65, instancePath+"/command", 36);
 }
 else {
-var valid1 = true;
 const len0 = data3.length;
 for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
@@ -16141,8 +15746,7 @@ else {
 return refuse(validate65, instancePath+"/command/" + i0, 1);
 }
 }
-var valid1 = true;
-if(!valid1){
+if(!true){
 break;
 }
 }
@@ -16153,12 +15757,10 @@ else {
 return refuse(validate65, instancePath+"/command", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data5 = data.quietWithinMs;
 if(!(isInteger(data5))){
 return refuse(validate65, instancePath+"/quietWithinMs", 3);
@@ -16175,7 +15777,6 @@ return refuse(validate65, instancePath+"/quietWithinMs", 7);
 }
 }
 }
-var valid0 = true;
 }
 }
 }
@@ -16227,16 +15828,13 @@ else {
 return refuse(validate66, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(typeof data.on !== "boolean"){
 return refuse(validate66, instancePath+"/on", 28);
 }
-var valid0 = true;
 }
 }
 }
@@ -16287,12 +15885,10 @@ else {
 return refuse(validate67, instancePath+"/path", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.type !== undefined){
 let data1 = data.type;
 if(true){
@@ -16305,10 +15901,8 @@ else {
 return refuse(validate67, instancePath+"/type", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -16355,12 +15949,10 @@ else {
 return refuse(validate68, instancePath+"/port", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.type !== undefined){
 let data1 = data.type;
 if(true){
@@ -16373,10 +15965,8 @@ else {
 return refuse(validate68, instancePath+"/type", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -16427,47 +16017,38 @@ else {
 return refuse(validate69, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.enabled !== undefined){
 if(typeof data.enabled !== "boolean"){
 return refuse(validate69, instancePath+"/enabled", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.running !== undefined){
 if(typeof data.running !== "boolean"){
 return refuse(validate69, instancePath+"/running", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.masked !== undefined){
 if(typeof data.masked !== "boolean"){
 return refuse(validate69, instancePath+"/masked", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.restartOn !== undefined){
 let data4 = data.restartOn;
 if(true){
 if(isArray(data4)){
-var valid1 = true;
 const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
@@ -16486,8 +16067,7 @@ else {
 return refuse(validate69, instancePath+"/restartOn/" + i0, 1);
 }
 }
-var valid1 = true;
-if(!valid1){
+if(!true){
 break;
 }
 }
@@ -16496,17 +16076,14 @@ else {
 return refuse(validate69, instancePath+"/restartOn", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.reloadOn !== undefined){
 let data6 = data.reloadOn;
 if(true){
 if(isArray(data6)){
-var valid2 = true;
 const len1 = data6.length;
 for(let i1=0; i1<len1; i1++){
 let data7 = data6[i1];
@@ -16525,8 +16102,7 @@ else {
 return refuse(validate69, instancePath+"/reloadOn/" + i1, 1);
 }
 }
-var valid2 = true;
-if(!valid2){
+if(!true){
 break;
 }
 }
@@ -16535,12 +16111,10 @@ else {
 return refuse(validate69, instancePath+"/reloadOn", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.reloadCommand !== undefined){
 let data8 = data.reloadCommand;
 if(true){
@@ -16553,7 +16127,6 @@ if(data8.length < 1){
 return refuse(validate69, instancePath+"/reloadCommand", 36);
 }
 else {
-var valid3 = true;
 const len2 = data8.length;
 for(let i2=0; i2<len2; i2++){
 let data9 = data8[i2];
@@ -16572,8 +16145,7 @@ else {
 return refuse(validate69, instancePath+"/reloadCommand/" + i2, 1);
 }
 }
-var valid3 = true;
-if(!valid3){
+if(!true){
 break;
 }
 }
@@ -16584,12 +16156,10 @@ else {
 return refuse(validate69, instancePath+"/reloadCommand", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.restart !== undefined){
 let data10 = data.restart;
 if(!isString(data10)){
@@ -16598,10 +16168,8 @@ return refuse(validate69, instancePath+"/restart", 1);
 if(!((data10 === "now") || (data10 === "later"))){
 return refuse(validate69, instancePath+"/restart", 43);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -16658,12 +16226,10 @@ else {
 return refuse(validate70, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.content !== undefined){
 let data1 = data.content;
 if(true){
@@ -16676,10 +16242,8 @@ else {
 return refuse(validate70, instancePath+"/content", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -16883,12 +16447,10 @@ else {
 return refuse(validate72, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.value !== undefined){
 let data1 = data.value;
 if(true){
@@ -16911,10 +16473,8 @@ else {
 return refuse(validate72, instancePath+"/value", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -16974,12 +16534,10 @@ else {
 return refuse(validate73, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.argv !== undefined){
 let data1 = data.argv;
 if(true){
@@ -16992,7 +16550,6 @@ if(data1.length < 1){
 return refuse(validate73, instancePath+"/argv", 36);
 }
 else {
-var valid1 = true;
 const len0 = data1.length;
 for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
@@ -17006,8 +16563,7 @@ else {
 return refuse(validate73, instancePath+"/argv/" + i0, 1);
 }
 }
-var valid1 = true;
-if(!valid1){
+if(!true){
 break;
 }
 }
@@ -17018,12 +16574,10 @@ else {
 return refuse(validate73, instancePath+"/argv", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.calendar !== undefined){
 let data3 = data.calendar;
 if(true){
@@ -17046,12 +16600,10 @@ else {
 return refuse(validate73, instancePath+"/calendar", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data4 = data.spreadMs;
 if(!(isInteger(data4))){
 return refuse(validate73, instancePath+"/spreadMs", 3);
@@ -17068,13 +16620,11 @@ return refuse(validate73, instancePath+"/spreadMs", 7);
 }
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(typeof data.catchUp !== "boolean"){
 return refuse(validate73, instancePath+"/catchUp", 28);
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.user !== undefined){
 let data6 = data.user;
 if(true){
@@ -17087,12 +16637,10 @@ else {
 return refuse(validate73, instancePath+"/user", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.directory !== undefined){
 let data7 = data.directory;
 if(true){
@@ -17110,12 +16658,10 @@ else {
 return refuse(validate73, instancePath+"/directory", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.environmentFile !== undefined){
 let data8 = data.environmentFile;
 if(true){
@@ -17133,12 +16679,10 @@ else {
 return refuse(validate73, instancePath+"/environmentFile", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data9 = data.timeoutMs;
 if(!(isInteger(data9))){
 return refuse(validate73, instancePath+"/timeoutMs", 3);
@@ -17155,8 +16699,7 @@ return refuse(validate73, instancePath+"/timeoutMs", 16);
 }
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.mutex !== undefined){
 let data10 = data.mutex;
 if(true){
@@ -17169,12 +16712,10 @@ else {
 return refuse(validate73, instancePath+"/mutex", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data11 = data.mutexWaitMs;
 if(!(isInteger(data11))){
 return refuse(validate73, instancePath+"/mutexWaitMs", 3);
@@ -17191,7 +16732,6 @@ return refuse(validate73, instancePath+"/mutexWaitMs", 7);
 }
 }
 }
-var valid0 = true;
 }
 }
 }
@@ -17302,12 +16842,10 @@ else {
 return refuse(validate75, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.dropIn !== undefined){
 let data1 = data.dropIn;
 if(true){
@@ -17325,12 +16863,10 @@ else {
 return refuse(validate75, instancePath+"/dropIn", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.content !== undefined){
 let data2 = data.content;
 if(true){
@@ -17343,10 +16879,8 @@ else {
 return refuse(validate75, instancePath+"/content", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -17399,12 +16933,10 @@ else {
 return refuse(validate76, instancePath+"/finding", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.reason !== undefined){
 let data1 = data.reason;
 if(true){
@@ -17422,10 +16954,8 @@ else {
 return refuse(validate76, instancePath+"/reason", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -17480,12 +17010,10 @@ else {
 return refuse(validate77, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.uid !== undefined){
 let data1 = data.uid;
 if(!(isInteger(data1))){
@@ -17503,12 +17031,10 @@ return refuse(validate77, instancePath+"/uid", 7);
 }
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.group !== undefined){
 let data2 = data.group;
 if(true){
@@ -17526,12 +17052,10 @@ else {
 return refuse(validate77, instancePath+"/group", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.groups !== undefined){
 let data3 = data.groups;
 if(true){
@@ -17540,7 +17064,6 @@ if(data3.length > 100){
 return refuse(validate77, instancePath+"/groups", 81);
 }
 else {
-var valid1 = true;
 const len0 = data3.length;
 for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
@@ -17559,8 +17082,7 @@ else {
 return refuse(validate77, instancePath+"/groups/" + i0, 1);
 }
 }
-var valid1 = true;
-if(!valid1){
+if(!true){
 break;
 }
 }
@@ -17570,22 +17092,18 @@ else {
 return refuse(validate77, instancePath+"/groups", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.append !== undefined){
 if(typeof data.append !== "boolean"){
 return refuse(validate77, instancePath+"/append", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.password !== undefined){
 let data6 = data.password;
 if(true){
@@ -17598,22 +17116,18 @@ else {
 return refuse(validate77, instancePath+"/password", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.locked !== undefined){
 if(typeof data.locked !== "boolean"){
 return refuse(validate77, instancePath+"/locked", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.comment !== undefined){
 let data8 = data.comment;
 if(true){
@@ -17636,12 +17150,10 @@ else {
 return refuse(validate77, instancePath+"/comment", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.home !== undefined){
 let data9 = data.home;
 if(true){
@@ -17659,12 +17171,10 @@ else {
 return refuse(validate77, instancePath+"/home", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.shell !== undefined){
 let data10 = data.shell;
 if(true){
@@ -17682,25 +17192,20 @@ else {
 return refuse(validate77, instancePath+"/shell", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(typeof data.system !== "boolean"){
 return refuse(validate77, instancePath+"/system", 28);
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.createHome !== undefined){
 if(typeof data.createHome !== "boolean"){
 return refuse(validate77, instancePath+"/createHome", 28);
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
 }
 }
@@ -17775,12 +17280,10 @@ else {
 return refuse(validate78, instancePath+"/name", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.port !== undefined){
 let data1 = data.port;
 if(!(isInteger(data1))){
@@ -17798,12 +17301,10 @@ return refuse(validate78, instancePath+"/port", 5);
 }
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data2 = data.host;
 if(true){
 if(isString(data2)){
@@ -17815,8 +17316,7 @@ else {
 return refuse(validate78, instancePath+"/host", 1);
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.url !== undefined){
 let data3 = data.url;
 if(true){
@@ -17834,12 +17334,10 @@ else {
 return refuse(validate78, instancePath+"/url", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data4 = data.status;
 if(true){
 if(isArray(data4)){
@@ -17851,7 +17349,6 @@ if(data4.length < 1){
 return refuse(validate78, instancePath+"/status", 36);
 }
 else {
-var valid1 = true;
 const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
@@ -17870,8 +17367,7 @@ return refuse(validate78, instancePath+"/status/" + i0, 40);
 }
 }
 }
-var valid1 = true;
-if(!valid1){
+if(!true){
 break;
 }
 }
@@ -17882,8 +17378,7 @@ else {
 return refuse(validate78, instancePath+"/status", 14);
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 if(data.command !== undefined){
 let data6 = data.command;
 if(true){
@@ -17896,7 +17391,6 @@ if(data6.length < 1){
 return refuse(validate78, instancePath+"/command", 36);
 }
 else {
-var valid2 = true;
 const len1 = data6.length;
 for(let i1=0; i1<len1; i1++){
 let data7 = data6[i1];
@@ -17910,8 +17404,7 @@ else {
 return refuse(validate78, instancePath+"/command/" + i1, 1);
 }
 }
-var valid2 = true;
-if(!valid2){
+if(!true){
 break;
 }
 }
@@ -17922,12 +17415,10 @@ else {
 return refuse(validate78, instancePath+"/command", 14);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 if(data.path !== undefined){
 let data8 = data.path;
 if(true){
@@ -17945,12 +17436,10 @@ else {
 return refuse(validate78, instancePath+"/path", 1);
 }
 }
-var valid0 = true;
 }
 else {
-var valid0 = true;
 }
-if(valid0){
+if(true){
 let data9 = data.timeoutMs;
 if(!(isInteger(data9))){
 return refuse(validate78, instancePath+"/timeoutMs", 3);
@@ -17967,8 +17456,7 @@ return refuse(validate78, instancePath+"/timeoutMs", 16);
 }
 }
 }
-var valid0 = true;
-if(valid0){
+if(true){
 let data10 = data.everyMs;
 if(!(isInteger(data10))){
 return refuse(validate78, instancePath+"/everyMs", 3);
@@ -17985,7 +17473,6 @@ return refuse(validate78, instancePath+"/everyMs", 40);
 }
 }
 }
-var valid0 = true;
 }
 }
 }
