@@ -65,9 +65,7 @@ set_aside() {
   relink_lost_wal
   if has_data || { [ -e "$data" ] && [ ! -e "$restoring" ]; }; then move_aside; fi
   rm -f "$outcome"
-  # A blank disk lacks the directory of the version too.
-  [ -d "${restoring%/*}" ] || (umask 022 && install -d -o postgres -g postgres "${restoring%/*}")
-  touch "$restoring"
+  mark_restoring
 }
 
 # Prints the timeline of the WAL segment that was archived last.

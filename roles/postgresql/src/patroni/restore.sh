@@ -28,7 +28,7 @@ archive_everything() {
 }
 
 set_aside() {
-  touch "$restoring"
+  mark_restoring
   systemctl stop patroni
   if [ -e "$data/postmaster.pid" ]; then as_postgres "$bin/pg_ctl" -s -D "$data" -m fast stop || true; fi
   # An empty directory is left by an earlier attempt, whose record of the previous data must stay.

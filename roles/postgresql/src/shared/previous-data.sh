@@ -4,6 +4,12 @@
 # The birth time is needed because a later directory can reuse the inode.
 identity_of() { stat -Lc '%i %W' "$1"; }
 
+mark_restoring() {
+  # A blank disk lacks the parent of the data directory too.
+  [ -d "${restoring%/*}" ] || (umask 022 && install -d -o postgres -g postgres "${restoring%/*}")
+  touch "$restoring"
+}
+
 # Renames the directory that a link leads to, so that the restored data takes its place on the same disk.
 move_aside() {
   local directory aside wal='' standing=accepted
