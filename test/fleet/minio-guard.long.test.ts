@@ -78,6 +78,18 @@ describe('a cluster of three', () => {
     5 * MINUTES,
   );
 
+  test('reports objects that have less parity than the guard assumes', async () => {
+    const host = fleet.host('m-1');
+    const mc = (...args: string[]) => out(host, '/opt/mc/current/mc', '--config-dir', '/etc/minio/mc', ...args);
+    const check = async () => (await host.exec(['systemctl', 'start', 'minio-redundancy'])).exitCode;
+    expect(await check()).toBe(0);
+    await mc('mb', 'here/thumbnails');
+    await mc('cp', '--storage-class', 'REDUCED_REDUNDANCY', '/etc/hostname', 'here/thumbnails/');
+    expect(await check()).toBe(1);
+    await mc('rb', '--force', 'here/thumbnails');
+    expect(await check()).toBe(0);
+  });
+
   test(
     'formats nothing if all drives are blank after a power cut, and starts once they are back',
     async () => {

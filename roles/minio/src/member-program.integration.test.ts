@@ -291,3 +291,12 @@ describe('healing', () => {
     expect(looked()).toBe(0);
   });
 });
+
+test.each([
+  ['echo \'{"status":"success","key":"b/a","storageClass":"STANDARD"}\'', 0, /^$/],
+  ['echo \'{"status":"success","key":"b/a","storageClass":"REDUCED_REDUNDANCY"}\'', 1, /such as b\/a are/],
+  ['exit 1', 1, /Could not list/],
+])('looks for objects with reduced redundancy: %s', (listing, status, message) => {
+  program('mc', listing);
+  expect(member('check-redundancy')).toMatchObject({ status, stderr: expect.stringMatching(message) });
+});

@@ -7,6 +7,7 @@
 #   heal [always]            if not (or always), copies writes that a member missed while it was offline
 #   heal-missed              like heal, but skipped while a server or drive is offline; the timer retries
 #   count                    prints the number of objects
+#   check-redundancy         fails if an object is stored as REDUCED_REDUNDANCY
 #   bucket NAME VERSIONING ANONYMOUS     creates a bucket; "-" leaves a setting unchanged
 #   policy NAME              creates a policy from the POLICY environment variable
 #   user NAME                creates a user with the PASSWORD environment variable
@@ -80,6 +81,17 @@ count() {
   ' || die "Could not list all objects. Check mc ls --recursive here."
 }
 
+# The start guard has no time to list objects, so it only knows about this class from the settings.
+check_redundancy() {
+  found=$({ mc --json ls --recursive --versions here || echo '{"status":"error"}'; } |
+    grep -m 1 -E '^."status":"error"|"storageClass":"REDUCED_REDUNDANCY"') || return 0
+  case $found in
+    '{"status":"error"'*) die "Could not list all objects. Check mc ls --recursive here." ;;
+  esac
+  die "Objects such as $(printf '%s' "$found" | sed 's/.*"key":"\([^"]*\)".*/\1/') are stored as REDUCED_REDUNDANCY, so MinIO deletes them" \
+    "if it starts with two blank drives. Copy them to STANDARD, or set settings.MINIO_STORAGE_CLASS_RRS to 'EC:1' so that the start guard protects them."
+}
+
 bucket() {
   mc mb --ignore-existing "here/$1"
   case "$2" in
@@ -111,10 +123,11 @@ case "$task" in
   heal) heal "$@" ;;
   heal-missed) heal_missed ;;
   count) count ;;
+  check-redundancy) check_redundancy ;;
   bucket) bucket "$@" ;;
   policy) printf '%s' "$POLICY" | mc admin policy create here "$1" /dev/stdin ;;
   # Pass the password on stdin to keep it out of the process list.
   user) printf '%s\n' "$PASSWORD" | mc admin user add here "$1" ;;
   grant) grant "$1" "${2:-}" ;;
-  *) die "usage: minio-member whole|names|may-stop|is-healed|heal|heal-missed|count|bucket|policy|user|grant" ;;
+  *) die "usage: minio-member whole|names|may-stop|is-healed|heal|heal-missed|count|check-redundancy|bucket|policy|user|grant" ;;
 esac

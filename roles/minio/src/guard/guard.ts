@@ -7,6 +7,7 @@ import {
   type HostContext,
   programText,
   service,
+  timer,
   unit,
 } from '@rolecall/roles';
 import { isAlone } from '../config.ts';
@@ -60,6 +61,16 @@ export const layoutText = (
     '',
   ].join('\n');
 
+const LISTING_TIMEOUT_MS = 12 * 3_600_000;
+
+/** One member looks for objects that have less parity than the guard assumes. */
+function redundancyCheck(host: Host, pools: readonly Pool[], params: Params): readonly Declared[] {
+  const isCovered = params.settings.MINIO_STORAGE_CLASS_RRS !== undefined || lowestParity(params, pools) <= 1;
+  if (isCovered || host.name !== pools[0]?.hosts[0]) return [];
+  const argv = [MEMBER, 'check-redundancy'];
+  return [timer('minio-redundancy', { argv, calendar: '03:40', timeoutMs: LISTING_TIMEOUT_MS })];
+}
+
 /** Declares MinIO's part of the start guard. None of it restarts the server. */
 export function driveChecks(host: Host, pools: readonly Pool[], params: Params): readonly Declared[] {
   const parts = [
@@ -67,7 +78,11 @@ export function driveChecks(host: Host, pools: readonly Pool[], params: Params):
     file(GUARD, { content: GUARD_PROGRAM, mode: 0o755 }),
     unit('minio-drives.service', { content: WATCHER_UNIT }),
   ];
-  return [...parts, service('minio-drives', { enabled: true, running: true, restartOn: parts })];
+  return [
+    ...parts,
+    service('minio-drives', { enabled: true, running: true, restartOn: parts }),
+    ...redundancyCheck(host, pools, params),
+  ];
 }
 
 /** Keeps a server with blank, stale or foreign drives down, unless the other drives can heal them. */
