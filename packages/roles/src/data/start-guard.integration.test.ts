@@ -248,6 +248,20 @@ test('after a crash, even a copy with the current stamp is refused while its vol
   expect(guard('start')).toEqual(passes);
 });
 
+test('refuses to start without a volume inside the data directory, until it is removed from fstab', () => {
+  const stub = (name: string, text: string) =>
+    writeFileSync(path('bin', name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+  stub('findmnt', `[ "$1" != --fstab ] || printf '%s\\n' ${path('data/index')} ${path('data/unused')}`);
+  stub('mountpoint', `[ "$2" = ${path('data/index')} ]`);
+  establish();
+  expect(guard('start')).toEqual(passes);
+  guard('stopped');
+  stub('mountpoint', 'false');
+  expect(guard('start')).toEqual(fails('data/index, which is not mounted'));
+  stub('findmnt', 'false');
+  expect(guard('start')).toEqual(passes);
+});
+
 test('no resource of the guard restarts a service', () => {
   const services = startGuard(input()).before.filter(({ kind }) => kind === 'service');
   expect(services.map(({ params }) => params)).toEqual([{ name: 'rolecall-guard-db', enabled: true, running: true }]);

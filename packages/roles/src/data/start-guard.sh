@@ -16,6 +16,7 @@ records=/var/lib/rolecall-guard
 reports=/run/rolecall-guard
 record=$records/$name
 mounts=$records/.$name.mounts
+inner=$records/.$name.inner
 report=$reports/$name.refused
 held_report=$reports/$name.held.refused
 stamp=.rolecall-member
@@ -89,9 +90,18 @@ stamped_directories() {
   printf '%s\n' "$current" | grep -qxF -- "$former_first" || printf '%s\n' "$current" | head -n 1
 }
 
+# Prints the volumes inside the data directories, which have no stamp. Those that a service mounts itself are not in fstab.
+inner_volumes() {
+  printf '%s\n' "$current" | while read -r directory; do
+    findmnt --fstab --list --noheadings --output TARGET | parent=$(realpath -m "$directory")/ awk 'index($0, ENVIRON["parent"]) == 1'
+  done 2>/dev/null | grep -vxF -- "$current"
+}
+
 # After a crash, a copy from the last seconds has the current stamp, and only its missing volume reveals it. So while the
 # service runs, each directory is saved with its mount point on the next line.
 save_mounts() {
+  listing=$(inner_volumes | while read -r volume; do ! mountpoint -q "$volume" || printf '%s\n' "$volume"; done)
+  [ "$listing" = "$(cat "$inner" 2>/dev/null)" ] || write "$inner" "$listing" || return 1
   listing=$(printf '%s\n' "$recorded" | while read -r directory; do
     printf '%s\n' "$directory" "$(findmnt --noheadings --first-only --output TARGET --target "$directory")"
   done)
@@ -99,6 +109,10 @@ save_mounts() {
 }
 
 compare_mounts() {
+  if [ -f "$inner" ]; then
+    missing=$(inner_volumes | grep -xFf "$inner" | while read -r volume; do mountpoint -q "$volume" || printf '%s ' "$volume"; done)
+    [ -z "$missing" ] || verdict=unknown problem="part of its data is on ${missing% }, which is not mounted"
+  fi
   [ -f "$mounts" ] || return 0
   while read -r directory && read -r volume; do
     # findmnt escapes some characters, and such a name cannot be checked.
@@ -136,7 +150,7 @@ EOF
 advance() {
   case "$state" in
     new | rejoining)
-      rm -f "$mounts"
+      rm -f "$mounts" "$inner"
       id=$(cat /proc/sys/kernel/random/uuid) counter=0 state=member ;;
   esac
   counter=$((counter + 1)) recorded=''
