@@ -68,9 +68,9 @@ export interface Definition<
   /**
    * Declares that a newer version of the role's software may rewrite its data. A rollout that changes the role's
    * packages, artifacts, containers, links or hosts then stops instead of rolling back. Implied by `data`,
-   * `recipes` and `identity`.
+   * `recipes` and `identity`. Set it to false if the role has `data` that every version can read.
    */
-  readonly storesData?: true;
+  readonly storesData?: boolean;
   /**
    * Repairs drift automatically, without confirmation, as soon as a scheduled check finds it. By default, drift is only
    * reported.
@@ -210,7 +210,7 @@ export interface ErasedDefinition {
   readonly needs?: NeedsInput;
   readonly cluster?: ClusterInput;
   readonly rollout?: RolloutInput;
-  readonly storesData?: true;
+  readonly storesData?: boolean;
   readonly runbookParameters?: z.ZodObject | undefined;
   readonly repairsDrift?: true | 'immediately';
   readonly limitWarning?: string;

@@ -149,7 +149,7 @@ const roleDocument = ({ definition, source }: KnownRole) => ({
   ...(definition.declaredOnly === undefined ? {} : { declaredOnly: definition.declaredOnly }),
   ...(definition.repairsDrift === undefined ? {} : { repairsDrift: definition.repairsDrift }),
   ...(definition.limitWarning === undefined ? {} : { limitWarning: definition.limitWarning }),
-  ...((definition.storesData ?? definition.data) === undefined ? {} : { storesData: true }),
+  ...((definition.storesData ?? definition.data !== undefined) ? { storesData: true } : {}),
   ...(definition.rotation && { rotation: definition.rotation }),
   has: definedParts(definition),
   ...(definition.recipes && { recipes: RecipeName.options.filter((name) => definition.recipes?.[name] !== undefined) }),

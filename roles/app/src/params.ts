@@ -61,6 +61,11 @@ export const params = z
      * @default 5
      */
     keep: z.int().min(2).max(50).default(5),
+    /**
+     * Turns off the start guard, for a server whose files in `/var/lib/USE` are disposable.
+     * @default false
+     */
+    ephemeral: z.boolean().default(false),
     /** More lines for the `[Service]` section of the unit. */
     raw: z.string().default(''),
   })

@@ -10,6 +10,7 @@ import {
   pkg,
   programText,
   pythonEnv,
+  reclaimData,
   user,
 } from '@rolecall/roles';
 import { type Decision, isCommitId } from './decide.ts';
@@ -83,6 +84,7 @@ export function releaseResources(deployment: Deployment & { readonly host: Host 
   return [
     ...[...new Set([...packages, ...params.packages])].map((name) => pkg(name)),
     user(use, { system: true, home: dataOf(use) }),
+    reclaimData(`${use}.service`, use, [dataOf(use)]),
     directory(dataOf(use), { owner: use, group: use, mode: 0o750 }),
     directory(rootOf(use)),
     file(`${rootOf(use)}/.rolecall`, { content: 'The app role of Rolecall manages this directory.\n', ...KEPT }),

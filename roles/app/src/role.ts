@@ -10,6 +10,7 @@ import {
   job,
   programText,
 } from '@rolecall/roles';
+import { data } from './data.ts';
 import { decide, type Found, isCommitId } from './decide.ts';
 import { type Params, params } from './params.ts';
 import { dataOf, MARK, releasePath, searchPath, sshCommand } from './paths.ts';
@@ -71,6 +72,9 @@ export const app = defineRole({
   observe: { setup: inspect },
   whenBlank: () => ({ setup: [] }),
   decide: ({ use, params: options, answers, appliedOn }) => decide(use, options, answers.setup, appliedOn.length === 0),
+  data,
+  // Only a migration rules out a rollback.
+  storesData: false,
   stage,
   jobs,
   resources: (context) => [...stage(context), ...heldReleases(context), ...serverResources(context)],

@@ -3,7 +3,7 @@ import { dataCommand, statefulServicesOf } from './data.ts';
 import { serviceSetPaths } from './paths.ts';
 import type { AnySet } from './set.ts';
 
-/** The names that a data set may have. */
+/** Installed guards are named by this rule, so it must not change. */
 const GUARD_NAME = /^[a-z][a-z0-9-]{0,47}$/;
 
 /** Returns the set's name if a guard may have it. Otherwise derives one, with a hash that keeps similar names apart. */

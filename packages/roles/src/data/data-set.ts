@@ -81,8 +81,8 @@ function findPathProblem(paths: DataSet['paths']): string | undefined {
 function findProblem(set: DataSet): string | undefined {
   const unknown = Object.keys(set).find((key) => !KEYS.includes(key));
   if (unknown !== undefined) return `unknown property \`${unknown}\`. The properties are: ${KEYS.join(', ')}`;
-  if (!/^[a-z][a-z0-9-]{0,47}$/.test(set.name ?? ''))
-    return '`name` must start with a letter and contain only a-z, 0-9 and "-"';
+  if (!/^[a-z][a-z0-9-]{0,79}$/.test(set.name ?? ''))
+    return '`name` must start with a letter and contain only a-z, 0-9 and "-", up to 80 characters';
   if (!set.unit?.endsWith('.service')) return '`unit` must end with ".service"';
   const invalid = COMMANDS.find((key) => set[key] !== undefined && !isStrings(set[key]));
   if (invalid !== undefined) return `\`${invalid}\` must be an array with a program and its arguments`;

@@ -64,3 +64,11 @@ test('a recipe can be resumed with the options that it began with', () => {
   expect(notesOf(({ given, begun }) => echo(begun || given.from), { from: 'x' }, 'restore', 'passed')).toEqual([]);
   expect(notesOf(ignoreAll, { mode: 'fast' }, 'upgrade', 'begun')).toHaveLength(1);
 });
+
+test('warns that a restore past its point of no return skips its requirements', () => {
+  const write: Write = () => ({
+    steps: [step.require('fits', 'the backup fits', { on, ask: ask.command(['true']) }), ...echo().steps],
+  });
+  expect(notesOf(write, {}, 'restore', 'begun')).toEqual([]);
+  expect(notesOf(write, {}, 'restore', 'passed')).toEqual([expect.stringContaining('are not checked again')]);
+});

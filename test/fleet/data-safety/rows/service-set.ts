@@ -1,11 +1,6 @@
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { hashOf } from '@rolecall/compiler/hash';
 import { siteText } from '../../faults/subject.ts';
-import { addArtifacts } from '../../harness/commands.ts';
 import { out } from '../../harness/fleet.ts';
+import { addProgramArchive } from '../program-archive.ts';
 import type { Row } from '../row.ts';
 
 const ITEMS = '/var/lib/notes/store/items';
@@ -29,12 +24,7 @@ export const row: Row = {
   unit: 'notes.service',
   volume: '/var/lib/notes',
   async prepare(fleet) {
-    const directory = mkdtempSync(join(tmpdir(), 'notes-'));
-    writeFileSync(join(directory, 'notes'), PROGRAM, { mode: 0o755 });
-    const archive = join(directory, 'notes.tar.gz');
-    execFileSync('tar', ['-C', directory, '-czf', archive, 'notes']);
-    sha256 = hashOf(readFileSync(archive));
-    await addArtifacts(fleet, archive).finally(() => rmSync(directory, { recursive: true }));
+    sha256 = await addProgramArchive(fleet, 'notes', PROGRAM);
   },
   site: () =>
     siteText(
