@@ -117,3 +117,21 @@ test("ships over mutual TLS, including the collector's own journal", async () =>
   await until('its own has too', async () => (await out(collector(), 'sh', '-c', `${own} || true`)) === '1\n');
   expect(await out(app(), 'grep', '-c', 'tls="on"', '/etc/rsyslog.d/log-shipping/rsyslog.conf')).toBe('1\n');
 }, 300_000);
+
+test('warns if journald deletes messages that were not shipped', async () => {
+  const check = () => app().exec(['systemctl', 'start', 'log-shipping-backlog']);
+  await write('shipped', 6, 1, 300, 'short');
+  await until('all have arrived', async () => (await arrived('shipped')) === 300);
+  expect(await check()).toMatchObject({ exitCode: 0 });
+
+  await out(app(), 'systemctl', 'stop', 'log-shipping');
+  await write('deleted', 6, 1, 300, 'short');
+  await out(app(), 'journalctl', '--rotate', '--vacuum-size=1');
+  await write('kept', 6, 1, 300, 'short');
+  await out(app(), 'journalctl', '--sync');
+
+  expect(await check()).toMatchObject({ exitCode: 1 });
+  expect(await out(app(), 'journalctl', '-p', 'err')).toContain('journald has deleted messages');
+  const { stdout, stderr } = await fleet.cli(['plan', SITE]);
+  expect(stdout + stderr).toContain('journalctl -u log-shipping-backlog.service');
+}, 300_000);

@@ -12,6 +12,8 @@ export const logCollector = defineRole({
     listens: [{ name: 'messages', port: USUAL_PORT, param: 'port', unit: `${NAME}.service`, from: ['log-shipping'] }],
   },
   ...detectSystemRsyslog,
+  // Every version of rsyslog writes the same plain files.
+  storesData: false,
   data: () => ({
     name: NAME,
     unit: `${NAME}.service`,

@@ -1,9 +1,11 @@
-import { ask, defineRole, hostPort, passWithWarning, programText } from '@rolecall/roles';
-import { detectSystemRsyslog, instance } from './instance.ts';
+import { ask, defineRole, directory, file, hostPort, passWithWarning, programText, timer } from '@rolecall/roles';
+import { detectSystemRsyslog, instance, spoolOf } from './instance.ts';
 import { configuration, NAME } from './shipping-config.ts';
 import { params } from './shipping-params.ts';
 
 const REACHED = programText(new URL('./reached.sh', import.meta.url));
+const CHECK_BACKLOG = programText(new URL('./check-backlog.sh', import.meta.url));
+const BACKLOG_PROGRAM = '/usr/local/lib/rolecall/log-shipping-backlog';
 
 /** Ships a host's journal to collectors, and queues messages until they are acknowledged. */
 export const logShipping = defineRole({
@@ -11,8 +13,8 @@ export const logShipping = defineRole({
   needs: { families: { debian: 'tested' } },
   params,
   ...detectSystemRsyslog,
-  resources: ({ params, host, decided }) =>
-    instance({
+  resources: ({ params, host, decided }) => [
+    ...instance({
       name: NAME,
       does: 'Ships the journal to collectors',
       host,
@@ -20,6 +22,10 @@ export const logShipping = defineRole({
       tls: params.collectors.some(({ tls }) => tls !== undefined) ? 'client' : undefined,
       configuration: configuration(params, host.name),
     }),
+    directory('/usr/local/lib/rolecall'),
+    file(BACKLOG_PROGRAM, { content: CHECK_BACKLOG, mode: 0o755 }),
+    timer(`${NAME}-backlog`, { argv: [BACKLOG_PROGRAM, `${spoolOf(NAME)}/journal`], calendar: '*:0/15' }),
+  ],
   probe: () => ask.unit(`${NAME}.service`),
   clusterProbe: ({ params: { collectors } }) =>
     ask.command(['bash', '-c', REACHED, 'bash', ...collectors.flatMap(({ address, port }) => [address, `${port}`])], {
