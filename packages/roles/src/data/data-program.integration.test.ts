@@ -129,6 +129,16 @@ describe('retention', () => {
     expect(backUp(3)).toEqual(['b1', 'b4', 'b5']);
   });
 
+  test('keeps the hold when an older copy replaces another data set', () => {
+    backUp(1);
+    for (const state of [{ identity: 'empty' }, { position: '1' }]) {
+      setState(state);
+      backUp(1);
+    }
+    setState({ position: '99999999999999999999' });
+    expect(backUp(3)).toContain('b1');
+  });
+
   test('holds the last backup without a manifest, and one before a much smaller file', () => {
     for (const size of [100, 100, 10, 10]) writeFileSync(path('backups', `b${++taken}`), 'x'.repeat(size));
     expect(backUp(2)).toEqual(['b2', 'b4', 'b5', 'b6']);

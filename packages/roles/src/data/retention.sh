@@ -74,7 +74,10 @@ update_hold() {
   # An older copy catches up in position and size, but never gets the writes that it missed.
   [[ $(<"$held") != *'older copy of the data' ]] || return 0
   reason=$(why_not_replaced "$1" "$3" "$RECOVERED") || fail "could not compare the backups $1 and $3."
-  [ -n "$reason" ] || mv -fT -- "$held" "$manifests/$1.released"
+  case $reason in
+    '') mv -fT -- "$held" "$manifests/$1.released" ;;
+    *'older copy of the data') write_file "$held" "$reason" ;;
+  esac
 }
 
 open_directory() {

@@ -27,3 +27,12 @@ test('a dropped database holds a backup only if it had a tenth of the data', asy
   expect(await heldAmong('count shop 90\ncount other 9', 'count shop 90')).toEqual([]);
   expect(await heldAmong('count shop 90\ncount other 10', 'count shop 90')).toEqual(['0', '1']);
 });
+
+test('holds the backup before one during which the data was deleted', async () => {
+  expect(await heldAmong('count rows 1000', 'count rows 1000 0', 'count rows 0')).toEqual(['0', '1']);
+});
+
+test('an older copy does not end a hold that began with an empty server', async () => {
+  const at = (position: number, rows = 100) => `position ${position}\ncount rows ${rows}`;
+  expect(await heldAmong(at(100), at(101, 0), at(50), at(120))).toEqual(['0', '1', '2']);
+});

@@ -27,7 +27,12 @@ function parseManifest(text: string): Manifest {
   return {
     identity: /^identity (.+)$/m.exec(text)?.[1],
     position: position === undefined ? undefined : BigInt(position),
-    counts: new Map([...text.matchAll(/^count (\S+) (\d+)/gm)].map(([, name = '', count]) => [name, Number(count)])),
+    counts: new Map(
+      [...text.matchAll(/^count (\S+) (\d+)(?: (\d+))?/gm)].map(([, name = '', before, after = before]) => [
+        name,
+        Math.min(Number(before), Number(after)),
+      ]),
+    ),
   };
 }
 
@@ -88,11 +93,13 @@ export async function heldBackups(
     const regression = next && findRegression(backup, next, MUCH_SMALLER);
     if (next === undefined || regression === undefined) continue;
     // An older copy catches up in position and size, but never gets the writes that it missed.
-    const newest = backups.findLast(isSuccessor) ?? next;
-    if (regression !== OLDER && findRegression(backup, newest, RECOVERED) === undefined) continue;
+    const later = backups.filter(isSuccessor);
+    const older = later.find((other) => findRegression(backup, other, MUCH_SMALLER) === OLDER);
+    if (older === undefined && findRegression(backup, later.at(-1) ?? next, RECOVERED) === undefined) continue;
     for (const { sha256 } of backup.files)
       held.set(sha256, `the next backup (${next.files[0]?.version}) ${regression}`);
-    for (const { sha256 } of next.files) held.set(sha256, 'it is needed for comparison with the previous backup');
+    for (const { sha256 } of [...next.files, ...(older?.files ?? [])])
+      held.set(sha256, 'it is needed for comparison with the previous backup');
   }
   return held;
 }
