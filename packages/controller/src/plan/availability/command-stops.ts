@@ -4,13 +4,19 @@ export type Stop =
   | { readonly of: 'unit'; readonly name: string }
   | { readonly of: 'package'; readonly name: string };
 
+/** Stands for the unit of a Compose project, which has none. */
+export const ANY_COMPOSE_PROJECT = 'docker compose';
+
 const HOST_VERB = /^(reboot|soft-reboot|kexec|poweroff|halt|shutdown)$/;
 const UNIT_VERB = /^(stop|kill|(try-|cond|(try-)?reload-or-)?restart|force-reload)$/;
 /** Programs and shell keywords that are followed by another command. */
-const WRAPPER = /^((ba|da)?sh|sudo|runuser|env|exec|nohup|nice|setsid|flock|timeout|systemd-run|if|then|else|do|!|\{)$/;
+const WRAPPER =
+  /^((ba|da)?sh|su|sudo|runuser|env|exec|nohup|nice|setsid|flock|timeout|systemd-run|if|elif|while|until|then|else|do|!|\{)$/;
 /** A wrapper's options, variables, durations and lock files. */
 const WRAPPER_ARGUMENT = /^(-|\d|\w+=|\/.*lock)/;
 const OPTION_WITH_VALUE = /^(-[ugsC]|-\w*o|--(user|group|signal|unit))$/;
+const PACKAGE_MANAGER = /^(apt|apt-get|aptitude|dnf|yum)$/;
+const COMPOSE_VERB = /^(stop|restart|kill|down)$/;
 const CASE_LABEL = /^[\w \t|-]+\)/gm;
 
 const programOf = (word: string): string => word.slice(word.lastIndexOf('/') + 1);
@@ -38,7 +44,11 @@ function stopsInStatement(words: readonly string[]): readonly Stop[] {
   // Any operand other than a time or a redirection means that this is part of a message.
   const takesHostDown = HOST_VERB.test(program) && /^(now$|[+\d<>])/.test(operands[0] ?? 'now');
   if (takesHostDown) return args.includes('-c') ? [] : [{ of: 'host' }];
-  if (program === 'systemctl' && HOST_VERB.test(operands[0] ?? '')) return [{ of: 'host' }];
+  if (program === 'systemctl' && stopsHost(args, operands)) return [{ of: 'host' }];
+  if (PACKAGE_MANAGER.test(program)) return replacedPackages(program, args, operands);
+  // The project may come from the working directory, so it can be any.
+  if (program === 'docker-compose' || (program === 'docker' && operands[0] === 'compose'))
+    return operands.some((word) => COMPOSE_VERB.test(word)) ? [{ of: 'unit', name: ANY_COMPOSE_PROJECT }] : [];
   const isStop = (word: string) => UNIT_VERB.test(word) || (args.includes('--now') && /^(disable|mask)$/.test(word));
   const verb = operands.findIndex(isStop);
   if (verb === -1) return [];
@@ -47,4 +57,22 @@ function stopsInStatement(words: readonly string[]): readonly Stop[] {
   // A `container` resource has a unit with the container's name.
   if (!['systemctl', 'docker', 'podman'].includes(program)) return [];
   return operands.slice(verb + 1).map((name) => ({ of: 'unit', name }));
+}
+
+function stopsHost(args: readonly string[], operands: readonly string[]): boolean {
+  const [verb = '', target = ''] = operands;
+  if (verb === 'start' || verb === 'isolate') return HOST_VERB.test(target.replace(/\.target$/, ''));
+  // The words of a message look like operands.
+  const candidates = args.some((word) => word.startsWith('--message')) ? operands : [verb];
+  return candidates.some((word) => HOST_VERB.test(word));
+}
+
+/** `install` counts too, because it upgrades a package that is already there. */
+function replacedPackages(program: string, args: readonly string[], operands: readonly string[]): readonly Stop[] {
+  if (args.some((word) => /^(-s|--simulate|--dry-run|--download-?only)$/.test(word))) return [];
+  const isUpgrade = (word: string) =>
+    /^(\w+-)?upgrade$/.test(word) || (word === 'update' && !program.startsWith('apt'));
+  if (operands.some(isUpgrade)) return [{ of: 'package', name: '*' }];
+  const verb = operands.findIndex((word) => /^((re)?install|remove|purge|downgrade)$/.test(word));
+  return verb === -1 ? [] : operands.slice(verb + 1).map((name) => ({ of: 'package', name: name.replace(/=.*/, '') }));
 }

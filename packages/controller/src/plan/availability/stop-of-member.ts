@@ -1,15 +1,18 @@
+import { ANY_COMPOSE_PROJECT } from './command-stops.ts';
 import type { CausedStop, Resource } from './stops.ts';
 
 /** Returns the first of `stops` that takes down a member with these resources. */
 export function stopOfMember(stops: readonly CausedStop[], resources: readonly Resource[]): CausedStop | undefined {
   const names = { unit: resources.flatMap(unitsOf), package: resources.flatMap(packagesOf) };
   return stops.find(
-    (stop) => stop.of === 'host' || names[stop.of].some((name) => matches(baseName(stop.name), baseName(name))),
+    (stop) => stop.of === 'host' || names[stop.of].some((name) => overlap(baseName(stop.name), baseName(name))),
   );
 }
 
 /** Drops a unit's default suffix, or a package's architecture. */
 const baseName = (name: string): string => name.replace(/\.service$|:\w+$/, '');
+
+const overlap = (left: string, right: string): boolean => matches(left, right) || matches(right, left);
 
 /** Matches a name against a pattern with `*`, without backtracking. */
 function matches(pattern: string, name: string): boolean {
@@ -24,7 +27,7 @@ const packagesOf = ({ kind, key, params }: Resource): readonly string[] =>
 
 /** Returns the units that a resource runs, and those whose restart systemd passes on to it. */
 function unitsOf({ kind, key, params }: Resource): readonly string[] {
-  if (kind === 'compose') return ['docker'];
+  if (kind === 'compose') return ['docker', ANY_COMPOSE_PROJECT, `${key}-*`, `${key}_*`];
   if (kind === 'container') return params.engine === 'docker' ? [key, 'docker'] : [key];
   if (kind === 'unit') {
     const lines = String(params.content).matchAll(/^(?:Requires|BindsTo|PartOf)=(.+)$/gm);

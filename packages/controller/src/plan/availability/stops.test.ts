@@ -46,6 +46,14 @@ test.each([
   [['sudo', '-u', 'root', 'timeout', '-s', 'KILL', '30', 'systemctl', 'restart', 'redis'], true],
   [['shutdown', '-r', 'now'], true],
   [['systemd-run', '--on-active=3s', 'systemctl', 'reboot'], true],
+  [['su', '-c', 'systemctl restart redis'], true],
+  [['sh', '-c', 'until systemctl restart redis; do sleep 1; done'], true],
+  [['systemctl', '--message', 'new kernel', 'reboot'], true],
+  [['systemctl', 'start', 'reboot.target'], true],
+  [['apt-get', '-y', 'dist-upgrade'], true],
+  [['apt-get', 'install', 'redis-server=8'], true],
+  [['sh', '-c', 'apt-get update && apt-get install vim && apt-get -s upgrade'], false],
+  [['docker', 'compose', 'restart'], false],
   [['systemctl', 'reload', 'redis-server'], false],
   [['systemctl', 'restart', 'nginx'], false],
   [['sh', '-c', 'echo "done; reboot the host" # reboot'], false],
@@ -77,4 +85,25 @@ test('expects an offline host to restart a service only if its configuration dif
   ];
   expect(stopsMember([], likelyChanges(catalog('old'), catalog('new')))).toBe(true);
   expect(stopsMember([], likelyChanges(catalog('old'), catalog('old')))).toBe(false);
+});
+
+test.each([
+  ['docker compose -p shop restart', true],
+  ['docker-compose down', true],
+  ['docker restart shop-db-1', true],
+  ['docker restart blog-db-1', false],
+  ['docker compose pull', false],
+])('%s stops a Compose project: %s', (line, expected) => {
+  const stops = stopsIn([resource('command', 'x', { argv: line.split(' ') })], [change('command', 'x', 'run')]);
+  expect(stopOfMember(stops, [resource('compose', 'shop')]) !== undefined).toBe(expected);
+});
+
+test.each([
+  [{ upgrade: 'dist' }, true],
+  [{ name: ['vim', 'redis-server'], state: 'latest' }, true],
+  [{ unit: 'redis-server', state: 'restarted' }, true],
+  [{ name: 'vim', state: 'latest', upgrade: 'no' }, false],
+])('an Ansible task with %j stops the member: %s', (args, expected) => {
+  const task = resource('ansible.task', 'x', { task: { calls: [{ args }] } });
+  expect(stopsMember([task], [change('ansible.task', 'x', 'run')])).toBe(expected);
 });

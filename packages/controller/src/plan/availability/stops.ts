@@ -91,10 +91,14 @@ function commandsIn(kind: string, params: JsonObject): readonly string[] {
 
 function commandsInArguments(args: unknown): readonly string[] {
   if (typeof args === 'string') return [args];
-  const { argv, cmd, _raw_params: raw, name, state } = (args ?? {}) as JsonObject;
-  // Only the host can render a name that is a template, so it may be any unit.
-  if (state === 'restarted' || state === 'stopped')
-    return [`systemctl stop ${String(name).replace(/\{\{.*\}\}/, '*')}`];
+  const { argv, cmd, _raw_params: raw, state, upgrade, ...others } = (args ?? {}) as JsonObject;
+  // Only the host can render a name that is a template, so it may be any unit or package.
+  const names = String(others.name ?? others.unit ?? others.service ?? others.pkg ?? others.package)
+    .replace(/\{\{.*\}\}/, '*')
+    .replaceAll(',', ' ');
+  if (state === 'restarted' || state === 'stopped') return [`systemctl stop ${names}`];
+  if (state === 'latest') return [`apt-get install ${names}`];
+  if (/^(dist|full|safe|yes|true)$/.test(String(upgrade))) return ['apt-get upgrade'];
   if (!Array.isArray(argv)) return [cmd, raw].filter((command) => typeof command === 'string');
   // A wrapper script gets the real command after a few arguments of its own.
   const isWrapper = String(argv[2]).includes('"$@"');
