@@ -96,7 +96,7 @@ function refuseShared(fd: number, path: string, directory: OpenDirectory, desire
   if (found.isFile() && found.nlink > 1) throw hardLinkError(path, found.nlink);
   if (found.uid === desired.uid || isRootControlled(directory)) return;
   // An empty directory, such as one we just created, holds nothing that could be given away.
-  if (found.isDirectory() && readdirSync(`/proc/self/fd/${fd}`).length === 0) return;
+  if (found.isDirectory() && isEmpty(fd, found.dev !== directory.stats.dev)) return;
   // In a root-owned sticky directory, a root-owned file could only be planted as a hard link, which the kernel forbids
   // by default.
   if (isOwn(directory.stats.uid) && isSticky(directory.stats) && areHardLinksProtected()) return;
@@ -107,6 +107,9 @@ function refuseShared(fd: number, path: string, directory: OpenDirectory, desire
     { hint: 'Inspect it and change its owner manually, or make root the owner of its directory.' },
   );
 }
+
+const isEmpty = (fd: number, isMountPoint: boolean): boolean =>
+  readdirSync(`/proc/self/fd/${fd}`).every((name) => isMountPoint && name === 'lost+found');
 
 export const hardLinkError = (path: string, count: number): ResourceError =>
   new ResourceError('many_names', `${path} has ${count} hard links, and changing it would affect all of them`, {
