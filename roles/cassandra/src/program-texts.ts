@@ -1,4 +1,4 @@
-import { programText } from '@rolecall/roles';
+import { programText, withLocationCheck } from '@rolecall/roles';
 
 /** Scripts for the members. Each documents its usage at the top. */
 export const NODE_PROGRAM = programText(new URL('./node.sh', import.meta.url));
@@ -29,4 +29,4 @@ export const STATE_PROGRAM = programText(new URL('./state.sh', import.meta.url))
 export const IS_SERIES_PROGRAM = programText(new URL('./is-series.sh', import.meta.url));
 export const STOP_REPAIRS_PROGRAM = programText(new URL('./stop-repairs.sh', import.meta.url));
 export const COUNTS_PROGRAM = programText(new URL('./counts.sh', import.meta.url));
-export const MAY_RESTORE_PROGRAM = programText(new URL('./may-restore.sh', import.meta.url));
+export const MAY_RESTORE_PROGRAM = withLocationCheck(programText(new URL('./may-restore.sh', import.meta.url)));

@@ -6,7 +6,7 @@ node=/usr/local/lib/rolecall/kubernetes-node
 data=/var/lib/etcd
 
 if [ -e "$node" ] && [ -e /opt/kubernetes/current ] && systemctl cat kubelet >/dev/null 2>&1; then "$node" leave keep-etcd; fi
-rm -f /etc/kubernetes/joining /etc/kubernetes/founding "$data/.rolecall-member"
+rm -f /etc/kubernetes/joining /etc/kubernetes/founding "$data/.rolecall-member"*
 # The wrong disk may be mounted here, so its data is kept.
 if [ -e "$data/member" ]; then
   aside=$data.replaced-$(date -u +%Y%m%dT%H%M%SZ)

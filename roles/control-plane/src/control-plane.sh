@@ -40,7 +40,7 @@ await_api() {
 }
 
 # kubeadm requires an empty data directory, and the start guard's stamp may have outlived the data.
-remove_stamp() { [ -e /var/lib/etcd/member ] || rm -f /var/lib/etcd/.rolecall-member; }
+remove_stamp() { [ -e /var/lib/etcd/member ] || rm -f /var/lib/etcd/.rolecall-member*; }
 phase() { "$programs/kubeadm" init phase "$@" --config "$config"; }
 # kubeadm would reject any file in the data directory, even lost+found or data that was moved aside.
 preflight() {

@@ -6,18 +6,6 @@ die() {
   echo "$*" >&2
   exit 1
 }
-# Data that is restored under a missing volume disappears when the volume is mounted again.
-check_location() {
-  path=$1
-  while [ "$path" != / ]; do
-    [ ! -L "$path" ] || [ -e "$path" ] || die "$path links to $(readlink "$path"), which is missing. Mount its disk, or create it."
-    if findmnt --fstab --mountpoint "$path" >/dev/null 2>&1 && ! mountpoint -q "$path"; then
-      die "$path is in /etc/fstab, but is not mounted. Mount it, or remove that line."
-    fi
-    [ ! -L "$path" ] || (check_location "$(realpath "$path")")
-    path=$(dirname "$path")
-  done
-}
 nearest_directory() {
   path=$1
   while [ ! -d "$path" ]; do

@@ -1,4 +1,4 @@
-import { programText } from '@rolecall/roles';
+import { programText, withLocationCheck } from '@rolecall/roles';
 
 /** Wraps kubeadm to create, join and upgrade a control plane. */
 export const CONTROL_PLANE_PROGRAM = programText(new URL('./control-plane.sh', import.meta.url));
@@ -19,4 +19,4 @@ export const HOLDS_CLUSTER_PROGRAM = programText(new URL('./holds-cluster.sh', i
 /** Resets a host that is replaced in place. */
 export const CLEAR_MEMBER_PROGRAM = programText(new URL('./clear-member.sh', import.meta.url));
 /** Checks the space and the location for a restore. */
-export const MAY_RESTORE_PROGRAM = programText(new URL('./may-restore.sh', import.meta.url));
+export const MAY_RESTORE_PROGRAM = withLocationCheck(programText(new URL('./may-restore.sh', import.meta.url)));

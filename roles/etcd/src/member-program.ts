@@ -1,4 +1,4 @@
-import { programText } from '@rolecall/roles';
+import { programText, withLocationCheck } from '@rolecall/roles';
 
 /**
  * The script that runs a member's tasks, which are listed in member/main.sh. The live cluster's member list is
@@ -25,4 +25,4 @@ export const HAS_DATA_PROGRAM = programText(new URL('./has-data.sh', import.meta
 /** Restarts a member that is stuck starting. */
 export const RESTART_IF_STARTING_PROGRAM = programText(new URL('./restart-if-starting.sh', import.meta.url));
 /** Checks the space and the location for a restore. Runs before the role is installed. */
-export const MAY_RESTORE_PROGRAM = programText(new URL('./may-restore.sh', import.meta.url));
+export const MAY_RESTORE_PROGRAM = withLocationCheck(programText(new URL('./may-restore.sh', import.meta.url)));

@@ -1,4 +1,4 @@
-import { DATA_PROGRAM, MANIFEST, RETENTION, START_GUARD } from '../generated/programs.ts';
+import { DATA_PROGRAM, GUARD_VOLUMES, LOCATION, MANIFEST, RETENTION, START_GUARD } from '../generated/programs.ts';
 import { type DataSet, guardProgram } from './data-set.ts';
 
 /** Timeouts of the role's commands. A plan allows a check 30 s, and systemd allows a start 90 s by default. */
@@ -29,6 +29,16 @@ const directoriesFunction = ({ paths }: DataSet): string =>
 export const dataChecks = (set: DataSet): string =>
   `${directoriesFunction(set)}\n${shellFunction('has_data', set.hasData, 'has_any_file')}`;
 
+/**
+ * Adds the function `check_location PATH` to a shell script. It fails with a message if the path leads through a dangling
+ * link, or through a volume in /etc/fstab that is not mounted. Call it before a restore writes anything.
+ *
+ * @example
+ *   act.command(['sh', '-c', withLocationCheck('check_location "$1"'), 'check', '/var/lib/ledger'])
+ */
+export const withLocationCheck = (script: string): string =>
+  script.replace(/^(#!.*\n)?/, (interpreter) => `${interpreter}${LOCATION}`);
+
 export const adviceOf = ({ advice, unit }: DataSet): string =>
   advice ?? `Mount the data disk again, or restore a backup. Then apply the site, or start ${unit}.`;
 
@@ -42,7 +52,7 @@ export function guardScript(set: DataSet): string {
     shellFunction('is_member', set.isMember, 'true'),
     shellFunction('rejoin', set.rejoin, 'false'),
   ];
-  return START_GUARD.replace('# SETTINGS', () => settings.join('\n'));
+  return START_GUARD.replace('# SETTINGS', () => [...settings, LOCATION, GUARD_VOLUMES].join('\n'));
 }
 
 export function dataScript(set: DataSet): string {

@@ -45,6 +45,7 @@ function guard(task: string, overrides: Partial<StartGuardInput> = {}) {
   return { status, stderr };
 }
 
+const stub = (name: string, text: string) => writeFileSync(path('bin', name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
 const passes = { status: 0, stderr: '' };
 const fails = (message: string) => ({ status: 1, stderr: expect.stringContaining(message) });
 const reports = () => parseGuardReports(readFileSync(path('run/refusals'), 'utf8'));
@@ -249,8 +250,6 @@ test('after a crash, even a copy with the current stamp is refused while its vol
 });
 
 test('refuses to start without a volume inside the data directory, until it is removed from fstab', () => {
-  const stub = (name: string, text: string) =>
-    writeFileSync(path('bin', name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
   stub('findmnt', `[ "$1" != --fstab ] || printf '%s\\n' ${path('data/index')} ${path('data/unused')}`);
   stub('mountpoint', `[ "$2" = ${path('data/index')} ]`);
   establish();
@@ -260,6 +259,30 @@ test('refuses to start without a volume inside the data directory, until it is r
   expect(guard('start')).toEqual(fails('data/index, which is not mounted'));
   stub('findmnt', 'false');
   expect(guard('start')).toEqual(passes);
+});
+
+test('a new member does not start under a volume in fstab that is not mounted', () => {
+  stub('findmnt', `[ "$3" = ${path('log')} ]`);
+  expect(guard('start')).toEqual(fails('log is in /etc/fstab, but is not mounted'));
+});
+
+test('a reinstalled system refuses disks of different ages until the guard is reset', () => {
+  writeFileSync(path('data/.rolecall-member'), 'a 10\n');
+  writeFileSync(path('log/.rolecall-member'), 'a 9\n');
+  expect(guard('check')).toEqual(passes);
+  writeFileSync(path('log/.rolecall-member'), 'a 8\n');
+  expect(guard('start')).toEqual(fails(`${path('log')} is an older copy`));
+  guard('reset');
+  expect(guard('start')).toEqual(passes);
+});
+
+test('several hosts can guard one network volume', () => {
+  stub('stat', 'echo nfs');
+  establish();
+  writeFileSync(path('log/.rolecall-member'), 'another-host 7\n');
+  expect(guard('start')).toEqual(passes);
+  blank('log');
+  expect(guard('start')).toEqual(fails('empty or missing'));
 });
 
 test('no resource of the guard restarts a service', () => {

@@ -9,7 +9,7 @@
 #
 # The record on the system disk holds a state, a random id and a counter, followed by the data directories. Each of those
 # holds a stamp with the id and the counter. Stamps are written first, so a stamp behind the record is an older copy.
-# shellcheck disable=SC2154 # Rolecall defines name, unit, advice and the role's commands in place of the next line.
+# shellcheck disable=SC2154 # Rolecall puts the settings and guard-volumes.sh in place of the next line.
 # SETTINGS
 set -u
 records=/var/lib/rolecall-guard
@@ -17,6 +17,8 @@ reports=/run/rolecall-guard
 record=$records/$name
 mounts=$records/.$name.mounts
 inner=$records/.$name.inner
+# Unlike the record, this outlives a reset.
+known=$records/.$name.known
 report=$reports/$name.refused
 held_report=$reports/$name.held.refused
 stamp=.rolecall-member
@@ -66,7 +68,9 @@ save_record() { mkdir -p "$records" && write "$record" "$(printf '%s %s %s\n%s' 
 # Sets `verdict` and `problem` if this directory is not the one that was recorded.
 compare_stamp() {
   found=''
-  [ ! -f "$1/$stamp" ] || found=$(head -c 100 "$1/$stamp")
+  for file in "$1/$stamp" "$1/$stamp-$id"; do
+    [ ! -f "$file" ] || found=$(head -c 100 "$file")
+  done
   case "$found" in
     "$id "*[!0-9]* | "$id ") ;;
     "$id "*)
@@ -82,6 +86,26 @@ compare_stamp() {
   fi
 }
 
+# Other hosts may stamp a network volume too, so there each member also has a stamp with its own name.
+write_stamp() {
+  if [ -e "$1/$stamp-$id" ] || is_network_volume "$1"; then
+    write "$1/$stamp" "$id $counter" 2>/dev/null
+    write "$1/$stamp-$id" "$id $counter"
+  else
+    write "$1/$stamp" "$id $counter"
+  fi
+}
+
+# A reinstalled system has no record, but its old disks must agree with each other. A crash can leave them one step apart.
+compare_old_stamps() {
+  [ ! -e "$known" ] || return 0
+  older=$(directories 2>/dev/null | while read -r directory; do
+    [ ! -f "$directory/$stamp" ] || printf '%s %s\n' "$(head -c 100 "$directory/$stamp")" "$directory"
+  done | sort -k 1,1 -k 2,2nr | awk '$1 != id { id = $1; newest = $2 } $2 < newest - 1 { print; exit }')
+  [ -z "$older" ] || verdict=unknown problem="${older#* * } is an older copy than the rest of this member's data"
+}
+mark_known() { [ -e "$known" ] || { mkdir -p "$records" && touch "$known"; }; }
+
 # A directory that was added has no stamp yet. A new first directory must have moved with its stamp.
 stamped_directories() {
   printf '%s\n' "$current" | grep -xF -- "$recorded"
@@ -90,43 +114,11 @@ stamped_directories() {
   printf '%s\n' "$current" | grep -qxF -- "$former_first" || printf '%s\n' "$current" | head -n 1
 }
 
-# Prints the volumes inside the data directories, which have no stamp. Those that a service mounts itself are not in fstab.
-inner_volumes() {
-  printf '%s\n' "$current" | while read -r directory; do
-    findmnt --fstab --list --noheadings --output TARGET | parent=$(realpath -m "$directory")/ awk 'index($0, ENVIRON["parent"]) == 1'
-  done 2>/dev/null | grep -vxF -- "$current"
-}
-
-# After a crash, a copy from the last seconds has the current stamp, and only its missing volume reveals it. So while the
-# service runs, each directory is saved with its mount point on the next line.
-save_mounts() {
-  listing=$(inner_volumes | while read -r volume; do ! mountpoint -q "$volume" || printf '%s\n' "$volume"; done)
-  [ "$listing" = "$(cat "$inner" 2>/dev/null)" ] || write "$inner" "$listing" || return 1
-  listing=$(printf '%s\n' "$recorded" | while read -r directory; do
-    printf '%s\n' "$directory" "$(findmnt --noheadings --first-only --output TARGET --target "$directory")"
-  done)
-  [ "$listing" = "$(cat "$mounts" 2>/dev/null)" ] || write "$mounts" "$listing"
-}
-
-compare_mounts() {
-  if [ -f "$inner" ]; then
-    missing=$(inner_volumes | grep -xFf "$inner" | while read -r volume; do mountpoint -q "$volume" || printf '%s ' "$volume"; done)
-    [ -z "$missing" ] || verdict=unknown problem="part of its data is on ${missing% }, which is not mounted"
-  fi
-  [ -f "$mounts" ] || return 0
-  while read -r directory && read -r volume; do
-    # findmnt escapes some characters, and such a name cannot be checked.
-    case "$volume" in '' | / | *\\*) continue ;; esac
-    printf '%s\n' "$current" | grep -qxF -- "$directory" || continue
-    mountpoint -q "$volume" || verdict=unknown problem="$directory was on the volume $volume, which is not mounted"
-  done <"$mounts"
-}
-
 # Sets `verdict` to new, intact, lost, foreign, stale or unknown, and `problem` to a description.
 inspect() {
   read_record
   verdict=intact problem=''
-  [ "$state" != new ] || { verdict=new; return; }
+  [ "$state" != new ] || { verdict=new; compare_old_stamps; return; }
   [ "$state" != damaged ] || { verdict=unknown problem="the guard's record $record is damaged"; return; }
   current=$(directories) || status=$? current=''
   [ -n "$current" ] || { verdict=unknown problem='the data directories could not be determined'; return; }
@@ -157,12 +149,12 @@ advance() {
   current=$(directories) || return 1
   while read -r directory; do
     [ -d "$directory" ] || continue
-    write "$directory/$stamp" "$id $counter" || return 1
+    write_stamp "$directory" || return 1
     recorded=$(printf '%s\n%s' "$directory" "$recorded")
   done <<EOF
 $current
 EOF
-  [ -n "$recorded" ] && save_record "$state"
+  [ -n "$recorded" ] && save_record "$state" && mark_known
 }
 
 refuse() {
@@ -187,15 +179,6 @@ ask_cluster() {
   [ "$state" != removed ] || verdict=removed problem='the cluster has removed or replaced this member'
 }
 
-# RequiresMountsFor misses a volume behind a symbolic link, and one whose path is only known on the host.
-await_mounts() {
-  waited=0
-  while [ "$waited" -lt 30 ] && systemctl list-jobs --no-legend 2>/dev/null | grep -q '\.mount  *start'; do
-    sleep 1
-    waited=$((waited + 1))
-  done
-}
-
 warn_of_dropped_directories() {
   dropped=$(printf '%s\n' "$recorded" | grep -vxF -- "$current" | paste -sd ' ')
   [ -z "$dropped" ] || echo "warning: $name starts without $dropped, which is no longer among its data directories" >&2
@@ -208,6 +191,7 @@ start() {
     await_mounts
     inspect
   fi
+  if [ "$verdict" = new ] && missing=$(find_missing_volume); then refuse 'a volume is missing' "$missing"; fi
   # On the first start, a member without data is left to the role.
   if [ "$verdict" = new ] && ! has_data >/dev/null 2>&1; then clear_report; return 0; fi
   [ "$verdict" != intact ] || warn_of_dropped_directories
@@ -282,7 +266,7 @@ case "${1:-}" in
   start | check | record | watch | intact) "$1" ;;
   report-held) report_held ;;
   stopped) lock && inspect && if [ "$verdict $state" = 'intact member' ]; then rm -f "$mounts" && advance; fi ;;
-  reset) lock && rm -f "$record" && clear_report ;;
+  reset) lock && mark_known && rm -f "$record" && clear_report ;;
   clear) clear_reports ;;
   *) echo "usage: $0 start|check|reset|record" >&2; exit 2 ;;
 esac
