@@ -208,7 +208,8 @@ create)
     guard reset
   fi
   ;;
-paths | identity | position | counts) "print_$task" ;;
+paths) print_guarded_paths ;;
+identity | position | counts) "print_$task" ;;
 create-without-data) create_without_data ;;
 validate) validate "$@" ;;
 verify-settings)

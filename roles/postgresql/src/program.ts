@@ -1,4 +1,4 @@
-import { programText } from '@rolecall/roles';
+import { programText, withLocationCheck } from '@rolecall/roles';
 import type { Server } from './settings.ts';
 
 export const PROGRAM = '/usr/local/lib/rolecall/postgresql';
@@ -8,7 +8,7 @@ export const SHARED_FUNCTIONS = [
   programText(new URL('./shared/repository.sh', import.meta.url)),
   programText(new URL('./shared/backup.sh', import.meta.url)),
   programText(new URL('./shared/previous-data.sh', import.meta.url)),
-  programText(new URL('./shared/check-restore.sh', import.meta.url)),
+  withLocationCheck(programText(new URL('./shared/check-restore.sh', import.meta.url))),
 ].join('\n');
 export const PROGRAM_TEXT = [
   SHARED_FUNCTIONS,

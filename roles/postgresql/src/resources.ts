@@ -1,4 +1,14 @@
-import { afterRemoval, assert, command, type Declared, directory, file, guardData, requireFact } from '@rolecall/roles';
+import {
+  afterRemoval,
+  assert,
+  command,
+  type Declared,
+  directory,
+  file,
+  guardData,
+  requireFact,
+  unit,
+} from '@rolecall/roles';
 import { BACKUP_DEADLINE_MS, repositoryResources, scheduleResources } from './backups.ts';
 import { exporterResources } from './exporter.ts';
 import { layoutOf } from './layout.ts';
@@ -60,6 +70,8 @@ function serverResources(server: Server): readonly Declared[] {
     ...afterRemoval(`${server.use}-after-removal`, ['systemctl', '--no-block', action, layout.unit]),
     // Removal goes in reverse order, so the guard is gone before that restart. On RHEL, the files below are in the data.
     guardData(),
+    // The package's unit only waits for the default directory, and does not retry a refused start.
+    unit(`${layout.unit}.service`, { dropIn: 'data-volume', content: `[Unit]\nRequiresMountsFor="${decided.data}"\n` }),
     ...layout.setup,
     ...restartOn,
     ...reloadOn,

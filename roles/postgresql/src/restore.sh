@@ -5,6 +5,7 @@
 # usage: check_restore TARGET ARCHIVE REPOSITORY keep|discard
 check_restore() {
   local remains=''
+  check_location "$(realpath -m "$data")"
   [ -z "$2" ] || open_copy "$2"
   if [ ! -e "$backup_config" ] && ! is_plain_copy; then
     ! has_data || fail "This host cannot read the repository yet, so the backup cannot be checked. Apply the site first, or move $data away."

@@ -35,6 +35,8 @@ backup() {
   umask 077
   "$guard" intact
   require_own_server
+  file=$(option file_key_management_filename)
+  [ -z "$file" ] || echo "warning: the backup does not include $file, which a restore needs. Keep a copy of it on another host." >&2
   partial=$1.part
   scratch=$(mktemp -d)
   trap 'rm -rf "$partial" "$scratch"' EXIT

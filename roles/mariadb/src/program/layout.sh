@@ -41,8 +41,31 @@ table_links() {
   find -L "$1" -ignore_readdir_race -mindepth 2 -maxdepth 2 \( -name '*.isl' -o -name '*.M[YA][DI]' -xtype l \) -printf '%P\n'
 }
 
+# usage: table_directories DIRECTORY    Prints each table's DATA DIRECTORY. Thousands of tables must not each start a program.
+table_directories() {
+  local name target links=()
+  while read -r name; do
+    if [[ $name == *.isl ]]; then
+      read -r target <"$1/$name" || true
+      echo "${target%/*/*}"
+    else
+      links+=("$1/$name")
+    fi
+  done < <(table_links "$1")
+  [ ${#links[@]} -eq 0 ] || printf '%s\0' "${links[@]}" | xargs -0 realpath -m -- | sed 's|/[^/]*$||'
+}
+
+# These may be on a RAM disk, or on a disk that is blank after each boot.
+temporary_directories() {
+  local path
+  { option tmpdir; echo; option innodb_tmpdir; echo; } | tr : '\n' | while read -r path; do
+    [ -z "$path" ] || absolute "$1" "$path"
+  done
+}
+
 other_paths() {
-  local root=$1 name path
+  local root=$1 name path temporary
+  temporary=$(temporary_directories "$root")
   for name in "${ENGINE_DIRECTORIES[@]}"; do
     absolute "$root" "$(option "$name")"
   done
@@ -50,16 +73,11 @@ other_paths() {
   linked_entries "$root" | while read -r name; do
     if [ -f "$root/$name" ]; then
       [[ $name != @(ibdata|ib_logfile|undo)* ]] || dirname -- "$(absolute "$root" "$(readlink -- "$root/$name")")"
-    else
+    elif [ -e "$root/$name/db.opt" ] || ! grep -qxF "$root/$name" <<<"$temporary"; then
       echo "$root/$name"
     fi
   done
-  table_links "$root" | while read -r name; do
-    case $name in
-      *.isl) dirname -- "$(dirname -- "$(head -n 1 "$root/$name")")" ;;
-      *) dirname -- "$(absolute "$root/${name%/*}" "$(readlink -- "$root/$name")")" ;;
-    esac
-  done
+  table_directories "$root"
   # Once its volume is missing, only the guard's record distinguishes a mount point from an ordinary database.
   while read -r path; do
     [[ ${path%/*} != "$root" || ! -d $path ]] || echo "$path"

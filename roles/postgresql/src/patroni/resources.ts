@@ -8,6 +8,7 @@ import {
   directory,
   file,
   pkg,
+  reclaimData,
   service,
   servicesAuthority,
   timer,
@@ -48,6 +49,7 @@ export const stage = (member: Member): readonly Declared[] => [
   pkg('curl', { remove: 'keep' }),
   directory('/usr/local/lib/rolecall'),
   file(PROGRAM, { content: PROGRAM_TEXT, mode: 0o755 }),
+  reclaimData('patroni.service', 'postgres', [directoryOf(member)]),
   directory(directoryOf(member), { ...OWNER, mode: 0o700 }),
   ...(member.params.backups === undefined ? [] : repositoryResources(member, member.params.backups)),
 ];

@@ -5,6 +5,7 @@
 check_restore() {
   [ -e "$backup_config" ] || fail 'This member has not been set up with backups. Apply the site first.'
   choose_backup "$1"
+  check_location "$(realpath -m "$data")"
   require_volumes
   check_links
   [ "$2" = discard ] || check_volumes

@@ -141,7 +141,7 @@ check_links() {
     fail "$data links to $(readlink "$data"), which is missing. Mount its disk, or create the directory."
   [ ! -L "$data/pg_wal" ] || [ -d "$data/pg_wal" ] ||
     fail "$data/pg_wal links to $(readlink "$data/pg_wal"), which is missing. Mount its disk, or create the directory."
-  for path in "$data"/{base,base/*,global,pg_xact}; do
+  for path in "$data"/{base,base/[0-9]*,global,pg_xact}; do
     if [ -L "$path" ] || mountpoint -q "$path"; then
       fail "$path is a link or a mount point, and a restore would not put the data back there. Move it into $data first."
     fi
@@ -155,12 +155,9 @@ check_links() {
   done <<<"$tablespaces"
 }
 
-# Prints the mount points that the data should be on, according to /etc/fstab and to this host's last backup.
+# Prints the mount points that the data was on at this host's last backup.
 expected_mounts() {
-  local manifest mount
-  while read -r mount; do
-    [[ $(realpath -m "$data")/ != "$mount"/* ]] || echo "$mount"
-  done < <(findmnt --fstab --noheadings --list --output TARGET)
+  local manifest
   manifest=$(field rolecall-manifest "$(list_backups | tail -n 1)" | base64 -d)
   ! grep -qxF "note host $(uname -n)" <<<"$manifest" || sed -n 's/^note mount //p' <<<"$manifest"
 }
@@ -203,10 +200,20 @@ release_timelines() { find "$1/pg_wal/" -maxdepth 1 -name '*.history' -empty -de
 # Keeps the manifest for compare_with_backup, because the restore takes another backup first.
 save_manifest() { print_manifest "$chosen" | install -m 600 -T /dev/stdin "$data.manifest"; }
 
+# Reads the warnings of `verify`. Prints every shortfall, and then the first increases.
+summarize_differences() {
+  awk '
+    !NF { next }
+    { has_grown = /written since/; sub(/^warning: [^ ]* /, ""); sub(/\. .*/, "") }
+    !has_grown { shortfalls = shortfalls "; " $0 }
+    has_grown && ++grown <= 5 { increases = increases "; " $0 }
+    END { print substr(shortfalls increases, 3) (grown > 5 ? "; " (grown - 5) " more have grown" : "") }'
+}
+
 # usage: compare_with_backup TARGET
 # Prints one line for the operator. Counts must match unless a transaction has written something since the backup began.
 compare_with_backup() {
-  local manifest=$data.manifest total counts state differences tolerance=(--point-in-time)
+  local manifest=$data.manifest total counts state differences unlogged tolerance=(--point-in-time)
   total=$(read_every_table)
   if [ ! -s "$manifest" ]; then
     echo "restored $total, but the backup has no recorded counts to compare them with"
@@ -223,6 +230,7 @@ compare_with_backup() {
     mapfile -t tolerance < <(awk '$1 == "count" && $2 ~ /\.rows$/ { printf "--allow\n%s=%.0f\n", $2, $3 / 2 + 100 }' "$manifest")
   fi
   differences=$(data_program verify "$manifest" --counts <(echo "$counts") "${tolerance[@]}" 2>&1 >/dev/null) || fail "$differences"
-  differences=$(sed -E 's/^warning: [^ ]* //; s/\. .*//; 5q' <<<"$differences" | paste -sd ';')
-  echo "restore verified: $total${differences:+. Changed since the backup: ${differences//;/; }}"
+  differences=$(summarize_differences <<<"$differences")
+  unlogged=$(list_unlogged_tables)
+  echo "restore verified: $total${differences:+. Changed since the backup: $differences}${unlogged:+. Unlogged tables come back empty: $unlogged}"
 }

@@ -54,6 +54,17 @@ print_paths() {
   done
 }
 
+# A tablespace that has only ever had temporary files may be on a disk that is blank after each boot.
+print_guarded_paths() {
+  local path
+  print_paths | while read -r path; do
+    if [[ $path != "$data"/pg_tblspc/* || -e $path/.rolecall-member ]] || grep -qsxF "$path" "/var/lib/rolecall-guard/$data_set" ||
+      [ -n "$(find "$path/" -mindepth 3 -maxdepth 3 -name '[0-9]*' -print -quit 2>/dev/null)" ]; then
+      echo "$path"
+    fi
+  done
+}
+
 # Prints the path, or else its nearest ancestor that exists, with links resolved.
 existing_part() {
   local path
@@ -116,6 +127,15 @@ print_counts() {
   list_databases | while IFS= read -r database; do
     count_database "$database" || warn "The database $database could not be counted."
   done
+}
+
+# Prints the first unlogged tables on one line. pgBackRest omits their contents.
+list_unlogged_tables() {
+  local database
+  list_databases | while IFS= read -r database; do
+    sql_in "$database" "$PLAIN_SESSION SELECT current_database() || '.' || oid::regclass FROM pg_class WHERE relkind = 'r' AND relpersistence = 'u'" ||
+      warn "The database $database could not be checked for unlogged tables."
+  done | awk 'NR <= 5 { printf "%s%s", (NR > 1 ? ", " : ""), $0 } END { if (NR > 5) printf " and %d more", NR - 5 }'
 }
 
 # Prints a value that changes with every transaction that writes, or nothing if some counts may be estimates.
