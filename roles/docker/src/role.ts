@@ -1,4 +1,5 @@
 import {
+  type Answers,
   artifact,
   ask,
   assert,
@@ -19,6 +20,9 @@ import {
   requireFact,
   rhelScript,
   service,
+  unit,
+  valuesByHost,
+  withLocationCheck,
 } from '@rolecall/roles';
 import { type Decision, decide, type Engine, METRICS_PORT, needingRestart } from './engine.ts';
 import { type Params, params } from './params.ts';
@@ -26,6 +30,7 @@ import { type Params, params } from './params.ts';
 type Context = HostContext<Params> & { readonly decided: Decision };
 
 const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
+const UNGUARDED_MOUNTS = programText(new URL('./unguarded-mounts.sh', import.meta.url));
 const DATA_PATHS = programText(new URL('./data-paths.sh', import.meta.url));
 const VALIDATE = programText(new URL('./validate.sh', import.meta.url));
 const PLUGINS = '/usr/local/lib/docker/cli-plugins';
@@ -86,6 +91,8 @@ function engineResources(
     ...packages.map((name) => pkg(name, { start: false, ...KEPT })),
     ...reloadOn,
     ...restartOn,
+    // The start guard may refuse many times before a late volume is mounted.
+    unit('docker.service', { dropIn: 'keep-trying', content: '[Unit]\nStartLimitIntervalSec=0\n' }),
     service('docker', { enabled: true, running: true, restartOn, reloadOn, ...KEPT }),
   ];
 }
@@ -120,6 +127,18 @@ const unguardedWarning = (): Declared =>
     hint: 'This check passes on every host.',
   });
 
+const bindMountWarnings = (answers: Answers<readonly string[]>): readonly string[] =>
+  [...new Set(valuesByHost(answers).flatMap(([, volumes]) => volumes))].map(
+    (volume) => `containers write to ${volume}, and would start empty without that volume. Add it to \`dataPaths\``,
+  );
+
+/** The guard skips a directory that does not exist, and would later adopt one that a container creates. */
+const requireDataPath = (path: string): Declared =>
+  assert(`the data directory ${path} exists`, {
+    command: ['sh', '-c', withLocationCheck('check_location "$1" && test -d "$1"'), 'sh', path],
+    hint: 'Mount its disk or create it, or correct `dataPaths`.',
+  });
+
 /** The guard is part of the service's unit, so it also covers a start through docker.socket. */
 function data({ host, params: { ephemeral, dataPaths }, decided }: Context): DataSet | null {
   const engine = decided.engines[host.name];
@@ -140,6 +159,7 @@ function resources(context: Context): readonly Declared[] {
   }
   return [
     ...(engine.hidesDataRoot && !context.params.ephemeral ? [unguardedWarning()] : []),
+    ...[...new Set(context.params.dataPaths)].map(requireDataPath),
     ...engineResources(context, engine),
     ...composeResources(context, engine),
     ...loginResources(context.params),
@@ -159,10 +179,21 @@ export const docker = defineRole({
         parse: ({ exitCode, stdout }): readonly string[] | undefined =>
           exitCode === 0 ? stdout.split('\n') : undefined,
       }),
+    unguarded: ({ params: { dataPaths } }) =>
+      ask.command(
+        ['bash', '-c', UNGUARDED_MOUNTS, 'unguarded-mounts', 'sh', '-c', DATA_PATHS, 'data-paths', ...dataPaths],
+        {
+          ...{ reads: 'everything', timeoutMs: 30_000 },
+          parse: ({ stdout }): readonly string[] => stdout.split('\n').filter((line) => line !== ''),
+        },
+      ),
   },
   // Debian 12 has no package of Compose, but the host may have Docker's own. Only a plan can tell.
-  whenBlank: () => ({ setup: ['compose'] }),
-  decide: ({ params: options, peers, answers }) => decide(options, peers, answers.setup),
+  whenBlank: () => ({ setup: ['compose'], unguarded: [] }),
+  decide: ({ params: options, peers, answers }) => ({
+    ...decide(options, peers, answers.setup),
+    warnings: options.ephemeral ? [] : bindMountWarnings(answers.unguarded),
+  }),
   data,
   resources,
   probe: () => ask.unit('docker.service'),
