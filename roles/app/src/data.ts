@@ -1,4 +1,4 @@
-import type { DataSet, HostContext } from '@rolecall/roles';
+import { type DataSet, type Declared, type HostContext, unit } from '@rolecall/roles';
 import type { Params } from './params.ts';
 import { dataOf } from './paths.ts';
 
@@ -16,4 +16,15 @@ export function data({ use, params }: HostContext<Params>): DataSet | null {
     hasData: ['sh', '-c', HAS_DATA, 'has-data', path],
     advice: `Mount the data disk again, or restore ${path} from a backup. If its contents are disposable, set \`ephemeral: true\`.`,
   };
+}
+
+/**
+ * systemd rejects a `StateDirectory` that is a symbolic link, so this replaces it. Unlike a change to the unit, a drop-in
+ * does not restart the server.
+ */
+export function allowLinkedData({ use, params }: HostContext<Params>): readonly Declared[] {
+  if (params.ephemeral || /^\s*(StateDirectory|DynamicUser|User|Group)/m.test(params.raw)) return [];
+  const path = dataOf(use);
+  const content = `[Service]\nStateDirectory=\nReadWritePaths=${path}\nEnvironment=STATE_DIRECTORY=${path}\n`;
+  return [unit(`${use}.service`, { dropIn: 'data', content })];
 }

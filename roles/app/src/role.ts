@@ -10,7 +10,7 @@ import {
   job,
   programText,
 } from '@rolecall/roles';
-import { data } from './data.ts';
+import { allowLinkedData, data } from './data.ts';
 import { decide, type Found, isCommitId } from './decide.ts';
 import { type Params, params } from './params.ts';
 import { dataOf, MARK, releasePath, searchPath, sshCommand } from './paths.ts';
@@ -77,7 +77,12 @@ export const app = defineRole({
   storesData: false,
   stage,
   jobs,
-  resources: (context) => [...stage(context), ...heldReleases(context), ...serverResources(context)],
+  resources: (context) => [
+    ...stage(context),
+    ...heldReleases(context),
+    ...allowLinkedData(context),
+    ...serverResources(context),
+  ],
   probe,
   outputs: ({ params: { port }, host: { address } }) => ({ address, port: port ?? 0 }),
 });
