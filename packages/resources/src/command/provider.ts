@@ -4,6 +4,7 @@ import { commandFailed, runChecked } from '../host/checked.ts';
 import { readEach } from '../host/read-each.ts';
 import { runGuard } from '../host/run-guard.ts';
 import type { CommandParams } from './resource.ts';
+import { printedWarnings } from './warnings.ts';
 
 export interface CommandState {
   readonly done: boolean;
@@ -37,16 +38,19 @@ async function read(host: Host, params: CommandParams): Promise<Observed<Command
   return (await guardPasses(host, params)) ? { is: 'present', state: { done: true } } : { is: 'absent' };
 }
 
-/** Runs the command. Returns a warning if it left programs running. */
+/** Runs the command. Returns a warning if it printed one, or left programs running. */
 async function run(host: Host, params: CommandParams): Promise<string | undefined> {
   const { name, argv, timeoutMs, user, directory, environment, tty } = params;
   const hint = 'Fix the error in its output, then try again. Earlier changes are kept.';
   const command = { argv, timeoutMs, user, directory, environment, tty };
-  const { backgroundNotice } = await runChecked(host, `${name} failed`, command, hint);
+  const { backgroundNotice, stdout, stderr } = await runChecked(host, `${name} failed`, command, hint);
   // If the guard still fails, the command has failed and its run stays pending.
   if (params.runOn !== undefined && (!isGuarded(params) || (await guardPasses(host, params))))
     await host.settle(idOf(params));
-  return backgroundNotice;
+  return (
+    [backgroundNotice, printedWarnings(`${stderr}\n${stdout}`)].filter((text) => text !== undefined).join(' | ') ||
+    undefined
+  );
 }
 
 /** A command is done if its guard passes, and always runs if it has none. With `runOn`, it only runs when triggered. */
