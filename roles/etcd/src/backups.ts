@@ -56,8 +56,8 @@ function firstOf({ members, record, use }: Context & Members): Host {
   return first;
 }
 
-const mayRestore = (...args: readonly string[]) =>
-  act.command(['sh', '-c', MAY_RESTORE_PROGRAM, 'may-restore', DATA, RESTORED, ...args], {
+const mayRestore = ({ params }: Context, ...args: readonly string[]) =>
+  act.command(['sh', '-c', MAY_RESTORE_PROGRAM, 'may-restore', DATA, RESTORED, `${params.quota}`, ...args], {
     name: 'check the space and the location for the data',
   });
 
@@ -80,13 +80,13 @@ function recreate(context: Context & Members, options: { readonly noReturn?: str
     // With the checksum in its name, the step runs again if the recipe is resumed with another backup.
     step.run(`fetch-${from.slice(0, 12)}`, `download the snapshot to ${first.name}`, {
       on: first,
-      run: [act.fetch(from, RESTORED), mayRestore('compares')],
+      run: [act.fetch(from, RESTORED), mayRestore(context, 'compares')],
       fetches: [from],
     }),
     ...others.map((host, index) =>
       step.run(`fits-${index + 1}`, `check that the snapshot fits on ${host.name}`, {
         on: host,
-        run: [act.fetch(from, RESTORED), mayRestore()],
+        run: [act.fetch(from, RESTORED), mayRestore(context)],
         fetches: [from],
       }),
     ),

@@ -29,6 +29,7 @@ test.each<[string, () => void, string]>([
     () => void mkdirSync(inside(`${DATA}/member/snap/db`), { recursive: true }),
     'already has data',
   ],
+  ['a backup beyond the quota', () => writeFileSync(inside('snapshot'), 'k'.repeat(100)), 'Raise `quota`'],
   ['an unmounted volume', () => program('/bin/findmnt', 'exit 0'), 'is not mounted'],
   ['a link that it would replace', () => symlinkSync(inside('/bin'), inside(`${DATA}/member`)), 'is a link'],
   [
@@ -40,7 +41,7 @@ test.each<[string, () => void, string]>([
     'Mount its disk',
   ],
 ])('a restore refuses %s', (_, arrange, message) => {
-  const mayRestore = () => check(MAY_RESTORE_PROGRAM, inside('snapshot'), 'compares');
+  const mayRestore = () => check(MAY_RESTORE_PROGRAM, inside('snapshot'), '100', 'compares');
   writeFileSync(inside('snapshot'), 'keys');
   expect(mayRestore()).toEqual({ status: 0, stderr: '' });
   arrange();
