@@ -31,6 +31,7 @@ type Context = HostContext<Params> & { readonly decided: Decision };
 
 const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
 const UNGUARDED_MOUNTS = programText(new URL('./unguarded-mounts.sh', import.meta.url));
+const GUARD_RECORD = '/var/lib/rolecall-guard/docker';
 const DATA_PATHS = programText(new URL('./data-paths.sh', import.meta.url));
 const VALIDATE = programText(new URL('./validate.sh', import.meta.url));
 const PLUGINS = '/usr/local/lib/docker/cli-plugins';
@@ -132,7 +133,7 @@ const bindMountWarnings = (answers: Answers<readonly string[]>): readonly string
     (volume) => `containers write to ${volume}, and would start empty without that volume. Add it to \`dataPaths\``,
   );
 
-/** The guard skips a directory that does not exist, and would later adopt one that a container creates. */
+/** The guard skips a directory that does not exist, and would later adopt it if a container created it. */
 const requireDataPath = (path: string): Declared =>
   assert(`the data directory ${path} exists`, {
     command: ['sh', '-c', withLocationCheck('check_location "$1" && test -d "$1"'), 'sh', path],
@@ -180,13 +181,10 @@ export const docker = defineRole({
           exitCode === 0 ? stdout.split('\n') : undefined,
       }),
     unguarded: ({ params: { dataPaths } }) =>
-      ask.command(
-        ['bash', '-c', UNGUARDED_MOUNTS, 'unguarded-mounts', 'sh', '-c', DATA_PATHS, 'data-paths', ...dataPaths],
-        {
-          ...{ reads: 'everything', timeoutMs: 30_000 },
-          parse: ({ stdout }): readonly string[] => stdout.split('\n').filter((line) => line !== ''),
-        },
-      ),
+      ask.command(['bash', '-c', UNGUARDED_MOUNTS, 'unguarded-mounts', GUARD_RECORD, ...dataPaths], {
+        ...{ reads: 'everything', timeoutMs: 30_000 },
+        parse: ({ stdout }): readonly string[] => stdout.split('\n').filter((line) => line !== ''),
+      }),
   },
   // Debian 12 has no package of Compose, but the host may have Docker's own. Only a plan can tell.
   whenBlank: () => ({ setup: ['compose'], unguarded: [] }),

@@ -1,10 +1,28 @@
 #!/bin/bash
-# Prints each volume in fstab that a container writes to, and that has no guarded directory.
-# Its arguments are a command that prints the guarded directories, beginning with the data root.
-volumes_of() { xargs -r -d '\n' -n 1 findmnt --noheadings --first-only --output TARGET --target; }
+# usage: unguarded-mounts GUARD-RECORD [DATA-PATH…]
+# Prints each volume in fstab that a container writes to, and that the start guard does not cover.
 
-mapfile -t directories < <("$@")
-guarded=$(printf '%s\n' / "${directories[@]}" | volumes_of)
-disks=$(findmnt --fstab --list --noheadings --types notmpfs,proc,sysfs,devpts --output TARGET)
-grep -ohsE '"Source":"[^"]+","Destination":"[^"]+","RW":true,"Name":""' "${directories[0]:-/var/lib/docker}"/containers/*/config.v2.json |
-  cut -d '"' -f 4 | sort -u | volumes_of | grep -xF -- "$disks" | grep -vxF -- "$guarded" | sort -u
+# A query cannot ask systemd for the engine's options. The guard's record lists the data root last.
+root=$(sed -n '${/^\//p}' "$1" 2>/dev/null)
+root=${root:-/var/lib/docker}
+shift
+disks=$(findmnt --fstab --list --noheadings --types notmpfs,proc,sysfs,devpts --output TARGET | grep '^/.')
+
+# Reads paths, and prints the volumes that they are on or contain.
+volumes_of() {
+  xargs -r -d '\n' realpath -m | disks=$disks awk '
+    BEGIN { count = split(ENVIRON["disks"], disks, "\n") }
+    {
+      own = ""
+      for (i = 1; i <= count; i++) {
+        if (index(disks[i], $0 "/") == 1) print disks[i]
+        else if (index($0 "/", disks[i] "/") == 1 && length(disks[i]) > length(own)) own = disks[i]
+      }
+      if (own != "") print own
+    }'
+}
+
+{
+  grep -ohsE '"Source":"[^"]+","Destination":"[^"]+","RW":true,"Name":""' "$root"/containers/*/config.v2.json
+  grep -ohsE '"MountDevice":"/[^"]+"' "$root"/volumes/*/opts.json
+} | cut -d '"' -f 4 | volumes_of | grep -vxF -- "$(printf '%s\n' "$root" "$@" | volumes_of)" | sort -u
