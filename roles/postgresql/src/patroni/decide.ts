@@ -10,6 +10,8 @@ export interface Decision {
   /** No member has data, although the cluster has had some. */
   readonly isLost: boolean;
   readonly isHalfRestored: boolean;
+  /** The hosts on which the cluster's directory is a symbolic link. */
+  readonly linked?: readonly string[];
   readonly warnings: readonly string[];
 }
 
@@ -38,6 +40,7 @@ export function decide(context: ClusterContext<Params>, answers: Answers<readonl
     primary: hostsWith('primary')[0] ?? null,
     isLost: isEmpty && silent === undefined && (record?.formed === true || hostsWith('was-member').length > 0),
     isHalfRestored: hostsWith('restoring').length > 0,
+    linked: hostsWith('linked'),
     warnings: hostsWith('other-volume').map(
       (host) =>
         `${host} has WAL or a tablespace on a separate volume. The start guard notices if that volume is missing, but not if it is reverted to a snapshot`,

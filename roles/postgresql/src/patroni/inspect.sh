@@ -20,6 +20,7 @@ if has_data; then echo has-data; fi
 if has_data && [ ! -e "$data/standby.signal" ] && "/usr/lib/postgresql/$version/bin/pg_isready" -q -p "$port" -U postgres; then echo primary; fi
 if [ -e "$config/was-member" ]; then echo was-member; fi
 if [ -e "$data.restoring" ]; then echo restoring; fi
+if [ -L "${data%/*}" ] && [ -d "${data%/*}" ]; then echo linked; fi
 for path in "$data/pg_wal" "$data"/pg_tblspc/*; do
   if [ -e "$path" ] && [ "$(stat -Lc %d "$path")" != "$(stat -Lc %d "$data")" ]; then echo other-volume; fi
 done

@@ -50,7 +50,10 @@ export const stage = (member: Member): readonly Declared[] => [
   directory('/usr/local/lib/rolecall'),
   file(PROGRAM, { content: PROGRAM_TEXT, mode: 0o755 }),
   reclaimData('patroni.service', 'postgres', [directoryOf(member)]),
-  directory(directoryOf(member), { ...OWNER, mode: 0o700 }),
+  // `directory` would refuse the link, because postgres owns its parent.
+  ...(member.decided.linked?.includes(member.host.name)
+    ? []
+    : [directory(directoryOf(member), { ...OWNER, mode: 0o700 })]),
   ...(member.params.backups === undefined ? [] : repositoryResources(member, member.params.backups)),
 ];
 
