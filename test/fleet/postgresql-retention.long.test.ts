@@ -70,9 +70,25 @@ longTest('a backup without a manifest is restored with a notice', async () => {
   expect(await sql('select count(*) from orders')).toBe('1000');
 });
 
+longTest('a restore to just before DROP DATABASE fails, and names a time that brings the database back', async () => {
+  const restore = (time = '') => [...recipe('restore', SITE), '--with', `time=${time}`];
+  const inShop = (query: string) => out(db(), 'runuser', '-u', 'postgres', '--', 'psql', 'shop', '-Atqc', query);
+  await sql('create database shop');
+  await inShop('create table items as select generate_series(1, 50)');
+  await sql('select pg_sleep(2), txid_current()');
+  const beforeDrop = await sql("select to_json(now()) #>> '{}'");
+  await sql('drop database shop');
+
+  const failure = await failureOf(fleet, ...restore(beforeDrop));
+  expect(failure).toContain('The database shop is missing');
+  await outputOf(fleet, ...restore(/\(--with time=(\S+)\)/.exec(failure)?.[1]));
+  expect(await inShop('select count(*) from items')).toBe('50\n');
+});
+
 longTest('the server does not start on an old copy of a tablespace', async () => {
   await runScript(db(), 'install -d -o postgres /srv/space');
   await sql("create tablespace space location '/srv/space'");
+  await sql('create table invoices (id int) tablespace space');
   await runScript(
     db(),
     `rolecall-guard-postgresql record; cp -a /srv/space /srv/old; systemctl stop 'postgresql@*'

@@ -146,6 +146,7 @@ check_links() {
       fail "$path is a link or a mount point, and a restore would not put the data back there. Move it into $data first."
     fi
   done
+  [ ! -L "$data/base/pgsql_tmp" ] || warn "The restored data will not have the link $data/base/pgsql_tmp. Create it again."
   tablespaces=$(linked_in_backup 'pg_tblspc/[0-9]+')
   [ -n "$tablespaces" ] || return 0
   while read -r path; do
@@ -210,10 +211,21 @@ summarize_differences() {
     END { print substr(shortfalls increases, 3) (grown > 5 ? "; " (grown - 5) " more have grown" : "") }'
 }
 
+# A recovery to a time runs until the next commit, and DROP DATABASE deletes its files before it commits.
+require_whole_databases() {
+  local dropped earlier
+  dropped=$(sql_in postgres "SELECT string_agg(datname, ', ') FROM pg_database WHERE CASE dattablespace
+    WHEN 1663 THEN pg_stat_file('base/' || oid, true) IS NULL ELSE datconnlimit = -2 END")
+  [ -n "$dropped" ] || return 0
+  earlier=$(sql_in postgres "SELECT to_json(pg_last_xact_replay_timestamp() - interval '1 microsecond') #>> '{}'")
+  fail "The database $dropped is missing, because the first transaction after that time was its DROP DATABASE. Restore again to just before the previous transaction${earlier:+ (--with time=$earlier)}, or to the end of a backup (--with backup=LABEL)."
+}
+
 # usage: compare_with_backup TARGET
 # Prints one line for the operator. Counts must match unless a transaction has written something since the backup began.
 compare_with_backup() {
   local manifest=$data.manifest total counts state differences unlogged tolerance=(--point-in-time)
+  if is_time "$1"; then require_whole_databases; fi
   total=$(read_every_table)
   if [ ! -s "$manifest" ]; then
     echo "restored $total, but the backup has no recorded counts to compare them with"
@@ -230,6 +242,7 @@ compare_with_backup() {
     mapfile -t tolerance < <(awk '$1 == "count" && $2 ~ /\.rows$/ { printf "--allow\n%s=%.0f\n", $2, $3 / 2 + 100 }' "$manifest")
   fi
   differences=$(data_program verify "$manifest" --counts <(echo "$counts") "${tolerance[@]}" 2>&1 >/dev/null) || fail "$differences"
+  grep -F 'warning: ' <<<"$differences" | grep -vF 'written since' >&2 || true
   differences=$(summarize_differences <<<"$differences")
   unlogged=$(list_unlogged_tables)
   echo "restore verified: $total${differences:+. Changed since the backup: $differences}${unlogged:+. Unlogged tables come back empty: $unlogged}"
