@@ -17,8 +17,9 @@ export interface HostsWarning {
 /** Returns all warnings of a run, deduplicated. */
 export function warningsIn(run: RunView): readonly HostsWarning[] {
   const warnings = new Map<string, HostsWarning & { readonly hosts: string[] }>();
-  for (const { instance, planned, warnedOf, done } of run.instances.values()) {
-    const { host, use } = partsOfInstance(instance);
+  for (const { instance, planned, warnedOf, done, host: runsOn } of run.instances.values()) {
+    const { host: ownHost, use } = partsOfInstance(instance);
+    const host = runsOn ?? ownHost;
     const probed = warnedOf === undefined ? [] : [{ kind: 'use', key: use as string, sentence: warnedOf }];
     const written = done.flatMap(({ change: { kind, key, action, reason } }) =>
       action === 'run' && reason !== undefined ? [{ kind, key, sentence: reason }] : [],
