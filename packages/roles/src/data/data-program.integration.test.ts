@@ -131,12 +131,22 @@ describe('retention', () => {
 
   test('keeps the hold when an older copy replaces another data set', () => {
     backUp(1);
-    for (const state of [{ identity: 'empty' }, { position: '1' }]) {
+    for (const state of [{ identity: 'empty' }, { identity: 'one', position: '1' }]) {
       setState(state);
       backUp(1);
     }
     setState({ position: '99999999999999999999' });
     expect(backUp(3)).toContain('b1');
+  });
+
+  test('fails if the volume of the backups is not mounted', () => {
+    writeFileSync(path('fstab'), `/dev/sample ${path('backups')} ext4 nofail\n`);
+    const env = { ...process.env, LIBMOUNT_FSTAB: path('fstab') };
+    const result = spawnSync(path('rolecall-data-db'), ['rotate', path('backups'), '2', 'b*'], {
+      env,
+      encoding: 'utf8',
+    });
+    expect(result).toMatchObject({ status: 1, stderr: expect.stringContaining('is not mounted') });
   });
 
   test('holds the last backup without a manifest, and one before a much smaller file', () => {

@@ -1,5 +1,5 @@
 #!/bin/bash
-# shellcheck disable=SC2154 # Rolecall replaces the next line with the settings, manifest.sh and retention.sh.
+# shellcheck disable=SC2154 # Rolecall replaces the next line with the settings, location.sh, manifest.sh and retention.sh.
 # SETTINGS
 set -u -o pipefail
 shopt -s nullglob

@@ -1,7 +1,7 @@
 # shellcheck shell=sh disable=SC2154,SC2034 # Part of start-guard.sh, whose variables it shares.
 # Checks that the volumes of the data directories are mounted.
 
-# Prints the volumes inside the data directories, which have no stamp. Those that a service mounts itself are not in fstab.
+# Prints the volumes inside the data directories, which have no stamp. A service's own mounts are not in fstab.
 inner_volumes() {
   printf '%s\n' "$current" | while read -r directory; do
     findmnt --fstab --list --noheadings --output TARGET | parent=$(realpath -m "$directory")/ awk 'index($0, ENVIRON["parent"]) == 1'

@@ -82,6 +82,7 @@ update_hold() {
 
 open_directory() {
   directory=$(realpath -ms -- "$1")
+  check_location "$directory" || fail "the backups in $directory are not on their volume. Take another backup once it is mounted."
   manifests=$directory/.manifests
   reports=$records/$name.held/$(sha256sum <<<"$directory" | cut -c 1-16)
   mkdir -p -- "$manifests" || fail "could not create $manifests."

@@ -65,5 +65,5 @@ export function dataScript(set: DataSet): string {
     shellFunction('print_position', set.position, 'true'),
     shellFunction('print_counts', set.count, 'count_bytes'),
   ];
-  return DATA_PROGRAM.replace('# SETTINGS', () => [...settings, MANIFEST, RETENTION].join('\n'));
+  return DATA_PROGRAM.replace('# SETTINGS', () => [...settings, LOCATION, MANIFEST, RETENTION].join('\n'));
 }
