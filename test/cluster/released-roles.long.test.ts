@@ -29,7 +29,7 @@ test.each(process.env.DATA_ROWS?.split(',') ?? ROW_NAMES.filter((name) => name !
 
     expect(await show('InvocationID')).toBe(invocation);
     expect(await show('ExecStartPre')).toContain('rolecall-guard-');
-    expect(await server.shell('cat /var/lib/rolecall-guard/*')).toMatch(/^member /);
+    expect(await server.shell('grep -h -d skip . /var/lib/rolecall-guard/*')).toMatch(/^member /);
     expect(await server.runScheduledBackups()).toBe(0);
     expect(await server.count()).toBe(100);
   },
