@@ -59,7 +59,8 @@ export class HealthChecker {
       state,
       reason: `${instance} ${why}`.slice(0, MAX_REASON),
     });
-    if (hub.isOutOfScope?.(host)) return down('unknown', 'cannot be checked, because you have no access to its host');
+    if (hub.isOutOfScope?.(host))
+      return down('unknown', 'cannot be checked, because you have no access to its host (use a token that covers it)');
     try {
       const why = hub.isLinked(host) ? await this.#whyUnhealthy(cluster, member, host) : undefined;
       if (!hub.isLinked(host)) return down('offline', 'is offline');
