@@ -139,6 +139,13 @@ describe('retention', () => {
     expect(backUp(3)).toContain('b1');
   });
 
+  test('warns about the last backup of a small database that was dropped', () => {
+    backUp(1);
+    setState({ counts: 'rows 1000' });
+    backUp(1);
+    expect(data('rotate', 'backups', '2', 'b*')).toEqual(ends(0, 'has data that b2 lacks: my%20tables'));
+  });
+
   test('fails if the volume of the backups is not mounted', () => {
     writeFileSync(path('fstab'), `/dev/sample ${path('backups')} ext4 nofail\n`);
     const env = { ...process.env, LIBMOUNT_FSTAB: path('fstab') };

@@ -44,7 +44,8 @@ await_mounts() {
 
 # Without a record, only fstab shows where the data belongs.
 find_missing_volume() {
-  directories 2>/dev/null | while read -r directory; do
+  current=$(directories 2>/dev/null) && [ -n "$current" ] || return 1
+  { printf '%s\n' "$current"; inner_volumes; } | while read -r directory; do
     check_location "$directory" 2>&1
   done | head -n 1 | grep .
 }

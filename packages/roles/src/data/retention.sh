@@ -26,7 +26,7 @@ compare_sizes() {
 
 # usage: why_not_replaced OLD NEW PERCENT    Prints nothing if NEW is as good as OLD.
 why_not_replaced() {
-  local count was now total=0 is_empty=yes smaller=''
+  local count was now total=0 is_empty=yes smaller='' vanished=''
   local -A earlier later
   if [[ ! -e $manifests/$1 && ! -e $manifests/$2 ]]; then
     compare_sizes "$@"
@@ -47,7 +47,10 @@ why_not_replaced() {
     now=${later["low $count"]:-0}
     [ "${earlier["high $count"]:-$was}" -eq 0 ] || is_empty=no
     # Otherwise, a scratch database that is dropped every day would hold every backup.
-    [[ -n ${later["low $count"]:-} || $((was * 10)) -ge $total ]] || continue
+    if [[ -z ${later["low $count"]:-} && $((was * 10)) -lt $total ]]; then
+      [ "$was" -eq 0 ] || vanished+=" $count"
+      continue
+    fi
     [ $((now * 100)) -ge $((was * $3)) ] || smaller="$count: $now instead of $was"
   done < <(count_names "${!earlier[@]}")
   if [ "$is_empty" = yes ]; then
@@ -58,6 +61,8 @@ why_not_replaced() {
     echo "$2 is from an older copy of the data"
   elif [ -n "$smaller" ]; then
     echo "$2 is much smaller ($smaller)"
+  elif [ -n "$vanished" ]; then
+    warn "the backup $1 expires as usual, but has data that $2 lacks:${vanished:0:300}. Copy it if you need that data."
   fi
 }
 

@@ -266,6 +266,11 @@ test('a new member does not start under a volume in fstab that is not mounted', 
   expect(guard('start')).toEqual(fails('log is in /etc/fstab, but is not mounted'));
 });
 
+test('a new member does not start without a volume inside its data directory', () => {
+  stub('findmnt', `[ "$2" = --list ] || [ "$3" = ${path('data/index')} ] && echo ${path('data/index')}`);
+  expect(guard('start')).toEqual(fails('data/index is in /etc/fstab, but is not mounted'));
+});
+
 test('a reinstalled system refuses disks of different ages until the guard is reset', () => {
   writeFileSync(path('data/.rolecall-member'), 'a 10\n');
   writeFileSync(path('log/.rolecall-member'), 'a 9\n');
