@@ -8,6 +8,8 @@ import type { Row, Server } from './row.ts';
 /** Inside the repository, so that the site's imports resolve. */
 const FILES = join(import.meta.dirname, '../../../.cache/data-safety');
 const COMMAND_MS = 20 * 60_000;
+/** A backup of a stopped service can take half a minute to fail. */
+const MAX_FAILED_BACKUPS = 3;
 const MAX_ADVICE_STEPS = 3;
 
 /** Operates the server of one row. */
@@ -99,7 +101,7 @@ export class TestedServer implements Server {
   async runScheduledBackups(): Promise<number> {
     const { unit = '', keep = 0 } = this.#row.scheduledBackups ?? {};
     let failures = 0;
-    for (let night = 0; night < keep; night++) {
+    for (let night = 0; night < keep && failures < MAX_FAILED_BACKUPS; night++) {
       // Backups are named by the second.
       await pause(1_000);
       await this.host.exec(['systemctl', 'reset-failed', unit]);
