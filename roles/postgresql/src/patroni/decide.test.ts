@@ -23,3 +23,9 @@ test('a cluster that has lost all its data is never created again', () => {
   expect(decision(null, [], ['was-member'], [])).toMatchObject({ creator: null, isLost: true });
   expect(decision(FORMED, [], [], undefined)).toMatchObject({ creator: null, isLost: false });
 });
+
+test('the members admit a new host before their own turn', () => {
+  const member = ['has-data', 'was-member'];
+  expect(decision(FORMED, member, member, []).admitting).toEqual(['a', 'b']);
+  expect(decision(FORMED, member, member, member).admitting).toEqual([]);
+});

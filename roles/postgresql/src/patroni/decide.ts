@@ -12,6 +12,8 @@ export interface Decision {
   readonly isHalfRestored: boolean;
   /** The hosts on which the cluster's directory is a symbolic link. */
   readonly linked?: readonly string[];
+  /** The existing members, while another host has yet to copy the data. */
+  readonly admitting?: readonly string[];
   readonly warnings: readonly string[];
 }
 
@@ -40,6 +42,7 @@ export function decide(context: ClusterContext<Params>, answers: Answers<readonl
     primary: hostsWith('primary')[0] ?? null,
     isLost: isEmpty && silent === undefined && (record?.formed === true || hostsWith('was-member').length > 0),
     isHalfRestored: hostsWith('restoring').length > 0,
+    admitting: hostsWith('has-data').length < found.length ? hostsWith('was-member') : [],
     linked: hostsWith('linked'),
     warnings: hostsWith('other-volume').map(
       (host) =>

@@ -69,7 +69,8 @@ publish() {
 # Waits until the member serves. Copying the data from the primary can take hours.
 await_member() {
   until sql 'SELECT 1' >/dev/null 2>&1 && sql 'SELECT 1' "service=$use dbname=postgres" >/dev/null 2>&1; do
-    if pgrep -u postgres -x pg_basebackup >/dev/null; then SECONDS=0; fi
+    # A copy that fails at once is retried forever, and must not count as progress.
+    if pgrep -u postgres --older 10 -x pg_basebackup >/dev/null; then SECONDS=0; fi
     [ "$SECONDS" -lt 300 ] || fail "$(journalctl -u patroni -n 15 -o cat --no-pager)"
     sleep 1
   done
@@ -197,6 +198,7 @@ await-member) await_member ;;
 is-serving) [ -e "$config/was-member" ] && sql 'SELECT 1' "service=$use dbname=postgres" && sql 'SELECT 1' ;;
 verify-settings) verify_settings ;;
 reload) systemctl reload patroni && as_postgres "$bin/pg_ctl" -s -D "$data" reload ;;
+reload-access) ! as_postgres "$bin/pg_ctl" -s -D "$data" status >/dev/null 2>&1 || as_postgres "$bin/pg_ctl" -s -D "$data" reload ;;
 is-replica) is_replica ;;
 hand-over) hand_over ;;
 is-settled) compare_config && ! has_pending_restart ;;

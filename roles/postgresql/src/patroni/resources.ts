@@ -40,8 +40,7 @@ const PRIVATE = { ...OWNER, mode: 0o600 } as const;
 
 const jsonText = (value: object): string => `${JSON.stringify(value, null, 2)}\n`;
 
-/** Returns what every host needs before any member is changed. */
-export const stage = (member: Member): readonly Declared[] => [
+const installation = (member: Member): readonly Declared[] => [
   ...packageResources(member.params.version, member.params.backups !== undefined),
   pkg('python3-etcd'),
   // Earlier versions have no failsafe mode, and would demote the primary while etcd is down.
@@ -56,6 +55,24 @@ export const stage = (member: Member): readonly Declared[] => [
     : [directory(directoryOf(member), { ...OWNER, mode: 0o700 })]),
   ...(member.params.backups === undefined ? [] : repositoryResources(member, member.params.backups)),
 ];
+
+const hbaFile = (member: Member): Declared =>
+  file(`${CONFIG}/pg_hba.conf`, {
+    content: hbaText(member),
+    ...PRIVATE,
+    validate: task(member, 'validate', 'pg_hba.conf', '{}'),
+  });
+
+/** A new member copies the data from the primary, whose own turn comes last. */
+function admitNewMembers(member: Member): readonly Declared[] {
+  if (!member.decided.admitting?.includes(member.host.name)) return [];
+  const rules = hbaFile(member);
+  const argv = task(member, 'reload-access');
+  return [rules, command('let new members connect', { argv, runOn: [rules], onInterrupted: 'rerun' })];
+}
+
+/** Returns what every host needs before any member is changed. */
+export const stage = (member: Member): readonly Declared[] => [...installation(member), ...admitNewMembers(member)];
 
 function tlsResources({ use, host }: Member): readonly Declared[] {
   const names = [memberName(use), host.address, 'localhost', '127.0.0.1'];
@@ -102,11 +119,7 @@ function serverResources(member: Member): readonly Declared[] {
   const [tls, settings] = [tlsResources(member), settingsResources(member)];
   const access = [
     file(`${CONFIG}/pg_ident.conf`, { content: `members ${memberName(use)} postgres\n`, ...PRIVATE }),
-    file(`${CONFIG}/pg_hba.conf`, {
-      content: hbaText(member),
-      ...PRIVATE,
-      validate: task(member, 'validate', 'pg_hba.conf', '{}'),
-    }),
+    hbaFile(member),
     file(`${CONFIG}/config.yml`, { content: jsonText(patroniConfig(member)) }),
   ];
   const guarded = (name: string, action: string, unless: string, timeoutMs?: number): Declared =>
@@ -196,7 +209,7 @@ export function resources(member: Member): readonly Declared[] {
     ];
   }
   return [
-    ...stage(member),
+    ...installation(member),
     ...serverResources(member),
     ...(params.backups === undefined ? [] : backupTimers(use, params.backups, (type) => task(member, 'backup', type))),
     timer(`${use}-renew-slot`, {
