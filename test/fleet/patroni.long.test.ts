@@ -47,11 +47,10 @@ async function primary(): Promise<string> {
 }
 
 const untilReplicated = () =>
-  until(
-    'both replicas stream, and one is synchronous',
-    async () => (await on(await primary(), STREAMING)) === 'async\nsync',
-    600_000,
-  );
+  until('both replicas stream, and one is synchronous', async () => {
+    expect(await on(await primary(), STREAMING)).toBe('async\nsync');
+    return true;
+  });
 
 /** Runs `work` under a writing client, checks that no acknowledged row is lost, and returns the longest pause in seconds. */
 async function whileWriting(first: number, work: () => Promise<unknown>): Promise<number> {
@@ -226,7 +225,7 @@ longTest('a restore to the end has every row, and puts linked data and WAL back 
   for (const name of MEMBERS) {
     await runScript(
       fleet.host(name),
-      `rm -r ${data}.before-restore-*; mv ${data}/pg_wal /srv/wal; ln -s /srv/wal ${data}/pg_wal
+      `rm -rf ${data}.before-restore-*; mv ${data}/pg_wal /srv/wal; ln -s /srv/wal ${data}/pg_wal
       mv ${data} /srv/data; ln -s /srv/data ${data}; systemctl start patroni`,
     );
   }
