@@ -133,6 +133,17 @@ require_previous_changes() {
   [ -z "$gap" ] || fail "$gap"
 }
 
+# usage: make_standby DIRECTORY
+# A fresh copy looks like a crashed primary. Patroni would recover it in single-user mode, and its WAL would diverge.
+make_standby() {
+  as_postgres touch "$1/standby.signal"
+  as_postgres "$bin/pg_ctl" -s -D "$1" -l "$1/recovery.log" -t 43200 start \
+    -o "-k $1 --listen-addresses= --hot-standby=on --ssl=off --logging-collector=off --log-destination=stderr" ||
+    fail "$(tail -n 15 "$1/recovery.log")"
+  as_postgres "$bin/pg_ctl" -s -D "$1" -t 3600 -m fast stop
+  rm "$1"/{recovery.log,postmaster.opts}
+}
+
 # usage: prepare_replica TARGET keep|discard PRIMARY-ADDRESS
 prepare_replica() {
   local directory
@@ -144,7 +155,7 @@ prepare_replica() {
   rm -rf --one-file-system "$directory.new"
   install -d -o postgres -g postgres -m 700 "$directory.new"
   as_postgres "$bin/pg_basebackup" --no-password --checkpoint=fast -D "$directory.new" -d "service=$use host=$3 target_session_attrs=any"
-  as_postgres touch "$directory.new/standby.signal"
+  make_standby "$directory.new"
   detach_wal
   link_wal "$directory.new"
   mv -T "$directory.new" "$directory"
