@@ -60,6 +60,7 @@ describe("a member's data", () => {
     expect(host.told()).toEqual([
       'nodetool clearsnapshot -t rolecall-backup',
       'cassandra-cql --zero',
+      'cassandra-cql --consistency ONE',
       'nodetool snapshot -t rolecall-backup',
       'nodetool version',
     ]);
@@ -72,6 +73,12 @@ describe("a member's data", () => {
     expect(host.read(HELD_MANIFEST)).toBe(
       'identity an-id\nnote bytes 62\nnote sstables.app.things 1\nnote sstables.system_auth.roles 1\n',
     );
+  });
+
+  test('is backed up with a warning if it has triggers', () => {
+    hold();
+    host.says(CQL, '--consistency*) echo audit ;;');
+    expect(run('hold').stderr).toMatch(/^warning: .*triggers.*: audit/);
   });
 
   test('produces an identical file when packed twice', () => {

@@ -46,8 +46,8 @@ hold() {
   umask 077
   mkdir -p "$held"
   ! has describe || printf 'DESCRIBE SCHEMA WITH INTERNALS\0' | cql --zero >"$held/schema"
-  triggers=$(printf 'SELECT trigger_name FROM system_schema.triggers\0' | cql --zero | tr '\0\n' '  ')
-  [ -z "$triggers" ] || echo "warning: the backup omits these triggers, so create them again after a restore: $triggers" >&2
+  triggers=$(echo 'SELECT trigger_name FROM system_schema.triggers' | cql --consistency ONE)
+  [ -z "$triggers" ] || echo "warning: the backup omits these triggers, so create them again after a restore: $(echo "$triggers" | paste -sd ' ')" >&2
   tool snapshot -t "$tag" >/dev/null
   /usr/local/sbin/rolecall-data-cassandra describe >"$held/manifest"
   has describe || /usr/local/lib/rolecall/cassandra-describe "$tag" >"$held/schema"
