@@ -154,7 +154,7 @@ describe("a member's data", () => {
     run('pack', host.inside(OUTGOING));
     expect(run('take-in', host.inside(OUTGOING))).toEqual(success);
     const stagingDir = host.inside(`${DATA}/coming`);
-    expect(host.told().slice(4)).toEqual([
+    expect(host.told().slice(5)).toEqual([
       'nodetool disableautocompaction',
       `nodetool import -t app things ${stagingDir}/${table}`,
       `nodetool import -t system_auth roles ${stagingDir}/system_auth/roles-2`,
