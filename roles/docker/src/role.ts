@@ -128,10 +128,15 @@ const unguardedWarning = (): Declared =>
     hint: 'This check passes on every host.',
   });
 
-const bindMountWarnings = (answers: Answers<readonly string[]>): readonly string[] =>
-  [...new Set(valuesByHost(answers).flatMap(([, volumes]) => volumes))].map(
+function bindMountWarnings(answers: Answers<readonly string[]>): readonly string[] {
+  const warnings = [...new Set(valuesByHost(answers).flatMap(([, volumes]) => volumes))].map(
     (volume) => `containers write to ${volume}, and would start empty without that volume. Add it to \`dataPaths\``,
   );
+  const unchecked = Object.keys(answers ?? {}).filter((host) => answers[host]?.is === 'unknown');
+  if (unchecked.length === 0) return warnings;
+  const others = unchecked.length > 1 ? ` and ${unchecked.length - 1} more` : '';
+  return [...warnings, `could not check for unguarded bind mounts on ${unchecked[0]}${others}. Plan again`];
+}
 
 /** The guard skips a directory that does not exist, and would later adopt it if a container created it. */
 const requireDataPath = (path: string): Declared =>

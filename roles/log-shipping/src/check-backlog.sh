@@ -14,6 +14,8 @@ fail() {
 [ -s "$state" ] || exit 0
 cursor=$(cat "$state")
 saved=$(date -u -r "$state" +%Y-%m-%dT%H:%M:%SZ)
+# The pipe below would hide a damaged cursor or an unreadable journal.
+journalctl --quiet --cursor="$cursor" --lines=1 >/dev/null
 # If the cursor's own entry is gone, journalctl starts at the next one.
 backlog=$(journalctl --quiet --cursor="$cursor" --output=json --output-fields=PRIORITY | head -n "$NORMAL_BACKLOG")
 [ "$(printf '%s\n' "$backlog" | wc -l)" -eq "$NORMAL_BACKLOG" ] || exit 0

@@ -62,7 +62,8 @@ why_not_replaced() {
   elif [ -n "$smaller" ]; then
     echo "$2 is much smaller ($smaller)"
   elif [ -n "$vanished" ]; then
-    warn "the backup $1 expires as usual, but has data that $2 lacks:${vanished:0:300}. Copy it if you need that data."
+    [ ${#vanished} -le 300 ] || vanished="${vanished:0:300}... (see $manifests/$1)"
+    warn "the backup $1 expires as usual, but has data that $2 lacks:$vanished. Copy it if you need that data."
   fi
 }
 
