@@ -32,7 +32,7 @@ export const define: Define = (command, context) => {
     ask: (client, { number }: { readonly number: string }) =>
       client.call('runs.list', { limit: wholeNumber('--number', number, 1_000) }),
     document: (runs) => ({ schema: 'rolecall/runs/1', runs }),
-    text: (runs) => table(['RUN', 'MODE', 'SITE', 'BY', 'AGE', 'OUTCOME'], runs.map(asRow)),
+    text: (runs) => table(['RUN', 'KIND', 'SITE', 'BY', 'AGE', 'OUTCOME'], runs.map(asRow)),
   });
   command
     .command('show')
@@ -76,8 +76,8 @@ export const define: Define = (command, context) => {
     });
 };
 
-const asRow = ({ run, mode, site, operator, started, outcome }: RunRow): string[] => [
-  ...[run, mode, site, operator, since(started)],
+const asRow = ({ run, mode, kind, site, operator, started, outcome }: RunRow): string[] => [
+  ...[run, kind, site, operator, since(started)],
   // A plan does not actually change anything.
   mode === 'plan' && outcome === 'changed' ? 'would change' : (outcome ?? 'running'),
 ];

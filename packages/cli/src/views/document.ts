@@ -1,3 +1,4 @@
+import { kindOf } from '@rolecall/protocol/run-kind';
 import type { RunView } from '@rolecall/protocol/run-view';
 import { warningsIn } from './warnings.ts';
 
@@ -31,6 +32,7 @@ export const runDocument = (run: RunView, rollback?: RunView): object => ({
   site: run.created?.site ?? null,
   ...(run.created?.git && { git: run.created.git }),
   mode: run.created?.mode ?? null,
+  kind: run.created ? kindOf(run.created) : null,
   startedAt: run.startedAt ?? null,
   finishedAt: run.finishedAt ?? null,
   preflight: run.preflight,

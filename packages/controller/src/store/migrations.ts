@@ -32,6 +32,7 @@ import { packagesSchema } from './schema/packages.ts';
 import { packSchema } from './schema/packs.ts';
 import { relaySchema } from './schema/relays.ts';
 import { deltaSchema, retentionSchema } from './schema/retention.ts';
+import { runKindSchema } from './schema/run-kind.ts';
 import { runOrderSchema } from './schema/run-order.ts';
 import { runsSchema } from './schema/runs.ts';
 import { secretsSchema } from './schema/secrets.ts';
@@ -100,6 +101,7 @@ export const migrations: readonly Migration[] = [
   workflowSchema,
   driftEditSchema,
   vulnerabilitySchema,
+  runKindSchema,
 ];
 
 /** @throws ControllerError `newer_store` if one of the completed migrations is unknown */

@@ -1,4 +1,5 @@
 import type { RunEvent, RunEventOf, RunId, RunRow, StoredEvent } from '@rolecall/protocol';
+import { kindOf } from '@rolecall/protocol/run-kind';
 import { sql } from 'kysely';
 import { parseColumn, roundDown } from './column-values.ts';
 import { releaseRun } from './locks.ts';
@@ -16,7 +17,15 @@ export const createRun = defineWrite(async ({ query }: Transaction, body: RunEve
   const at = Date.now();
   await query
     .insertInto('run')
-    .values({ id: run, mode, site, operator, started: at, drift_check: Number(intent.is === 'check') })
+    .values({
+      id: run,
+      mode,
+      kind: kindOf(body),
+      site,
+      operator,
+      started: at,
+      drift_check: Number(intent.is === 'check'),
+    })
     .execute();
   await query
     .insertInto('run_event')

@@ -60,9 +60,8 @@ export async function backupRuns(
   reader: Reader,
 ): Promise<readonly { readonly row: RunRow; readonly created: RunEventOf<'created'> }[]> {
   const rows = await runsWithCreated(reader)
-    .select(['id as run', 'mode', 'site', 'operator', 'started', 'finished', 'outcome', 'body'])
-    .where('mode', '=', 'apply')
-    .where(isIn(reader, jsonText(reader, 'body', 'intent', 'recipe'), ['backup', 'drill']))
+    .select(['id as run', 'mode', 'kind', 'site', 'operator', 'started', 'finished', 'outcome', 'body'])
+    .where(isIn(reader, 'kind', ['backup', 'drill']))
     .orderBy('started', 'desc')
     .execute();
   return rows.map(({ body, ...row }) => ({ row, created: JSON.parse(body) }));

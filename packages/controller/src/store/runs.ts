@@ -1,5 +1,6 @@
 import type { Input, InstanceId, RunEventOf, RunId, RunRow } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import type { RunKind } from '@rolecall/protocol/run-kind';
 import { type NotNull, type SqlBool, sql } from 'kysely';
 import { parseColumn, roundDown, roundUp } from './column-values.ts';
 import { defineLookup } from './lookup.ts';
@@ -13,7 +14,7 @@ export { appendEvents, copyEvents, createdOf, createRun, eventsOf, finishOf } fr
 export type RunFilter = Omit<Input<'runs.list'>, 'limit'>;
 
 const selectRuns = ({ query }: Reader) =>
-  query.selectFrom('run').select(['id as run', 'mode', 'site', 'operator', 'started', 'finished', 'outcome']);
+  query.selectFrom('run').select(['id as run', 'mode', 'kind', 'site', 'operator', 'started', 'finished', 'outcome']);
 
 const NEWEST_FIRST = sql`started DESC, id DESC`;
 
@@ -21,9 +22,9 @@ const NEWEST_FIRST = sql`started DESC, id DESC`;
 export async function listRuns(
   reader: Reader,
   limit: number,
-  { before, since, until, site, mode, operator, outcome }: RunFilter = {},
+  { before, since, until, site, mode, kind, operator, outcome }: RunFilter = {},
 ): Promise<readonly RunRow[]> {
-  let select = selectRuns(reader).where(matchesGiven({ site, mode, operator }));
+  let select = selectRuns(reader).where(matchesGiven({ site, mode, kind, operator }));
   if (before !== undefined)
     select = select.where(sql<SqlBool>`(started, id) < (SELECT started, id FROM run WHERE id = ${before})`);
   if (since !== undefined) select = select.where('started', '>=', since);
@@ -52,20 +53,20 @@ export const findRun = async (reader: Reader, run: RunId): Promise<RunRow | unde
 
 type Finished = { finished: NotNull; outcome: NotNull };
 
-/** Returns the latest finish time for each combination of site, mode and outcome. */
+/** Returns the latest finish time for each combination of site, kind and outcome. */
 export const lastRuns = ({
   query,
 }: Reader): Promise<
-  readonly { readonly site: string; readonly mode: string; readonly outcome: string; readonly finished: number }[]
+  readonly { readonly site: string; readonly kind: RunKind; readonly outcome: string; readonly finished: number }[]
 > =>
   query
     .selectFrom('run')
-    .select(({ fn }) => ['site', 'mode', 'outcome', fn.max('finished').as('finished')])
+    .select(({ fn }) => ['site', 'kind', 'outcome', fn.max('finished').as('finished')])
     .where('finished', 'is not', null)
     .where('outcome', 'is not', null)
-    .groupBy(['site', 'mode', 'outcome'])
+    .groupBy(['site', 'kind', 'outcome'])
     .orderBy('site')
-    .orderBy('mode')
+    .orderBy('kind')
     .orderBy('outcome')
     .$narrowType<Finished>()
     .execute();
@@ -75,11 +76,17 @@ export const endedSince = (
   { query }: Reader,
   since: number,
 ): Promise<
-  readonly { readonly run: string; readonly site: string; readonly outcome: string; readonly finished: number }[]
+  readonly {
+    readonly run: string;
+    readonly kind: RunKind;
+    readonly site: string;
+    readonly outcome: string;
+    readonly finished: number;
+  }[]
 > =>
   query
     .selectFrom('run')
-    .select(['id as run', 'site', 'outcome', 'finished'])
+    .select(['id as run', 'kind', 'site', 'outcome', 'finished'])
     .where('mode', '=', 'apply')
     .where('finished', '>', roundDown(since))
     .orderBy('finished')

@@ -261,6 +261,7 @@ export interface Tables extends VulnerabilityTables {
   run: {
     id: RunId;
     mode: RunRow['mode'];
+    kind: RunRow['kind'];
     site: string;
     operator: string;
     started: number;

@@ -6,6 +6,7 @@ import { Fault } from '../outcome.ts';
 import { PreflightCheck, PreflightFinding } from '../preflight.ts';
 import { OverrideReason, RolloutOptions } from '../rollout.ts';
 import { Hold, RunIntent, RunMode, StoredEvent } from '../run-event.ts';
+import { RUN_KINDS } from '../run-kind.ts';
 import { SiteDocument, SiteParameters } from '../site-document.ts';
 import { Source } from '../source.ts';
 import { answers, streams } from './route.ts';
@@ -55,6 +56,7 @@ export type SiteContents = z.infer<typeof SiteContents>;
 export const RunRow = z.strictObject({
   run: RunId,
   mode: RunMode,
+  kind: z.enum(RUN_KINDS),
   site: z.string(),
   operator: z.string(),
   started: z.number(),
@@ -174,6 +176,7 @@ export const runRoutes = {
       until: z.int().min(0).optional(),
       site: z.string().max(256).optional(),
       mode: RunMode.optional(),
+      kind: z.enum(RUN_KINDS).optional(),
       operator: z.string().max(256).optional(),
       /** Use `running` to match unfinished runs. */
       outcome: z.string().max(32).optional(),

@@ -22,6 +22,6 @@ export async function announceFailures(database: Database, outbox: Pick<Outbox, 
     positions.put({ name: POSITION, at, seen: ended.filter(({ finished }) => finished > at).map(({ run }) => run) }),
     ...news
       .filter(({ outcome }) => FAILED.has(outcome))
-      .flatMap(({ site, run, outcome }) => outbox.writesFor({ event: 'run-failed', site, run, outcome })),
+      .flatMap(({ site, run, kind, outcome }) => outbox.writesFor({ event: 'run-failed', site, run, kind, outcome })),
   );
 }

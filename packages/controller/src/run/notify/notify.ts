@@ -5,7 +5,13 @@ const TIMEOUT_MS = 30_000;
 
 /** An event that operators should be notified of. */
 export type Notice =
-  | { readonly event: 'run-failed'; readonly site: string; readonly run: string; readonly outcome: string }
+  | {
+      readonly event: 'run-failed';
+      readonly site: string;
+      readonly run: string;
+      readonly kind: string;
+      readonly outcome: string;
+    }
   | { readonly event: 'automatic-blocked'; readonly site: string; readonly why: string }
   | { readonly event: 'fetch-failed'; readonly follow: string; readonly why: string }
   | { readonly event: 'commit-failed'; readonly follow: string; readonly commit: string; readonly why: string }

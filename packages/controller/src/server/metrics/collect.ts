@@ -2,8 +2,9 @@ import type { Parts } from '../../api/parts.ts';
 import { isOtherRelease } from '../../release.ts';
 import { certificateExpiries } from '../../store/certificates.ts';
 import { listHosts } from '../../store/hosts.ts';
-import { lastRuns, openRuns } from '../../store/runs.ts';
+import { openRuns } from '../../store/runs.ts';
 import type { Metric, Sample } from './exposition.ts';
+import { runMetrics } from './runs.ts';
 
 const SECOND_MS = 1000;
 
@@ -13,7 +14,6 @@ export async function collectMetrics({ database, hub, notes, version }: Parts): 
   const linked = hosts.filter(({ name }) => hub.isLinked(name));
   const expiries = await certificateExpiries(database);
   const nextExpiry = Math.min(...hosts.flatMap(({ name }) => expiries.get(name) ?? []));
-  const last = await lastRuns(database);
   const cpu = process.cpuUsage();
   const gauge = (name: string, help: string, ...samples: readonly Sample[]): Metric => ({
     ...{ name, help, type: 'gauge' },
@@ -38,14 +38,7 @@ export async function collectMetrics({ database, hub, notes, version }: Parts): 
       ...(Number.isFinite(nextExpiry) ? [{ value: Math.round(nextExpiry / SECOND_MS) }] : []),
     ),
     gauge('rolecall_runs_open', 'Runs that have not finished.', { value: (await openRuns(database)).length }),
-    gauge(
-      'rolecall_last_run_end_timestamp_seconds',
-      'End time of the last run of each site, by mode and outcome.',
-      ...last.map(({ site, mode, outcome, finished }) => ({
-        value: Math.round(finished / SECOND_MS),
-        labels: { site, mode, outcome },
-      })),
-    ),
+    ...(await runMetrics(database)),
     gauge('process_resident_memory_bytes', 'Resident memory of the controller.', {
       value: process.memoryUsage.rss(),
     }),

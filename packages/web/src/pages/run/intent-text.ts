@@ -1,17 +1,18 @@
 import type { RunEventOf } from '@rolecall/protocol';
+import { kindOf } from '@rolecall/protocol/run-kind';
 
 /** Returns a short title for a run, e.g. `apply of shop` or `upgrade of redis`. */
-export function intentText({ mode, intent, site }: Pick<RunEventOf<'created'>, 'mode' | 'intent' | 'site'>): string {
-  if (mode === 'plan' && intent.is === 'converge') return `plan of ${site}`;
-  if (intent.is === 'check') return describeIntent(intent, site);
-  const description = describeIntent(intent, site);
-  return mode === 'plan' ? `plan: ${description}` : description;
+export function intentText(created: RunEventOf<'created'>): string {
+  const { mode, intent } = created;
+  const description = describeIntent(created);
+  return mode === 'plan' && intent.is !== 'converge' && intent.is !== 'check' ? `plan: ${description}` : description;
 }
 
-function describeIntent(intent: RunEventOf<'created'>['intent'], site: string): string {
+function describeIntent(created: RunEventOf<'created'>): string {
+  const { intent, site } = created;
   switch (intent.is) {
     case 'converge':
-      return `apply of ${site}`;
+      return `${kindOf(created)} of ${site}`;
     case 'destroy':
       return `removal of ${site}`;
     case 'undo':

@@ -52,5 +52,5 @@ test('a plan reports "would change" instead of "changed"', () => {
   });
   const statuses = [...run.instances.values()].map((view) => instanceStatusIn(run, view, new Map()));
   expect(statuses).toEqual([{ word: 'would change', about: 'file /a, file /b, file /c and 1 more' }]);
-  expect(intentText(created)).toBe('plan of shop');
+  expect(intentText(created as never)).toBe('plan of shop');
 });

@@ -1,4 +1,5 @@
 import type { Input, RunId, RunRow } from '@rolecall/protocol';
+import { RUN_KINDS } from '@rolecall/protocol/run-kind';
 import { useLocation } from 'preact-iso/router';
 import { useApiQuery } from '../../link/use.ts';
 import { Ago } from '../../parts/ago.tsx';
@@ -17,7 +18,7 @@ const OUTCOMES = ['running', 'ok', 'changed', 'failed', 'unreachable', 'cancelle
 export default function RunsPage() {
   const [before] = useSearchParam('before');
   const filter = Object.fromEntries(
-    (['site', 'mode', 'outcome', 'operator'] as const).flatMap((name) => {
+    (['site', 'mode', 'kind', 'outcome', 'operator'] as const).flatMap((name) => {
       const [value] = useSearchParam(name);
       return value === '' ? [] : [[name, value]];
     }),
@@ -33,6 +34,7 @@ export default function RunsPage() {
       <search class="fields">
         <TextFilter name="site" label="Site" known={names('site')} />
         <SelectFilter name="mode" label="Plans and applies" from={MODES} />
+        <SelectFilter name="kind" label="Any kind" from={RUN_KINDS} />
         <SelectFilter name="outcome" label="Any outcome" from={OUTCOMES} />
         <TextFilter name="operator" label="By" known={names('operator')} />
       </search>
@@ -138,7 +140,11 @@ function Rows({ rows }: { readonly rows: readonly RunRow[] }) {
   );
 }
 
-function RunListRow({ row: { run, mode, site, operator, started, finished, outcome } }: { readonly row: RunRow }) {
+function RunListRow({
+  row: { run, mode, kind, site, operator, started, finished, outcome },
+}: {
+  readonly row: RunRow;
+}) {
   // A plan never changes anything.
   const word = mode === 'plan' && outcome === 'changed' ? 'would change' : (outcome ?? 'running');
   return (
@@ -147,7 +153,7 @@ function RunListRow({ row: { run, mode, site, operator, started, finished, outco
         <a data-row href={`/runs/${run}`}>
           {run}
         </a>{' '}
-        <span class="quiet">{mode}</span>
+        <span class="quiet">{kind}</span>
       </td>
       <td>
         <StatusLabel word={word} />

@@ -124,7 +124,7 @@ function Runs({ site: { site, runs } }: { readonly site: Site }) {
                   {run.run}
                 </a>
               </td>
-              <td>{run.mode}</td>
+              <td>{run.kind}</td>
               <td>
                 <RunSummaryLine run={run} />
               </td>

@@ -9,7 +9,7 @@ export function Running({ open: { run, all, ended, failed, waits } }: { readonly
   return (
     <li>
       <a data-row href={`/runs/${run.run}`}>
-        {run.mode} of {run.site}
+        {run.kind} of {run.site}
       </a>{' '}
       <span class="quiet">
         by {run.operator} <Ago at={run.started} />

@@ -146,7 +146,7 @@ export function runsContract(): void {
       ),
     ).toEqual(['r2 r3 r4', 'r3', 'r3 r2 r1', 'r1', 'r1']);
     const first = (await findRun(database, r1)) as RunRow;
-    expect(await lastRuns(database)).toEqual([{ site, mode: 'apply', outcome: 'ok', finished: first.finished }]);
+    expect(await lastRuns(database)).toEqual([{ site, kind: 'apply', outcome: 'ok', finished: first.finished }]);
     expect(await siteRunsCacheKey(database, site)).toEqual(`1 ${first.finished}`);
     expect([
       await applyOf(database, first),
