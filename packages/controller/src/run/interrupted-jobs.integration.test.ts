@@ -181,3 +181,21 @@ describe('two sites that share a lock on the same hosts', () => {
     expect(outcomes(await applied('sharing'))).toMatchObject({ 'audit.table@-': 'changed' });
   });
 });
+
+test('a cancelled job that was never sent keeps no lock, and runs in the next apply', async () => {
+  const { hub } = controller;
+  const send = hub.send.bind(hub);
+  const unsent = Promise.withResolvers<void>();
+  hub.send = (host, message) => {
+    if (!('assignment' in message) || !message.assignment.includes('/job/')) return send(host, message);
+    unsent.resolve();
+    return false;
+  };
+  const run = await started('jobs');
+  await unsent.promise;
+  await cancel(run);
+  expect((await controller.finished(run)).at(-1)).toMatchObject({ outcome: 'cancelled' });
+  expect(await heldLocks(controller.database)).toEqual([]);
+  hub.send = send;
+  expect((await applied('jobs')).at(-1)).toMatchObject({ outcome: 'changed' });
+});

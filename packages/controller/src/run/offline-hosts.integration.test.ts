@@ -1,7 +1,7 @@
 import type { HostName, RunId } from '@rolecall/protocol';
 import { updateHosts } from '../store/testing/for-tests.ts';
 import { bedForEach } from '../testing/bed.ts';
-import { all, outcomes, PACE, until } from '../testing/controller.ts';
+import { all, HOSTS, outcomes, PACE, until } from '../testing/controller.ts';
 
 const bed = bedForEach();
 
@@ -219,5 +219,65 @@ describe('a member that was offline before the run', () => {
     const events = await applied();
     expect(outcomes(events)).toMatchObject({ 'store@a': 'skipped', 'store@b': 'unreachable', 'store@c': 'skipped' });
     expect(bed.agent('c').executed).toHaveLength(before ?? -1);
+  });
+});
+
+describe('work for an offline host', () => {
+  const cancel = async (run: RunId) =>
+    (await bed.controller.runs.logOf(run)).append({ event: 'cancelling', operator: 'ann' });
+  const endOf = async (run: RunId, id = 'lone@d') =>
+    all(await bed.controller.finished(run), 'ended').find(({ instance }) => instance === id);
+
+  async function assigned(disconnect = () => bed.controller.hub.unlink(d)): Promise<RunId> {
+    const plan = await bed.controller.plan();
+    disconnect();
+    const run = await bed.controller.apply(plan);
+    await until(async () => (await phaseOf(run, 'lone@d')) === 'working', 'work for d');
+    return run;
+  }
+
+  test('is cancelled without waiting for the host', async () => {
+    const run = await assigned();
+    await cancel(run);
+    expect(await endOf(run)).toMatchObject({ outcome: 'cancelled' });
+  });
+
+  test('stays cancelled if the controller restarted after assigning it', async () => {
+    const run = await assigned();
+    await bed.end();
+    await bed.open({ linked: HOSTS.filter((host) => host !== d) });
+    await cancel(run);
+    await bed.controller.hub.link(d);
+    expect(await endOf(run)).toMatchObject({ outcome: 'cancelled' });
+    expect(bed.agent(d).executed).toEqual([]);
+  });
+
+  test('is withdrawn if it was lost on the way, as it is when a relay fails', async () => {
+    const run = await assigned(() => {
+      bed.agent(d).apply = async () => {};
+    });
+    await cancel(run);
+    expect(await endOf(run)).toMatchObject({ outcome: 'cancelled' });
+  });
+
+  test('finishes despite one cancellation if the host had accepted it', async () => {
+    const release = bed.agent(d).hold();
+    const run = await assigned(() => {});
+    await until(() => bed.agent(d).lastSeq > 0, 'its acceptance');
+    bed.controller.hub.unlink(d);
+    await cancel(run);
+    await bed.controller.hub.link(d);
+    release();
+    expect(await endOf(run)).toMatchObject({ outcome: 'changed' });
+  });
+
+  test('is reported as never sent, or as possibly received, when the run gives up', async () => {
+    await open({ othersMs: 300, lastMs: 300 });
+    const plan = await bed.controller.plan();
+    bed.controller.hub.unlink(d);
+    bed.agent(b).apply = async () => bed.controller.hub.unlink(b);
+    const run = await bed.controller.apply(plan);
+    expect((await endOf(run))?.fault?.hint).toContain('never sent, and will not run');
+    expect((await endOf(run, 'store@b'))?.fault?.hint).toContain('may have reached the host');
   });
 });

@@ -147,7 +147,7 @@ export class AdHocCommands implements HubListener {
   async #start(
     host: HostName,
     { argv, tty, timeoutMs, window }: Command & { readonly window: number },
-    { operator, shown, needsAllOutput = false }: RunOptions,
+    { operator, shown, signal, needsAllOutput = false }: RunOptions,
     reader: CommandReader,
     ids: string[],
   ): Promise<CommandEvent> {
@@ -156,9 +156,13 @@ export class AdHocCommands implements HubListener {
     const id = `${isStreamed ? STREAMED_PREFIX : ''}${randomUUID()}`;
     await commitBatched(database, addCommand({ id, host, operator, argv: shown }));
     const message = { type: 'command', command: id, argv, tty, timeoutMs, ...(isStreamed ? { window } : {}) } as const;
-    if (!hub.send(host, message)) {
+    if (signal.aborted || !hub.send(host, message)) {
       await commitBatched(database, endCommand(id, { exitCode: null, signal: null }));
-      return { is: 'unreachable', host, reason: whyOffline(hub, host, 'it') };
+      return {
+        is: 'unreachable',
+        host,
+        reason: signal.aborted ? 'cancelled before it was sent' : whyOffline(hub, host, 'it'),
+      };
     }
     const acknowledge = isStreamed ? this.#acknowledge.bind(this, host, id) : undefined;
     const feed = new CommandFeed({ database, host, id, acknowledge, needsAllOutput });

@@ -99,7 +99,11 @@ export class CommandFeed {
   /** Returns the final event for a host that timed out. */
   timeoutEvent(): CommandEvent {
     if (this.#report !== undefined) return this.#ended(this.#report);
-    return { is: 'unreachable', host: this.host, reason: 'disconnected and did not reconnect in time' };
+    return {
+      is: 'unreachable',
+      host: this.host,
+      reason: 'disconnected and did not reconnect in time; the command may have run',
+    };
   }
 
   async #nextBatch(stream: OutputStream, position: Position): Promise<readonly Uint8Array[]> {

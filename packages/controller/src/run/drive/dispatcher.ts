@@ -7,10 +7,15 @@ import { sealPlannedSecrets } from '../../plan/catalog-secrets.ts';
 import { exclusiveRulesFor } from '../../plan/exclusive-rules.ts';
 import { DeclaredPackages, mapWithConcurrency, type Prepared, packageRulesFor } from '../../plan/index.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
-import { VALID_MS } from '../schedule/offline-timeouts.ts';
+import { neverSentEvent, offlineTimeoutEvent, VALID_MS } from '../schedule/offline-timeouts.ts';
+import type { InstanceState } from '../state/instance-state.ts';
 import { isWorking } from '../state/instance-status.ts';
 import type { RunLog } from '../state/run-log.ts';
 import { stageOf } from '../state/state.ts';
+import { withdraw } from './withdraw.ts';
+
+/** How long a host gets to confirm an assignment before it is withdrawn, so that work in progress is not cut short. */
+const ACCEPT_MS = 3_000;
 
 /** Work for a host: a catalog, and the secrets whose values are sent with it. */
 export interface Work {
@@ -31,19 +36,43 @@ export class Dispatcher {
   readonly #deps: DispatcherDeps;
   /** Cancellations already sent. They are repeated only after a host reconnects. */
   readonly #sentCancels = new Set<string>();
+  /** Assignments that never left this controller. Those of an earlier controller may have, so they are not listed. */
+  readonly #unsent = new Set<AssignmentId>();
+  /** When each host was last sent work or reconnected, in monotonic milliseconds. */
+  readonly #lastContact = new Map<HostName, number>();
   #packages: DeclaredPackages | undefined;
 
   constructor(deps: DispatcherDeps) {
     this.#deps = deps;
   }
 
+  /** Sends a new assignment. If its host is offline, it is sent when the host reconnects. */
   async send(host: HostName, assignment: AssignmentId, work: Work): Promise<void> {
+    this.#unsent.add(assignment);
+    await this.#transmit(host, assignment, work);
+  }
+
+  /** Ends an instance whose host stayed offline for too long. */
+  async giveUp(instance: InstanceId): Promise<void> {
+    const { log } = this.#deps;
+    const node = log.state.instances.get(instance);
+    if (node === undefined) return;
+    if (this.#isUnsent(node)) await withdraw(log, node, neverSentEvent(node));
+    else await log.append(offlineTimeoutEvent(node));
+  }
+
+  /** Whether it is certain that the host has not received its current assignment. */
+  #isUnsent({ assignment }: InstanceState): boolean {
+    return assignment !== null && this.#unsent.has(assignment);
+  }
+
+  async #transmit(host: HostName, assignment: AssignmentId, work: Work): Promise<void> {
     const { services, log } = this.#deps;
     await services.blobs.grantTogether(host, work.catalog);
     const packages = await this.#packageRules(host, assignment);
     const exclusive = this.#exclusiveRules(host, assignment);
     await services.hub.preload?.(host, work.catalog);
-    services.hub.send(host, {
+    const isSent = services.hub.send(host, {
       type: 'apply',
       assignment,
       catalog: work.catalog,
@@ -53,6 +82,8 @@ export class Dispatcher {
       ...(packages && { packages }),
       ...(exclusive && { exclusive }),
     });
+    if (isSent) this.#unsent.delete(assignment);
+    this.#lastContact.set(host, performance.now());
   }
 
   #exclusiveRules(host: HostName, assignment: AssignmentId): ExclusiveRules | undefined {
@@ -78,43 +109,54 @@ export class Dispatcher {
     return created.strict || created.approvedBy !== undefined ? { ...rules, exact: true } : rules;
   }
 
-  /** Resends the open assignments of the selected hosts, among `nodes`. Agents deduplicate them by id. */
-  async sendAgain(
-    selects: (host: HostName) => boolean,
-    nodes = this.#deps.log.state.instances.values(),
-  ): Promise<void> {
+  /** Resends the open assignments of the selected hosts, unless they are cancelled. Agents deduplicate them by id. */
+  async sendAgain(selects: (host: HostName) => boolean): Promise<void> {
     const { services, log } = this.#deps;
     this.#sentCancels.clear();
     // Without a controller, a host may reconnect days after the run was abandoned, and must not start its work then.
-    const isWithdrawn = services.standalone !== undefined && log.state.cancelling > 0;
-    const open = nodes.filter(({ assignment, host }) => assignment && selects(host));
-    await mapWithConcurrency(open, async ({ instance, assignment, host }) => {
+    const isAbandoned = services.standalone !== undefined && log.state.cancelling > 0;
+    const open = log.state.instances.values().filter(({ assignment, host }) => assignment && selects(host));
+    await mapWithConcurrency(open, async (node) => {
+      const { instance, assignment, host } = node;
       if (assignment === null) return;
-      if (isWithdrawn && stageOf(assignment) !== 'undrain')
+      this.#lastContact.set(host, performance.now());
+      if (isAbandoned && stageOf(assignment) !== 'undrain')
         return void services.hub.send(host, { type: 'cancel', assignment });
       await this.#deps.failingAlone(instance, async () => {
+        if (isCancelled(node, log.state.cancelling)) return;
         const work = await this.#deps.workOf(instance, stageOf(assignment));
-        if (work !== null) await this.send(host, assignment, work);
+        if (work !== null) await this.#transmit(host, assignment, work);
       });
     });
   }
 
-  /**
-   * The first cancellation stops jobs from starting further commands. The second (`kill`) terminates them and cancels
-   * all other work. A drain can take hours, so it is terminated too if the role can undrain.
-   */
-  cancel(kill: boolean): void {
-    const { log, services } = this.#deps;
-    for (const node of log.state.instances.values()) {
-      const { assignment, host, job } = node;
-      // Never cancel an undrain, or the member would stay out of service.
-      if (!isWorking(node) || assignment === null || node.phase === 'undraining') continue;
-      const key = `${assignment} ${kill}`;
-      // A recipe's `finally` steps also survive the first cancellation.
-      if (((job === null || node.step?.always === true) && !kill) || this.#sentCancels.has(key)) continue;
-      const terminates = kill && (job !== null || (node.phase === 'draining' && node.parts.includes('undrain')));
-      const message = { type: 'cancel' as const, assignment, ...(terminates ? { kill } : {}) };
-      if (services.hub.send(host, message)) this.#sentCancels.add(key);
-    }
+  /** Passes the run's cancellations on to its hosts. Work that was never sent ends without waiting for its host. */
+  async cancel(): Promise<void> {
+    const { log } = this.#deps;
+    const { instances, cancelling } = log.state;
+    const cancelled = instances.values().filter((node) => isCancelled(node, cancelling));
+    await Promise.all(
+      cancelled.map((node) => (this.#isUnsent(node) ? withdraw(log, node) : this.#sendCancel(node, cancelling > 1))),
+    );
   }
+
+  /** `kill` terminates a job. A drain can take hours, so it is terminated too if the role can undrain. */
+  #sendCancel({ assignment, host, job, phase, parts }: InstanceState, kill: boolean): void {
+    const key = `${assignment} ${kill}`;
+    if (assignment === null || this.#sentCancels.has(key)) return;
+    const mayStillAccept = performance.now() - (this.#lastContact.get(host) ?? 0) < ACCEPT_MS;
+    if (job === null && !kill && mayStillAccept) return;
+    const terminates = kill && (job !== null || (phase === 'draining' && parts.includes('undrain')));
+    const message = { type: 'cancel' as const, assignment, ...(terminates ? { kill } : {}) };
+    if (this.#deps.services.hub.send(host, message)) this.#sentCancels.add(key);
+  }
+}
+
+/**
+ * The first cancellation covers jobs and whatever a host has not accepted yet, apart from a recipe's `finally` steps.
+ * The second covers the rest. An undrain is never cancelled, or the member would stay out of service.
+ */
+function isCancelled(node: InstanceState, cancellations: number): boolean {
+  if (cancellations === 0 || !isWorking(node) || node.phase === 'undraining') return false;
+  return cancellations > 1 || (node.step?.always !== true && (node.job !== null || !node.accepted));
 }

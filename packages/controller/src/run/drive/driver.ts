@@ -16,7 +16,7 @@ import { environmentOf } from '../schedule/environment.ts';
 import { holdersIn } from '../schedule/locks.ts';
 import type { Move } from '../schedule/move.ts';
 import { nextMoves, outcomeOf } from '../schedule/next.ts';
-import { offlineTimeoutEvent, offlineTimeoutOf, timedOutInstances } from '../schedule/offline-timeouts.ts';
+import { offlineTimeoutOf, timedOutInstances } from '../schedule/offline-timeouts.ts';
 import { needsSoak } from '../schedule/rollout-moves.ts';
 import { RoundIndex } from '../schedule/round-index.ts';
 import { isClusterMember } from '../state/instance-status.ts';
@@ -129,6 +129,7 @@ export class RunDriver {
     const reconnected = new Set(this.#reconnected);
     this.#reconnected.clear();
     if (reconnected.size > 0) await this.#dispatcher.sendAgain((host) => reconnected.has(host));
+    if (log.state.cancelling > 0) await this.#dispatcher.cancel();
     if (log.state.cancelling > 1) this.#proofs.cutAll();
     const { database } = this.#options.services;
     const holders = await openHolders(database, log.run);
@@ -147,7 +148,6 @@ export class RunDriver {
     for (const node of await resolveDeferred(this.#options, moves)) this.#instances.set(node.instance, node);
     const timedOut = timedOutInstances(log.expectedState, awaySince, Date.now(), pace.patience);
     await Promise.all(timedOut.map((instance) => this.#giveUp(instance)));
-    if (log.state.cancelling > 0) this.#dispatcher.cancel(log.state.cancelling > 1);
     const news = this.#holding.news(log.state, performance.now(), environment);
     if (news.length > 0) await log.appendAll(news);
   }
@@ -249,7 +249,8 @@ export class RunDriver {
   async #assignJob(instance: InstanceId): Promise<void> {
     await this.#jobs.assign(instance);
     const node = this.#options.log.state.instances.get(instance);
-    if (node !== undefined) await this.#dispatcher.sendAgain(() => true, [node]);
+    const work = await this.#work.of(node, 'job');
+    if (node?.assignment && work !== null) await this.#dispatcher.send(node.host, node.assignment, work);
   }
 
   #prove(proof: Proof): void {
@@ -284,7 +285,6 @@ export class RunDriver {
 
   async #giveUp(instance: InstanceId): Promise<void> {
     this.#proofs.cut(instance);
-    const node = this.#options.log.state.instances.get(instance);
-    if (node !== undefined) await this.#options.log.append(offlineTimeoutEvent(node));
+    await this.#dispatcher.giveUp(instance);
   }
 }

@@ -1,4 +1,4 @@
-import type { HostName, InstanceId, RunEvent } from '@rolecall/protocol';
+import type { HostName, InstanceId, RunEventOf } from '@rolecall/protocol';
 import { disturbanceOf } from '../../plan/disturbance.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isWorking } from '../state/instance-status.ts';
@@ -63,13 +63,23 @@ export function timedOutInstances(
 }
 
 /** Returns the `ended` event for an instance whose host stayed offline for too long. */
-export function offlineTimeoutEvent(node: InstanceState): Extract<RunEvent, { readonly event: 'ended' }> {
-  const { instance, host, begun } = node;
+export function offlineTimeoutEvent(node: InstanceState): RunEventOf<'ended'> {
+  const { instance, begun, assignment, accepted } = node;
   if (begun) return { event: 'ended', instance, outcome: 'unknown', fault: lostJob(node) };
+  if (assignment !== null && !accepted)
+    return unreachable(node, 'the work may have reached the host, and may still run there');
+  return unreachable(node, 'work that has already started continues on the host');
+}
+
+/** Like `offlineTimeoutEvent`, if the host was never sent its current assignment. */
+export const neverSentEvent = (node: InstanceState): RunEventOf<'ended'> =>
+  unreachable(node, `the ${node.attempts > 1 ? 'remaining ' : ''}work was never sent, and will not run`);
+
+function unreachable({ instance, host }: InstanceState, consequence: string): RunEventOf<'ended'> {
   const fault = {
     code: 'unreachable',
     message: `${host} is offline and did not reconnect in time`,
-    hint: 'work that has already started continues on the host; apply again when it reconnects',
+    hint: `${consequence}; apply again when the host reconnects`,
   };
   return { event: 'ended', instance, outcome: 'unreachable', fault };
 }

@@ -48,6 +48,8 @@ export interface InstanceState extends Node {
   readonly interruptions: readonly Interruption[];
   /** The host's current, unfinished assignment. */
   readonly assignment: AssignmentId | null;
+  /** Whether the host has confirmed that it received its latest assignment. */
+  readonly accepted: boolean;
   readonly attempts: number;
   /** Whether this step is a point of no return and has started. */
   readonly passed: boolean;
@@ -99,6 +101,7 @@ export const fresh = (node: Node): InstanceState => ({
   interrupts: NONE,
   interruptions: NONE,
   assignment: null,
+  accepted: false,
   attempts: 0,
   passed: false,
   unlocked: false,

@@ -110,6 +110,7 @@ function changeOf(before: InstanceState, body: InstanceEvent, run: RunState): Pa
     case 'assigned':
       return {
         assignment: body.assignment,
+        accepted: false,
         attempts: before.attempts + 1,
         phase: PHASE_OF[stageOf(body.assignment)],
         handed: body.catalog,
@@ -158,6 +159,7 @@ function reported(
     const hasRebooted = report.change.kind === 'reboot' && report.change.action === 'run';
     return report.outcome === 'ok' ? {} : { wrote: true, undrainsFirst: before.undrainsFirst && !hasRebooted };
   }
+  if (report.report === 'accepted' && report.assignment === before.assignment) return { accepted: true };
   if (report.report !== 'finished' || report.assignment !== before.assignment) return {};
   const fault = report.fault ?? before.fault;
   const result = asResult(report.outcome);
@@ -167,6 +169,7 @@ function reported(
       return { assignment: null, phase: 'settled', result, fault };
     case 'drain':
       if (result === 'ok' || result === 'changed') return { assignment: null, phase: 'drained', drained: true };
+      if (!before.accepted && isUntouched(report)) return { assignment: null, phase: 'settled', result };
       // A drain that the operator terminated counts as cancelled, not failed.
       if (isKilled) return { assignment: null, phase: 'settled', drained: true, result: 'cancelled' };
       return { assignment: null, phase: 'settled', drained: true, result, fault };
@@ -194,7 +197,7 @@ function reported(
 const awaitsProbes = ({ undrainsFirst, result }: InstanceState): boolean =>
   undrainsFirst && (result === 'ok' || result === 'changed');
 
-/** Whether a job was cancelled before any of its commands started. */
+/** Whether an assignment was cancelled before it changed anything. */
 export const isUntouched = ({ outcome, counts }: ReportOf<'finished'>): boolean =>
   outcome === 'cancelled' && counts.changed + counts.failed === 0;
 
