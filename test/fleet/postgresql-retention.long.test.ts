@@ -3,7 +3,7 @@ import { type Fleet, out, startFleet } from './harness/fleet.ts';
 import { commandsFor, failureOf, LONG_MS, longTest, outputOf } from './harness/one-role.ts';
 
 /** A server loses most of its rows, and its scheduled backups continue. The tests build on each other. */
-const { apply, recipe } = commandsFor('postgresql');
+const { apply, plan, recipe } = commandsFor('postgresql');
 const SITE = { tune: false, backups: { keep: 1 } };
 const STORE = '/var/lib/pgbackrest/rolecall/postgresql';
 
@@ -68,6 +68,11 @@ longTest('a backup without a manifest is restored with a notice', async () => {
   );
   expect(await outputOf(fleet, ...recipe('restore', SITE))).toContain('no recorded counts');
   expect(await sql('select count(*) from orders')).toBe('1000');
+});
+
+longTest('the plan after a restore is empty', async () => {
+  await outputOf(fleet, ...recipe('restore', SITE));
+  expect(await outputOf(fleet, ...plan(SITE), '--detailed-exitcode')).not.toContain('restore the backup');
 });
 
 longTest('a restore to just before DROP DATABASE fails, and names a time that brings the database back', async () => {

@@ -75,13 +75,19 @@ function serverResources(server: Server): readonly Declared[] {
   const verify = task(server, 'verify-settings');
   const fill =
     params.restoring === undefined
-      ? command('create the system tables', { argv: task(server, 'create'), creates: `${decided.data}/mysql` })
-      : command('restore the MariaDB backup', {
-          argv: task(server, 'restore', ARCHIVE, params.restoring),
-          unless: task(server, 'restored', ARCHIVE),
-          timeoutMs: BACKUP_DEADLINE_MS,
-          onInterrupted: 'rerun',
-        });
+      ? [
+          command('create the system tables', { argv: task(server, 'create'), creates: `${decided.data}/mysql` }),
+          // It stays declared, or the plan after a restore would list it as no longer managed.
+          command('restore the MariaDB backup', { argv: ['true'], unless: ['true'] }),
+        ]
+      : [
+          command('restore the MariaDB backup', {
+            argv: task(server, 'restore', ARCHIVE, params.restoring),
+            unless: task(server, 'restored', ARCHIVE),
+            timeoutMs: BACKUP_DEADLINE_MS,
+            onInterrupted: 'rerun',
+          }),
+        ];
   return [
     // The settings come before the server's package, which initializes the data directory that they name.
     ...restartOn,
@@ -90,7 +96,7 @@ function serverResources(server: Server): readonly Declared[] {
     // The package's unit does not try again if the guard refuses, so it must wait for a slow volume.
     unit('mariadb.service', { dropIn: 'data-volume', content: `[Unit]\nRequiresMountsFor="${decided.data}"\n` }),
     guardData(),
-    fill,
+    ...fill,
     command('give the MariaDB data to the user mysql', {
       argv: task(server, 'take-ownership'),
       unless: task(server, 'is-owned'),

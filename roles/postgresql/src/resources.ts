@@ -83,7 +83,9 @@ function serverResources(server: Server): readonly Declared[] {
 
 function restoreResources(server: Server): readonly Declared[] {
   const { restoring, backups } = server.params;
-  if (restoring === undefined || backups === undefined) return [];
+  if (backups === undefined) return [];
+  // It stays declared, or the plan after a restore would list it as no longer managed.
+  if (restoring === undefined) return [command('restore the backup', { argv: ['true'], unless: ['true'] })];
   const argv = task(server, 'restore', restoring.time, restoring.archive, backups.path);
   return [command('restore the backup', { argv, unless: task(server, 'restored'), timeoutMs: BACKUP_DEADLINE_MS })];
 }
