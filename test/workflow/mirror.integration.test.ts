@@ -109,8 +109,45 @@ test('dependencies are installed without running their scripts', async () => {
   expect(existsSync(marker)).toBe(false);
 });
 
-test('files in Git LFS and submodules are refused, because the checkout would lack them', async () => {
-  await expect(build({ '.gitattributes': '*.bin filter=lfs', 'files/a.bin': '' })).rejects.toThrow('Git LFS');
-  await server.git('clone', '-q', '.', 'roles/shared');
-  await expect(build({})).rejects.toThrow('submodules');
+test('submodules and files in Git LFS stop only a site that reads them', async () => {
+  await server.commit({ '.gitattributes': '*.bin filter=lfs', 'files/a.bin': '' });
+  await server.git('clone', '-q', '.', 'docs/theme');
+  expect((await build({ 'site.ts': siteWith('a', '') })).length).toBeGreaterThan(0);
+  const failed = build({
+    'site.ts': `import { fileText } from '@rolecall/roles';\nfileText('files/a.bin');\nfileText(\`docs/\${1}\`);`,
+  });
+  await expect(failed).rejects.toThrow('files/a.bin is in Git LFS');
+  await expect(failed).rejects.toThrow('the site reads the submodule docs/theme');
+});
+
+describe('an npm workspace', () => {
+  const rootWith = (path: string) => ({
+    'package.json': JSON.stringify({ type: 'module', workspaces: [path] }),
+    'package-lock.json': JSON.stringify({
+      lockfileVersion: 3,
+      packages: {
+        '': { workspaces: [path] },
+        'node_modules/greeting': { resolved: path, link: true },
+        [path]: { version: '1.0.0' },
+      },
+    }),
+    'site.ts': `import { greeting } from 'greeting';${siteWith('a', "file('/etc/motd', { content: greeting })")}`,
+  });
+
+  test('can be imported, and its scripts do not run', async () => {
+    const manifest = { name: 'greeting', version: '1.0.0', main: 'index.ts', type: 'module' };
+    const bundle = await build({
+      ...rootWith('apps/greeting'),
+      'apps/greeting/package.json': JSON.stringify({ ...manifest, scripts: { prepare: 'false' } }),
+      'apps/greeting/index.ts': "export const greeting = 'from the workspace';",
+    });
+    expect(atob(JSON.parse(Buffer.from(bundle).toString()).files['site.mjs'])).toContain('from the workspace');
+  });
+
+  test('must be inside the repository', async () => {
+    await expect(build(rootWith('../greeting'))).rejects.toThrow('neither from a registry nor a workspace');
+    writeFileSync(join(server.root, 'package.json'), '{}');
+    symlinkSync(server.root, join(server.tree, 'greeting'));
+    await expect(build(rootWith('greeting'))).rejects.toThrow('behind a symbolic link');
+  });
 });

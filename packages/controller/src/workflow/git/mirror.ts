@@ -93,14 +93,15 @@ export class Mirror {
     await using _ = await this.#openScratch();
     const tree = join(this.#scratch, 'tree');
     await mkdir(tree);
-    // An empty directory in place of a submodule could silently drop files from the site.
-    if (/^160000 /m.test(await this.#git('ls-tree', '-r', '-d', commit)))
-      throw new ControllerError('bad_site', 'A followed repository cannot have submodules');
     await this.#git(`--work-tree=${tree}`, 'read-tree', '--reset', '-u', commit);
-    // Hosts would get the pointers instead of the files.
-    if ((await this.#git('-C', tree, `--work-tree=${tree}`, 'ls-files', ':(attr:filter=lfs)')) !== '')
-      throw new ControllerError('bad_site', 'A followed repository cannot use Git LFS');
-    return await buildCheckout(tree, this.#scratch, this.#settings, this.#options);
+    const directories = await this.#git('ls-tree', '-r', '-d', '-z', commit);
+    const pointers = await this.#git('-C', tree, `--work-tree=${tree}`, 'ls-files', '-z', ':(attr:filter=lfs)');
+    const checkout = {
+      tree,
+      submodules: directories.split('\0').flatMap((entry) => /^160000 .*?\t(.*)$/s.exec(entry)?.[1] ?? []),
+      lfsFiles: pointers.split('\0').filter((path) => path !== ''),
+    };
+    return await buildCheckout(checkout, this.#scratch, this.#settings, this.#options);
   }
 
   async #openScratch(): Promise<AsyncDisposable> {
