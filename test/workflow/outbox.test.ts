@@ -41,13 +41,38 @@ test('a refused notice is retried after a pause, and delivered once', async () =
   expect(receiver.bodies.map((body) => JSON.parse(body))).toMatchObject([{ event: 'fetch-failed', why: 'down' }]);
 });
 
-test('a notice is given up after a day', async () => {
-  const deliver = await queue({});
+test('notices are given up after a day, and the endpoint is told how many', async () => {
+  await queue({});
+  const deliver = await queue({ events: ['fetch-failed'] });
   receiver.status = 500;
-  await deliver(25 * HOUR_MS);
+  for (let minutes = 0; minutes < 10; minutes++) await deliver(25 * HOUR_MS + minutes * 60_000);
   receiver.status = 200;
   await deliver(26 * HOUR_MS);
+  expect(receiver.bodies.map((body) => JSON.parse(body))).toMatchObject([{ event: 'notifications-dropped', count: 2 }]);
+});
+
+test.each([
+  ['seconds', '3600'],
+  ['a date', new Date(Date.now() + HOUR_MS).toUTCString()],
+])('Retry-After with %s pauses the whole queue', async (_, value) => {
+  await queue({}, 'first');
+  const deliver = await queue({}, 'second');
+  Object.assign(receiver, { status: 429, headers: { 'retry-after': value } });
+  await deliver(0);
+  receiver.status = 200;
+  await deliver(HOUR_MS / 2);
   expect(receiver.bodies).toEqual([]);
+  await deliver(2 * HOUR_MS);
+  expect(receiver.bodies.map((body) => JSON.parse(body).why).sort()).toEqual(['first', 'second']);
+});
+
+test('a recurring problem is announced once', async () => {
+  const destination = destinationOf({ name: 'chat', type: 'webhook', url: receiver.url });
+  const outbox = new Outbox(database, [destination], { error: () => {} });
+  for (const why of ['a', 'a', 'b', 'a']) outbox.notify({ event: 'automatic-blocked', site: 'shop', why });
+  await commit(database, ...outbox.writesFor({ event: 'expiry-blocked', why: 'last' }));
+  await outbox.deliver(destination, Date.now(), signal);
+  expect(receiver.bodies.map((body) => JSON.parse(body).why)).toEqual(['a', 'b', 'last']);
 });
 
 test('an endpoint gets only its events', async () => {
@@ -62,10 +87,7 @@ test('text for Slack cannot mention anyone or leave its code block', async () =>
   });
 });
 
-test.each([
-  [0, 1_101],
-  [1, 1_000],
-])('after %i failed attempts, %i notices of a burst arrive, with failures before drift', async (failures, count) => {
+test.each([0, 1])('after %i failed attempts, a whole burst arrives, with failures before drift', async (failures) => {
   const sent: string[] = [];
   let attempts = 0;
   const destination: Destination = {
@@ -80,5 +102,5 @@ test.each([
   const drift = Array.from({ length: 1_100 }, () => outbox.writesFor({ event: 'drift-unknown', why: 'offline' }));
   await commit(database, ...drift.flat(), ...outbox.writesFor({ event: 'fetch-failed', follow: 'shop', why: 'down' }));
   for (const laterMs of [0, HOUR_MS]) await outbox.deliver(destination, Date.now() + laterMs, signal);
-  expect([sent[0], sent.length]).toEqual(['fetch-failed', count]);
+  expect([sent[0], sent.length]).toEqual(['fetch-failed', 1_101]);
 });

@@ -38,6 +38,8 @@ export type SecretStore = z.infer<typeof SecretStore>;
 
 const NoticeEvent = z.enum([
   'run-failed',
+  'run-waiting',
+  'notifications-dropped',
   'automatic-blocked',
   'expiry-blocked',
   'certificate',

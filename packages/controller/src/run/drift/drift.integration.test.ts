@@ -181,3 +181,17 @@ test('a repair reapplies only the version that the role already has on that host
     'cron@c update file /etc/cron',
   ]);
 });
+
+test('a service that keeps crashing is announced once, and again if it is still down much later', async () => {
+  const { plan, finished, database } = bed.controller;
+  const crash = async () => {
+    await finished(await bed.controller.apply(await plan()));
+    bed.agent('b').alter('service:store');
+    return scheduled();
+  };
+  const notices = [{ event: 'drift', host: 'b', changes: ['update service store'] }];
+  expect(await crash()).toMatchObject(notices);
+  expect(await crash()).toEqual([]);
+  await database.run(`UPDATE workflow_record SET body = json_set(body, '$.at', 0) WHERE kind = 'service-drift-notice'`);
+  expect(await scheduled()).toMatchObject(notices);
+});

@@ -6,6 +6,7 @@ import type { Database } from '../../store/database.ts';
 import { driftResult, recordNotified } from '../../store/drift-results.ts';
 import type { Notice } from '../notify/notify.ts';
 import type { Outbox } from '../notify/outbox.ts';
+import { flappingAmong, forgetOldAnnouncements, recordAnnounced } from './flapping.ts';
 import { changingRun, type Target, targetsOf, whyUnsettled } from './targets.ts';
 
 /** The last announced state of an instance. */
@@ -23,6 +24,7 @@ export async function notifyDrift(
   outbox: Pick<Outbox, 'writesFor'>,
   host?: HostName,
 ): Promise<void> {
+  if (host === undefined) await forgetOldAnnouncements(database);
   const found = await mapWithConcurrency(await targetsOf(database, site, host), (target) => newsOf(database, target));
   const commits = found.map(({ notices, writes }) => [
     ...writes,
@@ -44,11 +46,17 @@ async function newsOf(
   const why = result.problem ?? (await whyUnsettled(database, target));
   const { host, use } = partsOfInstance(instance);
   const notices: Notice[] = [];
-  if (changes.some((change) => !before.changes.includes(change))) {
-    notices.push({ event: 'drift', site, host, use, changes });
-  }
+  const added = changes.filter((change) => !before.changes.includes(change));
+  const flapping = await flappingAmong(database, instance, added);
+  const isNews = added.length > flapping.length;
+  if (isNews) notices.push({ event: 'drift', site, host, use, changes });
+  // A service that stays down is announced by the first check after its quiet period.
+  const announced = isNews ? changes : changes.filter((change) => !flapping.includes(change));
   if (why !== undefined && !before.unknown) notices.push({ event: 'drift-unknown', site, host, use, why });
   const now =
-    changes.length === 0 && why === undefined ? null : JSON.stringify({ changes, unknown: why !== undefined });
-  return { notices, writes: now === notified ? [] : [recordNotified(site, instance, now)] };
+    announced.length === 0 && why === undefined
+      ? null
+      : JSON.stringify({ changes: announced, unknown: why !== undefined });
+  if (now === notified) return { notices, writes: [] };
+  return { notices, writes: [recordNotified(site, instance, now), ...recordAnnounced(instance, isNews ? added : [])] };
 }

@@ -19,6 +19,8 @@ export type Notice =
   | { readonly event: 'schedule-failed' | 'schedule-skipped'; readonly schedule: string; readonly why: string }
   | { readonly event: 'rotation-failed'; readonly secret: string; readonly why: string }
   | { readonly event: 'expiry-blocked'; readonly why: string }
+  | { readonly event: 'run-waiting'; readonly site: string; readonly run: string; readonly why: string }
+  | { readonly event: 'notifications-dropped'; readonly count: number; readonly why: string }
   | { readonly event: 'certificate'; readonly host: string; readonly path: string; readonly why: string }
   | {
       readonly event: 'drift-unknown';
