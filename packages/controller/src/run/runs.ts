@@ -37,6 +37,7 @@ import type { RunState } from './state/state.ts';
 type Request = Input<'runs.start'>;
 
 const PACE: Pace = { patience: OFFLINE_TIMEOUTS, proofMs: PROOF_MS, momentMs: WAIT_REPORT_DELAY_MS };
+const RESTARTED = { code: 'restarted', message: 'the controller restarted during planning', hint: 'plan again' };
 
 /** Creates, drives and tracks runs. */
 export class Runs implements HubListener {
@@ -69,15 +70,10 @@ export class Runs implements HubListener {
   async resume(): Promise<void> {
     for (const { run, mode } of await openRuns(this.#services.database)) {
       const log = await this.logOf(run);
+      const fail = () => log.append(finishedWith(RESTARTED));
       if (mode === 'apply') this.#background(log, () => this.#resumeApply(log));
-      else
-        await log.append(
-          finishedWith({
-            code: 'restarted',
-            message: 'the controller restarted during planning',
-            hint: 'plan again',
-          }),
-        );
+      // The controller must start even if the store cannot be written yet.
+      else await fail().catch(() => this.#background(log, fail));
     }
   }
 
@@ -269,7 +265,8 @@ export class Runs implements HubListener {
         if (isStoreClosed(error)) return;
         this.#services.log.error({ run: log.run, err: error }, 'a run ended with an error');
         const resume = (): void => this.#background(log, () => this.#resumeApply(log));
-        return recover(log, error, { isClosed: () => this.#closed, resume });
+        const report = (err: unknown) => this.#services.log.error({ run: log.run, err }, 'could not end a run');
+        return recover(log, error, { isClosed: () => this.#closed, resume, report });
       })
       .finally(() => {
         this.#working.delete(done);

@@ -6,20 +6,28 @@ import { finishedWith } from '../state/plan-run.ts';
 import type { RunLog } from '../state/run-log.ts';
 
 const RETRY_MS = 2_000;
-/** A store that refuses this many writes ends the process, so that a restart or a standby takes over the run. */
-const MAX_FAILURES = 30;
+/** A store that keeps refusing the write is reported about once a minute. */
+const REPORT_EVERY = 30;
+
+interface Recovery {
+  isClosed(): boolean;
+  resume(): void;
+  report(error: unknown): void;
+  readonly retryMs?: number;
+}
 
 /**
  * Handles the error that stopped a run. An apply that hit a full disk is resumed, as it would be after a controller
- * restart. Any other run fails as soon as the store can record that.
+ * restart. Any other run fails as soon as the store can record that. Never rejects, because one run must not stop
+ * the controller.
  */
 export async function recover(
   log: RunLog,
   error: unknown,
-  { isClosed, resume }: { readonly isClosed: () => boolean; readonly resume: () => void },
+  { isClosed, resume, report, retryMs = RETRY_MS }: Recovery,
 ): Promise<void> {
   if (isDiskFullError(error) && log.state.created?.mode === 'apply') {
-    await sleep(RETRY_MS);
+    await sleep(retryMs);
     if (!isClosed() && log.state.finished === null) resume();
     return;
   }
@@ -30,9 +38,9 @@ export async function recover(
     } catch (cause) {
       // The next leader resumes the run.
       if (isStoreClosed(cause)) return;
-      if (!isDiskFullError(cause) && ++failures >= MAX_FAILURES) throw cause;
+      if (failures++ % REPORT_EVERY === 0) report(cause);
       if (isClosed()) return;
-      await sleep(RETRY_MS);
+      await sleep(retryMs);
     }
   }
 }
