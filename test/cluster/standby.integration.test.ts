@@ -122,17 +122,28 @@ describe('a standby', () => {
   });
 });
 
-test('treats a database that has lost commits as restored', async () => {
+test('treats a database that has lost commits as restored, and then refuses the one that it replaced', async () => {
   const live = await open();
   await live.stop();
   const earlier = await postgres.createDatabase(database);
   await live.start();
   await live.call('authority.change', { step: 'prepare' });
   await live.stop();
+  const lastSeen = Date.now();
   await live.start(0, { database: earlier });
   const restores = (url: string) => query(url, "SELECT FROM audit WHERE verb = 'data.restore'");
   expect([(await restores(database)).length, (await restores(earlier)).length]).toEqual([0, 1]);
   expect(globSync(join(live.data, 'services-ca.before-*/*.key'))).toHaveLength(2);
+  // A backup that was restored elsewhere while this controller was stopped has a higher term, and keeps its hosts.
+  expect(await query(earlier, `SELECT FROM obeyed_term WHERE restored BETWEEN 1 AND ${lastSeen}`)).toHaveLength(1);
+
+  await live.stop();
+  await expect(live.start(0, { database })).rejects.toThrow('a restored one has replaced it');
+  expect(await restores(database)).toEqual([]);
+  const consent = join(live.data, 'accept-older-database');
+  writeFileSync(consent, '');
+  await live.start(0, { database });
+  expect([(await restores(database)).length, existsSync(consent)]).toEqual([1, false]);
 });
 
 describe('refuses to start, and changes nothing,', () => {

@@ -8,13 +8,13 @@ import { buffer } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import type { RunEventOf } from '@rolecall/protocol';
 import { connect } from '../../packages/cli/src/client/client.ts';
-import { completedBackups } from '../../packages/cli/src/doctor/data.ts';
 import { restoreBackup } from '../../packages/controller/src/content/backup/restore.ts';
 import { verifyBackup } from '../../packages/controller/src/content/backup/verify.ts';
 import { streamBackup } from '../../packages/controller/src/content/backup/write.ts';
 import { paddingOf, TAR_END, tarHeader } from '../../packages/controller/src/content/tar/header.ts';
 import { startController } from '../../packages/controller/src/server/start.ts';
 import { commit } from '../../packages/controller/src/store/commit.ts';
+import { lastBackup } from '../../packages/controller/src/store/last-backup.ts';
 import { createRun } from '../../packages/controller/src/store/runs.ts';
 import { enrolled } from '../../packages/controller/src/testing/live-agent.ts';
 import { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
@@ -164,20 +164,11 @@ test('damage under a running controller is reported by doctor, and the refused b
     const client = connect({ by: 'https', url: new URL(live.url), token: original.operator, ca: original.ca });
     await zeroPage(store, "name = 'enroll_use'");
     await expect(buffer(client.backup())).rejects.toMatchObject({ code: 'damaged_store' });
-    expect(completedBackups(await client.call('audit.list', { limit: 10 }))).toEqual([]);
+    expect(await live.inStore(lastBackup)).toBeNull();
     await expect(run(process.execPath, [BIN, '--data', data, 'doctor'])).rejects.toMatchObject({
       stdout: expect.stringMatching(/^the controller's store is damaged: .*\n.*controller data restore FILE/),
     });
   } finally {
     await live.close();
   }
-});
-
-test('an interrupted backup does not count as the last backup', () => {
-  const entries = ['data.backup.failed', 'secrets.set', 'data.backup', 'data.backup'].map((verb, i) => ({
-    verb,
-    subject: 'all',
-    i,
-  }));
-  expect(completedBackups(entries)).toMatchObject([{ i: 3 }]);
 });

@@ -13,9 +13,10 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { hashOf } from '@rolecall/compiler/hash';
 import type { Output } from '@rolecall/protocol';
-import { completedBackups } from '../../packages/cli/src/doctor/data.ts';
 import { addArtifact, removeArtifact } from '../../packages/controller/src/store/artifacts.ts';
 import { commit } from '../../packages/controller/src/store/commit.ts';
+import { lastBackup } from '../../packages/controller/src/store/last-backup.ts';
+import { openSqlite } from '../../packages/controller/src/store/sqlite/engine.ts';
 import { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
 
 const BIN = join(import.meta.dirname, '../../packages/controller/bin/controller.js');
@@ -38,16 +39,17 @@ async function upload(name: string, content: string) {
   return artifact;
 }
 
-test('a backup counts only once the client has stored it, or it was restored', async () => {
-  const entries = () => live.call<Output<'audit.list'>>('audit.list', { limit: 20 });
+test('a backup counts only once the client has stored it', async () => {
+  const backedUp = async () => (await live.call<Output<'data.status'>>('data.status', {})).store?.backedUp;
   mkdirSync(join(live.folder, 'directory'));
   await expect(cli('data', 'backup', 'directory')).rejects.toThrow('cannot write');
-  expect(completedBackups(await entries())).toEqual([]);
-  expect(completedBackups([{ verb: 'data.restore', subject: 'a backup' }, ...(await entries())])).toHaveLength(1);
+  expect(await backedUp()).toBeNull();
   writeFileSync(join(live.folder, 'phrase'), 'a long example passphrase');
   await cli('data', 'backup', 'file', '--passphrase-file', 'phrase');
+  const first = await backedUp();
+  expect(first).toEqual(expect.any(Number));
   await cli('data', 'backup', '-');
-  expect(completedBackups(await entries())).toHaveLength(2);
+  expect(await backedUp()).toBeGreaterThan(Number(first));
 });
 
 test('blobs on their own file system are stored, backed up and restored', async () => {
@@ -62,6 +64,8 @@ test('blobs on their own file system are stored, backed up and restored', async 
   await cli('data', 'backup', 'file');
   await cli('data', 'restore', 'file', '--data', 'restored');
   expect(readFileSync(join(live.folder, 'restored/blobs', sha256), 'utf8')).toBe('a release');
+  const restored = await openSqlite(join(live.folder, 'restored/store.db'));
+  expect(await lastBackup(restored).finally(() => restored.close())).toEqual(expect.any(Number));
   expect(readdirSync(disk).filter((name) => name.startsWith('.'))).toEqual([]);
 });
 

@@ -4,7 +4,7 @@ import type { Client } from '../client/client.ts';
 import { RefusedError } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
-import { completedBackups, fetchDataStatus, findDataProblems, findStoreDamage } from '../doctor/data.ts';
+import { fetchDataStatus, findDataProblems, findStoreDamage } from '../doctor/data.ts';
 import { examine, type Finding } from '../doctor/doctor.ts';
 import { examineFactGaps, fetchFactGaps } from '../doctor/facts.ts';
 import { examineMachines } from '../doctor/machines.ts';
@@ -13,7 +13,6 @@ import { openClient } from '../open.ts';
 import { printable } from '../views/printable.ts';
 
 const MAX_RUNS = 1_000;
-const MAX_AUDIT_ENTRIES = 10_000;
 const GUARD_TIMEOUT_MS = 10_000;
 
 /** `controller doctor`: diagnoses problems and suggests fixes. */
@@ -25,15 +24,16 @@ export const define: Define = (command, context) => {
       context.stderr.write("The controller's store was not checked: data.status is not available.\n");
     // The other checks read the store, so they would fail or mislead.
     if (data?.check?.damage != null) return report(context, findStoreDamage(data), options);
-    const [status, runs, locks, drift, backedUp, guards, gaps] = await Promise.all([
+    const [status, runs, locks, drift, guards, gaps] = await Promise.all([
       controllerStatus(client),
       client.call('runs.list', { limit: MAX_RUNS }),
       client.call('locks.list', {}),
       client.call('drift.list', {}),
-      lastBackup(client),
       guardReports(client),
       fetchFactGaps(client),
     ]);
+    const backedUp = data?.store?.backedUp;
+    if (backedUp === undefined) context.stderr.write("The controller's backups were not checked.\n");
     const facts = examineFactGaps(gaps);
     // Must follow the start guard query, which makes each agent report the state of its disk.
     const hosts = await client.call('hosts.list', {});
@@ -62,24 +62,6 @@ function report({ stdout }: Context, findings: readonly Finding[], { json }: { r
 async function controllerStatus(client: Client): Promise<Output<'status'> | undefined> {
   try {
     return await client.call('status', {});
-  } catch (error) {
-    if (error instanceof RefusedError && error.code === 'not_allowed') return undefined;
-    throw error;
-  }
-}
-
-/** Returns the time of the last backup, null if there is none, or undefined if the token may not read the audit log. */
-async function lastBackup(client: Client): Promise<number | null | undefined> {
-  try {
-    const rows = await client.call('audit.list', { limit: MAX_AUDIT_ENTRIES });
-    const backups = completedBackups(rows);
-    // Only the end of a long audit log is read. Any earlier backup is at least as old as the oldest entry that was
-    // read.
-    const known =
-      backups.length === 0 && rows.length === MAX_AUDIT_ENTRIES
-        ? [Math.min(...rows.map(({ at }) => at))]
-        : backups.map(({ at }) => at);
-    return known.length === 0 ? null : Math.max(...known);
   } catch (error) {
     if (error instanceof RefusedError && error.code === 'not_allowed') return undefined;
     throw error;

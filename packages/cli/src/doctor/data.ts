@@ -40,21 +40,3 @@ export function findDataProblems(status: DataStatus | undefined): readonly Findi
     ...(store.hasRetention ? [] : [unlimited]),
   ];
 }
-
-type AuditEntry = Pick<Output<'audit.list'>[number], 'verb' | 'subject'>;
-
-const isRestore = (entry: AuditEntry | undefined): boolean =>
-  entry?.verb === 'data.restore' && entry.subject.startsWith('a backup');
-
-/**
- * Returns the stored backups among audit entries (newest first). A backup cannot contain its own confirmation, but a
- * restore proves as much. Older clients confirm nothing, so their backups count unless a failure entry follows.
- */
-export function completedBackups<Entry extends AuditEntry>(entries: readonly Entry[]): readonly Entry[] {
-  const related = entries.filter((entry) => entry.verb.startsWith('data.backup') || isRestore(entry));
-  return related.filter(({ verb, subject }, i) => {
-    if (verb !== 'data.backup') return verb === 'data.backup.stored';
-    const next = related[i - 1];
-    return subject.endsWith('to be confirmed') ? isRestore(next) : next?.verb !== 'data.backup.failed';
-  });
-}

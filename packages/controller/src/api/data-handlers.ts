@@ -4,6 +4,7 @@ import type { Handlers } from '../contract/handler.ts';
 import { recordDeed } from '../store/audit.ts';
 import { requiredFiles } from '../store/blobs.ts';
 import { commit } from '../store/commit.ts';
+import { lastBackup, recordBackup } from '../store/last-backup.ts';
 import { storeSize } from '../store/pruning.ts';
 import { retentionOf, setRetention } from '../store/retention.ts';
 import type { Parts } from './parts.ts';
@@ -19,7 +20,8 @@ export const dataHandlers = (
     return { folder: parts.data, check, lastPass: maintenance.lastPass, store };
   },
   'data.confirm': async (_, { operator }) => {
-    await parts.audit.record({ operator, verb: 'data.backup.stored', subject: 'confirmed by the client' });
+    const entry = recordDeed({ operator, verb: 'data.backup.stored', subject: 'confirmed by the client' });
+    await commit(parts.database, recordBackup(Date.now()), entry);
     return {};
   },
   'data.retain': async ({ keepMs }, { operator }) => {
@@ -37,5 +39,11 @@ export const dataHandlers = (
 async function describeStore({ database, blobs }: Parts): Promise<Output<'data.status'>['store']> {
   const keepMs = await retentionOf(database);
   const missingBlobs = (await requiredFiles(database)).filter((hash) => blobs.files.sizeOf(hash) === undefined).length;
-  return { ...(await storeSize(database)), keepMs: keepMs ?? null, hasRetention: keepMs !== undefined, missingBlobs };
+  return {
+    ...(await storeSize(database)),
+    keepMs: keepMs ?? null,
+    hasRetention: keepMs !== undefined,
+    missingBlobs,
+    backedUp: await lastBackup(database),
+  };
 }

@@ -89,7 +89,7 @@ describe('a migration', () => {
   });
 
   test('warns once after a restore that it may have run since the backup', async () => {
-    await settleAfterRestore(bed.controller.database, 'a backup');
+    await settleAfterRestore(bed.controller.database, 'a backup', Date.now());
     const warningsOf = async (number: number) =>
       all(await bed.finish(await bed.apply(await release(number))), 'planned').flatMap(({ warnings }) => warnings);
     expect(await warningsOf(2)).toMatchObject([{ key: 'migrate', sentence: expect.stringContaining('restored') }]);

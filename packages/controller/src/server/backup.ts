@@ -6,6 +6,8 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Parts } from '../api/parts.ts';
 import { checkAccess } from '../auth/operators/access.ts';
 import { streamBackup } from '../content/backup/write.ts';
+import { commit } from '../store/commit.ts';
+import { recordBackup } from '../store/last-backup.ts';
 import { writeOnlySince } from '../store/secrets.ts';
 
 /** Idle timeout for the client. It is long, because a client that forwards the backup may pause for minutes. */
@@ -56,7 +58,6 @@ export const backupRoute = () => {
         madeAgain,
       });
       const unsubscribe = operators.onEnd(operator, () => request.socket.destroy());
-      // `doctor` reads these entries to find the last successful backup.
       const entry = { operator: operator.name, subject: auditSubject(withoutArtifacts, variants) };
       try {
         // Before the snapshot, so that a restored controller has the entry too.
@@ -66,6 +67,7 @@ export const backupRoute = () => {
         response.writeHead(200, { 'content-type': 'application/x-tar' });
         response.setTimeout(STALLED_MS, () => response.destroy());
         await pipeline(Readable.from(prepend(first, content), { objectMode: false }), response);
+        if (!variants.includes('unconfirmed')) await commit(database, recordBackup(Date.now()));
       } catch (error) {
         // Once the response has started, the client only sees a closed connection.
         parts.log.error({ err: error }, 'the backup failed');

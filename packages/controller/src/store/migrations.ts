@@ -25,6 +25,7 @@ import { hostsSchema } from './schema/hosts.ts';
 import { identitySchema } from './schema/identities.ts';
 import { instanceOwnerSchema } from './schema/instance-owners.ts';
 import { earlierJobKeysSchema, endedLockSchema, jobSchema, lockScopeSchema } from './schema/jobs.ts';
+import { lastBackupSchema } from './schema/last-backup.ts';
 import { obeyedTermSchema, restoredTermSchema } from './schema/obeyed-term.ts';
 import { operatorSchema } from './schema/operators.ts';
 import { outputSizeSchema } from './schema/output-size.ts';
@@ -102,6 +103,7 @@ export const migrations: readonly Migration[] = [
   driftEditSchema,
   vulnerabilitySchema,
   runKindSchema,
+  lastBackupSchema,
 ];
 
 /** @throws ControllerError `newer_store` if one of the completed migrations is unknown */

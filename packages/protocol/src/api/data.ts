@@ -30,6 +30,8 @@ export const dataRoutes = {
           hasRetention: z.boolean(),
           /** How many applied catalogs, artifacts and packs the store lists although their content is gone. */
           missingBlobs: z.int(),
+          /** When the controller was last backed up, or null if it never was. */
+          backedUp: z.number().nullable().optional(),
         })
         .nullable(),
     }),

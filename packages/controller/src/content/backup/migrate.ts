@@ -74,7 +74,9 @@ export async function migrateToSqlite(data: string, url: string): Promise<Copied
     const exported = await exportDirectory(snapshot, data, staging);
     if (lease.rewound === 1 || isBefore(lease, new HighWaterMark(data).position)) {
       const database = await openSqlite(join(staging, 'store.db'));
-      await settleAfterRestore(database, 'a database that had lost commits').finally(() => database.close());
+      await settleAfterRestore(database, 'a database that had lost commits', Date.now()).finally(() =>
+        database.close(),
+      );
     }
     writeLocalKeys(data, readLocalKeys(staging));
     const [from, to] = [new BlobFiles(join(staging, 'blobs')), new BlobFiles(join(data, 'blobs'))];

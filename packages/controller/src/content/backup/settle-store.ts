@@ -6,6 +6,7 @@ import { recordDeed } from '../../store/audit.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { listHosts } from '../../store/hosts.ts';
+import { recordBackup } from '../../store/last-backup.ts';
 import { advanceTermAfterRestore } from '../../store/leases.ts';
 import { appendEvents, openRuns } from '../../store/runs.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
@@ -27,7 +28,14 @@ export async function settleStore(dir: string, { at, release }: BackupManifest):
   try {
     const missing = (await listArtifacts(database)).filter(({ sha256 }) => !existsSync(join(dir, 'blobs', sha256)));
     const subject = `a backup of ${new Date(at).toISOString()}, written by release ${release}`;
-    const ended = await settleAfterRestore(database, subject, ...missing.map(({ sha256 }) => removeArtifact(sha256)));
+    // A backup cannot contain the record of its own success.
+    const ended = await settleAfterRestore(
+      database,
+      subject,
+      Date.now(),
+      recordBackup(at),
+      ...missing.map(({ sha256 }) => removeArtifact(sha256)),
+    );
     return { hosts: listHosts(database).length, ended, missing };
   } finally {
     await database.close();
@@ -37,10 +45,12 @@ export async function settleStore(dir: string, { at, release }: BackupManifest):
 /**
  * Fails the open runs and returns them, because hosts may have changed since and their work is stale. Advances the term
  * past any that the original controller could have issued, so hosts that have connected to this one reject the original.
+ * A controller that was restored after `asOf`, in epoch milliseconds, still outranks this one.
  */
 export async function settleAfterRestore(
   database: Database,
   source: string,
+  asOf: number,
   ...more: readonly StoreWrite[]
 ): Promise<readonly RunId[]> {
   const ended = (await openRuns(database)).map(({ run }) => run);
@@ -52,7 +62,7 @@ export async function settleAfterRestore(
   await commit(
     database,
     ...ended.map((run) => appendEvents(run, [{ event: 'finished', outcome: 'failed', fault }])),
-    advanceTermAfterRestore(Date.now()),
+    advanceTermAfterRestore(asOf),
     ...(await pauseWorkflows(database)),
     ...more,
     recordDeed({ operator: 'admin', verb: 'data.restore', subject: source }),

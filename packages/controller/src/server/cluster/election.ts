@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import type { Cluster, ClusterMember } from '../../contract/cluster.ts';
+import { faultOf } from '../../fault.ts';
 import { isStoreClosed } from '../../store/engine.ts';
 import { PostgresEngine } from '../../store/postgres/engine.ts';
 import { type HighWaterMark, isBefore } from '../../store/postgres/high-water-mark.ts';
@@ -151,11 +152,12 @@ export class Election implements Cluster {
     const { position } = reached;
     let lease = await this.#lease.read();
     if (isBefore(lease, position)) {
+      reached.refuseSuperseded(lease);
       log.error(
         { found: lease.commits, expected: position.commits },
         'the database has lost commits, as after a restore',
       );
-      await this.#lease.markRewound(lease, position);
+      await this.#lease.markRewound(lease, position, reached.seenAt);
       lease = await this.#lease.read();
     }
     reached.advance(lease);
@@ -228,8 +230,8 @@ export class Election implements Cluster {
 
   async #onFailure(error: unknown): Promise<void> {
     const { log, takeoverMs } = this.#options;
-    const { message } = error as Error;
-    if (this.#failingSince === undefined) log.error({ reason: message }, 'cannot use the database');
+    const { message, hint } = faultOf(error);
+    if (this.#failingSince === undefined) log.error({ reason: message, hint }, 'cannot use the database');
     this.#failingSince ??= performance.now();
     // The leader could not renew during an outage of the database either, so it gets the full time again.
     this.#seen = undefined;

@@ -73,7 +73,12 @@ async function lead({ data, log, serve }: JoinOptions, engine: PostgresEngine, l
   const keys = await readKeyFiles(engine.read, secretsKey);
   writeLocalKeys(data, keys);
   if (lease.rewound === 1)
-    await settleAfterRestore(database, 'a database that had lost commits', markTimelineSettled(lease.timeline));
+    await settleAfterRestore(
+      database,
+      'a database that had lost commits',
+      lease.timeline,
+      markTimelineSettled(lease.timeline),
+    );
   const services = await serve(database, opened, engine.closed).catch(async (error: unknown) => {
     await engine.close('it could not start');
     throw error;

@@ -8,8 +8,10 @@ import { HostCa } from '../../pki/ca/host-ca.ts';
 import { ServiceCa } from '../../pki/ca/service-ca.ts';
 import type { Execute } from '../../store/engine.ts';
 import { refuseSqliteStore } from '../../store/open-store.ts';
+import { HighWaterMark } from '../../store/postgres/high-water-mark.ts';
 import { checkUsable, install, isInstalled, withSession } from '../../store/postgres/installation.ts';
 import { type KeyFiles, putKeyFiles, readKeyFiles } from '../../store/postgres/key-files.ts';
+import { type Position, READ_LEASE } from '../../store/postgres/lease.ts';
 import { writeDurably } from '../../store/write-file.ts';
 
 /**
@@ -28,6 +30,9 @@ export async function prepareDataDirectory(url: string, data: string): Promise<v
       await install(execute, () => putKeyFiles(execute, secretsKey, keys));
     }
     await checkUsable(execute);
+    // The keys of another installation get a more precise error.
+    await readKeyFiles(execute, readSecretsKey(data));
+    new HighWaterMark(data).refuseSuperseded((await execute(READ_LEASE, [])).rows[0] as Position);
     await refreshKeys(execute, data);
     if (!wantsNewToken) return;
     await putKeyFiles(execute, readSecretsKey(data), new Map([[ADMIN_TOKEN, `${newToken()}\n`]]));

@@ -112,10 +112,13 @@ export class Lease {
     await this.#write(`UPDATE controller SET stopped = true WHERE id = ${this.#id}`);
   }
 
-  /** Records that the database is at `found`, although it had reached `reached`. */
-  async markRewound(found: Position, reached: Position): Promise<void> {
+  /**
+   * Records that the database is at `found`, although it had reached `reached` by the time `seenAt`. The new timeline
+   * dates from then and not from now, so that it does not outrank a backup that has since been restored elsewhere.
+   */
+  async markRewound(found: Position, reached: Position, seenAt: number): Promise<void> {
     await this.#write(
-      `UPDATE leader_lease SET timeline = greatest(${reached.timeline + 1}, ${NOW}) WHERE timeline = ${found.timeline}`,
+      `UPDATE leader_lease SET timeline = ${Math.max(reached.timeline + 1, seenAt)} WHERE timeline = ${found.timeline}`,
     );
   }
 
