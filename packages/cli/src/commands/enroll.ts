@@ -93,7 +93,11 @@ export const define: Define = (command, context) => {
     .description('revoke a token')
     .action(async (id: string) => {
       const { revoked } = await openClient(context).call('enroll.revoke', { id });
-      context.stdout.write(revoked ? `revoked ${id}\n` : `token ${id} not found\n`);
+      if (!revoked)
+        throw new ControllerError('not_found', `The enrollment token ${id} does not exist, or is already revoked.`, {
+          hint: 'list them: controller enroll list',
+        });
+      context.stdout.write(`revoked ${id}\n`);
     });
 };
 

@@ -1,4 +1,5 @@
 import type { LockName, Output } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
 import { titleOf } from '@rolecall/protocol/id-parts';
 import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
@@ -19,7 +20,9 @@ export const define: Define = (command, context) => {
     .option('--site <name>', 'site name, if the lock exists in several sites')
     .action(async (name: string, options: { readonly site?: string }) => {
       const { released } = await openClient(context).call('locks.release', { name: name as LockName, ...options });
-      context.stdout.write(released ? `released ${name}\n` : `${name} is not locked\n`);
+      if (!released)
+        throw new ControllerError('not_found', `${name} is not locked.`, { hint: 'list the locks: controller locks' });
+      context.stdout.write(`released ${name}\n`);
     });
 };
 

@@ -55,8 +55,10 @@ export const define: Define = (command, context) => {
     .command('cancel <run>')
     .description('stop starting new work; cancel again to also stop work in progress')
     .action(async (run: string) => {
-      await openClient(context).call('runs.cancel', { run: run as RunId });
-      context.stdout.write(`cancelling ${run}\n`);
+      const { cancelling } = await openClient(context).call('runs.cancel', { run: run as RunId });
+      context.stdout.write(
+        cancelling ? `cancelling ${run}\n` : `${run} has already finished, so nothing was cancelled\n`,
+      );
     });
   command
     .command('pause <run>')

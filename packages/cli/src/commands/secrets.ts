@@ -80,7 +80,11 @@ export const define: Define = (command, context) => {
     .description('delete a secret')
     .action(async (name: string) => {
       const { removed } = await openClient(context).call('secrets.remove', { name: name as SecretName });
-      context.stdout.write(removed ? `removed ${name}\n` : `secret ${name} not found\n`);
+      if (!removed)
+        throw new ControllerError('not_found', `There is no secret named ${name}.`, {
+          hint: 'list them: controller secrets list',
+        });
+      context.stdout.write(`removed ${name}\n`);
     });
 };
 
