@@ -59,3 +59,31 @@ test.each([
 test('`runs show` reports that there are no runs yet', async () => {
   await expect(printed('runs', 'show')).rejects.toThrow('no recent applies');
 });
+
+test.each([
+  'tokens revoke typo',
+  'enroll revoke typo',
+  'hosts revoke typo',
+  'hosts remove typo --yes',
+  'relays revoke typo',
+  'secrets remove typo',
+  'schedules remove typo',
+  'windows remove typo',
+  'sites unfollow typo',
+  'locks release cluster:typo:topology',
+  'identity forget typo@a',
+  'runs cancel typo',
+  'approvals withdraw typo',
+])('%s fails, and names what it did not find', async (line) => {
+  const [name = '', ...args] = line.split(' ');
+  await expect(printed(name, ...args)).rejects.toThrow('typo');
+});
+
+test.each([
+  ['schedules', ['drift', '--name', 'nightly', '--cron', '0 3 * * *']],
+  ['windows', ['add', 'night', '--from', '01:00', '--until', '03:00']],
+])('%s refuses an ambiguous time zone, and explains a misleading one', async (name, args) => {
+  await expect(printed(name, ...args, '--time-zone', 'bst')).rejects.toThrow('would mean Asia/Dhaka');
+  await printed(name, ...args, '--time-zone', 'Etc/GMT+5');
+  expect(await printed(name)).toContain('Etc/GMT+5 = UTC-5');
+});

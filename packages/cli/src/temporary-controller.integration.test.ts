@@ -14,6 +14,7 @@ export default defineSite({
   name: 'app',
   hosts: { 'a-1': {} },
   use: ({ secret }) => void app.on(['a-1'], { password: secret('app/password'), ${params} }),
+  rollout: { windows: [{ name: 'night', from: '01:00', until: '03:00', timeZone: 'BST' }] },
 });
 `;
 
@@ -44,6 +45,8 @@ test('validates and graphs a site without a controller, and warns about skipped 
   const { stdout, stderr, status } = controller('validate', 'port: 1', 'site.ts');
   expect([status, stdout]).toEqual([0, 'app: 1 host, 1 role use; no errors\n']);
   expect(stderr).toContain('no controller is running, so checks that depend on host facts');
+  expect(stderr).toContain('skipped the resources and templates of app on a-1: not enrolled');
+  expect(stderr).toContain('the time zone BST of "night" means Asia/Dhaka');
   expect(controller('graph', 'port: 1').stdout).toContain('app@a-1');
 });
 

@@ -1,7 +1,25 @@
 import type { Freeze, MaintenanceWindow } from './rollout.ts';
 
 export const windowTimes = ({ days, from, until, timeZone }: MaintenanceWindow): string =>
-  `${days?.join(', ') ?? 'daily'} ${from}-${until} ${timeZone}`;
+  `${days?.join(', ') ?? 'daily'} ${from}-${until} ${zoneText(timeZone)}`;
 
 export const freezeTimes = ({ from, until, timeZone }: Freeze): string =>
-  `${from.replace('T', ' ')} to ${until.replace('T', ' ')} ${timeZone}`;
+  `${from.replace('T', ' ')} to ${until.replace('T', ' ')} ${zoneText(timeZone)}`;
+
+/** Returns what a time zone means if its name suggests something else. BST, for example, is Asia/Dhaka. */
+export function meaningOfZone(timeZone: string): string | undefined {
+  const [, sign, hours] = /^Etc\/GMT([+-])([1-9]\d?)$/i.exec(timeZone) ?? [];
+  if (hours !== undefined) return `UTC${sign === '+' ? '-' : '+'}${hours}`;
+  if (!/^[a-z]{3}$/i.test(timeZone) || /^(UTC|UCT|GMT)$/i.test(timeZone)) return undefined;
+  try {
+    return new Intl.DateTimeFormat('en-US', { timeZone }).resolvedOptions().timeZone;
+  } catch {
+    // Not every browser knows the abbreviations that the controller does.
+    return undefined;
+  }
+}
+
+export function zoneText(timeZone: string): string {
+  const meaning = meaningOfZone(timeZone);
+  return meaning === undefined ? timeZone : `${timeZone} = ${meaning}`;
+}

@@ -1,5 +1,6 @@
 import type { HostName, PatchOptions, Schedule, ScheduledTask, UseName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { zoneText } from '@rolecall/protocol/period-text';
 import { splitList } from '@rolecall/protocol/token-grants';
 import { type Command, Option } from 'commander';
 import type { Context } from '../context.ts';
@@ -115,7 +116,7 @@ const scheduling = (command: Command, context: Context, taskOf: TaskOf): Command
         overlap,
         task: taskOf(command.args[0] ?? '', options),
       });
-      context.stdout.write(`${name} runs next at ${nextText(schedule)} (${timeZone})\n`);
+      context.stdout.write(`${name} runs next at ${nextText(schedule)} (${zoneText(timeZone)})\n`);
     });
 
 async function resume(context: Context, name: string): Promise<void> {
@@ -125,7 +126,7 @@ async function resume(context: Context, name: string): Promise<void> {
     throw new ControllerError('not_found', `No schedule is named ${name}. List them with: controller schedules`);
   const { cron, timeZone, task, missed, overlap } = stored;
   const schedule = await client.call('schedules.set', { name, cron, timeZone, task, missed, overlap });
-  context.stdout.write(`${name} runs next at ${nextText(schedule)} (${timeZone})\n`);
+  context.stdout.write(`${name} runs next at ${nextText(schedule)} (${zoneText(timeZone)})\n`);
 }
 
 const nextText = ({ next, timeZone }: Schedule): string =>
@@ -142,7 +143,7 @@ function asRow(schedule: Schedule): string[] {
     name,
     taskText(task),
     cron,
-    timeZone,
+    zoneText(timeZone),
     schedule.paused ? 'paused' : nextText(schedule),
     ...(active ? ['running', ''] : [last?.outcome ?? '', last?.run ?? '']),
   ];

@@ -7,6 +7,7 @@ import { EXIT } from '../exit.ts';
 import { type ParameterOptions, parameterOptions } from '../options/site-parameters.ts';
 import { printFindings, SITE_ARGUMENT, siteFile, uploadSite } from '../site.ts';
 import { type ControllerHandle, connectOrStartTemporary, setPlaceholders } from '../temporary-controller.ts';
+import { printable } from '../views/printable.ts';
 
 interface Options extends ParameterOptions {
   readonly json?: boolean;
@@ -32,18 +33,20 @@ async function validate(
 ): Promise<number> {
   const json = options.json === true;
   const loaded = await uploadSite(client, context, site, options);
-  const result = loaded.ok
+  const result: Output<'site.validate'> = loaded.ok
     ? await validateBundle(client, alone, loaded.bundle)
     : { site: null, findings: [...loaded.findings] };
+  const { findings, warnings = [] } = result;
   if (json) {
-    context.stdout.write(`${JSON.stringify({ schema: 'rolecall/findings/1', findings: result.findings })}\n`);
-  } else printFindings(result.findings, context);
-  if (result.findings.length > 0 || result.site === null) return EXIT.refused;
+    context.stdout.write(`${JSON.stringify({ schema: 'rolecall/findings/1', findings, warnings })}\n`);
+  } else printFindings(findings, context);
+  if (findings.length > 0 || result.site === null) return EXIT.refused;
   const { name, hosts, uses } = result.site;
   if (!json)
     context.stdout.write(
       `${name}: ${pluralize(Object.keys(hosts).length, 'host', 'hosts')}, ${pluralize(uses.length, 'role use', 'role uses')}; no errors\n`,
     );
+  for (const warning of warnings) context.stderr.write(`warning: ${printable(warning)}\n`);
   if (alone) context.stderr.write(NO_CONTROLLER_NOTE);
   return EXIT.fine;
 }

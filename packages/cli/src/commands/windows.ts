@@ -1,5 +1,5 @@
 import type { Output, Period } from '@rolecall/protocol';
-import { freezeTimes, windowTimes } from '@rolecall/protocol/period-text';
+import { freezeTimes, meaningOfZone, windowTimes } from '@rolecall/protocol/period-text';
 import { splitList } from '@rolecall/protocol/token-grants';
 import type { Command } from 'commander';
 import type { Define } from '../define.ts';
@@ -39,6 +39,8 @@ export const define: Define = (command, context) => {
         const period = { is, name, site: null, ...options } as Period;
         const { active } = await openClient(context).call('windows.set', { period });
         context.stdout.write(`Saved the ${is} ${name}. It is ${active ? 'active' : 'not active'} now.\n`);
+        const meaning = meaningOfZone(period.timeZone);
+        if (meaning !== undefined) context.stdout.write(`The time zone ${period.timeZone} means ${meaning}.\n`);
       });
   setting(command.command('add <name>'), 'window', 'HH:MM')
     .description('add or replace a weekly maintenance window; apply and patch wait until one is open')

@@ -2,7 +2,7 @@ import type { Period } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../contract/handler.ts';
 import { Mutex } from '../mutex.ts';
-import { hasEnded, isFrozen, isOpen, isTimeZone } from '../run/rollout/calendar.ts';
+import { hasEnded, isFrozen, isOpen, isTimeZone, refuseAmbiguousZone } from '../run/rollout/calendar.ts';
 import { sitesOnHosts } from '../store/applied-state.ts';
 import { recordDeed } from '../store/audit.ts';
 import { commit } from '../store/commit.ts';
@@ -25,6 +25,7 @@ async function check(database: Database, period: Period): Promise<void> {
   if (site !== null && !(await sitesOnHosts(database)).includes(site))
     throw new ControllerError('no_site', `No site named ${site} is applied`);
   const existing = await periods.get(database, name);
+  refuseAmbiguousZone(timeZone, existing?.timeZone);
   if (existing !== undefined && (existing.is !== period.is || existing.site !== site))
     throw new ControllerError(
       'malformed',

@@ -94,7 +94,12 @@ export const runRoutes = {
     'view',
     /** `skips` lists the preflight checks whose subject isn't known here. */
     z.strictObject({ bundle: Sha256, skips: z.array(PreflightCheck).max(16).optional() }),
-    z.strictObject({ site: SiteDocument.nullable(), findings: z.array(Finding) }),
+    z.strictObject({
+      site: SiteDocument.nullable(),
+      findings: z.array(Finding),
+      /** Includes every check that was skipped. */
+      warnings: z.array(z.string()).optional(),
+    }),
   ),
   /**
    * Lists what a site's hosts download, based on their catalogs for a fresh install. Hosts that the controller has

@@ -134,9 +134,9 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
   'relays.list': fleetWide,
   'relays.revoke': fleetWide,
 
-  'site.validate': filtered(({ site, findings }, { reach }) => {
-    reach.check(Object.keys(site?.hosts ?? {}));
-    return { site, findings };
+  'site.validate': filtered((result, { reach }) => {
+    reach.check(Object.keys(result.site?.hosts ?? {}));
+    return result;
   }),
   'site.graph': filtered(({ nodes, findings }, { reach }) => {
     reach.check(nodes.map(({ instance }) => partsOfInstance(instance).host));

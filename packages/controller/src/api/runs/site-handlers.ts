@@ -17,6 +17,7 @@ import { refreshSecrets } from '../../plan/refresh-secrets.ts';
 import { checkStoredPreflight } from '../../run/prepare/before-apply.ts';
 import { checkRollouts } from '../../run/prepare/plan-rollouts.ts';
 import { appliedSiteForRecipe } from '../../run/prepare/recipe-site.ts';
+import { validationWarnings } from './validation-warnings.ts';
 
 /** API handlers that inspect a site without changing anything. */
 export const siteHandlers = (
@@ -44,7 +45,7 @@ export const siteHandlers = (
       await checkStoredPreflight(planning, { intent: { is: 'converge' }, bundle, limit: null, skips });
       const { instances } = await prepare(planning, { bundle, limit: null, observes: false, assumesBlank: true });
       await refuseOthers(planning.services, checked.site, instances);
-      return { site, findings: [] };
+      return { site, findings: [], warnings: validationWarnings({ ...checked, instances }) };
     } catch (error) {
       return { site, findings: [findingOf(error)] };
     }

@@ -1,5 +1,5 @@
 import type { MaintenanceWindow } from '@rolecall/protocol';
-import { isTimeZone, whyClosed } from './calendar.ts';
+import { isTimeZone, refuseAmbiguousZone, whyClosed } from './calendar.ts';
 
 const NIGHT: MaintenanceWindow = {
   name: 'night',
@@ -36,4 +36,10 @@ test('a freeze closes an open window', () => {
 
 test('recognizes time zones', () => {
   expect(['UTC', 'Asia/Tokyo', 'Tokyo'].map(isTimeZone)).toEqual([true, true, false]);
+});
+
+test('a stored abbreviation keeps working, and says which zone it means', () => {
+  expect(() => refuseAmbiguousZone('BST', 'BST')).not.toThrow();
+  const freezes = [{ name: 'sale', from: '2027-01-01T03:00', until: '2027-01-01T04:00', timeZone: 'BST' }];
+  expect(whyClosed({ windows: [], freezes }, Date.parse('2026-12-31T21:00Z'))).toContain('BST = Asia/Dhaka');
 });

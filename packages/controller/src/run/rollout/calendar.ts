@@ -1,5 +1,6 @@
-import type { Calendar, Freeze, MaintenanceWindow } from '@rolecall/protocol';
-import { windowTimes } from '@rolecall/protocol/period-text';
+import type { Calendar, Freeze, MaintenanceWindow, RolloutSettings } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import { meaningOfZone, windowTimes, zoneText } from '@rolecall/protocol/period-text';
 
 const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'] as const;
 
@@ -21,6 +22,19 @@ export function isTimeZone(name: string): boolean {
   } catch {
     return false;
   }
+}
+
+/** Three letters that are not a name in the IANA database. Node accepts some, each for one of its many meanings. */
+const AMBIGUOUS = /^(?!CET|EET|EST|HST|MET|MST|PRC|ROC|ROK|WET)[a-z]{3}$/i;
+
+/** Rejects an ambiguous abbreviation, unless it is the `stored` zone of what is being updated. */
+export function refuseAmbiguousZone(timeZone: string, stored: string | undefined): void {
+  const meaning = meaningOfZone(timeZone);
+  if (meaning === undefined || timeZone === stored || !AMBIGUOUS.test(timeZone)) return;
+  throw new ControllerError(
+    'malformed',
+    `The time zone "${timeZone}" is ambiguous, and would mean ${meaning}. Use a name such as Europe/London or UTC.`,
+  );
 }
 
 /** Returns the wall-clock time as `YYYY-MM-DDTHH:MM`, which sorts chronologically. */
@@ -51,8 +65,19 @@ const windowText = (window: MaintenanceWindow): string => `"${window.name}" (${w
 export function whyClosed({ windows, freezes }: Calendar, now: number): string | undefined {
   const freeze = freezes.find((candidate) => isFrozen(candidate, now));
   if (freeze !== undefined) {
-    return `the freeze "${freeze.name}" lasts until ${freeze.until.replace('T', ' ')} ${freeze.timeZone}`;
+    return `the freeze "${freeze.name}" lasts until ${freeze.until.replace('T', ' ')} ${zoneText(freeze.timeZone)}`;
   }
   if (windows.length === 0 || windows.some((window) => isOpen(window, now))) return undefined;
   return `no maintenance window is open: ${windows.map(windowText).join(', ')}`;
 }
+
+/** Returns a warning for each period whose time zone may not be the intended one. */
+export const zoneWarnings = ({
+  windows = [],
+  freezes = [],
+}: Pick<RolloutSettings, 'windows' | 'freezes'>): readonly string[] =>
+  [...windows, ...freezes].flatMap(({ name, timeZone }) => {
+    const meaning = meaningOfZone(timeZone);
+    if (meaning === undefined) return [];
+    return [`the time zone ${timeZone} of "${name}" means ${meaning}. Use a name such as Europe/London or UTC`];
+  });

@@ -6,7 +6,7 @@ import { disturbanceOf } from '../../plan/disturbance.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isClusterMember, isDeferred } from '../state/instance-status.ts';
 import type { RunState } from '../state/state.ts';
-import { whyClosed } from './calendar.ts';
+import { whyClosed, zoneWarnings } from './calendar.ts';
 import type { PlannedRollout } from './plan-rollout.ts';
 import { lastingChanges, migrationReason, migrationsBefore } from './reversibility.ts';
 
@@ -84,11 +84,12 @@ export function calendarNotes(
 ): readonly string[] {
   if (run.instances.ofWhole(use).every(({ planned }) => planned?.outcome === 'ok')) return [];
   const reasons = new Set(calendars.flatMap((calendar) => whyClosed(calendar, now) ?? []));
-  return [...reasons].map((reason) =>
+  const waits = [...reasons].map((reason) =>
     run.created?.overrideWindow === undefined
       ? `warning: the apply will wait, because ${reason}. To apply anyway, use --override-window REASON`
       : `warning: overriding the calendar, although ${reason}`,
   );
+  return [...waits, ...new Set(calendars.flatMap(zoneWarnings).map((warning) => `warning: ${warning}`))];
 }
 
 /** Warns if a role that has no batches and is not a cluster restarts a service on every one of its `total` hosts. */

@@ -2,6 +2,7 @@ import type { Schedule } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../../contract/handler.ts';
 import { Mutex } from '../../mutex.ts';
+import { refuseAmbiguousZone } from '../../run/rollout/calendar.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { commit } from '../../store/commit.ts';
 import { schedules } from '../../store/records.ts';
@@ -25,6 +26,7 @@ export const scheduleHandlers = (
       const { database } = deps;
       const { name, cron, timeZone, task } = settings;
       const schedule = { ...settings, next: nextOccurrence(settings, now()) };
+      refuseAmbiguousZone(timeZone, (await schedules.get(database, name))?.timeZone);
       await checkTask(deps, task, caller);
       const entry = recordDeed({
         operator,

@@ -1,4 +1,5 @@
 import type { Schedule } from '@rolecall/protocol';
+import { zoneText } from '@rolecall/protocol/period-text';
 import { printable } from '@rolecall/protocol/printable';
 import { link } from '../../link/link.ts';
 import { useMayCall } from '../../link/may-call.ts';
@@ -105,7 +106,7 @@ const COLUMNS = {
   Task: ({ task }: Schedule) => taskText(task),
   When: ({ cron, timeZone }: Schedule) => (
     <>
-      <code>{cron}</code> {timeZone}
+      <code>{cron}</code> {zoneText(timeZone)}
     </>
   ),
   Next: ({ next, paused }: Schedule) => (paused ? <StatusLabel word="paused" /> : <Ago at={next} />),

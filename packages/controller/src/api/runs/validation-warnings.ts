@@ -1,0 +1,28 @@
+import { foldNames } from '@rolecall/protocol/fold-names';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import type { Prepared } from '../../plan/index.ts';
+import { zoneWarnings } from '../../run/rollout/calendar.ts';
+import { settingsOf } from '../../run/rollout/settings.ts';
+
+type Validated = Pick<Prepared, 'site' | 'graph' | 'instances'>;
+
+/** Returns what could not be checked in a site without errors, and what is valid but probably unintended. */
+export function validationWarnings(validated: Validated): string[] {
+  const { site } = validated;
+  const zones = site.uses.flatMap(({ use }) => zoneWarnings(settingsOf(site, use)));
+  return [...skippedChecks(validated), ...new Set(zones)];
+}
+
+function skippedChecks({ site, graph, instances }: Validated): readonly string[] {
+  const unchecked = instances.filter(({ catalog, gone, job }) => catalog === null && !gone && job === null);
+  const byReason = Map.groupBy(unchecked, ({ why }) =>
+    why?.code === 'not_enrolled' ? 'not enrolled' : (why?.message ?? 'not known yet'),
+  );
+  return [
+    ...[...byReason].map(([reason, group]) => {
+      const uses = [...new Set(group.map(({ instance }) => partsOfInstance(instance).use))].join(', ');
+      return `${uses} on ${foldNames([...new Set(group.map(({ host }) => host))])}: ${reason}`;
+    }),
+    ...site.uses.flatMap(({ use }) => (graph.hosts.get(use)?.length ? [] : [`${use}: it has no hosts`])),
+  ].map((subject) => `skipped the resources and templates of ${subject}`);
+}
