@@ -85,6 +85,7 @@ longTest('a restore gives the rows of the backup, and a damaged backup stops no 
   );
   expect([await rows(), await sql('select @@have_ssl, @@log_bin')]).toEqual(['1000\t500500', 'YES\t1']);
   expect(await out(db(), 'sh', '-c', 'ls /srv/mysql.before-restore-*/old')).toContain('orders.ibd');
+  expect(await outputOf(fleet, ...plan(params), '--detailed-exitcode')).not.toContain('restore the');
   expect(await outputOf(fleet, ...apply(params))).not.toMatch(CHANGED);
 });
 
