@@ -5,7 +5,7 @@ import { CHANGED, commandsFor, failureOf, LONG_MS, longTest, outputOf } from './
 import { installQuietly } from './harness/web-services.ts';
 
 /** Takes over a hand-made server with its own data directory and port. The tests build on each other. */
-const { apply, recipe, remove } = commandsFor('mariadb');
+const { apply, plan, recipe, remove } = commandsFor('mariadb');
 const PASSWORD = { secret: 'password' };
 const BASE = {
   databases: { my_shop: { password: PASSWORD, characterSet: 'utf8mb4' } },
