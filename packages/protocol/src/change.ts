@@ -39,6 +39,15 @@ export const Warning = z.strictObject({
 });
 export type Warning = z.infer<typeof Warning>;
 
+/** A warning and the hosts that reported it. It concerns a resource or, if `kind` is `use`, a use whose probes passed. */
+export const RunWarning = z.strictObject({
+  kind: z.string(),
+  key: z.string(),
+  sentence: z.string(),
+  hosts: z.array(z.string()),
+});
+export type RunWarning = z.infer<typeof RunWarning>;
+
 /** A planned or applied change to one resource of a catalog. */
 export const Change = z.strictObject({
   /** The resource's zero-based index in its catalog. */

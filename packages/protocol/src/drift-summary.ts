@@ -14,4 +14,9 @@ export const driftOnHosts = (drift: SiteDrift, isSelected: (host: string) => boo
     away: drift.away.filter((host) => isSelected(host)),
     drifted: drift.drifted.filter(({ host }) => isSelected(host)),
     unknown: drift.unknown.filter(({ host }) => isSelected(host)),
+    ...(drift.warnings && {
+      warnings: drift.warnings
+        .map((warning) => ({ ...warning, hosts: warning.hosts.filter((host) => isSelected(host)) }))
+        .filter(({ hosts }) => hosts.length > 0),
+    }),
   });

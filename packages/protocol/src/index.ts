@@ -37,7 +37,7 @@ export { FollowedSite, FollowSettings, Rotation, Schedule, ScheduledTask } from 
 export { Answer, Ask } from './ask.ts';
 export { BYTES_IN } from './byte-units.ts';
 export { Catalog, CatalogResource, OnlyIf, Parallel, Removal } from './catalog.ts';
-export { Action, Change, Difference, Warning } from './change.ts';
+export { Action, Change, Difference, type RunWarning, Warning } from './change.ts';
 export { Declared } from './declared.ts';
 export { decode } from './decode.ts';
 export { Details, detailsIn } from './details.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { RunScope } from './api/grants.ts';
-import { Change, Warning } from './change.ts';
+import { Change, RunWarning, Warning } from './change.ts';
 import { ClusterRecord } from './evaluation.ts';
 import { GitOrigin, ReviewMode } from './git-origin.ts';
 import { Baseline } from './health.ts';
@@ -279,6 +279,8 @@ export const RunEvent = z.discriminatedUnion('event', [
     fault: Fault.nullable(),
     /** The run that automatically rolls this one back. */
     rollback: RunId.optional(),
+    /** Omitted if there are none, or too many for one event. */
+    warnings: z.array(RunWarning).optional(),
   }),
 ]);
 export type RunEvent = z.infer<typeof RunEvent>;

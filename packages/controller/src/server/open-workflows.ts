@@ -3,9 +3,11 @@ import type { CiRules } from '../auth/oidc/ci.ts';
 import type { Integrations } from '../contract/integrations.ts';
 import { isDiskFullError } from '../disk-full.ts';
 import { LiveDrift } from '../run/drift/live.ts';
+import { addressNotices } from '../run/notify/address-notices.ts';
 import { destinationOf } from '../run/notify/endpoints.ts';
 import { sendToProgram } from '../run/notify/notify.ts';
 import { Outbox } from '../run/notify/outbox.ts';
+import { backfillResults } from '../store/run-backfill.ts';
 import type { WorkflowDeps } from '../workflow/deps.ts';
 import { Follower } from '../workflow/git/follower.ts';
 import { beginRecordingDeliveries, rotationHandlers } from '../workflow/rotation/rotator.ts';
@@ -19,6 +21,10 @@ interface Options {
   readonly notify?: string;
   readonly driftEveryMs?: number;
   readonly now?: () => number;
+}
+
+function ignoreFullDisk(error: unknown): void {
+  if (!isDiskFullError(error)) throw error;
 }
 
 /** Wires up notifications, followed sites, schedules and rotations. They call the API, so `start` needs all handlers. */
@@ -45,10 +51,10 @@ export function openWorkflows(
     routes: workflowRoutes(follower, ci),
     async start(handlers: AllHandlers, opened: AsyncDisposableStack): Promise<void> {
       Object.assign(verbs, handlers);
-      await beginRecordingDeliveries(deps).catch((error: unknown) => {
-        if (!isDiskFullError(error)) throw error;
-      });
-      if (parts.standalone) return;
+      await beginRecordingDeliveries(deps).catch(ignoreFullDisk);
+      await backfillResults(parts.database).catch(ignoreFullDisk);
+      // There are no destinations, so this discards the notices of earlier commands.
+      if (parts.standalone) return addressNotices(parts.database, outbox).catch(ignoreFullDisk);
       opened.defer(outbox.start());
       opened.adopt(new LiveDrift({ ...deps, services: parts }), (liveDrift) => liveDrift.stop());
       opened.defer(startWorkflows(deps, { follower, driftEveryMs, notifies: destinations.length > 0, now }));

@@ -11,6 +11,7 @@ import { hostsContract } from './testing/contract/hosts.ts';
 import { locksContract } from './testing/contract/locks.ts';
 import { mergingContract } from './testing/contract/merging.ts';
 import { outputContract } from './testing/contract/output.ts';
+import { resultsContract } from './testing/contract/results.ts';
 import { runsContract } from './testing/contract/runs.ts';
 import { vulnerabilitiesContract } from './testing/contract/vulnerabilities.ts';
 import { TestPostgres } from './testing/postgres.ts';
@@ -26,7 +27,7 @@ afterAll(() => postgres?.close());
 
 /** Returns `TABLE.COLUMN TYPE` for every column in tables.ts. */
 function declaredColumns(): readonly string[] {
-  const source = ['tables.ts', 'vulnerability-tables.ts']
+  const source = ['tables.ts', 'run-tables.ts', 'vulnerability-tables.ts']
     .map((name) => readFileSync(new URL(name, import.meta.url), 'utf8'))
     .join('\n');
   return [...source.matchAll(/(\w+): \{([^{}]*)\}/g)].flatMap(([, table, columns = '']) =>
@@ -56,6 +57,7 @@ describe.each([
   describe('access', accessContract);
   describe('applied state', appliedContract);
   describe('runs', runsContract);
+  describe('results', resultsContract);
   describe('locks', locksContract);
   describe('vulnerabilities', vulnerabilitiesContract);
   describe('output', outputContract);

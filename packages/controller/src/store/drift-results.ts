@@ -1,4 +1,4 @@
-import type { Drift, InstanceId } from '@rolecall/protocol';
+import type { Drift, InstanceId, Warning } from '@rolecall/protocol';
 import { type AppliedState, appliedState } from './applied-state.ts';
 import { instanceKey } from './instance-rows.ts';
 import { defineLookup } from './lookup.ts';
@@ -21,6 +21,7 @@ export interface DriftResult {
   readonly problem: string | null;
   readonly offline: boolean;
   readonly edit?: Drift['edit'];
+  readonly warnings?: readonly Warning[];
   /** The findings that were last announced, as JSON. */
   readonly notified: string | null;
 }
@@ -39,10 +40,11 @@ const driftRows = defineLookup(
   ({ instance }) => instance,
 );
 
-const fromRow = ({ site: _, edit, ...row }: Row): DriftResult => ({
+const fromRow = ({ site: _, edit, warnings, ...row }: Row): DriftResult => ({
   ...row,
   changes: JSON.parse(row.changes) as string[],
   offline: row.offline === 1,
+  ...(warnings !== null && { warnings: JSON.parse(warnings) as Warning[] }),
   ...(edit !== null && { edit: JSON.parse(edit) as Drift['edit'] }),
 });
 
@@ -93,6 +95,7 @@ async function rowAfterCheck(reader: Reader, basis: DriftBasis, finding: DriftFi
   // An edit that adds no drift must not replace the edit that caused it.
   const isNew = changes.some((change) => !before?.changes.includes(change));
   const edit = isNew ? finding.edit : before?.edit;
+  const warnings = (problem === null || finding.warnings?.length ? finding : before)?.warnings ?? [];
   return {
     site,
     instance,
@@ -102,6 +105,7 @@ async function rowAfterCheck(reader: Reader, basis: DriftBasis, finding: DriftFi
     problem,
     offline: Number(offline),
     edit: changes.length > 0 && edit !== undefined ? JSON.stringify(edit) : null,
+    warnings: warnings.length === 0 ? null : JSON.stringify(warnings),
     notified: before?.notified ?? null,
   };
 }
@@ -125,7 +129,10 @@ async function putRows({ query }: Transaction, rows: readonly (Row | undefined)[
         .insertInto('drift_result')
         .values(chunk)
         .onConflict(
-          overwrite(['site', 'instance'], ['checked', 'since', 'changes', 'problem', 'offline', 'notified', 'edit']),
+          overwrite(
+            ['site', 'instance'],
+            ['checked', 'since', 'changes', 'problem', 'offline', 'notified', 'edit', 'warnings'],
+          ),
         ),
   );
 }

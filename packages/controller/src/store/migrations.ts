@@ -35,6 +35,7 @@ import { relaySchema } from './schema/relays.ts';
 import { deltaSchema, retentionSchema } from './schema/retention.ts';
 import { runKindSchema } from './schema/run-kind.ts';
 import { runOrderSchema } from './schema/run-order.ts';
+import { driftWarningSchema, runResultSchema } from './schema/run-results.ts';
 import { runsSchema } from './schema/runs.ts';
 import { secretsSchema } from './schema/secrets.ts';
 import { sessionSchema } from './schema/sessions.ts';
@@ -104,6 +105,8 @@ export const migrations: readonly Migration[] = [
   vulnerabilitySchema,
   runKindSchema,
   lastBackupSchema,
+  runResultSchema,
+  driftWarningSchema,
 ];
 
 /** @throws ControllerError `newer_store` if one of the completed migrations is unknown */

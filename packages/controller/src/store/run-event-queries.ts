@@ -1,4 +1,4 @@
-import type { InstanceId, RunEvent, RunEventOf, RunId } from '@rolecall/protocol';
+import { type InstanceId, Outcome, type RunEvent, type RunEventOf, type RunId } from '@rolecall/protocol';
 import { type RawBuilder, sql } from 'kysely';
 import type { Reader } from './reader.ts';
 import { isIn, jsonText } from './sql.ts';
@@ -44,3 +44,7 @@ export function instancesEndedAs(
     .where(isIn(reader, outcome, outcomes))
     .execute();
 }
+
+/** Returns the last outcome of each instance that has ended. */
+export const instanceOutcomes = async (reader: Reader, run: RunId): Promise<ReadonlyMap<InstanceId, Outcome>> =>
+  new Map((await instancesEndedAs(reader, run, Outcome.options)).map(({ instance, outcome }) => [instance, outcome]));

@@ -1,15 +1,15 @@
-import type { RunEvent, RunEventOf, RunId, RunRow, StoredEvent } from '@rolecall/protocol';
+import type { RunEvent, RunEventOf, RunId, StoredEvent } from '@rolecall/protocol';
 import { kindOf } from '@rolecall/protocol/run-kind';
 import { sql } from 'kysely';
 import { parseColumn, roundDown } from './column-values.ts';
-import { releaseRun } from './locks.ts';
 import { defineLookup } from './lookup.ts';
 import type { Reader } from './reader.ts';
 import { eventsOfKinds } from './run-event-queries.ts';
+import { storeResult } from './run-results.ts';
 import { asInteger, inChunks, isIn, selectList } from './sql.ts';
 import type { Tables } from './tables.ts';
 import type { Transaction } from './transaction.ts';
-import { applyWrite, defineBulkWrite, defineWrite } from './write.ts';
+import { defineBulkWrite, defineWrite } from './write.ts';
 
 /** Creates a run with its first event. */
 export const createRun = defineWrite(async ({ query }: Transaction, body: RunEventOf<'created'>): Promise<void> => {
@@ -57,7 +57,7 @@ async function lastOpenSeq(reader: Reader, run: RunId): Promise<number | undefin
 }
 
 /**
- * Appends events to a run. A `finished` event also releases the run's locks, and nothing after it is stored. Returns the
+ * Appends events to a run. A `finished` event also stores the run's result, and nothing after it is stored. Returns the
  * sequence number of the last event stored, or undefined if the run had already finished.
  */
 export const appendEvents = defineBulkWrite(
@@ -69,23 +69,26 @@ export const appendEvents = defineBulkWrite(
     );
     const at = Date.now();
     const rows: Tables['run_event'][] = [];
-    const outcomes = new Map<RunId, RunRow['outcome']>();
+    const ends = new Map<RunId, { readonly finished: RunEventOf<'finished'>; readonly seq: number }>();
     const results = calls.map(([run, bodies]) => {
       let seq = lastSeqs.get(run);
-      if (seq === undefined || outcomes.has(run)) return undefined;
+      if (seq === undefined || ends.has(run)) return undefined;
       for (const body of bodies) {
-        rows.push({ run, seq: ++seq, at, body: JSON.stringify(body) });
-        if (body.event !== 'finished') continue;
-        outcomes.set(run, body.outcome);
-        break;
+        seq++;
+        if (body.event === 'finished') {
+          ends.set(run, { finished: body, seq });
+          break;
+        }
+        rows.push({ run, seq, at, body: JSON.stringify(body) });
       }
       lastSeqs.set(run, seq);
       return seq;
     });
     await inChunks(rows, (chunk) => transaction.query.insertInto('run_event').values(chunk));
-    for (const [run, outcome] of outcomes) {
-      await applyWrite(transaction, releaseRun(run));
-      await transaction.query.updateTable('run').set({ finished: at, outcome }).where('id', '=', run).execute();
+    for (const [run, { finished, seq }] of ends) {
+      const created = await createdOf(transaction, run);
+      if (created === undefined) throw new Error(`Run ${run} has no first event`);
+      await storeResult(transaction, { created, finished, at }, seq);
     }
     return results;
   },

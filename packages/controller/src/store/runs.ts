@@ -1,11 +1,11 @@
 import type { Input, InstanceId, RunEventOf, RunId, RunRow } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
-import type { RunKind } from '@rolecall/protocol/run-kind';
+import { DEPLOYING_KINDS, type RunKind } from '@rolecall/protocol/run-kind';
 import { type NotNull, type SqlBool, sql } from 'kysely';
 import { parseColumn, roundDown, roundUp } from './column-values.ts';
 import { defineLookup } from './lookup.ts';
 import type { Reader } from './reader.ts';
-import { graphNodes, instancesEndedAs, runsWithCreated } from './run-event-queries.ts';
+import { graphNodes, runsWithCreated } from './run-event-queries.ts';
 import { isIn, jsonText, matchesGiven, startsWith, unindexed } from './sql.ts';
 
 export { appendEvents, copyEvents, createdOf, createRun, eventsOf, finishOf } from './run-events.ts';
@@ -71,28 +71,26 @@ export const lastRuns = ({
     .$narrowType<Finished>()
     .execute();
 
-/** Returns the applies that finished after `since`, oldest first. */
-export const endedSince = (
-  { query }: Reader,
-  since: number,
-): Promise<
-  readonly {
-    readonly run: string;
-    readonly kind: RunKind;
-    readonly site: string;
-    readonly outcome: string;
-    readonly finished: number;
-  }[]
-> =>
-  query
+/** Returns when a site's applies, rollbacks and removals last ended with each outcome, up to a time. */
+export const lastDeploysUntil = (reader: Reader, site: string, until: number) =>
+  reader.query
     .selectFrom('run')
-    .select(['id as run', 'kind', 'site', 'outcome', 'finished'])
-    .where('mode', '=', 'apply')
-    .where('finished', '>', roundDown(since))
-    .orderBy('finished')
-    .orderBy('id')
-    .limit(1_000)
+    .select(({ fn }) => ['outcome', fn.max('finished').as('finished')])
+    .where('site', '=', site)
+    .where(isIn(reader, 'kind', DEPLOYING_KINDS))
+    .where('finished', '<=', until)
+    .groupBy('outcome')
     .$narrowType<Finished>()
+    .execute();
+
+/** Returns up to 200 runs that failed after `since`, newest first. Plans don't count. */
+export const failedSince = (reader: Reader, since: number): Promise<readonly RunRow[]> =>
+  selectRuns(reader)
+    .where('mode', '=', 'apply')
+    .where(isIn(reader, 'outcome', ['failed', 'unreachable']))
+    .where('finished', '>', roundDown(since))
+    .orderBy(NEWEST_FIRST)
+    .limit(200)
     .execute();
 
 /** A finished run with its `created` event. */
@@ -126,10 +124,12 @@ export async function endedRuns(
   return rows.map(({ body, ...run }) => ({ ...run, created: JSON.parse(body) as RunEventOf<'created'> }));
 }
 
-/** Returns the last plan and the last apply of each site. Drift checks don't count as plans. */
+/** Returns the last plan and the last apply, rollback or removal of each site. */
 export async function latestOfSites(reader: Reader): Promise<readonly RunRow[]> {
+  // Patches and drills are listed under site names of their own.
+  const counts = isIn(reader, 'kind', ['plan', ...DEPLOYING_KINDS, 'patch', 'drill']);
   const latest = sql<SqlBool>`id IN (
-    SELECT (SELECT id FROM run WHERE site = pair.site AND mode = pair.mode AND drift_check = 0 ORDER BY ${NEWEST_FIRST} LIMIT 1)
+    SELECT (SELECT id FROM run WHERE site = pair.site AND mode = pair.mode AND ${counts} ORDER BY ${NEWEST_FIRST} LIMIT 1)
     FROM (SELECT DISTINCT site, mode FROM run) AS pair)`;
   return (await selectRuns(reader).where(latest).orderBy('site').orderBy('mode').execute()).map((row) => ({ ...row }));
 }
@@ -156,10 +156,6 @@ export async function applyOf(reader: Reader, { run, site, started }: RunRow): P
     .executeTakeFirst();
   return row?.id ?? null;
 }
-
-/** Returns the instances that ended as failed or unknown in a run. */
-export const failedInstancesOfRun = (reader: Reader, run: RunId): ReturnType<typeof instancesEndedAs> =>
-  instancesEndedAs(reader, run, ['failed', 'unknown']);
 
 /** Returns an instance's `ended` event, or undefined if it hasn't ended or isn't part of the run. */
 export async function endOf(

@@ -11,16 +11,16 @@ import type {
   OutputStream,
   PackRow,
   RunId,
-  RunRow,
   SecretName,
   Sha256,
   UseName,
 } from '@rolecall/protocol';
 import type { Generated } from 'kysely';
+import type { RunTables } from './run-tables.ts';
 import type { VulnerabilityTables } from './vulnerability-tables.ts';
 
 /** The columns of every table, which are the same in both databases. The migrations in `schema` explain them. */
-export interface Tables extends VulnerabilityTables {
+export interface Tables extends RunTables, VulnerabilityTables {
   applied: {
     site: string;
     instance: InstanceId;
@@ -84,6 +84,7 @@ export interface Tables extends VulnerabilityTables {
     offline: number;
     notified: string | null;
     edit: string | null;
+    warnings: string | null;
   };
   drill: { site: string; use: UseName; backup: string; run: RunId; at: number; found: string };
   enroll_token: {
@@ -258,18 +259,6 @@ export interface Tables extends VulnerabilityTables {
   report_mark: { host: HostName; epoch: string; seq: number };
   retention: { one: number; keep_ms: number | null };
   rollback_limit: { site: string; term: number };
-  run: {
-    id: RunId;
-    mode: RunRow['mode'];
-    kind: RunRow['kind'];
-    site: string;
-    operator: string;
-    started: number;
-    finished: number | null;
-    outcome: NonNullable<RunRow['outcome']> | null;
-    drift_check: Generated<number>;
-  };
-  run_event: { run: RunId; seq: number; at: number; body: string };
   secret: { name: string; version: number; at: number; ciphertext: Uint8Array | null };
   secret_delivery: { host: string; name: string };
   session: {

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { repeat } from '../repeat.ts';
 import { checkDriftIfDue } from '../run/drift/watch.ts';
+import { addressNotices } from '../run/notify/address-notices.ts';
 import { announceCertificates } from '../run/notify/certificates.ts';
-import { announceFailures } from '../run/notify/failed-runs.ts';
 import { listHosts } from '../store/hosts.ts';
 import type { WorkflowDeps } from './deps.ts';
 import type { Follower } from './git/follower.ts';
@@ -49,10 +49,7 @@ export function startWorkflows(
     await follower.tick(tasks, signal);
     await tickSchedules(deps, tasks, now(), signal);
   };
-  const stops = [
-    repeat(TICK_MS, tick, onError),
-    ...(notifies ? [repeat(5 * TICK_MS, () => announceFailures(database, outbox), onError)] : []),
-  ];
+  const stops = [repeat(TICK_MS, tick, onError), repeat(TICK_MS / 4, () => addressNotices(database, outbox), onError)];
   return async () => {
     await Promise.all(stops.map((stop) => stop()));
     await tasks.settled();

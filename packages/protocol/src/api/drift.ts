@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { RunWarning } from '../change.ts';
 import { HostName, RunId, UseName } from '../ids.ts';
 import { answers } from './route.ts';
 
@@ -29,6 +30,8 @@ export const SiteDrift = z.strictObject({
   drifted: z.array(Drift),
   /** Roles on hosts that could not be checked, or that have no single applied version. */
   unknown: z.array(z.strictObject({ host: HostName, use: UseName, why: z.string() })),
+  /** What the last checks warned about. Omitted if there is nothing. */
+  warnings: z.array(RunWarning).optional(),
 });
 export type SiteDrift = z.infer<typeof SiteDrift>;
 

@@ -33,6 +33,8 @@ export const SiteRow = z.strictObject({
   site: z.string(),
   planned: RunRow.nullable(),
   applied: RunRow.nullable(),
+  /** The latest apply, rollback or removal that failed, until later ones have covered what failed. */
+  failed: RunRow.optional(),
   drift: DriftStatus.nullable(),
 });
 export type SiteRow = z.infer<typeof SiteRow>;

@@ -1,14 +1,4 @@
-import type {
-  Expiry,
-  FailedRun,
-  HostName,
-  OpenRun,
-  Output,
-  Overview,
-  RunId,
-  RunRow,
-  SiteRow,
-} from '@rolecall/protocol';
+import type { Expiry, HostName, OpenRun, Overview, RunId, RunRow, SiteRow } from '@rolecall/protocol';
 import { filterAsync, flatMapAsync } from '../../async-arrays.ts';
 import { type Limited, seesRun, siteSeenBy } from '../../auth/operators/visibility.ts';
 import type { Caller, Handlers } from '../../contract/handler.ts';
@@ -22,7 +12,8 @@ import { diskStateOf } from '../../store/disk-state.ts';
 import { hostsSeen } from '../../store/hosts.ts';
 import { heldLocks } from '../../store/locks.ts';
 import { listOperators } from '../../store/operators.ts';
-import { listRuns, openRuns } from '../../store/runs.ts';
+import { openRuns } from '../../store/runs.ts';
+import { failedRuns } from './failed-runs.ts';
 import { mainBlocker } from './main-blocker.ts';
 
 /** Maximum number of items per section. The linked pages show the rest. */
@@ -32,8 +23,6 @@ const DAY_MS = 86_400_000;
 const EXPIRY_WARNING_MS = 14 * DAY_MS;
 /** How long a result is cached, so that many open tabs can share it. */
 const CACHE_MS = 1_000;
-/** Number of recent applies to search for failures. */
-const RECENT_APPLIES = 200;
 
 interface Needs {
   readonly data: string;
@@ -97,12 +86,7 @@ export class OverviewBuilder {
       ...(by && { hiddenSites: await countHiddenSites(by, applied) }),
       drifted: firstAndCount(withDrift('drifted')),
       unchecked: firstAndCount(withDrift('unchecked', 'unknown')),
-      failed: firstAndCount(
-        await filterAsync(
-          failedAmong(await listRuns(database, RECENT_APPLIES, { mode: 'apply' }), sites, Date.now()),
-          sees,
-        ),
-      ),
+      failed: firstAndCount(await filterAsync(await failedRuns(database, Date.now()), sees)),
       ending: firstAndCount(await this.#certificates(hosts.map(({ host }) => host))),
       fullDisks: {
         controller: diskStateOf(this.#deps.data, database).state === 'full',
@@ -158,22 +142,3 @@ async function countHiddenSites({ database, reach }: Limited, shown: readonly Si
     (await targetsOf(database, site)).some(({ host }) => reach.has(host));
   return (await filterAsync(others, isOnOwnHost)).length;
 }
-
-const FAILED: ReadonlySet<string | null> = new Set(['failed', 'unreachable']);
-
-/**
- * Returns the applies that failed within the last day, plus older failures that are still their site's latest apply.
- * Both the input and the result are newest first.
- */
-export function failedAmong(runs: readonly RunRow[], sites: Output<'sites.list'>, now: number): readonly FailedRun[] {
-  const last = sites.flatMap(({ applied }) => applied ?? []);
-  const failed = [...runs, ...last].filter(({ outcome }) => FAILED.has(outcome));
-  const isLast = ({ run }: RunRow): boolean => last.some((apply) => apply.run === run);
-  return [...new Map(failed.map((run) => [run.run, run])).values()]
-    .filter((run) => isLast(run) || now - (run.finished ?? now) < DAY_MS)
-    .map((run) => ({ ...run, mended: !isLast(run) && isMended(run, last) }))
-    .sort((a, b) => b.started - a.started);
-}
-
-const isMended = ({ site }: RunRow, last: readonly RunRow[]): boolean =>
-  last.some((apply) => apply.site === site && (apply.outcome === 'ok' || apply.outcome === 'changed'));

@@ -17,8 +17,8 @@ import { checkedSites } from '../../run/drift/targets.ts';
 import { appliedEdges } from '../../store/applied.ts';
 import { countMismatches, sitesOnHosts } from '../../store/applied-state.ts';
 import type { Database } from '../../store/database.ts';
-import { lastWriters } from '../../store/partial-writes.ts';
-import { endedRuns, failedInstancesOfRun, latestOfSites, listRuns, siteRunsCacheKey } from '../../store/runs.ts';
+import { instanceFailures, isBroken, type UnmendedRun, unmendedRuns } from '../../store/instance-failures.ts';
+import { findRun, latestOfSites, listRuns, siteRunsCacheKey } from '../../store/runs.ts';
 import { summariseHosts } from './host-summary.ts';
 
 /** A safety limit, well above any realistic number. */
@@ -32,7 +32,7 @@ const MAX_MEMBERS = 400;
 interface RunSummary {
   readonly drift: SiteDrift | null;
   readonly uses: ReadonlyMap<UseName, { readonly after: ReadonlySet<UseName>; readonly hosts: ReadonlySet<HostName> }>;
-  /** Instances (`USE@HOST`) that the last apply failed to bring up. */
+  /** Instances (`USE@HOST`) that have failed, and have not succeeded since. */
   readonly broken: ReadonlySet<string>;
 }
 
@@ -49,11 +49,19 @@ export class Sites {
 
   async list(): Promise<Output<'sites.list'>> {
     const rows = [...Map.groupBy(await latestOfSites(this.#database), ({ site }) => site)].slice(0, MAX_SITES);
+    const unmended = await unmendedRuns(this.#database);
     const sites: SiteRow[] = [];
     for (const [site, latest] of rows) {
       const last = (mode: string) => latest.find((row) => row.mode === mode) ?? null;
       const { drift } = await this.#summaryOf(site);
-      sites.push({ site, planned: last('plan'), applied: last('apply'), drift: drift && driftSummary(drift) });
+      const failed = await failedApply(this.#database, site, unmended);
+      sites.push({
+        site,
+        planned: last('plan'),
+        applied: last('apply'),
+        ...failed,
+        drift: drift && driftSummary(drift),
+      });
     }
     return sites;
   }
@@ -70,6 +78,7 @@ export class Sites {
       site,
       planned: latest.find(({ mode }) => mode === 'plan') ?? null,
       applied: latest.find(({ mode }) => mode === 'apply') ?? null,
+      ...(await failedApply(this.#database, site, await unmendedRuns(this.#database))),
       drift: known.drift && driftSummary(known.drift),
       uses: this.#usesOf(known),
       drifted: groups.slice(0, MAX_GROUPS),
@@ -135,16 +144,15 @@ export class Sites {
   }
 }
 
-/** Returns the instances that failed in the site's last apply, or halfway through an earlier one without being repaired since. */
-async function failedInstances(database: Database, site: string): Promise<readonly string[]> {
-  const recent = await endedRuns(database, { site, mode: 'apply', most: MAX_RUNS });
-  const last = recent.find(({ created }) => created.intent.is !== 'recipe')?.run;
-  const writers = await lastWriters(database, site);
-  const failed: string[] = [];
-  for (const run of new Set([...(last ? [last] : []), ...writers.values()]))
-    for (const { instance } of await failedInstancesOfRun(database, run))
-      if (run === last || writers.get(instance) === run) failed.push(instance);
-  return failed;
+/** Returns the latest failed apply of a site that has not been mended. */
+async function failedApply(
+  database: Database,
+  site: string,
+  unmended: readonly UnmendedRun[],
+): Promise<Pick<SiteRow, 'failed'>> {
+  const latest = unmended.find((failure) => failure.site === site && failure.work === 'deploy');
+  const failed = latest && (await findRun(database, latest.run));
+  return failed ? { failed } : {};
 }
 
 async function summarise(database: Database, site: string): Promise<RunSummary> {
@@ -158,7 +166,7 @@ async function summarise(database: Database, site: string): Promise<RunSummary> 
       if (partsOfInstance(dependency as never).use !== use) known.after.add(partsOfInstance(dependency as never).use);
   };
   for (const [instance, after] of await appliedEdges(database, site)) add(instance, after);
-  const broken = await failedInstances(database, site);
+  const broken = (await instanceFailures(database, { site })).filter(isBroken).map(({ instance }) => instance);
   for (const instance of broken) add(instance, []);
   const drift = (await checkedSites(database)).includes(site) ? await siteDrift(database, site) : undefined;
   return { drift: drift ?? null, uses, broken: new Set(broken) };

@@ -45,14 +45,20 @@ export const hostsOfSite = async (database: Database, site: string): Promise<rea
  */
 export async function siteSeenBy(
   by: Limited,
-  { site, planned, applied, drift }: SiteRow,
+  { site, planned, applied, failed, drift }: SiteRow,
 ): Promise<SiteRow | undefined> {
-  const [plan, apply] = await Promise.all(
-    [planned, applied].map(async (run) => (run !== null && (await seesRun(by, run.run)) ? run : null)),
+  const [plan, apply, failure] = await Promise.all(
+    [planned, applied, failed ?? null].map(async (run) => (run !== null && (await seesRun(by, run.run)) ? run : null)),
   );
-  if (!plan && !apply) return undefined;
+  if (!plan && !apply && !failure) return undefined;
   const seesAllHosts = (await hostsOfSite(by.database, site)).every((host) => by.reach.has(host));
-  return { site, planned: plan ?? null, applied: apply ?? null, drift: seesAllHosts ? drift : null };
+  return {
+    site,
+    planned: plan ?? null,
+    applied: apply ?? null,
+    ...(failure && { failed: failure }),
+    drift: seesAllHosts ? drift : null,
+  };
 }
 
 /** @throws ControllerError `not_allowed` if the operator may not see the run. A missing run is left to the caller. */

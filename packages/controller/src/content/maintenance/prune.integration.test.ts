@@ -172,7 +172,7 @@ describe('runs', () => {
     [
       'a recipe that holds a lock, and the run that it resumed',
       async () => {
-        const failed = { intent: { is: 'recipe' }, outcome: 'failed' };
+        const failed = { intent: { is: 'recipe', recipe: 'backup' }, outcome: 'failed' };
         const first = await addRun(failed);
         const second = await addRun({ ...failed, resumes: first });
         await database.run(
@@ -229,7 +229,7 @@ describe('runs', () => {
   });
 
   test('a partial backup of a cluster does not turn into a complete one', async () => {
-    await addRun({ intent: { is: 'recipe', ticket: 'ticket-1' }, outcome: 'failed' });
+    await addRun({ intent: { is: 'recipe', recipe: 'backup', ticket: 'ticket-1' }, outcome: 'failed' });
     const sha256 = await blobs.put(Buffer.from('half a backup'));
     await commit(
       database,
@@ -243,7 +243,8 @@ describe('runs', () => {
   test('nightly backups of a site that never changes do not pile up', async () => {
     const apply = await addRun({ nodes: ['db@a'] });
     await setApplied('db@a', apply);
-    for (let night = 0; night < 20; night++) await addRun({ intent: { is: 'recipe' }, nodes: ['db.backup@-'] });
+    for (let night = 0; night < 20; night++)
+      await addRun({ intent: { is: 'recipe', recipe: 'backup' }, nodes: ['db.backup@-'] });
     clock.advanceDays(365);
     await pruneOnce(target());
     expect([await storedRuns(), await rollbackLimitOf(database, 's')]).toEqual([[apply], -1]);
@@ -264,7 +265,7 @@ describe('runs', () => {
   test('a rollback finds the applies on the other side of more than 1,000 backups', async () => {
     await open(':memory:');
     const first = await addRun({ nodes: ['db@a'] });
-    for (let i = 0; i < 1_001; i++) await addRun({ intent: { is: 'recipe' } });
+    for (let i = 0; i < 1_001; i++) await addRun({ intent: { is: 'recipe', recipe: 'backup' } });
     const last = await createdOf(database, await addRun({ nodes: ['db@a'] }));
     const history = new ApplyHistory(database);
     expect(last && (await history.before(last, 'db@a' as InstanceId))?.created.run).toBe(first);

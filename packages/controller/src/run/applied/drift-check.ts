@@ -56,8 +56,9 @@ export async function createDriftCheck(
 async function check(services: Services, log: RunLog, targets: readonly Target[]): Promise<void> {
   const started = Date.now();
   const results = (await mapWithConcurrency(targets, (target) => checkTarget(services, target, started))).flat();
-  const findings = results.filter(({ outcome }) => outcome !== 'ok');
-  const note = `Drift check: ${results.length - findings.length} of ${targets.length} instances have not drifted`;
+  const findings = results.filter(({ outcome, warnings }) => outcome !== 'ok' || warnings.length > 0);
+  const clean = results.filter(({ outcome }) => outcome === 'ok');
+  const note = `Drift check: ${clean.length} of ${targets.length} instances have not drifted`;
   await log.appendAll([
     ...(findings.length === 0 ? [] : [{ event: 'graph' as const, instances: findings.map(nodeOf) }, ...findings]),
     { event: 'noted', about: log.state.created?.site ?? '', note },

@@ -1,6 +1,7 @@
 import type { Catalog, Change, RunEventOf, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance, resourceId } from '@rolecall/protocol/id-parts';
+import { limitWarnings } from '@rolecall/protocol/limit-warnings';
 import { filterAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { Planned } from '../../contract/hub.ts';
@@ -32,7 +33,14 @@ export async function compare(services: Services, target: Target): Promise<Compa
     }
     const changes = await driftAcross(services, target, results);
     const fault = [...results.values()].find((result) => result.fault !== undefined)?.fault ?? null;
-    return { ...base, changes, fault, outcome: fault !== null ? 'failed' : changes.length > 0 ? 'changed' : 'ok' };
+    const warnings = limitWarnings([...results.values()].flatMap((result) => result.warnings));
+    return {
+      ...base,
+      changes,
+      warnings,
+      fault,
+      outcome: fault !== null ? 'failed' : changes.length > 0 ? 'changed' : 'ok',
+    };
   } catch (error) {
     if (!(error instanceof ControllerError)) throw error;
     const isOffline = error.code === 'unreachable' || error.code === 'no_answer';
@@ -125,10 +133,14 @@ function unexpectedChanges({ applied, writes }: Target, versions: ReadonlyMap<Sh
 const describe = ({ action, kind, key, reason }: Change): string =>
   kind === 'git' && action === 'keep' ? `git ${reason}` : `${action} ${kind} ${key}`;
 
-export const findingOf = ({ instance, outcome, changes, fault }: Comparison, checked: number): DriftFinding => ({
+export const findingOf = (
+  { instance, outcome, changes, warnings, fault }: Comparison,
+  checked: number,
+): DriftFinding => ({
   instance,
   checked,
   changes: changes.map(describe),
+  warnings,
   problem: outcome === 'ok' || outcome === 'changed' ? null : (fault?.message ?? outcome),
   offline: outcome === 'unreachable',
 });

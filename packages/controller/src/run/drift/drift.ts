@@ -1,6 +1,7 @@
 import type { HostName, SiteDrift } from '@rolecall/protocol';
 import { withSummary } from '@rolecall/protocol/drift-summary';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { mergeWarnings } from '@rolecall/protocol/run-result';
 import { mapWithConcurrency } from '../../plan/map-with-concurrency.ts';
 import type { Database } from '../../store/database.ts';
 import { driftResult } from '../../store/drift-results.ts';
@@ -34,8 +35,10 @@ export async function siteDrift(database: Database, site: string, host?: HostNam
   );
   // An apply verifies an instance too. The oldest time is reported, so a check of a few hosts does not vouch for the rest.
   const verified = rows.map(({ result, target }) => result?.checked ?? target.applied?.at ?? Number.POSITIVE_INFINITY);
+  const warnings = mergeWarnings(rows.map(({ host, result }) => ({ host, warnings: result?.warnings ?? [] })));
   return withSummary({
     site,
+    ...(warnings.length > 0 && { warnings }),
     applied: times.reduce((a, b) => Math.max(a, b)),
     checked: rows.some(({ result }) => result !== undefined) ? verified.reduce((a, b) => Math.min(a, b)) : null,
     away: [...new Set(rows.filter(({ result }) => result?.offline).map((row) => row.host))],

@@ -1,17 +1,12 @@
 import { spawn } from 'node:child_process';
+import type { RunFailedNotice } from '../../store/run-results.ts';
 
 /** The notification program is killed after this long. */
 const TIMEOUT_MS = 30_000;
 
 /** An event that operators should be notified of. */
 export type Notice =
-  | {
-      readonly event: 'run-failed';
-      readonly site: string;
-      readonly run: string;
-      readonly kind: string;
-      readonly outcome: string;
-    }
+  | RunFailedNotice
   | { readonly event: 'automatic-blocked'; readonly site: string; readonly why: string }
   | { readonly event: 'fetch-failed'; readonly follow: string; readonly why: string }
   | { readonly event: 'commit-failed'; readonly follow: string; readonly commit: string; readonly why: string }

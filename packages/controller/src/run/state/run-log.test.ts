@@ -54,8 +54,9 @@ test('includes queued events only in the expected state', async () => {
 
 test('stores nothing after the last event of a run', async () => {
   const log = await RunLog.open(database, run);
+  await log.append({ event: 'created', run, mode: 'plan' } as RunEvent);
   await Promise.all([log.append({ event: 'finished', outcome: 'ok', fault: null }), log.append(CANCELLING)]);
-  expect((await eventsOf(database, run)).map(({ body }) => body.event)).toEqual(['finished']);
+  expect((await eventsOf(database, run)).map(({ body }) => body.event)).toEqual(['created', 'finished']);
   expect(log.state.cancelling).toBe(0);
 });
 

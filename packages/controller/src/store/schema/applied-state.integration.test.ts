@@ -3,6 +3,7 @@ import { bedForEach } from '../../testing/bed.ts';
 import { driftLines, Versions } from '../../testing/versions.ts';
 import { appliedStateSchema } from './applied-state.ts';
 import { driftEditSchema } from './drift-edits.ts';
+import { driftWarningSchema } from './run-results.ts';
 
 const bed = bedForEach();
 const versions = new Versions(bed);
@@ -15,7 +16,7 @@ async function upgrade(): Promise<void> {
     DROP TABLE drift_result; DROP TABLE partial_write; DROP TABLE partial_write_before; DROP INDEX applied_mismatch;
     ALTER TABLE applied DROP COLUMN source_run; ALTER TABLE applied DROP COLUMN bundle;
     ALTER TABLE applied DROP COLUMN mismatch; ALTER TABLE run DROP COLUMN drift_check;
-    DELETE FROM migration WHERE id IN ('${appliedStateSchema.id}', '${driftEditSchema.id}')`;
+    DELETE FROM migration WHERE id IN ('${appliedStateSchema.id}', '${driftEditSchema.id}', '${driftWarningSchema.id}')`;
   for (const statement of statements.split(';')) await bed.controller.database.run(statement);
   await bed.end();
   await bed.open();

@@ -27,9 +27,7 @@ import {
   appliesSince,
   applyOf,
   endedRuns,
-  endedSince,
   endOf,
-  failedInstancesOfRun,
   findRun,
   hostsOfRun,
   lastRuns,
@@ -98,7 +96,6 @@ export function runsContract(): void {
       await nodesOfRun(database, r1),
       await succeededInRun(database, r1),
     ]).toEqual([[a, b], [webB, 'web.job@-'], [webA]]);
-    expect(await failedInstancesOfRun(database, r1)).toEqual([{ instance: webB, outcome: 'failed' }]);
     expect(await endOf(database, r1, webB)).toEqual(failure);
   });
 
@@ -140,11 +137,10 @@ export function runsContract(): void {
           openRuns(database),
           latestOfSites(database),
           appliesSince(database, site, r1),
-          endedSince(database, 0.5),
           endedRuns(database, { site, mode: 'apply' }),
         ].map(ids),
       ),
-    ).toEqual(['r2 r3 r4', 'r3', 'r3 r2 r1', 'r1', 'r1']);
+    ).toEqual(['r2 r3 r4', 'r3', 'r3 r2 r1', 'r1']);
     const first = (await findRun(database, r1)) as RunRow;
     expect(await lastRuns(database)).toEqual([{ site, kind: 'apply', outcome: 'ok', finished: first.finished }]);
     expect(await siteRunsCacheKey(database, site)).toEqual(`1 ${first.finished}`);

@@ -1,0 +1,46 @@
+import type { RunWarning } from './change.ts';
+import { partsOfInstance } from './id-parts.ts';
+import type { InstanceView, RunView } from './run-view.ts';
+
+/** Whether a run or an instance did what it was asked to. */
+export const succeeded = (outcome: string | null | undefined): boolean =>
+  outcome === 'ok' || outcome === 'changed' || outcome === 'removed';
+
+/** Whether a run or an instance needs attention. One that was cancelled has neither succeeded nor failed. */
+export const hasFailed = (outcome: string | null | undefined): outcome is 'failed' | 'unknown' | 'unreachable' =>
+  outcome === 'failed' || outcome === 'unknown' || outcome === 'unreachable';
+
+/** Returns the warnings from an instance's plan, its probes and its commands. */
+export function warningsOfInstance({ instance, planned, warnedOf, done }: InstanceView): Omit<RunWarning, 'hosts'>[] {
+  return [
+    ...(planned?.warnings ?? []),
+    ...(warnedOf === undefined ? [] : [{ kind: 'use', key: partsOfInstance(instance).use, sentence: warnedOf }]),
+    ...done.flatMap(({ change: { kind, key, action, reason } }) =>
+      action === 'run' && reason !== undefined ? [{ kind, key, sentence: reason }] : [],
+    ),
+  ];
+}
+
+/** Returns the warnings that were stored with a run's result. If there are none, collects them from its events. */
+export const warningsOf = ({ finished, instances }: RunView): RunWarning[] =>
+  finished?.warnings ??
+  mergeWarnings(
+    [...instances.values()].map((view) => ({
+      host: view.host ?? partsOfInstance(view.instance).host,
+      warnings: warningsOfInstance(view),
+    })),
+  );
+
+/** Lists each warning once, with the hosts that reported it. */
+export function mergeWarnings(
+  reports: readonly { readonly host: string; readonly warnings: readonly Omit<RunWarning, 'hosts'>[] }[],
+): RunWarning[] {
+  const merged = new Map<string, Omit<RunWarning, 'hosts'> & { readonly hosts: Set<string> }>();
+  for (const { host, warnings } of reports) {
+    for (const { kind, key, sentence } of warnings) {
+      const id = JSON.stringify([kind, key, sentence]);
+      merged.set(id, { kind, key, sentence, hosts: (merged.get(id)?.hosts ?? new Set<string>()).add(host) });
+    }
+  }
+  return [...merged.values()].map((warning) => ({ ...warning, hosts: [...warning.hosts] }));
+}
