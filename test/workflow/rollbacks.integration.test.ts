@@ -22,8 +22,8 @@ afterAll(() => fleet?.close());
 
 test('a runbook is withdrawn if the apply that published it is rolled back', async () => {
   await rollBack(await fleet.apply(first), first);
-  await expect(runbookBundle()).rejects.toThrow('The apply that published echo was rolled back');
-  expect(await fleet.call('runbooks.list', {})).toMatchObject([{ error: expect.stringContaining('rolled back') }]);
+  await expect(runbookBundle()).rejects.toThrow('echo is not applied');
+  expect(await fleet.call('runbooks.list', {})).toEqual([]);
 });
 
 test('two applies of the same bundle count as one deployed version', async () => {

@@ -40,7 +40,7 @@ export const commands: readonly Listed[] = [
     },
     {
       name: 'sites',
-      summary: 'have the controller follow and apply git branches',
+      summary: "list a site's versions, and follow git branches",
       load: () => import('./commands/sites.ts'),
     },
     { name: 'runbook', summary: 'run a procedure that a site defines', load: () => import('./commands/runbook.ts') },
@@ -52,7 +52,7 @@ export const commands: readonly Listed[] = [
     { name: 'windows', summary: 'manage maintenance windows and freezes', load: () => import('./commands/windows.ts') },
     {
       name: 'rollback',
-      summary: 'restore hosts to their state before a run',
+      summary: 'undo a run, or return a site to an earlier version',
       load: () => import('./commands/rollback.ts'),
     },
     {

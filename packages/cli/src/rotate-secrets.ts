@@ -30,9 +30,10 @@ const PROGRESS: Readonly<Record<Rotation['phase'], string>> = {
   done: 'rotated',
 };
 
-function statusOf({ phase, error, aborted, waitingFor }: Rotation): string {
+function statusOf({ phase, error, aborted, waitingFor, heldBy }: Rotation): string {
   if (error !== undefined)
     return `${phase === 'prepare' ? 'NOT rotated' : `stopped while ${PROGRESS[phase]}`}: ${printable(error)}`;
+  if (heldBy !== undefined) return `waiting, because ${printable(heldBy)}`;
   if (waitingFor !== undefined) return `waiting for run ${waitingFor} to end`;
   return aborted && phase === 'done' ? 'aborted; it keeps its old value' : PROGRESS[phase];
 }

@@ -7,6 +7,8 @@ const RUNBOOK_METHODS =
 
 const AUTHORIZED_AS: ReadonlyMap<string, string> = new Map([
   ['site.deploy', 'runs.start'],
+  ['site.rollback', 'runs.start'],
+  ['site.history', 'site.versions'],
   ['runs.summary', 'runs.events'],
   ['hosts.discover', 'command.run'],
   ['packages.refresh', 'command.run'],

@@ -2,7 +2,7 @@ export { type Api, ApiError, api, type Input, type Output, type Verb } from './a
 export { Approval } from './api/approvals.ts';
 export type { ArtifactRow, ArtifactUse, UploadRow } from './api/artifacts.ts';
 export { ChangedHost, ChangeFilter, MadeChange } from './api/changes.ts';
-export type { DeployedVersion, RunbookRow } from './api/deployments.ts';
+export type { DeployedVersion, HeldWork, RunbookRow, VersionRow } from './api/deployments.ts';
 export { Drift, SiteDrift } from './api/drift.ts';
 export { CertificateNote, CommandEvent, HostRow, LiveAnswer, UpgradeEvent } from './api/fleet.ts';
 export { Grant, Grants, type RunScope } from './api/grants.ts';

@@ -1,4 +1,4 @@
-import type { RunId } from '@rolecall/protocol';
+import type { Input, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
@@ -6,31 +6,71 @@ import type { Define } from '../define.ts';
 import { openClient } from '../open.ts';
 import { type ApplyOptions, applyOptions, downtimeOption, overridesOf, skipOption } from '../options/plan-options.ts';
 import { confirmAndApply } from '../runs/confirm-and-apply.ts';
-import { type PlanRequest, planRun, readPlan } from '../runs/plan-run.ts';
+import { type MadePlan, type PlanRequest, planRun, readPlan } from '../runs/plan-run.ts';
+import { siteNamed } from '../site-history.ts';
 import { runCommand, standaloneOptions } from '../standalone/options.ts';
-import type { StandaloneOptions } from '../standalone/request.ts';
+import type { StandaloneOptions, Subject } from '../standalone/request.ts';
 
-/** `controller rollback RUN`: restores the hosts to their state before a run. */
+interface Options extends ApplyOptions, StandaloneOptions {
+  readonly to?: string;
+}
+
+type Target = Exclude<Subject, { readonly site: unknown }>;
+
+const USAGE = 'controller rollback RUN undoes a run, and controller rollback SITE --to VERSION returns to a version';
+
+/** `controller rollback RUN` undoes a run, and `controller rollback SITE --to VERSION` returns to a stored version. */
 export const define: Define = (command, context) => {
   skipOption(downtimeOption(applyOptions(command)))
-    .argument('<run>', 'the run to roll back (see controller runs for IDs)')
-    .action(async (run: string, options: ApplyOptions & StandaloneOptions) => {
+    .argument('[run]', 'the run to undo (see controller runs), or with --to the name of the site')
+    .option('--to <version>', 'return to this version (see controller sites history)')
+    .option('-l, --limit <expression>', 'with --to: roll back only these hosts')
+    .action(async (argument: string | undefined, options: Options) => {
+      const target = targetOf(argument, options);
       process.exitCode = await runCommand(context, options, {
-        subject: { run },
+        subject: target,
         applies: options.check !== true,
-        action: (inner) => rollback(inner, run as RunId, options),
+        action: (inner) => rollback(inner, target, options),
       });
     });
   standaloneOptions(command);
 };
 
-async function rollback(context: Context, run: RunId, options: ApplyOptions): Promise<number> {
+function targetOf(argument: string | undefined, { to, limit }: Options): Target {
+  const misuse = (message: string) => new ControllerError('usage', message, { hint: USAGE });
+  if (to !== undefined) {
+    if (!/^[1-9]\d{0,8}$/.test(to))
+      throw misuse(`Invalid version "${to}". Use a number from controller sites history.`);
+    return { name: argument, version: Number(to) };
+  }
+  if (argument === undefined || /^v?\d{1,3}$/.test(argument)) throw misuse('Specify a run, or a version with --to');
+  if (limit !== undefined) throw misuse('--limit requires --to');
+  return { run: argument };
+}
+
+async function rollback(context: Context, target: Target, options: Options): Promise<number> {
   const client = openClient(context);
-  const planned = await planRun(client, context, {
-    ...(await requestFor(client, context, run)),
-    ...overridesOf(options),
-  });
+  const planned =
+    'run' in target
+      ? await planRun(client, context, {
+          ...(await requestFor(client, context, target.run as RunId)),
+          ...overridesOf(options),
+        })
+      : await planReturn(client, context, {
+          site: await siteNamed(client, target.name),
+          version: target.version,
+          limit: options.limit ?? null,
+          ...overridesOf(options),
+        });
   return (await confirmAndApply(client, context, planned, { ...options, question: 'Roll back these changes?' })).code;
+}
+
+async function planReturn(client: Client, context: Context, input: Input<'site.rollback'>): Promise<MadePlan> {
+  const { run } = await client.call('site.rollback', input);
+  const { view, events } = await readPlan(client, context, run);
+  if (view.created === undefined) throw new Error(`plan ${run} has no events`);
+  const { intent, bundle, limit } = view.created;
+  return { run, view, events, expects: null, request: { intent, bundle, limit, resumes: null, simulate: false } };
 }
 
 async function requestFor(client: Client, context: Context, run: RunId): Promise<PlanRequest> {

@@ -9,6 +9,7 @@ import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { durationWithin } from '../options/duration.ts';
 import { mergeSiteParameters, type ParameterOptions, parameterOptions } from '../options/site-parameters.ts';
+import { defineHistory } from '../site-history.ts';
 import { printable } from '../views/printable.ts';
 import { table } from '../views/table.ts';
 
@@ -28,7 +29,7 @@ interface Options extends ParameterOptions {
   readonly certificates?: string[];
 }
 
-/** `controller sites [follow URL|sync NAME|unfollow NAME]`: has the controller apply git branches. */
+/** `controller sites [history SITE|follow URL|sync NAME|unfollow NAME]`: lists versions, and has the controller apply git branches. */
 export const define: Define = (command, context) => {
   listing(command, context, {
     ask: (client) => client.call('git.list', {}),
@@ -37,6 +38,7 @@ export const define: Define = (command, context) => {
       table(['NAME', 'REPOSITORY', 'BRANCH', 'COMMIT', 'STATE', 'RUN'], sites.map(asRow)) +
       sites.flatMap(errorLines).join(''),
   });
+  defineHistory(command, context);
   parameterOptions(command.command('follow <url>'))
     .description('plan each new commit of a branch, and apply it or request approval')
     .requiredOption('--branch <name>', 'the branch to follow')
@@ -59,9 +61,10 @@ export const define: Define = (command, context) => {
     .action((url: string, options: Options) => follow(context, url, options));
   command
     .command('sync <name>')
-    .description('fetch now, resume a paused site, and try a failed or rolled-back commit again')
-    .action(async (name: string) => {
-      await openClient(context).call('git.sync', { name });
+    .description('fetch now, resume a paused site, and try a failed, rolled-back or overridden commit again')
+    .option('--override-window <reason>', 'deploy the latest commit despite windows and freezes')
+    .action(async (name: string, { overrideWindow }: { readonly overrideWindow?: string }) => {
+      await openClient(context).call('git.sync', { name, overrideWindow });
       context.stdout.write(`fetching ${name}; for the result, run: controller sites --watch\n`);
     });
   command
@@ -114,4 +117,6 @@ const asRow = ({ name, url, branch, head, fetchError, paused }: FollowedSite): s
 ];
 
 const errorLines = ({ name, fetchError, head }: FollowedSite): string[] =>
-  [fetchError, head?.error].flatMap((error) => (error === undefined ? [] : `${name}: ${printable(error)}\n`));
+  [fetchError, head?.error, head?.why].flatMap((error) =>
+    error === undefined ? [] : `${name}: ${printable(error)}\n`,
+  );

@@ -8,6 +8,7 @@ import { readPasswords, type Target, targetsOf } from '../enroll/targets.ts';
 import { withResumedParameters } from '../runs/resumed-run.ts';
 import { loadPlan } from '../runs/saved-plan.ts';
 import { printFindings, uploadSite } from '../site.ts';
+import { MAX_VERSIONS, siteNamed } from '../site-history.ts';
 import type { StandaloneController } from './controller.ts';
 import type { StandaloneOptions, Subject } from './request.ts';
 
@@ -26,6 +27,8 @@ export async function hostsOf(
   subject: Subject,
 ): Promise<readonly string[] | undefined> {
   if ('run' in subject) return hostsOfRun(controller, client, subject.run as RunId);
+  if ('version' in subject)
+    return hostsOfVersion(controller, client, await siteNamed(client, subject.name), subject.version);
   const loaded = await bundleOf(client, context, subject);
   const { site, findings } = loaded.ok
     ? await client.call('site.validate', { bundle: loaded.bundle })
@@ -43,7 +46,7 @@ export async function hostsOf(
 async function bundleOf(
   client: Client,
   context: Context,
-  { site, parameters }: Exclude<Subject, { readonly run: string }>,
+  { site, parameters }: Extract<Subject, { readonly site: unknown }>,
 ): ReturnType<typeof uploadSite> {
   const saved = site === undefined ? undefined : await loadPlan(client, context, site);
   if (saved !== undefined) return { ok: true, bundle: saved.request.bundle };
@@ -66,6 +69,17 @@ export async function hostsOfRun(
     if (body.event === 'assigned' && jobOf(body.instance) === undefined) hosts.add(partsOfInstance(body.instance).host);
   }
   return [...hosts];
+}
+
+async function hostsOfVersion(
+  controller: StandaloneController,
+  client: Client,
+  site: string,
+  version: number,
+): Promise<readonly string[]> {
+  const { versions } = await client.call('site.history', { site, limit: MAX_VERSIONS });
+  const run = versions.find((row) => row.version === version)?.run;
+  return run === undefined ? controller.hostsWith(site) : hostsOfRun(controller, client, run);
 }
 
 /** Returns how to reach each host. Without an inventory, its name is its SSH destination. */

@@ -14,10 +14,11 @@ export interface StandaloneOptions extends LoginOptions {
   readonly detach?: boolean;
 }
 
-/** The site or run that a command works on. It determines the hosts that it needs. */
+/** The site file, run or stored version that a command works on. It determines the hosts that it needs. */
 export type Subject =
   | { readonly site: string | undefined; readonly parameters: (ParameterOptions & { readonly resume?: string }) | null }
-  | { readonly run: string };
+  | { readonly run: string }
+  | { readonly name: string | undefined; readonly version: number };
 
 export interface StandaloneCommand {
   readonly subject: Subject;

@@ -8,6 +8,9 @@ import { printable } from './printable.ts';
 /** Returns the advice for continuing a failed run. `site` is the argument as the user typed it, if it is known. */
 export function resumeHint({ created }: RunView, id: string, site: string | undefined): string {
   const file = quote(site ?? 'SITE');
+  const limit = created?.limit == null ? '' : ` --limit ${quote(created.limit)}`;
+  if (created?.returnsTo !== undefined)
+    return `Fix the cause, then run: controller rollback ${created.site} --to ${created.returnsTo}${limit}`;
   switch (created?.intent.is) {
     case 'patch':
       return 'Fix the cause, then run the same command again to patch the remaining hosts.';
@@ -17,7 +20,7 @@ export function resumeHint({ created }: RunView, id: string, site: string | unde
       return recipeHint(created.intent, site, created.parameters);
     // Resuming a destroy or a rollback with `apply` would recreate the removed resources.
     case 'destroy':
-      return `Fix the cause, then run: controller destroy ${file}${created.limit == null ? '' : ` --limit ${quote(created.limit)}`}`;
+      return `Fix the cause, then run: controller destroy ${file}${limit}`;
     case 'undo':
       return `Fix the cause, then run: controller rollback ${created.intent.run}`;
     default:

@@ -1,6 +1,8 @@
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { allScopes } from '../auth/operators/rights.ts';
 import type { Handlers } from '../contract/handler.ts';
+import { hostsOfSite } from '../store/host-roles.ts';
+import { heldWork } from '../store/records.ts';
 import { createdOf } from '../store/runs.ts';
 import type { Parts } from './parts.ts';
 import type { Plans } from './sites/plans.ts';
@@ -15,10 +17,17 @@ export function siteHandlers(
   sites: Sites,
   plans: Plans,
   start: Handlers<'runs.start'>['runs.start'],
-): Handlers<'sites.list' | 'sites.show' | 'plans.show' | 'plans.moved' | 'plans.again'> {
+): Handlers<'sites.list' | 'sites.held' | 'sites.show' | 'plans.show' | 'plans.moved' | 'plans.again'> {
   const defaults = { plan: null, expects: null, simulate: false } as const;
   return {
     'sites.list': () => sites.list(),
+    'sites.held': async (_, { reach }) =>
+      (await heldWork.list(database))
+        .filter(({ site }) => {
+          const hosts = hostsOfSite(database, site);
+          return reach === undefined || (hosts.length > 0 && hosts.every(reach.has));
+        })
+        .map(({ site, cause, why, since, needsOperator }) => ({ site, cause, why, since, needsOperator })),
     'sites.show': ({ site }) => sites.show(site),
     'plans.show': ({ plan, from }) => plans.show(plan, from),
     'plans.moved': async ({ plan }) => ({ moved: await plans.moved(plan) }),
@@ -34,7 +43,8 @@ export function siteHandlers(
       const { intent, bundle, limit, resumes, skips, restarts, tags, skipTags, parameters } = created;
       const { rollout, git } = created;
       // The reasons for these exceptions may have passed since an apply.
-      const { overrideWindow, allowDowntime }: Partial<typeof created> = created.mode === 'plan' ? created : {};
+      const allowDowntime = created.mode === 'plan' ? created.allowDowntime : undefined;
+      const overrideWindow = created.mode === 'plan' || created.returnsTo ? created.overrideWindow : undefined;
       const runOptions = { skips, allowDowntime, restarts, tags, skipTags, parameters, rollout, overrideWindow };
       // The bundle is still the original operator's code, so their scopes continue to apply.
       const scopes = allScopes(created.scopes, caller.scopes);
@@ -44,6 +54,7 @@ export function siteHandlers(
         ...caller,
         scopes,
         codeFrom: created.codeFrom,
+        returnsTo: created.returnsTo,
         ...(isUnapproved && { needsApproval: () => true }),
       };
       return start(

@@ -1,5 +1,17 @@
-import type { Access, Api, Input, Output, RunId, RunScope, Verb } from '@rolecall/protocol';
+import type { Access, Api, Input, Output, RunEventOf, RunId, RunScope, Verb } from '@rolecall/protocol';
 import type { Reach } from '../query/reach.ts';
+import type { StoreWrite } from '../store/commit.ts';
+
+/** Describes work that the controller starts by itself. Its apply has to pass the gate in `run/unattended`. */
+export interface Unattended {
+  readonly cause: NonNullable<RunEventOf<'created'>['cause']>;
+  /** A run with a higher term that changes the site's desired state supersedes the work. */
+  readonly term?: number;
+  /** An operator's reason for ignoring windows and freezes. */
+  readonly overrideWindow?: string | undefined;
+  /** Returns writes to commit with the new apply. They throw if the work is no longer wanted. */
+  readonly claim?: (run: RunId) => readonly StoreWrite[];
+}
 
 /** The identity and permissions of an API caller, and the call's abort signal. */
 export interface Caller {
@@ -8,7 +20,10 @@ export interface Caller {
   readonly access: Access;
   /** For an apply that needed approval: the operator who approved it. */
   readonly approvedBy?: string | undefined;
-  /** For a drift repair: the apply whose version of the site is applied again. */
+  readonly unattended?: Unattended | undefined;
+  /** For a rollback: the version of the site that it returns to. */
+  readonly returnsTo?: number | undefined;
+  /** For a repair, rotation or scheduled apply: the apply whose version of the site is applied again. */
   readonly repeats?: RunId | undefined;
   /** For a plan that only changes parameters: the apply that uploaded the code. */
   readonly codeFrom?: RunId | undefined;

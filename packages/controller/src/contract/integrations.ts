@@ -46,11 +46,13 @@ const NoticeEvent = z.enum([
   'drift',
   'drift-unknown',
   'commit-failed',
+  'commit-waiting',
   'fetch-failed',
   'approval-requested',
   'schedule-failed',
   'schedule-skipped',
   'rotation-failed',
+  'rotation-waiting',
 ]);
 
 const Endpoint = z.strictObject({

@@ -3,7 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { PlanDeps } from './deps.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
 import { withinHosts, withScopes } from './scoped.ts';
-import { reachOfVersion, type SiteVersion, withinOf } from './site-version.ts';
+import { reachOfVersion, type SourceApply, withinOf } from './site-version.ts';
 import { scopesOfVersion } from './version-scopes.ts';
 
 /** Evaluator calls whose results are executed on a host, other than an instance's own resources and jobs. */
@@ -15,7 +15,7 @@ const RUN_ON_HOST: ReadonlySet<string> = new Set(['probe', 'clusterProbe', 'stag
  * are not observed, and probing them fails. The limit is part of the evaluator, so it also applies to the run's health
  * checks.
  */
-export function confinedTo(unscoped: PlanDeps, version: SiteVersion, having: ReadonlySet<HostName>): PlanDeps {
+export function confinedTo(unscoped: PlanDeps, version: SourceApply, having: ReadonlySet<HostName>): PlanDeps {
   const deps = withScopes(unscoped, scopesOfVersion(version));
   const reach = reachOfVersion(deps.services.database, version);
   if (reach === undefined && deps === unscoped) return deps;
@@ -44,5 +44,5 @@ export function confinedTo(unscoped: PlanDeps, version: SiteVersion, having: Rea
 }
 
 /** Returns plan dependencies for the preflight of an applied version, which queries every host that its site lists. */
-export const withLimitsOf = (deps: PlanDeps, version: SiteVersion): PlanDeps =>
+export const withLimitsOf = (deps: PlanDeps, version: SourceApply): PlanDeps =>
   withinHosts(withScopes(deps, scopesOfVersion(version)), version.operator, withinOf(version));

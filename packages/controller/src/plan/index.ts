@@ -1,5 +1,4 @@
 export { recipeTitle, titleOfHolder } from '@rolecall/protocol/recipe-title';
-export { ApplyHistory, type PastApply } from './apply-history.ts';
 export { askDone } from './ask-job.ts';
 export { type Cluster, type DownMember, HealthChecker } from './availability/health-checker.ts';
 export { stillListed, whyNotStop } from './availability/others-down.ts';
@@ -16,6 +15,7 @@ export { mapWithConcurrency } from './map-with-concurrency.ts';
 export { refuseOthers } from './other-sites.ts';
 export { outputOn } from './outputs.ts';
 export { DeclaredPackages, packageRulesFor, uncertainTransactionNotes } from './package-rules.ts';
+export { PastApplies, type PastApply } from './past-applies.ts';
 export { preparePatch } from './patch/prepare-patch.ts';
 export { checkSite, loadSite, type PrepareRequest, prepare } from './prepare.ts';
 export type { Prepared, PreparedInstance, SiteSelection } from './prepared.ts';

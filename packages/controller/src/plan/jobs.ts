@@ -168,6 +168,12 @@ export async function recordOfJob(
 export const hasSucceeded = (record: JobRecord | undefined, key: string | null): record is JobRecord =>
   lastSuccessWith(record, key) !== undefined;
 
+/** Describes a job that would run with a key from before its last success, as the migration of a reverted release does. */
+export const whyKeyGoesBack = ({ use, name, form, key }: JobNode, record: JobRecord | undefined): string | undefined =>
+  form === 'job' && key !== null && record?.earlierKeys.includes(key) && !hasSucceeded(record, key)
+    ? `the job ${use}.${name} would run again with its earlier key ${key}`
+    : undefined;
+
 /** Returns the outputs of a use's jobs by name, omitting jobs that have not succeeded yet. */
 export async function jobOutputsOf(
   database: Database,

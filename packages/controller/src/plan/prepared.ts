@@ -12,6 +12,7 @@ import type {
   RoleDocument,
   RolePart,
   RunEventOf,
+  RunId,
   Sha256,
   SiteDocument,
   StepDocument,
@@ -20,10 +21,11 @@ import type {
   UseName,
 } from '@rolecall/protocol';
 import type { DeclaredPackage } from '@rolecall/protocol/package-rules';
+import type { InstanceBefore } from '../store/deployments.ts';
 import type { SiteHost } from '../store/host-roles.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
 import type { Graph } from './graph/graph.ts';
-import type { SiteVersion } from './site-version.ts';
+import type { SourceApply } from './site-version.ts';
 
 /** The arguments passed to a role's functions for one use. */
 export interface UseContext {
@@ -90,8 +92,8 @@ export interface PreparedInstance {
   readonly step?: PreparedStep;
   /** Set in a rollback: the version of the site that `context` belongs to. */
   readonly evaluator?: Evaluator;
-  /** Set in a rollback: the version of the site that it returns to. */
-  readonly version?: SiteVersion;
+  /** Set in a rollback: the deployment whose version it returns to. */
+  readonly deployment?: RunId;
   /** Everything on its host, if the host is drained as a whole. */
   readonly carries?: readonly Carried[];
 }
@@ -107,7 +109,7 @@ export interface SiteSelection {
   readonly bundle: Sha256;
   readonly limit: string | null;
   readonly tags: Tag[];
-  readonly version: SiteVersion;
+  readonly version: SourceApply;
 }
 
 /** A site evaluated as far as possible without changing any host. */
@@ -123,6 +125,8 @@ export interface Prepared {
   readonly restores?: readonly SiteSelection[];
   /** In a rollback: the labels and roles that the site's hosts have afterwards. */
   readonly restoredHosts?: readonly SiteHost[];
+  /** In a rollback: the instances that need no change on their hosts to return to their earlier version. */
+  readonly untouched?: readonly InstanceBefore[];
   readonly decisions: readonly RunEventOf<'decided'>[];
   readonly notes: readonly RunEventOf<'noted'>[];
   /** In the order in which they run on each host. */

@@ -4,13 +4,13 @@ import { flatMapAsync } from '../async-arrays.ts';
 import { appliedStates, sitesOnHosts } from '../store/applied-state.ts';
 import type { Database } from '../store/database.ts';
 import { createdOf } from '../store/runs.ts';
-import { reachOfVersion, type SiteVersion } from './site-version.ts';
+import { reachOfVersion, type SourceApply } from './site-version.ts';
 
 /**
  * Returns the limits on secrets, certificate names and facts that stay with an applied version when another operator or
  * a schedule evaluates it. It already runs as root on its hosts, so it may read their files.
  */
-export const scopesOfVersion = ({ scopes = [] }: SiteVersion): readonly RunScope[] =>
+export const scopesOfVersion = ({ scopes = [] }: SourceApply): readonly RunScope[] =>
   scopes.map(({ operator, grants }) => ({ operator, grants: grants.map((grant) => ({ ...grant, readFiles: true })) }));
 
 /**

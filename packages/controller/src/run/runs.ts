@@ -33,6 +33,7 @@ import { finishedWith, hasWork, isFresh, stateOf } from './state/plan-run.ts';
 import { RunLog } from './state/run-log.ts';
 import { Signal } from './state/signal.ts';
 import type { RunState } from './state/state.ts';
+import { admit } from './unattended/gate.ts';
 
 type Request = Input<'runs.start'>;
 
@@ -173,7 +174,8 @@ export class Runs implements HubListener {
 
   async #startApply(request: Request, operator: string, limits: Limits): Promise<RunId> {
     const planned = await planFor(this.#services, request);
-    const run = await createApply(this.#services, planned, authorizeApply(planned, request, operator, limits));
+    const origin = authorizeApply(planned, request, operator, limits);
+    const run = await createApply(this.#services, planned, origin, () => admit(this.#planning, planned, limits));
     this.#launchApply(await this.logOf(run), planned);
     return run;
   }

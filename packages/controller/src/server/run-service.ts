@@ -5,9 +5,13 @@ import { createDriftCheck } from '../run/applied/drift-check.ts';
 import { recallJobs } from '../run/drive/recall-jobs.ts';
 import { Runs } from '../run/runs.ts';
 import { progressOf } from '../run/state/progress.ts';
+import { backfillVersions } from '../run/versions/backfill.ts';
 
 /** Creates the server's run service, and resumes unfinished runs. */
 export async function createRuns(services: Services): Promise<RunService & Pick<Runs, 'planning'>> {
+  await backfillVersions(services, (site, applies) =>
+    services.log.info({ site, applies }, 'Numbering the versions of a site'),
+  );
   const runs = new Runs(services);
   await runs.resume();
   const linked = (host: HostName): void =>

@@ -1,12 +1,10 @@
 import type { HostName, InstanceId, RunId, Sha256 } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { sql } from 'kysely';
-import { roundUp } from './column-values.ts';
 import { matchInstances } from './instance-rows.ts';
 import { defineLookup } from './lookup.ts';
 import type { Reader } from './reader.ts';
-import { runsWithCreated } from './run-event-queries.ts';
-import { hostOfInstance, isIn, jsonInteger, jsonText, orZero } from './sql.ts';
+import { hostOfInstance, isIn, orZero } from './sql.ts';
 import { numberFrom, pluck } from './statements.ts';
 import { defineBulkWrite } from './write.ts';
 
@@ -18,12 +16,14 @@ export interface AppliedState {
   /** The last run that applied it, and that run's start time in milliseconds since the epoch. */
   readonly run: RunId;
   readonly at: number;
-  /**
-   * The apply that introduced this version of the site. Its `created` event has the operator and the parameters. It
-   * differs from `run` after a rollback or a recipe. Null if an upgrade found no such run.
-   */
+  /** See `InstanceVersion`. These are null if an upgrade could not tell the version. */
+  readonly version: number | null;
+  readonly deployment: RunId | null;
+  readonly term: number | null;
   readonly sourceRun: RunId | null;
   readonly bundle: Sha256 | null;
+  /** 1 if a change that may take it down has begun, and has not succeeded. */
+  readonly unproven: 0 | 1;
   /**
    * 1 if the agent has since reconnected with different records, for example after either side was restored from a
    * backup.
@@ -35,9 +35,14 @@ const selectStates = ({ query }: Reader, site: string) =>
   query
     .selectFrom('applied')
     .leftJoin('run', 'run.id', 'applied.run')
+    .leftJoin('instance_version as current', (join) =>
+      join.onRef('current.site', '=', 'applied.site').onRef('current.instance', '=', 'applied.instance'),
+    )
+    .leftJoin('deployment', 'deployment.run', 'current.deployment')
+    .select(['current.version', 'current.deployment', 'term', 'unproven'])
     .select([
       'applied.site',
-      'instance',
+      'applied.instance',
       'catalog',
       'applied.run',
       orZero('started').as('at'),
@@ -46,15 +51,16 @@ const selectStates = ({ query }: Reader, site: string) =>
       'mismatch',
     ])
     .where('applied.site', '=', site)
-    .orderBy('instance');
+    .orderBy('applied.instance');
 
 const statesByHost = defineLookup(
-  (reader, hosts, site) => selectStates(reader, site).where(isIn(reader, hostOfInstance(reader), hosts)),
+  (reader, hosts, site) =>
+    selectStates(reader, site).where(isIn(reader, hostOfInstance(reader, 'applied.instance'), hosts)),
   ({ instance }) => partsOfInstance(instance).host,
 );
 
 const statesByInstance = defineLookup(
-  (reader, instances, site) => selectStates(reader, site).where(isIn(reader, 'instance', instances)),
+  (reader, instances, site) => selectStates(reader, site).where(isIn(reader, 'applied.instance', instances)),
   ({ instance }) => instance,
 );
 
@@ -75,26 +81,9 @@ export const sitesOnHosts = ({ query }: Reader): Promise<readonly string[]> =>
     query.selectFrom('applied').select('site').union(query.selectFrom('partial_write').select('site')).orderBy('site'),
   );
 
-/** Returns the latest apply of a bundle that is not a recipe or a rollback, and came before the given term. */
-export async function applyOfBundle(
-  reader: Reader,
-  site: string,
-  bundle: Sha256,
-  term: number,
-): Promise<RunId | undefined> {
-  const row = await runsWithCreated(reader)
-    .select('id')
-    .where('site', '=', site)
-    .where('mode', '=', 'apply')
-    .where(jsonText(reader, 'body', 'bundle'), '=', bundle)
-    .where(jsonText(reader, 'body', 'intent', 'is'), '=', 'converge')
-    .where(jsonInteger(reader, 'body', 'term'), '<', roundUp(term))
-    .orderBy('started', 'desc')
-    .orderBy('id', 'desc')
-    .limit(1)
-    .executeTakeFirst();
-  return row?.id;
-}
+/** Sorts instances by when their version was deployed. Terms give that order even if a clock was set back. */
+export const newestFirst = (states: readonly AppliedState[]): readonly AppliedState[] =>
+  states.toSorted((a, b) => (b.term ?? 0) - (a.term ?? 0));
 
 /** Marks the instances applied to a host since a time as unknown to its agent. A successful apply clears the mark. */
 export const markMismatch = defineBulkWrite(

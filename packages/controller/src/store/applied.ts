@@ -10,8 +10,9 @@ import { defineLookup } from './lookup.ts';
 import type { Reader } from './reader.ts';
 import { forgetMode } from './site-modes.ts';
 import { excluded, hostOfInstance, inChunks, isIn, textBefore } from './sql.ts';
-import { hasRows, pluck } from './statements.ts';
+import { defineStatement, hasRows, pluck } from './statements.ts';
 import type { Tables } from './tables.ts';
+import type { Transaction } from './transaction.ts';
 import { applyWrite, applyWrites, defineBulkWrite } from './write.ts';
 
 /** An instance whose catalog was applied successfully. */
@@ -26,14 +27,12 @@ export interface Applied {
   /** Settings fixed at its first start. If omitted, the stored ones are kept. */
   readonly frozen?: JsonObject;
   readonly run: RunId;
-  /** The apply that introduced this version of the site, if it is known. */
-  readonly version?: { readonly run: RunId; readonly bundle: Sha256 } | undefined;
 }
 
 export const noteApplied = defineBulkWrite(
   { key: ({ instance }: Applied) => instanceKey(instance), scope: (_: Applied) => 'applied' },
   async (transaction, calls) => {
-    const rows = calls.map(([{ site, instance, catalog, after, output, frozen, run, version }]) => ({
+    const rows = calls.map(([{ site, instance, catalog, after, output, frozen, run }]) => ({
       site,
       instance,
       catalog,
@@ -41,8 +40,6 @@ export const noteApplied = defineBulkWrite(
       output: jsonOrNull(output),
       frozen: jsonOrNull(frozen),
       run,
-      source_run: version?.run ?? null,
-      bundle: version?.bundle ?? null,
     }));
     await inChunks(rows, (chunk) =>
       transaction.query
@@ -50,7 +47,7 @@ export const noteApplied = defineBulkWrite(
         .values(chunk)
         .onConflict((conflict) =>
           conflict.columns(['site', 'instance']).doUpdateSet({
-            ...excluded('catalog', 'after', 'run', 'source_run', 'bundle'),
+            ...excluded('catalog', 'after', 'run'),
             output: sql`coalesce(excluded.output, applied.output)`,
             frozen: sql`coalesce(excluded.frozen, applied.frozen)`,
             unproven: 0,
@@ -63,9 +60,17 @@ export const noteApplied = defineBulkWrite(
   },
 );
 
+/** Replaces an instance's catalog without any change on its host. */
+export const replaceCatalog = defineStatement(({ query }: Transaction, key: SiteInstance, catalog: Sha256) =>
+  query
+    .updateTable('applied')
+    .set({ catalog })
+    .where(({ and }) => and(key)),
+);
+
 const BY_INSTANCE = { key: (_site: string, instance: InstanceId) => instanceKey(instance) };
 
-const STATE_TABLES = ['instance_owner', 'partial_write', 'drift_result', 'applied'] as const;
+const STATE_TABLES = ['instance_owner', 'instance_version', 'partial_write', 'drift_result', 'applied'] as const;
 
 const instancesOf = (calls: readonly (readonly [string, InstanceId])[]): SiteInstance[] =>
   calls.map(([site, instance]) => ({ site, instance }));
@@ -118,12 +123,6 @@ export async function appliedOf(reader: Reader, site: string): Promise<ReadonlyM
 }
 
 export const appliedCatalog = defineColumnLookup('catalog');
-
-export type AppliedMember = Pick<Applied, 'instance' | 'catalog' | 'run'> & { readonly unproven: 0 | 1 };
-
-/** Returns every applied instance of a site, with the run that last applied it. */
-export const appliedMembers = (reader: Reader, site: string): Promise<readonly AppliedMember[]> =>
-  appliedIn(reader, site).select(['instance', 'catalog', 'run', 'unproven']).execute();
 
 /** Records that a change which may take the instance down has begun. `noteApplied` clears the mark. */
 export const recordUnproven = defineBulkWrite(BY_INSTANCE, async (transaction, calls) => {

@@ -107,10 +107,9 @@ export const requiredFiles = ({ query }: Reader): Promise<readonly Sha256[]> =>
       .select('catalog as hash')
       .union(
         query
-          .selectFrom('applied')
-          .select('bundle as hash')
-          .where('bundle', 'is not', null)
-          .$narrowType<{ hash: Sha256 }>(),
+          .selectFrom('instance_version')
+          .innerJoin('deployment', 'deployment.run', 'instance_version.deployment')
+          .select('bundle as hash'),
       )
       .union(query.selectFrom('artifact').select('sha256 as hash'))
       .union(query.selectFrom('pack').select('hash'))

@@ -13,6 +13,7 @@ import { mergingContract } from './testing/contract/merging.ts';
 import { outputContract } from './testing/contract/output.ts';
 import { resultsContract } from './testing/contract/results.ts';
 import { runsContract } from './testing/contract/runs.ts';
+import { versionsContract } from './testing/contract/versions.ts';
 import { vulnerabilitiesContract } from './testing/contract/vulnerabilities.ts';
 import { TestPostgres } from './testing/postgres.ts';
 
@@ -56,6 +57,7 @@ describe.each([
   describe('hosts', hostsContract);
   describe('access', accessContract);
   describe('applied state', appliedContract);
+  describe('versions', versionsContract);
   describe('runs', runsContract);
   describe('results', resultsContract);
   describe('locks', locksContract);

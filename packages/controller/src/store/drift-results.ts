@@ -5,6 +5,7 @@ import { defineLookup } from './lookup.ts';
 import { type PartialWrite, partialWrites } from './partial-writes.ts';
 import type { Reader } from './reader.ts';
 import { inChunks, isIn, overwrite } from './sql.ts';
+import { hasRows } from './statements.ts';
 import type { Tables } from './tables.ts';
 import type { Transaction } from './transaction.ts';
 import { defineBulkWrite } from './write.ts';
@@ -136,3 +137,6 @@ async function putRows({ query }: Transaction, rows: readonly (Row | undefined)[
         ),
   );
 }
+
+export const hasDrift = ({ query }: Reader, site: string): Promise<boolean> =>
+  hasRows(query.selectFrom('drift_result').select('instance').where('site', '=', site).where('changes', '<>', '[]'));

@@ -2,10 +2,9 @@ import type { HostName, InstanceId, RunId } from '@rolecall/protocol';
 import { type NotNull, sql } from 'kysely';
 import { defineLookup } from './lookup.ts';
 import type { Reader } from './reader.ts';
-import { greatest, hostOfInstance, inChunks, isIn, orZero, overwrite } from './sql.ts';
+import { greatest, hostOfInstance, isIn, orZero, overwrite } from './sql.ts';
 import { defineStatement } from './statements.ts';
 import type { Transaction } from './transaction.ts';
-import { defineWrite } from './write.ts';
 
 /** The automatic actions that are allowed for a host. */
 export interface HostPolicy {
@@ -39,27 +38,6 @@ const policyRows = defineLookup(
 
 export const hasPolicy = async (reader: Reader, host: HostName): Promise<boolean> =>
   (await policyRows(reader, host)).length > 0;
-
-/** Keeps the applies that automatic changes build on from being pruned, although no instance may refer to them. */
-export const keepAutomaticVersions = defineWrite(
-  async ({ query }: Transaction, site: string, runs: readonly RunId[]): Promise<void> => {
-    await query.deleteFrom('automatic_version').where('site', '=', site).execute();
-    await inChunks(runs, (chunk) => query.insertInto('automatic_version').values(chunk.map((run) => ({ site, run }))));
-  },
-);
-
-/** Returns each site's versions, newest first. */
-export const automaticVersions = ({
-  query,
-}: Reader): Promise<readonly { readonly site: string; readonly run: RunId }[]> =>
-  query
-    .selectFrom('automatic_version as kept')
-    .leftJoin('run', 'run.id', 'kept.run')
-    .select(['kept.site', 'kept.run'])
-    .orderBy('kept.site')
-    .orderBy(orZero('started'), 'desc')
-    .orderBy('kept.run', 'desc')
-    .execute();
 
 const hostsWithPolicy = ({ query }: Reader) =>
   query.selectFrom('host_policy').innerJoin('host', 'host.name', 'host_policy.host').select('host_policy.host');

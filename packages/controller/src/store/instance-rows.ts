@@ -20,7 +20,13 @@ export const matchInstances = (reader: Reader, instances: readonly SiteInstance[
     return sql`site = ${site} AND ${isIn(reader, 'instance', ids)}`;
   });
 
-type InstanceTable = 'applied' | 'drift_result' | 'identity_file' | 'instance_owner' | 'partial_write';
+type InstanceTable =
+  | 'applied'
+  | 'drift_result'
+  | 'identity_file'
+  | 'instance_owner'
+  | 'instance_version'
+  | 'partial_write';
 
 export async function deleteInstanceRows(
   transaction: Transaction,

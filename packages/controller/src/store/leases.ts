@@ -58,7 +58,8 @@ const termRows = defineLookup(
   () => '',
 );
 
-async function highestTerm(reader: Reader): Promise<number> {
+/** Returns a term that is lower than that of every future run. */
+export async function highestTerm(reader: Reader): Promise<number> {
   const [row] = await termRows(reader, '');
   return Math.max(row?.term ?? 0, row?.leased ?? 0);
 }

@@ -42,6 +42,7 @@ import { sessionSchema } from './schema/sessions.ts';
 import { shellSchema } from './schema/shells.ts';
 import { siteSchema } from './schema/site.ts';
 import { siteModeSchema } from './schema/site-mode.ts';
+import { siteVersionSchema } from './schema/site-versions.ts';
 import { vulnerabilitySchema } from './schema/vulnerabilities.ts';
 import { workflowSchema } from './schema/workflow.ts';
 import { writeOnlySchema } from './schema/write-only.ts';
@@ -107,6 +108,7 @@ export const migrations: readonly Migration[] = [
   lastBackupSchema,
   runResultSchema,
   driftWarningSchema,
+  siteVersionSchema,
 ];
 
 /** @throws ControllerError `newer_store` if one of the completed migrations is unknown */

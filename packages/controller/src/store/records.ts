@@ -1,6 +1,16 @@
-import type { FollowedSite, Period, Rotation, RunId, Schedule } from '@rolecall/protocol';
+import type {
+  Calendar,
+  FollowedSite,
+  HeldWork,
+  Period,
+  Rotation,
+  RunEventOf,
+  RunId,
+  Schedule,
+} from '@rolecall/protocol';
 import { commit, type StoreWrite } from './commit.ts';
 import type { Database } from './database.ts';
+import type { Reader } from './reader.ts';
 import { countChanges } from './sql.ts';
 import { defineStatement } from './statements.ts';
 import type { Transaction } from './transaction.ts';
@@ -34,11 +44,11 @@ const dropRecord = defineStatement(({ query }: Transaction, kind: string, name: 
   query.deleteFrom('workflow_record').where('kind', '=', kind).where('name', '=', name),
 );
 
-const selectBodies = ({ query }: Database, kind: string) =>
+const selectBodies = ({ query }: Reader, kind: string) =>
   query.selectFrom('workflow_record').select('body').where('kind', '=', kind);
 
-const bodyOf = async (database: Database, kind: string, name: string): Promise<string | undefined> =>
-  (await selectBodies(database, kind).where('name', '=', name).executeTakeFirst())?.body;
+const bodyOf = async (reader: Reader, kind: string, name: string): Promise<string | undefined> =>
+  (await selectBodies(reader, kind).where('name', '=', name).executeTakeFirst())?.body;
 
 /** A small collection of JSON documents. The runs and blobs that they name are not pruned. */
 export class Records<T extends { readonly name: string }> {
@@ -48,8 +58,8 @@ export class Records<T extends { readonly name: string }> {
     this.#kind = kind;
   }
 
-  async get(database: Database, name: string): Promise<T | undefined> {
-    const body = await bodyOf(database, this.#kind, name);
+  async get(reader: Reader, name: string): Promise<T | undefined> {
+    const body = await bodyOf(reader, this.#kind, name);
     return body === undefined ? undefined : JSON.parse(body);
   }
 
@@ -115,3 +125,14 @@ export const recentRepairs = new Records<{
   readonly name: 'all';
   readonly repairs: readonly { readonly host: string; readonly at: number }[];
 }>('recent-repairs');
+
+/** What unattended work needs to know to tell when a freeze or a closed window no longer holds it. */
+export interface CalendarWait extends Pick<RunEventOf<'created'>, 'site' | 'cause'> {
+  /** The calendars in the site's code. */
+  readonly declared: readonly Calendar[];
+  /** Why it had to wait. */
+  readonly reasons: readonly string[];
+}
+export const heldWork = new Records<HeldWork & { readonly name: string; readonly wait?: CalendarWait | undefined }>(
+  'held-work',
+);

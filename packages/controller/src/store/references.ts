@@ -1,10 +1,10 @@
-import type { InstanceId, RunEventOf, RunId, Sha256 } from '@rolecall/protocol';
+import type { RunEventOf, RunId, Sha256 } from '@rolecall/protocol';
 import { type NotNull, sql } from 'kysely';
 import { roundDown, roundUp } from './column-values.ts';
 import { unappliedOwners } from './instance-owners.ts';
 import { CLUSTER_TABLES, primaryKeyOf, tableNames } from './introspection.ts';
 import type { Reader } from './reader.ts';
-import { graphNodes, instancesEndedAs, runsWithCreated } from './run-event-queries.ts';
+import { runsWithCreated } from './run-event-queries.ts';
 import { isAfterRow } from './sql.ts';
 import { inPages, pluck } from './statements.ts';
 
@@ -21,6 +21,8 @@ const NOT_STATE: ReadonlySet<string> = new Set([
   ...CLUSTER_TABLES,
   'secret_delivery',
   ...['advisory', 'advisory_name', 'advisory_package', 'advisory_feed', 'host_sources', 'source_package'],
+  // `findRollbackHistory` decides which of their runs are needed.
+  ...['site_version', 'deployment', 'instance_change'],
   // Only some rows of these count: see `runsInUse` and `isGrantedOrNamed`.
   ...['approval', 'instance_owner', 'blob_grant', 'catalog_artifact'],
 ]);
@@ -78,7 +80,8 @@ export const eventTextsAfter = (
     .execute();
 
 /** The fields of a run that pruning reads. */
-export interface RunSummary extends Pick<RunEventOf<'created'>, 'run' | 'site' | 'mode' | 'operator' | 'term'> {
+export interface RunSummary
+  extends Pick<RunEventOf<'created'>, 'run' | 'site' | 'mode' | 'operator' | 'term' | 'returnsTo'> {
   readonly started: number;
   readonly finished: number | null;
   readonly outcome: string | null;
@@ -105,9 +108,9 @@ export async function runSummariesAfter(
     .limit(limit)
     .execute();
   return rows.map(({ body, ...row }) => {
-    const { term, bundle, plan = null, resumes = null, intent } = JSON.parse(body) as RunEventOf<'created'>;
+    const { term, bundle, plan = null, resumes = null, intent, returnsTo } = JSON.parse(body) as RunEventOf<'created'>;
     const { run: undoes = null, ticket = null } = intent as { run?: RunId; ticket?: string };
-    return { ...row, term, bundle, plan, resumes, intent: intent.is, undoes, ticket };
+    return { ...row, term, bundle, plan, resumes, intent: intent.is, undoes, ticket, returnsTo };
   });
 }
 
@@ -131,10 +134,3 @@ export const artifactVersions = async ({ query }: Reader): Promise<ReadonlySet<s
   new Set(
     await pluck('version', query.selectFrom('artifact').select('version').distinct().where('version', 'is not', null)),
   );
-
-/** Returns every instance and job in the graph of a run. */
-export const nodesOfRun = async (reader: Reader, run: RunId): Promise<readonly InstanceId[]> =>
-  (await graphNodes(reader, run)).map(({ instance }) => instance);
-
-export const succeededInRun = async (reader: Reader, run: RunId): Promise<readonly InstanceId[]> =>
-  (await instancesEndedAs(reader, run, ['ok', 'changed'])).map(({ instance }) => instance);

@@ -3,8 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { RunEvent } from '@rolecall/protocol';
+import { versionHistory } from '../api/runs/deployed-versions.ts';
 import { Blobs } from '../content/blobs/blobs.ts';
 import { driftOf } from '../run/drift/drift.ts';
+import { backfillVersions } from '../run/versions/backfill.ts';
 import { appliedOf } from './applied.ts';
 import { appliedStates } from './applied-state.ts';
 import { Audit } from './audit-log/audit.ts';
@@ -31,6 +33,7 @@ async function withStore(
   before.close();
   const database = await openSqlite(file);
   try {
+    await backfillVersions({ database, blobs: new Blobs(database, join(directory, 'blobs')) });
     const written = [...dump.matchAll(/^INSERT INTO "(\w+)"/gm)].map(([, table = '']) => table);
     // Evaluations are a cache, which is rebuilt.
     for (const [table, rows] of Map.groupBy(
@@ -109,6 +112,14 @@ test('opens a format 3 store without losing data, and each host keeps its versio
       return [instance, resources[1].params.content];
     });
     expect(Object.fromEntries(await Promise.all(versions))).toEqual({ 'motd@a': '2', 'motd@b': '1' });
+    expect(await versionHistory(database, { site: 'fleet', limit: 9 }, undefined)).toMatchObject({
+      desired: 1,
+      versions: [
+        { version: 3, state: 'rolled-back', hosts: { names: [] }, previousHosts: { names: ['a', 'b'] } },
+        { version: 2, state: 'partial', hosts: { names: ['a'] } },
+        { version: 1, state: 'partial', hosts: { names: ['b'] } },
+      ],
+    });
     expect((await currentSecrets(database)).map(({ name }) => name)).toEqual(['word']);
     expect(await operatorNamed(database, 'ops')).toMatchObject({ access: 'operate', revoked: null });
     expect(await new Audit(database).verify()).toMatchObject({ broken: null });

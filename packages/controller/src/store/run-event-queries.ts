@@ -26,10 +26,15 @@ export const eventsOfKinds = (reader: Reader, run: RunId, kinds: readonly RunEve
     .where(isIn(reader, jsonText(reader, 'body', 'event'), kinds))
     .orderBy('seq');
 
-export async function graphNodes(reader: Reader, run: RunId): Promise<RunEventOf<'graph'>['instances']> {
-  const bodies = await pluck('body', eventsOfKinds(reader, run, ['graph']).select('body'));
-  return bodies.flatMap((body) => (JSON.parse(body) as RunEventOf<'graph'>).instances);
-}
+export const eventsOfKind = async <Kind extends RunEvent['event']>(
+  reader: Reader,
+  run: RunId,
+  kind: Kind,
+): Promise<readonly RunEventOf<Kind>[]> =>
+  (await pluck('body', eventsOfKinds(reader, run, [kind]).select('body'))).map((body) => JSON.parse(body));
+
+export const graphNodes = async (reader: Reader, run: RunId): Promise<RunEventOf<'graph'>['instances']> =>
+  (await eventsOfKind(reader, run, 'graph')).flatMap(({ instances }) => instances);
 
 type InstanceOutcome = Pick<RunEventOf<'ended'>, 'instance' | 'outcome'>;
 

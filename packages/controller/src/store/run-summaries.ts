@@ -1,7 +1,7 @@
 import type { InstanceId, RunEventOf, RunId, RunRow, StoredEvent } from '@rolecall/protocol';
 import type { Reader } from './reader.ts';
 import { eventsOfKinds, runsWithCreated } from './run-event-queries.ts';
-import { isIn, jsonInteger, jsonText } from './sql.ts';
+import { isIn, jsonText } from './sql.ts';
 import { numberFrom } from './statements.ts';
 
 export const countEvents = ({ query }: Reader, run: RunId): Promise<number> =>
@@ -65,21 +65,4 @@ export async function backupRuns(
     .orderBy('started', 'desc')
     .execute();
   return rows.map(({ body, ...row }) => ({ row, created: JSON.parse(body) }));
-}
-
-type Rollback = Pick<RunRow, 'run' | 'outcome'> & {
-  readonly intent: Extract<RunEventOf<'created'>['intent'], { readonly is: 'undo' }>;
-};
-
-/** Returns the rollbacks of a site that started at or after `since`, newest first. */
-export async function rollbacksOf(reader: Reader, site: string, since = 0): Promise<readonly Rollback[]> {
-  const rows = await runsWithCreated(reader)
-    .select(['id as run', 'outcome', 'body'])
-    .where('site', '=', site)
-    .where('mode', '=', 'apply')
-    .where('started', '>=', since)
-    .where(jsonText(reader, 'body', 'intent', 'is'), '=', 'undo')
-    .orderBy(jsonInteger(reader, 'body', 'term'), 'desc')
-    .execute();
-  return rows.map(({ run, outcome, body }) => ({ run, outcome, intent: JSON.parse(body).intent }));
 }

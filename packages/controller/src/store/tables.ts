@@ -17,10 +17,11 @@ import type {
 } from '@rolecall/protocol';
 import type { Generated } from 'kysely';
 import type { RunTables } from './run-tables.ts';
+import type { VersionTables } from './version-tables.ts';
 import type { VulnerabilityTables } from './vulnerability-tables.ts';
 
 /** The columns of every table, which are the same in both databases. The migrations in `schema` explain them. */
-export interface Tables extends RunTables, VulnerabilityTables {
+export interface Tables extends RunTables, VersionTables, VulnerabilityTables {
   applied: {
     site: string;
     instance: InstanceId;
@@ -30,8 +31,6 @@ export interface Tables extends RunTables, VulnerabilityTables {
     output: string | null;
     frozen: string | null;
     unproven: Generated<0 | 1>;
-    source_run: RunId | null;
-    bundle: Sha256 | null;
     mismatch: Generated<0 | 1>;
   };
   approval: {
@@ -52,7 +51,6 @@ export interface Tables extends RunTables, VulnerabilityTables {
   artifact: { sha256: Sha256; name: string; version: string | null; size: number; added: number; operator: string };
   artifact_upload: { sha256: Sha256; name: string; version: string | null; size: number; at: number; operator: string };
   audit: { seq: number; at: number; operator: string; verb: string; subject: string; hash: string };
-  automatic_version: { site: string; run: RunId };
   blob_grant: { host: HostName; hash: Sha256; at: number };
   catalog_artifact: { catalog: Sha256; sha256: Sha256 };
   certificate: { serial: string; identity: string; generation: number; not_after: number };

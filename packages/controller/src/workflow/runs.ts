@@ -1,30 +1,19 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Input, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { PLAN_DEFAULTS } from '../api/runs/applied-recipe.ts';
 import type { Caller } from '../contract/handler.ts';
 import { faultOf } from '../fault.ts';
-import { waitForRun } from '../run/drift/repair.ts';
-import { readState } from '../run/state/plan-run.ts';
-import type { RunState } from '../run/state/state.ts';
-import { createdOf, listRuns, openRuns } from '../store/runs.ts';
+import { type FinishedRun, finished } from '../run/unattended/runs.ts';
+import { openRuns } from '../store/runs.ts';
 import type { WorkflowDeps } from './deps.ts';
 
 const MAX_ERROR_LENGTH = 2_000;
 const BUSY_RETRY_MS = 5_000;
 const BUSY_TIMEOUT_MS = 6 * 3_600_000;
 
-export type FinishedRun = RunState & { readonly run: RunId };
-
 export function errorText(error: unknown): string {
   const { message, hint } = faultOf(error);
   return `${message}${hint === undefined ? '' : ` (${hint})`}`.slice(0, MAX_ERROR_LENGTH);
-}
-
-export async function finished(deps: WorkflowDeps, run: RunId, signal: AbortSignal): Promise<FinishedRun> {
-  await waitForRun(deps, run, { operator: 'schedule', access: 'view', signal });
-  signal.throwIfAborted();
-  return { ...(await readState(deps.database, run)), run };
 }
 
 /** Returns why a run did not succeed. A host's error may quote its files, so it is left to `runs show`. */
@@ -55,21 +44,6 @@ export const makePlan = async (
   caller: Caller,
 ): Promise<FinishedRun> => usablePlan(deps, (await deps.verbs['runs.start'](request, caller)).run, caller.signal);
 
-export function applyRequest({ run, created }: FinishedRun): Input<'runs.start'> {
-  if (created === null) throw new Error(`plan ${run} has no events`);
-  return { ...PLAN_DEFAULTS, mode: 'apply', plan: run, intent: created.intent, bundle: created.bundle };
-}
-
-/** Finds the apply of a plan, which a controller may have started just before it crashed. */
-export async function applyOfPlan(
-  { database }: WorkflowDeps,
-  operator: string,
-  plan: RunId | undefined,
-): Promise<RunId | undefined> {
-  const [last] = await listRuns(database, 1, { operator, mode: 'apply' });
-  return last !== undefined && (await createdOf(database, last.run))?.plan === plan ? last.run : undefined;
-}
-
 export const openApplies = async ({ database }: WorkflowDeps) =>
   (await openRuns(database)).filter(({ mode }) => mode === 'apply');
 
@@ -85,8 +59,10 @@ export async function whenNotBusy<T>(deps: WorkflowDeps, signal: AbortSignal, at
     try {
       return await attempt();
     } catch (error) {
-      if (!['site_busy', 'host_busy'].includes(faultOf(error).code)) throw error;
-      const blocking = new Set((await openApplies(deps)).map(({ run }) => run));
+      if (!['site_busy', 'host_busy', 'superseded'].includes(faultOf(error).code)) throw error;
+      const blocking = new Set(
+        (faultOf(error).code === 'superseded' ? [] : await openApplies(deps)).map(({ run }) => run),
+      );
       const allStillRun = async () =>
         (await openApplies(deps)).filter(({ run }) => blocking.has(run)).length === blocking.size;
       do {

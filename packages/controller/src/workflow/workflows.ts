@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { repeat } from '../repeat.ts';
-import { checkDriftIfDue } from '../run/drift/watch.ts';
+import { checkDriftIfDue, resumeRepairs } from '../run/drift/watch.ts';
 import { addressNotices } from '../run/notify/address-notices.ts';
 import { announceCertificates } from '../run/notify/certificates.ts';
 import { listHosts } from '../store/hosts.ts';
@@ -45,6 +45,7 @@ export function startWorkflows(
     if (notifies) tasks.start('certificates', signal, () => announceCertificates(database, hosts, outbox));
     if (driftEveryMs !== undefined)
       tasks.start('drift', signal, () => checkDriftIfDue(deps, driftEveryMs, now(), signal));
+    tasks.start('repairs', signal, () => resumeRepairs(deps, signal));
     tasks.start('rotation', signal, (retry) => advanceRotation(deps, signal, retry));
     await follower.tick(tasks, signal);
     await tickSchedules(deps, tasks, now(), signal);

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { FormField } from '../form-field.ts';
 import { GitOrigin } from '../git-origin.ts';
 import { RunId, UseName } from '../ids.ts';
+import { PreflightCheck } from '../preflight.ts';
 import { Calendar, OverrideReason, RolloutOptions } from '../rollout.ts';
 import { SiteParameters } from '../site-document.ts';
 import { answers } from './route.ts';
@@ -9,6 +10,8 @@ import { HostSummary } from './sites.ts';
 
 /** A version of a site, and the hosts that have it. */
 export const DeployedVersion = z.strictObject({
+  /** Its number in the site's history. Null if that is not known. */
+  version: z.int().nullable(),
   /** The apply that introduced it. Null if that is not known. */
   origin: z
     .strictObject({
@@ -23,6 +26,34 @@ export const DeployedVersion = z.strictObject({
   hosts: HostSummary,
 });
 export type DeployedVersion = z.infer<typeof DeployedVersion>;
+
+/** A numbered version of a site. `run`, `operator`, `at` and `git` describe the apply that introduced it. */
+export const VersionRow = z.strictObject({
+  version: z.int(),
+  state: z.enum(['deployed', 'partial', 'superseded', 'rolled-back', 'not-applied']),
+  /** Whether an apply of it has ever succeeded. Only then can a rollback return to it. */
+  succeeded: z.boolean(),
+  /** The hosts on which a role has it now, and those on which a role had it before its current version. */
+  hosts: HostSummary,
+  previousHosts: HostSummary,
+  run: RunId,
+  operator: z.string(),
+  at: z.number(),
+  git: GitOrigin.optional(),
+  parameters: SiteParameters,
+});
+export type VersionRow = z.infer<typeof VersionRow>;
+
+/** Unattended work that cannot go on. */
+export const HeldWork = z.strictObject({
+  site: z.string(),
+  cause: z.enum(['commit', 'repair', 'rotation', 'automatic']),
+  why: z.string(),
+  since: z.number(),
+  /** False if it continues by itself, for example after a freeze. */
+  needsOperator: z.boolean(),
+});
+export type HeldWork = z.infer<typeof HeldWork>;
 
 export const RunbookRow = z.strictObject({
   site: z.string(),
@@ -47,6 +78,25 @@ export const deploymentRoutes = {
       partial: z.array(z.strictObject({ run: RunId, hosts: HostSummary })),
     }),
   ),
+  /** Lists a site's versions, newest first. `more` counts the omitted ones. */
+  'site.history': answers(
+    'view',
+    z.strictObject({ site: z.string().max(63), limit: z.int().min(1).max(1_000) }),
+    z.strictObject({ desired: z.int().nullable(), versions: z.array(VersionRow), more: z.int() }),
+  ),
+  /** Plans a rollback to a version. */
+  'site.rollback': answers(
+    'operate',
+    z.strictObject({
+      site: z.string().max(63),
+      version: z.int().min(1),
+      limit: z.string().max(4096).nullable(),
+      skips: z.array(PreflightCheck).max(16).optional(),
+      allowDowntime: z.boolean().optional(),
+    }),
+    z.strictObject({ run: RunId }),
+  ),
+  'sites.held': answers('view', z.strictObject({}), z.array(HeldWork)),
   /** Describes the parameters of an apply's site. */
   'site.form': answers(
     'operate',

@@ -1,6 +1,7 @@
 import { z } from 'zod';
-import { HostName, InstanceId, RunId, UseName } from '../ids.ts';
+import { HostName, InstanceId, RunId, Sha256, UseName } from '../ids.ts';
 import { Given } from '../recipe.ts';
+import { OverrideReason } from '../rollout.ts';
 import { PatchOptions } from '../run-event.ts';
 import { SecretName } from '../secret.ts';
 import { SiteParameters } from '../site-document.ts';
@@ -51,10 +52,32 @@ export const FollowedSite = FollowSettings.extend({
   fetchError: z.string().optional(),
   /** The last commit with an accepted signature. Later commits must descend from it. */
   verified: z.string().optional(),
+  /** The site that it has deployed. */
+  site: Site.optional(),
+  /** Set by `git.sync` until the next fetch, whose commit then ignores windows and freezes. */
+  overrideWindow: OverrideReason.optional(),
   head: z
     .strictObject({
       commit: z.string(),
-      state: z.enum(['planning', 'awaiting-approval', 'applying', 'applied', 'unchanged', 'failed', 'rolled-back']),
+      /** `overridden` means that an operator has applied other code, or destroyed roles. */
+      state: z.enum([
+        'planning',
+        'waiting',
+        'awaiting-approval',
+        'applying',
+        'applied',
+        'unchanged',
+        'failed',
+        'rolled-back',
+        'overridden',
+      ]),
+      /** The last commit that could be built. A deployment with a term above `term` overrides it. */
+      built: z.strictObject({ commit: z.string(), site: Site, code: Sha256, term: z.int() }).optional(),
+      /** The reason why it waits. */
+      why: z.string().optional(),
+      /** The run of another site that occupies one of its hosts. */
+      waitingFor: RunId.optional(),
+      overrideWindow: OverrideReason.optional(),
       plan: RunId.optional(),
       run: RunId.optional(),
       error: z.string().optional(),
@@ -99,7 +122,7 @@ export const Schedule = ScheduleSettings.extend({
   next: z.number(),
   /** Set when the controller is restored from a backup. */
   paused: z.literal(true).optional(),
-  active: z.strictObject({ due: z.number(), plan: RunId.optional() }).optional(),
+  active: z.strictObject({ due: z.number(), plan: RunId.optional(), run: RunId.optional() }).optional(),
   queued: z.number().optional(),
   last: z
     .strictObject({ due: z.number(), outcome: z.string(), run: RunId.optional(), error: z.string().optional() })
@@ -119,6 +142,8 @@ export const Rotation = z.strictObject({
   force: z.boolean().optional(),
   /** The run that occupies one of its sites. */
   waitingFor: RunId.optional(),
+  /** The freeze or window that it waits for. */
+  heldBy: z.string().optional(),
   /** A hash of the parameters of each `SITE/USE` that accepts the secret. */
   servers: z.record(z.string(), z.string()),
 });
@@ -129,8 +154,8 @@ export const workflowRoutes = {
   /** Follows a branch, or replaces the settings and grants of one with the same name. */
   'git.follow': answers('admin', FollowSettings.extend({ grants: Grants }), FollowedSite),
   'git.unfollow': answers('admin', named, empty),
-  /** Fetches now, resumes a paused site, and tries a failed or rolled-back commit again. */
-  'git.sync': answers('admin', named, empty),
+  /** Fetches now, resumes a paused site, and tries a failed, rolled-back or overridden commit again. */
+  'git.sync': answers('admin', named.extend({ overrideWindow: OverrideReason.optional() }), empty),
   'git.list': answers('view', empty, z.array(FollowedSite)),
   /** Plans the applied version of a runbook. */
   'runbooks.plan': answers(

@@ -1,12 +1,14 @@
-import type { Approval, Input, RunId, Sha256 } from '@rolecall/protocol';
+import type { Approval, Input, RunEventOf, RunId, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Caller, Handlers } from '../../contract/handler.ts';
-import { publishesRunbooks } from '../../run/prepare/runbook-notes.ts';
 import { refuseDriftCheck, titleOfApproval } from '../../run/prepare/start.ts';
+import { appliedStates } from '../../store/applied-state.ts';
 import { approvalOf, askApproval, listApprovals, settleApproval } from '../../store/approvals.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { commit } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
+import { instancesBefore } from '../../store/deployments.ts';
+import { graphNodes } from '../../store/run-event-queries.ts';
 import { createdOf } from '../../store/runs.ts';
 import type { Plans } from '../sites/plans.ts';
 
@@ -37,7 +39,7 @@ export class Approvals {
     if (outcome === 'failed' || created === undefined)
       throw new ControllerError('no_plan', `plan ${plan} failed, so it cannot be applied`);
     refuseDriftCheck(created);
-    if (hosts.count === 0 && !(await publishesRunbooks(database, plan)))
+    if (hosts.count === 0 && !(await changesVersion(database, created)))
       throw new ControllerError('no_plan', `plan ${plan} has no changes`);
     const moved = await plans.moved(plan);
     if (moved !== null) throw stalePlanError(moved);
@@ -133,3 +135,16 @@ export class Approvals {
 
 const stalePlanError = (reason: string): ControllerError =>
   new ControllerError('moved', `this plan is stale: ${reason}`, { hint: 'create a new plan and review it' });
+
+/** Another version is worth approving even if it changes no host, because it may bring runbooks, freezes or health checks. */
+async function changesVersion(
+  database: Database,
+  { run, site, bundle, intent }: RunEventOf<'created'>,
+): Promise<boolean> {
+  if (intent.is === 'undo') return (await instancesBefore(database, intent.run)).size > 0;
+  if (intent.is !== 'converge') return false;
+  const applied = new Map((await appliedStates(database, site)).map((state) => [state.instance, state.bundle]));
+  return (await graphNodes(database, run)).some(
+    ({ instance, job }) => job === null && applied.get(instance) !== bundle,
+  );
+}

@@ -3,17 +3,8 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { PlanDeps } from '../../plan/deps.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
 import { appliedSiteForRecipe } from '../../run/prepare/recipe-site.ts';
-import { runbookVersions } from '../../run/prepare/runbook-version.ts';
+import { PLAN_DEFAULTS } from '../../run/unattended/runs.ts';
 import { appliedStates, sitesOnHosts } from '../../store/applied-state.ts';
-
-export const PLAN_DEFAULTS = {
-  mode: 'plan',
-  limit: null,
-  plan: null,
-  resumes: null,
-  expects: null,
-  simulate: false,
-} as const;
 
 /** Returns the request that plans a runbook, backup or drill from the applied version of its site. */
 export async function appliedRecipe(
@@ -40,9 +31,8 @@ export async function appliedRecipe(
     );
   if (another !== undefined)
     throw new ControllerError('ambiguous', `${use} exists in more than one site. Choose one with --site NAME.`);
-  const versionsOf = wish.recipe === 'runbook' ? runbookVersions : undefined;
   const request = { use, host: member.host, joining: on };
-  const { bundle } = await appliedSiteForRecipe(planning, request, operator, versionsOf);
+  const { bundle } = await appliedSiteForRecipe(planning, request, operator);
   return {
     ...PLAN_DEFAULTS,
     bundle,

@@ -1,31 +1,31 @@
 import { type Archive, decodeArchive } from '@rolecall/compiler/archive';
 import { encodeArchive } from '@rolecall/compiler/encode-archive';
 import { hasReplaceableParameters, withParameters } from '@rolecall/compiler/parameters';
-import type { RunId } from '@rolecall/protocol';
+import type { Input, Output, RunId } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { allScopes } from '../../auth/operators/rights.ts';
-import type { Handler, Handlers } from '../../contract/handler.ts';
+import type { Caller, Handler, Handlers } from '../../contract/handler.ts';
 import { contentOf, type PlanDeps } from '../../plan/deps.ts';
-import { type SiteVersion, withinOf } from '../../plan/site-version.ts';
+import { type SourceApply, withinOf } from '../../plan/site-version.ts';
 import { settingsOf } from '../../run/rollout/settings.ts';
+import { PLAN_DEFAULTS } from '../../run/unattended/runs.ts';
 import type { Database } from '../../store/database.ts';
 import { followedSites } from '../../store/records.ts';
-import { createdOf, listRuns } from '../../store/runs.ts';
-import { PLAN_DEFAULTS } from './applied-recipe.ts';
-import { deployedVersions } from './deployed-versions.ts';
+import { createdOf } from '../../store/runs.ts';
+import { deployedVersions, versionHistory, visibleVersions } from './deployed-versions.ts';
 
-async function versionOf(database: Database, run: RunId): Promise<SiteVersion> {
+async function versionOf(database: Database, run: RunId): Promise<SourceApply> {
   const created = await createdOf(database, run);
   if (created?.mode === 'apply' && created.intent.is === 'converge') return created;
   throw new ControllerError('no_run', `Run ${run} is not an apply of a site`);
 }
 
 /** The code keeps the limits of the operator who uploaded it. Changing a parameter adds none. */
-const uploadOf = async (database: Database, version: SiteVersion): Promise<SiteVersion> =>
+const uploadOf = async (database: Database, version: SourceApply): Promise<SourceApply> =>
   (version.codeFrom && (await createdOf(database, version.codeFrom))) ?? version;
 
-async function archiveOf({ services }: PlanDeps, { site, bundle, run }: SiteVersion): Promise<Archive> {
+async function archiveOf({ services }: PlanDeps, { site, bundle, run }: SourceApply): Promise<Archive> {
   const archive = decodeArchive(await contentOf(services, bundle));
   if (hasReplaceableParameters(archive)) return archive;
   throw new ControllerError('old_bundle', `Run ${run} was made by an earlier release, so its parameters are fixed`, {
@@ -33,20 +33,59 @@ async function archiveOf({ services }: PlanDeps, { site, bundle, run }: SiteVers
   });
 }
 
-async function followedBranch(database: Database, site: string): Promise<string | undefined> {
-  for (const { operator, branch } of await followedSites.list(database))
-    if ((await listRuns(database, 1, { operator }))[0]?.site === site) return branch;
-  return undefined;
+const followedBranch = async (database: Database, site: string): Promise<string | undefined> =>
+  (await followedSites.list(database)).find((followed) => (followed.site ?? followed.head?.built?.site) === site)
+    ?.branch;
+
+/** Returns the caller for a plan of stored code. The plan may bring its programs to hosts on which they need approval. */
+const withLimitsOfUpload = (caller: Caller, upload: SourceApply): Caller => ({
+  ...caller,
+  codeFrom: upload.run,
+  scopes: allScopes(upload.scopes, caller.scopes),
+  ...(upload.needsApproval && upload.approvedBy === undefined && { needsApproval: () => true }),
+});
+
+async function planRollback(
+  { services }: PlanDeps,
+  start: Handler<'runs.start'>,
+  { site, version, ...options }: Input<'site.rollback'>,
+  caller: Caller,
+): Promise<Output<'site.rollback'>> {
+  const { database, blobs } = services;
+  const stored = (await visibleVersions(database, site, caller.reach)).find((other) => other.version === version);
+  const source = stored && ((await createdOf(database, stored.trustedRun)) ?? (await createdOf(database, stored.run)));
+  const hint = `list the versions with: controller sites history ${site}`;
+  if (source === undefined)
+    throw new ControllerError('not_found', `The site ${site} has no version ${version}`, { hint });
+  if (stored?.succeeded !== 1)
+    throw new ControllerError(
+      'not_undoable',
+      `Cannot roll back to version ${version} of ${site}: no apply of it has succeeded`,
+      { hint },
+    );
+  const archive = decodeArchive(await contentOf(services, source.bundle));
+  const bundle =
+    archive.enrolled === undefined
+      ? source.bundle
+      : await blobs.put(encodeArchive({ ...archive, enrolled: undefined }));
+  const { git, parameters, skips } = source;
+  const overrideWindow = `rollback to version ${version}`;
+  return start(
+    { ...PLAN_DEFAULTS, intent: { is: 'converge' }, bundle, git, parameters, skips, overrideWindow, ...options },
+    { ...withLimitsOfUpload(caller, await uploadOf(database, source)), returnsTo: version },
+  );
 }
 
-/** API methods that show the applied versions of a site, and plan them with other parameters. */
+/** API methods that show the applied versions of a site, and plan them again. */
 export function deployHandlers(
   planning: PlanDeps,
   start: Handler<'runs.start'>,
-): Handlers<'site.versions' | 'site.form' | 'site.calendars' | 'site.deploy'> {
+): Handlers<'site.versions' | 'site.history' | 'site.rollback' | 'site.form' | 'site.calendars' | 'site.deploy'> {
   const { database, blobs } = planning.services;
   return {
     'site.versions': ({ site }, { reach }) => deployedVersions(database, site, reach),
+    'site.history': (request, { reach }) => versionHistory(database, request, reach),
+    'site.rollback': (request, caller) => planRollback(planning, start, request, caller),
     'site.form': async ({ run }) => {
       const version = await versionOf(database, run);
       await archiveOf(planning, version);
@@ -72,13 +111,7 @@ export function deployHandlers(
       const bundle = await blobs.put(encodeArchive(withParameters(archive, request.parameters)));
       return start(
         { ...PLAN_DEFAULTS, ...request, intent: { is: 'converge' }, bundle, git: version.git, skips: version.skips },
-        {
-          ...caller,
-          codeFrom: upload.run,
-          scopes: allScopes(upload.scopes, caller.scopes),
-          // Other parameters may bring its programs to hosts on which they need approval.
-          ...(upload.needsApproval && upload.approvedBy === undefined && { needsApproval: () => true }),
-        },
+        withLimitsOfUpload(caller, upload),
       );
     },
   };

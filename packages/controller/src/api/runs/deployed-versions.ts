@@ -1,19 +1,24 @@
-import type { DeployedVersion, InstanceId, Output, RunId } from '@rolecall/protocol';
-import { canonical } from '@rolecall/protocol/canonical';
+import type { DeployedVersion, Input, InstanceId, Output, RunId, VersionRow } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { flatMapAsync } from '../../async-arrays.ts';
 import type { Reach } from '../../query/reach.ts';
-import { type AppliedState, appliedStates } from '../../store/applied-state.ts';
+import { versionsPresent } from '../../run/versions/present.ts';
+import { type AppliedState, appliedStates, newestFirst, sitesOnHosts } from '../../store/applied-state.ts';
 import type { Database } from '../../store/database.ts';
+import { hostsOfSite } from '../../store/host-roles.ts';
+import { instanceVersions, onLiveHosts } from '../../store/instance-versions.ts';
 import { lastWriters } from '../../store/partial-writes.ts';
 import { createdOf, findRun } from '../../store/runs.ts';
+import { desiredOf, type SiteVersion, siteVersions } from '../../store/site-versions.ts';
 import { summariseHosts } from '../sites/host-summary.ts';
 
 const MAX_VERSIONS = 50;
 
 const hostOf = (instance: InstanceId): string => partsOfInstance(instance).host;
 
-async function originOf(database: Database, run: RunId | null): Promise<DeployedVersion['origin']> {
-  if (run === null) return null;
+async function originOf(database: Database, run: RunId | null | undefined): Promise<DeployedVersion['origin']> {
+  if (run == null) return null;
   const [created, row] = await Promise.all([createdOf(database, run), findRun(database, run)]);
   if (created === undefined || row === undefined) return null;
   const { operator, git, parameters = {} } = created;
@@ -21,7 +26,7 @@ async function originOf(database: Database, run: RunId | null): Promise<Deployed
 }
 
 /** Groups hosts by the set of uses that they have. */
-function hostGroups(states: readonly AppliedState[]): readonly Omit<DeployedVersion, 'origin'>[] {
+function hostGroups(states: readonly AppliedState[]): readonly Pick<DeployedVersion, 'uses' | 'hosts'>[] {
   const hosts = [...Map.groupBy(states, ({ instance }) => hostOf(instance))].map(([host, own]) => ({
     host,
     uses: own.map(({ instance }) => partsOfInstance(instance).use),
@@ -32,27 +37,6 @@ function hostGroups(states: readonly AppliedState[]): readonly Omit<DeployedVers
   }));
 }
 
-/** Runs with the same bundle, commit and parameters applied one version. The earliest of them represents it. */
-async function versionsOf(database: Database, states: readonly AppliedState[]): Promise<DeployedVersion[]> {
-  const runs = await Promise.all(
-    [...Map.groupBy(states, ({ sourceRun }) => sourceRun)].map(async ([run, members]) => ({
-      origin: await originOf(database, run),
-      members,
-    })),
-  );
-  const byVersion = Map.groupBy(
-    runs.sort((a, b) => (b.origin?.at ?? 0) - (a.origin?.at ?? 0)),
-    ({ origin, members }) =>
-      canonical([members[0]?.bundle ?? null, origin?.git?.commit ?? null, origin?.parameters ?? null]),
-  );
-  return [...byVersion.values()].flatMap((same) =>
-    hostGroups(same.flatMap(({ members }) => members)).map((group) => ({
-      origin: same.at(-1)?.origin ?? null,
-      ...group,
-    })),
-  );
-}
-
 /** Returns which version of a site each group of hosts has. The caller needs access to all of them. */
 export async function deployedVersions(
   database: Database,
@@ -61,7 +45,11 @@ export async function deployedVersions(
 ): Promise<Output<'site.versions'>> {
   const [states, writers] = await Promise.all([appliedStates(database, site), lastWriters(database, site)]);
   reach?.check([...states.map(({ instance }) => instance), ...writers.keys()].map(hostOf));
-  const versions = await versionsOf(database, states);
+  const byVersion = [...Map.groupBy(states, ({ version }) => version)].sort(([a], [b]) => (b ?? 0) - (a ?? 0));
+  const versions = await flatMapAsync(byVersion, async ([version, members]) => {
+    const origin = await originOf(database, newestFirst(members).at(-1)?.sourceRun);
+    return hostGroups(members).map((group) => ({ version, origin, ...group }));
+  });
   return {
     versions: versions.slice(0, MAX_VERSIONS),
     more: Math.max(0, versions.length - MAX_VERSIONS),
@@ -70,4 +58,57 @@ export async function deployedVersions(
       hosts: summariseHosts(written.map(([instance]) => hostOf(instance))),
     })),
   };
+}
+
+/**
+ * Returns a site's versions, newest first. Their parameters may concern any of its hosts, so the caller needs access to all.
+ * @throws ControllerError `no_site`, `not_allowed`
+ */
+export async function visibleVersions(
+  database: Database,
+  site: string,
+  reach: Reach | undefined,
+): Promise<readonly SiteVersion[]> {
+  const hosts = [
+    ...hostsOfSite(database, site),
+    ...(await instanceVersions(database, site)).map(({ instance }) => hostOf(instance)),
+  ];
+  reach?.check([...new Set(hosts)]);
+  const versions = reach !== undefined && hosts.length === 0 ? [] : await siteVersions(database, site);
+  if (versions.length > 0) return versions;
+  const known = reach === undefined ? await sitesOnHosts(database) : [];
+  throw new ControllerError('no_site', `No site named ${site} has been applied`, {
+    hint: known.length === 0 ? undefined : `applied sites: ${known.slice(0, 20).join(', ')}`,
+  });
+}
+
+function stateOf(
+  { version, rolledBack, succeeded }: SiteVersion,
+  present: ReadonlySet<number | null>,
+): VersionRow['state'] {
+  if (present.has(version)) return present.size === 1 ? 'deployed' : 'partial';
+  if (rolledBack === 1) return 'rolled-back';
+  return succeeded === 1 ? 'superseded' : 'not-applied';
+}
+
+/** Lists a site's versions, with the hosts that have each. */
+export async function versionHistory(
+  database: Database,
+  { site, limit }: Input<'site.history'>,
+  reach: Reach | undefined,
+): Promise<Output<'site.history'>> {
+  const all = await visibleVersions(database, site, reach);
+  const current = onLiveHosts(database, await instanceVersions(database, site));
+  const present = await versionsPresent(database, site);
+  const hostsWith = (column: 'version' | 'previous', version: number) =>
+    summariseHosts(current.filter((row) => row[column] === version).map(({ instance }) => hostOf(instance)));
+  const versions = await flatMapAsync(all.slice(0, limit), async (stored): Promise<VersionRow[]> => {
+    const { version, succeeded } = stored;
+    const origin = await originOf(database, stored.run);
+    const hosts = { hosts: hostsWith('version', version), previousHosts: hostsWith('previous', version) };
+    return origin === null
+      ? []
+      : [{ version, state: stateOf(stored, present), succeeded: succeeded === 1, ...hosts, ...origin }];
+  });
+  return { desired: (await desiredOf(database, site)).version, versions, more: all.length - versions.length };
 }

@@ -3,8 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { PlanDeps } from '../../plan/deps.ts';
 import type { Reach } from '../../query/reach.ts';
-import { runbookVersions } from '../../run/prepare/runbook-version.ts';
-import { type AppliedState, appliedStates, sitesOnHosts } from '../../store/applied-state.ts';
+import { appliedStates, newestFirst, sitesOnHosts } from '../../store/applied-state.ts';
 import { summariseHosts } from '../sites/host-summary.ts';
 
 const MAX_CACHED_BUNDLES = 1_000;
@@ -16,7 +15,6 @@ interface RecipeUse {
   readonly use: UseName;
   readonly bundle: Sha256;
   readonly hosts: readonly HostName[];
-  readonly members: readonly AppliedState[];
 }
 
 /** Finds the applied uses whose role has a certain recipe. */
@@ -37,10 +35,9 @@ export class RecipeUses {
       const states = await appliedStates(database, site);
       for (const [use, members] of Map.groupBy(states, ({ instance }) => partsOfInstance(instance).use)) {
         const hosts = members.map(({ instance }) => partsOfInstance(instance).host);
-        const { bundle } = members.reduce((latest, member) => (member.at > latest.at ? member : latest));
+        const bundle = newestFirst(members)[0]?.bundle ?? null;
         if (bundle === null || hosts.some((host) => reach?.has(host) === false)) continue;
-        if ((await this.#recipesIn(bundle)).get(use)?.includes(recipe))
-          found.push({ site, use, bundle, hosts, members });
+        if ((await this.#recipesIn(bundle)).get(use)?.includes(recipe)) found.push({ site, use, bundle, hosts });
       }
     }
     return found;
@@ -48,11 +45,10 @@ export class RecipeUses {
 
   async runbooks(reach: Reach | undefined): Promise<RunbookRow[]> {
     const rows: RunbookRow[] = [];
-    for (const { site, use, bundle, hosts, members } of await this.find('runbook', reach)) {
+    for (const { site, use, bundle, hosts } of await this.find('runbook', reach)) {
       const row = { site, name: use, hosts: summariseHosts(hosts) };
       try {
-        const [version] = await runbookVersions(this.#planning.services.database, members);
-        const evaluator = this.#planning.evaluatorOf(version?.bundle ?? bundle);
+        const evaluator = this.#planning.evaluatorOf(bundle);
         rows.push({ ...row, fields: await evaluator.ask({ call: 'form', runbook: use }) });
       } catch (error) {
         if (!(error instanceof ControllerError)) throw error;

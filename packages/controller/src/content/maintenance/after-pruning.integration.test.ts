@@ -29,7 +29,8 @@ test('a year later a pruned site can still be backed up, rolled back and changed
   const { database, services } = await bed.open();
   await pruneFully({ data: services.data, database, blobs: services.blobs as Blobs }, clock);
   expect(await Promise.all(applies.map(async (id) => (await findRun(database, id)) !== undefined))).toEqual([
-    false,
+    // It introduced a version.
+    true,
     false,
     false,
     ...Array(5).fill(true),

@@ -45,9 +45,8 @@ export async function pruneRuns(pass: Pass, before: number): Promise<number> {
   const recent = new Set(current.flatMap(({ run, undoes }) => (undoes === null ? [run] : [run, undoes])));
   const pinned = new Set(runs.map(({ run }) => run).filter((run) => !unneeded.has(run)));
   const limits = new Map<RunId, { readonly site: string; readonly term: number }>();
-  for (const [site, ofSite] of sites) {
-    const applies = ofSite.filter(({ mode }) => mode === 'apply');
-    const { needed, older } = await findRollbackHistory(pass, site, applies, { recent, pinned });
+  for (const site of sites.keys()) {
+    const { needed, older } = await findRollbackHistory(pass, site, { recent, pinned });
     for (const run of needed) unneeded.delete(run);
     for (const { run } of older) limits.set(run, { site, term: older[0]?.term ?? 0 });
   }
@@ -58,8 +57,9 @@ export async function pruneRuns(pass: Pass, before: number): Promise<number> {
   // An operator has started to apply, resume or roll back an old run. The next pass takes that into account.
   const isOutdated = async (reader: Reader): Promise<boolean> =>
     (await runSummariesAfter(reader, { started: readAt, run: '' }, Number.MAX_SAFE_INTEGER)).some(
-      ({ run, plan, resumes, undoes }) =>
-        !known.has(run) && [plan, resumes, undoes].some((other) => other !== null && expired.has(other)),
+      ({ run, plan, resumes, undoes, returnsTo }) =>
+        !known.has(run) &&
+        (returnsTo !== undefined || [plan, resumes, undoes].some((other) => other !== null && expired.has(other))),
     );
   return dropRuns(pass, [...unneeded], { limits, isOutdated });
 }

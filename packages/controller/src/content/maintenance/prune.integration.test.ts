@@ -15,22 +15,26 @@ import type {
   Sha256,
 } from '@rolecall/protocol';
 import fc from 'fast-check';
-import { filterAsync } from '../../async-arrays.ts';
-import { ApplyHistory } from '../../plan/index.ts';
+import { filterAsync, flatMapAsync } from '../../async-arrays.ts';
+import { PastApplies } from '../../plan/index.ts';
+import { beginDeployment } from '../../run/versions/begin.ts';
 import { askApproval } from '../../store/approvals.ts';
 import { addArtifact, isIncompleteBackup } from '../../store/artifacts.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { addCommand, endCommand } from '../../store/commands.ts';
 import { commit } from '../../store/commit.ts';
 import { Database } from '../../store/database.ts';
+import { findDeployment, instancesBefore } from '../../store/deployments.ts';
 import { enrolHost } from '../../store/hosts.ts';
 import { recordInstanceOwner } from '../../store/instance-owners.ts';
+import { setInstanceVersion } from '../../store/instance-versions.ts';
 import { readOutput, storeOutput } from '../../store/output.ts';
 import { addPack } from '../../store/packs.ts';
 import { storeSize } from '../../store/pruning.ts';
 import { retentionOf, rollbackLimitOf, setRetention } from '../../store/retention.ts';
 import { appendEvents, createdOf, createRun, listRuns } from '../../store/runs.ts';
 import { addShell, addShellSize } from '../../store/shells.ts';
+import { findVersion, siteVersions } from '../../store/site-versions.ts';
 import { SqliteEngine } from '../../store/sqlite/engine.ts';
 import { runScript, withoutSyncs } from '../../store/testing/for-tests.ts';
 import { FastClock, type Prunable, pruneFully, pruneOnce } from '../../testing/pruning.ts';
@@ -123,6 +127,21 @@ const setApplied = async (instance: string, run: RunId, catalog = ''): Promise<n
     catalog,
     run,
   );
+
+/** Adds an apply that gives the instances a version. By default, that is a new one. */
+async function deploy(nodes: readonly string[], code = term + 1): Promise<RunId> {
+  const bundle = hashOf(`${code}`);
+  const run = await addRun({ nodes, bundle });
+  const created = (await createdOf(database, run)) as RunEventOf<'created'>;
+  const members = nodes.map((instance) => ({ instance: instance as InstanceId, applied: null, gone: false }));
+  await commit(
+    database,
+    ...(await beginDeployment({ database, blobs }, created, members)),
+    ...members.map(({ instance }) => setInstanceVersion({ site: 's', instance }, run)),
+  );
+  for (const node of nodes) await setApplied(node, run);
+  return run;
+}
 
 describe('runs', () => {
   test('a new store keeps runs for 90 days, and the audit log forever', async () => {
@@ -250,81 +269,55 @@ describe('runs', () => {
     expect([await storedRuns(), await rollbackLimitOf(database, 's')]).toEqual([[apply], -1]);
   });
 
-  test('keeps the rollback of a run that an unchanged instance refers to, and the run before', async () => {
-    const nodes = ['web@a', 'runbook@a'];
-    await addRun({ nodes });
-    const [good, bad] = [await addRun({ nodes }), await addRun({ nodes })];
-    const rollback = await addRun({ intent: { is: 'undo', run: bad }, nodes: ['web@a'] });
-    await setApplied('runbook@a', bad);
-    for (let i = 0; i < 8; i++) await setApplied('web@a', await addRun({ nodes: ['web@a'] }));
+  test('keeps the last ten versions, and the one that a host still has', async () => {
+    await deploy(['db@a']);
+    for (let i = 0; i < 14; i++) await deploy(['web@a']);
     clock.advanceDays(365);
     await pruneOnce(target());
-    expect((await storedRuns()).slice(0, 3)).toEqual([good, bad, rollback]);
-  });
-
-  test('a rollback finds the applies on the other side of more than 1,000 backups', async () => {
-    await open(':memory:');
-    const first = await addRun({ nodes: ['db@a'] });
-    for (let i = 0; i < 1_001; i++) await addRun({ intent: { is: 'recipe', recipe: 'backup' } });
-    const last = await createdOf(database, await addRun({ nodes: ['db@a'] }));
-    const history = new ApplyHistory(database);
-    expect(last && (await history.before(last, 'db@a' as InstanceId))?.created.run).toBe(first);
-    expect(await history.after({ site: 's', term: 1 })).toHaveLength(1_002);
+    expect((await siteVersions(database, 's')).map(({ version }) => version)).toEqual([
+      15, 14, 13, 12, 11, 10, 9, 8, 7, 6, 1,
+    ]);
   });
 
   test('stops the pass if a rollback of an expired run starts during it', async () => {
-    const [old] = [await addRun({ nodes: ['web@a'] }), await addRun({ nodes: ['web@a'] })];
+    const [old] = [await deploy([], 1), await deploy([], 1)];
+    await deploy([], 2);
     clock.advanceDays(365);
     // State tables are read after the runs have been listed.
-    beforeStateIsRead(async () => term === 2 && (await addRun({ mode: 'plan', intent: { is: 'undo', run: old } })));
+    beforeStateIsRead(async () => term === 3 && (await addRun({ mode: 'plan', intent: { is: 'undo', run: old } })));
     const pruning = pruneOnce(target());
     expect(await pruning).toMatchObject({ runs: 0 });
     expect(await pruneOnce(target())).toMatchObject({ runs: 0 });
-    expect([term, await rollbackLimitOf(database, 's')]).toEqual([3, -1]);
+    expect([term, await rollbackLimitOf(database, 's')]).toEqual([4, -1]);
   });
 
   test('after any history, a rollback that is still allowed finds the same earlier runs', async () => {
-    const instances = ['web@a', 'web@b', 'db@a'] as InstanceId[];
     const step = fc.record({
-      is: fc.constantFrom('converge', 'converge', 'converge', 'undo', 'patch', 'recipe'),
-      nodes: fc.subarray(instances, { minLength: 1 }),
-      fails: fc.subarray(instances, { maxLength: 1 }),
+      nodes: fc.subarray(['web@a', 'web@b', 'db@a'], { minLength: 1 }),
+      code: fc.nat(1),
       days: fc.constantFrom(0, 10, 50, 200),
-      back: fc.nat(3),
     });
-    const sourcesOf = async (run: RunId, nodes: readonly InstanceId[]) => {
-      const [history, created] = [new ApplyHistory(database), await createdOf(database, run)];
-      return Promise.all(
-        nodes.map(async (node) =>
-          [await history.sourceOf(run, node), created && (await history.before(created, node))].map(
-            (past) => past?.created.run,
-          ),
-        ),
-      );
-    };
+    const sourcesOf = async (run: RunId) =>
+      flatMapAsync([...(await instancesBefore(database, run)).values()], async ({ deployment }) => [
+        (await new PastApplies(database).get(deployment))?.source.run,
+        await findVersion(database, 's', (await findDeployment(database, deployment))?.version ?? null),
+      ]);
     let pruned = 0;
-    const property = fc.asyncProperty(fc.array(step, { minLength: 10, maxLength: 25 }), async (steps) => {
+    const property = fc.asyncProperty(fc.array(step, { minLength: 15, maxLength: 25 }), async (steps) => {
       await open(':memory:');
-      const runs: { run: RunId; term: number; nodes: readonly InstanceId[]; sources: unknown }[] = [];
-      const allowed = async () => filterAsync(runs, async (run) => run.term > (await rollbackLimitOf(database, 's')));
-      for (const { is, fails, days, back, ...rest } of steps) {
-        const undone = is === 'undo' ? (await allowed()).at(-1 - back) : undefined;
-        const nodes = undone?.nodes ?? rest.nodes;
-        const intent = undone ? { is, run: undone.run } : { is: is === 'undo' ? 'converge' : is };
-        const succeeded = nodes.filter((node) => !fails.includes(node));
-        const run = await addRun({ intent, nodes, succeeded });
-        for (const node of succeeded) await setApplied(node, run);
-        runs.push({ run, term, nodes, sources: await sourcesOf(run, nodes) });
+      const runs: { run: RunId; term: number; sources: unknown }[] = [];
+      for (const { nodes, code, days } of steps) {
+        const run = await deploy(nodes, code);
+        runs.push({ run, term, sources: await sourcesOf(run) });
         clock.advanceDays(days);
         if (days < 50) continue;
         pruned += (await pruneOnce(target())).runs;
-        if ((await count('applied')) !== 0)
-          expect((await allowed()).length).toBeGreaterThanOrEqual(Math.min(5, runs.length));
-        expect(await storedRuns()).toEqual(expect.arrayContaining((await allowed()).map((kept) => kept.run)));
-        for (const kept of await allowed()) expect(await sourcesOf(kept.run, kept.nodes)).toEqual(kept.sources);
+        const allowed = await filterAsync(runs, async (other) => other.term > (await rollbackLimitOf(database, 's')));
+        expect(allowed.length).toBeGreaterThanOrEqual(Math.min(5, runs.length));
+        for (const kept of allowed) expect(await sourcesOf(kept.run)).toEqual(kept.sources);
       }
     });
-    await fc.assert(property, { numRuns: 25, seed: 37 });
+    await fc.assert(property, { numRuns: 15, seed: 37 });
     expect(pruned).toBeGreaterThan(50);
   });
 });

@@ -2,13 +2,13 @@ import type { EvaluatorAnswer, HostName, InterruptedCluster, Interruption } from
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
 import { faultOf } from '../../fault.ts';
-import { type AppliedState, appliedStates } from '../../store/applied-state.ts';
-import { ApplyHistory, type PastApply } from '../apply-history.ts';
+import { type AppliedState, appliedStates, newestFirst } from '../../store/applied-state.ts';
 import { cached } from '../cached.ts';
 import { decide } from '../decide.ts';
 import type { PlanDeps } from '../deps.ts';
 import { mapWithConcurrency } from '../map-with-concurrency.ts';
 import { presentName, recordFor } from '../moved-names.ts';
+import { PastApplies, type PastApply } from '../past-applies.ts';
 import type { Drainable } from '../patch/drain-actions.ts';
 import type { Prepared } from '../prepared.ts';
 import { probeOf } from '../probe.ts';
@@ -30,14 +30,14 @@ const hostOf = ({ instance }: AppliedState): HostName => partsOfInstance(instanc
 export class AppliedClusters {
   readonly #deps: PlanDeps;
   readonly #prepared: Prepared;
-  readonly #history: ApplyHistory;
+  readonly #applies: PastApplies;
   readonly #checker: HealthChecker;
   readonly #versions = new Map<string, Promise<Cluster>>();
 
   constructor(deps: PlanDeps, prepared: Prepared) {
     this.#deps = deps;
     this.#prepared = prepared;
-    this.#history = new ApplyHistory(deps.services.database);
+    this.#applies = new PastApplies(deps.services.database);
     this.#checker = new HealthChecker(deps);
   }
 
@@ -61,7 +61,7 @@ export class AppliedClusters {
     const { site, evaluator, uses } = this.#prepared;
     const use = name.site === site.name ? uses?.get(name.use) : undefined;
     if (use !== undefined) return { site, evaluator: use.evaluator ?? evaluator, use };
-    const [latest] = (await this.members(name)).toSorted((a, b) => b.at - a.at);
+    const [latest] = newestFirst(await this.members(name));
     return this.#versionOf(name, latest);
   }
 
@@ -125,8 +125,8 @@ export class AppliedClusters {
   }
 
   async #versionOf(name: ClusterName, member: AppliedState | undefined): Promise<Cluster> {
-    const source = member && (await this.#history.sourceOf(member.run, member.instance));
-    if (member === undefined || source === undefined) throw notEvaluated(name, 'its last apply is not in the history');
+    const source = await this.#applies.get(member?.deployment);
+    if (member === undefined || source === undefined) throw notEvaluated(name, 'its version is not known');
     const key = `${source.created.run} ${name.use}`;
     return cached(this.#versions, key, () => this.#evaluate(name, member, source)).catch((error: unknown) => {
       this.#versions.delete(key);

@@ -1,5 +1,4 @@
 import type { HostName, UseName } from '@rolecall/protocol';
-import type { PastApply } from '../apply-history.ts';
 import { confinedTo } from '../confined.ts';
 import type { PlanDeps } from '../deps.ts';
 import type { Evaluator } from '../evaluator/evaluator.ts';
@@ -7,10 +6,10 @@ import { buildGraph } from '../graph/build-graph.ts';
 import { neededFor } from '../graph/references.ts';
 import { factsAccessorFor, labelsFor } from '../members.ts';
 import { lastGiven } from '../outputs.ts';
+import type { PastApply } from '../past-applies.ts';
 import { prepareUse } from '../prepare-use.ts';
 import type { PreparedUse } from '../prepared.ts';
 import { withMembers } from '../recipe/affected-hosts.ts';
-import { versionOf } from '../site-version.ts';
 
 /** One version of a use, with the evaluator of the site that declares it. */
 export interface UseVersion {
@@ -24,11 +23,11 @@ export interface UseVersion {
  */
 export async function appliedUse(
   unscoped: PlanDeps,
-  { created, decided }: PastApply,
+  { created, decided, source }: PastApply,
   name: UseName,
   members: readonly HostName[],
 ): Promise<UseVersion | undefined> {
-  const deps = confinedTo(unscoped, await versionOf(unscoped.services.database, created), new Set(members));
+  const deps = confinedTo(unscoped, source, new Set(members));
   const { services } = deps;
   const evaluator = deps.evaluatorOf(created.bundle);
   const written = await evaluator.ask({ call: 'site' });

@@ -1,11 +1,11 @@
 import type { HostName, InstanceId, SiteDocument } from '@rolecall/protocol';
 import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
 import { faultOf } from '../../fault.ts';
-import { type AppliedMember, appliedMembers } from '../../store/applied.ts';
-import { ApplyHistory } from '../apply-history.ts';
+import { type AppliedState, appliedStates } from '../../store/applied-state.ts';
 import type { PlanDeps } from '../deps.ts';
 import { mapWithConcurrency } from '../map-with-concurrency.ts';
 import { presentName } from '../moved-names.ts';
+import { PastApplies } from '../past-applies.ts';
 import { probeOf } from '../probe.ts';
 import { appliedUse, type UseVersion } from './applied-use.ts';
 import { whyServiceIsDown } from './check-services.ts';
@@ -33,24 +33,24 @@ export const MAX_REASON = 250;
  */
 export class HealthChecker {
   readonly #deps: PlanDeps;
-  readonly #history: ApplyHistory;
+  readonly #applies: PastApplies;
   readonly #versions = new Map<string, Promise<UseVersion | undefined>>();
 
   constructor(deps: PlanDeps) {
     this.#deps = deps;
-    this.#history = new ApplyHistory(deps.services.database);
+    this.#applies = new PastApplies(deps.services.database);
   }
 
   /** Checks every member that has ever been up, inside the run or not. A member that was never up has nothing to lose. */
   async findDown(cluster: Cluster): Promise<readonly DownMember[]> {
     const { site, use } = cluster;
-    const members = (await appliedMembers(this.#deps.services.database, site.name)).filter(
+    const members = (await appliedStates(this.#deps.services.database, site.name)).filter(
       ({ instance }) => partsOfInstance(presentName(site, instance)).use === use.use,
     );
     return (await mapWithConcurrency(members, (member) => this.#check(cluster, member))).flatMap((down) => down ?? []);
   }
 
-  async #check(cluster: Cluster, member: AppliedMember): Promise<DownMember | undefined> {
+  async #check(cluster: Cluster, member: AppliedState): Promise<DownMember | undefined> {
     const instance = presentName(cluster.site, member.instance);
     const { host } = partsOfInstance(instance);
     const { hub } = this.#deps.services;
@@ -77,7 +77,7 @@ export class HealthChecker {
    * A probe depends on the parameters, such as a port. A healthy member passes the probe of the site that it was last
    * applied with or, after an interrupted change, that of the current site.
    */
-  async #whyUnhealthy(cluster: Cluster, member: AppliedMember, host: HostName): Promise<string | undefined> {
+  async #whyUnhealthy(cluster: Cluster, member: AppliedState, host: HostName): Promise<string | undefined> {
     const applied = await this.#appliedVersion(cluster, member);
     const versions = [...(applied === undefined ? [] : [applied]), cluster].filter((version) =>
       hasProbe(version, host),
@@ -108,8 +108,11 @@ export class HealthChecker {
     return holds ? undefined : why;
   }
 
-  async #appliedVersion({ use: current }: Cluster, { instance, run }: AppliedMember): Promise<UseVersion | undefined> {
-    const source = await this.#history.sourceOf(run, instance);
+  async #appliedVersion(
+    { use: current }: Cluster,
+    { instance, deployment }: AppliedState,
+  ): Promise<UseVersion | undefined> {
+    const source = await this.#applies.get(deployment);
     if (source === undefined) return undefined;
     const { use } = partsOfInstance(instance);
     const key = instanceId(use, source.created.run);

@@ -1,12 +1,12 @@
 import type { Ask, HostName, InstanceId, Sha256 } from '@rolecall/protocol';
 import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { QuestionSource } from '../../contract/unapproved.ts';
-import { type AppliedMember, appliedMembers } from '../../store/applied.ts';
-import { ApplyHistory, type PastApply } from '../apply-history.ts';
+import { type AppliedState, appliedStates } from '../../store/applied-state.ts';
 import { appliedUse, type UseVersion } from '../availability/applied-use.ts';
 import { cached } from '../cached.ts';
 import type { PlanDeps } from '../deps.ts';
 import { presentName } from '../moved-names.ts';
+import { PastApplies } from '../past-applies.ts';
 
 type Command = Extract<Ask, { readonly ask: 'command' }>;
 
@@ -19,21 +19,21 @@ const keyOf = ({ argv, group, reads }: Command): string => JSON.stringify([argv,
  */
 export class AppliedQuestions {
   readonly #deps: PlanDeps;
-  readonly #history: ApplyHistory;
+  readonly #applies: PastApplies;
   readonly #isApplied = new Map<string, Promise<boolean>>();
-  readonly #members = new Map<Sha256, Promise<ReadonlyMap<InstanceId, AppliedMember>>>();
+  readonly #members = new Map<Sha256, Promise<ReadonlyMap<InstanceId, AppliedState>>>();
   readonly #versions = new Map<string, Promise<UseVersion | undefined>>();
 
   constructor(deps: PlanDeps) {
     this.#deps = deps;
-    this.#history = new ApplyHistory(deps.services.database);
+    this.#applies = new PastApplies(deps.services.database);
   }
 
   /** Whether the query comes from the bundle applied on the host, or the applied bundle makes the same query. */
   async has(source: QuestionSource, host: HostName, ask: Command): Promise<boolean> {
     const members = await this.#membersOf(source.bundle);
     const member = members.get(instanceId(source.use, host));
-    const applied = member && (await this.#sourceOf(member));
+    const applied = await this.#applies.get(member?.deployment);
     if (member === undefined || applied === undefined) return false;
     if (applied.created.bundle === source.bundle) return true;
     const { use } = partsOfInstance(member.instance);
@@ -49,30 +49,22 @@ export class AppliedQuestions {
   async isJoining(source: QuestionSource, host: HostName): Promise<boolean> {
     const members = await this.#membersOf(source.bundle);
     if (members.has(instanceId(source.use, host))) return false;
-    return cached(this.#isApplied, `${source.bundle} ${source.use}`, async () => {
-      for (const other of hostsOf(members, source)) {
-        const member = members.get(instanceId(source.use, other));
-        if (member !== undefined && (await this.#sourceOf(member))?.created.bundle === source.bundle) return true;
-      }
-      return false;
-    });
-  }
-
-  async #sourceOf({ run, instance }: AppliedMember): Promise<PastApply | undefined> {
-    return this.#history.sourceOf(run, instance);
+    return cached(this.#isApplied, `${source.bundle} ${source.use}`, async () =>
+      hostsOf(members, source).some((other) => members.get(instanceId(source.use, other))?.bundle === source.bundle),
+    );
   }
 
   /** Returns the applied instances of a bundle's site, keyed by their names in that bundle. */
-  #membersOf(bundle: Sha256): Promise<ReadonlyMap<InstanceId, AppliedMember>> {
+  #membersOf(bundle: Sha256): Promise<ReadonlyMap<InstanceId, AppliedState>> {
     return cached(this.#members, bundle, async () => {
       const site = await this.#deps.evaluatorOf(bundle).ask({ call: 'site' });
-      const members = await appliedMembers(this.#deps.services.database, site.name);
+      const members = await appliedStates(this.#deps.services.database, site.name);
       return new Map(members.map((member) => [presentName(site, member.instance), member]));
     });
   }
 }
 
-const hostsOf = (members: ReadonlyMap<InstanceId, AppliedMember>, { use }: QuestionSource): readonly HostName[] =>
+const hostsOf = (members: ReadonlyMap<InstanceId, AppliedState>, { use }: QuestionSource): readonly HostName[] =>
   [...members.keys()].map(partsOfInstance).flatMap((parts) => (parts.use === use ? [parts.host] : []));
 
 async function questionsOf(version: UseVersion | undefined, host: HostName): Promise<readonly (Ask | null)[]> {

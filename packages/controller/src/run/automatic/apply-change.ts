@@ -1,13 +1,10 @@
-import type { HostName, RunId, Sha256, Tag } from '@rolecall/protocol';
+import type { HostName, Sha256, Tag } from '@rolecall/protocol';
 import { instanceId } from '@rolecall/protocol/id-parts';
 import type { Caller } from '../../contract/handler.ts';
-import { reachOfVersion } from '../../plan/site-version.ts';
-import { scopesOfVersion } from '../../plan/version-scopes.ts';
-import { eventsOf } from '../../store/runs.ts';
 import { siteDrift } from '../drift/drift.ts';
-import { refuseUnmanagedRemovals, waitForRun, whyPlanMustWait } from '../drift/repair.ts';
-import { stateOf } from '../state/plan-run.ts';
 import type { RunState } from '../state/state.ts';
+import { refuseCutShort } from '../unattended/calendars.ts';
+import { applyRequest, type FinishedRun, limitedLike, planRequest, runToEnd, waitForRun } from '../unattended/runs.ts';
 import type { Change } from './change.ts';
 import { type AutomaticDeps, blocked, OPERATOR } from './deps.ts';
 
@@ -16,28 +13,25 @@ const limitWithout = (hosts: ReadonlySet<HostName>): string =>
   ['linked = true', ...[...hosts].map((host) => `host != ${host}`)].join(' and ');
 
 /** Starts runs with the limits of the version's operator, and waits for them. */
-function runnerFor(deps: AutomaticDeps, { version, uses, excluded }: Change) {
-  const { database } = deps.planning.services;
-  const limits = { reach: reachOfVersion(database, version), scopes: scopesOfVersion(version) };
-  const caller: Caller = { operator: OPERATOR, access: 'operate', signal: deps.signal, ...limits };
-  const { parameters, git } = version;
+function runnerFor({ planning, verbs, signal }: AutomaticDeps, { version, term, uses, excluded }: Change) {
+  const deps = { database: planning.services.database, verbs };
+  const unattended = { cause: 'automatic', term } as const;
+  const caller = limitedLike(deps.database, version, { operator: OPERATOR, access: 'operate', signal, unattended });
+  // The operator skipped preflight checks for the hosts that they knew.
   const request = {
-    ...{ intent: { is: 'converge' as const }, resumes: null, expects: null, simulate: false },
-    ...{ limit: limitWithout(excluded), tags: [...uses] as string[] as Tag[], ...(parameters && { parameters }) },
+    ...planRequest(version),
+    skips: undefined,
+    limit: limitWithout(excluded),
+    tags: [...uses] as string[] as Tag[],
   };
-  return async (bundle: Sha256, plan: RunId | null): Promise<RunState & { readonly run: RunId }> => {
-    const { run } = await deps.verbs['runs.start'](
-      { ...request, bundle, git, plan, mode: plan ? 'apply' : 'plan' },
-      caller,
-    );
-    await waitForRun(deps, run, caller);
-    deps.signal.throwIfAborted();
-    return { ...(await stateOf(database, run)), run };
+  return {
+    plan: (bundle: Sha256) => runToEnd(deps, { ...request, bundle }, caller),
+    apply: (plan: FinishedRun) => runToEnd(deps, applyRequest(plan), caller),
   };
 }
 
 /** A moved branch, a changed secret or drift must not reach the other hosts just because one has come or gone. */
-function refusePendingChanges(plan: RunState & { readonly run: RunId }, { baseline }: Change): void {
+function refusePendingChanges(plan: FinishedRun, { baseline }: Change): void {
   const pending = plan.instances
     .values()
     .find(({ instance, job, planned }) =>
@@ -75,14 +69,17 @@ const failedHostsOf = ({ instances }: RunState): readonly HostName[] =>
 
 /** The reason why a change failed. */
 export interface Failure {
-  readonly why: string;
+  readonly error: unknown;
   readonly hosts: readonly HostName[];
 }
 
-const failureOf = (state: RunState & { readonly run: RunId }): Failure | undefined =>
+const failureOf = (state: FinishedRun): Failure | undefined =>
   ['ok', 'changed'].includes(state.finished?.outcome ?? '')
     ? undefined
-    : { why: `run ${state.run} ended with the outcome ${state.finished?.outcome}`, hosts: failedHostsOf(state) };
+    : {
+        error: blocked(`run ${state.run} ended with the outcome ${state.finished?.outcome}`),
+        hosts: failedHostsOf(state),
+      };
 
 /**
  * Plans and applies a change. Returns undefined if it succeeded.
@@ -90,16 +87,14 @@ const failureOf = (state: RunState & { readonly run: RunId }): Failure | undefin
  */
 export async function applyChange(deps: AutomaticDeps, change: Change): Promise<Failure | undefined> {
   const run = runnerFor(deps, change);
-  if (change.baseline.instances.size > 0) refusePendingChanges(await run(change.baseline.bundle, null), change);
+  if (change.baseline.instances.size > 0) refusePendingChanges(await run.plan(change.baseline.bundle), change);
   if (change.outdated.size > 0) await refuseDrift(deps, change);
-  const plan = await run(change.bundle, null);
+  const plan = await run.plan(change.bundle);
   if (plan.finished?.outcome === 'failed') return failureOf(plan);
   refuseOtherWork(plan, change);
-  const { database } = deps.planning.services;
-  if ((await eventsOf(database, plan.run)).some(({ body }) => body.event === 'rollout' && body.gateAt !== null))
+  if ([...plan.rollouts.values()].some(({ gateAt }) => gateAt !== null))
     throw blocked('the rollout has a manual gate. Apply the site');
-  await refuseUnmanagedRemovals(database, plan.run);
-  const closed = await whyPlanMustWait(database, plan.run);
-  if (closed !== undefined) throw blocked(closed);
-  return failureOf(await run(change.bundle, plan.run));
+  const applied = await run.apply(plan);
+  await refuseCutShort(deps.planning.services.database, applied);
+  return failureOf(applied);
 }

@@ -5,6 +5,7 @@ import type { Caller } from '../../contract/handler.ts';
 import { appliedOn } from '../../store/applied.ts';
 import { commit } from '../../store/commit.ts';
 import { findHost, revokeHost } from '../../store/hosts.ts';
+import { heldWork } from '../../store/records.ts';
 import { listRuns } from '../../store/runs.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { Elastic, WEB } from '../../testing/elastic.ts';
@@ -91,9 +92,10 @@ describe('a new host', () => {
     await automation.pass();
     await passAfter(HOUR);
     expect([backends(), reasons]).toEqual(['b', [expect.stringContaining('web@b is not up to date')]]);
+    expect(await heldWork.list(bed.controller.database)).toMatchObject([{ cause: 'automatic', needsOperator: true }]);
     await site.apply(1, { limit: 'b' });
     await passAfter(HOUR);
-    expect(backends()).toBe('b c');
+    expect([backends(), await heldWork.list(bed.controller.database)]).toEqual(['b c', []]);
   });
 
   test('does not get the version of a canary', async () => {
@@ -116,12 +118,12 @@ describe('a new host', () => {
     expect([site.read('b', '/etc/web'), reasons]).toEqual([undefined, [expect.stringContaining('destroyed roles')]]);
   });
 
-  test('does not get a version that was rolled back', async () => {
+  test('gets the version that a rollback has restored', async () => {
     await site.versions.rollback((await site.apply(2)).run);
     await site.apply(3, { limit: 'b' });
     await site.enroll('c');
-    await expectIdle();
-    expect([site.read('c', '/etc/web'), reasons]).toEqual([undefined, [expect.stringContaining('c was not added')]]);
+    await automation.pass();
+    expect([site.read('c', '/etc/web'), reasons]).toEqual(['1', []]);
   });
 
   test('cannot claim the name of a host that the site lists', async () => {
@@ -194,7 +196,7 @@ describe('a host that is gone', () => {
   });
 
   test('does not expire while no version could take it out of the back ends', async () => {
-    await site.versions.rollback((await site.apply(2)).run);
+    await site.apply(1, { intent: { is: 'destroy' }, limit: 'b' });
     await site.apply(1, { limit: 'b' });
     unlink('c');
     await expectIdle();

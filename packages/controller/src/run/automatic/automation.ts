@@ -3,15 +3,21 @@ import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { faultOf } from '../../fault.ts';
 import { isOfDrill } from '../../plan/index.ts';
 import { sitesOnHosts } from '../../store/applied-state.ts';
-import { automaticHosts, automaticVersions } from '../../store/host-policies.ts';
+import { commit } from '../../store/commit.ts';
+import { automaticHosts } from '../../store/host-policies.ts';
 import { hostsOfSite } from '../../store/host-roles.ts';
+import { findHost } from '../../store/hosts.ts';
+import { heldWork } from '../../store/records.ts';
 import { openRuns } from '../../store/runs.ts';
+import { sitesWithBaselines } from '../../store/site-versions.ts';
 import type { Notify } from '../notify/notify.ts';
+import { isWaitOver, WindowClosed } from '../unattended/calendars.ts';
+import { holdWrites, release, type Work } from '../unattended/held.ts';
 import { applyChange, type Failure } from './apply-change.ts';
 import { type Change, changeFor } from './change.ts';
-import { type AutomaticDeps, OPERATOR } from './deps.ts';
+import { type AutomaticDeps, blocked, OPERATOR } from './deps.ts';
 import { dueHosts, expire, forgetExpired } from './expiry.ts';
-import { hostsByVersion, refuseAfterRemoval } from './responsibility.ts';
+import { hostsByVersion } from './responsibility.ts';
 import { AppliedSite } from './versions.ts';
 
 /** A new host that fails this often is skipped, so that it does not hold up the others. */
@@ -19,6 +25,8 @@ const MAX_ATTEMPTS = 3;
 const FIRST_RETRY_MS = 30_000;
 const LAST_RETRY_MS = 1_800_000;
 const MAX_REMEMBERED = 10_000;
+
+const workOf = (site: string): Work => ({ cause: 'automatic', subject: site });
 
 /** Expires ephemeral hosts, and applies sites to the automatic hosts that have come or gone. */
 export class Automation {
@@ -30,10 +38,14 @@ export class Automation {
   /** Failed attempts, by host and time of enrollment. */
   readonly #attempts = new Map<string, number>();
   /** When to try a failed change again, by its bundle and version. Any other change is tried at once. */
-  readonly #retries = new Map<string, { readonly at: number; readonly delayMs: number }>();
+  readonly #retries = new Map<string, { readonly at: number; readonly delayMs: number; readonly error: unknown }>();
+  /** What has held each site in the current pass. */
+  readonly #held = new Map<string, unknown>();
 
   constructor(deps: Omit<AutomaticDeps, 'report'>, notify: Notify) {
     const report: AutomaticDeps['report'] = (notice) => {
+      if (notice.event === 'automatic-blocked' && !this.#held.has(notice.site))
+        this.#held.set(notice.site, blocked(notice.why));
       // A retry has the same cause, but another run.
       const key = JSON.stringify(notice).replace(/\d{8}-\d{6}-\w+/g, '');
       if (this.#reported.has(key)) return;
@@ -54,11 +66,9 @@ export class Automation {
     const automatic = await automaticHosts(database);
     const isApplying = async (site?: string) =>
       (await openRuns(database)).some((open) => open.mode === 'apply' && open.site === (site ?? open.site));
-    const sites = new Set([
-      ...(await sitesOnHosts(database)),
-      ...(await automaticVersions(database)).map(({ site }) => site),
-    ]);
+    const sites = new Set([...(await sitesOnHosts(database)), ...(await sitesWithBaselines(database))]);
     const stillUsed = new Set<string>();
+    this.#held.clear();
     for (const site of automatic.size === 0 ? [] : [...sites].filter((name) => !isOfDrill(name))) {
       const isUpToDate =
         !(await isApplying(site)) &&
@@ -71,6 +81,11 @@ export class Automation {
           }));
       if (!isUpToDate) for (const host of hostsOfSite(database, site)) stillUsed.add(host);
     }
+    for (const [site, error] of this.#held)
+      await commit(database, ...(await holdWrites(database, { ...workOf(site), site }, error)));
+    for (const { cause, site } of await heldWork.list(database))
+      if (cause === 'automatic' && !this.#held.has(site) && !(await isApplying(site)))
+        await release(database, workOf(site));
     // A host may have been back in the meantime.
     const due = (await this.#expiring()).filter((host) => expiring.has(host));
     await expire(
@@ -112,7 +127,7 @@ export class Automation {
     const used = new Set(applied.states.map(({ instance }) => partsOfInstance(instance).host));
     const stuck = [...expiring].filter((host) => all.has(host) && used.has(host) && !applied.candidateFor(host));
     for (const host of stuck) {
-      const why = `${host} cannot expire, because no successful apply of all roles covers it. Apply the site`;
+      const why = `${host} cannot expire, because ${applied.whyUncovered}. Apply the site`;
       this.#deps.report({ event: 'automatic-blocked', site: applied.name, why });
     }
     let isUpToDate = stuck.length === 0;
@@ -120,9 +135,11 @@ export class Automation {
       const givenUp = new Set(
         [...automatic].filter((entry) => (this.#attempts.get(entry.join()) ?? 0) >= MAX_ATTEMPTS).map(([host]) => host),
       );
+      for (const host of givenUp)
+        if (!used.has(host) && !findHost(this.#deps.planning.services.database, host)?.revoked)
+          this.#reportGivenUp(applied.name, host);
       const change = await changeFor(this.#deps, applied, candidate, { automatic, expiring, givenUp });
       if (change === undefined) continue;
-      refuseAfterRemoval(applied);
       const result = await this.#try(applied.name, change, automatic);
       // An apply makes `applied` outdated, so other versions wait for the next pass.
       if (result !== 'waiting') return isUpToDate && result === 'applied';
@@ -136,28 +153,42 @@ export class Automation {
     change: Change,
     enrolled: ReadonlyMap<HostName, number>,
   ): Promise<'waiting' | 'applied' | 'failed'> {
-    const key = `${change.bundle} ${change.version.run}`;
+    const key = `${change.bundle} ${change.version.run} ${change.term}`;
     const retry = this.#retries.get(key);
-    if (retry !== undefined && Date.now() < retry.at) return 'waiting';
+    const { database } = this.#deps.planning.services;
+    const isDue =
+      retry?.error instanceof WindowClosed
+        ? await isWaitOver(database, retry.error.wait)
+        : Date.now() >= (retry?.at ?? 0);
+    if (!isDue) {
+      this.#held.set(site, retry?.error);
+      return 'waiting';
+    }
     const failure = await applyChange(this.#deps, change).catch((error: unknown): Failure => {
       this.#deps.signal.throwIfAborted();
-      return { why: faultOf(error).message, hosts: [] };
+      return { error, hosts: [] };
     });
     if (failure === undefined) {
       this.#retries.delete(key);
       this.#reported.clear();
       return 'applied';
     }
+    if (['site_busy', 'superseded'].includes(faultOf(failure.error).code)) return 'failed';
     const delayMs = retry === undefined ? FIRST_RETRY_MS : Math.min(2 * retry.delayMs, LAST_RETRY_MS);
-    this.#retries.set(key, { at: Date.now() + delayMs, delayMs });
-    this.#deps.report({ event: 'automatic-blocked', site, why: failure.why });
+    this.#retries.set(key, { at: Date.now() + delayMs, delayMs, error: failure.error });
+    this.#held.set(site, failure.error);
+    this.#deps.report({ event: 'automatic-blocked', site, why: faultOf(failure.error).message });
     for (const host of new Set(failure.hosts.filter((failed) => change.joining.has(failed)))) {
       const enrollment = [host, enrolled.get(host)].join();
       const attempts = (this.#attempts.get(enrollment) ?? 0) + 1;
       this.#attempts.set(enrollment, attempts);
-      const why = `${host} has failed ${MAX_ATTEMPTS} times, and is skipped. Fix the cause, and apply the site`;
-      if (attempts === MAX_ATTEMPTS) this.#deps.report({ event: 'automatic-blocked', site, why });
+      if (attempts === MAX_ATTEMPTS) this.#reportGivenUp(site, host);
     }
     return 'failed';
+  }
+
+  #reportGivenUp(site: string, host: HostName): void {
+    const why = `${host} has failed ${MAX_ATTEMPTS} times, and is skipped. Fix the cause, and apply the site`;
+    this.#deps.report({ event: 'automatic-blocked', site, why });
   }
 }

@@ -2,7 +2,7 @@ import type { HostName, InstanceId, Sha256, UseName } from '@rolecall/protocol';
 import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
 import { pinHosts } from '../../plan/enrolled-hosts.ts';
 import { labelsFor } from '../../plan/members.ts';
-import type { SiteVersion } from '../../plan/site-version.ts';
+import type { SourceApply } from '../../plan/site-version.ts';
 import { unappliedInstances } from '../../store/instance-owners.ts';
 import { type Affected, affectedBetween, type LoadedSite, loadBundle } from './affected.ts';
 import { type AutomaticDeps, blocked } from './deps.ts';
@@ -11,7 +11,9 @@ import type { AppliedSite, Candidate } from './versions.ts';
 
 /** An apply that adds and removes hosts, and updates what depends on them. */
 export interface Change {
-  readonly version: SiteVersion;
+  readonly version: SourceApply;
+  /** The term of the desired state on which the change is based. */
+  readonly term: number;
   readonly bundle: Sha256;
   readonly joining: ReadonlySet<HostName>;
   readonly uses: ReadonlySet<UseName>;
@@ -124,7 +126,7 @@ export async function changeFor(
     appliedWith !== undefined && toSettled(appliedWith).dependent.has(use);
   const compared = involved.filter((found) => found.appliedWith !== undefined && !isOutdated(found));
   return {
-    ...{ version, bundle, uses, joining },
+    ...{ version, bundle, uses, joining, term: applied.desired.term },
     excluded: new Set(excluded.filter((host) => !joining.has(host) && services.hub.isLinked(host))),
     outdated: new Set(involved.filter(isOutdated).map(({ instance }) => instance)),
     baseline: { bundle: baseline, instances: new Set(compared.map(({ instance }) => instance)) },

@@ -11,18 +11,16 @@ import { commit } from '../../store/commit.ts';
 import { driftResult, recordDrift } from '../../store/drift-results.ts';
 import { openRuns } from '../../store/runs.ts';
 import type { Notify } from '../notify/notify.ts';
-import type { Outbox } from '../notify/outbox.ts';
 import { compare, findingOf } from './compare.ts';
 import { siteDrift } from './drift.ts';
 import { notifyDrift } from './notices.ts';
-import { type RepairDeps, repairHost } from './repair.ts';
+import { isTransient, type RepairDeps, repairHost } from './repair.ts';
 import { countRepair, MAX_REPAIRS_PER_HOUR } from './repair-limit.ts';
 import { changingRun, checkedSites, type Target, targetsOf } from './targets.ts';
 
 interface Deps extends RepairDeps {
   readonly services: Services;
   readonly notify: Notify;
-  readonly outbox: Pick<Outbox, 'writesFor'>;
   readonly log: Pick<Logger, 'error' | 'warn'>;
 }
 
@@ -141,7 +139,11 @@ export class LiveDrift {
         this.#queuedRepairs.delete(key);
         return this.#repair(site, host, report);
       })
-      .catch((error: unknown) => this.#reportUnrepaired(site, host, faultOf(error).message));
+      .catch((error: unknown) =>
+        isTransient(error)
+          ? this.#retryLater(site, host, report)
+          : this.#reportUnrepaired(site, host, faultOf(error).message),
+      );
   }
 
   async #repair(site: string, host: HostName, report: Report): Promise<void> {

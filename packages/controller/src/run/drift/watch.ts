@@ -2,18 +2,20 @@ import type { Logger } from 'pino';
 import type { Caller, Handlers } from '../../contract/handler.ts';
 import { faultOf } from '../../fault.ts';
 import { commit } from '../../store/commit.ts';
-import { positions } from '../../store/records.ts';
-import { finishOf } from '../../store/runs.ts';
+import { hasDrift } from '../../store/drift-results.ts';
+import { heldWork, positions } from '../../store/records.ts';
+import { finishOf, openRuns } from '../../store/runs.ts';
 import type { Notify } from '../notify/notify.ts';
-import type { Outbox } from '../notify/outbox.ts';
+import { isWaitOver } from '../unattended/calendars.ts';
+import { release } from '../unattended/held.ts';
+import { waitForRun } from '../unattended/runs.ts';
 import { siteDrift } from './drift.ts';
 import { notifyDrift } from './notices.ts';
-import { type RepairDeps, repairHost, waitForRun } from './repair.ts';
+import { type RepairDeps, repairHost, repairsOf } from './repair.ts';
 
 export interface WatchDeps extends RepairDeps {
   readonly verbs: Handlers<'drift.check' | 'runs.start' | 'runs.events'>;
   readonly notify: Notify;
-  readonly outbox: Pick<Outbox, 'writesFor'>;
   readonly log: Pick<Logger, 'error'>;
 }
 
@@ -40,7 +42,7 @@ export async function checkDriftIfDue(
 
 /** Checks every site once, announces new findings, and repairs the roles that ask for it. Returns false if a check failed. */
 export async function checkAndRepair(deps: WatchDeps, caller: Caller): Promise<boolean> {
-  const { database, verbs, notify, log } = deps;
+  const { database, verbs, notify } = deps;
   let isComplete = true;
   for (const { site, run } of await verbs['drift.check']({}, caller)) {
     await waitForRun(deps, run, caller);
@@ -49,15 +51,30 @@ export async function checkAndRepair(deps: WatchDeps, caller: Caller): Promise<b
     isComplete &&= fault == null;
     if (fault != null) notify({ event: 'drift-unknown', site, why: `The drift check failed: ${fault.message}` });
     await notifyDrift(database, site, deps.outbox);
-    const drift = await siteDrift(database, site);
-    if (drift === undefined || fault != null) continue;
-    for (const host of new Set(drift.drifted.map((drifted) => drifted.host))) {
-      // A failed repair must not keep other hosts and sites from being repaired and announced.
-      await repairHost(deps, drift, host, caller).catch((error: unknown) => {
-        if (caller.signal.aborted) throw error;
-        log.error({ err: error, site, host }, 'Drift could not be repaired');
-      });
-    }
+    if (fault == null) await repairSite(deps, site, caller);
   }
   return isComplete;
+}
+
+async function repairSite(deps: WatchDeps, site: string, caller: Caller): Promise<void> {
+  const drift = await siteDrift(deps.database, site);
+  if (drift === undefined) return;
+  for (const host of new Set(drift.drifted.map((drifted) => drifted.host))) {
+    // A failed repair must not keep other hosts and sites from being repaired and announced.
+    await repairHost(deps, drift, host, caller).catch((error: unknown) => {
+      if (caller.signal.aborted) throw error;
+      deps.log.error({ err: error, site, host }, 'Drift could not be repaired');
+    });
+  }
+}
+
+/** Makes the repairs whose freeze has ended, and forgets held repairs that are no longer needed. */
+export async function resumeRepairs(deps: WatchDeps, signal: AbortSignal): Promise<void> {
+  const { database } = deps;
+  for (const { cause, site, wait } of await heldWork.list(database)) {
+    if (cause !== 'repair' || (await openRuns(database)).some(({ mode }) => mode === 'apply')) continue;
+    const isDue = wait !== undefined && (await isWaitOver(database, wait));
+    if (isDue || !(await hasDrift(database, site))) await release(database, repairsOf(site));
+    if (isDue) await repairSite(deps, site, { operator: 'schedule', access: 'operate', signal });
+  }
 }

@@ -1,12 +1,13 @@
-import type { InstanceId, Json, JsonObject } from '@rolecall/protocol';
-import { type SiteVersion, versionOf } from '../../plan/site-version.ts';
+import type { InstanceId, Json, JsonObject, RunId } from '@rolecall/protocol';
 import { appliedAfter, appliedFrozen, forgetApplied, noteApplied } from '../../store/applied.ts';
 import type { StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { markIdentitiesRestored } from '../../store/identities.ts';
+import { setInstanceVersion } from '../../store/instance-versions.ts';
 import { restoreWrites } from '../../store/partial-writes.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
+import { changeUndone } from '../versions/instance-changes.ts';
 
 type InstanceRef = Pick<InstanceState, 'instance' | 'after' | 'becomes' | 'formerly'>;
 
@@ -16,8 +17,8 @@ export interface Noted {
   readonly frozen?: JsonObject | null | undefined;
   /** Its dependencies in the site, if they differ from its dependencies in this run. */
   readonly after?: readonly InstanceId[] | undefined;
-  /** In a rollback, the site version that was restored. */
-  readonly version?: SiteVersion | undefined;
+  /** In a rollback, the deployment whose version was restored. */
+  readonly deployment?: RunId | undefined;
 }
 
 /**
@@ -28,7 +29,7 @@ export async function appliedChanges(
   database: Database,
   { created }: Pick<RunState, 'created'>,
   known: InstanceRef,
-  { output, frozen, after: own, version }: Noted = {},
+  { output, frozen, after: own, deployment }: Noted = {},
 ): Promise<readonly StoreWrite[]> {
   if (created === null) return [];
   const { site, run, intent } = created;
@@ -36,16 +37,24 @@ export async function appliedChanges(
   const renamed = known.formerly.map((former) => forgetApplied(site, former));
   const identitiesRestored = markIdentitiesRestored(site, instance, known.formerly);
   // A failed run may have left writes before the rolled-back run. The rollback restores them on the host.
-  const restored = intent.is === 'undo' ? [restoreWrites({ site, instance, run: intent.run })] : [];
+  const restored =
+    intent.is === 'undo'
+      ? [restoreWrites({ site, instance, run: intent.run }), await changeUndone(database, intent.run, instance)]
+      : [];
   if (becomes === null) return [forgetApplied(site, instance), identitiesRestored, ...renamed, ...restored];
-  const source = intent.is === 'undo' ? version : await versionOf(database, created);
   const applied = {
-    ...{ site, instance, run, catalog: becomes, version: source && { run: source.run, bundle: source.bundle } },
+    ...{ site, instance, run, catalog: becomes },
     // A rollback walks the graph in reverse, so this run's edges are not the real dependencies.
     after: intent.is === 'undo' ? await appliedAfter(database, site, instance) : (own ?? known.after),
     ...(output === undefined ? {} : { output }),
     // Existing values win. A newer version of the role may add more frozen settings.
     ...(frozen == null ? {} : { frozen: { ...frozen, ...(await appliedFrozen(database, site, instance)) } }),
   };
-  return [noteApplied(applied), identitiesRestored, ...renamed, ...restored];
+  return [
+    noteApplied(applied),
+    setInstanceVersion({ site, instance }, deployment ?? run),
+    identitiesRestored,
+    ...renamed,
+    ...restored,
+  ];
 }

@@ -10,6 +10,7 @@ import { isOfDrill } from '../../plan/recipe/drill.ts';
 import { neverSentEvent, offlineTimeoutEvent, VALID_MS } from '../schedule/offline-timeouts.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isWorking } from '../state/instance-status.ts';
+import { isUnseen } from '../state/intent.ts';
 import type { RunLog } from '../state/run-log.ts';
 import { stageOf } from '../state/state.ts';
 import { withdraw } from './withdraw.ts';
@@ -90,7 +91,7 @@ export class Dispatcher {
     const { instances, created } = this.#deps.log.state;
     const { instance } = partsOfAssignment(assignment);
     // Deferred instances are planned during the apply, after an automatic run has checked its plan for removals.
-    const isAutomatic = created?.repeats !== undefined || created?.operator === 'schedule';
+    const isAutomatic = isUnseen(this.#deps.log.state) && created?.review !== 'require';
     const planned = isAutomatic ? [] : (instances.get(instance)?.planned?.changes ?? []);
     return exclusiveRulesFor(instance, instances.onHost(host), planned);
   }

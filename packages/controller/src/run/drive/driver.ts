@@ -165,12 +165,12 @@ export class RunDriver {
     await this.#work.markUnrecovered();
     const stop = stopOf(log.state);
     if (stop !== undefined)
-      return stop.rollsBack.length > 0 ? rollBack(this.#options, stop, abort) : finishRun(log, stop.fault);
+      return stop.rollsBack.length > 0 ? rollBack(this.#options, stop, abort) : finishRun(this.#options, stop.fault);
     const { site, evaluator } = prepared;
     const verification = { planning, log, instances, abort, proofMs: pace.proofMs, site, evaluator };
     const succeeded = ['ok', 'changed'].includes(outcomeOf(log.state));
     const fault = succeeded ? ((await verifyClusters(verification)) ?? verifyPatch(log.state)) : undefined;
-    if (!abort.aborted) await finishRun(log, fault);
+    if (!abort.aborted) await finishRun(this.#options, fault);
   }
 
   #isOver(): boolean {

@@ -65,7 +65,7 @@ async function changesFor(
     output,
     frozen: member?.frozen,
     after,
-    version: member?.version,
+    deployment: member?.deployment,
   });
   if (!state.clustered || state.formed) return applied;
   return [...applied, clusterFormed(log.state.created?.site ?? '', state.use)];

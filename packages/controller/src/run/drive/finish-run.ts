@@ -3,12 +3,15 @@ import { departingHostOf } from '../../plan/recipe/affected-hosts.ts';
 import type { StoreWrite } from '../../store/commit.ts';
 import { forgetDepartedMember, recordDepartedMember } from '../../store/departed-members.ts';
 import { dropLocks } from '../../store/locks.ts';
+import { recipeRoleChanges } from '../prepare/site-changes.ts';
 import { outcomeOf } from '../schedule/next.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { recipeIn } from '../state/intent.ts';
-import type { RunLog, Written } from '../state/run-log.ts';
+import type { Written } from '../state/run-log.ts';
 import type { RunState } from '../state/state.ts';
+import { endDeployment } from '../versions/settle.ts';
 import { endOfDrill } from './end-drill.ts';
+import type { DriverOptions } from './options.ts';
 import { leavesWorkOpen, refoundingChanges } from './recipe-progress.ts';
 
 /** Returns what to record when an irreversible step is assigned. Staging is never irreversible. */
@@ -31,10 +34,15 @@ function leavingMemberChanges(run: RunState): readonly StoreWrite[] {
 }
 
 /** Ends a run. A recipe releases its locks, unless it failed partway through a change that must be resumed. */
-export async function finishRun(log: RunLog, fault: Fault | null = null): Promise<void> {
+export async function finishRun(
+  { log, planning, prepared }: Pick<DriverOptions, 'log' | 'planning' | 'prepared'>,
+  fault: Fault | null = null,
+): Promise<void> {
   const outcome = fault === null ? outcomeOf(log.state) : 'failed';
   const { events, changes } = endOfRecipe(log.state, outcome === 'ok' || outcome === 'changed');
-  await log.appendAll([...events, { event: 'finished', outcome, fault }], ...changes);
+  const versions = await endDeployment(planning, log.state, prepared, outcome);
+  const roles = await recipeRoleChanges(planning.services.database, log.state, prepared.site);
+  await log.appendAll([...events, { event: 'finished', outcome, fault }], ...changes, ...versions, ...roles);
 }
 
 function endOfRecipe(run: RunState, isDone: boolean): Written {

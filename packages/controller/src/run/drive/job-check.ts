@@ -11,6 +11,7 @@ import {
   type Work,
   workOn,
 } from '../../plan/index.ts';
+import { whyKeyGoesBack } from '../../plan/jobs.ts';
 import { type JobRecord, lastSuccessWith } from '../../store/jobs.ts';
 import { StallTimer } from './stall-timer.ts';
 
@@ -29,6 +30,8 @@ export interface JobCheck {
   readonly member: PreparedInstance | undefined;
   readonly job: JobNode;
   readonly host: HostName;
+  /** Whether no person has seen the run's plan. */
+  readonly isUnseen: boolean;
   record(): Promise<JobRecord | undefined>;
   /** Queries the host of the previous attempt for its result, which then updates the record. */
   recall(record: JobRecord): void;
@@ -63,6 +66,9 @@ export async function checkJob(check: JobCheck): Promise<JobCheckResult> {
   if (answer.is === 'unknown') return failed('not_asked', `cannot determine whether the job is done: ${answer.why}`);
   if (answer.is === 'done') return { is: 'done', why: answer.why };
   if (check.found.refusal !== undefined) return { is: 'stuck', outcome: 'failed', fault: check.found.refusal };
+  // The gate could not see a job whose role waits for another role's outputs.
+  const repeat = check.isUnseen && check.found.step === undefined ? whyKeyGoesBack(job, record) : undefined;
+  if (repeat !== undefined) return failed('not_automatic', `${repeat}. That needs an operator, so apply the site`);
   return unsettled(check, record) ?? (await checkClusterHealth(check)) ?? { is: 'open', why: answer.why };
 }
 

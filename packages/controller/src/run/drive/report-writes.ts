@@ -5,6 +5,8 @@ import type { StoreWrite } from '../../store/commit.ts';
 import { writesReported } from '../applied/partial-writes.ts';
 import { madeChanges } from '../state/made-change.ts';
 import type { RunLog } from '../state/run-log.ts';
+import type { RunState } from '../state/state.ts';
+import { changeMade } from '../versions/instance-changes.ts';
 import { isRepeat, settleJob } from './settle-job.ts';
 
 /** Returns the writes for a report about an assignment. `logs` has the runs that are in progress. */
@@ -22,7 +24,14 @@ export function reportWrites(
   return [
     ...(report.report === 'accepted' ? settleJob(report) : []),
     ...madeChanges(log.expectedState, report),
+    ...firstWrite(log.expectedState, report),
     ...writesReported(log.expectedState, report),
     log.stage([{ event: 'reported', instance: nodeOf(instance), report }]),
   ];
+}
+
+function firstWrite({ created, instances }: RunState, report: Report): readonly StoreWrite[] {
+  if (created === null || report.report !== 'resource' || report.outcome === 'ok') return [];
+  const node = instances.get(nodeOf(partsOfAssignment(report.assignment).instance));
+  return node?.wrote === false ? changeMade(created, node) : [];
 }

@@ -9,10 +9,21 @@ export type Notice =
   | RunFailedNotice
   | { readonly event: 'automatic-blocked'; readonly site: string; readonly why: string }
   | { readonly event: 'fetch-failed'; readonly follow: string; readonly why: string }
-  | { readonly event: 'commit-failed'; readonly follow: string; readonly commit: string; readonly why: string }
-  | { readonly event: 'approval-requested'; readonly follow: string; readonly commit: string; readonly plan: string }
+  | {
+      readonly event: 'commit-failed' | 'commit-waiting';
+      readonly follow: string;
+      readonly commit: string;
+      readonly why: string;
+    }
+  | {
+      readonly event: 'approval-requested';
+      readonly follow: string;
+      readonly commit: string;
+      readonly plan: string;
+      readonly why?: string;
+    }
   | { readonly event: 'schedule-failed' | 'schedule-skipped'; readonly schedule: string; readonly why: string }
-  | { readonly event: 'rotation-failed'; readonly secret: string; readonly why: string }
+  | { readonly event: 'rotation-failed' | 'rotation-waiting'; readonly secret: string; readonly why: string }
   | { readonly event: 'expiry-blocked'; readonly why: string }
   | { readonly event: 'run-waiting'; readonly site: string; readonly run: string; readonly why: string }
   | { readonly event: 'notifications-dropped'; readonly count: number; readonly why: string }

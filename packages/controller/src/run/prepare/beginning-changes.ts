@@ -2,10 +2,13 @@ import type { RunEventOf } from '@rolecall/protocol';
 import type { Hub } from '../../contract/hub.ts';
 import type { Services } from '../../contract/services.ts';
 import type { Prepared } from '../../plan/index.ts';
+import { appliedOf } from '../../store/applied.ts';
 import { forgetCluster } from '../../store/cluster-records.ts';
 import type { StoreWrite } from '../../store/commit.ts';
+import { setInstanceVersion } from '../../store/instance-versions.ts';
 import { founderChanges } from '../state/founder-changes.ts';
 import type { RunState } from '../state/state.ts';
+import { beginDeployment } from '../versions/begin.ts';
 import { siteChanges } from './site-changes.ts';
 import { renamedUseChanges } from './start.ts';
 
@@ -30,8 +33,28 @@ export async function beginningChanges(
   // A drill's other decisions belong to the real site.
   const own = wish?.recipe === 'drill' ? known.filter(({ use }) => use === wish.use) : known;
   const founders = founderChanges(site.name, own);
-  if (wish !== undefined) return [...resetCluster, ...founders];
-  return [...founders, ...renamedUseChanges(site), ...(await siteChanges(services, run, prepared))];
+  const versions = await versionChanges(services, run, prepared);
+  if (wish !== undefined) return [...versions, ...resetCluster, ...founders];
+  return [...versions, ...founders, ...renamedUseChanges(site), ...(await siteChanges(services, run, prepared))];
+}
+
+/** A resumed run skips the instances that already have its catalogs, so they get its version at once. */
+async function versionChanges(
+  services: Services,
+  { created, instances }: RunState,
+  prepared: Prepared,
+): Promise<readonly StoreWrite[]> {
+  if (created === null) return [];
+  const { site, run, resumes, intent } = created;
+  const catalogs = resumes !== null && intent.is === 'converge' ? await appliedOf(services.database, site) : undefined;
+  const skipped = prepared.instances
+    .filter(({ instance, becomes }) => !instances.has(instance) && catalogs?.get(instance) === becomes)
+    .map(({ instance, becomes }) => ({ instance, applied: becomes, gone: false }));
+  const members = instances.values().filter(({ job }) => job === null);
+  return [
+    ...(await beginDeployment(services, created, [...members, ...skipped])),
+    ...skipped.map(({ instance }) => setInstanceVersion({ site, instance }, run)),
+  ];
 }
 
 /**

@@ -9,7 +9,9 @@ import {
   refuseUnmet,
   siteOfRecipe,
 } from '../../plan/index.ts';
+import { keptJobNotes } from '../../plan/kept-jobs.ts';
 import type { Reach } from '../../query/reach.ts';
+import { appliedOf } from '../../store/applied.ts';
 import { asResumed, resumedRuns, unfinishedInstances } from '../state/resume.ts';
 import { newRunId } from '../state/run-id.ts';
 import { checkJoiningHosts, checkStoredPreflight } from './before-apply.ts';
@@ -66,5 +68,10 @@ export async function makePlan(planning: PlanDeps, input: Input<'runs.start'>, r
   await checkLimit(planning, request.limit, reach, prepared.site);
   await refuseEmptyLimit(planning, request, prepared);
   await refuseOthers(planning.services, prepared.site, prepared.instances);
-  return { request, prepared, left: unfinishedInstances(resumed, prepared.site.name, prepared.instances) };
+  const { site, instances, notes } = prepared;
+  const left =
+    resumed.length === 0
+      ? instances
+      : unfinishedInstances(resumed, site.name, instances, await appliedOf(database, site.name));
+  return { request, prepared: { ...prepared, notes: [...notes, ...keptJobNotes(prepared)] }, left };
 }

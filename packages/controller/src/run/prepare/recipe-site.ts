@@ -5,9 +5,15 @@ import { filterAsync, flatMapAsync } from '../../async-arrays.ts';
 import { listReasons } from '../../plan/availability/refusal.ts';
 import { neededFor } from '../../plan/graph/references.ts';
 import { checkSite, isOfDrill, type PlanDeps } from '../../plan/index.ts';
-import { type SiteVersion, scopeOf } from '../../plan/site-version.ts';
+import { type SourceApply, scopeOf } from '../../plan/site-version.ts';
 import { hasApplied } from '../../store/applied.ts';
-import { type AppliedState, appliedState, appliedStates, sitesOnHosts } from '../../store/applied-state.ts';
+import {
+  type AppliedState,
+  appliedState,
+  appliedStates,
+  newestFirst,
+  sitesOnHosts,
+} from '../../store/applied-state.ts';
 import type { Database } from '../../store/database.ts';
 import { findHost } from '../../store/hosts.ts';
 import { createdOf } from '../../store/runs.ts';
@@ -25,14 +31,13 @@ export async function appliedSiteForRecipe(
   planning: PlanDeps,
   request: Request,
   caller: string,
-  versionsOf: typeof appliedVersions = appliedVersions,
 ): Promise<Output<'site.applied'>> {
   const { database } = planning.services;
   const site = await siteOf(database, request);
   const states = await appliedStates(database, site);
   const members = states.filter(({ instance }) => partsOfInstance(instance).use === request.use);
   let refusal: ControllerError | undefined;
-  for (const version of await versionsOf(database, members)) {
+  for (const version of await appliedVersions(database, members)) {
     const outside = version.operator === caller ? [] : await hostsOutside(planning, version, states, request);
     if (outside.length === 0) return { site, bundle: version.bundle };
     const message = `${request.use} was last applied by ${version.operator}, whose code may not run on ${listReasons(outside)}`;
@@ -41,8 +46,8 @@ export async function appliedSiteForRecipe(
   throw refusal ?? new ControllerError('no_site', `The applied version of ${request.use} is not known`, { hint });
 }
 
-function appliedVersions(database: Database, members: readonly AppliedState[]): Promise<readonly SiteVersion[]> {
-  const runs = new Set(members.toSorted((a, b) => b.at - a.at).flatMap(({ sourceRun }) => sourceRun ?? []));
+function appliedVersions(database: Database, members: readonly AppliedState[]): Promise<readonly SourceApply[]> {
+  const runs = new Set(newestFirst(members).flatMap(({ sourceRun }) => sourceRun ?? []));
   return flatMapAsync([...runs], async (run) => (await createdOf(database, run)) ?? []);
 }
 
@@ -67,7 +72,7 @@ async function siteOf(database: Database, { use, host }: Request): Promise<strin
 /** A recipe runs code on its use's members, on the members of the uses it depends on, and on the hosts that it adds. */
 async function hostsOutside(
   planning: PlanDeps,
-  version: SiteVersion,
+  version: SourceApply,
   states: readonly AppliedState[],
   { use, host, joining = [] }: Request,
 ): Promise<readonly string[]> {

@@ -1,7 +1,6 @@
-import type { RunEventOf, RunId, SiteDocument } from '@rolecall/protocol';
+import type { RunEventOf, SiteDocument } from '@rolecall/protocol';
 import { appliedStates } from '../../store/applied-state.ts';
 import type { Database } from '../../store/database.ts';
-import { eventsOf } from '../../store/runs.ts';
 import type { RunState } from '../state/state.ts';
 
 const NOTE = 'this runbook will be published from this version of the site';
@@ -20,7 +19,3 @@ export async function runbookNotes(
     .filter(({ use }) => instances.ofUse(use).some(({ instance }) => applied.get(instance) !== created.bundle))
     .map(({ use }) => ({ event: 'noted', about: use, note: NOTE }));
 }
-
-/** Whether a plan is worth approving even if it changes no host. */
-export const publishesRunbooks = async (database: Database, plan: RunId): Promise<boolean> =>
-  (await eventsOf(database, plan)).some(({ body }) => body.event === 'noted' && body.note === NOTE);

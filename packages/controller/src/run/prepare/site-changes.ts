@@ -43,6 +43,33 @@ export async function siteChanges(
   ];
 }
 
+/** Records that the hosts on which a recipe has installed or removed its use have gained or lost that role. */
+export async function recipeRoleChanges(
+  database: Database,
+  { created, instances }: Run,
+  site: SiteDocument,
+): Promise<readonly StoreWrite[]> {
+  if (created?.intent.is !== 'recipe' || created.intent.recipe === 'drill') return [];
+  const members = instances.values().filter(({ job }) => job === null);
+  if (members.length === 0) return [];
+  const usesOn = Map.groupBy(
+    [...(await appliedOf(database, site.name)).keys()].map(partsOfInstance),
+    ({ host }) => host,
+  );
+  const hosts = new Map(siteHostsOf(database, site.name).map((entry) => [entry.host, entry]));
+  for (const { host, use, outcome } of members) {
+    const uses = (usesOn.get(host) ?? []).map((parts) => parts.use);
+    const { labels = site.hosts[host]?.labels ?? {}, roles = [] } = hosts.get(host) ?? {};
+    if (outcome !== 'removed' && !uses.includes(use)) continue;
+    hosts.set(host, {
+      host,
+      labels,
+      roles: [...(outcome === 'removed' ? [] : roles), ...rolesOfUses(uses, site.uses, roles)],
+    });
+  }
+  return [setSiteHosts(site.name, [...hosts.values()])];
+}
+
 export function declaredHosts({ site, graph }: Loaded): readonly SiteHost[] {
   const roles = new Map<string, string[]>(Object.keys(site.hosts).map((host) => [host, []]));
   for (const { use, role } of site.uses) {

@@ -40,7 +40,14 @@ export async function startPlan(
   const scope = { within: limits.reach?.where, scopes: limits.scopes };
   const run = await createPlan(
     database,
-    { ...request, unapproved, git, codeFrom: limits.codeFrom },
+    {
+      ...request,
+      unapproved,
+      git,
+      codeFrom: limits.codeFrom,
+      returnsTo: limits.returnsTo,
+      cause: limits.unattended?.cause,
+    },
     prepared.site.name,
     operator,
     scope,

@@ -1,5 +1,6 @@
-import type { HostName, Input, RunEventOf, RunId, RunScope, SiteDocument } from '@rolecall/protocol';
+import type { HostName, Input, RunEventOf, RunId, RunRow, RunScope, SiteDocument } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import type { Unattended } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
 import { Mutex } from '../../mutex.ts';
 import { partsOfBundle } from '../../plan/enrolled-hosts.ts';
@@ -66,7 +67,10 @@ export function refuseDriftCheck({ run, intent }: RunEventOf<'created'>): void {
 /** Creates the run record for a plan. */
 export async function createPlan(
   database: Database,
-  request: Request & { readonly unapproved?: boolean; readonly codeFrom?: RunId | undefined },
+  request: Request & { readonly unapproved?: boolean } & Pick<
+      RunEventOf<'created'>,
+      'codeFrom' | 'returnsTo' | 'cause'
+    >,
   site: string,
   operator: string,
   { within, scopes = [] }: Pick<ApplyOrigin, 'within' | 'scopes'> = {},
@@ -99,6 +103,8 @@ export async function createPlan(
     ...(request.overrideWindow === undefined ? {} : { overrideWindow: request.overrideWindow }),
     ...(parameters === undefined ? {} : { parameters }),
     ...(request.codeFrom && { codeFrom: request.codeFrom }),
+    ...(request.returnsTo && { returnsTo: request.returnsTo }),
+    ...(request.cause && { cause: request.cause }),
     ...(request.git && { git: request.git }),
     ...(request.review && { review: request.review }),
   };
@@ -115,6 +121,7 @@ export interface ApplyOrigin {
   readonly within?: readonly string[] | undefined;
   readonly needsApproval?: boolean;
   readonly repeats?: RunId | undefined;
+  readonly unattended?: Unattended | undefined;
   /** Limits for the site's code. */
   readonly scopes?: readonly RunScope[] | undefined;
   /** Whether to reject the apply if the hosts have changed since the plan. */
@@ -138,11 +145,24 @@ const creationLocks = new WeakMap<Database, Mutex>();
 /**
  * Creates an apply and takes the site's lease. Throws if another run is changing one of its hosts, or if another site
  * has claimed one of its instances or resources since the plan.
+ *
+ * @param admit - A last check. No other apply starts between it and this one.
  */
 export async function createApply(
   { database, blobs }: Pick<Services, 'database' | 'blobs'>,
   planned: RunState,
-  { operator, approvedBy, within, needsApproval, repeats, scopes = [], strict = false, follows }: ApplyOrigin,
+  {
+    operator,
+    approvedBy,
+    within,
+    needsApproval,
+    repeats,
+    unattended,
+    scopes = [],
+    strict = false,
+    follows,
+  }: ApplyOrigin,
+  admit?: () => Promise<void>,
 ): Promise<RunId> {
   const run = newRunId();
   const plan = planned.created;
@@ -157,6 +177,9 @@ export async function createApply(
     ...(approvedBy && { approvedBy }),
     ...(needsApproval && { needsApproval }),
     ...(repeats && { repeats }),
+    ...(unattended?.overrideWindow && { overrideWindow: unattended.overrideWindow }),
+    // An operator who applies the controller's plan makes it their own.
+    cause: unattended || approvedBy ? plan.cause : undefined,
   };
   // The plan may be pruned, or a host may report a higher term, while the checks run.
   const create = decideWrites(async (reader) => {
@@ -164,7 +187,9 @@ export async function createApply(
     if (follows?.isCancelled()) throw new ControllerError('cancelled', 'the run was cancelled');
     const created = { ...plan, ...limits, run, operator, ...by, strict, ...applyFields, term: lease.term };
     return [
-      ...approvalChanges(plan, run, operator, approvedBy),
+      ...(unattended === undefined
+        ? approvalChanges(plan, run, operator, approvedBy)
+        : (unattended.claim?.(run) ?? [])),
       ...(follows ? [appendEvents(follows.run, [{ ...follows.finished, rollback: run }])] : []),
       setLease(lease),
       createRun(created),
@@ -176,6 +201,7 @@ export async function createApply(
   await lock.run(async () => {
     // Report a busy site rather than one of its busy hosts.
     await leaseFrom(database);
+    await admit?.();
     await refuseBusyHosts(database, planned, follows?.run);
     await refuseOthers({ database, blobs }, { name: plan.site, uses: [] }, planned.instances.values());
     await commit(database, create);
@@ -198,6 +224,18 @@ const approvalChanges = (
   ];
 };
 
+/** Another run is changing one of an apply's hosts. */
+export class HostBusy extends ControllerError {
+  readonly run: RunId;
+
+  constructor(host: HostName, { operator, run, site }: RunRow) {
+    super('host_busy', `${operator} is currently changing ${host} in run ${run} of ${site}`, {
+      hint: `follow it with: controller runs show ${run} --follow`,
+    });
+    this.run = run;
+  }
+}
+
 async function refuseBusyHosts(database: Database, planned: RunState, ending: RunId | undefined): Promise<void> {
   const hosts = new Set(planned.instances.values().flatMap(hostsOf));
   for (const open of await openRuns(database)) {
@@ -209,14 +247,7 @@ async function refuseBusyHosts(database: Database, planned: RunState, ending: Ru
       .values()
       .flatMap(hostsOf)
       .find((host) => hosts.has(host));
-    if (shared === undefined) continue;
-    throw new ControllerError(
-      'host_busy',
-      `${open.operator} is currently changing ${shared} in run ${open.run} of ${open.site}`,
-      {
-        hint: `follow it with: controller runs show ${open.run} --follow`,
-      },
-    );
+    if (shared !== undefined) throw new HostBusy(shared, open);
   }
 }
 

@@ -10,6 +10,7 @@ import {
   withoutPrivateFiles,
   withScopes,
 } from '../../plan/index.ts';
+import { withKeptJobs } from '../../plan/kept-jobs.ts';
 import { refreshSecrets } from '../../plan/refresh-secrets.ts';
 import { approvalFreeOf, reachOfVersion } from '../../plan/site-version.ts';
 import type { RunState } from '../state/state.ts';
@@ -20,7 +21,15 @@ import { type ApplyOrigin, hostsOf } from './start.ts';
 /** The limits on the operator who starts a run. */
 export type Limits = Pick<
   Caller,
-  'approvedBy' | 'reach' | 'needsApproval' | 'scopes' | 'repeats' | 'codeFrom' | 'checksRotation'
+  | 'approvedBy'
+  | 'reach'
+  | 'needsApproval'
+  | 'scopes'
+  | 'repeats'
+  | 'codeFrom'
+  | 'checksRotation'
+  | 'unattended'
+  | 'returnsTo'
 >;
 
 /**
@@ -31,10 +40,13 @@ export async function makePlanWithin(
   planning: PlanDeps,
   input: Input<'runs.start'>,
   operator: string,
-  { reach, scopes, checksRotation }: Limits,
+  { reach, scopes, checksRotation, returnsTo }: Limits,
 ): Promise<PlanMade> {
   const scoped = withoutPrivateFiles(
-    withScopes(withinHosts({ ...planning, checksRotation }, operator, reach?.where), scopes),
+    withScopes(
+      withinHosts({ ...(returnsTo ? withKeptJobs(planning) : planning), checksRotation }, operator, reach?.where),
+      scopes,
+    ),
     scopes,
   );
   const hasSite = ['converge', 'destroy', 'recipe'].includes(input.intent.is);
@@ -54,7 +66,7 @@ export function authorizeApply(
   { instances, created }: Pick<RunState, 'instances' | 'created'>,
   request: Pick<Input<'runs.start'>, 'mode' | 'plan' | 'expects'>,
   operator: string,
-  { reach, needsApproval, approvedBy, repeats, scopes: own }: Limits,
+  { reach, needsApproval, approvedBy, repeats, unattended, scopes: own }: Limits,
 ): ApplyOrigin {
   const hosts = instances.values().flatMap(hostsOf);
   reach?.check(hosts);
@@ -66,6 +78,7 @@ export function authorizeApply(
     operator,
     approvedBy,
     repeats,
+    unattended,
     ...limits,
     strict: request.expects !== null || created?.review === 'require',
   };
@@ -74,7 +87,10 @@ export function authorizeApply(
 /** Returns the planning dependencies for a run, with the limits in its first event. */
 export function planningOf(planning: PlanDeps, { created }: Pick<RunState, 'created'>): PlanDeps {
   if (created === null) return planning;
-  const scoped = withScopes(withinHosts(planning, created.operator, created.within), created.scopes);
+  const scoped = withScopes(
+    withinHosts(created.returnsTo ? withKeptJobs(planning) : planning, created.operator, created.within),
+    created.scopes,
+  );
   if (created.mode === 'plan') return withoutPrivateFiles(scoped, created.scopes);
   if (approvalFreeOf(created) === undefined) return scoped;
   // The apply changes only hosts that need no approval, but its roles also query their members outside --limit.

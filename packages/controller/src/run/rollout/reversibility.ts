@@ -51,15 +51,20 @@ export async function whyDataAtRisk(
     : undefined;
 }
 
-/** Returns the one-time jobs that run before a use's members: its own early ones, and those of the uses that it needs. */
-export function migrationsBefore({ instances }: RunState, use: UseName): readonly InstanceState[] {
+/** Returns a use, and the uses that it waits for directly or indirectly. */
+export function usesNeededBy({ instances }: RunState, use: UseName): ReadonlySet<UseName> {
   const uses = new Set([use]);
   for (const name of uses) {
     const needed = new Set(instances.ofWhole(name).flatMap(({ after, gone }) => (gone ? [] : after)));
     for (const id of needed) uses.add(partsOfInstance(id).use);
   }
-  return [...uses]
-    .flatMap((name) => instances.ofWhole(name))
+  return uses;
+}
+
+/** Returns the one-time jobs that run before a use's members: its own early ones, and those of the uses that it needs. */
+export function migrationsBefore(run: RunState, use: UseName): readonly InstanceState[] {
+  return [...usesNeededBy(run, use)]
+    .flatMap((name) => run.instances.ofWhole(name))
     .filter(({ job }) => job?.form === 'job' && (job.use !== use || job.beforeRollout === true));
 }
 

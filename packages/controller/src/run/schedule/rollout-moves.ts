@@ -14,6 +14,9 @@ export function leftOut(instance: InstanceState, index: RoundIndex): Move | unde
   if (stop !== undefined && mayBeHeld(instance, index)) {
     return end(instance, 'skipped', { code: 'rollout_stopped', message: 'the rollout was stopped' });
   }
+  // Unattended work must not occupy its site while it waits. It is planned again when the window opens.
+  const closed = index.run.created?.cause === undefined ? undefined : calendar.holds(instance, index);
+  if (closed !== undefined) return end(instance, 'cancelled', { code: 'window_closed', message: closed.reason });
   const early = earlyJobFault(instance, index);
   if (early !== undefined) return end(instance, 'skipped', early);
   if (instance.batch === null) return undefined;

@@ -17,3 +17,8 @@ export function patchIn({ created }: Pick<RunState, 'created'>): PatchOptions | 
 
 /** Whether the operator passed `--allow-downtime`. */
 export const allowsDowntime = ({ created }: Pick<RunState, 'created'>): boolean => created?.allowDowntime === true;
+
+/** Whether the controller started a run whose plan no person has approved. Release 0.2.0 recorded no cause. */
+export const isUnseen = ({ created }: Pick<RunState, 'created'>): boolean =>
+  created?.approvedBy === undefined &&
+  ((created?.cause ?? created?.repeats) !== undefined || created?.operator === 'schedule');

@@ -82,6 +82,7 @@ const FRESH_MS = 60_000;
 /** Whether an apply has anything to do: a change, a removal, or a cluster that still has to pass its health check. */
 export const hasWork = ({ created, instances }: RunState): boolean =>
   created?.intent.is !== 'converge' ||
+  created.resumes !== null ||
   instances
     .values()
     .some(

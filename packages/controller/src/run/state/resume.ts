@@ -1,8 +1,8 @@
-import type { Input, InstanceId, RunId } from '@rolecall/protocol';
+import type { Input, InstanceId, RunId, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { isAllUses, type PreparedInstance } from '../../plan/index.ts';
 import type { Database } from '../../store/database.ts';
-import { rollbacksOf } from '../../store/run-summaries.ts';
+import { rollbackOf } from '../../store/deployments.ts';
 import { isUp } from './instance-status.ts';
 import { stateOf } from './plan-run.ts';
 import type { RunState } from './state.ts';
@@ -25,9 +25,12 @@ export async function resumedRuns(database: Database, run: RunId): Promise<reado
   if (state.finished === null) {
     throw refused('has not finished yet', `follow it with: controller runs show ${run} --follow`);
   }
+  const { site, returnsTo } = state.created;
+  if (returnsTo !== undefined)
+    throw refused('is a rollback', `run it again: controller rollback ${site} --to ${returnsTo}`);
   // Resuming would skip the hosts that had succeeded, although they no longer have the change.
-  const undo = (await rollbacksOf(database, state.created.site)).find(({ intent }) => intent.run === run);
-  if (undo !== undefined) throw refused(`was rolled back by run ${undo.run}`, 'apply the site again, without --resume');
+  const undo = await rollbackOf(database, site, run);
+  if (undo !== undefined) throw refused(`was rolled back by run ${undo}`, 'apply the site again, without --resume');
   const chain = [state];
   for (let before = state.created.resumes; before !== null && chain.length < MAX_CHAIN_LENGTH; ) {
     const earlier = await stateOf(database, before);
@@ -77,13 +80,14 @@ export function inheritedParameters(
 }
 
 /**
- * Returns the instances that the resumed runs did not bring up, or whose catalog has changed since.
+ * Returns the instances that the resumed runs did not bring up, or whose declared or applied catalog has changed since.
  * @throws ControllerError `not_resumable` if the runs belong to another site or left nothing to do
  */
 export function unfinishedInstances(
   resumed: readonly RunState[],
   site: string,
   instances: readonly PreparedInstance[],
+  applied: ReadonlyMap<InstanceId, Sha256>,
 ): readonly PreparedInstance[] {
   const last = resumed.at(-1)?.created;
   if (last === undefined || last === null) return instances;
@@ -91,7 +95,10 @@ export function unfinishedInstances(
     throw new ControllerError('not_resumable', `run ${last.run} belongs to site ${last.site}, not ${site}`);
   }
   const done = doneBy(resumed);
-  const left = instances.filter(({ instance, catalog }) => done.get(instance) !== catalog || catalog === null);
+  const left = instances.filter(
+    ({ instance, catalog, becomes }) =>
+      done.get(instance) !== catalog || catalog === null || (applied.get(instance) ?? null) !== becomes,
+  );
   if (left.length > 0) return left;
   throw new ControllerError('not_resumable', `nothing to resume: run ${last.run} completed all of its work`);
 }

@@ -1,9 +1,11 @@
 import { driftOf } from '../../run/drift/drift.ts';
+import { backfillVersions } from '../../run/versions/backfill.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { driftLines, Versions } from '../../testing/versions.ts';
 import { appliedStateSchema } from './applied-state.ts';
 import { driftEditSchema } from './drift-edits.ts';
 import { driftWarningSchema } from './run-results.ts';
+import { siteVersionSchema } from './site-versions.ts';
 
 const bed = bedForEach();
 const versions = new Versions(bed);
@@ -14,12 +16,13 @@ const apply = async (version: number, limit: string | null = null, operator = 'a
 async function upgrade(): Promise<void> {
   const statements = `
     DROP TABLE drift_result; DROP TABLE partial_write; DROP TABLE partial_write_before; DROP INDEX applied_mismatch;
-    ALTER TABLE applied DROP COLUMN source_run; ALTER TABLE applied DROP COLUMN bundle;
+    DROP TABLE instance_change; DROP TABLE instance_version; DROP TABLE deployment; DROP TABLE desired_version;
+    DROP TABLE site_version; CREATE TABLE automatic_version (site TEXT, run TEXT);
     ALTER TABLE applied DROP COLUMN mismatch; ALTER TABLE run DROP COLUMN drift_check;
-    DELETE FROM migration WHERE id IN ('${appliedStateSchema.id}', '${driftEditSchema.id}', '${driftWarningSchema.id}')`;
+    DELETE FROM migration WHERE id IN ('${siteVersionSchema.id}', '${appliedStateSchema.id}', '${driftEditSchema.id}', '${driftWarningSchema.id}')`;
   for (const statement of statements.split(';')) await bed.controller.database.run(statement);
   await bed.end();
-  await bed.open();
+  await backfillVersions((await bed.open()).services);
 }
 
 test("an upgrade derives each host's version from limited, failed and rolled-back runs", async () => {
@@ -32,7 +35,7 @@ test("an upgrade derives each host's version from limited, failed and rolled-bac
   await upgrade();
   expect(await versions.recorded()).toEqual({
     ...{ 'app@a': '2 by bob', 'app@b': '1 by ann', 'app@c': '1 by ann' },
-    ...{ 'cron@b': '2 by ann', 'cron@c': '2 by ann' },
+    ...{ 'cron@b': '1 by ann', 'cron@c': '2 by ann' },
   });
   bed.agent('a').alter('file:/etc/app/only-2');
   const drift = await versions.drift();

@@ -1,159 +1,197 @@
-import type { FollowedSite, GitOrigin, Input, Output, RunId, Verb } from '@rolecall/protocol';
+import type { GitOrigin, RunId, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { callVerb, routeFor } from '../../api/rights/call-verb.ts';
-import { PLAN_DEFAULTS } from '../../api/runs/applied-recipe.ts';
 import { faultOf } from '../../fault.ts';
-import { refuseUnmanagedRemovals } from '../../run/drift/repair.ts';
-import type { Notice } from '../../run/notify/notify.ts';
+import { HostBusy } from '../../run/prepare/start.ts';
+import { WindowClosed } from '../../run/unattended/calendars.ts';
+import { holdWrites } from '../../run/unattended/held.ts';
+import { hesitationsIn } from '../../run/unattended/hesitations.ts';
+import { applyRequest, type FinishedRun, PLAN_DEFAULTS } from '../../run/unattended/runs.ts';
 import { approvalOf } from '../../store/approvals.ts';
-import { followedSites } from '../../store/records.ts';
-import type { WorkflowDeps } from '../deps.ts';
-import {
-  applyOfPlan,
-  applyRequest,
-  errorText,
-  failureOf,
-  finished,
-  siteIsIdle,
-  usablePlan,
-  whenNotBusy,
-} from '../runs.ts';
+import { commit } from '../../store/commit.ts';
+import { highestTerm } from '../../store/leases.ts';
+import { findRun } from '../../store/runs.ts';
+import { errorText, failureOf, usablePlan } from '../runs.ts';
 import type { RetryIfTransient } from '../tasks.ts';
+import { type Branch, BranchChanged } from './branch.ts';
+import { type Built, type Head, laterState } from './head-state.ts';
 import type { Mirror } from './mirror.ts';
+import { catchUp, fail, hold, withdrawRequest } from './progress.ts';
 
-type Head = NonNullable<FollowedSite['head']>;
+const UNDER_WAY: ReadonlySet<Head['state']> = new Set(['planning', 'waiting', 'awaiting-approval', 'applying']);
 
-/** Takes the commits of one followed site through plan, approval and apply. Each step is stored before the next. */
-export class Deployment {
-  readonly #deps: WorkflowDeps;
-  readonly #signal: AbortSignal;
-  #site: FollowedSite;
+/** Takes the latest commit of a followed site through build, plan, approval and apply. Each step is stored before the next. */
+export class Deployer {
+  readonly #branch: Branch;
+  readonly #mirror: Mirror;
+  readonly #retryIfTransient: RetryIfTransient;
 
-  constructor(deps: WorkflowDeps, site: FollowedSite, signal: AbortSignal) {
-    this.#deps = deps;
-    this.#site = site;
-    this.#signal = signal;
+  constructor(branch: Branch, mirror: Mirror, retryIfTransient: RetryIfTransient) {
+    this.#branch = branch;
+    this.#mirror = mirror;
+    this.#retryIfTransient = retryIfTransient;
   }
 
-  /** Stores a change with its notice, unless the site's settings were replaced in the meantime. */
-  async save(change: Partial<FollowedSite>, notice?: Notice): Promise<void> {
-    this.#signal.throwIfAborted();
-    const { database, outbox } = this.#deps;
-    this.#site = { ...this.#site, ...change };
-    await followedSites.update(database, this.#site.name, (stored) =>
-      stored.operator === this.#site.operator
-        ? [{ ...stored, ...change }, ...(notice ? outbox.writesFor(notice) : [])]
-        : [stored],
-    );
-  }
-
-  /** Catches up with an approver's decision, or with an apply that has started. */
-  async settle(): Promise<void> {
-    const { head, operator } = this.#site;
-    if (head?.plan === undefined || !['planning', 'awaiting-approval', 'applying'].includes(head.state)) return;
-    const approval = await approvalOf(this.#deps.database, head.plan);
-    const run = head.run ?? approval?.run ?? (await applyOfPlan(this.#deps, operator, head.plan));
-    if (run !== undefined) return this.#followApply(head, run);
-    if (approval === undefined) return;
-    if (approval.state !== 'open') return this.#fail(head, `The request for approval is ${approval.state}`);
-    if (head.state === 'awaiting-approval') return;
-    await this.save(
-      { head: { ...head, state: 'awaiting-approval' } },
-      { event: 'approval-requested', follow: this.#site.name, commit: head.commit, plan: head.plan },
-    );
-  }
-
-  /** Plans a commit, and applies it or requests approval. Does nothing if the commit has been handled. */
-  async deploy(mirror: Mirror, git: GitOrigin, retryIfTransient: RetryIfTransient): Promise<void> {
-    const { head, signers, verified } = this.#site;
-    const { commit } = git;
-    if (head?.commit === commit && head.state !== 'planning') return;
-    try {
-      if (head?.state === 'awaiting-approval' && head.plan !== undefined) await this.#withdraw(head.plan);
-      await this.save({ head: { commit, state: 'planning' } });
-      if (signers !== undefined) {
-        await mirror.verify(commit, signers, verified);
-        await this.save({ verified: commit });
-      }
-      const content = await mirror.build(commit);
-      await whenNotBusy(this.#deps, this.#signal, () => this.#planAndApply(content, git));
-    } catch (error) {
-      retryIfTransient(error);
-      return this.#fail({ commit }, errorText(error));
-    }
-    await this.settle();
-  }
-
-  async #withdraw(plan: RunId): Promise<void> {
-    await this.#call('approvals.withdraw', { plan }).catch((error: unknown) => {
-      if (faultOf(error).code !== 'not_open') throw error;
+  /** Fetches the branch, and builds its latest commit if that is new. Returns undefined if the fetch fails. */
+  async fetch(): Promise<GitOrigin | undefined> {
+    const branch = this.#branch;
+    const { name, fetchError, head, overrideWindow } = branch.record;
+    const latest = await this.#mirror.fetch().catch(async (error: unknown) => {
+      const why = errorText(error);
+      const notice =
+        fetchError === undefined ? branch.deps.outbox.writesFor({ event: 'fetch-failed', follow: name, why }) : [];
+      await branch.save({ fetchError: why }, ...notice);
     });
-  }
-
-  async #planAndApply(content: Uint8Array, git: GitOrigin): Promise<void> {
-    const { parameters, reviewed } = this.#site;
-    const bundle = await this.#deps.blobs.put(content);
-    await siteIsIdle(
-      this.#deps,
-      (await this.#deps.planning.evaluatorOf(bundle).ask({ call: 'site' })).name,
-      this.#signal,
-    );
-    const { run } = await this.#call('runs.start', {
-      ...PLAN_DEFAULTS,
-      intent: { is: 'converge' },
-      bundle,
-      parameters,
-      git,
-      ...(reviewed && { review: 'require' }),
-    });
-    const head: Head = { commit: git.commit, state: 'planning', plan: run };
-    await this.save({ head });
-    const plan = await usablePlan(this.#deps, run, this.#signal);
-    if (!reviewed && !plan.created?.unapproved) await refuseUnmanagedRemovals(this.#deps.database, run);
-    try {
-      await this.#call('runs.start', applyRequest(plan));
-    } catch (error) {
-      if (faultOf(error).code !== 'needs_approval') throw error;
-      const failure = failureOf(plan);
-      if (failure !== undefined) return this.#fail(head, failure);
-      await this.#call('approvals.ask', {
-        plan: run,
-        why: `commit ${git.commit} by ${git.author}`.slice(0, 500),
-      }).catch((refusal: unknown) => {
-        if (plan.finished?.outcome !== 'ok' || faultOf(refusal).code !== 'no_plan') throw refusal;
-        return this.save({ head: { ...head, state: 'unchanged' } });
-      });
-    }
-  }
-
-  /** Every failed apply is announced as `run-failed`, so this sends no notice of its own. */
-  async #followApply(head: Head, run: RunId): Promise<void> {
-    await this.save({ head: { ...head, run, state: 'applying' } });
-    const error = failureOf(await finished(this.#deps, run, this.#signal));
-    await this.save({ head: { ...head, run, error, state: error === undefined ? 'applied' : 'failed' } });
-  }
-
-  #fail(head: Omit<Head, 'state'>, error: string): Promise<void> {
-    return this.save(
-      { head: { ...head, state: 'failed', error } },
-      { event: 'commit-failed', follow: this.#site.name, commit: head.commit, why: error },
-    );
-  }
-
-  /** Calls the API with the site's current grants, exactly as a request with a token would. */
-  async #call<V extends Verb>(verb: V, given: Input<V>): Promise<Output<V>> {
-    const { database, verbs, operators } = this.#deps;
-    const operator = await operators.named(this.#site.operator);
-    if (operator === undefined)
-      throw new ControllerError(
-        'not_allowed',
-        `The operator ${this.#site.operator} was revoked. Run controller sites follow again`,
+    if (latest === undefined) return undefined;
+    if (fetchError !== undefined) await branch.save({ fetchError: undefined });
+    if (latest.commit !== head?.commit || (head.state === 'planning' && head.built === undefined))
+      await this.#receive(latest.commit).catch((error: unknown) =>
+        this.#fail({ commit: latest.commit, built: branch.record.head?.built }, error),
       );
-    return (await callVerb(database, verbs, operator, {
-      verb,
-      route: routeFor(operator, verb),
-      given,
-      signal: this.#signal,
-    })) as Output<V>;
+    if (overrideWindow !== undefined)
+      await branch.save({ overrideWindow: undefined, head: { ...this.#head, overrideWindow } });
+    return latest;
+  }
+
+  /** Plans the latest commit, and applies it, requests approval, or records why it has to wait. */
+  async deploy(git: GitOrigin): Promise<void> {
+    const { built } = this.#head;
+    if (built === undefined) return;
+    try {
+      await this.#planAndApply(git, built);
+    } catch (error) {
+      if (error instanceof WindowClosed) return hold(this.#branch, this.#head, error);
+      if (error instanceof HostBusy) return this.#branch.save({ head: { ...this.#head, waitingFor: error.run } });
+      // The next poll finds out what the other run means for this commit.
+      if (!['site_busy', 'superseded'].includes(faultOf(error).code)) await this.#fail(this.#head, error);
+    }
+  }
+
+  get #head(): Head {
+    const { head, name } = this.#branch.record;
+    if (head === undefined) throw new Error(`${name} has not been fetched yet`);
+    return head;
+  }
+
+  async #fail(head: Omit<Head, 'state'>, error: unknown): Promise<void> {
+    if (error instanceof BranchChanged) throw error;
+    this.#retryIfTransient(error);
+    await fail(this.#branch, head, errorText(error));
+  }
+
+  async #build(id: string): Promise<Sha256> {
+    return this.#branch.deps.blobs.put(await this.#mirror.build(id));
+  }
+
+  async #receive(id: string): Promise<void> {
+    const branch = this.#branch;
+    const { database, planning } = branch.deps;
+    const { signers, verified } = branch.record;
+    if (signers !== undefined) {
+      await this.#mirror.verify(id, signers, verified);
+      await branch.save({ verified: id });
+    }
+    const code = await this.#build(id);
+    const { name: site } = await planning.evaluatorOf(code).ask({ call: 'site' });
+    await catchUp(branch);
+    const { head } = branch.record;
+    const state = await this.#stateToKeep(code);
+    if (head?.built !== undefined && state !== undefined) {
+      const error = state === 'failed' ? head.error : undefined;
+      return branch.save({ head: { ...head, commit: id, state, error, built: { ...head.built, commit: id } } });
+    }
+    const built = { commit: id, site, code, term: await highestTerm(database) };
+    await branch.save({ head: { commit: id, state: 'planning', built } }, withdrawRequest(head));
+  }
+
+  /** A commit that does not change the site neither interrupts the previous one, nor overrides an operator's decision. */
+  async #stateToKeep(code: Sha256): Promise<Head['state'] | undefined> {
+    const { deps, record } = this.#branch;
+    const { head } = record;
+    if (head?.built === undefined) return undefined;
+    const later = await laterState(deps.database, record);
+    if (later === 'applied') return undefined;
+    const wasCancelled = head.run !== undefined && (await findRun(deps.database, head.run))?.outcome === 'cancelled';
+    const state = UNDER_WAY.has(head.state) ? head.state : (later ?? (wasCancelled ? head.state : undefined));
+    if (head.built.code === code) return state;
+    // An upgrade of Rolecall changes every bundle. After a forced push, the earlier commit may be gone.
+    const isSame = later !== undefined && code === (await this.#build(head.built.commit).catch(() => undefined));
+    return isSame ? state : undefined;
+  }
+
+  async #planAndApply(git: GitOrigin, built: Built): Promise<void> {
+    const branch = this.#branch;
+    const { deps, signal } = branch;
+    const request = this.#head.plan && (await approvalOf(deps.database, this.#head.plan));
+    const approved = request?.state === 'approved' ? request : undefined;
+    const plan = await usablePlan(deps, approved?.plan ?? (await this.#startPlan(git, built)), signal);
+    // The branch may have moved on while the hosts were being read.
+    if ((await this.fetch()) === undefined || this.#head.plan !== plan.run || !UNDER_WAY.has(this.#head.state)) return;
+    const { site = built.site } = branch.record;
+    // The freezes of a site go by its name.
+    if (site !== built.site)
+      return this.#requestApproval(git, plan, [`the commit renames the site ${site} to ${built.site}`]);
+    const { overrideWindow } = this.#head;
+    const claim = (run: RunId) =>
+      branch.update({ site, head: { ...this.#head, state: 'applying', run, why: undefined } });
+    const unattended = { cause: 'commit' as const, term: built.term, overrideWindow, claim };
+    try {
+      const apply = { ...applyRequest(plan), expects: approved?.digest ?? null };
+      await branch.call('runs.start', apply, { unattended, approvedBy: approved?.settledBy ?? undefined });
+    } catch (error) {
+      if (!['needs_approval', 'not_automatic'].includes(faultOf(error).code)) throw error;
+      await this.#requestApproval(git, plan, []);
+    }
+  }
+
+  async #startPlan(git: GitOrigin, { code }: Built): Promise<RunId> {
+    const { parameters, reviewed, head } = this.#branch.record;
+    const { run } = await this.#branch.call(
+      'runs.start',
+      {
+        ...PLAN_DEFAULTS,
+        intent: { is: 'converge' },
+        bundle: code,
+        parameters,
+        git,
+        ...(reviewed && { review: 'require' }),
+      },
+      { unattended: { cause: 'commit' } },
+    );
+    const planning = { state: 'planning', plan: run, run: undefined, why: undefined, waitingFor: undefined } as const;
+    await this.#branch.save({ head: { ...this.#head, ...planning } }, withdrawRequest(head));
+    return run;
+  }
+
+  async #requestApproval(git: GitOrigin, plan: FinishedRun, reasons: readonly string[]): Promise<void> {
+    const branch = this.#branch;
+    const { database, planning, outbox } = branch.deps;
+    const head = this.#head;
+    const failure = failureOf(plan);
+    if (failure !== undefined) return fail(branch, head, failure);
+    const why = [...reasons, ...(await hesitationsIn(planning, plan))].slice(0, 5).join('; ') || undefined;
+    const title = `commit ${git.commit} by ${git.author}`;
+    const request = await branch
+      .call('approvals.ask', { plan: plan.run, why: (why === undefined ? title : `${why} (${title})`).slice(0, 500) })
+      .catch((refusal: unknown) => {
+        if (plan.finished?.outcome !== 'ok' || faultOf(refusal).code !== 'no_plan') throw refusal;
+      });
+    if (request === undefined) return branch.save({ head: { ...head, state: 'unchanged' } });
+    const reason = new ControllerError('needs_approval', `plan ${plan.run} needs approval, because ${why}`);
+    await branch
+      .save(
+        { head: { ...head, state: 'awaiting-approval', why } },
+        ...(why === undefined ? [] : await holdWrites(database, { ...branch.work, site: request.site }, reason)),
+        ...outbox.writesFor({
+          event: 'approval-requested',
+          follow: branch.record.name,
+          commit: head.commit,
+          plan: plan.run,
+          ...(why && { why }),
+        }),
+      )
+      .catch(async (error: unknown) => {
+        await commit(database, withdrawRequest(head));
+        throw error;
+      });
   }
 }

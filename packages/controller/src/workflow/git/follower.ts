@@ -7,20 +7,32 @@ import { grantsText } from '@rolecall/protocol/grant-text';
 import { checkGrant, checkMethodPattern } from '../../auth/operators/check-grant.ts';
 import type { Handlers } from '../../contract/handler.ts';
 import { Mutex } from '../../mutex.ts';
+import { nameOfWork } from '../../run/unattended/held.ts';
 import { recordDeed } from '../../store/audit.ts';
-import { commit } from '../../store/commit.ts';
-import { followedSites } from '../../store/records.ts';
+import { commit, type StoreWrite } from '../../store/commit.ts';
+import { followedSites, heldWork } from '../../store/records.ts';
 import type { WorkflowDeps } from '../deps.ts';
-import { errorText } from '../runs.ts';
 import type { RetryIfTransient, Tasks } from '../tasks.ts';
-import { Deployment } from './deploy.ts';
+import { Branch, BranchChanged } from './branch.ts';
+import { Deployer } from './deploy.ts';
+import { withCurrentState } from './head-state.ts';
 import { Mirror } from './mirror.ts';
-import { withRollback } from './rolled-back.ts';
+import { catchUp, isDue, withdrawRequest } from './progress.ts';
+import { cancelReplacedRuns } from './replaced-runs.ts';
 
 const MAX_SITES = 200;
+/** The states from which `sync` deploys a commit again. */
+const RETRIED: ReadonlySet<string> = new Set(['failed', 'rolled-back', 'overridden']);
+/** How soon a failed fetch is repeated while a commit is due. */
+const REFETCH_MS = 30_000;
 
 const notFollowed = (name: string) =>
   new ControllerError('not_found', `No followed site is named ${name}. List them with: controller sites`);
+
+const abandonCommit = ({ name, head }: FollowedSite): readonly StoreWrite[] => [
+  withdrawRequest(head),
+  heldWork.drop(nameOfWork({ cause: 'commit', subject: name })),
+];
 
 /** Polls followed branches, and deploys their new commits. */
 export class Follower {
@@ -35,22 +47,24 @@ export class Follower {
 
   readonly handlers: Handlers<'git.follow' | 'git.unfollow' | 'git.sync' | 'git.list'> = {
     'git.list': async () =>
-      Promise.all((await followedSites.list(this.#deps.database)).map((site) => withRollback(this.#deps, site))),
+      Promise.all(
+        (await followedSites.list(this.#deps.database)).map((site) => withCurrentState(this.#deps.database, site)),
+      ),
     'git.follow': (input, { operator }) => this.#settingsLock.run(() => this.#follow(input, operator)),
     'git.unfollow': async ({ name }, { operator }) => {
       await this.#settingsLock.run(() => this.#unfollow(name, operator));
       return {};
     },
-    'git.sync': async ({ name }, { operator }) => {
+    'git.sync': async ({ name, overrideWindow }, { operator }) => {
       const site = await followedSites.get(this.#deps.database, name);
       if (site === undefined) throw notFollowed(name);
-      const { head } = await withRollback(this.#deps, site);
+      const { head } = await withCurrentState(this.#deps.database, site);
       await followedSites.update(this.#deps.database, name, (stored) => {
-        const retries =
-          stored.head?.state === 'failed' || (head?.state === 'rolled-back' && head.run === stored.head?.run);
+        const retries = head !== undefined && RETRIED.has(head.state) && head.commit === stored.head?.commit;
         return [
-          { ...stored, paused: undefined, head: retries ? undefined : stored.head },
-          recordDeed({ operator, verb: 'git.sync', subject: name }),
+          { ...stored, paused: undefined, overrideWindow, head: retries ? undefined : stored.head },
+          ...(retries ? [withdrawRequest(stored.head)] : []),
+          recordDeed({ operator, verb: 'git.sync', subject: overrideWindow ? `${name} (${overrideWindow})` : name }),
         ];
       });
       this.fetchSoon(name);
@@ -63,36 +77,35 @@ export class Follower {
   }
 
   async tick(tasks: Tasks, signal: AbortSignal): Promise<void> {
+    tasks.start('replaced-commits', signal, () => cancelReplacedRuns(this.#deps, signal));
     for (const { name } of await followedSites.list(this.#deps.database))
-      tasks.start(`git/${name}`, signal, (retry) => this.#poll(name, signal, retry));
+      tasks.start(`git/${name}`, signal, (retry) =>
+        this.#poll(name, signal, retry).catch((error: unknown) => {
+          this.fetchSoon(name);
+          if (!(error instanceof BranchChanged)) throw error;
+        }),
+      );
   }
 
   async #poll(name: string, signal: AbortSignal, retry: RetryIfTransient): Promise<void> {
     const { database, data, integrations, externalSecrets, log } = this.#deps;
     const site = await followedSites.get(database, name);
     if (site === undefined || site.paused) return;
-    const deployment = new Deployment(this.#deps, site, signal);
-    await deployment.settle();
-    if (performance.now() - (this.#fetched.get(name) ?? Number.NEGATIVE_INFINITY) < site.everyMs) return;
+    const branch = new Branch(this.#deps, site, signal);
+    await catchUp(branch);
+    // A commit is only planned right after a fetch, because the branch may have moved on while it waited.
+    const delayIfDue = site.fetchError === undefined ? 0 : Math.min(REFETCH_MS, site.everyMs);
+    const delayMs = (await isDue(branch)) ? delayIfDue : site.everyMs;
+    if (performance.now() - (this.#fetched.get(name) ?? Number.NEGATIVE_INFINITY) < delayMs) return;
     this.#fetched.set(name, performance.now());
     if (site.webhookSecret !== undefined)
       await externalSecrets
         ?.refresh([site.webhookSecret], site.operator)
         .catch((err: unknown) => log.error({ err }, `Could not read the webhook secret of ${name}`));
     const mirror = new Mirror(join(data, 'git'), site, { ...integrations.git, signal });
-    const latest = await mirror.fetch().catch(async (error: unknown) => {
-      const why = errorText(error);
-      await deployment.save(
-        { fetchError: why },
-        site.fetchError === undefined ? { event: 'fetch-failed', follow: name, why } : undefined,
-      );
-    });
-    if (latest === undefined) return;
-    await deployment.save({ fetchError: undefined });
-    await deployment.deploy(mirror, latest, retry).catch((error: unknown) => {
-      this.fetchSoon(name);
-      throw error;
-    });
+    const deployer = new Deployer(branch, mirror, retry);
+    const latest = await deployer.fetch();
+    if (latest !== undefined && (await isDue(branch))) await deployer.deploy(latest);
   }
 
   async #unfollow(name: string, operator: string): Promise<void> {
@@ -100,7 +113,12 @@ export class Follower {
     const site = await followedSites.get(database, name);
     if (site === undefined) throw notFollowed(name);
     await operators.revoke(site.operator);
-    await commit(database, followedSites.drop(name), recordDeed({ operator, verb: 'git.unfollow', subject: name }));
+    await commit(
+      database,
+      ...abandonCommit(site),
+      followedSites.drop(name),
+      recordDeed({ operator, verb: 'git.unfollow', subject: name }),
+    );
     this.#fetched.delete(name);
     await rm(join(data, 'git', name), { recursive: true, force: true, maxRetries: 3 });
   }
@@ -132,6 +150,7 @@ export class Follower {
       site.operator,
       grants,
       null,
+      ...(previous === undefined ? [] : abandonCommit(previous)),
       followedSites.put(site),
       recordDeed({ operator: by, verb: 'git.follow', subject }),
     );

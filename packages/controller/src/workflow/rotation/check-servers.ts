@@ -1,7 +1,8 @@
 import type { Rotation } from '@rolecall/protocol';
+import type { FinishedRun } from '../../run/unattended/runs.ts';
 import { planAgain } from '../applied-version.ts';
 import type { WorkflowDeps } from '../deps.ts';
-import { FailedPlan, type FinishedRun, failureOf } from '../runs.ts';
+import { FailedPlan, failureOf } from '../runs.ts';
 import { cannotRotate, rotationOfUse, type Target } from './targets.ts';
 
 function refuseFaults({ run, instances }: FinishedRun): void {

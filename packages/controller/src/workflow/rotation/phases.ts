@@ -1,12 +1,15 @@
 import { partsOfInstance, type Rotation } from '@rolecall/protocol';
 import { companionOf } from '@rolecall/protocol/rotation';
 import { hashOfParams } from '../../plan/rotation.ts';
+import { refuseCutShort } from '../../run/unattended/calendars.ts';
+import { admit } from '../../run/unattended/gate.ts';
+import { applyRequest, runToEnd } from '../../run/unattended/runs.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import { rotations } from '../../store/records.ts';
 import { planAgain } from '../applied-version.ts';
 import type { WorkflowDeps } from '../deps.ts';
-import { applyRequest, failureOf, finished, whenNotBusy } from '../runs.ts';
+import { failureOf, whenNotBusy } from '../runs.ts';
 import { checkServers } from './check-servers.ts';
 import {
   cannotRotate,
@@ -40,7 +43,7 @@ async function planTarget(
     throw cannotRotate(`${offline} has the secret, but is offline. Bring it back, or revoke it`);
   // The limit excludes revoked hosts. A client that deferred its restart would keep the old value.
   const part = { limit: '*', tags: [...servers.map(({ use }) => use), ...clients], restarts: [...clients] };
-  const planned = await planAgain(deps, version, part, { operator, signal });
+  const planned = await planAgain(deps, version, part, { operator, signal, unattended: { cause: 'rotation' } });
   const missing = instances.find((instance) => !planned.plan.instances.has(instance));
   if (missing !== undefined)
     throw cannotRotate(`${missing} has the secret, but is not in plan ${planned.plan.run}. Apply the site first`);
@@ -53,8 +56,9 @@ const applyEverywhere: Phase = (deps, rotation, signal) =>
     await awaitHolders(deps, rotation.name, signal);
     for (const target of await settledTargets(deps, rotation.name, signal)) {
       const { plan, caller } = await planTarget(deps, rotation, target, signal);
-      const { run } = await deps.verbs['runs.start'](applyRequest(plan), caller);
-      const failure = failureOf(await finished(deps, run, signal));
+      const run = await runToEnd(deps, applyRequest(plan), caller);
+      await refuseCutShort(deps.database, run);
+      const failure = failureOf(run);
       if (failure !== undefined) throw cannotRotate(failure);
     }
   });
@@ -73,7 +77,8 @@ const prepare: Phase = async (deps, rotation, signal) => {
   checkTargets(name, targets);
   await refuseHalfApplied(deps, name);
   for (const target of targets) {
-    const { plan } = await planTarget(deps, rotation, target, signal);
+    const { plan, caller } = await planTarget(deps, rotation, target, signal);
+    await admit(deps.planning, plan, caller);
     const unknown = plan.instances.values().find(({ planned }) => planned?.fault);
     if (unknown !== undefined)
       throw cannotRotate(
@@ -116,7 +121,7 @@ export const PHASES: Readonly<Record<Exclude<Rotation['phase'], 'done'>, Phase>>
     await applyEverywhere(deps, rotation, signal);
     for (const { document } of await settledTargets(deps, name, signal)) {
       const behind = (await holdersOf(deps, document.name, name)).find(
-        ({ version }) => version !== deps.secrets.current(name).version,
+        ({ secretVersion }) => secretVersion !== deps.secrets.current(name).version,
       );
       if (behind !== undefined) throw cannotRotate(`${behind.instance} still has the old value`);
     }

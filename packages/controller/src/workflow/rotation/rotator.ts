@@ -1,13 +1,16 @@
 import type { HostName, Output, Rotation, SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { rotatedSecretOf } from '@rolecall/protocol/rotation';
+import { filterAsync } from '../../async-arrays.ts';
 import type { Handlers } from '../../contract/handler.ts';
 import { secretsOfCatalog } from '../../plan/catalog-secrets.ts';
+import { isWaitOver, WindowClosed } from '../../run/unattended/calendars.ts';
+import { holdWrites, nameOfWork, type Work } from '../../run/unattended/held.ts';
 import { appliedCatalogsOn } from '../../store/applied-catalogs.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
 import { findHost } from '../../store/hosts.ts';
-import { positions, rotationRequests, rotations } from '../../store/records.ts';
+import { heldWork, positions, rotationRequests, rotations } from '../../store/records.ts';
 import { secretsDeliveredTo } from '../../store/secret-deliveries.ts';
 import { currentSecrets } from '../../store/secrets.ts';
 import type { WorkflowDeps } from '../deps.ts';
@@ -135,6 +138,8 @@ export const rotationHandlers = (
   },
 });
 
+const workOf = (secret: SecretName): Work => ({ cause: 'rotation', subject: secret });
+
 /** Runs the next phase of one rotation. Rotations take turns, because each needs its roles to be up to date. */
 export async function advanceRotation(
   deps: WorkflowDeps,
@@ -144,19 +149,30 @@ export async function advanceRotation(
   const { database, outbox } = deps;
   const open = (await listRotations(deps)).filter(({ phase, error }) => phase !== 'done' && error === undefined);
   const running = open.length === 0 ? [] : await openApplies(deps);
-  const ready = open.filter(({ waitingFor }) => !running.some(({ run }) => run === waitingFor));
+  const ready = await filterAsync(open, async ({ name, waitingFor }) => {
+    const wait = (await heldWork.get(database, nameOfWork(workOf(name))))?.wait;
+    return !running.some(({ run }) => run === waitingFor) && (wait === undefined || (await isWaitOver(database, wait)));
+  });
   const next = ready.find(({ phase }) => phase !== 'prepare') ?? ready[0];
   if (next === undefined || next.phase === 'done') return;
-  const { waitingFor, ...rotation } = next;
+  const { waitingFor, heldBy, ...rotation } = next;
   const { name } = rotation;
   if (rotation.phase === 'prepare') await commit(database, rotations.put(rotation), rotationRequests.drop(name));
-  else if (waitingFor !== undefined) await commit(database, rotations.put(rotation));
+  else if ((waitingFor ?? heldBy) !== undefined)
+    await commit(database, rotations.put(rotation), heldWork.drop(nameOfWork(workOf(name))));
   try {
     await PHASES[next.phase](deps, rotation, signal);
   } catch (cause) {
     signal.throwIfAborted();
     if (cause instanceof SiteOccupied) {
       await rotations.update(database, name, (stored) => [{ ...stored, waitingFor: cause.run }]);
+      return;
+    }
+    // Before the first step, the operator is still there to choose another time.
+    if (cause instanceof WindowClosed && rotation.phase !== 'prepare') {
+      const notice = (why: string) => outbox.writesFor({ event: 'rotation-waiting', secret: name, why });
+      const writes = await holdWrites(database, { ...workOf(name), site: cause.wait.site }, cause, notice);
+      await rotations.update(database, name, (stored) => [{ ...stored, heldBy: cause.message }, ...writes]);
       return;
     }
     retryIfTransient(cause);

@@ -17,7 +17,7 @@ import { isCluster } from '../../plan/decide.ts';
 import { formsCluster } from '../../plan/graph/forms-cluster.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
 import { rotatableSecrets } from '../../plan/rotation.ts';
-import type { SiteVersion } from '../../plan/site-version.ts';
+import type { SourceApply } from '../../plan/site-version.ts';
 import { type AppliedState, sitesOnHosts } from '../../store/applied-state.ts';
 import { findHost } from '../../store/hosts.ts';
 import { partialWrites } from '../../store/partial-writes.ts';
@@ -26,7 +26,7 @@ import type { WorkflowDeps } from '../deps.ts';
 
 /** The part of one site that a rotation applies. */
 export interface Target {
-  readonly version: SiteVersion;
+  readonly version: SourceApply;
   readonly document: SiteDocument;
   /** The uses that can accept two values. */
   readonly servers: readonly UseDocument[];
@@ -41,11 +41,11 @@ export async function holdersOf(
   deps: WorkflowDeps,
   site: string,
   name: SecretName,
-): Promise<readonly (AppliedState & { readonly version: number })[]> {
+): Promise<readonly (AppliedState & { readonly secretVersion: number })[]> {
   const holders = [];
   for (const state of await liveInstances(deps, site)) {
     const held = (await secretsOfCatalog(deps, state.catalog)).find((secret) => secret.name === name);
-    if (held !== undefined) holders.push({ ...state, version: held.version });
+    if (held !== undefined) holders.push({ ...state, secretVersion: held.version });
   }
   return holders;
 }

@@ -1,19 +1,23 @@
 import type { Input, RunId, Schedule, ScheduledTask } from '@rolecall/protocol';
 import { backupParts } from '@rolecall/protocol/backup-parts';
+import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { NO_BUNDLE } from '@rolecall/protocol/id-parts';
-import { appliedRecipe, PLAN_DEFAULTS } from '../../api/runs/applied-recipe.ts';
+import { appliedRecipe } from '../../api/runs/applied-recipe.ts';
 import type { Caller } from '../../contract/handler.ts';
 import { refreshListsCommand } from '../../plan/patch/refresh-lists.ts';
 import { roleWithRecipe } from '../../plan/recipe/refusals.ts';
 import { driftOf } from '../../run/drift/drift.ts';
 import { checkAndRepair } from '../../run/drift/watch.ts';
 import { refuseEmptyPatch } from '../../run/prepare/empty-limit.ts';
+import { cutShort } from '../../run/unattended/calendars.ts';
+import { applyRequest, finished, PLAN_DEFAULTS } from '../../run/unattended/runs.ts';
+import { decideWrites, type StoreWrite } from '../../store/commit.ts';
 import { schedules } from '../../store/records.ts';
-import { latestVersion, liveInstances, planAgain, refuseClosedWindow } from '../applied-version.ts';
+import { desiredVersion, latestVersion, liveInstances, planAgain } from '../applied-version.ts';
 import type { WorkflowDeps } from '../deps.ts';
-import { applyOfPlan, applyRequest, finished, makePlan, siteIsIdle, whenNotBusy } from '../runs.ts';
+import { makePlan, siteIsIdle, whenNotBusy } from '../runs.ts';
 
 type Task<Is extends ScheduledTask['is']> = Extract<ScheduledTask, { readonly is: Is }>;
 
@@ -99,15 +103,9 @@ async function planTask(
 ): ReturnType<typeof planAgain> {
   if (task.is === 'apply') {
     await siteIsIdle(deps, task.site, caller.signal);
-    return planAgain(
-      deps,
-      await latestVersion(deps, task.site, await liveInstances(deps, task.site)),
-      { limit: null },
-      caller,
-    );
+    return planAgain(deps, await desiredVersion(deps, task.site), { limit: null }, caller);
   }
   const plan = await makePlan(deps, await requestOf(deps, task, caller), caller);
-  await refuseClosedWindow(deps, plan);
   return { plan, caller };
 }
 
@@ -118,24 +116,36 @@ async function checkDrift(deps: WorkflowDeps, caller: Caller): Promise<string> {
   return sites.some(({ unknown }) => unknown.length > 0) ? 'unknown' : 'ok';
 }
 
+/** Stores the run of an occurrence. It throws, and so prevents that run, if the schedule no longer asks for it. */
+const recordStart = ({ name, task, active }: Schedule, plan: RunId, run: RunId): StoreWrite =>
+  decideWrites(async (reader) => {
+    const stored = await schedules.get(reader, name);
+    if (stored?.active === undefined || stored.active.due !== active?.due || canonical(stored.task) !== canonical(task))
+      throw new ControllerError('not_found', `The schedule ${name} was removed or changed before its run started`);
+    return [schedules.put({ ...stored, active: { ...stored.active, plan, run } })];
+  });
+
 /** Runs the active occurrence of a schedule, or waits for the run that an earlier controller started for it. */
 export async function executeTask(
   deps: WorkflowDeps,
-  { name, task, active }: Schedule,
+  schedule: Schedule,
   signal: AbortSignal,
 ): Promise<Omit<NonNullable<Schedule['last']>, 'due'>> {
+  const { name, task, active } = schedule;
   const own: Caller = { operator: `schedule:${name}`, access: 'operate', signal };
   if (task.is === 'drift') return { outcome: await checkDrift(deps, own) };
   const start = async (): Promise<RunId> => {
-    const { plan, caller } = await planTask(deps, task, own);
-    const stored = await schedules.update(deps.database, name, (schedule) => [
-      { ...schedule, active: schedule.active && { ...schedule.active, plan: plan.run } },
-    ]);
-    if (stored?.active === undefined) throw new ControllerError('not_found', `The schedule ${name} was removed`);
-    return (await deps.verbs['runs.start'](applyRequest(plan), caller)).run;
+    const { plan, caller } = await planTask(deps, task, { ...own, unattended: { cause: 'schedule' } });
+    const claim = (run: RunId) => [recordStart(schedule, plan.run, run)];
+    return (await deps.verbs['runs.start'](applyRequest(plan), { ...caller, unattended: { cause: 'schedule', claim } }))
+      .run;
   };
-  const run = (await applyOfPlan(deps, own.operator, active?.plan)) ?? (await whenNotBusy(deps, signal, start));
-  const { created, finished: end } = await finished(deps, run, signal);
+  const run = active?.run ?? (await whenNotBusy(deps, signal, start));
+  const state = await finished(deps, run, signal);
+  const { created, finished: end } = state;
+  const closed = await cutShort(deps.database, state);
+  if (closed !== undefined)
+    return { run, outcome: end?.outcome ?? 'unknown', error: `Run ${run} stopped early: ${closed.message}` };
   if (created?.intent.is === 'recipe' && created.intent.recipe === 'drill' && created.intent.former !== 'none')
     return { run, outcome: 'failed', error: `Run ${run} only cleaned up an earlier drill, and tested no backup` };
   return { run, outcome: end?.outcome ?? 'unknown' };

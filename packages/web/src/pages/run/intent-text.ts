@@ -12,7 +12,7 @@ function describeIntent(created: RunEventOf<'created'>): string {
   const { intent, site } = created;
   switch (intent.is) {
     case 'converge':
-      return `${kindOf(created)} of ${site}`;
+      return `${kindOf(created)} of ${site}${created.returnsTo ? ` to version ${created.returnsTo}` : ''}`;
     case 'destroy':
       return `removal of ${site}`;
     case 'undo':
@@ -28,8 +28,17 @@ function describeIntent(created: RunEventOf<'created'>): string {
 }
 
 /** Returns the command that resumes a failed run, or undefined if that is shown elsewhere. */
-export function resumeCommandOf({ run, mode, intent, limit }: RunEventOf<'created'>): string | undefined {
+export function resumeCommandOf({
+  run,
+  mode,
+  intent,
+  limit,
+  site,
+  returnsTo,
+}: RunEventOf<'created'>): string | undefined {
   if (mode === 'plan') return undefined;
+  if (returnsTo !== undefined)
+    return `controller rollback ${site} --to ${returnsTo}${limit === null ? '' : ' --limit HOSTS'}`;
   if (intent.is === 'converge') return `controller apply SITE --resume ${run}`;
   if (intent.is === 'destroy') return `controller destroy SITE${limit === null ? '' : ' --limit HOSTS'}`;
   return intent.is === 'undo' ? `controller rollback ${intent.run}` : undefined;

@@ -48,7 +48,7 @@ export function Decision({
       {applyRun === null && moved === null && approval === undefined && plan.outcome !== 'failed' && apply}
       {act.fault && <ErrorBox fault={act.fault} />}
       {applyRun === null &&
-        hosts.count > 0 &&
+        (hosts.count > 0 || approval !== undefined) &&
         plan.outcome !== 'failed' &&
         approvals.data !== undefined &&
         digest !== null && (

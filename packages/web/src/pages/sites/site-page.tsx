@@ -15,6 +15,7 @@ import { useSearchParam } from '../../shell/search-param.ts';
 import { CalendarPart } from './calendar-part.tsx';
 import { DriftPart } from './drift-part.tsx';
 import { graphOf } from './graph-of.ts';
+import { HistoryPart } from './history-part.tsx';
 import { PlanPart } from './plan-part.tsx';
 import { RunSummaryLine } from './run-summary-line.tsx';
 import { Drift, Requests } from './sites-page.tsx';
@@ -88,14 +89,28 @@ const Heading = ({ site, drift }: { readonly site: string; readonly drift: NonNu
   </>
 );
 
+const HELD_WORK = {
+  commit: 'A commit',
+  repair: 'A drift repair',
+  rotation: 'A rotation',
+  automatic: 'An automatic change',
+};
+
 function Deployed({ site }: { readonly site: string }) {
   const deployed = useApiQuery('site.versions', { site }, 10_000);
+  const held = (useApiQuery('sites.held', {}, 10_000).data ?? []).filter((work) => work.site === site);
   const latest = deployed.data?.versions[0]?.origin;
   return (
     <>
       <Card title="Deployed">
+        {held.map(({ cause, why }) => (
+          <p key={`${cause} ${why}`} class="notice">
+            {HELD_WORK[cause]} is held: {why}
+          </p>
+        ))}
         <Known answer={deployed}>{(known) => <VersionsPart {...known} />}</Known>
       </Card>
+      <HistoryPart site={site} />
       {latest && <CalendarPart site={site} run={latest.run} />}
     </>
   );

@@ -7,7 +7,7 @@ import { Hosts } from './run-summary-line.tsx';
 export const commitText = (git: GitOrigin | undefined): string =>
   git === undefined ? 'not from git' : `${git.commit.slice(0, 12)}${git.dirty ? ' with uncommitted changes' : ''}`;
 
-function Parameters({ origin }: DeployedVersion) {
+export function Parameters({ origin }: Pick<DeployedVersion, 'origin'>) {
   const given = Object.entries(origin?.parameters ?? {});
   if (given.length === 0) return <span class="quiet">{origin ? 'defaults' : 'unknown'}</span>;
   return (
@@ -35,6 +35,7 @@ export const VersionsPart = ({ versions, more, partial }: Output<'site.versions'
       empty="Nothing has been applied successfully yet."
       columns={{
         Hosts: ({ hosts }) => <Hosts hosts={hosts} />,
+        Version: ({ version }) => version ?? 'unknown',
         Roles: ({ uses }) => uses.join(', '),
         Commit: ({ origin }) => (
           <span class={origin?.git ? 'mono' : 'quiet'} title={origin?.git?.author}>

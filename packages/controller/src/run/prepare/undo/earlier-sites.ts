@@ -1,11 +1,11 @@
 import type { RunEventOf, RunId, UseName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { groupByAsync } from '../../../async-arrays.ts';
+import { flatMapAsync, groupByAsync } from '../../../async-arrays.ts';
 import { confinedTo } from '../../../plan/confined.ts';
 import { emptyGraph } from '../../../plan/graph/graph.ts';
 import {
-  ApplyHistory,
   loadSite,
+  PastApplies,
   type PastApply,
   type PlanDeps,
   type Prepared,
@@ -14,8 +14,9 @@ import {
   prepare,
   type SiteSelection,
 } from '../../../plan/index.ts';
-import { versionOf, withinOf } from '../../../plan/site-version.ts';
+import { withinOf } from '../../../plan/site-version.ts';
 import type { Database } from '../../../store/database.ts';
+import { deploymentsBefore, findDeployment, instancesBefore } from '../../../store/deployments.ts';
 import { createdOf } from '../../../store/runs.ts';
 import type { InstanceState } from '../../state/instance-state.ts';
 import type { RunState } from '../../state/state.ts';
@@ -45,10 +46,11 @@ export async function prepareEarlierSites(
   nodes: readonly InstanceState[],
   options: EarlierOptions,
 ): Promise<readonly EarlierSite[]> {
-  const history = new ApplyHistory(deps.services.database);
+  const { database } = deps.services;
+  const [applies, before] = [new PastApplies(database), await instancesBefore(database, created.run)];
   const existed = [...new Set(nodes)].filter(({ applied }) => applied !== null);
   const bySource = await groupByAsync(existed, async ({ instance }) => {
-    const source = await history.before(created, instance);
+    const source = await applies.get(before.get(instance)?.deployment);
     if (source === undefined) throw cannotCheck(created, `the run that previously applied ${instance} is unknown`);
     return source;
   });
@@ -74,7 +76,7 @@ async function prepareEarlier(
   options: EarlierOptions,
 ): Promise<EarlierSite> {
   const uses = [...new Set(members.map(({ use }) => use))];
-  const version = await versionOf(deps.services.database, source.created);
+  const version = source.source;
   const hosts = new Set(members.map(({ host }) => host));
   // A limited operator's version must not run jobs on other hosts, or be checked against them.
   const scope = withinOf(version) === undefined ? limit : [...hosts].join();
@@ -100,7 +102,7 @@ async function prepareEarlier(
     if (member.context === null && member.locks.length > 0) {
       throw cannotCheck(created, `the earlier parameters of ${instance} are not known (${member.why?.message})`);
     }
-    return { ...member, evaluator: prepared.evaluator, version };
+    return { ...member, evaluator: prepared.evaluator, deployment: source.created.run };
   });
   return { prepared, selection, appliedBy: source.created.run, uses, members: found };
 }
@@ -124,8 +126,8 @@ const cannotCheck = (created: Created, message: string): ControllerError =>
 export async function siteBefore(
   deps: PlanDeps,
   created: Created,
+  former: Created | undefined,
 ): Promise<Pick<Prepared, 'site' | 'graph' | 'evaluator'>> {
-  const former = await runBefore(deps.services.database, created);
   const converged =
     former?.intent.is === 'converge' && (withinOf(former) === undefined || former.operator === created.operator);
   const evaluator = deps.evaluatorOf((converged ? former : created).bundle);
@@ -133,14 +135,12 @@ export async function siteBefore(
   return { site: { ...(await evaluator.ask({ call: 'site' })), hosts: {}, uses: [] }, graph: emptyGraph, evaluator };
 }
 
-/** Returns the previous run that applied or destroyed the site, skipping recipes, rollbacks and the runs that those undid. */
-export async function runBefore(database: Database, { site, term }: Created): Promise<Created | undefined> {
-  let former: Created | undefined;
-  for await (const page of new ApplyHistory(database).pages(site)) {
-    former = page.find((other) => other.term < term && other.intent.is !== 'recipe');
-    if (former !== undefined) break;
-  }
-  if (former?.intent.is !== 'undo') return former;
-  const undone = await createdOf(database, former.intent.run);
-  return undone === undefined || former.intent.uses !== undefined ? undone : await runBefore(database, undone);
+/** Returns the apply of the newest version that a run's instances had before it. */
+export async function applyBefore(database: Database, { run }: Created): Promise<Created | undefined> {
+  const earlier = await flatMapAsync(
+    await deploymentsBefore(database, run),
+    async (other) => (await findDeployment(database, other)) ?? [],
+  );
+  const sources = await flatMapAsync(earlier, async ({ sourceRun }) => (await createdOf(database, sourceRun)) ?? []);
+  return sources.toSorted((a, b) => b.term - a.term)[0];
 }

@@ -4,6 +4,7 @@ import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { partsOfBundle } from '../../../plan/enrolled-hosts.ts';
 import type { PlanDeps } from '../../../plan/index.ts';
 import { appliedStates } from '../../../store/applied-state.ts';
+import { returnHint } from './undoable.ts';
 
 /** A host that joined after a run has its version, but nothing to go back to. */
 export async function refuseJoinedSince(
@@ -27,7 +28,7 @@ export async function refuseJoinedSince(
       'changed_later',
       `${joined.host} joined after run ${run}, and would keep its version of ${joined.use}`,
       {
-        hint: 'restore the previous values in the site and apply it',
+        hint: returnHint(site),
       },
     );
   }

@@ -3,9 +3,10 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { listReasons } from '../../../plan/availability/refusal.ts';
 import { formsCluster } from '../../../plan/graph/forms-cluster.ts';
-import { ApplyHistory, type PlanDeps } from '../../../plan/index.ts';
+import type { PlanDeps } from '../../../plan/index.ts';
 import { appliedOf } from '../../../store/applied.ts';
 import { clusterRecord } from '../../../store/cluster-records.ts';
+import { findDeployment, instancesBefore } from '../../../store/deployments.ts';
 import type { InstanceState } from '../../state/instance-state.ts';
 import type { RunState } from '../../state/state.ts';
 
@@ -29,12 +30,13 @@ export async function refuseMembershipChange(
   state: RunState,
   changed: readonly InstanceState[],
 ): Promise<void> {
-  const history = new ApplyHistory(deps.services.database);
+  const { database } = deps.services;
+  const before = await instancesBefore(database, created.run);
   const moved = changed.filter((member) => isAdded(member) || isRemoved(member));
   for (const [use, members] of Map.groupBy(moved, (member) => member.use)) {
     const removed = members.filter(isRemoved);
-    const earlier = removed[0] && (await history.before(created, removed[0].instance));
-    const role = await roleOf(deps, (earlier?.created ?? created).bundle, use);
+    const earlier = removed[0] && (await findDeployment(database, before.get(removed[0].instance)?.deployment));
+    const role = await roleOf(deps, (earlier ?? created).bundle, use);
     if (role === undefined || !isStateful(role)) continue;
     if (removed.length === 0) await refuseAdded(deps, created, state, { use, role, added: members });
     else {

@@ -7,12 +7,19 @@ import { withinOf } from '../../../plan/site-version.ts';
 import { upstreamOf } from '../../schedule/upstream.ts';
 import type { InstanceState } from '../../state/instance-state.ts';
 import type { RunState } from '../../state/state.ts';
-import { type EarlierOptions, type EarlierSite, prepareEarlierSites, runBefore, siteBefore } from './earlier-sites.ts';
+import { untouchedInstances, withoutMembershipChanges } from '../../versions/untouched.ts';
+import {
+  applyBefore,
+  type EarlierOptions,
+  type EarlierSite,
+  prepareEarlierSites,
+  siteBefore,
+} from './earlier-sites.ts';
 import { refuseJoinedSince } from './joined-since.ts';
 import { refuseMembershipChange } from './membership.ts';
 import { restoredHosts } from './restored-hosts.ts';
 import { refuseLater, touchedIn, undoable } from './undoable.ts';
-import { failedChangeWarnings, migrationWarnings } from './warnings.ts';
+import { failedChangeWarnings, migrationWarnings, versionWarnings } from './warnings.ts';
 
 /** Position offset that orders members missing from the earlier site after those that stay. */
 const LAST = 1_000_000;
@@ -32,8 +39,8 @@ export async function prepareUndo(
   const isChosen = (instance: InstanceId): boolean => uses?.includes(partsOfInstance(instance).use) ?? true;
   const touched = new Set([...(await touchedIn(database, undone))].filter(isChosen));
   await refuseJoinedSince(deps, created, touched);
-  await refuseLater(database, created, touched);
   const changed = state.instances.values().filter(({ instance }) => touched.has(instance));
+  await refuseLater(database, created, changed);
   // A rollback in progress was already checked when it started.
   if (options.recorded === undefined) await refuseMembershipChange(deps, created, state, changed);
   const jobsRun = state.instances
@@ -53,12 +60,22 @@ export async function prepareUndo(
   const ranked = earlier.toSorted((a, b) => isLimited(a) - isLimited(b));
   const owners = new Map(ranked.toReversed().flatMap((site) => site.uses.map((use) => [use, site] as const)));
   const checks = [...owners].flatMap(([use, site]) => checksOf(use, site, members));
-  const formerSite = await siteBefore(deps, created);
+  const former = await applyBefore(database, created);
+  const formerSite = await siteBefore(deps, created, former);
   const undoneSite = await deps.evaluatorOf(created.bundle).ask({ call: 'site' });
-  const former = await runBefore(database, created);
+  const untouched = await withoutMembershipChanges(deps, created.site, await untouchedInstances(database, state, uses));
   return {
     ...formerSite,
-    restoredHosts: await restoredHosts(database, { undone: created, undoneSite, former, formerSite, earlier, members }),
+    untouched,
+    restoredHosts: await restoredHosts(database, {
+      undone: created,
+      undoneSite,
+      former,
+      formerSite,
+      earlier,
+      members,
+      untouched,
+    }),
     uses: new Map(
       [...owners].flatMap(([use, { prepared }]) => {
         const known = prepared.uses?.get(use);
@@ -71,6 +88,7 @@ export async function prepareUndo(
       ...jobsRun.filter((job) => !checks.some(({ instance }) => instance === job.instance)).map(notUndone),
       ...(await flatMapAsync(earlier, async (site) => migrationWarnings(database, created, state, site))),
       ...(await failedChangeWarnings(database, created, changed)),
+      ...(uses === undefined ? await versionWarnings(database, created, [...changed, ...untouched]) : []),
     ],
     instances: [...members, ...checks],
   };
@@ -133,7 +151,7 @@ async function undoOf(
     parts: (before?.parts ?? []).filter((part) => part !== 'stage'),
     context: before?.context ?? null,
     ...(before?.evaluator && { evaluator: before.evaluator }),
-    ...(before?.version && { version: before.version }),
+    ...(before?.deployment && { deployment: before.deployment }),
     frozen: before?.frozen ?? null,
     gone: false,
     formerly: [],

@@ -4,8 +4,8 @@ import { isAllUses, type Prepared, type PreparedInstance } from '../../../plan/i
 import { withinOf } from '../../../plan/site-version.ts';
 import { appliedStates } from '../../../store/applied-state.ts';
 import type { Database } from '../../../store/database.ts';
+import type { InstanceBefore } from '../../../store/deployments.ts';
 import { type SiteHost, siteHostsOf } from '../../../store/host-roles.ts';
-import { findRun } from '../../../store/runs.ts';
 import { declaredHosts, rolesOfUses } from '../site-changes.ts';
 import type { EarlierSite } from './earlier-sites.ts';
 
@@ -19,6 +19,7 @@ export interface Rollback {
   readonly formerSite: Pick<Prepared, 'site' | 'graph'>;
   readonly earlier: readonly EarlierSite[];
   readonly members: readonly PreparedInstance[];
+  readonly untouched: readonly InstanceBefore[];
 }
 
 const coversWholeSite = (created: Created): boolean =>
@@ -30,11 +31,20 @@ const coversWholeSite = (created: Created): boolean =>
  * version.
  */
 export async function restoredHosts(database: Database, rollback: Rollback): Promise<readonly SiteHost[]> {
-  const { undone, undoneSite, former, formerSite, earlier, members } = rollback;
+  const { undone, undoneSite, former, formerSite, earlier, untouched } = rollback;
+  const members = [
+    ...rollback.members,
+    ...untouched.map(({ instance, catalog }) => ({ ...partsOfInstance(instance), instance, becomes: catalog })),
+  ];
   const applied = await appliedStates(database, undone.site);
-  const started = (await findRun(database, undone.run))?.started ?? 0;
-  const isLatest = applied.every(({ at }) => at <= started);
-  if (isLatest && coversWholeSite(undone) && (former === undefined || coversWholeSite(former)))
+  const returning = new Set(members.map(({ instance }) => instance));
+  const isLatest = applied.every(({ instance, term }) => returning.has(instance) || (term ?? 0) <= undone.term);
+  if (
+    isLatest &&
+    coversWholeSite(undone) &&
+    undone.intent.is !== 'undo' &&
+    (former === undefined || (former.intent.is === 'converge' && coversWholeSite(former)))
+  )
     return declaredHosts(formerSite);
 
   const remaining = new Set(applied.map(({ instance }) => instance));
@@ -43,7 +53,9 @@ export async function restoredHosts(database: Database, rollback: Rollback): Pro
     else remaining.add(instance);
   }
   const usesOn = Map.groupBy([...remaining].map(partsOfInstance), ({ host }) => host);
-  const documents = [undoneSite, ...earlier.map(({ prepared }) => prepared.site)].flatMap(({ uses }) => uses);
+  const documents = [undoneSite, formerSite.site, ...earlier.map(({ prepared }) => prepared.site)].flatMap(
+    ({ uses }) => uses,
+  );
   const restored = new Map(earlier.toReversed().flatMap(entriesOf));
   const hosts = new Map(siteHostsOf(database, undone.site).map((entry) => [entry.host, entry]));
   for (const host of new Set(members.map((member) => member.host))) {

@@ -1,10 +1,13 @@
 import type { InstanceId, RunEventOf, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { jobOf, partsOfInstance } from '@rolecall/protocol/id-parts';
-import { ApplyHistory, recipeTitle } from '../../../plan/index.ts';
+import { jobOf } from '@rolecall/protocol/id-parts';
+import { recipeTitle } from '../../../plan/index.ts';
+import { appliedOf } from '../../../store/applied.ts';
 import type { Database } from '../../../store/database.ts';
+import { changesAfter, instancesBefore } from '../../../store/deployments.ts';
 import { rollbackLimitOf } from '../../../store/retention.ts';
-import { eventsOf } from '../../../store/runs.ts';
+import { createdOf, eventsOf } from '../../../store/runs.ts';
+import type { InstanceState } from '../../state/instance-state.ts';
 import { stateOf } from '../../state/plan-run.ts';
 import type { RunState } from '../../state/state.ts';
 
@@ -40,7 +43,7 @@ export async function undoable(
   }
   if (created.term <= (await rollbackLimitOf(database, created.site))) {
     throw new ControllerError('not_undoable', `Cannot roll back run ${run}: the history around it has been pruned`, {
-      hint: 'restore the previous values in the site and apply it',
+      hint: returnHint(created.site),
     });
   }
   return { created, state };
@@ -58,38 +61,39 @@ export async function touchedIn(database: Database, run: RunId): Promise<Readonl
   return touched;
 }
 
+export const returnHint = (site: string): string =>
+  `choose a version from controller sites history ${site}, and run: controller rollback ${site} --to VERSION`;
+
 /** Later runs build on this one, so they must be rolled back first. */
 export async function refuseLater(
   database: Database,
-  { site, run, term }: Created,
-  touched: ReadonlySet<InstanceId>,
+  created: Created,
+  changed: readonly InstanceState[],
 ): Promise<void> {
-  const undone = new Set<RunId>();
-  /** For runs that were only partly rolled back, the uses that were. */
-  const undoneUses = new Map<RunId, readonly string[]>();
-  for (const later of await new ApplyHistory(database).after({ site, term })) {
-    if (undone.has(later.run)) continue;
-    const { intent } = later;
-    if (intent.is !== 'undo') {
-      const uses = undoneUses.get(later.run) ?? [];
-      const left = [...touched].filter((instance) => !uses.includes(partsOfInstance(instance).use));
-      await refuseShared(database, run, later, new Set(left));
-    } else if (intent.uses === undefined) undone.add(intent.run);
-    else undoneUses.set(intent.run, [...(undoneUses.get(intent.run) ?? []), ...intent.uses]);
+  const { run, site } = created;
+  const [laterRuns, before, catalogs] = await Promise.all([
+    changesAfter(database, created),
+    instancesBefore(database, run),
+    appliedOf(database, site),
+  ]);
+  for (const { instance, applied, becomes } of changed) {
+    const later = laterRuns.get(instance);
+    if (later !== undefined) {
+      const { intent, cause } = (await createdOf(database, later)) ?? {};
+      const hint =
+        intent?.is === 'recipe' || cause === 'rotation'
+          ? `that run cannot be rolled back; ${returnHint(site)}`
+          : `roll that one back first: controller rollback ${later}`;
+      throw new ControllerError('changed_later', `run ${later} changed ${instance} after run ${run}`, { hint });
+    }
+    // The snapshots of a repair, a rollback or an undone run do not fit a host that has been rolled back further since.
+    if (before.get(instance)?.state !== 'changed' && ![applied, becomes].includes(catalogs.get(instance) ?? null))
+      throw new ControllerError(
+        'changed_later',
+        `${instance} no longer has the version from before or after run ${run}`,
+        {
+          hint: returnHint(site),
+        },
+      );
   }
-}
-
-async function refuseShared(
-  database: Database,
-  run: RunId,
-  { run: later, intent }: Pick<Created, 'run' | 'intent'>,
-  touched: ReadonlySet<InstanceId>,
-): Promise<void> {
-  const shared = [...(await touchedIn(database, later))].find((instance) => touched.has(instance));
-  if (shared === undefined) return;
-  const hint =
-    intent.is === 'recipe' || intent.is === 'patch'
-      ? 'that run cannot be rolled back; restore the previous values in the site and apply it'
-      : `roll that one back first: controller rollback ${later}`;
-  throw new ControllerError('changed_later', `run ${later} changed ${shared} after run ${run}`, { hint });
 }

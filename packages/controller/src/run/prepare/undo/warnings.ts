@@ -2,7 +2,10 @@ import type { RunEventOf } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
 import { filterAsync, flatMapAsync } from '../../../async-arrays.ts';
+import { listReasons } from '../../../plan/availability/refusal.ts';
 import type { Database } from '../../../store/database.ts';
+import { findDeployment } from '../../../store/deployments.ts';
+import { instanceVersions, onLiveHosts } from '../../../store/instance-versions.ts';
 import { jobRecord } from '../../../store/jobs.ts';
 import { writersBefore } from '../../../store/partial-writes.ts';
 import { findRun } from '../../../store/runs.ts';
@@ -10,6 +13,7 @@ import { migrationsBefore } from '../../rollout/reversibility.ts';
 import type { InstanceState } from '../../state/instance-state.ts';
 import type { RunState } from '../../state/state.ts';
 import type { EarlierSite } from './earlier-sites.ts';
+import { returnHint } from './undoable.ts';
 
 type Note = RunEventOf<'noted'>;
 type Created = RunEventOf<'created'>;
@@ -55,4 +59,27 @@ export async function failedChangeWarnings(
       return [{ event: 'noted', about: use, note }];
     }),
   );
+}
+
+/** Warns if some instances keep the version that is rolled back, or if a later version goes with it. */
+export async function versionWarnings(
+  database: Database,
+  { site, run, term }: Created,
+  returning: readonly Pick<InstanceState, 'instance'>[],
+): Promise<readonly Note[]> {
+  const undone = await findDeployment(database, run);
+  if (undone?.version == null || undone.version === undone.desiredBefore.version) return [];
+  const names = new Set(returning.map(({ instance }) => instance));
+  const current = onLiveHosts(database, await instanceVersions(database, site)).filter(
+    (row) => row.version === undone.version || row.term > term,
+  );
+  return [...Map.groupBy(current, ({ version }) => version)].flatMap(([version, rows]) => {
+    const staying = rows.map(({ instance }) => instance).filter((instance) => !names.has(instance));
+    if (version === undone.desiredBefore.version || (version === undone.version && staying.length === 0)) return [];
+    const note =
+      staying.length === 0
+        ? `warning: this also rolls back version ${version}, which changed nothing on the hosts`
+        : `warning: version ${version} stays on ${listReasons(staying)}. To roll back the whole site, ${returnHint(site)}`;
+    return [{ event: 'noted' as const, about: site, note }];
+  });
 }

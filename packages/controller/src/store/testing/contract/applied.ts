@@ -5,7 +5,6 @@ import {
   appliedCatalog,
   appliedEdges,
   appliedFrozen,
-  appliedMembers,
   appliedOf,
   appliedOn,
   appliedOutput,
@@ -66,7 +65,6 @@ import {
   database,
   h1,
   h2,
-  h3,
   JOB,
   NEVER,
   ODD_TEXT,
@@ -87,14 +85,14 @@ export function appliedContract(): void {
   test('replaces the applied state, but keeps an omitted output', async () => {
     await write(
       noteApplied({ ...applied, output: ODD_TEXT, frozen: { x: 1 } }),
-      noteApplied({ ...applied, catalog: h2, version: { run: r2, bundle: h3 } }),
+      noteApplied({ ...applied, catalog: h2 }),
     );
     expect(
       await Promise.all(
         [appliedCatalog, appliedAfter, appliedOutput, appliedFrozen].map((read) => read(database, site, webA)),
       ),
     ).toEqual([h2, [webB], ODD_TEXT, { x: 1 }]);
-    expect(await appliedStates(database, site, a)).toMatchObject([{ ...key, sourceRun: r2, bundle: h3 }]);
+    expect(await appliedStates(database, site, a)).toMatchObject([key]);
     expect(await appliedStates(database, site)).toEqual([await appliedState(database, site, webA)]);
     expect(await appliedOf(database, site)).toEqual(new Map([[webA, h2]]));
     expect(await appliedEdges(database, site)).toEqual(new Map([[webA, [webB]]]));
@@ -122,7 +120,7 @@ export function appliedContract(): void {
     ]);
     expect(await unappliedInstances(database, site)).toMatchObject([{ instance: webB }]);
     await write(noteApplied(applied), markMismatch(a, NEVER));
-    expect([await appliedMembers(database, site), await countMismatches(database, site)]).toMatchObject([
+    expect([await appliedStates(database, site), await countMismatches(database, site)]).toMatchObject([
       [{ unproven: 0 }],
       0,
     ]);

@@ -38,13 +38,13 @@ import {
 import { dropUnusedBases } from '../../deltas.ts';
 import { recordDrill } from '../../drills.ts';
 import { dropEvaluations, openEvaluations } from '../../evaluations.ts';
-import { keepAutomaticVersions } from '../../host-policies.ts';
 import { importedAgent, packagesOf, setImportedAgent, setPackages } from '../../offline.ts';
 import { addPack, findPack, listPacks, nextListAt, packMadeFrom, recordPackList, setPackState } from '../../packs.ts';
 import { recordWrite } from '../../partial-writes.ts';
 import { dropDrills, releasePages, storeSize, vacuum } from '../../pruning.ts';
 import { artifactVersions, stateTables, textsOf } from '../../references.ts';
 import { raiseRollbackLimit, retentionOf, rollbackLimitOf, setRetention } from '../../retention.ts';
+import { setDesired } from '../../site-versions.ts';
 import {
   a,
   b,
@@ -191,7 +191,7 @@ export function contentContract(): void {
     const resources = Array.from({ length: 5_100 }, (_, i) => `file:${i}`);
     await write(
       ...resources.map((resource) => recordWrite({ site, instance: webA, resource, done: 0, catalog: null, run: r1 })),
-      keepAutomaticVersions(site, [r3]),
+      setDesired(site, { version: 1, run: null, term: 0, action: 'apply', baselines: [r3] }),
     );
     const texts = new Set<string>();
     for (const table of await stateTables(database)) for await (const text of textsOf(database, table)) texts.add(text);

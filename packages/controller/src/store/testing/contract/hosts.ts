@@ -12,11 +12,9 @@ import { forgetClones, listClones, recordClones } from '../../clones.ts';
 import { connectionEventsOf, recordDisconnected } from '../../connection-events.ts';
 import {
   automaticHosts,
-  automaticVersions,
   ephemeralHosts,
   ephemeralInstances,
   hasPolicy,
-  keepAutomaticVersions,
   NO_POLICY,
   setHostPolicy,
 } from '../../host-policies.ts';
@@ -42,7 +40,7 @@ import {
 } from '../../hosts.ts';
 import { recordInstanceOwner } from '../../instance-owners.ts';
 import { markOf, setMark } from '../../report-marks.ts';
-import { ALL_TIME, a, b, database, enrolled, ODD_TEXT, r1, r2, site, webA, write } from './fixture.ts';
+import { ALL_TIME, a, b, database, enrolled, ODD_TEXT, r1, site, webA, write } from './fixture.ts';
 
 export function hostsContract(): void {
   test('re-enrollment merges labels and supersedes the identity', async () => {
@@ -150,7 +148,6 @@ export function hostsContract(): void {
       setHostPolicy(b, policy),
       setHostPolicy(b, NO_POLICY),
       recordInstanceOwner({ site, instance: webA, run: r1 }),
-      keepAutomaticVersions(site, [r2, r1]),
     );
     expect([await hasPolicy(database, a), await hasPolicy(database, b)]).toEqual([true, false]);
     expect(await automaticHosts(database)).toEqual(new Map([[a, enrolledAt(database, a)]]));
@@ -158,9 +155,5 @@ export function hostsContract(): void {
       { host: a, group: '{}', expireAfterMs: 9, lastSeen: enrolledAt(database, a) },
     ]);
     expect(await ephemeralInstances(database)).toEqual([{ site, instance: webA, host: a, run: r1, revoked: 0 }]);
-    expect(await automaticVersions(database)).toEqual([
-      { site, run: r2 },
-      { site, run: r1 },
-    ]);
   });
 }

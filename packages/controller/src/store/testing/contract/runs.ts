@@ -1,5 +1,4 @@
 import type { Change, InstanceId, RunId, RunRow } from '@rolecall/protocol';
-import { applyOfBundle } from '../../applied-state.ts';
 import { recordAppliedChange } from '../../change-recording.ts';
 import {
   appliedChangeRow,
@@ -13,16 +12,9 @@ import {
 import { changesOn } from '../../host-changes.ts';
 import { advanceTermAfterRestore, isSuccessorTerm, nextLease, recordHostTerm, restoredTerm } from '../../leases.ts';
 import { dropRun } from '../../pruning.ts';
-import { eventTextsAfter, nodesOfRun, runSummariesAfter, succeededInRun } from '../../references.ts';
+import { eventTextsAfter, runSummariesAfter } from '../../references.ts';
 import { copyEvents, createdOf, eventsOf, finishOf } from '../../run-events.ts';
-import {
-  backupRuns,
-  controlEvents,
-  countChangesByRun,
-  countEvents,
-  instanceResults,
-  rollbacksOf,
-} from '../../run-summaries.ts';
+import { backupRuns, controlEvents, countChangesByRun, countEvents, instanceResults } from '../../run-summaries.ts';
 import {
   appliesSince,
   applyOf,
@@ -45,7 +37,6 @@ import {
   database,
   events,
   finished,
-  h1,
   NEVER,
   ODD_TEXT,
   r1,
@@ -91,19 +82,8 @@ export function runsContract(): void {
         failure,
       ),
     );
-    expect([
-      await hostsOfRun(database, r1),
-      await nodesOfRun(database, r1),
-      await succeededInRun(database, r1),
-    ]).toEqual([[a, b], [webB, 'web.job@-'], [webA]]);
+    expect(await hostsOfRun(database, r1)).toEqual([a, b]);
     expect(await endOf(database, r1, webB)).toEqual(failure);
-  });
-
-  test('lists the rollbacks of a site', async () => {
-    await write(created(r3, { site: 'shop', intent: { is: 'undo', run: r1 } }));
-    expect(await rollbacksOf(database, 'shop')).toEqual([{ run: r3, outcome: null, intent: { is: 'undo', run: r1 } }]);
-    expect(await rollbacksOf(database, 'other')).toEqual([]);
-    expect(await rollbacksOf(database, 'shop', Number.MAX_SAFE_INTEGER)).toEqual([]);
   });
 
   test('summarises runs', async () => {
@@ -144,11 +124,7 @@ export function runsContract(): void {
     const first = (await findRun(database, r1)) as RunRow;
     expect(await lastRuns(database)).toEqual([{ site, kind: 'apply', outcome: 'ok', finished: first.finished }]);
     expect(await siteRunsCacheKey(database, site)).toEqual(`1 ${first.finished}`);
-    expect([
-      await applyOf(database, first),
-      await applyOfBundle(database, site, h1, 2),
-      await applyOfBundle(database, site, h1, NEVER),
-    ]).toEqual([r3, r1, r2]);
+    expect(await applyOf(database, first)).toBe(r3);
     expect(await runSummariesAfter(database, first, 2)).toMatchObject([
       { run: r2, term: 2, plan: null },
       { intent: 'undo', undoes: r2, ticket: null },

@@ -1,0 +1,79 @@
+import type { Freeze, RunEventOf } from '@rolecall/protocol';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { flatMapAsync } from '../../async-arrays.ts';
+import { removesUnmanagedFiles } from '../../plan/exclusive-rules.ts';
+import type { PlanDeps } from '../../plan/index.ts';
+import { recordOfJob, whyKeyGoesBack } from '../../plan/jobs.ts';
+import { storesData } from '../../plan/stateful.ts';
+import { appliedStates } from '../../store/applied-state.ts';
+import { createdOf } from '../../store/runs.ts';
+import { findVersion } from '../../store/site-versions.ts';
+import { isFrozen } from '../rollout/calendar.ts';
+import { settingsOf } from '../rollout/settings.ts';
+import type { RunState } from '../state/state.ts';
+
+type Check = (planning: PlanDeps, plan: RunState, created: RunEventOf<'created'>) => Promise<readonly string[]>;
+
+const repeatedJobs: Check = async ({ services, evaluatorOf }, { instances }, { bundle }) => {
+  const site = await evaluatorOf(bundle).ask({ call: 'site' });
+  const due = instances.values().flatMap(({ job, planned }) => (job !== null && planned?.outcome !== 'ok' ? job : []));
+  return flatMapAsync(
+    due,
+    async (job) => whyKeyGoesBack(job, await recordOfJob(services.database, site, job.use, job.name)) ?? [],
+  );
+};
+
+/** A reviewed plan has shown the same files to a person. */
+const unmanagedRemovals: Check = async (_, { instances }, { run, review }) =>
+  instances
+    .values()
+    .flatMap(({ planned }) => planned?.changes ?? [])
+    .filter((change) => review !== 'require' && removesUnmanagedFiles(change))
+    .map(({ key }) => `plan ${run} would remove unmanaged files from ${key}`);
+
+const dataRemovals: Check = async ({ services, evaluatorOf }, { instances }, { site }) => {
+  const removed = (await appliedStates(services.database, site)).filter(
+    ({ instance }) => instances.get(instance)?.gone,
+  );
+  return flatMapAsync(removed, async ({ instance, bundle }) => {
+    const applied = bundle === null ? undefined : await evaluatorOf(bundle).ask({ call: 'site' });
+    const name = applied?.uses.find(({ use }) => use === partsOfInstance(instance).use)?.role;
+    const role = applied?.roles.find((other) => other.name === name);
+    return role === undefined || storesData(role) ? [`${instance} would be removed, and may hold data`] : [];
+  });
+};
+
+/** Release 0.2.0 recorded no cause, but named the operator after the followed site. */
+export const isFromCommit = ({ cause, operator }: Pick<RunEventOf<'created'>, 'cause' | 'operator'>): boolean =>
+  cause === 'commit' || /^git-.+-[0-9a-f]{6}$/.test(operator);
+
+const lastsAsLong = (other: Freeze, { until, timeZone }: Freeze): boolean =>
+  isFrozen(other, Date.now()) && other.timeZone === timeZone && other.until >= until;
+
+/** The branch may simply not know a freeze that an operator has added by hand. */
+const liftedFreezes: Check = async ({ services: { database }, evaluatorOf }, _, { site, bundle, cause }) => {
+  if (cause !== 'commit') return [];
+  const next = await evaluatorOf(bundle).ask({ call: 'site' });
+  const versions = new Set((await appliedStates(database, site)).map(({ version }) => version));
+  return flatMapAsync([...versions], async (number) => {
+    const version = await findVersion(database, site, number);
+    const origin = version && (await createdOf(database, version.run));
+    if (origin === undefined || isFromCommit(origin)) return [];
+    const applied = await evaluatorOf(origin.bundle).ask({ call: 'site' });
+    return applied.uses.flatMap(({ use }) =>
+      (settingsOf(applied, use).freezes ?? [])
+        .filter((freeze) => isFrozen(freeze, Date.now()))
+        .filter((freeze) => !settingsOf(next, use).freezes?.some((other) => lastsAsLong(other, freeze)))
+        .map(({ name }) => `the commit would lift the freeze "${name}", which ${origin.operator} applied`),
+    );
+  });
+};
+
+const CHECKS = [repeatedJobs, unmanagedRemovals, dataRemovals, liftedFreezes];
+
+/** Returns the steps of a plan that only a person may take. */
+export async function hesitationsIn(planning: PlanDeps, plan: RunState): Promise<readonly string[]> {
+  const { created } = plan;
+  if (created?.intent.is !== 'converge') return [];
+  return [...new Set(await flatMapAsync(CHECKS, (check) => check(planning, plan, created)))];
+}

@@ -1,0 +1,104 @@
+import type { RunEventOf, RunId, Sha256 } from '@rolecall/protocol';
+import type { Services } from '../../contract/services.ts';
+import { partsOfBundle } from '../../plan/enrolled-hosts.ts';
+import { isAllUses } from '../../plan/index.ts';
+import type { StoreWrite } from '../../store/commit.ts';
+import { addDeployment, findDeployment, saveInstancesBefore } from '../../store/deployments.ts';
+import { type InstanceVersion, instanceVersions } from '../../store/instance-versions.ts';
+import { addVersion, type Desired, desiredOf, setDesired, siteVersions } from '../../store/site-versions.ts';
+import type { InstanceState } from '../state/instance-state.ts';
+
+type Created = RunEventOf<'created'>;
+export type VersionStore = Pick<Services, 'database' | 'blobs'>;
+
+/** An instance that a run sets out to apply or remove. */
+export type Member = Pick<InstanceState, 'instance' | 'applied' | 'gone'>;
+
+/** Whether the run only adds or removes automatic hosts. Release 0.2.0 recorded no cause. */
+export const isAutomatic = ({ cause, operator, repeats }: Created): boolean =>
+  cause === 'automatic' || (operator === 'schedule' && repeats === undefined);
+
+/** Whether an operator or a commit chose the code that the run applies. */
+export const choosesVersion = (created: Created): boolean =>
+  created.intent.is === 'converge' && created.repeats === undefined && !isAutomatic(created);
+
+/** Returns the hash that identifies a bundle's version. */
+export const codeOfBundle = async (store: VersionStore, bundle: Sha256): Promise<Sha256> =>
+  (await store.blobs.has(bundle)) ? (await partsOfBundle(store, bundle)).code : bundle;
+
+/**
+ * Returns the writes that record the start of a deployment: its version, what its instances had before, and the site's
+ * desired version. The run holds the site's lease, so nothing that is read here changes before the commit.
+ *
+ * @param isNoOp - The run will not contact any host.
+ */
+export async function beginDeployment(
+  store: VersionStore,
+  created: Created,
+  members: readonly Member[],
+  isNoOp = false,
+): Promise<readonly StoreWrite[]> {
+  const { database } = store;
+  const { run, site, term, bundle, intent } = created;
+  if (intent.is === 'patch' || (intent.is === 'recipe' && members.length === 0)) return [];
+  if ((await findDeployment(database, run)) !== undefined) return [];
+  const [current, desiredBefore] = await Promise.all([instanceVersions(database, site), desiredOf(database, site)]);
+  const { version, sourceRun = run, writes = [] } = await versionFor(store, created, current, desiredBefore);
+  const byInstance = new Map(current.map((row) => [row.instance, row]));
+  const moving = members.filter(({ instance, gone }) => gone || byInstance.get(instance)?.version !== version);
+  const before = (isNoOp ? moving : members).map(({ instance, applied }) => ({
+    instance,
+    deployment: byInstance.get(instance)?.deployment ?? null,
+    catalog: applied,
+  }));
+  const decision = await decisionOf(store, created, desiredBefore, { version, movesInstances: moving.length > 0 });
+  const undoes = intent.is === 'undo' ? intent.run : null;
+  return [
+    ...writes,
+    addDeployment({ run, site, term, version, bundle, sourceRun, desiredBefore, undoes }),
+    saveInstancesBefore(run, before),
+    ...(decision === undefined ? [] : [setDesired(site, { ...decision, run, term })]),
+  ];
+}
+
+/** Returns the version that a run applies, with the write that adds it if it is new. */
+async function versionFor(
+  store: VersionStore,
+  { run, site, bundle, intent, repeats, returnsTo }: Created,
+  current: readonly InstanceVersion[],
+  desired: Desired,
+): Promise<{ readonly version: number | null; readonly sourceRun?: RunId; readonly writes?: readonly StoreWrite[] }> {
+  if (intent.is === 'undo' || intent.is === 'destroy') return { version: null };
+  const alike = current.find((row) => row.bundle === bundle);
+  const reused = intent.is === 'recipe' ? alike : await findDeployment(store.database, repeats);
+  if (reused !== undefined) return reused;
+  if (alike !== undefined && returnsTo === undefined) return { version: alike.version };
+  const [code, versions] = await Promise.all([codeOfBundle(store, bundle), siteVersions(store.database, site)]);
+  const newest = versions[0]?.version ?? 0;
+  const reusable = new Set(returnsTo ? [returnsTo] : [newest, desired.version, ...current.map((row) => row.version)]);
+  const same = versions.find((other) => other.code === code && reusable.has(other.version));
+  if (same !== undefined) return { version: same.version };
+  return { version: newest + 1, writes: [addVersion({ site, version: newest + 1, code, run })] };
+}
+
+/** Returns what a run decides about its site, or undefined if it only applies what was decided before. */
+async function decisionOf(
+  { database }: VersionStore,
+  created: Created,
+  before: Desired,
+  { version, movesInstances }: { readonly version: number | null; readonly movesInstances: boolean },
+): Promise<Omit<Desired, 'run' | 'term'> | undefined> {
+  const { intent, limit, returnsTo } = created;
+  const desired = limit === null && isAllUses(created) ? version : before.version;
+  // New hosts get nothing until a rollback has succeeded, or a destroyed site is applied again.
+  if (intent.is === 'destroy') return { version: desired, action: 'destroy', baselines: [] };
+  if (intent.is === 'undo') {
+    const undone = await findDeployment(database, intent.run);
+    if (undone === undefined || (!movesInstances && undone.run !== before.run)) return undefined;
+    const wasDesired = undone.run === before.run || undone.version === before.version;
+    return { version: (wasDesired ? undone.desiredBefore : before).version, action: 'rollback', baselines: [] };
+  }
+  if (returnsTo !== undefined) return { version: desired, action: 'rollback', baselines: [] };
+  if (!choosesVersion(created) || (!movesInstances && desired === before.version)) return undefined;
+  return { version: desired, action: 'apply', baselines: before.baselines };
+}

@@ -1,0 +1,137 @@
+import type { RunEventOf, RunId } from '@rolecall/protocol';
+import { filterAsync } from '../../async-arrays.ts';
+import { isAllUses, type PlanDeps, type Prepared } from '../../plan/index.ts';
+import { scopeOf } from '../../plan/site-version.ts';
+import { decideWrites, type StoreWrite } from '../../store/commit.ts';
+import type { Database } from '../../store/database.ts';
+import { changesAfter, type Deployment, deploymentsBefore, findDeployment } from '../../store/deployments.ts';
+import { instanceVersions, onLiveHosts } from '../../store/instance-versions.ts';
+import type { Reader } from '../../store/reader.ts';
+import { createdOf } from '../../store/runs.ts';
+import { type Desired, desiredOf, findVersion, setDesired, updateVersions } from '../../store/site-versions.ts';
+import type { RunState } from '../state/state.ts';
+import { choosesVersion, isAutomatic } from './begin.ts';
+import { restoreCatalogs, restoreVersions, untouchedInstances, withoutMembershipChanges } from './untouched.ts';
+
+type Created = RunEventOf<'created'>;
+type Outcome = RunEventOf<'finished'>['outcome'];
+
+const MAX_BASELINES = 50;
+
+/** Whether a run may have changed a host. Work that was sent counts until its host has reported the result. */
+export const mayHaveChanged = ({ instances }: RunState): boolean =>
+  instances
+    .values()
+    .some(({ job, begun, wrote, attempts, result }) =>
+      job === null ? wrote || (attempts > 0 && (result === null || result === 'unknown')) : begun,
+    );
+
+/** Whether a run was cancelled so early that it should leave no trace in the record. */
+export const isAbandoned = (run: RunState, outcome: Outcome): boolean =>
+  (outcome === 'cancelled' || (outcome === 'unreachable' && run.cancelling > 0)) && !mayHaveChanged(run);
+
+/** Returns the writes that complete the record of a deployment. Commit them with the run's last event. */
+export async function endDeployment(
+  planning: PlanDeps,
+  run: RunState,
+  prepared: Pick<Prepared, 'untouched'>,
+  outcome: Outcome,
+): Promise<readonly StoreWrite[]> {
+  const { database } = planning.services;
+  const deployment = await findDeployment(database, run.created?.run);
+  if (deployment === undefined) return [];
+  let untouched = outcome === 'ok' || outcome === 'changed' ? (prepared.untouched ?? []) : [];
+  if (isAbandoned(run, outcome))
+    untouched = await withoutMembershipChanges(planning, deployment.site, await untouchedInstances(database, run));
+  const settle = settleSite(database, run, outcome);
+  if (untouched.length === 0) return [settle];
+  return [
+    ...(await restoreVersions(database, deployment, untouched)),
+    ...(await restoreCatalogs(database, deployment, untouched)),
+    settle,
+  ];
+}
+
+/** Updates a site's versions and its desired state, once the versions of the run's instances have been written. */
+export const settleSite = (database: Database, run: RunState, outcome: Outcome): StoreWrite =>
+  decideWrites(async (reader) => {
+    const { created } = run;
+    const deployment = await findDeployment(reader, created?.run);
+    if (created === null || deployment === undefined) return [];
+    const { site } = deployment;
+    if (isAbandoned(run, outcome)) return [setDesired(site, deployment.desiredBefore)];
+    if (outcome === 'failed' || outcome === 'cancelled' || created.repeats !== undefined) return [];
+    // A large fleet always has some offline hosts. They do not keep an apply from counting for the others.
+    const reachedSome = run.instances.values().some((node) => node.outcome === 'ok' || node.outcome === 'changed');
+    if (outcome === 'unreachable' && !(choosesVersion(created) && reachedSome)) return [];
+    const inUse = [
+      ...new Set(onLiveHosts(database, await instanceVersions(reader, site)).map(({ version }) => version)),
+    ];
+    const desired = await desiredOf(reader, site);
+    const isUniform = inUse.length === 1 && outcome !== 'unreachable';
+    const baselines =
+      created.intent.is === 'undo'
+        ? await baselinesAfterUndo(reader, created.intent, isUniform)
+        : await baselinesAfterApply(reader, created, desired, scopeOf(database, created) === undefined);
+    return [
+      ...(await versionUpdates(reader, created, deployment, inUse)),
+      setDesired(site, {
+        ...desired,
+        ...(isUniform && { version: inUse[0] ?? null }),
+        ...((created.intent.is !== 'undo' || desired.run === created.run) && { baselines }),
+      }),
+    ];
+  });
+
+const isUnlimited = ({ scopes, within, needsApproval, approvedBy }: Created): boolean =>
+  scopes === undefined && within === undefined && (needsApproval !== true || approvedBy !== undefined);
+
+async function versionUpdates(
+  reader: Reader,
+  created: Created,
+  { site, run, version, undoes, desiredBefore }: Deployment,
+  inUse: readonly number[],
+): Promise<readonly StoreWrite[]> {
+  const writes: StoreWrite[] = [updateVersions(site, inUse, { rolledBack: 0 })];
+  if (undoes !== null || created.returnsTo !== undefined) {
+    const runs = [undoes ?? desiredBefore.run, ...(await deploymentsBefore(reader, run))];
+    const replaced = (await Promise.all(runs.map((other) => findDeployment(reader, other)))).flatMap(
+      (other) => other?.version ?? [],
+    );
+    writes.unshift(updateVersions(site, replaced, { rolledBack: 1 }));
+  }
+  const stored = await findVersion(reader, site, version);
+  if (stored === undefined) return writes;
+  const trusted = await createdOf(reader, stored.trustedRun);
+  const wasTrusted = trusted !== undefined && choosesVersion(trusted) && isUnlimited(trusted);
+  const vouches = choosesVersion(created) && isUnlimited(created) && !wasTrusted;
+  return [...writes, updateVersions(site, [stored.version], { succeeded: 1, ...(vouches && { trustedRun: run }) })];
+}
+
+/** An apply of all roles becomes the first baseline, and replaces those that cover no other hosts. */
+async function baselinesAfterApply(
+  reader: Reader,
+  created: Created,
+  { baselines }: Desired,
+  reachesAll: boolean,
+): Promise<readonly RunId[]> {
+  if (!choosesVersion(created) || !isAllUses(created)) return baselines;
+  const coverageOf = ({ limit, operator, within, needsApproval }: Partial<Created> = {}) =>
+    JSON.stringify([limit, operator, within, needsApproval]);
+  const others = await filterAsync(
+    created.limit === null && reachesAll ? [] : baselines,
+    async (run) => coverageOf(await createdOf(reader, run)) !== coverageOf(created),
+  );
+  return [created.run, ...others].slice(0, MAX_BASELINES);
+}
+
+/** The earlier baselines count again if the whole site is as it was. They would repeat an automatic change, though. */
+async function baselinesAfterUndo(
+  reader: Reader,
+  { run, uses }: Extract<Created['intent'], { readonly is: 'undo' }>,
+  isUniform: boolean,
+): Promise<readonly RunId[]> {
+  const [undone, created] = await Promise.all([findDeployment(reader, run), createdOf(reader, run)]);
+  if (undone === undefined || created === undefined || uses !== undefined || isAutomatic(created)) return [];
+  return isUniform || (await changesAfter(reader, undone)).size === 0 ? undone.desiredBefore.baselines : [];
+}
