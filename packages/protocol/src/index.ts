@@ -4,6 +4,7 @@ export type { ArtifactRow, ArtifactUse, UploadRow } from './api/artifacts.ts';
 export { ChangedHost, ChangeFilter, MadeChange } from './api/changes.ts';
 export type { DeployedVersion, HeldWork, RunbookRow, VersionRow } from './api/deployments.ts';
 export { Drift, SiteDrift } from './api/drift.ts';
+export type { HostHealth } from './api/fleet.ts';
 export { CertificateNote, CommandEvent, HostRow, LiveAnswer, UpgradeEvent } from './api/fleet.ts';
 export { Grant, Grants, type RunScope } from './api/grants.ts';
 export { HostChange } from './api/history.ts';
@@ -31,7 +32,7 @@ export type {
   PlanPage,
   SiteRow,
 } from './api/sites.ts';
-export type { HostGroup, HostHealth } from './api/summaries.ts';
+export type { HostGroup } from './api/summaries.ts';
 export type { Period } from './api/windows.ts';
 export { FollowedSite, FollowSettings, Rotation, Schedule, ScheduledTask } from './api/workflow.ts';
 export { Answer, Ask } from './ask.ts';

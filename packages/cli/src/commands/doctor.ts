@@ -1,10 +1,10 @@
-import type { LiveAnswer, Output } from '@rolecall/protocol';
+import type { LiveAnswer } from '@rolecall/protocol';
 import { START_GUARD_REPORTS } from '@rolecall/protocol/start-guard';
 import type { Client } from '../client/client.ts';
 import { RefusedError } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
-import { fetchDataStatus, findDataProblems, findStoreDamage } from '../doctor/data.ts';
+import { findDataProblems, findStoreDamage } from '../doctor/data.ts';
 import { examine, type Finding } from '../doctor/doctor.ts';
 import { examineFactGaps, fetchFactGaps } from '../doctor/facts.ts';
 import { examineMachines } from '../doctor/machines.ts';
@@ -12,21 +12,20 @@ import { EXIT } from '../exit.ts';
 import { openClient } from '../open.ts';
 import { printable } from '../views/printable.ts';
 
-const MAX_RUNS = 1_000;
 const GUARD_TIMEOUT_MS = 10_000;
 
 /** `controller doctor`: diagnoses problems and suggests fixes. */
 export const define: Define = (command, context) => {
   command.option('--json', 'output as JSON').action(async (options: { readonly json?: boolean }) => {
     const client = openClient(context);
-    const data = await fetchDataStatus(client);
+    const data = await ifAvailable(client.call('data.status', {}));
     if (data === undefined)
       context.stderr.write("The controller's store was not checked: data.status is not available.\n");
     // The other checks read the store, so they would fail or mislead.
     if (data?.check?.damage != null) return report(context, findStoreDamage(data), options);
-    const [status, runs, locks, drift, guards, gaps] = await Promise.all([
-      controllerStatus(client),
-      client.call('runs.list', { limit: MAX_RUNS }),
+    const [status, overview, locks, drift, guards, gaps] = await Promise.all([
+      ifAvailable(client.call('status', {})),
+      ifAvailable(client.call('overview', {})),
       client.call('locks.list', {}),
       client.call('drift.list', {}),
       guardReports(client),
@@ -39,10 +38,12 @@ export const define: Define = (command, context) => {
     const hosts = await client.call('hosts.list', {});
     const findings = [
       ...examineMachines(status, hosts),
-      ...examine({ now: Date.now(), hosts, runs, locks, drift, backedUp, guards: guards ?? [] }),
+      ...examine({ now: Date.now(), hosts, failed: overview?.failed, locks, drift, backedUp, guards: guards ?? [] }),
       ...facts.findings,
     ];
     for (const note of facts.notes) context.stderr.write(`${printable(note)}\n`);
+    if (overview === undefined)
+      context.stderr.write('Failed runs were not checked: this token may not use overview.\n');
     if (status === undefined)
       context.stderr.write("The controller's disk was not checked: this token may not use status.\n");
     if (guards === undefined && status?.disk?.state !== 'full')
@@ -58,12 +59,12 @@ function report({ stdout }: Context, findings: readonly Finding[], { json }: { r
   if (findings.length > 0) process.exitCode = EXIT.changed;
 }
 
-/** Returns undefined if the token lacks permission. */
-async function controllerStatus(client: Client): Promise<Output<'status'> | undefined> {
+/** Returns undefined if the controller is too old for the call, or the token lacks permission. */
+async function ifAvailable<T>(call: Promise<T>): Promise<T | undefined> {
   try {
-    return await client.call('status', {});
+    return await call;
   } catch (error) {
-    if (error instanceof RefusedError && error.code === 'not_allowed') return undefined;
+    if (error instanceof RefusedError && ['not_found', 'not_allowed'].includes(error.code)) return undefined;
     throw error;
   }
 }

@@ -2,6 +2,8 @@ import type { Output, Period } from '@rolecall/protocol';
 import { freezeTimes, meaningOfZone, windowTimes } from '@rolecall/protocol/period-text';
 import { splitList } from '@rolecall/protocol/token-grants';
 import type { Command } from 'commander';
+import { type Client, RefusedError } from '../client/client.ts';
+import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
@@ -14,20 +16,33 @@ Examples:
   controller windows freeze sale --site shop --from 2027-11-25T00:00 --until 2027-11-30T08:00
   controller windows remove sale`;
 
-const asRow = ({ period, active }: Output<'windows.list'>[number]): string[] => [
+const asRow = ({ period, active, declaredFor }: Output<'windows.list'>[number]): string[] => [
   printable(period.name),
   period.is,
   period.site ?? '(all)',
   period.is === 'window' ? windowTimes(period) : freezeTimes(period),
   active ? 'yes' : 'no',
+  declaredFor === undefined ? 'controller' : `site (${declaredFor.join(', ')})`,
 ];
+
+/** A site that can no longer be evaluated must not hide the periods that are stored on the controller. */
+async function listPeriods(client: Client, { stderr }: Context): Promise<Output<'windows.list'>> {
+  try {
+    return await client.call('windows.list', { declared: true });
+  } catch (error) {
+    if (!(error instanceof RefusedError)) throw error;
+    const stored = await client.call('windows.list', {});
+    stderr.write(`warning: the sites' own windows and freezes are not listed: ${printable(error.message)}\n`);
+    return stored;
+  }
+}
 
 /** `controller windows [add|freeze|remove]`: restricts when hosts may be changed, without editing a site. */
 export const define: Define = (command, context) => {
   listing(command.addHelpText('after', EXAMPLES), context, {
-    ask: (client) => client.call('windows.list', {}),
+    ask: (client) => listPeriods(client, context),
     document: (periods) => ({ schema: 'rolecall/windows/1', periods }),
-    text: (periods) => table(['NAME', 'KIND', 'SITE', 'WHEN', 'ACTIVE'], periods.map(asRow)),
+    text: (periods) => table(['NAME', 'KIND', 'SITE', 'WHEN', 'ACTIVE', 'SOURCE'], periods.map(asRow)),
   });
   const setting = (subcommand: Command, is: Period['is'], format: string): Command =>
     subcommand

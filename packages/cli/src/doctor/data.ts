@@ -1,20 +1,9 @@
 import { restoreHint } from '@rolecall/controller/store';
 import type { Output } from '@rolecall/protocol';
 import { sizeText } from '@rolecall/protocol/byte-size';
-import { type Client, RefusedError } from '../client/client.ts';
 import type { Finding } from './doctor.ts';
 
 type DataStatus = Output<'data.status'>;
-
-/** Returns undefined if the controller is too old to check its store, or the token lacks permission. */
-export async function fetchDataStatus(client: Client): Promise<DataStatus | undefined> {
-  try {
-    return await client.call('data.status', {});
-  } catch (error) {
-    if (error instanceof RefusedError && ['not_found', 'not_allowed'].includes(error.code)) return undefined;
-    throw error;
-  }
-}
 
 export const findStoreDamage = ({ folder, check }: DataStatus): readonly Finding[] =>
   check?.damage == null

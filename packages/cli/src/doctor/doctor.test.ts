@@ -9,26 +9,27 @@ const host = (name: string, overrides: object = {}) => ({
   lastSeen: NOW,
   ...overrides,
 });
-const run = (id: string, outcome: string) => ({ run: id, mode: 'apply', site: 'shop', finished: NOW - HOUR, outcome });
+const failure = (mended: boolean) => ({
+  count: 1,
+  first: [{ run: '2', kind: 'apply', site: 'shop', finished: NOW - HOUR, mended }],
+});
 const findings = (overrides: object): readonly string[] =>
   examine({
-    ...{ now: NOW, hosts: [host('a')], runs: [], locks: [], drift: [], backedUp: NOW - HOUR, guards: [] },
+    ...{ now: NOW, hosts: [host('a')], locks: [], drift: [], backedUp: NOW - HOUR, guards: [] },
     ...overrides,
   } as unknown as Condition).map(({ what, todo }) => `${what} → ${todo}`);
 
 test('reports nothing if all is well, or if the backup status is not visible', () => {
   expect(findings({})).toEqual([]);
-  expect(findings({ backedUp: undefined, runs: [run('2', 'ok'), run('1', 'failed')] })).toEqual([]);
+  expect(findings({ backedUp: undefined, failed: failure(true) })).toEqual([]);
   expect(findings({ hosts: [host('a', { linked: false, lastSeen: NOW - 60_000 })] })).toEqual([]);
 });
 
 test.each<[object, RegExp]>([
-  [
-    { runs: [run('2', 'failed'), run('1', 'ok')] },
-    /^the last apply of shop failed 60 min ago → controller runs show 2$/,
-  ],
+  [{ failed: failure(false) }, /^the apply of shop failed 60 min ago → controller runs show 2$/],
   [{ hosts: [host('a', { linked: false, lastSeen: NOW - 5 * HOUR })] }, /^offline: a \(5 h\) → /],
   [{ hosts: 'abcdefg'.split('').map((name) => host(name, { behind: true })) }, /release: a, b, c, d, e and 2 more → /],
+  [{ hosts: [host('a', { health: 'failed' })] }, /^failed: a → /],
   [{ backedUp: null }, /^the controller has never been backed up → controller data backup/],
   [
     { locks: [{ name: 'redis/topology', holder: 'redis.move', run: '1', since: NOW - HOUR, open: false }] },

@@ -1,4 +1,4 @@
-import type { HostRow, LiveAnswer, Output, RunRow, SiteDrift } from '@rolecall/protocol';
+import type { HostRow, LiveAnswer, Output, SiteDrift } from '@rolecall/protocol';
 import { parseGuardReports } from '@rolecall/protocol/start-guard';
 import { since } from '../views/since.ts';
 
@@ -11,8 +11,8 @@ const MAX_BACKUP_AGE_MS = 7 * DAY_MS;
 export interface Condition {
   readonly now: number;
   readonly hosts: readonly HostRow[];
-  /** Newest first. */
-  readonly runs: readonly RunRow[];
+  /** Undefined if the caller may not see them. */
+  readonly failed: Output<'overview'>['failed'] | undefined;
   readonly locks: Output<'locks.list'>;
   readonly drift: readonly SiteDrift[];
   /** Time of the controller's last backup. Null if there has never been one; undefined if the caller may not see it. */
@@ -36,7 +36,8 @@ const list = (names: readonly string[]): string =>
 /** Returns all findings, most urgent first. */
 export const examine = (condition: Condition): readonly Finding[] => [
   ...startGuards(condition),
-  ...failedSites(condition),
+  ...failedRuns(condition),
+  ...failedHosts(condition),
   ...staleLocks(condition),
   ...hostProblems(condition),
   ...driftedSites(condition),
@@ -65,21 +66,22 @@ function startGuards({ guards, hosts }: Condition): readonly Finding[] {
   return [...reports, { what: `could not check the start guards on ${list(unchecked)}`, todo }];
 }
 
-function failedSites({ runs, now }: Condition): readonly Finding[] {
-  const last = Map.groupBy(
-    runs.filter(({ mode, finished }) => mode === 'apply' && finished !== null),
-    ({ site }) => site,
-  );
-  return [...last.values()].flatMap(([run]) =>
-    run?.outcome === 'failed'
-      ? [
-          {
-            what: `the last apply of ${run.site} failed ${since(run.finished ?? now, now)} ago`,
-            todo: `controller runs show ${run.run}`,
-          },
-        ]
-      : [],
-  );
+function failedRuns({ failed = { count: 0, first: [] }, now }: Condition): readonly Finding[] {
+  const unmended = failed.first.filter(({ mended }) => !mended);
+  const findings = unmended.map(({ run, kind, site, outcome, finished }) => ({
+    what: `the ${kind} of ${site} ${outcome === 'unreachable' ? 'missed some hosts' : 'failed'} ${since(finished ?? now, now)} ago`,
+    todo: `controller runs show ${run}`,
+  }));
+  // Mended runs come last, so nothing is missing once the list reaches one.
+  if (unmended.length < failed.first.length || unmended.length === failed.count) return findings;
+  return [...findings, { what: `more runs have failed (${failed.count - unmended.length})`, todo: 'controller runs' }];
+}
+
+function failedHosts({ hosts }: Condition): readonly Finding[] {
+  const names = hosts.filter(({ health }) => health === 'failed').map(({ name }) => name);
+  return names.length === 0
+    ? []
+    : [{ what: `failed: ${list(names)}`, todo: 'fix the cause, then repeat the failed run' }];
 }
 
 /** Reports locks that no active run holds. The operation that took them may be only partly done. */

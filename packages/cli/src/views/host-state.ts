@@ -8,14 +8,16 @@ const EXPIRY_WARNING_MS = 14 * DAY_MS;
 export function hostState({
   revoked,
   linked,
+  health = 'ok',
   certificateEnd,
   clones,
   diskFull,
-}: Pick<HostRow, 'revoked' | 'linked' | 'certificateEnd' | 'clones' | 'diskFull'>): string {
+}: Pick<HostRow, 'revoked' | 'linked' | 'health' | 'certificateEnd' | 'clones' | 'diskFull'>): string {
   if (revoked) return 'revoked';
   if (clones !== undefined) return `cloned (${clones.join(', ')})`;
   const remainingMs = certificateEnd - Date.now();
-  const state = `${linked ? 'connected' : 'offline'}${diskFull ? ', disk full' : ''}`;
+  const problem = ['failed', 'drifted', 'unknown'].includes(health) ? `, ${health}` : '';
+  const state = `${linked ? 'connected' : 'offline'}${problem}${diskFull ? ', disk full' : ''}`;
   if (remainingMs < 0) return `${state}, certificate expired (re-enrol the host)`;
   return remainingMs > EXPIRY_WARNING_MS
     ? state

@@ -8,13 +8,12 @@ import { checkPath } from '../query/check-paths.ts';
 import { classifyHosts, isIncomplete, loadPaths, selected, selectHosts, viewHosts } from '../query/select.ts';
 import { commandInBatches } from '../run/rollout/ad-hoc.ts';
 import { recordDeed } from '../store/audit.ts';
-import { certificateExpiries } from '../store/certificates.ts';
 import { commit } from '../store/commit.ts';
 import { detailsOf } from '../store/details.ts';
 import { factsOf } from '../store/facts.ts';
 import { findHost, revokeHost, setLabels } from '../store/hosts.ts';
 import { noHost } from './host-handlers.ts';
-import { ROW_PATHS, rowOf } from './hosts/row.ts';
+import { ROW_PATHS, rowBuilder } from './hosts/row.ts';
 import type { Parts } from './parts.ts';
 
 /** API methods for hosts, their facts and ad hoc commands. */
@@ -36,13 +35,12 @@ export const fleetHandlers = (
   const labelling = new Mutex();
   return {
     'hosts.list': async ({ where }, { reach }) => {
-      const expiries = await certificateExpiries(database);
       const views =
         where === undefined
           ? (await viewHosts(database, hub.isLinked)).filter(({ host }) => reach?.has(host.name) ?? true)
           : await selectHosts(database, hub.isLinked, where, undefined, reach);
       await loadPaths(views, ROW_PATHS);
-      return views.map((view) => rowOf(parts, view, expiries.get(view.host.name)));
+      return views.map(await rowBuilder(parts));
     },
     'hosts.revoke': async ({ host }, { operator }) => ({
       revoked: await revoke(parts, host, 'hosts.revoke', operator),

@@ -9,6 +9,7 @@ import { commit } from '../store/commit.ts';
 import type { Database } from '../store/database.ts';
 import { hostsOfSite } from '../store/host-roles.ts';
 import { periods } from '../store/records.ts';
+import { declaredPeriods, type SiteOf } from './sites/declared-periods.ts';
 
 const MAX_PERIODS = 200;
 
@@ -39,12 +40,16 @@ async function check(database: Database, period: Period): Promise<void> {
 /** API methods for the maintenance windows and freezes that are stored on the controller. */
 export const windowHandlers = (
   database: Database,
+  siteOf: SiteOf,
   lock = new Mutex(),
 ): Handlers<'windows.list' | 'windows.set' | 'windows.remove'> => ({
-  'windows.list': async (_, { reach }) =>
-    (await periods.list(database))
+  'windows.list': async ({ declared }, { reach }) => {
+    const stored = (await periods.list(database))
       .filter(({ site }) => site === null || reach === undefined || hostsOfSite(database, site).some(reach.has))
-      .map((period) => ({ period, active: isActive(period) })),
+      .map((period) => ({ period }));
+    const inSites = declared ? await declaredPeriods(database, siteOf, (host) => reach?.has(host) ?? true) : [];
+    return [...stored, ...inSites].map((row) => ({ ...row, active: isActive(row.period) }));
+  },
   'windows.set': ({ period }, { operator }) =>
     lock.run(async () => {
       await check(database, period);
@@ -57,6 +62,7 @@ export const windowHandlers = (
       throw new ControllerError(
         'not_found',
         `No window or freeze is named ${name}. List them with: controller windows`,
+        { hint: 'to remove one that a site declares, edit the site and apply it' },
       );
     await commit(database, periods.drop(name), recordDeed({ operator, verb: 'windows.remove', subject: name }));
     return {};

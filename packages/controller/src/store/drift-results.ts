@@ -58,6 +58,20 @@ export async function driftResult(
   return row && fromRow(row);
 }
 
+/** Returns a text that changes with each drift result of a site. The check after an edit belongs to no run. */
+export async function driftCacheKey({ query }: Reader, site: string): Promise<string> {
+  const row = await query
+    .selectFrom('drift_result')
+    .select(({ fn }) => [
+      fn.max('checked').as('last'),
+      fn.count('since').as('drifted'),
+      fn.count('problem').as('unknown'),
+    ])
+    .where('site', '=', site)
+    .executeTakeFirst();
+  return JSON.stringify(row);
+}
+
 /** The applied state that an instance was checked against. */
 export interface DriftBasis {
   readonly site: string;

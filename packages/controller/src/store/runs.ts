@@ -169,15 +169,6 @@ export async function endOf(
   return parseColumn<RunEventOf<'ended'>>((await events.orderBy('seq', 'desc').limit(1).executeTakeFirst())?.body);
 }
 
-/** Returns up to five of a site's latest applies, going back no further than `run`, newest first. */
-export const appliesSince = (reader: Reader, site: string, run: RunId): Promise<readonly RunRow[]> =>
-  selectRuns(reader)
-    .where(({ and }) => and({ site, mode: 'apply' }))
-    .where('started', '>=', reader.query.selectFrom('run').select('started').where('id', '=', run))
-    .orderBy(NEWEST_FIRST)
-    .limit(5)
-    .execute();
-
 /**
  * Returns the sorted names of the hosts on which a run has instances or may run a job. Empty until the graph is built.
  */

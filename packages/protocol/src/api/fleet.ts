@@ -20,11 +20,17 @@ export const CertificateNote = z.strictObject({
 });
 export type CertificateNote = z.infer<typeof CertificateNote>;
 
+/** In order of precedence. An `unmanaged` host has no applied role. */
+export const HostHealth = z.enum(['offline', 'failed', 'drifted', 'unknown', 'ok', 'unmanaged']);
+export type HostHealth = z.infer<typeof HostHealth>;
+
 export const HostRow = z.strictObject({
   name: HostName,
   address: z.string(),
   labels: z.record(z.string(), z.string()),
   linked: z.boolean(),
+  /** Older controllers omit it. */
+  health: HostHealth.optional(),
   /** Milliseconds since the epoch, or `null` if the host has never connected. */
   lastSeen: z.number().nullable(),
   agent: z.string().nullable(),

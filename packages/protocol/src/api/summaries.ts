@@ -2,15 +2,11 @@ import { z } from 'zod';
 import { HostName, RunId, UseName } from '../ids.ts';
 import { Fault } from '../outcome.ts';
 import { StoredEvent } from '../run-event.ts';
-import { Expression } from './fleet.ts';
+import { Expression, HostHealth } from './fleet.ts';
 import { answers } from './route.ts';
 import { RunRow } from './runs.ts';
 import { HostSummary } from './sites.ts';
 import { VULNERABILITY_STATES } from './vulnerabilities.ts';
-
-/** In order of precedence. An `unmanaged` host has no applied role. */
-export const HostHealth = z.enum(['offline', 'failed', 'drifted', 'unknown', 'ok', 'unmanaged']);
-export type HostHealth = z.infer<typeof HostHealth>;
 
 /** Hosts that have the same value at a path. */
 export const HostGroup = z.strictObject({

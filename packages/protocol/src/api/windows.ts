@@ -14,7 +14,19 @@ export type Period = z.infer<typeof Period>;
 
 export const windowRoutes = {
   /** `active` is true while a window is open or a freeze is in effect. */
-  'windows.list': answers('view', z.strictObject({}), z.array(z.strictObject({ period: Period, active: z.boolean() }))),
+  'windows.list': answers(
+    'view',
+    /** `declared` adds the periods in the code of the applied sites. */
+    z.strictObject({ declared: z.boolean().optional() }),
+    z.array(
+      z.strictObject({
+        period: Period,
+        active: z.boolean(),
+        /** Set if the site's code declares the period: the uses that it holds. */
+        declaredFor: z.array(z.string()).optional(),
+      }),
+    ),
+  ),
   /** Adds a period, or replaces the one with the same name. Runs in progress obey it too. */
   'windows.set': answers('admin', z.strictObject({ period: Period }), z.strictObject({ active: z.boolean() })),
   'windows.remove': answers('admin', z.strictObject({ name: z.string().max(63) }), z.strictObject({})),

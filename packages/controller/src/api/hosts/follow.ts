@@ -13,10 +13,10 @@ import {
   selected,
   viewHosts,
 } from '../../query/select.ts';
-import { certificateExpiries } from '../../store/certificates.ts';
+import { type HostProblems, hostProblems } from '../../store/host-health.ts';
 import { hostChangeCursor, listHosts, touchedSince } from '../../store/hosts.ts';
 import { nextTurn, TURN_MS } from '../../time-slicing.ts';
-import { type HostParts, ROW_PATHS, rowOf } from './row.ts';
+import { type HostParts, ROW_PATHS, type RowBuilder, rowBuilder } from './row.ts';
 
 /** How often to check the hosts that have changed in the store. */
 const POLL_INTERVAL_MS = 2_000;
@@ -54,6 +54,7 @@ export async function* followHosts(
   const sent: SentDigests = new Map();
   yield { is: 'begins' };
   let moment = await hostChangeCursor(database);
+  let problems = await hostProblems(database);
   let startedAt = performance.now();
   yield* scan(parts, query, sent);
   yield { is: 'whole' };
@@ -62,11 +63,18 @@ export async function* followHosts(
     const [before, isFullScan] = [moment, performance.now() >= nextFullScanAt];
     moment = await hostChangeCursor(database);
     startedAt = performance.now();
-    const only = isFullScan ? undefined : await touchedSince(database, before);
+    const earlier = problems;
+    problems = await hostProblems(database);
+    const only = isFullScan
+      ? undefined
+      : [...new Set([...(await touchedSince(database, before)), ...changedHosts(earlier, problems)])];
     yield* scan(parts, query, sent, only);
     if (isFullScan) nextFullScanAt = performance.now() + (performance.now() - startedAt) / FULL_SCAN_SHARE;
   }
 }
+
+const changedHosts = (before: HostProblems, after: HostProblems): readonly HostName[] =>
+  [...before.keys(), ...after.keys()].filter((host) => before.get(host) !== after.get(host));
 
 const hasWaited = (ms: number, signal: AbortSignal): Promise<boolean> => sleep(ms, true, { signal }).catch(() => false);
 
@@ -91,7 +99,7 @@ async function* scanSlice(
   only: readonly HostName[],
 ): AsyncIterable<FollowedHosts> {
   const { database, hub } = parts;
-  const expiries = await certificateExpiries(database, only);
+  const rowOf = await rowBuilder(parts, only);
   const views = await viewHosts(database, hub.isLinked, only);
   await loadPaths(views, [
     ...(query.expression === undefined ? [] : pathsIn(query.expression)),
@@ -101,7 +109,7 @@ async function* scanSlice(
   const updates = new News();
   let until = performance.now() + TURN_MS;
   for (const view of views) {
-    collectUpdate(parts, query, sent, view, expiries.get(view.host.name), updates);
+    collectUpdate(rowOf, query, sent, view, updates);
     if (updates.isFull) yield* updates.take();
     if (performance.now() < until) continue;
     await nextTurn();
@@ -111,18 +119,17 @@ async function* scanSlice(
 }
 
 function collectUpdate(
-  parts: HostParts,
+  rowOf: RowBuilder,
   { expression, select }: Asked,
   sent: SentDigests,
   view: HostView,
-  certificateEnd: number | undefined,
   updates: News,
 ): void {
   const { name } = view.host;
   const verdict = expression === undefined || matches(expression, view);
   if (verdict === true) {
     const values = Object.fromEntries(select.map((path) => [path, selected(view, path)]));
-    const row = { ...rowOf(parts, view, certificateEnd), values };
+    const row = { ...rowOf(view), values };
     // `lastSeen` changes constantly for a connected host, so leave it out of the digest.
     const text = JSON.stringify(row.linked ? { ...row, lastSeen: 0 } : row);
     const digest = hash('sha1', text, 'base64');

@@ -17,11 +17,11 @@ function titleOf(view: HostView, path: string | null): string {
   return text.length > MAX_TITLE_LENGTH ? `${text.slice(0, MAX_TITLE_LENGTH)}…` : text;
 }
 
-/** Groups hosts by their value at `path`, which must be loaded. `applied` has the health of hosts with roles. */
+/** Groups hosts by their value at `path`, which must be loaded. */
 export function mapHosts(
   views: readonly HostView[],
   path: string | null,
-  applied: ReadonlyMap<HostName, HostHealth>,
+  healthOf: (host: HostName) => HostHealth,
 ): HostGroup[] {
   const groups = [...Map.groupBy(views, (view) => titleOf(view, path))].sort(([, a], [, b]) => b.length - a.length);
   const shown = groups.slice(0, MAX_GROUPS).sort(([a], [b]) => compare(a, b));
@@ -30,7 +30,7 @@ export function mapHosts(
     title,
     hosts: Object.groupBy(
       members.map(({ host }) => host.name),
-      (name, index): HostHealth => (members[index]?.linked ? (applied.get(name) ?? 'unmanaged') : 'offline'),
+      healthOf,
     ),
   }));
 }

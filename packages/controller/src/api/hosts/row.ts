@@ -1,8 +1,10 @@
-import type { HostRow } from '@rolecall/protocol';
+import type { HostHealth, HostName, HostRow } from '@rolecall/protocol';
 import type { Services } from '../../contract/services.ts';
 import type { CertificateNotes } from '../../pki/renewal/notes.ts';
 import type { HostView } from '../../query/select.ts';
 import { isOtherRelease } from '../../release.ts';
+import { certificateExpiries } from '../../store/certificates.ts';
+import { readHealth } from '../../store/host-health.ts';
 
 /** Dependencies for describing hosts. */
 export interface HostParts extends Pick<Services, 'database' | 'hub'> {
@@ -11,13 +13,22 @@ export interface HostParts extends Pick<Services, 'database' | 'hub'> {
   readonly version: string;
 }
 
-/** The facts that must be loaded for `rowOf`. */
+/** The facts that must be loaded to build a row. */
 export const ROW_PATHS: readonly string[] = ['net.address', 'os.name', 'os.version'];
 
-/** Builds a host's row for listings. `certificateEnd` is in milliseconds since the epoch. */
-export function rowOf(
+export type RowBuilder = (view: HostView) => HostRow;
+
+/** Returns a function that builds the rows of the given hosts, or of any host. */
+export async function rowBuilder(parts: HostParts, hosts?: readonly HostName[]): Promise<RowBuilder> {
+  const expiries = await certificateExpiries(parts.database, hosts);
+  const healthOf = await readHealth(parts.database, parts.hub, hosts);
+  return (view) => rowOf(parts, view, healthOf(view.host.name), expiries.get(view.host.name));
+}
+
+function rowOf(
   { hub, notes, version }: Pick<HostParts, 'hub' | 'notes' | 'version'>,
   { host, labels, linked, plain }: HostView,
+  health: HostHealth,
   certificateEnd = 0,
 ): HostRow {
   const certificates = notes.of(host.name);
@@ -28,6 +39,7 @@ export function rowOf(
     address: String(plain('net.address') ?? host.address ?? ''),
     labels: { ...labels },
     linked,
+    health,
     lastSeen: linked ? Date.now() : host.lastSeen,
     agent: host.agent,
     os: systemOf(plain),

@@ -1,12 +1,13 @@
 import type { HostDrift, HostInstance, HostName, InstanceId, Outcome, Output, RunId } from '@rolecall/protocol';
-import { findAsync, flatMapAsync } from '../../async-arrays.ts';
+import { flatMapAsync } from '../../async-arrays.ts';
 import { loadPaths, viewHosts } from '../../query/select.ts';
 import { siteDrift } from '../../run/drift/drift.ts';
 import { appliedOn } from '../../store/applied.ts';
-import { certificateExpiries } from '../../store/certificates.ts';
 import { enrolledAt } from '../../store/hosts.ts';
-import { appliesSince, endOf, findRun } from '../../store/runs.ts';
-import { type HostParts, ROW_PATHS, rowOf } from './row.ts';
+import { instanceFailures } from '../../store/instance-failures.ts';
+import { partialWrites } from '../../store/partial-writes.ts';
+import { endOf, findRun } from '../../store/runs.ts';
+import { type HostParts, ROW_PATHS, rowBuilder } from './row.ts';
 
 /** Maximum number of instance outcomes to cache. */
 const MAX_CACHED_OUTCOMES = 20_000;
@@ -27,30 +28,32 @@ export class HostDetailsReader {
     const [view] = await viewHosts(database, hub.isLinked, [name]);
     if (view === undefined) return undefined;
     await loadPaths([view], ROW_PATHS);
-    const applied = await flatMapAsync(
-      await appliedOn(database, name),
-      async (entry) => (await this.#latestState(entry)) ?? [],
+    const failures = (await instanceFailures(database, { hosts: [name] })).filter(
+      ({ outcome }) => outcome !== 'incomplete',
     );
+    // A failure replaces the applied state of its instance, which may never have been applied.
+    const entries = new Map(
+      [...(await appliedOn(database, name)), ...failures].map((entry) => [`${entry.site} ${entry.instance}`, entry]),
+    );
+    const applied = await flatMapAsync([...entries.values()], async (entry) => (await this.#latestState(entry)) ?? []);
     return {
-      host: rowOf(this.#parts, view, (await certificateExpiries(database, [name])).get(name)),
+      host: (await rowBuilder(this.#parts, [name]))(view),
       enrolled: enrolledAt(database, name),
       applied,
       drift: await this.#driftOn(name, new Set(applied.map(({ site }) => site))),
     };
   }
 
-  /** Describes an instance as of the last run that touched it, which may be later than the run that applied it. */
+  /** Describes an instance as of `run`, or of a later run that has begun to change it. */
   async #latestState({
     site,
     instance,
     run,
-  }: Awaited<ReturnType<typeof appliedOn>>[number]): Promise<HostInstance | undefined> {
+  }: Pick<HostInstance, 'site' | 'instance' | 'run'>): Promise<HostInstance | undefined> {
     const { database } = this.#parts;
-    const later = await findAsync(
-      await appliesSince(database, site, run),
-      async (apply) => (await this.#outcomeOf(apply.run, instance)) !== undefined,
-    );
-    const last = later ?? (await findRun(database, run));
+    const writers = (await partialWrites(database, site, instance)).map((write) => write.run);
+    const runs = await flatMapAsync([...new Set([run, ...writers])], async (id) => (await findRun(database, id)) ?? []);
+    const last = runs.toSorted((a, b) => a.started - b.started).at(-1);
     if (last === undefined) return undefined;
     const outcome = (await this.#outcomeOf(last.run, instance)) ?? null;
     return { site, instance, run: last.run, operator: last.operator, started: last.started, outcome };

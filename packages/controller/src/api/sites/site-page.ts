@@ -8,15 +8,15 @@ import type {
   SiteRow,
   UseName,
 } from '@rolecall/protocol';
-import { HostHealth } from '@rolecall/protocol/api/summaries';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Hub } from '../../contract/hub.ts';
 import { siteDrift } from '../../run/drift/drift.ts';
 import { checkedSites } from '../../run/drift/targets.ts';
 import { appliedEdges } from '../../store/applied.ts';
-import { countMismatches, sitesOnHosts } from '../../store/applied-state.ts';
+import { countMismatches } from '../../store/applied-state.ts';
 import type { Database } from '../../store/database.ts';
+import { driftCacheKey } from '../../store/drift-results.ts';
 import { instanceFailures, isBroken, type UnmendedRun, unmendedRuns } from '../../store/instance-failures.ts';
 import { findRun, latestOfSites, listRuns, siteRunsCacheKey } from '../../store/runs.ts';
 import { summariseHosts } from './host-summary.ts';
@@ -36,7 +36,7 @@ interface RunSummary {
   readonly broken: ReadonlySet<string>;
 }
 
-/** Summarises the current state of sites. Expensive data is cached until another run of the site ends. */
+/** Summarises the current state of sites. Expensive data is cached until another run or drift check of the site ends. */
 export class Sites {
   readonly #database: Database;
   readonly #hub: Pick<Hub, 'isLinked'>;
@@ -89,25 +89,8 @@ export class Sites {
     };
   }
 
-  /** Returns the worst state among each host's instances, whether or not the host is connected. */
-  async healthOfHosts(): Promise<ReadonlyMap<HostName, HostHealth>> {
-    const health = new Map<HostName, HostHealth>();
-    const rank = (state: HostHealth = 'unmanaged'): number => HostHealth.options.indexOf(state);
-    const mark = (host: HostName, state: HostHealth): void => {
-      if (rank(state) < rank(health.get(host))) health.set(host, state);
-    };
-    for (const site of await sitesOnHosts(this.#database)) {
-      const { uses, drift, broken } = await this.#summaryOf(site);
-      for (const [use, { hosts }] of uses)
-        for (const host of hosts) mark(host, broken.has(`${use}@${host}`) ? 'failed' : 'ok');
-      for (const { host } of drift?.unknown ?? []) mark(host, 'unknown');
-      for (const { host } of drift?.drifted ?? []) mark(host, 'drifted');
-    }
-    return health;
-  }
-
   async #summaryOf(site: string): Promise<RunSummary> {
-    const ends = `${await siteRunsCacheKey(this.#database, site)} ${await countMismatches(this.#database, site)}`;
+    const ends = `${await siteRunsCacheKey(this.#database, site)} ${await countMismatches(this.#database, site)} ${await driftCacheKey(this.#database, site)}`;
     const before = this.#cache.get(site);
     if (before?.ends === ends) return before.known;
     const known = summarise(this.#database, site);

@@ -1,6 +1,8 @@
+import { HostHealth } from '@rolecall/protocol/api/fleet';
 import type { Parts } from '../../api/parts.ts';
 import { isOtherRelease } from '../../release.ts';
 import { certificateExpiries } from '../../store/certificates.ts';
+import { readHealth } from '../../store/host-health.ts';
 import { listHosts } from '../../store/hosts.ts';
 import { openRuns } from '../../store/runs.ts';
 import type { Metric, Sample } from './exposition.ts';
@@ -14,6 +16,8 @@ export async function collectMetrics({ database, hub, notes, version }: Parts): 
   const linked = hosts.filter(({ name }) => hub.isLinked(name));
   const expiries = await certificateExpiries(database);
   const nextExpiry = Math.min(...hosts.flatMap(({ name }) => expiries.get(name) ?? []));
+  const healthOf = await readHealth(database, hub);
+  const byHealth = Object.groupBy(hosts, ({ name }) => healthOf(name));
   const cpu = process.cpuUsage();
   const gauge = (name: string, help: string, ...samples: readonly Sample[]): Metric => ({
     ...{ name, help, type: 'gauge' },
@@ -25,6 +29,11 @@ export async function collectMetrics({ database, hub, notes, version }: Parts): 
       'Enrolled hosts, by connection state.',
       { value: linked.length, labels: { state: 'linked' } },
       { value: hosts.length - linked.length, labels: { state: 'away' } },
+    ),
+    gauge(
+      'rolecall_hosts_by_health',
+      'Enrolled hosts, by health.',
+      ...HostHealth.options.map((health) => ({ value: byHealth[health]?.length ?? 0, labels: { health } })),
     ),
     gauge('rolecall_hosts_of_another_release', 'Hosts whose agent version differs from the controller version.', {
       value: hosts.filter(({ agent }) => isOtherRelease(agent, version)).length,

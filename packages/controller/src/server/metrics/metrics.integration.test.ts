@@ -18,6 +18,8 @@ test('serves metrics only with a valid token', async () => {
     const { status, text } = await live.ask('GET', '/metrics', { headers });
     expect(status).toBe(200);
     expect(text).toContain('rolecall_hosts{state="linked"} 1\nrolecall_hosts{state="away"} 1\n');
+    for (const health of ['offline', 'unmanaged'])
+      expect(text).toContain(`rolecall_hosts_by_health{health="${health}"} 1\n`);
     expect(text).toMatch(/^rolecall_agent_certificate_end_timestamp_seconds 1\d{9}$/m);
     expect((await live.ask('GET', '/metrics')).status).toBe(401);
     await link.close();

@@ -32,6 +32,7 @@ test('sorts hosts without a value last in both directions', () => {
 test.each([
   [{ revoked: true, linked: false, lastSeen: 1 }, 'revoked'],
   [{ revoked: false, linked: true, lastSeen: 1 }, 'connected'],
+  [{ revoked: false, linked: true, lastSeen: 1, health: 'failed' as const }, 'failed'],
   [{ revoked: false, linked: false, lastSeen: 1 }, 'offline'],
   [{ revoked: false, linked: false, lastSeen: null }, 'never connected'],
 ])('%j is %s', (known, expected) => {

@@ -1,8 +1,14 @@
 import type { HostWithValues, Json } from '@rolecall/protocol';
 
-/** Returns the label for a host's connection state. */
-export function stateOf({ revoked, linked, lastSeen }: Pick<HostWithValues, 'revoked' | 'linked' | 'lastSeen'>) {
+/** Returns the label for a host's problem if it has one, and otherwise for its connection. */
+export function stateOf({
+  revoked,
+  linked,
+  lastSeen,
+  health,
+}: Pick<HostWithValues, 'revoked' | 'linked' | 'lastSeen' | 'health'>) {
   if (revoked) return 'revoked';
+  if (health === 'failed' || health === 'drifted' || health === 'unknown') return health;
   if (linked) return 'connected';
   return lastSeen === null ? 'never connected' : 'offline';
 }

@@ -3,8 +3,8 @@ import { Moment } from '../../parts/moment.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
 import { stateOf } from './columns.ts';
 
-/** Shows a host's connection state, and since when it has been offline. */
-export function HostState({ host }: { readonly host: Pick<HostRow, 'revoked' | 'linked' | 'lastSeen'> }) {
+/** Shows a host's state, and since when it has been offline. */
+export function HostState({ host }: { readonly host: Pick<HostRow, 'revoked' | 'linked' | 'lastSeen' | 'health'> }) {
   const word = stateOf(host);
   return (
     <StatusLabel word={word}>

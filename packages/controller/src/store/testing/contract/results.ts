@@ -1,6 +1,9 @@
 import type { RunId } from '@rolecall/protocol';
+import { driftCacheKey } from '../../drift-results.ts';
+import { readHealth } from '../../host-health.ts';
 import { revokeHost } from '../../hosts.ts';
 import { instanceFailures, unmendedRuns } from '../../instance-failures.ts';
+import { beginWrites } from '../../partial-writes.ts';
 import { positions } from '../../records.ts';
 import { stateTables } from '../../references.ts';
 import { backfillResults } from '../../run-backfill.ts';
@@ -8,7 +11,7 @@ import { unaddressedNotices } from '../../run-results.ts';
 import { failedSince, findRun, finishOf, lastDeploysUntil, listRuns } from '../../runs.ts';
 import { runKindSchema } from '../../schema/run-kind.ts';
 import { defineWrite } from '../../write.ts';
-import { a, b, created, database, events, finished, ODD_TEXT, r1, site, webA, webB, write } from './fixture.ts';
+import { a, b, created, database, events, finished, h1, ODD_TEXT, r1, site, webA, webB, write } from './fixture.ts';
 
 let count = 100;
 
@@ -64,6 +67,14 @@ export function resultsContract(): void {
     ]);
     expect(await failedSince(database, 0.5)).toMatchObject([{ run: r1 }]);
     expect(await lastDeploysUntil(database, site, Date.now())).toHaveLength(2);
+  });
+
+  test('a host with a failure is failed, and one that a run is changing is unknown', async () => {
+    await ran('failed', { [webB]: 'failed' });
+    await write(beginWrites({ site, instance: webA, catalog: h1, run: r1 }));
+    for (const hosts of [undefined, [a, b]])
+      expect([a, b].map(await readHealth(database, { isLinked: () => true }, hosts))).toEqual(['unknown', 'failed']);
+    expect(await driftCacheKey(database, site)).toContain('"drifted":0');
   });
 
   test('only an apply that covers the failed instance mends it', async () => {

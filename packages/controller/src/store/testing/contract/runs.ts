@@ -16,7 +16,6 @@ import { eventTextsAfter, runSummariesAfter } from '../../references.ts';
 import { copyEvents, createdOf, eventsOf, finishOf } from '../../run-events.ts';
 import { backupRuns, controlEvents, countChangesByRun, countEvents, instanceResults } from '../../run-summaries.ts';
 import {
-  appliesSince,
   applyOf,
   endedRuns,
   endOf,
@@ -113,14 +112,9 @@ export function runsContract(): void {
     expect(await ids(listRuns(database, 1, { before: r3 }))).toEqual('r2');
     expect(
       await Promise.all(
-        [
-          openRuns(database),
-          latestOfSites(database),
-          appliesSince(database, site, r1),
-          endedRuns(database, { site, mode: 'apply' }),
-        ].map(ids),
+        [openRuns(database), latestOfSites(database), endedRuns(database, { site, mode: 'apply' })].map(ids),
       ),
-    ).toEqual(['r2 r3 r4', 'r3', 'r3 r2 r1', 'r1']);
+    ).toEqual(['r2 r3 r4', 'r3', 'r1']);
     const first = (await findRun(database, r1)) as RunRow;
     expect(await lastRuns(database)).toEqual([{ site, kind: 'apply', outcome: 'ok', finished: first.finished }]);
     expect(await siteRunsCacheKey(database, site)).toEqual(`1 ${first.finished}`);
