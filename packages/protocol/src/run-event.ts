@@ -237,7 +237,13 @@ export const RunEvent = z.discriminatedUnion('event', [
   z.strictObject({ event: z.literal('rollingBack'), uses: z.array(UseName) }),
   /** A note about the site as a whole, such as `its host was cut off: left as it is`. */
   z.strictObject({ event: z.literal('noted'), about: z.string(), note: z.string() }),
-  z.strictObject({ event: z.literal('held'), instance: InstanceId, holds: z.array(Hold) }),
+  /** `notified` is set if it waits for an operator, and a notification was queued. */
+  z.strictObject({
+    event: z.literal('held'),
+    instance: InstanceId,
+    holds: z.array(Hold),
+    notified: z.literal(true).optional(),
+  }),
   /** A job was assigned to a member and holds its locks. Its done-probe runs next. */
   z.strictObject({ event: z.literal('begun'), instance: InstanceId, host: HostName, locks: z.array(LockName) }),
   /** Whether a job is already done, and the reason. */

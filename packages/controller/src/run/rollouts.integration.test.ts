@@ -1,9 +1,11 @@
 import type { HostName, InstanceId, RunEvent, RunId } from '@rolecall/protocol';
 import { TOO_OLD } from '../agents/hub/agent-compatibility.ts';
+import { declaredPeriods } from '../api/sites/declared-periods.ts';
 import { someAsync } from '../async-arrays.ts';
 import { appliedOf } from '../store/applied.ts';
 import { commit } from '../store/commit.ts';
 import { recordHostConnection } from '../store/hosts.ts';
+import { unaddressedNotices } from '../store/run-results.ts';
 import { createdOf, findRun, openRuns } from '../store/runs.ts';
 import { all, HOSTS, onCommit, outcomes, until } from '../testing/controller.ts';
 import { crashLoopOn, OPERATOR, rolloutBed, stepsOf } from '../testing/rollout-bed.ts';
@@ -344,7 +346,13 @@ describe('control', () => {
       (await bed.controller.runs.logOf(run)).state.instances.get('shop@a' as InstanceId)?.phase === 'ended';
     await bed.passTime(async () => (await isDone()) && bed.now > end, 'the soak');
     expect([bed.releases(), await why(run, 'b')]).toEqual(['2111', expect.stringContaining(`runs promote ${run}`)]);
+    const notices = () => unaddressedNotices.list(bed.controller.database);
+    await until(async () => (await notices()).length > 0, 'the notice');
+    expect(await notices()).toMatchObject([
+      { notice: { event: 'run-waiting', run, why: expect.stringContaining('promote') } },
+    ]);
     expect(await bed.api['runs.promote']({ run }, OPERATOR)).toEqual({ uses: ['shop'] });
+    expect((await bed.finish(run)).filter((event) => 'notified' in event)).toHaveLength(1);
     expect([endOf(await bed.finish(run))?.outcome, bed.releases()]).toEqual(['changed', '2222']);
   });
 
@@ -373,13 +381,24 @@ describe('control', () => {
       return run;
     }
 
-    test('holds the run until it ends', async () => {
+    test('holds the run until it ends, and is listed once it is applied', async () => {
       const run = await frozenRun();
       const end = bed.now + 30_000;
       await bed.passTime(() => bed.now > end, 'half a minute');
       expect(bed.releases()).toBe('1111');
       bed.now = Date.parse('2027-03-01T13:00Z');
       expect(endOf(await bed.finish(run))?.outcome).toBe('changed');
+      const { database, runs } = bed.controller;
+      const listed = (isVisible: boolean) =>
+        declaredPeriods(
+          database,
+          (bundle) => runs.planning.evaluatorOf(bundle).ask({ call: 'site' }),
+          () => isVisible,
+        );
+      expect([await listed(true), await listed(false)]).toMatchObject([
+        [{ period: freezes[0], declaredFor: ['shop'] }],
+        [],
+      ]);
     });
 
     test('can be overridden, which is audited', async () => {

@@ -27,8 +27,16 @@ export interface RunFailedNotice {
   readonly warnings?: readonly string[];
 }
 
+export interface RunWaitingNotice extends Pick<RunFailedNotice, 'site' | 'run'> {
+  readonly event: 'run-waiting';
+  readonly why: string;
+}
+
 /** Notices without a destination yet. A run can end where none is known, as when a backup is restored. */
-export const unaddressedNotices = new Records<{ readonly name: RunId; readonly notice: RunFailedNotice }>('outbox/');
+export const unaddressedNotices = new Records<{
+  readonly name: string;
+  readonly notice: RunFailedNotice | RunWaitingNotice;
+}>('outbox/');
 
 /** Stores a run's last event and all that follows from it. Every run ends here, in the transaction that appends the event. */
 export async function storeResult(transaction: Transaction, end: RunEnd, seq: number): Promise<void> {

@@ -34,6 +34,7 @@ import type { DriverOptions } from './options.ts';
 import { Proofs } from './proofs.ts';
 import type { Proof } from './prover.ts';
 import { refuseBroken } from './refuse-broken.ts';
+import { reportWaits } from './report-waits.ts';
 import { resolveDeferred } from './resolve-deferred.ts';
 import { rollBack } from './roll-back.ts';
 import { makeMoves, pauseAfter } from './round.ts';
@@ -148,8 +149,7 @@ export class RunDriver {
     for (const node of await resolveDeferred(this.#options, moves)) this.#instances.set(node.instance, node);
     const timedOut = timedOutInstances(log.expectedState, awaySince, Date.now(), pace.patience);
     await Promise.all(timedOut.map((instance) => this.#giveUp(instance)));
-    const news = this.#holding.news(log.state, performance.now(), environment);
-    if (news.length > 0) await log.appendAll(news);
+    await reportWaits(log, this.#holding, environment);
   }
 
   environment(): Environment {

@@ -46,6 +46,11 @@ export class WaitReporter {
     return news;
   }
 
+  /** Keeps a reason that was recorded elsewhere from being reported again. */
+  markReported({ instance, holds }: RunEventOf<'held'>): void {
+    this.#waiting.set(instance, { gates: '', told: holds.map(({ reason }) => reason).join(), times: 1, next: 0 });
+  }
+
   #reportFor(instance: InstanceId, holds: readonly Hold[], now: number): readonly RunEventOf<'held'>[] {
     const gates = holds.map(({ gate }) => gate).join();
     const reason = holds.map((hold) => hold.reason).join();

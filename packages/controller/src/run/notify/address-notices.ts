@@ -3,7 +3,7 @@ import type { Database } from '../../store/database.ts';
 import { unaddressedNotices } from '../../store/run-results.ts';
 import type { Outbox } from './outbox.ts';
 
-/** Moves the notices that were queued with the results of runs to the queues of their destinations. */
+/** Moves the notices that were queued with the events of runs to the queues of their destinations. */
 export async function addressNotices(database: Database, outbox: Pick<Outbox, 'writesFor'>): Promise<void> {
   for (const { name, notice } of await unaddressedNotices.list(database))
     await commit(database, unaddressedNotices.drop(name), ...outbox.writesFor(notice));

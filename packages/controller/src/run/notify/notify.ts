@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import type { RunFailedNotice } from '../../store/run-results.ts';
+import type { RunFailedNotice, RunWaitingNotice } from '../../store/run-results.ts';
 
 /** The notification program is killed after this long. */
 const TIMEOUT_MS = 30_000;
@@ -25,7 +25,7 @@ export type Notice =
   | { readonly event: 'schedule-failed' | 'schedule-skipped'; readonly schedule: string; readonly why: string }
   | { readonly event: 'rotation-failed' | 'rotation-waiting'; readonly secret: string; readonly why: string }
   | { readonly event: 'expiry-blocked'; readonly why: string }
-  | { readonly event: 'run-waiting'; readonly site: string; readonly run: string; readonly why: string }
+  | RunWaitingNotice
   | { readonly event: 'notifications-dropped'; readonly count: number; readonly why: string }
   | { readonly event: 'certificate'; readonly host: string; readonly path: string; readonly why: string }
   | {

@@ -83,6 +83,8 @@ export interface InstanceState extends Node {
   readonly soakingSince: number | null;
   /** The host's boot ID when its soak began. */
   readonly soakingBoot?: string | undefined;
+  /** Whether the operators were notified that it waits for them. */
+  readonly notified?: true;
   readonly outcome: Outcome | null;
   readonly fault: Fault | null;
 }

@@ -104,7 +104,7 @@ function changeOf(before: InstanceState, body: InstanceEvent, run: RunState): Pa
     case 'known':
       return { catalog: body.catalog, secrets: body.secrets, becomes: body.becomes, formed: body.formed };
     case 'held':
-      return {};
+      return body.notified ? { notified: true } : {};
     case 'passed':
       return { passed: true };
     case 'assigned':
