@@ -60,7 +60,8 @@ test('a decommission that a disruption budget blocks uncordons the node again', 
   using original = site();
   const outcome = await controller('decommission', `kubelet@${SECOND}`, '--site', original.path, '-y');
   await kubernetes.kubectl('delete', 'poddisruptionbudget', 'web');
-  await succeed(fleet, ['locks', 'release', 'cluster:kubelet:topology']);
+  const { locks } = JSON.parse((await succeed(fleet, ['locks', '--json'])).stdout);
+  for (const { name } of locks) await succeed(fleet, ['locks', 'release', name]);
   expect(outcome).toEqual(failed('disruption budget'));
   expect(await cordoned()).toEqual([]);
 }, 600_000);
