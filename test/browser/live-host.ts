@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { Catalog, Change, FromAgent, HostName, Sha256, ToAgent, ToAgentOf } from '@rolecall/protocol';
+import type { Catalog, Change, FromAgent, HostName, Sha256, ToAgent, ToAgentOf, Warning } from '@rolecall/protocol';
 import { encodeOutput, REVISION } from '@rolecall/protocol';
 import { WebSocket } from 'ws';
 import { hashFacts, hashOf } from '../../packages/agent/src/facts/hash.ts';
@@ -19,6 +19,10 @@ export class LiveHost implements Uplink {
   readonly agent: FakeAgent;
   /** All messages received from the controller. */
   readonly received: ToAgent[] = [];
+  /** The warnings in each of its plans. */
+  warnings: Warning[] = [];
+  /** The exit code of each ad hoc command. */
+  exitCode = 0;
   #live: LiveController;
   readonly #certificate: ClientCredentials;
   readonly #index: number;
@@ -130,7 +134,7 @@ export class LiveHost implements Uplink {
         const catalog = await this.#fetchCatalog(message.catalog);
         const changes = agent.compare(catalog).map((change) => this.#withDiff(change, catalog));
         const okCount = Math.max(0, catalog.resources.length - changes.length);
-        return this.#send({ type: 'planned', id: message.id, last: true, changes, okCount, warnings: [] });
+        return this.#send({ type: 'planned', id: message.id, last: true, changes, okCount, warnings: this.warnings });
       }
       case 'apply':
         await this.#fetchCatalog(message.catalog);
@@ -151,7 +155,7 @@ export class LiveHost implements Uplink {
       case 'command':
         if (message.interactive !== undefined) return this.#openShell(message);
         this.print(message.command, `${message.argv.join(' ')}\n`);
-        return agent.report({ report: 'command', command: message.command, exitCode: 0, signal: null });
+        return agent.report({ report: 'command', command: message.command, exitCode: this.exitCode, signal: null });
     }
   }
 

@@ -111,7 +111,7 @@ test('patch --cve installs only the fix, and the finding stays until a restart',
   const patched = await fleet.cli(['patch', '--cve', CVE, 'live', '--reboot', 'never', '-y'], {
     timeoutMs: 300_000,
   });
-  expect(patched).toMatchObject({ exitCode: 4, stderr: expect.stringContaining('restart-needed') });
+  expect(patched).toMatchObject({ exitCode: 4, stdout: expect.stringContaining('restart-needed') });
   expect(await sh('dpkg-query -W demo-bin other-bin')).toBe('demo-bin\t1.0-1+deb12u1\nother-bin\t1.0-1\n');
   await sh('systemctl restart demo; touch /var/lib/dpkg/status');
   await until('the finding is gone', async () => (await fleet.cli(['vulnerabilities', CVE])).exitCode === 0);

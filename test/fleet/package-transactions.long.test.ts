@@ -163,7 +163,7 @@ test('patch fails for a host whose mirror is unreachable', async () => {
     .host('pt-1')
     .writeFile('/etc/apt/apt.conf.d/zz-test', 'Acquire::Retries "0";\nAcquire::http::Proxy "DIRECT";\n');
   const { exitCode, output } = await cli('patch', '--yes', '--reboot', 'never');
-  expect(output).toMatch(/pt-1: the package lists could not be fetched: .*127\.0\.0\.1:9/);
+  expect(output).toMatch(/the package lists could not be fetched: .*127\.0\.0\.1:9.*\(pt-1\)/);
   expect(output).toContain('Updates may be missing on pt-1');
   expect(exitCode).toBe(4);
 });

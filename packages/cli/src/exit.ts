@@ -1,3 +1,4 @@
+import type { Verdict } from '@rolecall/protocol/run-result';
 import type { RunView } from '@rolecall/protocol/run-view';
 
 /** CLI exit codes. With `--detailed-exitcode`, 2 is added if anything changed or would change. */
@@ -12,22 +13,19 @@ export const EXIT = {
   interrupted: 130,
 } as const;
 
-/** Computes the exit code of an apply from the outcomes of its instances. */
-export function exitCodeOf(run: RunView, detailed: boolean): number {
-  if (run.finished === undefined) return EXIT.interrupted;
-  const outcomes = [...run.instances.values()].map(({ outcome }) => outcome);
-  const failed = outcomes.includes('failed') || run.finished.outcome === 'failed';
-  const hosts = (failed ? EXIT.hostFailed : 0) + (outcomes.includes('unreachable') ? EXIT.hostUnreachable : 0);
-  const changed = detailed && (outcomes.includes('changed') || outcomes.includes('removed'));
-  if (run.finished.outcome === 'cancelled' && hosts === 0) return EXIT.interrupted;
-  return hosts + (changed ? EXIT.changed : 0);
-}
+export const exitCode = ({ changed, failed, unreachable }: Verdict): number =>
+  (changed ? EXIT.changed : 0) + (failed ? EXIT.hostFailed : 0) + (unreachable ? EXIT.hostUnreachable : 0);
 
-/** Computes the exit code of a plan. Failed and unreachable hosts count the same as in an apply. */
-export function exitCodeOfPlan(run: RunView, detailed: boolean): number {
-  if (run.finished === undefined) return EXIT.interrupted;
-  const outcomes = [...run.instances.values()].map(({ planned }) => planned?.outcome);
-  const failed = outcomes.includes('failed') || run.finished.outcome === 'failed';
-  const hosts = (failed ? EXIT.hostFailed : 0) + (outcomes.includes('unreachable') ? EXIT.hostUnreachable : 0);
-  return hosts + (detailed && outcomes.includes('changed') ? EXIT.changed : 0);
+/** Returns the exit code for the stored result of a run or a plan. */
+export function exitCodeOf({ created, instances, finished }: RunView, detailed: boolean): number {
+  if (finished === undefined) return EXIT.interrupted;
+  const isPlan = created?.mode === 'plan';
+  const outcomes = new Set([...instances.values()].map((view) => (isPlan ? view.planned : view)?.outcome)).add(
+    finished.outcome,
+  );
+  // An incomplete plan has an error, although it can be applied.
+  const failed = outcomes.has('failed') || (isPlan && finished.fault !== null);
+  const unreachable = outcomes.has('unreachable');
+  if (finished.outcome === 'cancelled' && !failed && !unreachable) return EXIT.interrupted;
+  return exitCode({ failed, unreachable, changed: detailed && (outcomes.has('changed') || outcomes.has('removed')) });
 }

@@ -1,4 +1,5 @@
 import type { SiteDrift } from '@rolecall/protocol';
+import type { Verdict } from './run-result.ts';
 
 /** Sets `why` if no drift was found but something is unknown, so that clients that read only this field notice. */
 export function withSummary({ why: _, ...drift }: SiteDrift): SiteDrift {
@@ -20,3 +21,16 @@ export const driftOnHosts = (drift: SiteDrift, isSelected: (host: string) => boo
         .filter(({ hosts }) => hosts.length > 0),
     }),
   });
+
+/** A check has failed if a result is unknown for another reason than an offline host. */
+export function driftVerdict(sites: readonly SiteDrift[]): Verdict {
+  const hasFailed = ({ away, unknown, why }: SiteDrift): boolean => {
+    const offline = new Set(away);
+    return unknown.length === 0 ? why !== undefined : unknown.some(({ host }) => !offline.has(host));
+  };
+  return {
+    changed: sites.some(({ drifted }) => drifted.length > 0),
+    failed: sites.some(hasFailed),
+    unreachable: sites.some(({ away }) => away.length > 0),
+  };
+}

@@ -27,6 +27,8 @@ export const PatchOptions = z.strictObject({
   only: z.enum(['all', 'security']),
   /** Upgrades only the packages that fix this vulnerability. */
   cve: z.string().min(1).max(100).optional(),
+  /** Refreshes the hosts' package lists for the plan. This needs the right to run commands. */
+  refresh: z.boolean().optional(),
   /** `needed` reboots if the running kernel or a process is older than its package. */
   reboot: z.enum(['needed', 'always', 'never']),
   /** The number of hosts to patch concurrently, with at most one per cluster. */

@@ -1,4 +1,5 @@
 import type { RunWarning } from './change.ts';
+import { foldNames } from './fold-names.ts';
 import { partsOfInstance } from './id-parts.ts';
 import type { InstanceView, RunView } from './run-view.ts';
 
@@ -43,4 +44,14 @@ export function mergeWarnings(
     }
   }
   return [...merged.values()].map((warning) => ({ ...warning, hosts: [...warning.hosts] }));
+}
+
+export const warningText = ({ kind, key, sentence, hosts }: RunWarning): string =>
+  `${kind} ${key}: ${sentence} (${foldNames(hosts)})`;
+
+/** What a run, a drift check or a query found on its hosts. */
+export interface Verdict {
+  readonly changed?: boolean;
+  readonly failed?: boolean;
+  readonly unreachable?: boolean;
 }

@@ -1,21 +1,15 @@
 import type { PatchOptions } from '@rolecall/protocol';
-import { foldNames } from '@rolecall/protocol/fold-names';
-import { NO_BUNDLE, partsOfInstance } from '@rolecall/protocol/id-parts';
-import { withUnfinishedPackages } from '@rolecall/protocol/unfinished-packages';
+import { NO_BUNDLE } from '@rolecall/protocol/id-parts';
 import { Option } from 'commander';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
-import { EXIT } from '../exit.ts';
 import { openClient } from '../open.ts';
 import { aliasOption } from '../options/aliases.ts';
 import { type ApplyOptions, applyOptions, downtimeOption, overridesOf } from '../options/plan-options.ts';
 import { hostCount, MAX_HOSTS, type RolloutFlags, rolloutOf, rolloutOptions } from '../options/rollout-options.ts';
 import { confirmAndApply } from '../runs/confirm-and-apply.ts';
 import { planRun } from '../runs/plan-run.ts';
-import { refreshLists } from '../runs/refresh-lists.ts';
-import { withStaleLists } from '../runs/stale-lists.ts';
-import { verifyFixed } from '../vulnerabilities/report.ts';
 
 interface Options extends ApplyOptions, RolloutFlags {
   readonly security?: boolean;
@@ -51,14 +45,18 @@ export const define: Define = (command, context) => {
 };
 
 async function patch(client: Client, context: Context, limit: string | null, options: Options): Promise<number> {
-  const stale = options.refresh ? await refreshLists(client, context, limit ?? '*') : [];
+  if (options.refresh) context.stderr.write('Refreshing the package lists…\n');
   const { reboot, maxFailed: limitOfFailures = 1, ...flags } = options;
   const concurrency = options.concurrency ?? (options.batch === undefined ? 1 : MAX_HOSTS);
   const maxFailed = options.onFailure === 'continue' ? MAX_HOSTS : limitOfFailures;
   const only = options.security === true ? 'security' : 'all';
   const intent = { is: 'patch', only, reboot, atOnce: concurrency, maxFailed, ticket: null } as const;
   const planned = await planRun(client, context, {
-    intent: { ...intent, ...(options.cve !== undefined && { cve: options.cve }) },
+    intent: {
+      ...intent,
+      ...(options.refresh && { refresh: true }),
+      ...(options.cve !== undefined && { cve: options.cve }),
+    },
     bundle: NO_BUNDLE,
     limit,
     resumes: null,
@@ -66,26 +64,5 @@ async function patch(client: Client, context: Context, limit: string | null, opt
     ...overridesOf(options),
     ...rolloutOf(flags),
   });
-  const { code } = await confirmAndApply(client, context, planned, {
-    ...options,
-    question: 'Patch these hosts?',
-    amend: (view) => withUnfinishedPackages(withStaleLists(view, stale)),
-  });
-  // A host that is offline has no fresh lists either, but it is already reported as unreachable.
-  const checked = [...planned.view.instances.values()].filter((node) => node.planned?.outcome !== 'unreachable');
-  const reached = new Set(checked.map(({ instance }): string => partsOfInstance(instance).host));
-  const incomplete = stale.filter((host) => reached.has(host));
-  if (
-    options.cve !== undefined &&
-    !options.detach &&
-    incomplete.length === 0 &&
-    (code === EXIT.fine || code === EXIT.changed)
-  )
-    return code | (await verifyFixed(client, context, limit ?? '*', options.cve));
-  if (incomplete.length === 0 || code === EXIT.refused || code === EXIT.interrupted) return code;
-  context.stderr.write(
-    `error: Updates may be missing on ${foldNames(incomplete)}, because the package lists could not be fetched.\n` +
-      'Fix the cause and patch again, or use --no-refresh to accept the old lists.\n',
-  );
-  return code | EXIT.hostFailed;
+  return (await confirmAndApply(client, context, planned, { ...options, question: 'Patch these hosts?' })).code;
 }

@@ -3,7 +3,7 @@ import { Option } from 'commander';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
-import { EXIT, exitCodeOfPlan } from '../exit.ts';
+import { EXIT, exitCodeOf } from '../exit.ts';
 import { gitOriginOf } from '../git-origin.ts';
 import { openClient } from '../open.ts';
 import { aliasOption } from '../options/aliases.ts';
@@ -94,7 +94,7 @@ async function plan(client: Client, context: Context, site: string | undefined, 
     context.stderr.write(failedPlanText(planned.view, styleFor(context.stderr)));
   if (options.out !== undefined) savePlan(options.out, planned, await digestOf(client, planned.run));
   if (options.askApproval === true) await askForApproval(client, context, planned.run, options.reason);
-  return exitCodeOfPlan(planned.view, options.detailedExitcode === true);
+  return exitCodeOf(planned.view, options.detailedExitcode === true);
 }
 
 /** Uploads the site and plans it. If the site is invalid, prints the findings and returns undefined. */

@@ -1,13 +1,11 @@
 import type { InstanceId, RunId, RunRow } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { MAX_STREAM_BYTES } from '@rolecall/protocol/limits';
-import type { RunView } from '@rolecall/protocol/run-view';
-import { withUnfinishedPackages } from '@rolecall/protocol/unfinished-packages';
 import { Option } from 'commander';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
-import { EXIT, exitCodeOf, exitCodeOfPlan } from '../exit.ts';
+import { EXIT, exitCodeOf } from '../exit.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { verboseOption } from '../options/plan-options.ts';
@@ -24,7 +22,6 @@ import { commitLines } from '../views/run-notices.ts';
 import { since } from '../views/since.ts';
 import { styleFor } from '../views/style.ts';
 import { table } from '../views/table.ts';
-import { verifyFixed } from '../vulnerabilities/report.ts';
 
 /** `controller runs`, `runs show [RUN]`, `runs logs RUN [INSTANCE]`, `runs cancel|pause|promote RUN`. */
 export const define: Define = (command, context) => {
@@ -111,10 +108,7 @@ async function show(context: Context, runId: RunId | undefined, options: ShowOpt
   if (options.follow !== true) {
     for await (const event of client.stream('runs.events', { run, after: 0, follow: false })) live.see(event);
   }
-  const stored = options.follow === true ? await watchRun(client, run, live, context.stderr) : live.end();
-  const isPatched =
-    stored.created?.mode === 'apply' && stored.created.intent.is === 'patch' && stored.finished !== undefined;
-  const view = isPatched ? withUnfinishedPackages(stored) : stored;
+  const view = options.follow === true ? await watchRun(client, run, live, context.stderr) : live.end();
   const style = styleFor(context.stdout);
   if (options.json !== true) for (const line of commitLines(view)) context.stdout.write(`${line}\n`);
   if (options.json === true) context.stdout.write(`${JSON.stringify(runDocument(view))}\n`);
@@ -123,15 +117,7 @@ async function show(context: Context, runId: RunId | undefined, options: ShowOpt
     context.stdout.write(
       `${doneText(view, { style, diff: options.diff === true, verbose: options.verbose === true })}${recapText(view, style)}`,
     );
-  if (options.exitStatus === true) process.exitCode = await exitStatusOf(client, context, view);
-}
-
-async function exitStatusOf(client: Client, context: Context, view: RunView): Promise<number> {
-  const { created } = view;
-  if (created?.mode === 'plan') return exitCodeOfPlan(view, false);
-  const code = exitCodeOf(view, false);
-  if (code !== EXIT.fine || created?.intent.is !== 'patch' || created.intent.cve === undefined) return code;
-  return verifyFixed(client, context, created.limit ?? '*', created.intent.cve);
+  if (options.exitStatus === true) process.exitCode = exitCodeOf(view, false);
 }
 
 async function logs(context: Context, run: RunId, instance: InstanceId | null, follow: boolean): Promise<void> {

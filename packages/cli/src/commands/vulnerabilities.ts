@@ -1,5 +1,5 @@
 import type { Define } from '../define.ts';
-import { EXIT } from '../exit.ts';
+import { exitCode } from '../exit.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { limitOption } from '../options/plan-options.ts';
@@ -14,8 +14,7 @@ export const define: Define = (command, context) => {
     where: ({ limit }) => limit,
     document: (report) => ({ schema: 'rolecall/vulnerabilities/1', ...report }),
     text: reportText,
-    exitCode: ({ findings, unknown }) =>
-      (findings.length > 0 ? EXIT.changed : 0) + (unknown.length > 0 ? EXIT.hostFailed : 0),
+    exitCode: ({ findings, unknown }) => exitCode({ changed: findings.length > 0, failed: unknown.length > 0 }),
   });
   command
     .command('import')

@@ -1,5 +1,5 @@
 import type { Context } from '../context.ts';
-import { EXIT } from '../exit.ts';
+import { exitCode } from '../exit.ts';
 import { openClient } from '../open.ts';
 import { wholeNumber } from '../options/whole-number.ts';
 import { printable } from '../views/printable.ts';
@@ -46,7 +46,7 @@ export async function enrollOverSsh(
   const document = { schema: 'rolecall/ssh-enrolment/1', hosts: results };
   context.stdout.write(options.json ? `${JSON.stringify(document)}\n` : summaryOf(results));
   const has = (outcome: HostResult['outcome']) => results.some((result) => result.outcome === outcome);
-  return (has('failed') ? EXIT.hostFailed : 0) + (has('unreachable') ? EXIT.hostUnreachable : 0);
+  return exitCode({ failed: has('failed'), unreachable: has('unreachable') });
 }
 
 /** Returns a function that prints a line for each finished host. On a terminal, a progress bar follows the lines. */

@@ -1,5 +1,5 @@
 import type { HostName, LiveAnswer } from '@rolecall/protocol';
-import { EXIT } from '../exit.ts';
+import { exitCode } from '../exit.ts';
 import { printable } from '../views/printable.ts';
 import { namedHosts } from './named-hosts.ts';
 
@@ -30,10 +30,10 @@ export class Tally {
 
   /** The exit code. Nonzero if the results are incomplete, so that they are not mistaken for complete ones. */
   get exit(): number {
-    return (
-      (this.#counts.unknown > 0 || this.#isTruncated ? EXIT.hostFailed : EXIT.fine) |
-      (this.#counts.unreachable > 0 ? EXIT.hostUnreachable : EXIT.fine)
-    );
+    return exitCode({
+      failed: this.#counts.unknown > 0 || this.#isTruncated,
+      unreachable: this.#counts.unreachable > 0,
+    });
   }
 
   get text(): string {

@@ -3,7 +3,7 @@ import type { RunView } from '@rolecall/protocol/run-view';
 import type { Client } from '../client/client.ts';
 import { confirm } from '../confirm.ts';
 import type { Context } from '../context.ts';
-import { EXIT, exitCodeOf, exitCodeOfPlan } from '../exit.ts';
+import { EXIT, exitCode, exitCodeOf } from '../exit.ts';
 import type { ApplyOptions } from '../options/plan-options.ts';
 import { runDocument } from '../views/document.ts';
 import { doneText } from '../views/done-text.ts';
@@ -25,8 +25,6 @@ export interface ConfirmAndApplyOptions extends ApplyOptions {
   readonly begin?: () => Promise<{ readonly run: RunId }>;
   /** Path of the site file, as the user typed it. */
   readonly site?: string | undefined;
-  /** Adjusts the finished run before it is reported. */
-  readonly amend?: (view: RunView) => RunView;
 }
 
 export interface ConfirmAndApplyResult {
@@ -46,16 +44,16 @@ export async function confirmAndApply(
   if (options.check === true) {
     recordErrorCodes(view, context);
     printPlan(view, context, options);
-    return { code: exitCodeOfPlan(view, detailed) };
+    return { code: exitCodeOf(view, detailed) };
   }
   if (view.finished?.outcome === 'failed') {
     if (options.json === true) printPlan(view, context, options);
     recordErrorCodes(view, context);
     context.stderr.write(failedPlanText(view, styleFor(context.stderr)));
-    return { code: exitCodeOfPlan(view, detailed) };
+    return { code: exitCodeOf(view, detailed) };
   }
   const changes = [...view.instances.values()].some(({ planned }) => planned?.outcome === 'changed');
-  if (changes && options.json !== true) {
+  if ((changes || view.finished?.fault != null) && options.json !== true) {
     // With --detach, standard output must contain only the run id.
     printPlan(view, options.detach === true ? { ...context, stdout: context.stderr } : context, options);
   }
@@ -66,17 +64,17 @@ export async function confirmAndApply(
 async function start(
   client: Client,
   context: Context,
-  { request, run: plan, expects }: MadePlan,
+  { request, run: plan, view: planned, expects }: MadePlan,
   options: ConfirmAndApplyOptions,
 ): Promise<ConfirmAndApplyResult> {
   const apply = () => client.call('runs.start', { mode: 'apply', plan, expects, ...request, simulate: false });
   const { run } = await (options.begin ?? apply)();
   if (options.detach === true) {
     context.stdout.write(`${run}\n`);
-    return { code: EXIT.fine };
+    // The run of an incomplete plan is bound to fail.
+    return { code: exitCode({ failed: planned.finished?.fault != null }) };
   }
-  const watched = await watchRun(client, run, liveView(context, options), context.stderr);
-  const view = options.amend?.(watched) ?? watched;
+  const view = await watchRun(client, run, liveView(context, options), context.stderr);
   printRecap(view, context, options);
   const undoing = view.finished?.rollback;
   const rollback = undoing && (await watchRun(client, undoing, liveView(context, options), context.stderr));

@@ -1,6 +1,6 @@
 import { kindOf } from '@rolecall/protocol/run-kind';
+import { warningsOf } from '@rolecall/protocol/run-result';
 import type { RunView } from '@rolecall/protocol/run-view';
-import { warningsIn } from './warnings.ts';
 
 /**
  * Builds the `rolecall/plan/1` JSON document. Instances that cannot be planned until later have the outcome `deferred`.
@@ -21,7 +21,8 @@ export const planDocument = (run: RunView): object => ({
     fault: planned?.fault ?? null,
   })),
   ...(run.rollouts && { rollouts: [...run.rollouts.values()].map(({ event: _, ...rollout }) => rollout) }),
-  warnings: warningsIn(run),
+  fault: run.finished?.fault ?? null,
+  warnings: warningsOf(run),
   notes: run.notes,
 });
 
@@ -46,6 +47,6 @@ export const runDocument = (run: RunView, rollback?: RunView): object => ({
     done,
     fault: fault ?? null,
   })),
-  warnings: warningsIn(run),
+  warnings: warningsOf(run),
   notes: run.notes,
 });

@@ -1,10 +1,13 @@
 import type { SiteDrift } from '@rolecall/protocol';
-import { EXIT } from '../exit.ts';
+import { driftVerdict } from '@rolecall/protocol/drift-summary';
+import { exitCode } from '../exit.ts';
 import { printable } from './printable.ts';
 import { since } from './since.ts';
+import { PLAIN } from './style.ts';
+import { warningLines } from './warnings.ts';
 
 /** Formats what has drifted in a site, and what could not be checked. */
-export function driftText({ site, checked, drifted, unknown, why }: SiteDrift): string {
+export function driftText({ site, checked, drifted, unknown, why, warnings = [] }: SiteDrift): string {
   if (checked === null && why === undefined) {
     return `${site}: not checked since the last apply; run: controller drift --check\n`;
   }
@@ -21,19 +24,10 @@ export function driftText({ site, checked, drifted, unknown, why }: SiteDrift): 
       ...changes.map((change) => `    ${printable(change)}`),
     ]),
     ...unknown.map((entry) => `  ${entry.host} ${entry.use}: unknown: ${printable(entry.why)}`),
+    ...warningLines(warnings, PLAIN).map((line) => `  ${line}`),
   ];
   return lines.map((line) => `${line}\n`).join('');
 }
 
 /** Returns the sum of 2 for drift, 8 for offline hosts, and 4 if the result is unknown for any other reason. */
-export function driftExitCode(sites: readonly SiteDrift[]): number {
-  const hasFailed = ({ away, unknown, why }: SiteDrift): boolean => {
-    const offline = new Set(away);
-    return unknown.length === 0 ? why !== undefined : unknown.some(({ host }) => !offline.has(host));
-  };
-  return (
-    (sites.some(({ drifted }) => drifted.length > 0) ? EXIT.changed : 0) +
-    (sites.some(hasFailed) ? EXIT.hostFailed : 0) +
-    (sites.some(({ away }) => away.length > 0) ? EXIT.hostUnreachable : 0)
-  );
-}
+export const driftExitCode = (sites: readonly SiteDrift[]): number => exitCode(driftVerdict(sites));

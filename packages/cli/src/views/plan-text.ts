@@ -1,6 +1,8 @@
 import type { Outcome, RunEventOf } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { warningsOf } from '@rolecall/protocol/run-result';
 import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
+import { describeFault } from '../print-error.ts';
 import { type BlockStyle, changeBlocks, type HostChanges } from './change-blocks.ts';
 import { changeText } from './change-text.ts';
 import { plannedFaults } from './failed-plan-text.ts';
@@ -23,7 +25,8 @@ export function planText(run: RunView, options: BlockStyle): string {
     ),
     ...plannedFaults(run.instances.values(), options.style),
     ...run.notes.map(({ about, note }) => `${about}: ${note}`),
-    ...warningLines(run, options.style),
+    ...warningLines(warningsOf(run), options.style),
+    ...(run.finished?.fault ? [`${options.style.red('error')}: ${describeFault(run.finished.fault)}`] : []),
     ...parameterLines(run),
     ...partLines(run),
     summary(run),

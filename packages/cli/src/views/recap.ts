@@ -2,6 +2,7 @@ import type { Outcome } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
 import { withoutOwnNames } from '@rolecall/protocol/own-names';
+import { warningsOf } from '@rolecall/protocol/run-result';
 import type { RunView } from '@rolecall/protocol/run-view';
 import { describeFault } from '../print-error.ts';
 import { preflightTable } from './preflight-text.ts';
@@ -33,7 +34,7 @@ const WORST_FIRST: readonly Outcome[] = [
 export function recapText(run: RunView, style: Style, site?: string): string {
   const faults = [...faultBlocks(run, style), ...skipBlocks(run, style)];
   const hosts = hostLines(run, style);
-  return `${preflightBlock(run, style)}${[...faults, ...unplannedPackageLines(run, style), ...warningLines(run, style), ...hosts, ...jobLines(run, style), ...parameterLines(run), ...partLines(run), ...approvalLines(run), lastLine(run, site)].join('\n')}\n`;
+  return `${preflightBlock(run, style)}${[...faults, ...unplannedPackageLines(run, style), ...warningLines(warningsOf(run), style), ...hosts, ...jobLines(run, style), ...parameterLines(run), ...partLines(run), ...approvalLines(run), lastLine(run, site)].join('\n')}\n`;
 }
 
 /** Formats the preflight findings, marking the checks that were skipped. */

@@ -1,7 +1,7 @@
 import type { InstanceId, RunEvent, StoredEvent } from '@rolecall/protocol';
 import { emptyRun, follow, type RunView } from '@rolecall/protocol/run-view';
 import fc from 'fast-check';
-import { exitCodeOf, exitCodeOfPlan } from '../exit.ts';
+import { exitCodeOf } from '../exit.ts';
 import { describeFault } from '../print-error.ts';
 import { describeDifference } from './difference.ts';
 import { planDocument, runDocument } from './document.ts';
@@ -262,7 +262,7 @@ describe('exit status', () => {
 
   test('a plan with changes exits with 2 only with --detailed-exitcode', () => {
     const view = viewOf(created, planned, { event: 'finished', outcome: 'changed', fault: null });
-    expect([exitCodeOfPlan(view, false), exitCodeOfPlan(view, true)]).toEqual([0, 2]);
+    expect([exitCodeOf(view, false), exitCodeOf(view, true)]).toEqual([0, 2]);
   });
 });
 

@@ -18,6 +18,6 @@ export const inspectionHandlers = (run: Handler<'command.run'>): Handlers<'hosts
     return { findings, gaps: gaps.map(({ reason }) => reason) };
   },
   'packages.refresh': async ({ where }, caller) => ({
-    failed: await refreshFailures(run(refreshListsCommand(where), caller)),
+    failed: await refreshFailures(run({ ...refreshListsCommand(), where }, caller)),
   }),
 });

@@ -1,4 +1,4 @@
-import type { AssignmentId, HostName, RunId, Sha256, SiteDocument } from '@rolecall/protocol';
+import type { AssignmentId, CommandEvent, HostName, Input, RunId, Sha256, SiteDocument } from '@rolecall/protocol';
 import type { Logger } from 'pino';
 import type { Reach } from '../query/reach.ts';
 import type { Labelling } from '../query/select.ts';
@@ -30,6 +30,12 @@ export interface Services {
   readonly serviceCa: { readonly bundle: string };
   /** Set while the site of a limited operator is evaluated. */
   readonly scope?: SiteScope;
+  /** Runs one of the controller's own commands on hosts. Its arguments are stored, so they must hold no secret. */
+  readonly runCommand?: (
+    hosts: readonly HostName[],
+    command: Omit<Input<'command.run'>, 'where'>,
+    operator: string,
+  ) => AsyncIterable<CommandEvent>;
   readonly audit: Audit;
   readonly log: Logger;
   /** Set only while planning for an operator who needs approval. */

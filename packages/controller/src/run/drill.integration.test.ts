@@ -185,6 +185,7 @@ describe('a drill that fails', () => {
     await expect(planned(drillIntent(['c']))).rejects.toMatchObject({ code: 'recipe_unfinished' });
     const events = await execute(drill);
     expect(outcomes(events)).toEqual({ 'db.drill-tidy@-': 'ok', 'db-drill@d': 'removed' });
+    expect(events.at(-1)).toMatchObject({ outcome: 'failed', fault: { code: 'not_checked' } });
     expect(isClear()).toBe(true);
     expect(await storedState()).toEqual(CLEAN_STATE);
     empty = 'yes';

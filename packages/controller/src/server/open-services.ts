@@ -56,10 +56,10 @@ export async function openServices(
   const { hub } = parts;
   // Release the agents at once, even if other services are slow to stop.
   ended?.addEventListener('abort', () => void hub.close().then(() => parts.relays[Symbol.dispose]()));
-  const runs = await createRuns(parts);
+  const commands = new AdHocCommands(parts);
+  const runs = await createRuns(parts, commands);
   // Runs wait for hosts, so close the connections first to release them.
   opened.defer(() => hub.close().then(() => runs.close()));
-  const commands = new AdHocCommands(parts);
   const plans = new Plans(database, hub);
   const sites = new Sites(database, hub);
   const shells = await Shells.open(parts);

@@ -1,4 +1,5 @@
 import type { HostName } from '@rolecall/protocol';
+import type { AdHocCommands } from '../agents/commands/ad-hoc-commands.ts';
 import { runHandlers } from '../api/runs/handlers.ts';
 import type { RunService, Services } from '../contract/services.ts';
 import { createDriftCheck } from '../run/applied/drift-check.ts';
@@ -8,11 +9,17 @@ import { progressOf } from '../run/state/progress.ts';
 import { backfillVersions } from '../run/versions/backfill.ts';
 
 /** Creates the server's run service, and resumes unfinished runs. */
-export async function createRuns(services: Services): Promise<RunService & Pick<Runs, 'planning'>> {
+export async function createRuns(
+  services: Services,
+  commands: AdHocCommands,
+): Promise<RunService & Pick<Runs, 'planning'>> {
   await backfillVersions(services, (site, applies) =>
     services.log.info({ site, applies }, 'Numbering the versions of a site'),
   );
-  const runs = new Runs(services);
+  const closing = new AbortController();
+  const runCommand: Services['runCommand'] = (hosts, command, operator) =>
+    commands.on(hosts, command, { operator, signal: closing.signal, shown: command.argv, needsAllOutput: true });
+  const runs = new Runs({ ...services, runCommand });
   await runs.resume();
   const linked = (host: HostName): void =>
     void recallJobs(services, host).catch((err: unknown) =>
@@ -25,6 +32,9 @@ export async function createRuns(services: Services): Promise<RunService & Pick<
     checkDrift: async (site, caller) => runs.launch(await createDriftCheck(services, site, caller)),
     siteOf: (bundle) => runs.planning.evaluatorOf(bundle).ask({ call: 'site' }),
     progressOf: async (run) => progressOf((await runs.logOf(run)).state),
-    close: () => runs.close(),
+    close: () => {
+      closing.abort();
+      return runs.close();
+    },
   };
 }

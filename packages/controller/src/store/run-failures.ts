@@ -66,21 +66,17 @@ function isMended(failure: FailureRow, { created, finished, at }: RunEnd, outcom
   const { intent } = created;
   const [work, outcome] = [workOf(kindOf(created)), outcomes.get(failure.instance)];
   if (outcome === 'removed') return true;
-  if (intent.is === 'recipe') {
-    const onlyCleansUp = intent.recipe === 'drill' && intent.former !== 'none';
-    return (
-      failure.work === work && failure.instance === recipeHolder(intent) && succeeded(finished.outcome) && !onlyCleansUp
-    );
-  }
+  if (intent.is === 'recipe')
+    return failure.instance === recipeHolder(intent) && failure.work === work && succeeded(finished.outcome);
   const coversSite = succeeded(finished.outcome) && isUnlimited(created);
-  if (work !== 'deploy') return failure.work === work && (succeeded(outcome) || (work === 'patch' && coversSite));
+  if (work !== 'deploy') return failure.work === work && succeeded(outcome);
   if (!['deploy', 'repair', 'rotation'].includes(failure.work))
     return coversSite && at - failure.last_at > RECIPE_FAILURE_MS;
   return succeeded(outcome) || coversSite || (succeeded(finished.outcome) && isUndone(failure, created));
 }
 
-const isUnlimited = ({ intent, limit, tags, skipTags, within }: RunEnd['created']): boolean =>
-  intent.is !== 'undo' && limit == null && !tags?.length && !skipTags?.length && (intent.is !== 'patch' || !within);
+const isUnlimited = ({ intent, limit, tags, skipTags }: RunEnd['created']): boolean =>
+  intent.is !== 'undo' && limit == null && !tags?.length && !skipTags?.length;
 
 /** A rollback leaves out the instances that its run did not change. They are as they were, unless they had failed before. */
 function isUndone({ run, instance, first_at, last_at }: FailureRow, { intent }: RunEnd['created']): boolean {

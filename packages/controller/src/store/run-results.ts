@@ -2,7 +2,7 @@ import type { RunEventOf, RunId, RunWarning } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { titleOf } from '@rolecall/protocol/id-parts';
 import { kindOf, type RunKind } from '@rolecall/protocol/run-kind';
-import { hasFailed, warningsOf } from '@rolecall/protocol/run-result';
+import { hasFailed, warningsOf, warningText } from '@rolecall/protocol/run-result';
 import { emptyRun, follow } from '@rolecall/protocol/run-view';
 import { releaseRun } from './locks.ts';
 import type { Reader } from './reader.ts';
@@ -88,9 +88,7 @@ export async function queueNotice(
     failed.length > 0 ? `${foldNames(failed.map(([instance]) => titleOf(instance)))} did not succeed` : fault?.message;
   const lines = warnings
     .slice(0, MAX_WARNINGS_IN_NOTICE)
-    .map(({ kind, key, sentence, hosts }) =>
-      `${kind} ${key}: ${sentence} (${foldNames(hosts)})`.slice(0, MAX_LINE_LENGTH),
-    );
+    .map((warning) => warningText(warning).slice(0, MAX_LINE_LENGTH));
   const details = { ...(why && { why: why.slice(0, MAX_LINE_LENGTH) }), ...(lines.length > 0 && { warnings: lines }) };
   const notice = { event: 'run-failed', site, run, kind: kindOf(created), outcome, ...details } as const;
   await applyWrite(transaction, unaddressedNotices.put({ name: run, notice }));

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Change } from '../change.ts';
+import { Change, RunWarning } from '../change.ts';
 import { HostName, RunId, Sha256, UseName } from '../ids.ts';
 import { Fault } from '../outcome.ts';
 import { RunIntent } from '../run-event.ts';
@@ -115,6 +115,8 @@ export const siteRoutes = {
       away: HostSummary,
       /** Unknown instances on hosts that were not offline, grouped by reason. */
       unknown: z.array(z.strictObject({ use: UseName, why: z.string(), hosts: HostSummary })),
+      /** Up to 100 warnings of the last drift checks. */
+      warnings: z.array(RunWarning).optional(),
       /** Recent runs, newest first. */
       runs: z.array(RunRow),
     }),

@@ -19,11 +19,17 @@ export function grantsForCall(operator: Operator, method: string, route: Route, 
     throw new ControllerError('not_allowed', `${operator.name} is not allowed to copy files to hosts`, {
       hint: 'that passes through the artifact store, so it needs a token with --read-files and without --on',
     });
+  if (method === 'runs.start' && refreshesLists(input as Input<'runs.start'>))
+    return grantsFor({ ...operator, grants }, 'packages.refresh', route.access);
   if (APPROVING.has(method)) return approving(operator, grants);
   return SINGLE_SECRET_METHODS.has(method)
     ? withSecret(operator, grants, (input as Input<'secrets.show'>).name)
     : grants;
 }
+
+/** Unlike any other plan, this one runs a command that changes its hosts. */
+const refreshesLists = ({ mode, intent }: Input<'runs.start'>): boolean =>
+  mode === 'plan' && intent.is === 'patch' && intent.refresh === true;
 
 function grantsForQuery(operator: Operator, { ask }: Input<'query.live'>): readonly Grant[] {
   const rules = rulesFor(ask);

@@ -1,6 +1,7 @@
 import type { Output, RunId, RunRow } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
+import { hasFailed } from '@rolecall/protocol/run-result';
 import { filterAsync } from '../../async-arrays.ts';
 import { seesRun } from '../../auth/operators/visibility.ts';
 import type { Caller, Handlers } from '../../contract/handler.ts';
@@ -64,7 +65,7 @@ export const summaryHandlers = (
       const rows = byPeriod.get(index) ?? [];
       return {
         applies: rows.length,
-        failed: rows.filter(({ outcome }) => outcome === 'failed' || outcome === 'unreachable').length,
+        failed: rows.filter(({ outcome }) => hasFailed(outcome)).length,
         changes: rows.reduce((sum, { run }) => sum + (changes.get(run) ?? 0), 0),
       };
     });

@@ -85,6 +85,7 @@ export class Sites {
       more: Math.max(0, groups.length - MAX_GROUPS),
       away: summariseHosts(known.drift?.away ?? []),
       unknown: unknownIn(known.drift).slice(0, MAX_GROUPS),
+      warnings: known.drift?.warnings?.slice(0, MAX_GROUPS),
       runs: [...(await listRuns(this.#database, MAX_RUNS, { site }))],
     };
   }

@@ -1,5 +1,6 @@
 import type { HostName, InstanceId, Interruption, Stage } from '@rolecall/protocol';
 import { assignmentId, jobOf, partsOfInstance } from '@rolecall/protocol/id-parts';
+import { succeeded } from '@rolecall/protocol/run-result';
 import { isDiskFullError } from '../../disk-full.ts';
 import { faultOf } from '../../fault.ts';
 import { AppliedClusters } from '../../plan/availability/applied-clusters.ts';
@@ -164,13 +165,12 @@ export class RunDriver {
     const [abort, instances] = [this.#stop.signal, this.#instances];
     await this.#work.markUnrecovered();
     const stop = stopOf(log.state);
-    if (stop !== undefined)
-      return stop.rollsBack.length > 0 ? rollBack(this.#options, stop, abort) : finishRun(this.#options, stop.fault);
+    if (stop !== undefined && stop.rollsBack.length > 0) return rollBack(this.#options, stop, abort);
     const { site, evaluator } = prepared;
     const verification = { planning, log, instances, abort, proofMs: pace.proofMs, site, evaluator };
-    const succeeded = ['ok', 'changed'].includes(outcomeOf(log.state));
-    const fault = succeeded ? ((await verifyClusters(verification)) ?? verifyPatch(log.state)) : undefined;
-    if (!abort.aborted) await finishRun(this.#options, fault);
+    const fault = stop?.fault ?? (succeeded(outcomeOf(log.state)) ? await verifyClusters(verification) : undefined);
+    const patch = await verifyPatch(this.#options, abort);
+    if (!abort.aborted) await finishRun(this.#options, fault ?? patch.fault, patch.failures);
   }
 
   #isOver(): boolean {

@@ -1,5 +1,6 @@
-import { type RecipeWish, type RunEventOf, recipeHolder } from '@rolecall/protocol';
+import { type Fault, type RecipeWish, type RunEventOf, recipeHolder } from '@rolecall/protocol';
 import { realSiteName } from '../../plan/index.ts';
+import { isCleanupOnly } from '../../plan/recipe/drill.ts';
 import { recordDeed } from '../../store/audit.ts';
 import type { StoreWrite } from '../../store/commit.ts';
 import { recordDrill } from '../../store/drills.ts';
@@ -38,6 +39,16 @@ export function endOfDrill(
     ],
   };
 }
+
+/** A drill that only cleans up after an earlier one must not pass for a tested backup. */
+export const whyNothingTested = (wish: RecipeWish | undefined): Fault | null =>
+  wish !== undefined && isCleanupOnly(wish)
+    ? {
+        code: 'not_checked',
+        message: 'This run only cleaned up after an earlier drill, and tested no backup',
+        hint: 'run the drill again',
+      }
+    : null;
 
 /** Returns the last line that a step printed, or its title if it printed nothing. */
 function resultOf({ output, step }: InstanceState): string {

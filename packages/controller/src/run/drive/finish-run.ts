@@ -1,4 +1,5 @@
-import { type Fault, type HostName, type RunId, recipeHolder, type Stage } from '@rolecall/protocol';
+import { type Fault, type HostName, type RunEvent, type RunId, recipeHolder, type Stage } from '@rolecall/protocol';
+import { succeeded } from '@rolecall/protocol/run-result';
 import { departingHostOf } from '../../plan/recipe/affected-hosts.ts';
 import type { StoreWrite } from '../../store/commit.ts';
 import { forgetDepartedMember, recordDepartedMember } from '../../store/departed-members.ts';
@@ -10,7 +11,7 @@ import { recipeIn } from '../state/intent.ts';
 import type { Written } from '../state/run-log.ts';
 import type { RunState } from '../state/state.ts';
 import { endDeployment } from '../versions/settle.ts';
-import { endOfDrill } from './end-drill.ts';
+import { endOfDrill, whyNothingTested } from './end-drill.ts';
 import type { DriverOptions } from './options.ts';
 import { leavesWorkOpen, refoundingChanges } from './recipe-progress.ts';
 
@@ -36,13 +37,20 @@ function leavingMemberChanges(run: RunState): readonly StoreWrite[] {
 /** Ends a run. A recipe releases its locks, unless it failed partway through a change that must be resumed. */
 export async function finishRun(
   { log, planning, prepared }: Pick<DriverOptions, 'log' | 'planning' | 'prepared'>,
-  fault: Fault | null = null,
+  error: Fault | null,
+  lastEvents: readonly RunEvent[],
 ): Promise<void> {
+  const fault = error ?? (succeeded(outcomeOf(log.state)) ? whyNothingTested(recipeIn(log.state)) : null);
   const outcome = fault === null ? outcomeOf(log.state) : 'failed';
-  const { events, changes } = endOfRecipe(log.state, outcome === 'ok' || outcome === 'changed');
+  const { events, changes } = endOfRecipe(log.state, succeeded(outcome));
   const versions = await endDeployment(planning, log.state, prepared, outcome);
   const roles = await recipeRoleChanges(planning.services.database, log.state, prepared.site);
-  await log.appendAll([...events, { event: 'finished', outcome, fault }], ...changes, ...versions, ...roles);
+  await log.appendAll(
+    [...lastEvents, ...events, { event: 'finished', outcome, fault }],
+    ...changes,
+    ...versions,
+    ...roles,
+  );
 }
 
 function endOfRecipe(run: RunState, isDone: boolean): Written {

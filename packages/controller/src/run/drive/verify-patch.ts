@@ -1,19 +1,48 @@
-import type { Fault } from '@rolecall/protocol';
-import { foldNames } from '@rolecall/protocol/fold-names';
-import { leavesUnfinished, UNFINISHED } from '@rolecall/protocol/unfinished-packages';
-import type { InstanceState } from '../state/instance-state.ts';
-import type { RunState } from '../state/state.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Fault, RunEventOf } from '@rolecall/protocol';
+import { succeeded } from '@rolecall/protocol/run-result';
+import { faultOfShortfalls, remainingExposure, staleLists, unfinishedPackages } from '../../plan/patch/shortfalls.ts';
+import { patchIn } from '../state/intent.ts';
+import type { DriverOptions } from './options.ts';
 
-const upgradesPackages = ({ planned }: InstanceState): boolean =>
-  (planned?.changes ?? []).some(({ kind, action }) => kind === 'packageUpdates' && action !== 'keep');
+/** Hosts report their packages shortly after a change. */
+const REPORT_WAIT_MS = 30_000;
+const POLL_MS = 500;
 
-/** Returns an error if a patch run succeeded but left packages half installed, which apt regards as up to date. */
-export function verifyPatch({ created, instances }: RunState): Fault | undefined {
-  if (created?.intent.is !== 'patch') return undefined;
-  const affected = [...instances.values()].filter((node) => leavesUnfinished(node.planned, upgradesPackages(node)));
-  if (affected.length === 0) return undefined;
-  return {
-    ...UNFINISHED,
-    message: `Some packages are only half installed on ${foldNames(affected.map(({ host }) => host))}`,
-  };
+export interface PatchVerdict {
+  readonly fault: Fault | null;
+  /** These replace the hosts' earlier outcomes. */
+  readonly failures: readonly RunEventOf<'ended'>[];
+}
+
+/**
+ * Fails the hosts that are not fully patched although their upgrade succeeded. This happens at the end of the run,
+ * because such a host is healthy, and must not keep the others from getting their updates.
+ */
+export async function verifyPatch(
+  { log, services: { database } }: DriverOptions,
+  abort: AbortSignal,
+): Promise<PatchVerdict> {
+  const patch = patchIn(log.state);
+  if (patch === undefined) return { fault: null, failures: [] };
+  const { instances } = log.state;
+  const patched = instances.values().filter(({ outcome }) => succeeded(outcome));
+  const plans = patched.flatMap(({ planned }) => planned ?? []);
+  const changed = patched.flatMap(({ planned, outcome }) => (outcome === 'changed' ? (planned ?? []) : []));
+  const deadline = performance.now() + REPORT_WAIT_MS;
+  const mayWait = (): boolean => performance.now() < deadline && !abort.aborted && log.state.cancelling === 0;
+  while (mayWait() && (await remainingExposure(database, changed, patch.cve)).length > 0) await sleep(POLL_MS);
+  const shortfalls = [
+    staleLists(plans, 'apply'),
+    unfinishedPackages(plans),
+    ...(await remainingExposure(database, plans, patch.cve)),
+  ];
+  const faults = new Map(
+    shortfalls.toReversed().flatMap(({ hosts, faultOn }) => hosts.map((host) => [host, faultOn(host)] as const)),
+  );
+  const failures = patched.flatMap(({ instance, host }): RunEventOf<'ended'>[] => {
+    const fault = faults.get(host);
+    return fault === undefined ? [] : [{ event: 'ended', instance, outcome: 'failed', fault }];
+  });
+  return { fault: faultOfShortfalls(shortfalls), failures };
 }

@@ -5,6 +5,8 @@ import {
   readInstance,
   uncertainTransactionNotes,
 } from '../../plan/index.ts';
+import { refreshLists } from '../../plan/patch/refresh-lists.ts';
+import { whyPatchIsIncomplete } from '../../plan/patch/shortfalls.ts';
 import { appliedOf, unprovenOf } from '../../store/applied.ts';
 import { driftFromPlan } from '../applied/drift-check.ts';
 import { mismatchNotes } from '../applied/mismatch.ts';
@@ -25,8 +27,9 @@ export async function readPlan(planning: PlanDeps, log: RunLog, { prepared, left
   const [{ database }, site] = [planning.services, prepared.site.name];
   const started = Date.now();
   await log.appendAll(openingEvents(prepared, left, await appliedOf(database, site), await unprovenOf(database, site)));
+  const withRefreshResult = await refreshLists(planning.services, log.state.created, left);
   const planned = await mapWithConcurrency(left, async (instance) => {
-    const event = await readInstance(planning, prepared, instance, log.state.created?.simulate);
+    const event = withRefreshResult(await readInstance(planning, prepared, instance, log.state.created?.simulate));
     const drift = await driftFromPlan(planning.services, log.state, event, started);
     await log.appendTogether([event, ...dangersIn(event)], ...drift);
     return event;
@@ -50,6 +53,10 @@ export async function readPlan(planning: PlanDeps, log: RunLog, { prepared, left
     ...(await runbookNotes(database, log.state, prepared.site)),
     ...(await rolloutEvents(planning.services, log.state, prepared)),
     ...(await availabilityWarnings(scoped, log.state, prepared)),
-    { event: 'finished', outcome: planOutcome(planned), fault: null },
+    {
+      event: 'finished',
+      outcome: planOutcome(planned),
+      fault: await whyPatchIsIncomplete(database, log.state.created, planned),
+    },
   ]);
 }

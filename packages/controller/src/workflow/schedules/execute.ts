@@ -2,11 +2,10 @@ import type { Input, RunId, Schedule, ScheduledTask } from '@rolecall/protocol';
 import { backupParts } from '@rolecall/protocol/backup-parts';
 import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { foldNames } from '@rolecall/protocol/fold-names';
+import { driftVerdict } from '@rolecall/protocol/drift-summary';
 import { NO_BUNDLE } from '@rolecall/protocol/id-parts';
 import { appliedRecipe } from '../../api/runs/applied-recipe.ts';
 import type { Caller } from '../../contract/handler.ts';
-import { refreshListsCommand } from '../../plan/patch/refresh-lists.ts';
 import { roleWithRecipe } from '../../plan/recipe/refusals.ts';
 import { driftOf } from '../../run/drift/drift.ts';
 import { checkAndRepair } from '../../run/drift/watch.ts';
@@ -67,30 +66,19 @@ async function checkParameters(
   }
 }
 
-async function patchRequest(
-  { verbs }: WorkflowDeps,
-  { where, ...options }: Task<'patch'>,
-  caller: Caller,
-): Promise<Input<'runs.start'>> {
-  const stale: string[] = [];
-  for await (const event of verbs['command.run'](refreshListsCommand(where), caller)) {
-    if (event.is === 'ended' && event.exitCode !== 0) stale.push(event.host);
-  }
-  // With old lists, the run would succeed and miss updates.
-  if (stale.length > 0)
-    throw new ControllerError(
-      'stale_lists',
-      `Nothing was patched, because the package lists could not be fetched on ${foldNames(stale)}`,
-    );
-  return { ...PLAN_DEFAULTS, intent: { ...options, maxFailed: 1, ticket: null }, bundle: NO_BUNDLE, limit: where };
-}
+const patchRequest = ({ where, ...options }: Task<'patch'>): Input<'runs.start'> => ({
+  ...PLAN_DEFAULTS,
+  intent: { ...options, refresh: true, maxFailed: 1, ticket: null },
+  bundle: NO_BUNDLE,
+  limit: where,
+});
 
 async function requestOf(
   deps: WorkflowDeps,
   task: Task<'patch' | 'backup' | 'drill' | 'runbook'>,
   caller: Caller,
 ): Promise<Input<'runs.start'>> {
-  if (task.is === 'patch') return patchRequest(deps, task, caller);
+  if (task.is === 'patch') return patchRequest(task);
   if (task.is !== 'drill') return recipeRequest(deps, task, caller.operator);
   const { from, parts } = backupParts((await deps.verbs['artifacts.list']({}, caller)).artifacts, task.use, task.from);
   return recipeRequest(deps, { ...task, given: { ...parts, ...task.given, from } }, caller.operator);
@@ -111,9 +99,9 @@ async function planTask(
 
 async function checkDrift(deps: WorkflowDeps, caller: Caller): Promise<string> {
   if (!(await checkAndRepair(deps, caller))) return 'unknown';
-  const sites = await driftOf(deps.database);
-  if (sites.some(({ drifted }) => drifted.length > 0)) return 'drifted';
-  return sites.some(({ unknown }) => unknown.length > 0) ? 'unknown' : 'ok';
+  const { changed, failed, unreachable } = driftVerdict(await driftOf(deps.database));
+  if (changed) return 'drifted';
+  return failed || unreachable ? 'unknown' : 'ok';
 }
 
 /** Stores the run of an occurrence. It throws, and so prevents that run, if the schedule no longer asks for it. */
@@ -142,11 +130,9 @@ export async function executeTask(
   };
   const run = active?.run ?? (await whenNotBusy(deps, signal, start));
   const state = await finished(deps, run, signal);
-  const { created, finished: end } = state;
+  const end = state.finished;
   const closed = await cutShort(deps.database, state);
   if (closed !== undefined)
     return { run, outcome: end?.outcome ?? 'unknown', error: `Run ${run} stopped early: ${closed.message}` };
-  if (created?.intent.is === 'recipe' && created.intent.recipe === 'drill' && created.intent.former !== 'none')
-    return { run, outcome: 'failed', error: `Run ${run} only cleaned up an earlier drill, and tested no backup` };
   return { run, outcome: end?.outcome ?? 'unknown' };
 }

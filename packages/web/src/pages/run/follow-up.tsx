@@ -1,4 +1,5 @@
 import type { RunEventOf, RunId } from '@rolecall/protocol';
+import { succeeded } from '@rolecall/protocol/run-result';
 import { useState } from 'preact/hooks';
 import { useMayCall } from '../../link/may-call.ts';
 import { useApiQuery } from '../../link/use.ts';
@@ -21,10 +22,9 @@ export function FollowUp({ created, finished: { outcome, rollback } }: Props) {
   const [act, openPlan] = [useApiAction(), useOpenPlan()];
   const mayPlan = useMayCall(runbookOf(created) ? 'runbooks.plan' : 'runs.start');
   const planAgain = usePlanAgain(created, act);
-  const retry = outcome !== 'ok' && outcome !== 'changed' && planAgain;
-  const [latest] =
-    useApiQuery('runs.list', retry && intent.is === 'converge' ? { site, mode: 'apply', limit: 1 } : undefined).data ??
-    [];
+  const retry = !succeeded(outcome) && planAgain;
+  const sites = useApiQuery('sites.list', retry && intent.is === 'converge' ? {} : undefined).data;
+  const latest = sites?.find((row) => row.site === site)?.applied;
   const canUndo = intent.is === 'converge' && outcome !== 'ok' && rollback === undefined;
   const undo = () => act.call('runs.start', { ...PLAN_DEFAULTS, intent: { is: 'undo', run }, bundle, skips });
   return (
@@ -59,10 +59,9 @@ function AutomaticRollback({ run }: { readonly run: RunId }) {
   const { data, fault } = useApiQuery('runs.summary', outcome ? undefined : { run }, 1_000);
   const last = data?.events.at(-1)?.body;
   if (last?.event === 'finished') setOutcome(last.outcome);
-  const ended =
-    outcome === 'ok' || outcome === 'changed'
-      ? 'Rolled back automatically'
-      : `The automatic rollback did not succeed (${outcome})`;
+  const ended = succeeded(outcome)
+    ? 'Rolled back automatically'
+    : `The automatic rollback did not succeed (${outcome})`;
   return (
     <p class="notice" role="status">
       <b>{outcome ? ended : 'An automatic rollback was started'}</b> in run <a href={`/runs/${run}`}>{run}</a>.{' '}
@@ -71,7 +70,7 @@ function AutomaticRollback({ run }: { readonly run: RunId }) {
   );
 }
 
-/** A successful run does not prove the fix: a package may be held, or a service may need a restart. */
+/** The run's result covers only its own hosts, at the time when it ended. */
 const RemainingExposure = ({ id }: { readonly id: string }) => (
   <Card title={`Hosts that still have ${id}`}>
     <Known answer={useApiQuery('vulnerabilities.list', { where: '*', id }, 5_000)}>

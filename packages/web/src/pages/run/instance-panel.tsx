@@ -1,6 +1,7 @@
 import type { InstanceId, RunId } from '@rolecall/protocol';
 import { jobOn, partsOfInstance } from '@rolecall/protocol/id-parts';
 import { printable } from '@rolecall/protocol/printable';
+import { warningsOfInstance } from '@rolecall/protocol/run-result';
 import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
 import { useEffect, useRef } from 'preact/hooks';
 import { ChangeBox } from '../../parts/change/change-box.tsx';
@@ -59,7 +60,8 @@ export function InstancePanel({ run, one, view, waits, now, linkTo }: Props) {
 }
 
 /** Lists completed changes, followed by those that are planned but not done. */
-function Changes({ one: { done, planned, okCount, warnedOf } }: { readonly one: InstanceView }) {
+function Changes({ one }: { readonly one: InstanceView }) {
+  const { done, planned, okCount } = one;
   const completed = new Set(done.map(({ change }) => `${change.kind}:${change.key}`));
   const pending = (planned?.changes ?? []).filter(({ kind, key }) => !completed.has(`${kind}:${key}`));
   // Show failures first.
@@ -88,12 +90,11 @@ function Changes({ one: { done, planned, okCount, warnedOf } }: { readonly one: 
       {Math.max(done.length, pending.length) > MAX_CHANGES && (
         <p class="quiet">Only the first {MAX_CHANGES} are shown.</p>
       )}
-      {planned?.warnings.map(({ kind, key, sentence }) => (
-        <p key={`${kind}:${key}`} class="is-changed">
+      {warningsOfInstance(one).map(({ kind, key, sentence }) => (
+        <p key={`${kind}:${key}:${sentence}`} class="is-changed">
           {printable(`${kind} ${key}: ${sentence}`)}
         </p>
       ))}
-      {warnedOf !== undefined && <p class="is-changed">{printable(warnedOf)}</p>}
       {okCount > 0 && <p class="quiet">{countOf(okCount, 'resource')} unchanged</p>}
     </>
   );

@@ -17,7 +17,7 @@ export function usePlanAgain(created: Created, { call }: Act): (() => void) | un
   const { run, intent, limit } = created;
   const runbook = runbookOf(created);
   if (runbook !== undefined) return () => call('runbooks.plan', runbook).then(openPlan);
-  // Its form refreshes the package lists first.
+  // Its form offers to refresh the package lists.
   if (intent.is === 'patch')
     return () =>
       route(urlOf('/patch', { where: limit ?? '*', cve: intent.cve, only: intent.only, reboot: intent.reboot }));

@@ -1,11 +1,12 @@
 import type { Fault, InstanceId, Output, RunId } from '@rolecall/protocol';
-import { withUnfinishedPackages } from '@rolecall/protocol/unfinished-packages';
+import { warningsOf } from '@rolecall/protocol/run-result';
 import { useMemo } from 'preact/hooks';
 import { useRoute } from 'preact-iso/router';
 import { useApiQuery } from '../../link/use.ts';
 import { ErrorBox } from '../../parts/error-box.tsx';
 import { Graph } from '../../parts/graph/graph.tsx';
 import { Page } from '../../parts/page.tsx';
+import { Warnings } from '../../parts/warnings.tsx';
 import { useSearchParam } from '../../shell/search-param.ts';
 import { Failures } from './failure-list.tsx';
 import { usesIn } from './graph-uses.ts';
@@ -63,9 +64,7 @@ function RunDetails({ run, moments, fault }: Props & { readonly moments: RunHist
   const [requested, go] = useMoment();
   const last = useDrawn(moments.last, moments.now.instances.size);
   const at = requested === undefined || requested >= moments.last ? undefined : requested;
-  const isPatched = moments.now.finished !== undefined && moments.now.created?.intent.is === 'patch';
-  const latest = isPatched ? withUnfinishedPackages(moments.now) : moments.now;
-  const view = at === undefined ? latest : moments.at(at);
+  const view = at === undefined ? moments.now : moments.at(at);
   const now = useNow(at === undefined ? view.finishedAt : moments.events[at - 1]?.at);
   const waits = useWaits(run, at, view);
   const spent = useSpent(moments);
@@ -74,6 +73,7 @@ function RunDetails({ run, moments, fault }: Props & { readonly moments: RunHist
   const { created } = view;
   const drawn = [last, at, waits, linkTo] as const;
   const failures = useMemo(() => <Failures view={view} linkTo={linkTo} />, drawn);
+  const warnings = useMemo(() => view.finished && <Warnings warnings={warningsOf(view)} />, drawn);
   const graph = useMemo(() => <Graph uses={usesIn(view, waits, linkTo)} />, drawn);
   const rollouts = useMemo(() => <Rollouts view={view} now={now} />, [...drawn, now]);
   if (created === undefined) return null;
@@ -85,6 +85,7 @@ function RunDetails({ run, moments, fault }: Props & { readonly moments: RunHist
       {created.mode === 'apply' && spent.totalMs >= LONG_MS && <p>{spentText(spent)}</p>}
       <Rewind moments={moments} at={at} go={go} />
       {failures}
+      {warnings}
       {created.mode === 'apply' && rollouts}
       <div class={selected ? 'run-parts has-panel' : 'run-parts'}>
         <Instances view={view} waits={waits} now={now} linkTo={linkTo} drawn={drawn} />

@@ -1,11 +1,12 @@
 import type { Output } from '@rolecall/protocol';
 import { printable } from '@rolecall/protocol/printable';
 import { Ago } from '../../parts/ago.tsx';
+import { Warnings } from '../../parts/warnings.tsx';
 import { Hosts } from './run-summary-line.tsx';
 
 /** Shows what has drifted and since when, and which hosts could not be checked. */
 export function DriftPart({
-  site: { drift, drifted, more, away, unknown },
+  site: { drift, drifted, more, away, unknown, warnings = [] },
   check,
   isBusy,
 }: {
@@ -73,6 +74,7 @@ export function DriftPart({
           Unknown for {use} on <Hosts hosts={hosts} />: {printable(why)}
         </p>
       ))}
+      <Warnings warnings={warnings} />
       {away.count > 0 && (
         <p>
           Unreachable: <Hosts hosts={away} />

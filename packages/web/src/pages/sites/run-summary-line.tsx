@@ -20,6 +20,13 @@ export function RunSummaryLine({ run }: { readonly run: RunRow | null }) {
   );
 }
 
+/** Points to a failed apply that later runs have not mended. */
+export const UnresolvedFailure = ({ run }: { readonly run: RunRow }) => (
+  <p>
+    Unresolved {run.kind}: <RunSummaryLine run={run} />
+  </p>
+);
+
 /** Renders a few hosts as links, or many in compact form. */
 export function Hosts({ hosts: { count, names, text } }: { readonly hosts: HostSummary }) {
   if (count > MAX_LINKS)

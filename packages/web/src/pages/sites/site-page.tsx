@@ -17,7 +17,7 @@ import { DriftPart } from './drift-part.tsx';
 import { graphOf } from './graph-of.ts';
 import { HistoryPart } from './history-part.tsx';
 import { PlanPart } from './plan-part.tsx';
-import { RunSummaryLine } from './run-summary-line.tsx';
+import { RunSummaryLine, UnresolvedFailure } from './run-summary-line.tsx';
 import { Drift, Requests } from './sites-page.tsx';
 import { VersionsPart } from './versions-part.tsx';
 
@@ -43,6 +43,7 @@ export default function SitePage() {
   return (
     <Page title={name} beside={site.data?.drift && <Heading site={name} drift={site.data.drift} />}>
       {act.fault && <ErrorBox fault={act.fault} />}
+      {site.data?.failed && <UnresolvedFailure run={site.data.failed} />}
       <Requests approvals={others} />
       <Known answer={site}>
         {(known) => {

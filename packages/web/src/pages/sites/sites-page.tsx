@@ -6,7 +6,7 @@ import { Page } from '../../parts/page.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
 import { useSearchParam } from '../../shell/search-param.ts';
 import { driftLabel, hostsOf } from './labels.ts';
-import { RunSummaryLine } from './run-summary-line.tsx';
+import { RunSummaryLine, UnresolvedFailure } from './run-summary-line.tsx';
 
 /** Lists sites with their drift status, and pending approvals. */
 export default function SitesPage() {
@@ -51,7 +51,7 @@ function SiteTable({ rows }: { readonly rows: readonly SiteRow[] }) {
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ site, drift, planned, applied }) => (
+        {rows.map(({ site, drift, planned, applied, failed }) => (
           <tr key={site}>
             <td>
               <a data-row href={`/sites/${site}`}>
@@ -64,6 +64,7 @@ function SiteTable({ rows }: { readonly rows: readonly SiteRow[] }) {
             </td>
             <td>
               <RunSummaryLine run={applied} />
+              {failed && failed.run !== applied?.run && <UnresolvedFailure run={failed} />}
             </td>
           </tr>
         ))}

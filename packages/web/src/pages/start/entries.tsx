@@ -67,18 +67,18 @@ export const KeptLock = ({
 );
 
 export const Failed = ({
-  run: { run, site, operator, finished, started, outcome, mended },
+  run: { run, kind, site, operator, finished, started, outcome, mended },
 }: {
   readonly run: FailedRun;
 }) => (
   <li>
     <a data-row href={`/runs/${run}`}>
-      apply of {site}
+      {kind} of {site}
     </a>{' '}
     <StatusLabel word={outcome ?? 'failed'} />{' '}
     <span class="quiet">
       by {operator} <Ago at={finished ?? started} />
-      {mended && '; a later apply succeeded'}
+      {mended && '; resolved since'}
     </span>
   </li>
 );

@@ -1,7 +1,6 @@
-import { foldNames } from '@rolecall/protocol/fold-names';
 import { NO_BUNDLE } from '@rolecall/protocol/id-parts';
 import { useLocation } from 'preact-iso/router';
-import { CallError, link } from '../../link/link.ts';
+import { link } from '../../link/link.ts';
 import { useGrantsFor } from '../../link/may-call.ts';
 import { Card } from '../../parts/card.tsx';
 import { Checkbox, RolloutFields } from '../../parts/form/fields.tsx';
@@ -11,20 +10,6 @@ import { PLAN_DEFAULTS, useOpenPlan } from '../../parts/open-plan.ts';
 import { Page } from '../../parts/page.tsx';
 import { MAX_HOSTS, PatchFields, patchSettingsIn } from './patch-fields.tsx';
 
-const MAX_REASONS = 10;
-
-/** With old lists, the run would succeed and miss updates. */
-async function refreshLists(where: string): Promise<void> {
-  const { failed } = await link.call('packages.refresh', { where });
-  if (failed.length === 0) return;
-  throw new CallError({
-    code: 'stale_lists',
-    message: `The package lists could not be fetched on ${foldNames(failed.map(({ host }) => host))}.`,
-    lastLines: failed.slice(0, MAX_REASONS).map(({ host, reason }) => `${host}: ${reason}`),
-    hint: 'Fix the cause, leave those hosts out, or clear the checkbox to accept their old lists.',
-  });
-}
-
 export default function PatchPage() {
   const { query } = useLocation();
   const { cve } = query;
@@ -32,9 +17,15 @@ export default function PatchPage() {
   const mayRefresh = useGrantsFor('packages.refresh').some(({ approval }) => !approval);
   const plan = async (values: Values): Promise<void> => {
     const [{ where, ...settings }, rollout] = [patchSettingsIn(values), rolloutIn(values)];
-    if (values.refresh) await refreshLists(where);
     const maxFailed = values.onFailure === 'continue' ? MAX_HOSTS : 1;
-    const intent = { is: 'patch', ...settings, maxFailed, ticket: null, ...(cve && { cve }) } as const;
+    const intent = {
+      is: 'patch',
+      ...settings,
+      refresh: Boolean(values.refresh),
+      maxFailed,
+      ticket: null,
+      ...(cve && { cve }),
+    } as const;
     openPlan(await link.call('runs.start', { ...PLAN_DEFAULTS, ...rollout, intent, bundle: NO_BUNDLE, limit: where }));
   };
   return (
