@@ -28,7 +28,7 @@ afterAll(() => postgres?.close());
 
 /** Returns `TABLE.COLUMN TYPE` for every column in tables.ts. */
 function declaredColumns(): readonly string[] {
-  const source = ['tables.ts', 'run-tables.ts', 'vulnerability-tables.ts']
+  const source = ['tables.ts', 'run-tables.ts', 'version-tables.ts', 'vulnerability-tables.ts']
     .map((name) => readFileSync(new URL(name, import.meta.url), 'utf8'))
     .join('\n');
   return [...source.matchAll(/(\w+): \{([^{}]*)\}/g)].flatMap(([, table, columns = '']) =>

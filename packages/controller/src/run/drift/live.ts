@@ -1,4 +1,5 @@
 import type { Drift, HostName, SiteDrift } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
 import { instanceId } from '@rolecall/protocol/id-parts';
 import type { Logger } from 'pino';
 import type { Caller } from '../../contract/handler.ts';
@@ -153,9 +154,8 @@ export class LiveDrift {
     if (await this.#isBusy(site, host)) return this.#retryLater(site, host, report);
     const caller: Caller = { operator: 'schedule', access: 'operate', signal: this.#stop.signal };
     if (await countRepair(this.#deps.database, host, Date.now())) return repairHost(this.#deps, drift, host, caller);
-    this.#reportUnrepaired(
-      site,
-      host,
+    throw new ControllerError(
+      'not_repairable',
       `there were ${MAX_REPAIRS_PER_HOUR} attempts in the last hour. Another tool may manage the same resource`,
     );
   }

@@ -13,13 +13,13 @@ import { mismatchNotes } from '../applied/mismatch.ts';
 import { restartedTogether } from '../schedule/together.ts';
 import { finishedWith, openingEvents, planOutcome } from '../state/plan-run.ts';
 import type { RunLog } from '../state/run-log.ts';
+import { runbookNotes } from '../versions/runbook-notes.ts';
 import type { PlanMade } from './make-plan.ts';
 import { partialChangeError } from './partial-change.ts';
 import { availabilityWarnings, whyNotRemoveMember } from './plan-availability.ts';
 import { planInterruptions } from './plan-interruptions.ts';
 import { rolloutEvents } from './plan-rollouts.ts';
 import { reviewNotes, settleReview } from './review.ts';
-import { runbookNotes } from './runbook-notes.ts';
 import { planningOf } from './within.ts';
 
 /** Has every host compare its state with its catalog, writes the results to the plan's log, and finishes the plan. */

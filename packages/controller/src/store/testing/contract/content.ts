@@ -191,7 +191,7 @@ export function contentContract(): void {
     const resources = Array.from({ length: 5_100 }, (_, i) => `file:${i}`);
     await write(
       ...resources.map((resource) => recordWrite({ site, instance: webA, resource, done: 0, catalog: null, run: r1 })),
-      setDesired(site, { version: 1, run: null, term: 0, action: 'apply', baselines: [r3] }),
+      setDesired(site, { version: 1, run: r3, term: 0, action: 'apply', baselines: [] }),
     );
     const texts = new Set<string>();
     for (const table of await stateTables(database)) for await (const text of textsOf(database, table)) texts.add(text);
