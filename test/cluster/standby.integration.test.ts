@@ -122,7 +122,7 @@ describe('a standby', () => {
   });
 });
 
-test('treats a database that has lost commits as restored, and then refuses the one that it replaced', async () => {
+test('treats a database that has lost commits as restored, and then refuses the superseded database', async () => {
   const live = await open();
   await live.stop();
   const earlier = await postgres.createDatabase(database);

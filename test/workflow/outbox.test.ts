@@ -41,7 +41,7 @@ test('a refused notice is retried after a pause, and delivered once', async () =
   expect(receiver.bodies.map((body) => JSON.parse(body))).toMatchObject([{ event: 'fetch-failed', why: 'down' }]);
 });
 
-test('notices are given up after a day, and the endpoint is told how many', async () => {
+test('notices are given up after a day, and their number is reported', async () => {
   await queue({});
   const deliver = await queue({ events: ['fetch-failed'] });
   receiver.status = 500;

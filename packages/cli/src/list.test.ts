@@ -74,7 +74,7 @@ test.each([
   'identity forget typo@a',
   'runs cancel typo',
   'approvals withdraw typo',
-])('%s fails, and names what it did not find', async (line) => {
+])('%s fails with the unknown name', async (line) => {
   const [name = '', ...args] = line.split(' ');
   await expect(printed(name, ...args)).rejects.toThrow('typo');
 });

@@ -6,7 +6,7 @@ export const windowTimes = ({ days, from, until, timeZone }: MaintenanceWindow):
 export const freezeTimes = ({ from, until, timeZone }: Freeze): string =>
   `${from.replace('T', ' ')} to ${until.replace('T', ' ')} ${zoneText(timeZone)}`;
 
-/** Returns what a time zone means if its name suggests something else. BST, for example, is Asia/Dhaka. */
+/** Returns the actual zone if the name is misleading. BST, for example, is Asia/Dhaka. */
 export function meaningOfZone(timeZone: string): string | undefined {
   const [, sign, hours] = /^Etc\/GMT([+-])([1-9]\d?)$/i.exec(timeZone) ?? [];
   if (hours !== undefined) return `UTC${sign === '+' ? '-' : '+'}${hours}`;

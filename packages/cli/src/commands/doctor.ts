@@ -23,9 +23,10 @@ export const define: Define = (command, context) => {
       context.stderr.write("The controller's store was not checked: data.status is not available.\n");
     // The other checks read the store, so they would fail or mislead.
     if (data?.check?.damage != null) return report(context, findStoreDamage(data), options);
-    const [status, overview, locks, drift, guards, gaps] = await Promise.all([
+    const [status, overview, held, locks, drift, guards, gaps] = await Promise.all([
       ifAvailable(client.call('status', {})),
       ifAvailable(client.call('overview', {})),
+      ifAvailable(client.call('sites.held', {})),
       client.call('locks.list', {}),
       client.call('drift.list', {}),
       guardReports(client),
@@ -38,12 +39,22 @@ export const define: Define = (command, context) => {
     const hosts = await client.call('hosts.list', {});
     const findings = [
       ...examineMachines(status, hosts),
-      ...examine({ now: Date.now(), hosts, failed: overview?.failed, locks, drift, backedUp, guards: guards ?? [] }),
+      ...examine({
+        now: Date.now(),
+        hosts,
+        failed: overview?.failed,
+        held: held ?? [],
+        locks,
+        drift,
+        backedUp,
+        guards: guards ?? [],
+      }),
       ...facts.findings,
     ];
     for (const note of facts.notes) context.stderr.write(`${printable(note)}\n`);
     if (overview === undefined)
       context.stderr.write('Failed runs were not checked: this token may not use overview.\n');
+    if (held === undefined) context.stderr.write('Unattended work was not checked: sites.held is not available.\n');
     if (status === undefined)
       context.stderr.write("The controller's disk was not checked: this token may not use status.\n");
     if (guards === undefined && status?.disk?.state !== 'full')

@@ -15,7 +15,7 @@ const failure = (mended: boolean) => ({
 });
 const findings = (overrides: object): readonly string[] =>
   examine({
-    ...{ now: NOW, hosts: [host('a')], locks: [], drift: [], backedUp: NOW - HOUR, guards: [] },
+    ...{ now: NOW, hosts: [host('a')], held: [], locks: [], drift: [], backedUp: NOW - HOUR, guards: [] },
     ...overrides,
   } as unknown as Condition).map(({ what, todo }) => `${what} → ${todo}`);
 
@@ -38,6 +38,19 @@ test.each<[object, RegExp]>([
   [{ drift: [{ site: 'shop', drifted: [{ host: 'a' }, { host: 'a' }] }] }, /^shop has drifted on a → /],
 ])('reports %j with advice', (condition, expected) => {
   expect(findings(condition)).toEqual([expect.stringMatching(expected)]);
+});
+
+test('reports unattended work only if it needs an operator', () => {
+  const held = [true, false].map((needsOperator) => ({
+    site: 'shop',
+    cause: 'automatic',
+    why: 'it removes data',
+    since: NOW - HOUR,
+    needsOperator,
+  }));
+  expect(findings({ held })).toEqual([
+    expect.stringContaining('an automatic host change of shop has been blocked for 60 min: it removes data'),
+  ]);
 });
 
 test('reports each start guard problem with its advice', () => {

@@ -13,6 +13,7 @@ export interface Condition {
   readonly hosts: readonly HostRow[];
   /** Undefined if the caller may not see them. */
   readonly failed: Output<'overview'>['failed'] | undefined;
+  readonly held: Output<'sites.held'>;
   readonly locks: Output<'locks.list'>;
   readonly drift: readonly SiteDrift[];
   /** Time of the controller's last backup. Null if there has never been one; undefined if the caller may not see it. */
@@ -38,6 +39,7 @@ export const examine = (condition: Condition): readonly Finding[] => [
   ...startGuards(condition),
   ...failedRuns(condition),
   ...failedHosts(condition),
+  ...blockedWork(condition),
   ...staleLocks(condition),
   ...hostProblems(condition),
   ...driftedSites(condition),
@@ -72,7 +74,7 @@ function failedRuns({ failed = { count: 0, first: [] }, now }: Condition): reado
     what: `the ${kind} of ${site} ${outcome === 'unreachable' ? 'missed some hosts' : 'failed'} ${since(finished ?? now, now)} ago`,
     todo: `controller runs show ${run}`,
   }));
-  // Mended runs come last, so nothing is missing once the list reaches one.
+  // Fixed failures come last, so nothing is missing once the list reaches one.
   if (unmended.length < failed.first.length || unmended.length === failed.count) return findings;
   return [...findings, { what: `more runs have failed (${failed.count - unmended.length})`, todo: 'controller runs' }];
 }
@@ -83,6 +85,22 @@ function failedHosts({ hosts }: Condition): readonly Finding[] {
     ? []
     : [{ what: `failed: ${list(names)}`, todo: 'fix the cause, then repeat the failed run' }];
 }
+
+const UNATTENDED = {
+  commit: { subject: 'a followed commit', todo: 'controller sites' },
+  repair: { subject: 'a drift repair', todo: 'controller drift' },
+  rotation: { subject: 'a rotation', todo: 'controller secrets rotations' },
+  automatic: { subject: 'an automatic host change', todo: 'review the plan of the site, then apply it' },
+} as const;
+
+/** Work that only waits for a freeze or a window is not a problem. */
+const blockedWork = ({ held, now }: Condition): readonly Finding[] =>
+  held
+    .filter(({ needsOperator }) => needsOperator)
+    .map(({ site, cause, why, since: at }) => ({
+      what: `${UNATTENDED[cause].subject} of ${site} has been blocked for ${since(at, now)}: ${why}`,
+      todo: UNATTENDED[cause].todo,
+    }));
 
 /** Reports locks that no active run holds. The operation that took them may be only partly done. */
 const staleLocks = ({ locks, now }: Condition): readonly Finding[] =>

@@ -6,7 +6,7 @@ import { settingsOf } from '../../run/rollout/settings.ts';
 
 type Validated = Pick<Prepared, 'site' | 'graph' | 'instances'>;
 
-/** Returns what could not be checked in a site without errors, and what is valid but probably unintended. */
+/** Returns the skipped checks and the misleading time zones of a site without errors. */
 export function validationWarnings(validated: Validated): string[] {
   const { site } = validated;
   const zones = site.uses.flatMap(({ use }) => zoneWarnings(settingsOf(site, use)));

@@ -37,7 +37,7 @@ export class Dispatcher {
   readonly #deps: DispatcherDeps;
   /** Cancellations already sent. They are repeated only after a host reconnects. */
   readonly #sentCancels = new Set<string>();
-  /** Assignments that never left this controller. Those of an earlier controller may have, so they are not listed. */
+  /** Assignments that were never sent. It starts empty after a restart, when any of them may have been. */
   readonly #unsent = new Set<AssignmentId>();
   /** When each host was last sent work or reconnected, in monotonic milliseconds. */
   readonly #lastContact = new Map<HostName, number>();

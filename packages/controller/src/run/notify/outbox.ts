@@ -127,7 +127,7 @@ export class Outbox {
     await commit(this.#database, queue.put({ ...pending, attempts: attempts + 1, retryAt }));
   }
 
-  /** Replaces notices with a report that counts them, together with those of any report that is still waiting. */
+  /** Replaces notices with a report that counts them. An undelivered report is merged into it. */
   async #drop(destination: Destination, dropped: readonly Pending[], reason: string): Promise<void> {
     const queue = queueOf(destination);
     const replaced = [...dropped, ...(await queue.list(this.#database)).filter(isDropReport)];

@@ -38,7 +38,7 @@ test('recognizes time zones', () => {
   expect(['UTC', 'Asia/Tokyo', 'Tokyo'].map(isTimeZone)).toEqual([true, true, false]);
 });
 
-test('a stored abbreviation keeps working, and says which zone it means', () => {
+test('a stored abbreviation keeps working, and is shown with its zone', () => {
   expect(() => refuseAmbiguousZone('BST', 'BST')).not.toThrow();
   const freezes = [{ name: 'sale', from: '2027-01-01T03:00', until: '2027-01-01T04:00', timeZone: 'BST' }];
   expect(whyClosed({ windows: [], freezes }, Date.parse('2026-12-31T21:00Z'))).toContain('BST = Asia/Dhaka');

@@ -27,7 +27,7 @@ export function isTimeZone(name: string): boolean {
 /** Three letters that are not a name in the IANA database. Node accepts some, each for one of its many meanings. */
 const AMBIGUOUS = /^(?!CET|EET|EST|HST|MET|MST|PRC|ROC|ROK|WET)[a-z]{3}$/i;
 
-/** Rejects an ambiguous abbreviation, unless it is the `stored` zone of what is being updated. */
+/** Rejects an ambiguous abbreviation, unless the schedule or period is already `stored` with it. */
 export function refuseAmbiguousZone(timeZone: string, stored: string | undefined): void {
   const meaning = meaningOfZone(timeZone);
   if (meaning === undefined || timeZone === stored || !AMBIGUOUS.test(timeZone)) return;

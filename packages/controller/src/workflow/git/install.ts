@@ -55,7 +55,7 @@ interface LockedPackage {
 const isSubdirectory = (path: string): boolean =>
   path.split(/[/\\]/).every((part) => !['', '.', '..', 'node_modules'].includes(part));
 
-/** Checks the paths in a lock file, because npm writes to whichever it names. Returns those of its workspaces. */
+/** Checks the paths in a lock file, because npm writes to all of them. Returns the workspace directories. */
 async function checkLockFile(directory: string): Promise<readonly string[]> {
   const { packages } = await readFile(join(directory, 'package-lock.json'), 'utf8')
     .then(JSON.parse)

@@ -69,7 +69,7 @@ export function resultsContract(): void {
     expect(await lastDeploysUntil(database, site, Date.now())).toHaveLength(2);
   });
 
-  test('a host with a failure is failed, and one that a run is changing is unknown', async () => {
+  test('a host with a failure is failed, and a host that a run is changing is unknown', async () => {
     await ran('failed', { [webB]: 'failed' });
     await write(beginWrites({ site, instance: webA, catalog: h1, run: r1 }));
     for (const hosts of [undefined, [a, b]])
