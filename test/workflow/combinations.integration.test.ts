@@ -146,7 +146,8 @@ test('a scheduled apply neither undoes half of a newer version, nor repeats an o
   await fleet.apply(first);
   const migrating = await fleet.upload('versions', { version: '2', schema: '2' });
   await rollBack(await fleet.apply(migrating, undefined, { tags: ['server'] }), migrating);
-  expect((await nextNight())?.error).toContain('server.migrate last ran with another key');
+  expect(await nextNight()).toMatchObject({ outcome: 'ok' });
+  expect(await fleet.call('jobs.list', {})).toContainEqual(expect.objectContaining({ job: 'migrate', key: '2' }));
 });
 
 test("a schedule is refused if its runbook's parameters are wrong, or its days are ambiguous", async () => {

@@ -35,7 +35,7 @@ function build(site: GateSite = {}): Promise<Uint8Array> {
 const latest = () => `${commits.length}`.padStart(40, '0');
 const head = async () => (await fleet.call('git.list', {}))[0]?.head;
 const releases = () =>
-  Object.values(fleet.hosts).map(({ agent }) => JSON.parse(agent.valueOf('file:/etc/release') ?? '{}').content);
+  Object.values(fleet.hosts).map(({ agent }) => JSON.parse(agent.read('file:/etc/release') ?? '{}').content);
 const openRuns = () => fleet.call('runs.list', { limit: 9, mode: 'apply', outcome: 'running' });
 const freeze = () => fleet.call('windows.set', { period: PERIOD });
 const thaw = () => fleet.call('windows.remove', { name: PERIOD.name });
@@ -123,6 +123,7 @@ test('a commit waits for a freeze without a run, is announced, and is replaced b
 test('a hotfix overrides a waiting commit until an operator syncs it, which can also override the freeze', async () => {
   await push({ release: '2' }, 'waiting');
   await applyByHand({ release: '3' });
+  await announced({ event: 'commit-dropped', commit: latest() });
   await push({ release: '2' }, 'overridden');
   await fleet.call('git.sync', { name: 'shop', overrideWindow: 'it is urgent' });
   await reaches('applied');
@@ -146,9 +147,16 @@ test('a run gives up its site if a freeze begins, and continues afterwards', asy
   expect(releases()).toEqual(['2', '2']);
 });
 
-test('a newer commit replaces one that waits at its manual gate', async () => {
+test('a freeze does not take a commit past its manual gate, and a newer commit replaces it', async () => {
   await push({ release: '3', manualGate: true }, 'applying');
   await announced({ event: 'run-waiting', run: (await head())?.run });
+  const run = (await head())?.run;
+  await freeze();
+  await eventually(async () =>
+    expect((await fleet.call('why', { instance: 'app@staging-1', run })).reasons.join()).toContain('audit'),
+  );
+  await thaw();
+  expect([await openRuns(), releases()]).toMatchObject([[{ run }], ['2', '3']]);
   await push({}, 'applied');
   expect(releases()).toEqual(['1', '1']);
 });
@@ -176,13 +184,14 @@ test('the revert of a migration needs approval, which outlasts an unrelated comm
   expect([(await head())?.plan, releases(), migrations.at(-1)]).toEqual([plan, ['1', '1'], 'migrate 1']);
 });
 
-test('a rollback shows after an unrelated commit, and stands after the next one', async () => {
+test('a rollback shows after an unrelated commit, and stands after the next one and after new options', async () => {
   await push({ release: '2' }, 'applied');
   const run = (await head())?.run as RunId;
   await push({ release: '2' }, 'applied');
   await fleet.apply(hashOf(await build()), undefined, { intent: { is: 'undo', run } });
   expect((await head())?.state).toBe('rolled-back');
   await push({ release: '2' }, 'rolled-back');
+  expect((await follow()).head?.state).toBe('rolled-back');
   expect(releases()).toEqual(['1', '1']);
 });
 
@@ -193,11 +202,12 @@ test('a commit that only adds a freeze is offered for approval, and then takes e
   await push({ frozen: true }, 'awaiting-approval');
   await approve();
   await reaches('applied');
-  await push({ frozen: true, release: '2' }, 'awaiting-approval');
+  await push({ frozen: true, release: '2', withoutStore: true }, 'awaiting-approval');
   await approve();
   await reaches('waiting');
   expect([releases(), (await fleet.call('site.history', { site: 'shop', limit: 2 })).versions]).toMatchObject([
     ['1', '1'],
     [{ state: 'not-applied' }, { state: 'deployed' }],
   ]);
+  expect(await fleet.call('hosts.list', {})).toContainEqual(expect.objectContaining({ roles: ['app', 'store'] }));
 });

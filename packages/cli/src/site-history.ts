@@ -39,7 +39,7 @@ const historyText = ({ desired, versions, more }: Output<'site.history'>): strin
   table(
     ['VERSION', 'STATE', 'HOSTS', 'CREATED', 'OPERATOR', 'COMMIT', 'RUN', 'PARAMETERS'],
     versions.map((row) => asRow(row, row.version === desired)),
-  ) + (more > 0 ? `${more} older versions are not shown.\n` : '');
+  ) + (more > 0 ? `${more} more versions are not shown.\n` : '');
 
 const asRow = (
   { version, state, hosts, at, operator, git, run, parameters }: VersionRow,

@@ -47,6 +47,7 @@ const NoticeEvent = z.enum([
   'drift-unknown',
   'commit-failed',
   'commit-waiting',
+  'commit-dropped',
   'fetch-failed',
   'approval-requested',
   'schedule-failed',

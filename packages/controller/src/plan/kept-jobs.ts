@@ -1,5 +1,8 @@
 import type { JobDocument, RunEventOf, UseName } from '@rolecall/protocol';
+import type { Database } from '../store/database.ts';
+import { findDeployment } from '../store/deployments.ts';
 import type { JobRecord } from '../store/jobs.ts';
+import { desiredOf, findVersion } from '../store/site-versions.ts';
 import type { PlanDeps } from './deps.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
 import { recordOfJob } from './jobs.ts';
@@ -14,11 +17,26 @@ function keepingKey(job: JobDocument, record: JobRecord | undefined): KeptJob {
   return { ...job, key, done: null, declaredKey: job.key };
 }
 
+/** Whether a job last succeeded in a version that a rollback has since replaced or gone back past. */
+async function ranInRolledBackVersion(database: Database, record: JobRecord | undefined): Promise<boolean> {
+  const deployment = await findDeployment(database, record?.state === 'succeeded' ? record.run : record?.earlierRun);
+  if (deployment?.version == null) return false;
+  const { site, version } = deployment;
+  const desired = await desiredOf(database, site);
+  const wasPassed = desired.action === 'rollback' && version > (desired.version ?? version);
+  return wasPassed || (await findVersion(database, site, version))?.rolledBack === 1;
+}
+
 /**
- * Returns plan dependencies for a rollback to a version. An old migration must not run on newer data, so each job gets the key
- * of its last success. It then counts as done, and its output stays available.
+ * Returns plan dependencies for a run that may apply a version from before a rollback. An old migration must not run on newer
+ * data, so its job gets the key of its last success. It then counts as done, and its output stays available.
  */
-export function withKeptJobs(deps: PlanDeps): PlanDeps {
+export function withKeptJobs(
+  deps: PlanDeps,
+  { returnsTo, cause }: Pick<RunEventOf<'created'>, 'returnsTo' | 'cause'>,
+): PlanDeps {
+  if (returnsTo === undefined && (cause === undefined || cause === 'commit')) return deps;
+  const { database } = deps.services;
   const keep = (evaluator: Evaluator): Evaluator => ({
     bundle: evaluator.bundle,
     close: () => evaluator.close(),
@@ -27,9 +45,12 @@ export function withKeptJobs(deps: PlanDeps): PlanDeps {
       const { call: name, use } = call as { readonly call: string; readonly use?: UseName };
       if (name !== 'jobs' || use === undefined) return answer;
       const site = await evaluator.ask({ call: 'site' });
-      const kept = (answer as readonly JobDocument[]).map(async (job) =>
-        keepingKey(job, await recordOfJob(deps.services.database, site, use, job.job)),
-      );
+      const kept = (answer as readonly JobDocument[]).map(async (job) => {
+        const record = await recordOfJob(database, site, use, job.job);
+        return returnsTo !== undefined || (await ranInRolledBackVersion(database, record))
+          ? keepingKey(job, record)
+          : job;
+      });
       return (await Promise.all(kept)) as never;
     },
   });

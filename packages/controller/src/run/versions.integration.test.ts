@@ -71,11 +71,12 @@ test('limited applies make a version the desired one once every host has it', as
 
 test('a run that is resumed with a corrected site leaves one version', async () => {
   bed.agent('a').behaviour.interrupt = () => ({ after: 1, outcome: 'failed' });
+  await apply(3, { limit: 'a', tags: ['app'] });
   const failed = await apply(1);
   bed.agent('a').behaviour.interrupt = undefined;
   await apply(2, { resumes: failed });
-  expect(await history()).toBe('2* deployed, 1 not-applied');
-  await expect(planReturn(1)).rejects.toThrow('no apply of it has succeeded');
+  expect(await history()).toBe('3* deployed, 2 superseded, 1 not-applied');
+  await expect(planReturn(1)).rejects.toThrow('has not succeeded on any host');
   await expect(planReturn(9)).rejects.toThrow('has no version 9');
 });
 

@@ -30,7 +30,7 @@ function ignoreFullDisk(error: unknown): void {
 /** Wires up notifications, followed sites, schedules and rotations. They call the API, so `start` needs all handlers. */
 export function openWorkflows(
   parts: Parts,
-  { planning, siteOf }: Pick<WorkflowDeps, 'planning' | 'siteOf'>,
+  { planning, siteOf, stateOf }: Pick<WorkflowDeps, 'stateOf' | 'planning' | 'siteOf'>,
   { integrations, ci, notify: program, driftEveryMs, now = Date.now }: Options,
 ) {
   const destinations = integrations.notifications.map(destinationOf);
@@ -43,7 +43,16 @@ export function openWorkflows(
     });
   const outbox = new Outbox(parts.database, destinations, parts.log);
   const verbs = {} as AllHandlers;
-  const deps: WorkflowDeps = { ...parts, planning, siteOf, integrations, outbox, notify: outbox.notify, verbs };
+  const deps: WorkflowDeps = {
+    ...parts,
+    planning,
+    siteOf,
+    stateOf,
+    integrations,
+    outbox,
+    notify: outbox.notify,
+    verbs,
+  };
   const follower = new Follower(deps);
   return {
     notify: outbox.notify,

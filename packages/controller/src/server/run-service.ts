@@ -7,14 +7,15 @@ import { recallJobs } from '../run/drive/recall-jobs.ts';
 import { Runs } from '../run/runs.ts';
 import { progressOf } from '../run/state/progress.ts';
 import { backfillVersions } from '../run/versions/backfill.ts';
+import type { WorkflowDeps } from '../workflow/deps.ts';
 
 /** Creates the server's run service, and resumes unfinished runs. */
 export async function createRuns(
   services: Services,
   commands: AdHocCommands,
-): Promise<RunService & Pick<Runs, 'planning'>> {
-  await backfillVersions(services, (site, applies) =>
-    services.log.info({ site, applies }, 'Numbering the versions of a site'),
+): Promise<RunService & Pick<WorkflowDeps, 'planning' | 'stateOf'>> {
+  await backfillVersions(services, (applies) =>
+    services.log.info({ applies }, 'Deriving the versions of all sites from their applies'),
   );
   const closing = new AbortController();
   const runCommand: Services['runCommand'] = (hosts, command, operator) =>
@@ -31,6 +32,7 @@ export async function createRuns(
     ...{ handlers: runHandlers(services, runs), catalogOf, keptFor, planning: runs.planning },
     checkDrift: async (site, caller) => runs.launch(await createDriftCheck(services, site, caller)),
     siteOf: (bundle) => runs.planning.evaluatorOf(bundle).ask({ call: 'site' }),
+    stateOf: async (run) => (await runs.logOf(run)).state,
     progressOf: async (run) => progressOf((await runs.logOf(run)).state),
     close: () => {
       closing.abort();

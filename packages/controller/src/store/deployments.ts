@@ -152,9 +152,3 @@ export async function changesAfter(
     .execute();
   return new Map(rows.map(({ instance, run }) => [instance, run]));
 }
-
-/** Deletes the whole record of versions, so that an interrupted upgrade can derive it again. */
-export const clearVersionRecord = defineWrite(async ({ query }: Transaction): Promise<void> => {
-  for (const table of ['instance_change', 'instance_version', 'deployment', 'desired_version', 'site_version'] as const)
-    await query.deleteFrom(table).execute();
-});

@@ -4,8 +4,8 @@ import { instanceKey } from './instance-rows.ts';
 import { defineLookup } from './lookup.ts';
 import { type PartialWrite, partialWrites } from './partial-writes.ts';
 import type { Reader } from './reader.ts';
-import { inChunks, isIn, overwrite } from './sql.ts';
-import { hasRows } from './statements.ts';
+import { hostOfInstance, inChunks, isIn, overwrite } from './sql.ts';
+import { pluck } from './statements.ts';
 import type { Tables } from './tables.ts';
 import type { Transaction } from './transaction.ts';
 import { defineBulkWrite } from './write.ts';
@@ -152,5 +152,13 @@ async function putRows({ query }: Transaction, rows: readonly (Row | undefined)[
   );
 }
 
-export const hasDrift = ({ query }: Reader, site: string): Promise<boolean> =>
-  hasRows(query.selectFrom('drift_result').select('instance').where('site', '=', site).where('changes', '<>', '[]'));
+export const driftedHosts = (reader: Reader, site: string): Promise<readonly string[]> =>
+  pluck(
+    'host',
+    reader.query
+      .selectFrom('drift_result')
+      .select(hostOfInstance(reader).as('host'))
+      .distinct()
+      .where('site', '=', site)
+      .where('changes', '<>', '[]'),
+  );

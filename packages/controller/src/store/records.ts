@@ -7,9 +7,11 @@ import type {
   RunEventOf,
   RunId,
   Schedule,
+  SiteMode,
 } from '@rolecall/protocol';
 import { commit, type StoreWrite } from './commit.ts';
 import type { Database } from './database.ts';
+import type { SiteHost } from './host-roles.ts';
 import type { Reader } from './reader.ts';
 import { countChanges } from './sql.ts';
 import { defineStatement } from './statements.ts';
@@ -136,3 +138,10 @@ export interface CalendarWait extends Pick<RunEventOf<'created'>, 'site' | 'caus
 export const heldWork = new Records<HeldWork & { readonly name: string; readonly wait?: CalendarWait | undefined }>(
   'held-work',
 );
+/** What each site had declared before the apply that is now running. */
+export const hostsBeforeApply = new Records<{
+  readonly name: string;
+  readonly run: RunId;
+  readonly hosts: readonly SiteHost[];
+  readonly mode: SiteMode | null;
+}>('hosts-before-apply');

@@ -31,7 +31,7 @@ export type DeployedVersion = z.infer<typeof DeployedVersion>;
 export const VersionRow = z.strictObject({
   version: z.int(),
   state: z.enum(['deployed', 'partial', 'superseded', 'rolled-back', 'not-applied']),
-  /** Whether an apply of it has ever succeeded. Only then can a rollback return to it. */
+  /** Whether it has ever succeeded on a host. Only then can a rollback return to it. */
   succeeded: z.boolean(),
   /** The hosts on which a role has it now, and those on which a role had it before its current version. */
   hosts: HostSummary,

@@ -71,8 +71,10 @@ export const FollowedSite = FollowSettings.extend({
         'rolled-back',
         'overridden',
       ]),
-      /** The last commit that could be built. A deployment with a term above `term` overrides it. */
-      built: z.strictObject({ commit: z.string(), site: Site, code: Sha256, term: z.int() }).optional(),
+      /** The last commit that could be built, and its apply. A deployment with a term above `term` overrides it. */
+      built: z
+        .strictObject({ commit: z.string(), site: Site, code: Sha256, term: z.int(), run: RunId.optional() })
+        .optional(),
       /** The reason why it waits. */
       why: z.string().optional(),
       /** The run of another site that occupies one of its hosts. */

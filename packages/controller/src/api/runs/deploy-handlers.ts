@@ -10,6 +10,7 @@ import { contentOf, type PlanDeps } from '../../plan/deps.ts';
 import { type SourceApply, withinOf } from '../../plan/site-version.ts';
 import { settingsOf } from '../../run/rollout/settings.ts';
 import { PLAN_DEFAULTS } from '../../run/unattended/runs.ts';
+import { renamesRevertedBy } from '../../run/versions/reverted-renames.ts';
 import type { Database } from '../../store/database.ts';
 import { followedSites } from '../../store/records.ts';
 import { createdOf } from '../../store/runs.ts';
@@ -46,11 +47,12 @@ const withLimitsOfUpload = (caller: Caller, upload: SourceApply): Caller => ({
 });
 
 async function planRollback(
-  { services }: PlanDeps,
+  planning: PlanDeps,
   start: Handler<'runs.start'>,
   { site, version, ...options }: Input<'site.rollback'>,
   caller: Caller,
 ): Promise<Output<'site.rollback'>> {
+  const { services } = planning;
   const { database, blobs } = services;
   const stored = (await visibleVersions(database, site, caller.reach)).find((other) => other.version === version);
   const source = stored && ((await createdOf(database, stored.trustedRun)) ?? (await createdOf(database, stored.run)));
@@ -60,18 +62,23 @@ async function planRollback(
   if (stored?.succeeded !== 1)
     throw new ControllerError(
       'not_undoable',
-      `Cannot roll back to version ${version} of ${site}: no apply of it has succeeded`,
+      `Cannot roll back to version ${version} of ${site}: it has not succeeded on any host`,
       { hint },
     );
+  const [rename] = await renamesRevertedBy(planning, site, source.bundle);
+  if (rename !== undefined)
+    throw new ControllerError('not_undoable', `Cannot roll back to version ${version} of ${site}: ${rename}`, {
+      hint: 'restore the previous values in the site, keep the new name, and apply it',
+    });
   const archive = decodeArchive(await contentOf(services, source.bundle));
   const bundle =
     archive.enrolled === undefined
       ? source.bundle
       : await blobs.put(encodeArchive({ ...archive, enrolled: undefined }));
-  const { git, parameters, skips } = source;
+  const { git, parameters } = source;
   const overrideWindow = `rollback to version ${version}`;
   return start(
-    { ...PLAN_DEFAULTS, intent: { is: 'converge' }, bundle, git, parameters, skips, overrideWindow, ...options },
+    { ...PLAN_DEFAULTS, intent: { is: 'converge' }, bundle, git, parameters, overrideWindow, ...options },
     { ...withLimitsOfUpload(caller, await uploadOf(database, source)), returnsTo: version },
   );
 }

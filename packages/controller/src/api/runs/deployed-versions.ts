@@ -1,7 +1,7 @@
 import type { DeployedVersion, Input, InstanceId, Output, RunId, VersionRow } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
-import { flatMapAsync } from '../../async-arrays.ts';
+import { filterAsync, flatMapAsync } from '../../async-arrays.ts';
 import type { Reach } from '../../query/reach.ts';
 import { versionsPresent } from '../../run/versions/present.ts';
 import { type AppliedState, appliedStates, newestFirst, sitesOnHosts } from '../../store/applied-state.ts';
@@ -9,7 +9,7 @@ import type { Database } from '../../store/database.ts';
 import { hostsOfSite } from '../../store/host-roles.ts';
 import { instanceVersions, onLiveHosts } from '../../store/instance-versions.ts';
 import { lastWriters } from '../../store/partial-writes.ts';
-import { createdOf, findRun } from '../../store/runs.ts';
+import { createdOf, findRun, hostsOfRun } from '../../store/runs.ts';
 import { desiredOf, type SiteVersion, siteVersions } from '../../store/site-versions.ts';
 import { summariseHosts } from '../sites/host-summary.ts';
 
@@ -74,7 +74,10 @@ export async function visibleVersions(
     ...(await instanceVersions(database, site)).map(({ instance }) => hostOf(instance)),
   ];
   reach?.check([...new Set(hosts)]);
-  const versions = reach !== undefined && hosts.length === 0 ? [] : await siteVersions(database, site);
+  const versions = await filterAsync(
+    await siteVersions(database, site),
+    async ({ run }) => reach === undefined || (hosts.length > 0 && (await hostsOfRun(database, run)).every(reach.has)),
+  );
   if (versions.length > 0) return versions;
   const known = reach === undefined ? await sitesOnHosts(database) : [];
   throw new ControllerError('no_site', `No site named ${site} has been applied`, {
@@ -110,5 +113,9 @@ export async function versionHistory(
       ? []
       : [{ version, state: stateOf(stored, present), succeeded: succeeded === 1, ...hosts, ...origin }];
   });
-  return { desired: (await desiredOf(database, site)).version, versions, more: all.length - versions.length };
+  return {
+    desired: (await desiredOf(database, site)).version,
+    versions,
+    more: (await siteVersions(database, site)).length - versions.length,
+  };
 }

@@ -12,7 +12,7 @@ import { openRuns } from '../../store/runs.ts';
 import { sitesWithBaselines } from '../../store/site-versions.ts';
 import type { Notify } from '../notify/notify.ts';
 import { isWaitOver, WindowClosed } from '../unattended/calendars.ts';
-import { holdWrites, release, type Work } from '../unattended/held.ts';
+import { holdWrites, release, type Work, withoutRunIds } from '../unattended/held.ts';
 import { applyChange, type Failure } from './apply-change.ts';
 import { type Change, changeFor } from './change.ts';
 import { type AutomaticDeps, blocked, OPERATOR } from './deps.ts';
@@ -46,8 +46,7 @@ export class Automation {
     const report: AutomaticDeps['report'] = (notice) => {
       if (notice.event === 'automatic-blocked' && !this.#held.has(notice.site))
         this.#held.set(notice.site, blocked(notice.why));
-      // A retry has the same cause, but another run.
-      const key = JSON.stringify(notice).replace(/\d{8}-\d{6}-\w+/g, '');
+      const key = withoutRunIds(JSON.stringify(notice));
       if (this.#reported.has(key)) return;
       this.#reported.add(key);
       deps.planning.services.log.warn(notice, notice.why);

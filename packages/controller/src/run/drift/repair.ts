@@ -8,8 +8,8 @@ import { appliedState } from '../../store/applied-state.ts';
 import { commit } from '../../store/commit.ts';
 import { createdOf } from '../../store/runs.ts';
 import type { Outbox } from '../notify/outbox.ts';
-import { refuseCutShort } from '../unattended/calendars.ts';
-import { holdWrites, type Work } from '../unattended/held.ts';
+import { refuseClosedSite, refuseCutShort, WindowClosed } from '../unattended/calendars.ts';
+import { holdWrites, release, type Work } from '../unattended/held.ts';
 import { applyRequest, limitedLike, planRequest, type RunDeps, runToEnd } from '../unattended/runs.ts';
 
 export interface RepairDeps extends RunDeps {
@@ -45,18 +45,22 @@ export async function repairHost(deps: RepairDeps, drift: SiteDrift, host: HostN
     if (version === undefined || !isRepairable(await deps.siteOf(version.bundle), drifted)) return;
     repairs.push([version, drifted]);
   }
+  const { site } = drift;
   try {
+    await refuseClosedSite(database, { site, cause: 'repair' });
     for (const [version, drifted] of repairs) await reapply(deps, version, { host, drifted }, caller);
+    await release(database, repairsOf(site, host));
   } catch (error) {
     if (caller.signal.aborted || isTransient(error)) throw error;
-    const { site } = drift;
+    const work = repairsOf(site, error instanceof WindowClosed && error.wait.declared.length === 0 ? undefined : host);
     const notice = (reason: string) =>
       deps.outbox.writesFor({ event: 'automatic-blocked', site, why: `Cannot repair the drift on ${host}: ${reason}` });
-    await commit(database, ...(await holdWrites(database, { ...repairsOf(site), site }, error, notice)));
+    await commit(database, ...(await holdWrites(database, { ...work, site }, error, notice)));
   }
 }
 
-export const repairsOf = (site: string): Work => ({ cause: 'repair', subject: site });
+/** Without a host, it stands for all repairs of the site. */
+export const repairsOf = (site: string, host = '*'): Work => ({ cause: 'repair', subject: `${site}/${host}` });
 
 /** Whether a repair only collided with another run. */
 export const isTransient = (error: unknown): boolean => ['site_busy', 'host_busy'].includes(faultOf(error).code);

@@ -2,12 +2,12 @@ import type { Logger } from 'pino';
 import type { Caller, Handlers } from '../../contract/handler.ts';
 import { faultOf } from '../../fault.ts';
 import { commit } from '../../store/commit.ts';
-import { hasDrift } from '../../store/drift-results.ts';
+import { driftedHosts } from '../../store/drift-results.ts';
 import { heldWork, positions } from '../../store/records.ts';
 import { finishOf, openRuns } from '../../store/runs.ts';
 import type { Notify } from '../notify/notify.ts';
 import { isWaitOver } from '../unattended/calendars.ts';
-import { release } from '../unattended/held.ts';
+import { nameOfWork } from '../unattended/held.ts';
 import { waitForRun } from '../unattended/runs.ts';
 import { siteDrift } from './drift.ts';
 import { notifyDrift } from './notices.ts';
@@ -71,10 +71,18 @@ async function repairSite(deps: WatchDeps, site: string, caller: Caller): Promis
 /** Makes the repairs whose freeze has ended, and forgets held repairs that are no longer needed. */
 export async function resumeRepairs(deps: WatchDeps, signal: AbortSignal): Promise<void> {
   const { database } = deps;
-  for (const { cause, site, wait } of await heldWork.list(database)) {
-    if (cause !== 'repair' || (await openRuns(database)).some(({ mode }) => mode === 'apply')) continue;
-    const isDue = wait !== undefined && (await isWaitOver(database, wait));
-    if (isDue || !(await hasDrift(database, site))) await release(database, repairsOf(site));
-    if (isDue) await repairSite(deps, site, { operator: 'schedule', access: 'operate', signal });
+  const held = (await heldWork.list(database)).filter(({ cause }) => cause === 'repair');
+  if (held.length === 0 || (await openRuns(database)).some(({ mode }) => mode === 'apply')) return;
+  for (const [site, records] of Map.groupBy(held, (record) => record.site)) {
+    const hosts = await driftedHosts(database, site);
+    const needed = new Set(hosts.flatMap((host) => [repairsOf(site), repairsOf(site, host)]).map(nameOfWork));
+    const due = new Set<string>();
+    for (const alike of Map.groupBy(records, ({ wait }) => JSON.stringify(wait)).values())
+      if (alike[0]?.wait && (await isWaitOver(database, alike[0].wait))) for (const { name } of alike) due.add(name);
+    await commit(
+      database,
+      ...records.flatMap(({ name }) => (due.has(name) || !needed.has(name) ? heldWork.drop(name) : [])),
+    );
+    if (due.size > 0) await repairSite(deps, site, { operator: 'schedule', access: 'operate', signal });
   }
 }

@@ -30,8 +30,8 @@ export interface JobCheck {
   readonly member: PreparedInstance | undefined;
   readonly job: JobNode;
   readonly host: HostName;
-  /** Whether no person has seen the run's plan. */
-  readonly isUnseen: boolean;
+  /** Whether the job may run again with an earlier key. */
+  readonly mayRepeat: boolean;
   record(): Promise<JobRecord | undefined>;
   /** Queries the host of the previous attempt for its result, which then updates the record. */
   recall(record: JobRecord): void;
@@ -67,7 +67,7 @@ export async function checkJob(check: JobCheck): Promise<JobCheckResult> {
   if (answer.is === 'done') return { is: 'done', why: answer.why };
   if (check.found.refusal !== undefined) return { is: 'stuck', outcome: 'failed', fault: check.found.refusal };
   // The gate could not see a job whose role waits for another role's outputs.
-  const repeat = check.isUnseen && check.found.step === undefined ? whyKeyGoesBack(job, record) : undefined;
+  const repeat = !check.mayRepeat && check.found.step === undefined ? whyKeyGoesBack(job, record) : undefined;
   if (repeat !== undefined) return failed('not_automatic', `${repeat}. That needs an operator, so apply the site`);
   return unsettled(check, record) ?? (await checkClusterHealth(check)) ?? { is: 'open', why: answer.why };
 }

@@ -18,7 +18,7 @@ import { eventsOf } from '../../store/runs.ts';
 import { asHolder, holderOf } from '../schedule/locks.ts';
 import type { RoundIndex } from '../schedule/round-index.ts';
 import type { InstanceState } from '../state/instance-state.ts';
-import { isUnseen } from '../state/intent.ts';
+import { mayRepeatJobs } from '../state/intent.ts';
 import type { RunLog } from '../state/run-log.ts';
 import { pointOfNoReturn } from './finish-run.ts';
 import { checkJob, type JobCheckResult } from './job-check.ts';
@@ -187,7 +187,7 @@ export class JobWork {
       member: instances.get(instanceId(node.job.use, node.host)),
       job: node.job,
       host: node.host,
-      isUnseen: isUnseen(log.state),
+      mayRepeat: mayRepeatJobs(log.state),
       record: () => this.#record(node),
       recall: (record) => this.#recall(node, record),
       isAway,

@@ -10,7 +10,7 @@ export type Notice =
   | { readonly event: 'automatic-blocked'; readonly site: string; readonly why: string }
   | { readonly event: 'fetch-failed'; readonly follow: string; readonly why: string }
   | {
-      readonly event: 'commit-failed' | 'commit-waiting';
+      readonly event: 'commit-failed' | 'commit-waiting' | 'commit-dropped';
       readonly follow: string;
       readonly commit: string;
       readonly why: string;

@@ -5,7 +5,10 @@ import type { Prepared } from '../../plan/index.ts';
 import { appliedOf } from '../../store/applied.ts';
 import { forgetCluster } from '../../store/cluster-records.ts';
 import type { StoreWrite } from '../../store/commit.ts';
+import { siteHostsOf } from '../../store/host-roles.ts';
 import { setInstanceVersion } from '../../store/instance-versions.ts';
+import { hostsBeforeApply } from '../../store/records.ts';
+import { modeOf } from '../../store/site-modes.ts';
 import { founderChanges } from '../state/founder-changes.ts';
 import type { RunState } from '../state/state.ts';
 import { beginDeployment } from '../versions/begin.ts';
@@ -35,7 +38,21 @@ export async function beginningChanges(
   const founders = founderChanges(site.name, own);
   const versions = await versionChanges(services, run, prepared);
   if (wish !== undefined) return [...versions, ...resetCluster, ...founders];
-  return [...versions, ...founders, ...renamedUseChanges(site), ...(await siteChanges(services, run, prepared))];
+  return [
+    ...versions,
+    ...(await saveHosts(services, run)),
+    ...founders,
+    ...renamedUseChanges(site),
+    ...(await siteChanges(services, run, prepared)),
+  ];
+}
+
+async function saveHosts({ database }: Services, { created }: RunState): Promise<readonly StoreWrite[]> {
+  if (created === null || created.repeats !== undefined) return [];
+  const { site, run } = created;
+  return [
+    hostsBeforeApply.put({ name: site, run, hosts: siteHostsOf(database, site), mode: await modeOf(database, site) }),
+  ];
 }
 
 /** A resumed run skips the instances that already have its catalogs, so they get its version at once. */

@@ -4,6 +4,7 @@ import type {
   HostName,
   InstanceId,
   RolloutOptions,
+  RolloutSettings,
   RunEvent,
   SiteDocument,
   UseName,
@@ -111,7 +112,10 @@ async function applyPlanner(services: Services, run: RunState, { site, uses }: P
     ...(await partialWrites(database, site.name)).map(({ instance }) => instance),
   ]);
   return async (use, members) => {
-    const settings = settingsOf(site, use, run.created?.rollout);
+    const declared = settingsOf(site, use, run.created?.rollout);
+    // A rollback must not wait for a verdict on a service that is already in trouble, or be undone because of it.
+    const { soakMs, prometheus, manualGate, onFailure, ...pace } = declared;
+    const settings: RolloutSettings = run.created?.returnsTo === undefined ? declared : pace;
     const role = uses?.get(use)?.role;
     const [first] = members;
     const mayBeTogether = first !== undefined && (first.together === true || first.togetherOn !== undefined);

@@ -40,11 +40,15 @@ export async function makePlanWithin(
   planning: PlanDeps,
   input: Input<'runs.start'>,
   operator: string,
-  { reach, scopes, checksRotation, returnsTo }: Limits,
+  { reach, scopes, checksRotation, returnsTo, unattended }: Limits,
 ): Promise<PlanMade> {
   const scoped = withoutPrivateFiles(
     withScopes(
-      withinHosts({ ...(returnsTo ? withKeptJobs(planning) : planning), checksRotation }, operator, reach?.where),
+      withinHosts(
+        { ...withKeptJobs(planning, { returnsTo, cause: unattended?.cause }), checksRotation },
+        operator,
+        reach?.where,
+      ),
       scopes,
     ),
     scopes,
@@ -88,7 +92,7 @@ export function authorizeApply(
 export function planningOf(planning: PlanDeps, { created }: Pick<RunState, 'created'>): PlanDeps {
   if (created === null) return planning;
   const scoped = withScopes(
-    withinHosts(created.returnsTo ? withKeptJobs(planning) : planning, created.operator, created.within),
+    withinHosts(withKeptJobs(planning, created), created.operator, created.within),
     created.scopes,
   );
   if (created.mode === 'plan') return withoutPrivateFiles(scoped, created.scopes);

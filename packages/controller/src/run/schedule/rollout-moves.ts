@@ -1,5 +1,6 @@
 import type { InstanceState } from '../state/instance-state.ts';
 import { isUnstaged } from '../state/instance-status.ts';
+import { isFromCommit } from '../state/intent.ts';
 import type { RunState } from '../state/state.ts';
 import { needsHealthCheck } from './availability.ts';
 import { batch, OFFLINE } from './gates/batch.ts';
@@ -8,15 +9,27 @@ import { calendar, mayBeHeld, paused } from './gates/pause.ts';
 import { end, type Move } from './move.ts';
 import type { RoundIndex } from './round-index.ts';
 
+/**
+ * Unattended work must not occupy its site until a window opens, so it ends and is planned again then. A run that waits for
+ * a person stays, because the next one would forget its pause or its manual gate.
+ */
+function endsWithWindow({ run, rollouts }: RoundIndex): boolean {
+  const { created, pausedBy, promoted } = run;
+  if (created === null || pausedBy !== null || (created.cause === undefined && !isFromCommit(created))) return false;
+  return ![...run.rollouts.values()].some(
+    ({ use, gateAt }) => gateAt !== null && !promoted.has(use) && rollouts.hasBegun(use),
+  );
+}
+
 /** Ends a waiting instance that a rollout will not reach. */
 export function leftOut(instance: InstanceState, index: RoundIndex): Move | undefined {
   const { stop } = index.rollouts;
   if (stop !== undefined && mayBeHeld(instance, index)) {
     return end(instance, 'skipped', { code: 'rollout_stopped', message: 'the rollout was stopped' });
   }
-  // Unattended work must not occupy its site while it waits. It is planned again when the window opens.
-  const closed = index.run.created?.cause === undefined ? undefined : calendar.holds(instance, index);
-  if (closed !== undefined) return end(instance, 'cancelled', { code: 'window_closed', message: closed.reason });
+  const closed = calendar.holds(instance, index);
+  if (closed !== undefined && endsWithWindow(index))
+    return end(instance, 'cancelled', { code: 'window_closed', message: closed.reason });
   const early = earlyJobFault(instance, index);
   if (early !== undefined) return end(instance, 'skipped', early);
   if (instance.batch === null) return undefined;

@@ -1,4 +1,4 @@
-import type { PatchOptions, RecipeWish, RunIntent } from '@rolecall/protocol';
+import type { PatchOptions, RecipeWish, RunEventOf, RunIntent } from '@rolecall/protocol';
 import type { RunState } from './state.ts';
 
 type RecipeIntent = Extract<RunIntent, { readonly is: 'recipe' }>;
@@ -22,3 +22,11 @@ export const allowsDowntime = ({ created }: Pick<RunState, 'created'>): boolean 
 export const isUnseen = ({ created }: Pick<RunState, 'created'>): boolean =>
   created?.approvedBy === undefined &&
   ((created?.cause ?? created?.repeats) !== undefined || created?.operator === 'schedule');
+
+/** Release 0.2.0 recorded no cause, but named the operator after the followed site. */
+export const isFromCommit = ({ cause, operator, intent, git }: RunEventOf<'created'>): boolean =>
+  cause === 'commit' || (intent.is === 'converge' && git !== undefined && /^git-.+-[0-9a-f]{6}$/.test(operator));
+
+/** Whether a job may run again with an earlier key. In an automatic change, a key only goes back with the list of hosts. */
+export const mayRepeatJobs = (run: Pick<RunState, 'created'>): boolean =>
+  !isUnseen(run) || run.created?.cause === 'automatic';

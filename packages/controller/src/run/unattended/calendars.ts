@@ -33,6 +33,12 @@ export async function isWaitOver(database: Database, { declared, reasons, ...run
   return now.length === 0 || now.join() !== reasons.join();
 }
 
+/** Saves making a plan that could not be applied. @throws WindowClosed if the controller's own calendars are closed */
+export async function refuseClosedSite(database: Database, work: Pick<CalendarWait, 'site' | 'cause'>): Promise<void> {
+  const reasons = reasonsOf(await calendarsOfSite(database, work));
+  if (reasons.length > 0) throw new WindowClosed({ ...work, declared: [], reasons });
+}
+
 /** @throws WindowClosed if any calendar of a plan is closed */
 export async function refuseClosed(database: Database, plan: RunState): Promise<void> {
   const wait = await waitOf(database, plan);
@@ -52,7 +58,7 @@ export async function canMakeProgress(
 
 /** Returns the reason if a finished run has left work undone because a window closed, and has not failed otherwise. */
 export async function cutShort(database: Database, run: RunState): Promise<WindowClosed | undefined> {
-  if (run.cancelling > 0 || run.finished?.outcome === 'failed') return undefined;
+  if (run.cancelling > 0 || run.pausedBy !== null || run.finished?.outcome === 'failed') return undefined;
   const isCutShort = run.instances.values().some(({ fault }) => fault?.code === 'window_closed');
   return isCutShort ? new WindowClosed(await waitOf(database, run)) : undefined;
 }

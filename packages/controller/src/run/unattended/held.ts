@@ -7,12 +7,15 @@ import { WindowClosed } from './calendars.ts';
 
 const MAX_REASON_LENGTH = 2_000;
 
-/** Identifies a piece of unattended work. `subject` is the name of its followed site, its secret or its site. */
+/** Identifies a piece of unattended work. `subject` is the name of its followed site, its secret, or its site and perhaps a host. */
 export interface Work extends Pick<HeldWork, 'cause'> {
   readonly subject: string;
 }
 
 export const nameOfWork = ({ cause, subject }: Work): string => `${cause}/${subject}`;
+
+/** A retry that fails for the same reason names another run. */
+export const withoutRunIds = (text: string): string => text.replace(/\d{8}-\d{6}-\w+/g, '');
 
 /** Returns the writes that record why work is held. `notice` is among them only if the reason is new. */
 export async function holdWrites(
@@ -35,7 +38,7 @@ export async function holdWrites(
     wait,
   };
   if (JSON.stringify(before) === JSON.stringify(record)) return [];
-  return [heldWork.put(record), ...(before?.why === why ? [] : notice(why))];
+  return [heldWork.put(record), ...(withoutRunIds(before?.why ?? '') === withoutRunIds(why) ? [] : notice(why))];
 }
 
 /** Records that work is no longer held. */

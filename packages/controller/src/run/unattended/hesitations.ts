@@ -8,13 +8,17 @@ import { storesData } from '../../plan/stateful.ts';
 import { appliedStates } from '../../store/applied-state.ts';
 import { createdOf } from '../../store/runs.ts';
 import { findVersion } from '../../store/site-versions.ts';
-import { isFrozen } from '../rollout/calendar.ts';
+import { hasEnded, isFrozen } from '../rollout/calendar.ts';
 import { settingsOf } from '../rollout/settings.ts';
+import { isFromCommit, mayRepeatJobs } from '../state/intent.ts';
 import type { RunState } from '../state/state.ts';
+import { renamesRevertedBy } from '../versions/reverted-renames.ts';
 
 type Check = (planning: PlanDeps, plan: RunState, created: RunEventOf<'created'>) => Promise<readonly string[]>;
 
-const repeatedJobs: Check = async ({ services, evaluatorOf }, { instances }, { bundle }) => {
+const repeatedJobs: Check = async ({ services, evaluatorOf }, plan, { bundle }) => {
+  if (mayRepeatJobs(plan)) return [];
+  const { instances } = plan;
   const site = await evaluatorOf(bundle).ask({ call: 'site' });
   const due = instances.values().flatMap(({ job, planned }) => (job !== null && planned?.outcome !== 'ok' ? job : []));
   return flatMapAsync(
@@ -43,12 +47,8 @@ const dataRemovals: Check = async ({ services, evaluatorOf }, { instances }, { s
   });
 };
 
-/** Release 0.2.0 recorded no cause, but named the operator after the followed site. */
-export const isFromCommit = ({ cause, operator }: Pick<RunEventOf<'created'>, 'cause' | 'operator'>): boolean =>
-  cause === 'commit' || /^git-.+-[0-9a-f]{6}$/.test(operator);
-
-const lastsAsLong = (other: Freeze, { until, timeZone }: Freeze): boolean =>
-  isFrozen(other, Date.now()) && other.timeZone === timeZone && other.until >= until;
+const covers = (other: Freeze, { from, until, timeZone }: Freeze): boolean =>
+  other.timeZone === timeZone && other.until >= until && (other.from <= from || isFrozen(other, Date.now()));
 
 /** The branch may simply not know a freeze that an operator has added by hand. */
 const liftedFreezes: Check = async ({ services: { database }, evaluatorOf }, _, { site, bundle, cause }) => {
@@ -62,14 +62,17 @@ const liftedFreezes: Check = async ({ services: { database }, evaluatorOf }, _, 
     const applied = await evaluatorOf(origin.bundle).ask({ call: 'site' });
     return applied.uses.flatMap(({ use }) =>
       (settingsOf(applied, use).freezes ?? [])
-        .filter((freeze) => isFrozen(freeze, Date.now()))
-        .filter((freeze) => !settingsOf(next, use).freezes?.some((other) => lastsAsLong(other, freeze)))
+        .filter((freeze) => !hasEnded(freeze, Date.now()))
+        .filter((freeze) => !settingsOf(next, use).freezes?.some((other) => covers(other, freeze)))
         .map(({ name }) => `the commit would lift the freeze "${name}", which ${origin.operator} applied`),
     );
   });
 };
 
-const CHECKS = [repeatedJobs, unmanagedRemovals, dataRemovals, liftedFreezes];
+const revertedRenames: Check = async (planning, _, { site, bundle, cause }) =>
+  cause === 'commit' ? renamesRevertedBy(planning, site, bundle) : [];
+
+const CHECKS = [revertedRenames, repeatedJobs, unmanagedRemovals, dataRemovals, liftedFreezes];
 
 /** Returns the steps of a plan that only a person may take. */
 export async function hesitationsIn(planning: PlanDeps, plan: RunState): Promise<readonly string[]> {

@@ -39,8 +39,8 @@ export async function refuseVersionChange(database: Database, plan: RunState, cr
     if (job === null && (gone || !isSame(row?.version) || (cause === 'repair' && row?.bundle !== bundle)))
       throw mixed(site, `${instance} does not have the version of ${site} from run ${repeats}`);
     const differences = planned?.changes.flatMap((change) => change.differences) ?? [];
-    if (job?.key != null && differences.some((difference) => difference.how === 'value' && difference.from !== null))
-      throw mixed(site, `The job ${job.use}.${job.name} last ran with another key, and would run again`);
+    if (job?.key != null && differences.length > 0)
+      throw mixed(site, `The job ${job.use}.${job.name} last ran with another key or name, and would run again`);
   }
   if (cause !== 'rotation') await refuseAgainstRollback(database, plan, site);
 }

@@ -3,14 +3,14 @@ import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import { appliedOf, forgetApplied } from '../../store/applied.ts';
 import { appliedStates } from '../../store/applied-state.ts';
-import { commit, type StoreWrite } from '../../store/commit.ts';
-import { clearVersionRecord, findDeployment, instancesBefore } from '../../store/deployments.ts';
+import { commit, decideWrites, type StoreWrite } from '../../store/commit.ts';
+import { findDeployment, instancesBefore } from '../../store/deployments.ts';
 import { instanceVersions, setInstanceVersion } from '../../store/instance-versions.ts';
 import { followedSites, positions, schedules } from '../../store/records.ts';
 import { runSummariesAfter } from '../../store/references.ts';
 import { applyOf, createdOf, findRun } from '../../store/runs.ts';
 import { VERSION_BACKFILL } from '../../store/schema/site-versions.ts';
-import { desiredOf, findVersion } from '../../store/site-versions.ts';
+import { desiredOf, findVersion, setDesired } from '../../store/site-versions.ts';
 import { readState } from '../state/plan-run.ts';
 import type { RunState } from '../state/state.ts';
 import { beginDeployment, codeOfBundle, type VersionStore } from './begin.ts';
@@ -21,35 +21,36 @@ import { restoreVersions, untouchedInstances } from './untouched.ts';
 const PAGE_SIZE = 1_000;
 
 /**
- * Derives the record of versions for a store from release 0.2.0 or earlier, by replaying its applies in order. It starts
- * over if it is interrupted, and does nothing once it has completed.
+ * Derives the record of versions for a store from release 0.2.0 or earlier, by replaying its applies in order. It
+ * continues after an interruption, and does nothing once it has completed.
  */
-export async function backfillVersions(
-  store: VersionStore,
-  onSite?: (site: string, applies: number) => void,
-): Promise<void> {
+export async function backfillVersions(store: VersionStore, onStart?: (applies: number) => void): Promise<void> {
   const { database } = store;
-  if ((await positions.get(database, VERSION_BACKFILL)) === undefined) return;
-  await commit(database, clearVersionRecord());
+  const position = await positions.get(database, VERSION_BACKFILL);
+  if (position === undefined) return;
   const applies: { run: RunId; site: string; term: number }[] = [];
   for (let after: { started: number; run: string } | undefined = { started: -1, run: '' }; after !== undefined; ) {
     const page = await runSummariesAfter(database, after, PAGE_SIZE);
     applies.push(...page.filter(({ mode, intent }) => mode === 'apply' && intent !== 'patch'));
     after = page.at(-1);
   }
-  for (const [site, ofSite] of Map.groupBy(applies, (apply) => apply.site)) {
-    onSite?.(site, ofSite.length);
-    for (const { run } of ofSite.sort((a, b) => a.term - b.term)) await replay(store, await readState(database, run));
-    await commit(database, ...(await reconcile(store, site)));
+  onStart?.(applies.length);
+  applies.sort((a, b) => a.term - b.term);
+  for (const [index, { run }] of [...applies.entries()].slice(position.at)) {
+    const end = await replay(store, await readState(database, run));
+    await commit(database, ...end, positions.put({ ...position, at: index + 1 }));
   }
+  for (const site of new Set(applies.map((apply) => apply.site)))
+    await commit(database, ...(await reconcile(store, site)));
   await commit(database, ...(await workflowUpdates(store)), positions.drop(VERSION_BACKFILL));
 }
 
-async function replay(store: VersionStore, state: RunState): Promise<void> {
+/** Records the start of a run and its instances, which can be repeated. Returns the writes for its end. */
+async function replay(store: VersionStore, state: RunState): Promise<readonly StoreWrite[]> {
   const { database } = store;
   const { created, finished, instances } = state;
   const hasSucceeded = finished?.outcome === 'ok' || finished?.outcome === 'changed';
-  if (created === null || (instances.size === 0 && !hasSucceeded)) return;
+  if (created === null || (instances.size === 0 && !hasSucceeded)) return [];
   const { site, run, intent } = created;
   const members = instances.values().filter(({ job }) => job === null);
   const isNoOp = hasSucceeded && instances.values().every(({ attempts }) => attempts === 0);
@@ -69,12 +70,20 @@ async function replay(store: VersionStore, state: RunState): Promise<void> {
   });
   for (let start = 0; start < writes.length; start += PAGE_SIZE)
     await commit(database, ...writes.slice(start, start + PAGE_SIZE));
-  if (finished === null) return;
+  if (finished === null) return [];
   let untouched = isAbandoned(state, finished.outcome) ? await untouchedInstances(database, state) : [];
   if (intent.is === 'undo' && hasSucceeded)
     untouched = await untouchedInstances(database, await readState(database, intent.run), intent.uses);
   const restores = untouched.length === 0 ? [] : await restoreVersions(database, created, untouched);
-  await commit(database, ...restores, settleSite(database, state, finished.outcome));
+  // Earlier releases added no automatic hosts after a rollback, and the upgrade itself must not deploy anything.
+  const withoutBaselines = decideWrites(async (reader) => [
+    setDesired(site, { ...(await desiredOf(reader, site)), baselines: [] }),
+  ]);
+  return [
+    ...restores,
+    settleSite(database, state, finished.outcome),
+    ...(intent.is === 'undo' ? [withoutBaselines] : []),
+  ];
 }
 
 /** Runs do not tell which hosts have expired. Rollbacks also used to keep the new instances that they had no need to change. */
@@ -110,7 +119,7 @@ async function workflowUpdates(store: VersionStore): Promise<readonly StoreWrite
     if (head === undefined || created === undefined) continue;
     const { site, bundle } = created;
     const term = run === undefined ? (await desiredOf(database, site)).term : created.term;
-    const built = { commit: head.commit, site, code: await codeOfBundle(store, bundle), term };
+    const built = { commit: head.commit, site, code: await codeOfBundle(store, bundle), term, run };
     const state = run !== undefined && head.run === undefined ? 'applying' : head.state;
     writes.push(followedSites.put({ ...followed, site, head: { ...head, run, state, built } }));
   }

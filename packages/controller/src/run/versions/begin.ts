@@ -5,6 +5,7 @@ import { isAllUses } from '../../plan/index.ts';
 import type { StoreWrite } from '../../store/commit.ts';
 import { addDeployment, findDeployment, saveInstancesBefore } from '../../store/deployments.ts';
 import { type InstanceVersion, instanceVersions } from '../../store/instance-versions.ts';
+import { finishOf } from '../../store/runs.ts';
 import { addVersion, type Desired, desiredOf, setDesired, siteVersions } from '../../store/site-versions.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 
@@ -57,7 +58,7 @@ export async function beginDeployment(
     ...writes,
     addDeployment({ run, site, term, version, bundle, sourceRun, desiredBefore, undoes }),
     saveInstancesBefore(run, before),
-    ...(decision === undefined ? [] : [setDesired(site, { ...decision, run, term })]),
+    ...(decision === undefined ? [] : [setDesired(site, { run, term, ...decision })]),
   ];
 }
 
@@ -87,7 +88,7 @@ async function decisionOf(
   created: Created,
   before: Desired,
   { version, movesInstances }: { readonly version: number | null; readonly movesInstances: boolean },
-): Promise<Omit<Desired, 'run' | 'term'> | undefined> {
+): Promise<(Omit<Desired, 'run' | 'term'> & Partial<Desired>) | undefined> {
   const { intent, limit, returnsTo } = created;
   const desired = limit === null && isAllUses(created) ? version : before.version;
   // New hosts get nothing until a rollback has succeeded, or a destroyed site is applied again.
@@ -96,7 +97,9 @@ async function decisionOf(
     const undone = await findDeployment(database, intent.run);
     if (undone === undefined || (!movesInstances && undone.run !== before.run)) return undefined;
     const wasDesired = undone.run === before.run || undone.version === before.version;
-    return { version: (wasDesired ? undone.desiredBefore : before).version, action: 'rollback', baselines: [] };
+    // An automatic rollback is part of the failed run, so it does not override a commit that arrived during that run.
+    const { term } = (await finishOf(database, undone.run))?.rollback === created.run ? before : created;
+    return { version: (wasDesired ? undone.desiredBefore : before).version, term, action: 'rollback', baselines: [] };
   }
   if (returnsTo !== undefined) return { version: desired, action: 'rollback', baselines: [] };
   if (!choosesVersion(created) || (!movesInstances && desired === before.version)) return undefined;

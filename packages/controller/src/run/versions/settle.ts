@@ -5,9 +5,12 @@ import { scopeOf } from '../../plan/site-version.ts';
 import { decideWrites, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { changesAfter, type Deployment, deploymentsBefore, findDeployment } from '../../store/deployments.ts';
+import { setSiteHosts } from '../../store/host-roles.ts';
 import { instanceVersions, onLiveHosts } from '../../store/instance-versions.ts';
 import type { Reader } from '../../store/reader.ts';
+import { hostsBeforeApply } from '../../store/records.ts';
 import { createdOf } from '../../store/runs.ts';
+import { forgetMode, recordSiteMode } from '../../store/site-modes.ts';
 import { type Desired, desiredOf, findVersion, setDesired, updateVersions } from '../../store/site-versions.ts';
 import type { RunState } from '../state/state.ts';
 import { choosesVersion, isAutomatic } from './begin.ts';
@@ -43,13 +46,30 @@ export async function endDeployment(
   let untouched = outcome === 'ok' || outcome === 'changed' ? (prepared.untouched ?? []) : [];
   if (isAbandoned(run, outcome))
     untouched = await withoutMembershipChanges(planning, deployment.site, await untouchedInstances(database, run));
-  const settle = settleSite(database, run, outcome);
-  if (untouched.length === 0) return [settle];
+  const settle = [
+    ...(await settleHosts(database, deployment, isAbandoned(run, outcome))),
+    settleSite(database, run, outcome),
+  ];
+  if (untouched.length === 0) return settle;
   return [
     ...(await restoreVersions(database, deployment, untouched)),
     ...(await restoreCatalogs(database, deployment, untouched)),
-    settle,
+    ...settle,
   ];
+}
+
+/** A site's labels, roles and mode take effect when its apply begins. An abandoned apply takes them back. */
+async function settleHosts(
+  database: Database,
+  { site, run }: Deployment,
+  restores: boolean,
+): Promise<readonly StoreWrite[]> {
+  const before = restores ? await hostsBeforeApply.get(database, site) : undefined;
+  const writes =
+    before?.run === run
+      ? [setSiteHosts(site, before.hosts), before.mode ? recordSiteMode(site, before.mode) : forgetMode(site)]
+      : [];
+  return [...writes, hostsBeforeApply.drop(site)];
 }
 
 /** Updates a site's versions and its desired state, once the versions of the run's instances have been written. */
@@ -58,9 +78,13 @@ export const settleSite = (database: Database, run: RunState, outcome: Outcome):
     const { created } = run;
     const deployment = await findDeployment(reader, created?.run);
     if (created === null || deployment === undefined) return [];
-    const { site } = deployment;
+    const { site, version } = deployment;
     if (isAbandoned(run, outcome)) return [setDesired(site, deployment.desiredBefore)];
-    if (outcome === 'failed' || outcome === 'cancelled' || created.repeats !== undefined) return [];
+    if (created.repeats !== undefined) return [];
+    if (outcome === 'failed' || outcome === 'cancelled') {
+      const worksSomewhere = run.instances.values().some((node) => node.job === null && node.outcome === 'changed');
+      return worksSomewhere && version !== null ? [updateVersions(site, [version], { succeeded: 1 })] : [];
+    }
     // A large fleet always has some offline hosts. They do not keep an apply from counting for the others.
     const reachedSome = run.instances.values().some((node) => node.outcome === 'ok' || node.outcome === 'changed');
     if (outcome === 'unreachable' && !(choosesVersion(created) && reachedSome)) return [];

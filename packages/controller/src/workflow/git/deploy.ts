@@ -9,13 +9,13 @@ import { applyRequest, type FinishedRun, PLAN_DEFAULTS } from '../../run/unatten
 import { approvalOf } from '../../store/approvals.ts';
 import { commit } from '../../store/commit.ts';
 import { highestTerm } from '../../store/leases.ts';
-import { findRun } from '../../store/runs.ts';
+import { finishOf } from '../../store/runs.ts';
 import { errorText, failureOf, usablePlan } from '../runs.ts';
 import type { RetryIfTransient } from '../tasks.ts';
 import { type Branch, BranchChanged } from './branch.ts';
 import { type Built, type Head, laterState } from './head-state.ts';
 import type { Mirror } from './mirror.ts';
-import { catchUp, fail, hold, withdrawRequest } from './progress.ts';
+import { applying, catchUp, fail, hold, withdrawRequest } from './progress.ts';
 
 const UNDER_WAY: ReadonlySet<Head['state']> = new Set(['planning', 'waiting', 'awaiting-approval', 'applying']);
 
@@ -35,16 +35,18 @@ export class Deployer {
   async fetch(): Promise<GitOrigin | undefined> {
     const branch = this.#branch;
     const { name, fetchError, head, overrideWindow } = branch.record;
+    // A rollback during the fetch or the build is newer than the commit.
+    const term = await highestTerm(branch.deps.database);
     const latest = await this.#mirror.fetch().catch(async (error: unknown) => {
       const why = errorText(error);
       const notice =
         fetchError === undefined ? branch.deps.outbox.writesFor({ event: 'fetch-failed', follow: name, why }) : [];
-      await branch.save({ fetchError: why }, ...notice);
+      await branch.save({ fetchError: why, overrideWindow: undefined }, ...notice);
     });
     if (latest === undefined) return undefined;
     if (fetchError !== undefined) await branch.save({ fetchError: undefined });
     if (latest.commit !== head?.commit || (head.state === 'planning' && head.built === undefined))
-      await this.#receive(latest.commit).catch((error: unknown) =>
+      await this.#receive(latest.commit, term).catch((error: unknown) =>
         this.#fail({ commit: latest.commit, built: branch.record.head?.built }, error),
       );
     if (overrideWindow !== undefined)
@@ -82,9 +84,9 @@ export class Deployer {
     return this.#branch.deps.blobs.put(await this.#mirror.build(id));
   }
 
-  async #receive(id: string): Promise<void> {
+  async #receive(id: string, term: number): Promise<void> {
     const branch = this.#branch;
-    const { database, planning } = branch.deps;
+    const { planning } = branch.deps;
     const { signers, verified } = branch.record;
     if (signers !== undefined) {
       await this.#mirror.verify(id, signers, verified);
@@ -99,7 +101,7 @@ export class Deployer {
       const error = state === 'failed' ? head.error : undefined;
       return branch.save({ head: { ...head, commit: id, state, error, built: { ...head.built, commit: id } } });
     }
-    const built = { commit: id, site, code, term: await highestTerm(database) };
+    const built = { commit: id, site, code, term };
     await branch.save({ head: { commit: id, state: 'planning', built } }, withdrawRequest(head));
   }
 
@@ -110,8 +112,9 @@ export class Deployer {
     if (head?.built === undefined) return undefined;
     const later = await laterState(deps.database, record);
     if (later === 'applied') return undefined;
-    const wasCancelled = head.run !== undefined && (await findRun(deps.database, head.run))?.outcome === 'cancelled';
-    const state = UNDER_WAY.has(head.state) ? head.state : (later ?? (wasCancelled ? head.state : undefined));
+    const end = head.built.run && (await finishOf(deps.database, head.built.run));
+    const wasStopped = head.state === 'failed' && (end?.outcome === 'cancelled' || end?.rollback !== undefined);
+    const state = UNDER_WAY.has(head.state) ? head.state : (later ?? (wasStopped ? head.state : undefined));
     if (head.built.code === code) return state;
     // An upgrade of Rolecall changes every bundle. After a forced push, the earlier commit may be gone.
     const isSame = later !== undefined && code === (await this.#build(head.built.commit).catch(() => undefined));
@@ -131,8 +134,7 @@ export class Deployer {
     if (site !== built.site)
       return this.#requestApproval(git, plan, [`the commit renames the site ${site} to ${built.site}`]);
     const { overrideWindow } = this.#head;
-    const claim = (run: RunId) =>
-      branch.update({ site, head: { ...this.#head, state: 'applying', run, why: undefined } });
+    const claim = (run: RunId) => branch.update({ site, head: applying(this.#head, run) });
     const unattended = { cause: 'commit' as const, term: built.term, overrideWindow, claim };
     try {
       const apply = { ...applyRequest(plan), expects: approved?.digest ?? null };

@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { FollowedSite, Input } from '@rolecall/protocol';
+import type { FollowedSite, FollowSettings, Input } from '@rolecall/protocol';
+import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { grantsText } from '@rolecall/protocol/grant-text';
 import { checkGrant, checkMethodPattern } from '../../auth/operators/check-grant.ts';
@@ -10,6 +11,7 @@ import { Mutex } from '../../mutex.ts';
 import { nameOfWork } from '../../run/unattended/held.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
+import type { Database } from '../../store/database.ts';
 import { followedSites, heldWork } from '../../store/records.ts';
 import type { WorkflowDeps } from '../deps.ts';
 import type { RetryIfTransient, Tasks } from '../tasks.ts';
@@ -33,6 +35,17 @@ const abandonCommit = ({ name, head }: FollowedSite): readonly StoreWrite[] => [
   withdrawRequest(head),
   heldWork.drop(nameOfWork({ cause: 'commit', subject: name })),
 ];
+
+/** New options do not end a rollback, unless they change the site's parameters. */
+async function keptFrom(
+  database: Database,
+  previous: FollowedSite,
+  { parameters }: FollowSettings,
+): Promise<Pick<FollowedSite, 'site' | 'head'>> {
+  if (canonical(previous.parameters) !== canonical(parameters)) return {};
+  const { site, head } = await withCurrentState(database, previous);
+  return { site, ...((head?.state === 'rolled-back' || head?.state === 'overridden') && { head }) };
+}
 
 /** Polls followed branches, and deploys their new commits. */
 export class Follower {
@@ -144,7 +157,11 @@ export class Follower {
         `${name} already follows ${previous.path} on ${previous.branch} of ${previous.url}. Choose another --name, or unfollow it.`,
       );
     // Operator names are never reused. The token is discarded, so only the controller can act under this name.
-    const site = { ...settings, operator: `git-${name}-${randomBytes(3).toString('hex')}` };
+    const site = {
+      ...settings,
+      ...(previous && (await keptFrom(database, previous, settings))),
+      operator: `git-${name}-${randomBytes(3).toString('hex')}`,
+    };
     const subject = `${name}: ${url} ${branch} as ${site.operator}, who may ${grantsText(grants)}`;
     await operators.create(
       site.operator,

@@ -2,6 +2,7 @@ import type { FollowedSite } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
 import { versionsPresent } from '../../run/versions/present.ts';
 import type { Database } from '../../store/database.ts';
+import { findDeployment } from '../../store/deployments.ts';
 import { createdOf } from '../../store/runs.ts';
 import { desiredOf, findVersion } from '../../store/site-versions.ts';
 
@@ -37,7 +38,9 @@ export async function laterState(
   const { head } = site;
   if (head?.built === undefined || head.state === 'applying') return undefined;
   const { term, action } = await desiredOf(database, head.built.site);
-  if (term <= head.built.term && (head.state === 'applied' || !FINISHED.has(head.state))) return undefined;
+  const own = await findDeployment(database, head.built.run);
+  if (term <= Math.max(head.built.term, own?.term ?? 0) && (head.state === 'applied' || !FINISHED.has(head.state)))
+    return undefined;
   if (await isDeployed(database, site, head.built)) return 'applied';
   return action === 'rollback' ? 'rolled-back' : 'overridden';
 }

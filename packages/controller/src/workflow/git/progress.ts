@@ -18,6 +18,14 @@ import { type Head, laterState } from './head-state.ts';
 /** Most applies end soon, so a commit that waits for one is announced only once that apply has run for this long. */
 const ANNOUNCE_BUSY_MS = 600_000;
 
+export const applying = (head: Head, run: RunId): Head => ({
+  ...head,
+  state: 'applying',
+  run,
+  why: undefined,
+  built: head.built && { ...head.built, run },
+});
+
 /** Withdraws a commit's request for approval, if it is still open. */
 export const withdrawRequest = (head: Head | undefined): StoreWrite =>
   decideWrites(async (reader) => {
@@ -63,7 +71,7 @@ export async function catchUp(branch: Branch): Promise<void> {
   if (approval?.run != null)
     return branch.save({
       site: approval.site,
-      head: { ...head, state: 'applying', run: approval.run, why: undefined },
+      head: applying(head, approval.run),
     });
   if (approval !== undefined && approval.state !== 'open')
     return fail(branch, head, `The request for approval is ${approval.state}`);
@@ -72,7 +80,13 @@ export async function catchUp(branch: Branch): Promise<void> {
   // The other run may yet be cancelled, or turn out to be the approved one.
   const { run } = await desiredOf(database, head.built.site);
   if (run !== null && (await findRun(database, run))?.finished === null) return;
-  await branch.save({ head: { ...head, state, why: undefined } }, withdrawRequest(head));
+  const { name: follow } = branch.record;
+  const why = `Run ${run} has changed the site while this commit waited. To deploy it, run: controller sites sync ${follow}`;
+  const notice =
+    state === 'applied'
+      ? []
+      : branch.deps.outbox.writesFor({ event: 'commit-dropped', follow, commit: head.commit, why });
+  await branch.save({ head: { ...head, state, why: undefined } }, withdrawRequest(head), ...notice);
 }
 
 /** Every failed apply is announced as `run-failed`, so this sends no notice of its own. */

@@ -1,7 +1,6 @@
 import { usesAtGate } from '../../run/rollout/progress.ts';
-import { readState } from '../../run/state/plan-run.ts';
+import { isFromCommit } from '../../run/state/intent.ts';
 import type { RunState } from '../../run/state/state.ts';
-import { isFromCommit } from '../../run/unattended/hesitations.ts';
 import { followedSites } from '../../store/records.ts';
 import { createdOf } from '../../store/runs.ts';
 import type { WorkflowDeps } from '../deps.ts';
@@ -21,11 +20,11 @@ export async function cancelReplacedRuns(deps: WorkflowDeps, signal: AbortSignal
   const { database, verbs } = deps;
   for (const { run, operator } of await openApplies(deps)) {
     const created = await createdOf(database, run);
-    if (created?.intent.is !== 'converge' || !isFromCommit(created)) continue;
+    if (created === undefined || !isFromCommit(created)) continue;
     const followed = await followedSites.list(database);
     if (created.cause === undefined && !followed.some((site) => site.operator === operator)) continue;
-    if (followed.some(({ head }) => head?.plan === created.plan)) continue;
-    if (isWaiting(deps, await readState(database, run)))
+    if (followed.some(({ head }) => head?.plan === created.plan || head?.built?.run === run)) continue;
+    if (isWaiting(deps, await deps.stateOf(run)))
       await verbs['runs.cancel']({ run }, { operator, access: 'operate', signal });
   }
 }

@@ -46,7 +46,13 @@ export function HistoryPart({ site }: { readonly site: string }) {
                 Version: ({ version }) => version,
                 State: ({ version, state }) => (version === desired ? <b>{state}, desired</b> : state),
                 Hosts: ({ hosts }) => hosts.count > 0 && <Hosts hosts={hosts} />,
-                Commit: ({ git }) => <span class={git ? 'mono' : 'quiet'}>{commitText(git)}</span>,
+                Commit: ({ git }) =>
+                  git && (
+                    <span class="mono" title={commitText(git)}>
+                      {git.commit.slice(0, 8)}
+                      {git.dirty && '-dirty'}
+                    </span>
+                  ),
                 Parameters: (origin) => <Parameters origin={origin} />,
                 Created: ({ run, at, operator }) => (
                   <a href={`/runs/${run}`}>
@@ -58,7 +64,7 @@ export function HistoryPart({ site }: { readonly site: string }) {
             />
             {more > 0 && (
               <p class="actions">
-                <span class="quiet">{more} older versions are not shown.</span>
+                <span class="quiet">{more} more versions are not shown.</span>
                 {limit < MAX_VERSIONS && (
                   <button type="button" onClick={() => setLimit(MAX_VERSIONS)}>
                     Show more
