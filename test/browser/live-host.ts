@@ -4,7 +4,7 @@ import { encodeOutput, REVISION } from '@rolecall/protocol';
 import { WebSocket } from 'ws';
 import { hashFacts, hashOf } from '../../packages/agent/src/facts/hash.ts';
 import { FakeAgent, type Uplink } from '../../packages/controller/src/testing/fake-agent.ts';
-import { enrolled } from '../../packages/controller/src/testing/live-agent.ts';
+import { enrolled, type TokenOptions } from '../../packages/controller/src/testing/live-agent.ts';
 import type { ClientCredentials, LiveController } from '../../packages/controller/src/testing/live-controller.ts';
 import { EchoShell } from './echo-shell.ts';
 import { detailsOf } from './ordinary-host/details.ts';
@@ -39,8 +39,8 @@ export class LiveHost implements Uplink {
   }
 
   /** Enrolls and connects a host. `index` determines its facts and packages. */
-  static async open(live: LiveController, name: string, index: number): Promise<LiveHost> {
-    const host = new LiveHost(live, name, index, await enrolled(live, name));
+  static async open(live: LiveController, name: string, index: number, token?: TokenOptions): Promise<LiveHost> {
+    const host = new LiveHost(live, name, index, await enrolled(live, name, token));
     await host.link();
     return host;
   }

@@ -7,6 +7,7 @@ import type { Database } from '../store/database.ts';
 import type { Caller, Handlers, RunVerb } from './handler.ts';
 import type { BlobGrants, Hub, SecretSealer } from './hub.ts';
 import type { SiteScope } from './site-scope.ts';
+import type { TestSeams } from './test-seams.ts';
 import type { UnapprovedPlan } from './unapproved.ts';
 
 /** The controller's services that the run engine depends on. */
@@ -21,6 +22,7 @@ export interface Services {
   readonly reconnectGraceMs?: number | undefined;
   /** After a takeover: resolves when the previous leader's hosts have had time to connect. */
   readonly reconnected?: Promise<void> | undefined;
+  readonly seams?: TestSeams | undefined;
   readonly database: Database;
   readonly hub: Hub;
   readonly blobs: BlobGrants;

@@ -21,6 +21,7 @@ export interface PlanDeps {
 export function openPlanDeps(services: Services): PlanDeps & { close(): Promise<void> } {
   const open = new Map<Sha256, LazyEvaluator>();
   const evaluations = openEvaluations(services.database);
+  const openBundle = services.seams?.openEvaluator ?? openEvaluator;
   return {
     services,
     evaluatorOf(bundle) {
@@ -31,7 +32,7 @@ export function openPlanDeps(services: Services): PlanDeps & { close(): Promise<
             if (!(await services.blobs.has(bundle))) throw noBundle(bundle);
           },
           open: async () =>
-            openEvaluator(await contentOf(services, bundle), { root: join(services.data, 'bundles'), evaluations }),
+            openBundle(await contentOf(services, bundle), { root: join(services.data, 'bundles'), evaluations }),
         });
       // An open evaluator can outlive its blob. Looking up the blob also protects it from garbage collection.
       known.recheck();

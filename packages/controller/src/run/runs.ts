@@ -57,7 +57,7 @@ export class Runs implements HubListener {
 
   constructor(services: Services, pace: Pace = PACE) {
     this.#services = services;
-    this.#pace = pace;
+    this.#pace = { ...pace, patience: services.seams?.offlineTimeouts ?? pace.patience };
     this.#presence = new HostPresence(services);
     this.#planning = openPlanDeps(services);
     services.hub.listen(this);

@@ -2,6 +2,7 @@ import type { AgentFiles } from '../agents/enroll/agent-files.ts';
 import type { HubOptions } from '../agents/hub/options.ts';
 import type { Limits } from '../content/artifacts/storage-limits.ts';
 import type { DownloadLimits } from '../content/blobs/download-slots.ts';
+import type { TestSeams } from '../contract/test-seams.ts';
 import type { Lifetimes } from '../pki/ca/host-ca.ts';
 import type { CertificateFiles } from './browser-certificate.ts';
 import type { SignInOptions } from './open-provider.ts';
@@ -28,6 +29,7 @@ export interface ControllerOptions {
   readonly integrations?: string;
   /** For tests: the clock of schedules, in epoch milliseconds. */
   readonly now?: () => number;
+  readonly seams?: TestSeams;
   /** A browser-trusted certificate, for a name that agents do not use. */
   readonly browserCertificate?: CertificateFiles;
   /** Single sign-on for operators without a token. */

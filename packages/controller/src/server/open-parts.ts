@@ -76,6 +76,7 @@ export async function openParts(
     databaseUrl: options.database,
     reconnectGraceMs: cluster && RECONNECT_GRACE_MS,
     reconnected: ended && awaitFormerHosts({ database, hub }, ended).catch(onError),
+    seams: options.seams,
     data,
     url,
     standalone: options.standalone ? { abandoned: new Set() } : undefined,

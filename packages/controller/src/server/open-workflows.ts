@@ -64,7 +64,7 @@ export function openWorkflows(
       await backfillResults(parts.database).catch(ignoreFullDisk);
       // There are no destinations, so this discards the notices of earlier commands.
       if (parts.standalone) return addressNotices(parts.database, outbox).catch(ignoreFullDisk);
-      opened.defer(outbox.start());
+      opened.defer(outbox.start(parts.seams?.repeat));
       opened.adopt(new LiveDrift({ ...deps, services: parts }), (liveDrift) => liveDrift.stop());
       opened.defer(startWorkflows(deps, { follower, driftEveryMs, notifies: destinations.length > 0, now }));
     },

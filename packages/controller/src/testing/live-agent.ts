@@ -29,10 +29,16 @@ export function enrolmentOf(token: string, hostname: string, { key, sealingKey }
 export const sendEnrolment = (live: Endpoint, body: unknown): Promise<TestResponse> =>
   live.ask('POST', '/enroll', { body: JSON.stringify(body) });
 
+export type TokenOptions = Parameters<Endpoint['token']>[0];
+
 /** Creates a token and enrolls a host with it. An existing host gets a new identity. */
-export async function enrolled(live: Endpoint, host: string): Promise<ClientCredentials & EnrolAnswer> {
+export async function enrolled(
+  live: Endpoint,
+  host: string,
+  options: TokenOptions = { host },
+): Promise<ClientCredentials & EnrolAnswer> {
   const keys = newKeys();
-  const { token } = await live.token({ host });
+  const { token } = await live.token(options);
   const { status, text } = await sendEnrolment(live, enrolmentOf(token, host, keys));
   if (status !== 200) throw new Error(text);
   const answer = JSON.parse(text) as EnrolAnswer;

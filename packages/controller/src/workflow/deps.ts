@@ -10,7 +10,16 @@ import type { RunState } from '../run/state/state.ts';
 export interface WorkflowDeps
   extends Pick<
       Parts,
-      'data' | 'database' | 'hub' | 'blobs' | 'secrets' | 'externalSecrets' | 'operators' | 'log' | 'reconnected'
+      | 'data'
+      | 'database'
+      | 'hub'
+      | 'blobs'
+      | 'secrets'
+      | 'externalSecrets'
+      | 'operators'
+      | 'log'
+      | 'reconnected'
+      | 'seams'
     >,
     Pick<WatchDeps, 'siteOf' | 'notify'> {
   readonly verbs: AllHandlers;

@@ -14,8 +14,10 @@ export class Tasks {
   /** The consecutive failures of each task. */
   readonly #failures = new Map<string, number>();
   readonly #onError: (error: unknown) => void;
+  readonly #run: (work: () => Promise<void>) => Promise<void>;
 
-  constructor(onError: (error: unknown) => void) {
+  constructor(onError: (error: unknown) => void, run = (work: () => Promise<void>) => work()) {
+    this.#run = run;
     this.#onError = onError;
   }
 
@@ -27,7 +29,7 @@ export class Tasks {
     const retryIfTransient: RetryIfTransient = (error) => {
       if (!(error instanceof ControllerError) && failures < MAX_RETRIES) throw error;
     };
-    const done = work(retryIfTransient).catch((error: unknown) => {
+    const done = this.#run(() => work(retryIfTransient)).catch((error: unknown) => {
       this.#failures.set(name, failures + 1);
       if (!signal.aborted) this.#onError(error);
     });

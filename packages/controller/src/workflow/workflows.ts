@@ -34,10 +34,11 @@ export function startWorkflows(
   deps: WorkflowDeps,
   { follower, driftEveryMs, notifies, now }: WorkflowOptions,
 ): () => Promise<void> {
-  const { database, outbox, log } = deps;
+  const { database, outbox, log, seams } = deps;
+  const loop = seams?.repeat ?? repeat;
   const onError = (err: unknown) => log.error({ err }, 'Background work failed, and will be retried');
-  const tasks = new Tasks(onError);
-  let hasWaited = false;
+  const tasks = new Tasks(onError, seams?.runTask);
+  let hasWaited = seams?.repeat !== undefined;
   const tick = async (signal: AbortSignal): Promise<void> => {
     if (!hasWaited) await (deps.reconnected ?? awaitReconnects(deps, signal));
     hasWaited = true;
@@ -50,7 +51,7 @@ export function startWorkflows(
     await follower.tick(tasks, signal);
     await tickSchedules(deps, tasks, now(), signal);
   };
-  const stops = [repeat(TICK_MS, tick, onError), repeat(TICK_MS / 4, () => addressNotices(database, outbox), onError)];
+  const stops = [loop(TICK_MS, tick, onError), loop(TICK_MS / 4, () => addressNotices(database, outbox), onError)];
   return async () => {
     await Promise.all(stops.map((stop) => stop()));
     await tasks.settled();

@@ -3,7 +3,7 @@ import { filterAsync, flatMapAsync } from '../../async-arrays.ts';
 import { type Limited, seesRun, siteSeenBy } from '../../auth/operators/visibility.ts';
 import type { Caller, Handlers } from '../../contract/handler.ts';
 import type { Hub } from '../../contract/hub.ts';
-import type { RunService } from '../../contract/services.ts';
+import type { RunService, Services } from '../../contract/services.ts';
 import type { CertificateNotes } from '../../pki/renewal/notes.ts';
 import { checkedSites, targetsOf } from '../../run/drift/targets.ts';
 import { expiringCertificates } from '../../store/certificates.ts';
@@ -24,7 +24,7 @@ const EXPIRY_WARNING_MS = 14 * DAY_MS;
 /** How long a result is cached, so that many open tabs can share it. */
 const CACHE_MS = 1_000;
 
-interface Needs {
+interface Needs extends Pick<Services, 'seams'> {
   readonly data: string;
   readonly database: Database;
   readonly hub: Pick<Hub, 'isLinked' | 'isDiskFull'>;
@@ -49,7 +49,7 @@ export class OverviewBuilder {
 
   async answer(caller: Caller): Promise<Overview> {
     const now = performance.now();
-    const isShared = caller.reach === undefined;
+    const isShared = caller.reach === undefined && this.#deps.seams === undefined;
     if (isShared && (this.#cached === undefined || now - this.#cached.at > CACHE_MS))
       this.#cached = { at: now, answer: this.#build(caller) };
     const { ending, ...overview } = await (isShared && this.#cached ? this.#cached.answer : this.#build(caller));

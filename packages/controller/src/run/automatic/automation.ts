@@ -154,11 +154,10 @@ export class Automation {
   ): Promise<'waiting' | 'applied' | 'failed'> {
     const key = `${change.bundle} ${change.version.run} ${change.term}`;
     const retry = this.#retries.get(key);
-    const { database } = this.#deps.planning.services;
+    const { database, seams } = this.#deps.planning.services;
+    const now = seams?.now ?? Date.now;
     const isDue =
-      retry?.error instanceof WindowClosed
-        ? await isWaitOver(database, retry.error.wait)
-        : Date.now() >= (retry?.at ?? 0);
+      retry?.error instanceof WindowClosed ? await isWaitOver(database, retry.error.wait) : now() >= (retry?.at ?? 0);
     if (!isDue) {
       this.#held.set(site, retry?.error);
       return 'waiting';
@@ -174,7 +173,7 @@ export class Automation {
     }
     if (['site_busy', 'superseded'].includes(faultOf(failure.error).code)) return 'failed';
     const delayMs = retry === undefined ? FIRST_RETRY_MS : Math.min(2 * retry.delayMs, LAST_RETRY_MS);
-    this.#retries.set(key, { at: Date.now() + delayMs, delayMs, error: failure.error });
+    this.#retries.set(key, { at: now() + delayMs, delayMs, error: failure.error });
     this.#held.set(site, failure.error);
     this.#deps.report({ event: 'automatic-blocked', site, why: faultOf(failure.error).message });
     for (const host of new Set(failure.hosts.filter((failed) => change.joining.has(failed)))) {

@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Handlers } from '../../contract/handler.ts';
+import { repeat } from '../../repeat.ts';
 import type { Notify } from '../notify/notify.ts';
 import { Automation } from './automation.ts';
 import type { AutomaticDeps } from './deps.ts';
@@ -16,20 +16,14 @@ export function watchHosts(deps: Pick<AutomaticDeps, 'planning' | 'verbs' | 'che
   const stopping = new AbortController();
   const { signal } = stopping;
   const automation = new Automation({ ...deps, signal }, notify);
-  const loop = async (): Promise<void> => {
-    while (await sleep(EVERY_MS, true, { signal }).catch(() => false)) {
-      await automation.pass().catch((error: unknown) => {
-        if (!signal.aborted)
-          deps.planning.services.log.error({ err: error }, 'Could not check for new and expired hosts');
-      });
-    }
-  };
-  const ended = loop();
+  const { log, seams } = deps.planning.services;
+  const onError = (err: unknown) => log.error({ err }, 'Could not check for new and expired hosts');
+  const stopLoop = (seams?.repeat ?? repeat)(EVERY_MS, () => automation.pass(), onError, { pausesFirst: true });
   return {
     handlers: { 'hosts.expire': ({ hosts }, { operator }) => automation.confirmExpiry(hosts, operator) },
     stop: () => {
       stopping.abort();
-      return ended;
+      return stopLoop();
     },
   };
 }

@@ -82,10 +82,10 @@ export class Outbox {
   };
 
   /** Delivers in the background, to each destination independently. Returns a function that stops it. */
-  start(): () => Promise<void> {
+  start(loop = repeat): () => Promise<void> {
     const onError = (err: unknown) => this.#log.error({ err }, 'Could not process the notification queue');
     const stops = this.#destinations.map((destination) =>
-      repeat(POLL_MS, (signal) => this.deliver(destination, Date.now(), signal), onError),
+      loop(POLL_MS, (signal) => this.deliver(destination, Date.now(), signal), onError),
     );
     return async () => void (await Promise.all(stops.map((stop) => stop())));
   }

@@ -17,15 +17,17 @@ import { type Built, type Head, laterState } from './head-state.ts';
 import type { Mirror } from './mirror.ts';
 import { applying, catchUp, fail, hold, withdrawRequest } from './progress.ts';
 
+type Commits = Pick<Mirror, 'fetch' | 'verify' | 'build'>;
+
 const UNDER_WAY: ReadonlySet<Head['state']> = new Set(['planning', 'waiting', 'awaiting-approval', 'applying']);
 
 /** Takes the latest commit of a followed site through build, plan, approval and apply. Each step is stored before the next. */
 export class Deployer {
   readonly #branch: Branch;
-  readonly #mirror: Mirror;
+  readonly #mirror: Commits;
   readonly #retryIfTransient: RetryIfTransient;
 
-  constructor(branch: Branch, mirror: Mirror, retryIfTransient: RetryIfTransient) {
+  constructor(branch: Branch, mirror: Commits, retryIfTransient: RetryIfTransient) {
     this.#branch = branch;
     this.#mirror = mirror;
     this.#retryIfTransient = retryIfTransient;

@@ -115,7 +115,7 @@ export class Follower {
       await externalSecrets
         ?.refresh([site.webhookSecret], site.operator)
         .catch((err: unknown) => log.error({ err }, `Could not read the webhook secret of ${name}`));
-    const mirror = new Mirror(join(data, 'git'), site, { ...integrations.git, signal });
+    const mirror = this.#deps.seams?.mirror ?? new Mirror(join(data, 'git'), site, { ...integrations.git, signal });
     const deployer = new Deployer(branch, mirror, retry);
     const latest = await deployer.fetch();
     if (latest !== undefined && (await isDue(branch))) await deployer.deploy(latest);
