@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { hashOf } from '@rolecall/compiler/hash';
 import type { RunId } from '@rolecall/protocol';
 import { repeat } from '../../packages/controller/src/repeat.ts';
+import { rolesOfHosts } from '../../packages/controller/src/store/host-roles.ts';
 import { bundleCall } from '../../packages/controller/src/testing/bundle-call.ts';
 import { Environments } from '../access/environments.ts';
 import type { GateSite } from './gate-site.ts';
@@ -209,5 +210,5 @@ test('a commit that only adds a freeze is offered for approval, and then takes e
     ['1', '1'],
     [{ state: 'not-applied' }, { state: 'deployed' }],
   ]);
-  expect(await fleet.call('hosts.list', {})).toContainEqual(expect.objectContaining({ roles: ['app', 'store'] }));
+  expect((await fleet.controller.inStore(rolesOfHosts)).get('prod-1')).toEqual(['app', 'store']);
 });

@@ -4,8 +4,7 @@ import { roundDown } from './column-values.ts';
 import { lastDrillOf } from './drills.ts';
 import { defineLookup } from './lookup.ts';
 import type { Reader } from './reader.ts';
-import { runsWithCreated } from './run-event-queries.ts';
-import { inChunks, isIn, jsonText, overwrite } from './sql.ts';
+import { inChunks, isIn, overwrite } from './sql.ts';
 import { defineStatement, hasRows, numberFrom } from './statements.ts';
 import type { Transaction } from './transaction.ts';
 import { defineBulkWrite, defineWrite } from './write.ts';
@@ -79,51 +78,34 @@ export const removeArtifact = defineWrite(async ({ query }: Transaction, sha256:
   await query.deleteFrom('blob_grant').where('hash', '=', sha256).execute();
 });
 
-/**
- * Selects artifacts, and defines `unfinished` as the tickets of recipes that have not succeeded. Files that hosts upload
- * during a recipe have its ticket as their version.
- */
-function artifactsWithTickets(reader: Reader) {
-  const ticket = jsonText(reader, 'body', 'intent', 'ticket');
-  const tickets = runsWithCreated(reader)
-    .select(ticket.as('ticket'))
-    .where('mode', '=', 'apply')
-    .where(jsonText(reader, 'body', 'intent', 'is'), '=', 'recipe')
-    .where(ticket, 'is not', null)
-    .groupBy('ticket')
-    .having(({ fn }) => fn.countAll().filterWhere('outcome', 'in', ['ok', 'changed']), '=', 0);
-  return reader.query
-    .with(
-      (cte) => cte('unfinished').materialized(),
-      () => tickets,
-    )
+const selectArtifacts = ({ query }: Reader) =>
+  query
     .selectFrom('artifact')
     .selectAll()
     .orderBy('name')
     .orderBy('version', (order) => order.asc().nullsFirst())
     .orderBy('sha256');
-}
 
 const isFromHost = (table: string): RawBuilder<SqlBool> => sql`lower(${sql.id(table, 'operator')}) LIKE 'host %'`;
 
-/** A host's upload loses its version when a repeated step replaces it. */
+/** A host's upload has its recipe's ticket as its version, and loses that when a repeated step replaces it. */
 function isIncomplete(table: string): RawBuilder<SqlBool> {
   const version = sql.id(table, 'version');
-  return sql`(${isFromHost(table)} AND (${version} IS NULL OR ${version} IN (SELECT ticket FROM unfinished)))`;
+  return sql`(${isFromHost(table)} AND (${version} IS NULL OR ${version} IN (SELECT ticket FROM unfinished_recipe)))`;
 }
 
 const importedHashes = ({ query }: Reader) =>
   query.selectFrom('site_packages').select('sha256').union(query.selectFrom('imported_agent').select('sha256'));
 
 export const isIncompleteBackup = (reader: Reader, sha256: Sha256): Promise<boolean> =>
-  hasRows(artifactsWithTickets(reader).where('sha256', '=', sha256).where(isIncomplete('artifact')));
+  hasRows(selectArtifacts(reader).where('sha256', '=', sha256).where(isIncomplete('artifact')));
 
 /** Returns the files that were stored under one version: the parts of a backup. */
 export const artifactsOfVersion = ({ query }: Reader, version: string): Promise<readonly Artifact[]> =>
   query.selectFrom('artifact').selectAll().where('version', '=', version).orderBy('name').execute();
 
 export async function listArtifacts(reader: Reader): Promise<readonly ArtifactRow[]> {
-  const rows = await artifactsWithTickets(reader).select(isIncomplete('artifact').as('incomplete')).execute();
+  const rows = await selectArtifacts(reader).select(isIncomplete('artifact').as('incomplete')).execute();
   return Promise.all(
     rows.map(async ({ incomplete, ...artifact }) => ({
       ...artifact,
@@ -154,7 +136,7 @@ export async function unusedArtifacts(reader: Reader, before: number): Promise<r
     .selectFrom('run')
     .select(({ fn }) => fn.min('started').as('started'))
     .where('finished', 'is', null);
-  const rows = await artifactsWithTickets(reader)
+  const rows = await selectArtifacts(reader)
     .where('added', '<=', cutoff)
     .where('sha256', 'not in', importedHashes(reader))
     .where(({ not, or, exists, selectFrom }) => {

@@ -31,6 +31,7 @@ import { operatorSchema } from './schema/operators.ts';
 import { outputSizeSchema } from './schema/output-size.ts';
 import { packagesSchema } from './schema/packages.ts';
 import { packSchema } from './schema/packs.ts';
+import { recipeRunSchema } from './schema/recipe-runs.ts';
 import { relaySchema } from './schema/relays.ts';
 import { deltaSchema, retentionSchema } from './schema/retention.ts';
 import { runKindSchema } from './schema/run-kind.ts';
@@ -109,6 +110,7 @@ export const migrations: readonly Migration[] = [
   runResultSchema,
   driftWarningSchema,
   siteVersionSchema,
+  recipeRunSchema,
 ];
 
 /** @throws ControllerError `newer_store` if one of the completed migrations is unknown */

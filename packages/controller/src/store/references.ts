@@ -13,7 +13,7 @@ import { inPages, pluck } from './statements.ts';
  * that it references are never pruned. A new table is therefore safe by default.
  */
 const NOT_STATE: ReadonlySet<string> = new Set([
-  ...['run', 'run_event', 'made_change', 'changed_host', 'change_text', 'audit', 'drill'],
+  ...['run', 'run_event', 'made_change', 'changed_host', 'change_text', 'audit', 'drill', 'unfinished_recipe'],
   ...['command', 'shell', 'shell_size', 'output_stream', 'output_chunk', 'host_link', 'lease'],
   ...['small_blob', 'delta_blob', 'delta_base', 'unused_blob', 'evaluation', 'evaluation_cache'],
   ...['facts', 'details', 'fact_index', 'fact_change', 'fact_difference', 'host_difference', 'host_history'],

@@ -4,6 +4,7 @@ import { sql } from 'kysely';
 import { parseColumn, roundDown } from './column-values.ts';
 import { defineLookup } from './lookup.ts';
 import type { Reader } from './reader.ts';
+import { recordRecipeStart } from './recipe-runs.ts';
 import { eventsOfKinds } from './run-event-queries.ts';
 import { storeResult } from './run-results.ts';
 import { asInteger, inChunks, isIn, selectList } from './sql.ts';
@@ -12,7 +13,8 @@ import type { Transaction } from './transaction.ts';
 import { defineBulkWrite, defineWrite } from './write.ts';
 
 /** Creates a run with its first event. */
-export const createRun = defineWrite(async ({ query }: Transaction, body: RunEventOf<'created'>): Promise<void> => {
+export const createRun = defineWrite(async (transaction: Transaction, body: RunEventOf<'created'>): Promise<void> => {
+  const { query } = transaction;
   const { run, mode, site, operator, intent } = body;
   const at = Date.now();
   await query
@@ -31,6 +33,7 @@ export const createRun = defineWrite(async ({ query }: Transaction, body: RunEve
     .insertInto('run_event')
     .values({ run, seq: 1, at, body: JSON.stringify(body) })
     .execute();
+  await recordRecipeStart(transaction, body);
 });
 
 const logEnds = defineLookup(

@@ -2,10 +2,11 @@ import type { RunEventOf, RunId, RunWarning } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { titleOf } from '@rolecall/protocol/id-parts';
 import { kindOf, type RunKind } from '@rolecall/protocol/run-kind';
-import { hasFailed, warningsOf, warningText } from '@rolecall/protocol/run-result';
+import { hasFailed, succeeded, warningsOf, warningText } from '@rolecall/protocol/run-result';
 import { emptyRun, follow } from '@rolecall/protocol/run-view';
 import { releaseRun } from './locks.ts';
 import type { Reader } from './reader.ts';
+import { recordRecipeSuccess } from './recipe-runs.ts';
 import { Records } from './records.ts';
 import { eventsOfKinds, instanceOutcomes } from './run-event-queries.ts';
 import { type RunEnd, settleFailures } from './run-failures.ts';
@@ -50,6 +51,7 @@ export async function storeResult(transaction: Transaction, end: RunEnd, seq: nu
   await applyWrite(transaction, releaseRun(run));
   await query.updateTable('run').set({ finished: at, outcome: finished.outcome }).where('id', '=', run).execute();
   if (created.mode === 'plan') return;
+  if (succeeded(finished.outcome)) await recordRecipeSuccess(transaction, created);
   await settleFailures(transaction, end);
   await queueNotice(transaction, end, warnings);
 }

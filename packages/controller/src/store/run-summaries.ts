@@ -1,6 +1,6 @@
-import type { InstanceId, RunEventOf, RunId, RunRow, StoredEvent } from '@rolecall/protocol';
+import type { InstanceId, RunId, StoredEvent } from '@rolecall/protocol';
 import type { Reader } from './reader.ts';
-import { eventsOfKinds, runsWithCreated } from './run-event-queries.ts';
+import { eventsOfKinds } from './run-event-queries.ts';
 import { isIn, jsonText } from './sql.ts';
 import { numberFrom } from './statements.ts';
 
@@ -53,16 +53,4 @@ export async function countChangesByRun(reader: Reader, runs: readonly RunId[]):
     .groupBy('run')
     .execute();
   return new Map(rows.map(({ run, count }) => [run, count]));
-}
-
-/** Returns the applies of backups and drills, newest first. */
-export async function backupRuns(
-  reader: Reader,
-): Promise<readonly { readonly row: RunRow; readonly created: RunEventOf<'created'> }[]> {
-  const rows = await runsWithCreated(reader)
-    .select(['id as run', 'mode', 'kind', 'site', 'operator', 'started', 'finished', 'outcome', 'body'])
-    .where(isIn(reader, 'kind', ['backup', 'drill']))
-    .orderBy('started', 'desc')
-    .execute();
-  return rows.map(({ body, ...row }) => ({ row, created: JSON.parse(body) }));
 }

@@ -3,6 +3,8 @@ import type { Generated } from 'kysely';
 
 /** The columns of the tables that hold runs and their results. */
 export interface RunTables {
+  last_backup_run: { site: string; use: string; kind: 'backup' | 'drill'; run: RunId };
+  unfinished_recipe: { run: RunId; ticket: RunId };
   run: {
     id: RunId;
     mode: RunRow['mode'];

@@ -8,13 +8,8 @@ import type { Caller, Handlers } from '../../contract/handler.ts';
 import { realSiteName } from '../../plan/recipe/drill.ts';
 import { existing } from '../../run/prepare/start.ts';
 import type { Database } from '../../store/database.ts';
-import {
-  backupRuns,
-  controlEvents,
-  countChangesByRun,
-  countEvents,
-  instanceResults,
-} from '../../store/run-summaries.ts';
+import { lastBackupRuns } from '../../store/recipe-runs.ts';
+import { controlEvents, countChangesByRun, countEvents, instanceResults } from '../../store/run-summaries.ts';
 import { findRun, listRuns } from '../../store/runs.ts';
 import type { RecipeUses } from './recipe-uses.ts';
 
@@ -76,14 +71,10 @@ export const summaryHandlers = (
     const clusters = new Map<string, Output<'runs.backups'>[number]>(
       applied.map(({ site, use }) => [`${site} ${use}`, { site, use, backup: null, drill: null }]),
     );
-    for (const { row, created } of await backupRuns(database)) {
-      const { intent } = created;
-      // A drill that follows an unfinished one only cleans up.
-      if (intent.is !== 'recipe' || (intent.recipe === 'drill' && intent.former !== 'none')) continue;
-      const [site, kind] = [realSiteName(row.site), intent.recipe === 'drill' ? 'drill' : 'backup'] as const;
-      const key = `${site} ${intent.use}`;
-      const cluster = clusters.get(key);
-      if (cluster?.[kind] === null && (await isVisible(database, caller, row)))
+    for (const { site, use, kind, run } of await lastBackupRuns(database)) {
+      const key = `${realSiteName(site)} ${use}`;
+      const [cluster, row] = [clusters.get(key), await findRun(database, run)];
+      if (cluster !== undefined && row !== undefined && (await isVisible(database, caller, row)))
         clusters.set(key, { ...cluster, [kind]: row });
     }
     return [...clusters.values()];

@@ -191,7 +191,7 @@ describe('runs', () => {
     [
       'a recipe that holds a lock, and the run that it resumed',
       async () => {
-        const failed = { intent: { is: 'recipe', recipe: 'backup' }, outcome: 'failed' };
+        const failed = { intent: { is: 'recipe', recipe: 'backup', use: 'db' }, outcome: 'failed' };
         const first = await addRun(failed);
         const second = await addRun({ ...failed, resumes: first });
         await database.run(
@@ -248,7 +248,7 @@ describe('runs', () => {
   });
 
   test('a partial backup of a cluster does not turn into a complete one', async () => {
-    await addRun({ intent: { is: 'recipe', recipe: 'backup', ticket: 'ticket-1' }, outcome: 'failed' });
+    await addRun({ intent: { is: 'recipe', recipe: 'backup', use: 'db', ticket: 'ticket-1' }, outcome: 'failed' });
     const sha256 = await blobs.put(Buffer.from('half a backup'));
     await commit(
       database,
@@ -263,10 +263,10 @@ describe('runs', () => {
     const apply = await addRun({ nodes: ['db@a'] });
     await setApplied('db@a', apply);
     for (let night = 0; night < 20; night++)
-      await addRun({ intent: { is: 'recipe', recipe: 'backup' }, nodes: ['db.backup@-'] });
+      await addRun({ intent: { is: 'recipe', recipe: 'backup', use: 'db' }, nodes: ['db.backup@-'] });
     clock.advanceDays(365);
     await pruneOnce(target());
-    expect([await storedRuns(), await rollbackLimitOf(database, 's')]).toEqual([[apply], -1]);
+    expect([await storedRuns(), await rollbackLimitOf(database, 's')]).toEqual([[apply, 'run-0021'], -1]);
   });
 
   test('keeps the last ten versions, and the one that a host still has', async () => {

@@ -12,9 +12,10 @@ import {
 import { changesOn } from '../../host-changes.ts';
 import { advanceTermAfterRestore, isSuccessorTerm, nextLease, recordHostTerm, restoredTerm } from '../../leases.ts';
 import { dropRun } from '../../pruning.ts';
+import { lastBackupRuns } from '../../recipe-runs.ts';
 import { eventTextsAfter, runSummariesAfter } from '../../references.ts';
 import { copyEvents, createdOf, eventsOf, finishOf } from '../../run-events.ts';
-import { backupRuns, controlEvents, countChangesByRun, countEvents, instanceResults } from '../../run-summaries.ts';
+import { controlEvents, countChangesByRun, countEvents, instanceResults } from '../../run-summaries.ts';
 import {
   applyOf,
   endedRuns,
@@ -27,6 +28,8 @@ import {
   openRuns,
   siteRunsCacheKey,
 } from '../../runs.ts';
+import { recipeRunSchema } from '../../schema/recipe-runs.ts';
+import { defineWrite } from '../../write.ts';
 import { takeLease } from '../take-lease.ts';
 import {
   ALL_TIME,
@@ -85,16 +88,31 @@ export function runsContract(): void {
     expect(await endOf(database, r1, webB)).toEqual(failure);
   });
 
+  test('records unfinished recipes and the last backup, and an upgrade derives the same', async () => {
+    const backup = (run: string, ticket: string, outcome: string) => [
+      created(run as RunId, { intent: { is: 'recipe', recipe: 'backup', use: 'db', ticket } }),
+      finished(run as RunId, outcome),
+    ];
+    const stored = async () => [
+      await lastBackupRuns(database),
+      await database.all('SELECT ticket FROM unfinished_recipe'),
+    ];
+    const expected = [[{ site, use: 'db', kind: 'backup', run: 'r5' }], [{ ticket: 't2' }]];
+    await write(...backup('r3', 't1', 'failed'), ...backup('r4', 't1', 'changed'), ...backup('r5', 't2', 'failed'));
+    expect(await stored()).toEqual(expected);
+    const migration = database.dialect === 'sqlite' ? recipeRunSchema.sql : recipeRunSchema.postgres;
+    const statements = `DROP TABLE unfinished_recipe; DROP TABLE last_backup_run; ${migration}`
+      .split(';')
+      .filter(Boolean);
+    await write(...statements.map((statement) => defineWrite((transaction) => transaction.run(statement))()));
+    expect(await stored()).toEqual(expected);
+  });
+
   test('summarises runs', async () => {
     const fault = { code: 'not_up', message: 'no "response"' };
-    await write(
-      created(r3, { intent: { is: 'recipe', recipe: 'backup' } }),
-      events(r1, { event: 'ended', instance: webB, outcome: 'failed', fault }),
-      finished(r1),
-    );
+    await write(events(r1, { event: 'ended', instance: webB, outcome: 'failed', fault }), finished(r1));
     expect(await instanceResults(database, r1, 'ended')).toEqual([{ instance: webB, outcome: 'failed', ...fault }]);
     expect(await controlEvents(database, r1)).toMatchObject([{ seq: 1 }, { seq: await countEvents(database, r1) }]);
-    expect(await backupRuns(database)).toMatchObject([{ row: { run: r3 } }]);
     expect(await listRuns(database, 9, { since: 0, until: 1 })).toEqual([]);
   });
 
