@@ -122,7 +122,7 @@ for (const service of ['redis', 'postgresql'] as const) {
       ]);
       expect(output).toContain(`accepted by rotation/${service}, and used by rotation/client`);
       expect(output).toContain(`${service}: rotated`);
-      expect(await outputOf(fleet, 'runs', '-n', '100')).not.toMatch(/ apply .* failed/);
+      expect(await outputOf(fleet, 'runs', '-n', '100')).not.toMatch(/ (apply|rotation) .* failed/);
       expect(killed).toEqual(['prepare', 'accept', 'switch', 'revoke', 'clean-up']);
       await expectRotated(service, old);
     },

@@ -5,6 +5,7 @@ import { someAsync } from '../async-arrays.ts';
 import { appliedOf } from '../store/applied.ts';
 import { commit } from '../store/commit.ts';
 import { recordHostConnection } from '../store/hosts.ts';
+import { instanceFailures } from '../store/instance-failures.ts';
 import { unaddressedNotices } from '../store/run-results.ts';
 import { createdOf, findRun, openRuns } from '../store/runs.ts';
 import { all, HOSTS, onCommit, outcomes, until } from '../testing/controller.ts';
@@ -237,6 +238,8 @@ describe('automatic rollback', () => {
     const undone = await bed.finish(rollbackOf(events));
     expect([stepsOf(undone), endOf(undone)?.outcome, bed.releases()]).toEqual([['+c', '+b', '+a'], 'changed', '1111']);
     expect(await appliedOf(bed.controller.database, 'rollout')).toEqual(before);
+    expect(await unaddressedNotices.list(bed.controller.database)).toMatchObject([{ notice: { run, outcome: 'failed' } }]);
+    expect(await instanceFailures(bed.controller.database)).toEqual([]);
     await expect(bed.apply({ resumes: run })).rejects.toThrow('was rolled back');
   });
 
