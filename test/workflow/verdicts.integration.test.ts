@@ -50,7 +50,7 @@ function breakHost(): void {
   host.agent.behaviour.fault = () => ({ code: 'command_failed', message: 'it broke' });
 }
 
-function mendHost(): void {
+function fixHost(): void {
   Object.assign(host, { warnings: [], exitCode: 0 });
   host.agent.behaviour.fault = () => undefined;
 }
@@ -74,7 +74,7 @@ beforeAll(async () => {
   host = fleet.host('a');
   expect(await cli('apply', fleet.site(SITE), '-y')).toMatchObject({ code: 0 });
 });
-afterEach(mendHost);
+afterEach(fixHost);
 afterAll(async () => {
   await fleet?.close();
   receiver?.close();
@@ -175,7 +175,7 @@ test('a failed apply stays on the dashboard, the site page and the metrics until
   const onDashboard = async () => (await call('overview')).failed.first.find((failed) => failed.run === run);
   const alerting = await metrics();
   expect(alerting).toContain('rolecall_failed_instances{site="shop"} 2');
-  mendHost();
+  fixHost();
   for (const args of [
     ['runbook', 'note'],
     ['apply', 'site.ts', '--limit', 'b'],

@@ -77,7 +77,7 @@ export const RunEvent = z.discriminatedUnion('event', [
     needsApproval: z.boolean().optional(),
     /** For a drift repair: the apply whose version of the site it applies again. */
     repeats: RunId.optional(),
-    /** What started the run, if no person did. */
+    /** The trigger of an unattended run. */
     cause: z.enum(['commit', 'schedule', 'repair', 'rotation', 'automatic']).optional(),
     /** For a rollback that applies an earlier version of the site: that version's number. */
     returnsTo: z.int().min(1).optional(),

@@ -1,6 +1,6 @@
 import type { RunEventOf } from './run-event.ts';
 
-/** What a run does. Only the first two never change a host. The kinds from `move` on are recipes. */
+/** The kinds of runs. Only the first two never change a host. The kinds from `move` on are recipes. */
 export const RUN_KINDS = [
   ...['plan', 'drift-check', 'apply', 'rollback', 'destroy', 'repair', 'rotation', 'patch'],
   ...['move', 'replace', 'decommission', 'upgrade', 'backup', 'restore', 'drill', 'runbook'],

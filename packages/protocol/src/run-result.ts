@@ -3,11 +3,11 @@ import { foldNames } from './fold-names.ts';
 import { partsOfInstance } from './id-parts.ts';
 import type { InstanceView, RunView } from './run-view.ts';
 
-/** Whether a run or an instance did what it was asked to. */
+/** Whether a run or an instance completed its work. */
 export const succeeded = (outcome: string | null | undefined): boolean =>
   outcome === 'ok' || outcome === 'changed' || outcome === 'removed';
 
-/** Whether a run or an instance needs attention. One that was cancelled has neither succeeded nor failed. */
+/** Whether a run or an instance needs attention. A cancellation is neither a success nor a failure. */
 export const hasFailed = (outcome: string | null | undefined): outcome is 'failed' | 'unknown' | 'unreachable' =>
   outcome === 'failed' || outcome === 'unknown' || outcome === 'unreachable';
 
@@ -49,7 +49,7 @@ export function mergeWarnings(
 export const warningText = ({ kind, key, sentence, hosts }: RunWarning): string =>
   `${kind} ${key}: ${sentence} (${foldNames(hosts)})`;
 
-/** What a run, a drift check or a query found on its hosts. */
+/** The overall result of a run, a drift check or a query. */
 export interface Verdict {
   readonly changed?: boolean;
   readonly failed?: boolean;

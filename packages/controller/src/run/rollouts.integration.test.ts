@@ -238,7 +238,9 @@ describe('automatic rollback', () => {
     const undone = await bed.finish(rollbackOf(events));
     expect([stepsOf(undone), endOf(undone)?.outcome, bed.releases()]).toEqual([['+c', '+b', '+a'], 'changed', '1111']);
     expect(await appliedOf(bed.controller.database, 'rollout')).toEqual(before);
-    expect(await unaddressedNotices.list(bed.controller.database)).toMatchObject([{ notice: { run, outcome: 'failed' } }]);
+    expect(await unaddressedNotices.list(bed.controller.database)).toMatchObject([
+      { notice: { run, outcome: 'failed' } },
+    ]);
     expect(await instanceFailures(bed.controller.database)).toEqual([]);
     await expect(bed.apply({ resumes: run })).rejects.toThrow('was rolled back');
   });

@@ -6,21 +6,21 @@ import type { Tables } from './tables.ts';
 
 export type FailureRow = Tables['instance_failure'];
 
-/** Runs with the same work mend each other's failures. */
+/** Runs with the same work resolve each other's failures. */
 export const workOf = (kind: RunKind): FailureRow['work'] => (DEPLOYING_KINDS.includes(kind) ? 'deploy' : kind);
 
-/** A failure that no later run has mended. */
+/** A failure that no later run has resolved. */
 export interface InstanceFailure {
   readonly site: string;
   readonly work: FailureRow['work'];
   /** An instance, a job (`USE.JOB@-`) or a whole recipe (`USE.RECIPE@HOST`). */
   readonly instance: InstanceId;
-  /** `incomplete` if the run failed as a whole, which says nothing about the instance's health. */
+  /** `incomplete` if the run failed as a whole. The instance may still be healthy. */
   readonly outcome: FailureRow['outcome'];
   readonly run: RunId;
 }
 
-/** A revoked host can never be mended, so its failures do not count. */
+/** A revoked host can never be resolved, so its failures do not count. */
 export const selectFailures = (reader: Reader) =>
   reader.query
     .selectFrom('instance_failure')
@@ -48,15 +48,15 @@ export const isBroken = ({ outcome }: Pick<InstanceFailure, 'outcome'>): boolean
   outcome === 'failed' || outcome === 'unknown';
 
 /** The failures that one run left. Times are in epoch milliseconds. */
-export interface UnmendedRun extends Pick<InstanceFailure, 'site' | 'work' | 'run'> {
+export interface UnresolvedRun extends Pick<InstanceFailure, 'site' | 'work' | 'run'> {
   readonly instances: number;
   /** The ends of the first and the last run in which these instances have failed since they last succeeded. */
   readonly firstAt: number;
   readonly lastAt: number;
 }
 
-/** Returns the runs whose failures have not been mended, newest first. */
-export const unmendedRuns = (reader: Reader): Promise<readonly UnmendedRun[]> =>
+/** Returns the runs whose failures have not been resolved, newest first. */
+export const unresolvedRuns = (reader: Reader): Promise<readonly UnresolvedRun[]> =>
   selectFailures(reader)
     .select(({ fn }) => [
       ...(['site', 'work', 'run'] as const),

@@ -23,21 +23,21 @@ const WHOLE_SITE = '*@-' as InstanceId;
 /** A recipe may never run again. After this long, a complete apply of its site dismisses its failure. */
 const RECIPE_FAILURE_MS = 86_400_000;
 
-/** Deletes the failures that a run has mended, and records its own. */
+/** Deletes the failures that a run has resolved, and records its own. */
 export async function settleFailures(transaction: Transaction, end: RunEnd): Promise<void> {
   const { query } = transaction;
   const { site, run } = end.created;
   const before = await query.selectFrom('instance_failure').selectAll().where('site', '=', site).execute();
   if (before.length === 0 && !hasFailed(end.finished.outcome)) return;
   const outcomes = await outcomesIn(transaction, end);
-  const mended = before.filter((failure) => isMended(failure, end, outcomes));
-  for (const [work, rows] of Map.groupBy(mended, (failure) => failure.work)) {
+  const resolved = before.filter((failure) => isResolved(failure, end, outcomes));
+  for (const [work, rows] of Map.groupBy(resolved, (failure) => failure.work)) {
     const instances = rows.map(({ instance }) => instance);
     const ofWork = query.deleteFrom('instance_failure').where(({ and }) => and({ site, work }));
     await ofWork.where(isIn(transaction, 'instance', instances)).execute();
   }
   const work = workOf(kindOf(end.created));
-  const remaining = before.filter((failure) => failure.work === work && !isMended(failure, end, outcomes));
+  const remaining = before.filter((failure) => failure.work === work && !isResolved(failure, end, outcomes));
   const broken = new Map(remaining.filter(isBroken).map((failure) => [failure.instance, failure]));
   const rows = (await failuresIn(transaction, end, outcomes)).map((failure) => ({
     ...{ site, work, run, first_at: end.at, ...failure },
@@ -53,7 +53,7 @@ export async function settleFailures(transaction: Transaction, end: RunEnd): Pro
   );
 }
 
-/** Once a renamed instance has succeeded, its former names count as removed. */
+/** Once a renamed instance has succeeded, its previous names count as removed. */
 async function outcomesIn(reader: Reader, { created: { run } }: RunEnd): Promise<Outcomes> {
   const outcomes = await instanceOutcomes(reader, run);
   const renamed = (await graphNodes(reader, run)).flatMap(({ instance, formerly = [] }) =>
@@ -62,7 +62,7 @@ async function outcomesIn(reader: Reader, { created: { run } }: RunEnd): Promise
   return new Map([...renamed.map((name) => [name, 'removed'] as const), ...outcomes]);
 }
 
-function isMended(failure: FailureRow, { created, finished, at }: RunEnd, outcomes: Outcomes): boolean {
+function isResolved(failure: FailureRow, { created, finished, at }: RunEnd, outcomes: Outcomes): boolean {
   const { intent } = created;
   const [work, outcome] = [workOf(kindOf(created)), outcomes.get(failure.instance)];
   if (outcome === 'removed') return true;
@@ -78,7 +78,7 @@ function isMended(failure: FailureRow, { created, finished, at }: RunEnd, outcom
 const isUnlimited = ({ intent, limit, tags, skipTags }: RunEnd['created']): boolean =>
   intent.is !== 'undo' && limit == null && !tags?.length && !skipTags?.length;
 
-/** A rollback leaves out the instances that its run did not change. They are as they were, unless they had failed before. */
+/** A rollback omits the instances that its run did not change. They are as they were, unless they had failed before. */
 function isUndone({ run, instance, first_at, last_at }: FailureRow, { intent }: RunEnd['created']): boolean {
   if (intent.is !== 'undo' || intent.run !== run || first_at !== last_at) return false;
   return intent.uses?.includes(partsOfInstance(instance).use) ?? true;

@@ -33,13 +33,13 @@ export interface RunWaitingNotice extends Pick<RunFailedNotice, 'site' | 'run'> 
   readonly why: string;
 }
 
-/** Notices without a destination yet. A run can end where none is known, as when a backup is restored. */
+/** Notices without a destination yet. The destinations are not always known, for example when a backup is restored. */
 export const unaddressedNotices = new Records<{
   readonly name: string;
   readonly notice: RunFailedNotice | RunWaitingNotice;
 }>('outbox/');
 
-/** Stores a run's last event and all that follows from it. Every run ends here, in the transaction that appends the event. */
+/** Stores a run's last event, outcome, failures and notice. Every run ends here, in the transaction that appends the event. */
 export async function storeResult(transaction: Transaction, end: RunEnd, seq: number): Promise<void> {
   const { query } = transaction;
   const { created, finished, at } = end;

@@ -30,7 +30,7 @@ export const SiteDrift = z.strictObject({
   drifted: z.array(Drift),
   /** Roles on hosts that could not be checked, or that have no single applied version. */
   unknown: z.array(z.strictObject({ host: HostName, use: UseName, why: z.string() })),
-  /** What the last checks warned about. Omitted if there is nothing. */
+  /** The warnings of the last checks, if any. */
   warnings: z.array(RunWarning).optional(),
 });
 export type SiteDrift = z.infer<typeof SiteDrift>;

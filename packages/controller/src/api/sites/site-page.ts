@@ -17,7 +17,7 @@ import { appliedEdges } from '../../store/applied.ts';
 import { countMismatches } from '../../store/applied-state.ts';
 import type { Database } from '../../store/database.ts';
 import { driftCacheKey } from '../../store/drift-results.ts';
-import { instanceFailures, isBroken, type UnmendedRun, unmendedRuns } from '../../store/instance-failures.ts';
+import { instanceFailures, isBroken, type UnresolvedRun, unresolvedRuns } from '../../store/instance-failures.ts';
 import { findRun, latestOfSites, listRuns, siteRunsCacheKey } from '../../store/runs.ts';
 import { summariseHosts } from './host-summary.ts';
 
@@ -49,12 +49,12 @@ export class Sites {
 
   async list(): Promise<Output<'sites.list'>> {
     const rows = [...Map.groupBy(await latestOfSites(this.#database), ({ site }) => site)].slice(0, MAX_SITES);
-    const unmended = await unmendedRuns(this.#database);
+    const unresolved = await unresolvedRuns(this.#database);
     const sites: SiteRow[] = [];
     for (const [site, latest] of rows) {
       const last = (mode: string) => latest.find((row) => row.mode === mode) ?? null;
       const { drift } = await this.#summaryOf(site);
-      const failed = await failedApply(this.#database, site, unmended);
+      const failed = await failedApply(this.#database, site, unresolved);
       sites.push({
         site,
         planned: last('plan'),
@@ -78,7 +78,7 @@ export class Sites {
       site,
       planned: latest.find(({ mode }) => mode === 'plan') ?? null,
       applied: latest.find(({ mode }) => mode === 'apply') ?? null,
-      ...(await failedApply(this.#database, site, await unmendedRuns(this.#database))),
+      ...(await failedApply(this.#database, site, await unresolvedRuns(this.#database))),
       drift: known.drift && driftSummary(known.drift),
       uses: this.#usesOf(known),
       drifted: groups.slice(0, MAX_GROUPS),
@@ -128,13 +128,13 @@ export class Sites {
   }
 }
 
-/** Returns the latest failed apply of a site that has not been mended. */
+/** Returns the latest failed apply of a site that has not been resolved. */
 async function failedApply(
   database: Database,
   site: string,
-  unmended: readonly UnmendedRun[],
+  unresolved: readonly UnresolvedRun[],
 ): Promise<Pick<SiteRow, 'failed'>> {
-  const latest = unmended.find((failure) => failure.site === site && failure.work === 'deploy');
+  const latest = unresolved.find((failure) => failure.site === site && failure.work === 'deploy');
   const failed = latest && (await findRun(database, latest.run));
   return failed ? { failed } : {};
 }

@@ -1,5 +1,5 @@
 import { DEPLOYING_KINDS, type RunKind } from '@rolecall/protocol/run-kind';
-import { type UnmendedRun, unmendedRuns } from '../../store/instance-failures.ts';
+import { type UnresolvedRun, unresolvedRuns } from '../../store/instance-failures.ts';
 import type { Reader } from '../../store/reader.ts';
 import { lastDeploysUntil, lastRuns } from '../../store/runs.ts';
 import { lastOfEach } from '../../store/sql.ts';
@@ -16,7 +16,7 @@ const seconds = (ms: number): number => Math.round(ms / 1000);
 /** Collects the metrics about the results of runs. */
 export async function runMetrics(reader: Reader): Promise<readonly Metric[]> {
   const last = (await lastRuns(reader)).toSorted((a, b) => a.finished - b.finished);
-  const failures = (await unmendedRuns(reader)).filter(({ work }) => work === 'deploy');
+  const failures = (await unresolvedRuns(reader)).filter(({ work }) => work === 'deploy');
   const failing = Map.groupBy(failures, ({ site }) => site);
   const deployed = new Set(last.filter(({ kind }) => DEPLOYING_KINDS.includes(kind)).map(({ site }) => site));
   return [
@@ -34,7 +34,7 @@ export async function runMetrics(reader: Reader): Promise<readonly Metric[]> {
     },
     {
       name: 'rolecall_failed_instances',
-      help: 'Instances and jobs of each site whose failed apply no later apply or rollback has mended.',
+      help: 'Instances and jobs of each site whose failed apply no later apply or rollback has resolved.',
       type: 'gauge',
       samples: [...deployed].map((site) => ({
         value: (failing.get(site) ?? []).reduce((sum, { instances }) => sum + instances, 0),
@@ -44,11 +44,11 @@ export async function runMetrics(reader: Reader): Promise<readonly Metric[]> {
   ];
 }
 
-/** A success that leaves a failed apply unmended is omitted, because it would clear the alert for that failure. */
+/** A success that leaves a failed apply unresolved is omitted, because it would clear the alert for that failure. */
 async function samplesByMode(
   reader: Reader,
   last: Awaited<ReturnType<typeof lastRuns>>,
-  failing: ReadonlyMap<string, readonly UnmendedRun[]>,
+  failing: ReadonlyMap<string, readonly UnresolvedRun[]>,
 ): Promise<readonly Sample[]> {
   const ends = last
     .map(({ site, kind, outcome, finished }) => ({ site, mode: modeLabel(kind), outcome, finished }))

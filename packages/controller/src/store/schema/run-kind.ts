@@ -14,7 +14,7 @@ const backfill = (field: JsonField): string => `
       ELSE ${field('intent.is')} END
     FROM run_event WHERE run_event.run = run.id AND seq = 1 AND mode = 'apply';`;
 
-/** Records what each run does, as `kindOf` decides it. */
+/** Records the kind of each run, as `kindOf` decides it. */
 export const runKindSchema: Migration = {
   id: 'run-kind-1',
   sql: `ALTER TABLE run ADD COLUMN kind TEXT NOT NULL DEFAULT 'apply'; ${backfill(sqliteField)}`,

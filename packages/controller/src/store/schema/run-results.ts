@@ -14,7 +14,7 @@ const statements = (text: string, integer: string, options = ''): string => `
   INSERT INTO workflow_record (kind, name, body)
     SELECT 'position', 'result-backfill', '{"name":"result-backfill","at":0}' WHERE EXISTS (SELECT 1 FROM run);`;
 
-/** The failures that no run has mended yet. The record makes `backfillResults` derive them from existing runs. */
+/** The failures that no run has resolved yet. The record makes `backfillResults` derive them from existing runs. */
 export const runResultSchema: Migration = {
   id: 'run-results-1',
   sql: statements('TEXT', 'INTEGER', 'STRICT, WITHOUT ROWID'),

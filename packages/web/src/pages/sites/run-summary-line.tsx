@@ -20,7 +20,7 @@ export function RunSummaryLine({ run }: { readonly run: RunRow | null }) {
   );
 }
 
-/** Points to a failed apply that later runs have not mended. */
+/** Points to a failed apply that later runs have not resolved. */
 export const UnresolvedFailure = ({ run }: { readonly run: RunRow }) => (
   <p>
     Unresolved {run.kind}: <RunSummaryLine run={run} />

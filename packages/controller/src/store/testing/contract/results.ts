@@ -2,7 +2,7 @@ import type { RunId } from '@rolecall/protocol';
 import { driftCacheKey } from '../../drift-results.ts';
 import { readHealth } from '../../host-health.ts';
 import { revokeHost } from '../../hosts.ts';
-import { instanceFailures, unmendedRuns } from '../../instance-failures.ts';
+import { instanceFailures, unresolvedRuns } from '../../instance-failures.ts';
 import { beginWrites } from '../../partial-writes.ts';
 import { positions } from '../../records.ts';
 import { stateTables } from '../../references.ts';
@@ -77,7 +77,7 @@ export function resultsContract(): void {
     expect(await driftCacheKey(database, site)).toContain('"drifted":0');
   });
 
-  test('only an apply that covers the failed instance mends it', async () => {
+  test('only an apply that covers the failed instance resolves it', async () => {
     const run = await ran('failed', { [webA]: 'ok', [webB]: 'failed' });
     for (const fields of [recipe('runbook'), recipe('backup'), { cause: 'repair' }, { intent: { is: 'patch' } }])
       await ran('changed', { [webB]: 'changed' }, fields);
@@ -85,7 +85,7 @@ export function resultsContract(): void {
       await ran('changed', { 'db@a': 'changed' }, fields);
     await ran('cancelled', { [webB]: 'cancelled' });
     await ran('unreachable', { [webB]: 'unreachable' });
-    expect(await unmendedRuns(database)).toMatchObject([{ run, instances: 1 }]);
+    expect(await unresolvedRuns(database)).toMatchObject([{ run, instances: 1 }]);
     expect([await failures(), await instanceFailures(database, { hosts: [a] })]).toEqual([['web@b failed'], []]);
     // The runs that state refers to are never pruned.
     expect(await stateTables(database)).toContain('instance_failure');
@@ -94,7 +94,7 @@ export function resultsContract(): void {
   });
 
   test('a failure ends with a removal, a rollback, a site without the instance, or a revoked host', async () => {
-    for (const mend of [
+    for (const resolve of [
       () => ran('changed', { [webB]: 'removed' }, recipe('decommission')),
       (run: RunId) => ran('changed', { [webA]: 'changed' }, { intent: { is: 'undo', run } }),
       () => ran('ok', { [webA]: 'ok' }),
@@ -103,12 +103,12 @@ export function resultsContract(): void {
       const run = await ran('unreachable', { [webA]: 'changed', [webB]: 'unreachable' });
       await ran('changed', {}, { intent: { is: 'undo', run, uses: ['db'] } });
       expect(await failures()).toEqual(['web@b unreachable']);
-      await mend(run);
+      await resolve(run);
       expect(await failures()).toEqual([]);
     }
   });
 
-  test('a run that fails as a whole is mended by the same work', async () => {
+  test('a run that fails as a whole is resolved by the same work', async () => {
     await ran('failed', { [webA]: null, [webB]: null });
     await ran('failed', {}, recipe('backup'));
     await ran('ok', { [webA]: 'ok' }, { limit: a });
