@@ -152,6 +152,7 @@ test('a freeze does not take a commit past its manual gate, and a newer commit r
   await push({ release: '3', manualGate: true }, 'applying');
   await announced({ event: 'run-waiting', run: (await head())?.run });
   const run = (await head())?.run;
+  expect((await head())?.why).toContain('manual gate');
   await freeze();
   await eventually(async () =>
     expect((await fleet.call('why', { instance: 'app@staging-1', run })).reasons.join()).toContain('audit'),
@@ -203,7 +204,7 @@ test('a commit that only adds a freeze is offered for approval, and then takes e
   await push({ frozen: true }, 'awaiting-approval');
   await approve();
   await reaches('applied');
-  await push({ frozen: true, release: '2', withoutStore: true }, 'awaiting-approval');
+  await push({ frozen: true, release: '2', renamed: true, withoutStore: true }, 'awaiting-approval');
   await approve();
   await reaches('waiting');
   expect([releases(), (await fleet.call('site.history', { site: 'shop', limit: 2 })).versions]).toMatchObject([
@@ -211,4 +212,14 @@ test('a commit that only adds a freeze is offered for approval, and then takes e
     [{ state: 'not-applied' }, { state: 'deployed' }],
   ]);
   expect((await fleet.controller.inStore(rolesOfHosts)).get('prod-1')).toEqual(['app', 'store']);
+  expect(await fleet.call('jobs.list', {})).toMatchObject([{ use: 'app', key: '1' }]);
+});
+
+test('a commit cannot be approved once its revert has been pushed', async () => {
+  await push({ release: '2' }, 'awaiting-approval');
+  const [request] = await fleet.call('approvals.list', { open: true, limit: 1 });
+  commits.push({ frozen: true });
+  await expect(fleet.call('approvals.approve', { plan: request?.plan, digest: request?.digest })).rejects.toThrow(
+    'withdrawn',
+  );
 });

@@ -54,7 +54,8 @@ async function patch(client: Client, context: Context, limit: string | null, opt
   const planned = await planRun(client, context, {
     intent: {
       ...intent,
-      ...(options.refresh && { refresh: true }),
+      // A controller that cannot verify a CVE rejects this field, instead of reporting an unchecked success.
+      ...((options.refresh || options.cve !== undefined) && { refresh: options.refresh }),
       ...(options.cve !== undefined && { cve: options.cve }),
     },
     bundle: NO_BUNDLE,

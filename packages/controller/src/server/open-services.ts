@@ -79,6 +79,7 @@ export async function openServices(
     ...runMethods,
     ...hostWatch.handlers,
     ...workflows.handlers,
+    'approvals.approve': workflows.withFreshBranch(runMethods['approvals.approve']),
     ...fleetMethods,
     ...inspectionHandlers(fleetMethods['command.run']),
     ...dashboardHandlers(parts),

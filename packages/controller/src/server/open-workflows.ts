@@ -1,5 +1,6 @@
 import type { AllHandlers, Parts } from '../api/parts.ts';
 import type { CiRules } from '../auth/oidc/ci.ts';
+import type { Handler } from '../contract/handler.ts';
 import type { Integrations } from '../contract/integrations.ts';
 import { isDiskFullError } from '../disk-full.ts';
 import { LiveDrift } from '../run/drift/live.ts';
@@ -57,6 +58,13 @@ export function openWorkflows(
   return {
     notify: outbox.notify,
     handlers: { ...follower.handlers, ...scheduleHandlers(deps, now), ...rotationHandlers(deps) },
+    /** Wraps the handler, so that a commit is not approved after its branch has moved on. */
+    withFreshBranch:
+      (approve: Handler<'approvals.approve'>): Handler<'approvals.approve'> =>
+      async (request, caller) => {
+        await follower.refreshBeforeApproval(request.plan, caller.signal);
+        return approve(request, caller);
+      },
     routes: workflowRoutes(follower, ci),
     async start(handlers: AllHandlers, opened: AsyncDisposableStack): Promise<void> {
       Object.assign(verbs, handlers);

@@ -30,7 +30,7 @@ export async function nextLease(reader: Reader, site: string, run: RunId, follow
     .executeTakeFirst();
   if (holder !== undefined && holder.run !== follows) {
     throw new ControllerError('site_busy', `${holder.operator} is currently applying ${site} in run ${holder.run}`, {
-      hint: `follow it with: controller runs show ${holder.run} --follow`,
+      hint: `follow it with: controller runs show ${holder.run} --follow, or stop it with: controller runs cancel ${holder.run}`,
     });
   }
   // All sites share one sequence, because a host may belong to more than one site.

@@ -58,7 +58,11 @@ async function planRollback(
   const source = stored && ((await createdOf(database, stored.trustedRun)) ?? (await createdOf(database, stored.run)));
   const hint = `list the versions with: controller sites history ${site}`;
   if (source === undefined)
-    throw new ControllerError('not_found', `The site ${site} has no version ${version}`, { hint });
+    throw new ControllerError(
+      'not_found',
+      `The site ${site} has no version ${version}${caller.reach ? ' that concerns only your hosts' : ''}`,
+      { hint },
+    );
   if (stored?.succeeded !== 1)
     throw new ControllerError(
       'not_undoable',

@@ -6,6 +6,7 @@ import type { Reach } from '../../query/reach.ts';
 import { versionsPresent } from '../../run/versions/present.ts';
 import { type AppliedState, appliedStates, newestFirst, sitesOnHosts } from '../../store/applied-state.ts';
 import type { Database } from '../../store/database.ts';
+import { findDeployment } from '../../store/deployments.ts';
 import { hostsOfSite } from '../../store/host-roles.ts';
 import { instanceVersions, onLiveHosts } from '../../store/instance-versions.ts';
 import { lastWriters } from '../../store/partial-writes.ts';
@@ -80,9 +81,15 @@ export async function visibleVersions(
   );
   if (versions.length > 0) return versions;
   const known = reach === undefined ? await sitesOnHosts(database) : [];
-  throw new ControllerError('no_site', `No site named ${site} has been applied`, {
-    hint: known.length === 0 ? undefined : `applied sites: ${known.slice(0, 20).join(', ')}`,
-  });
+  throw new ControllerError(
+    'no_site',
+    reach === undefined
+      ? `No site named ${site} has been applied`
+      : `No version of ${site} concerns only hosts that you have access to`,
+    {
+      hint: known.length === 0 ? undefined : `applied sites: ${known.slice(0, 20).join(', ')}`,
+    },
+  );
 }
 
 function stateOf(
@@ -103,8 +110,16 @@ export async function versionHistory(
   const all = await visibleVersions(database, site, reach);
   const current = onLiveHosts(database, await instanceVersions(database, site));
   const present = await versionsPresent(database, site);
+  const halfApplied = await Promise.all(
+    [...(await lastWriters(database, site))].map(async ([instance, run]) => ({
+      instance,
+      version: (await findDeployment(database, run))?.version,
+      previous: null,
+    })),
+  );
+  const rows = [...current, ...onLiveHosts(database, halfApplied)];
   const hostsWith = (column: 'version' | 'previous', version: number) =>
-    summariseHosts(current.filter((row) => row[column] === version).map(({ instance }) => hostOf(instance)));
+    summariseHosts(rows.filter((row) => row[column] === version).map(({ instance }) => hostOf(instance)));
   const versions = await flatMapAsync(all.slice(0, limit), async (stored): Promise<VersionRow[]> => {
     const { version, succeeded } = stored;
     const origin = await originOf(database, stored.run);

@@ -5,14 +5,13 @@ import { scopeOf } from '../../plan/site-version.ts';
 import { decideWrites, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { changesAfter, type Deployment, deploymentsBefore, findDeployment } from '../../store/deployments.ts';
-import { setSiteHosts } from '../../store/host-roles.ts';
 import { instanceVersions, onLiveHosts } from '../../store/instance-versions.ts';
 import type { Reader } from '../../store/reader.ts';
 import { hostsBeforeApply } from '../../store/records.ts';
 import { createdOf } from '../../store/runs.ts';
-import { forgetMode, recordSiteMode } from '../../store/site-modes.ts';
 import { type Desired, desiredOf, findVersion, setDesired, updateVersions } from '../../store/site-versions.ts';
 import type { RunState } from '../state/state.ts';
+import { undoBeginning } from './abandoned.ts';
 import { choosesVersion, isAutomatic } from './begin.ts';
 import { restoreCatalogs, restoreVersions, untouchedInstances, withoutMembershipChanges } from './untouched.ts';
 
@@ -37,7 +36,7 @@ export const isAbandoned = (run: RunState, outcome: Outcome): boolean =>
 export async function endDeployment(
   planning: PlanDeps,
   run: RunState,
-  prepared: Pick<Prepared, 'untouched'>,
+  prepared: Pick<Prepared, 'untouched' | 'site'>,
   outcome: Outcome,
 ): Promise<readonly StoreWrite[]> {
   const { database } = planning.services;
@@ -47,7 +46,8 @@ export async function endDeployment(
   if (isAbandoned(run, outcome))
     untouched = await withoutMembershipChanges(planning, deployment.site, await untouchedInstances(database, run));
   const settle = [
-    ...(await settleHosts(database, deployment, isAbandoned(run, outcome))),
+    ...(isAbandoned(run, outcome) ? await undoBeginning(database, deployment, prepared.site) : []),
+    hostsBeforeApply.drop(deployment.site),
     settleSite(database, run, outcome),
   ];
   if (untouched.length === 0) return settle;
@@ -56,20 +56,6 @@ export async function endDeployment(
     ...(await restoreCatalogs(database, deployment, untouched)),
     ...settle,
   ];
-}
-
-/** A site's labels, roles and mode take effect when its apply begins. An abandoned apply takes them back. */
-async function settleHosts(
-  database: Database,
-  { site, run }: Deployment,
-  restores: boolean,
-): Promise<readonly StoreWrite[]> {
-  const before = restores ? await hostsBeforeApply.get(database, site) : undefined;
-  const writes =
-    before?.run === run
-      ? [setSiteHosts(site, before.hosts), before.mode ? recordSiteMode(site, before.mode) : forgetMode(site)]
-      : [];
-  return [...writes, hostsBeforeApply.drop(site)];
 }
 
 /** Updates a site's versions and its desired state, once the versions of the run's instances have been written. */

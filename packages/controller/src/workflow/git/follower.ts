@@ -1,13 +1,15 @@
 import { randomBytes } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { FollowedSite, FollowSettings, Input } from '@rolecall/protocol';
+import type { FollowedSite, FollowSettings, Input, RunId } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { grantsText } from '@rolecall/protocol/grant-text';
 import { checkGrant, checkMethodPattern } from '../../auth/operators/check-grant.ts';
 import type { Handlers } from '../../contract/handler.ts';
 import { Mutex } from '../../mutex.ts';
+import { cached } from '../../plan/cached.ts';
+import { usesAtGate } from '../../run/rollout/progress.ts';
 import { nameOfWork } from '../../run/unattended/held.ts';
 import { recordDeed } from '../../store/audit.ts';
 import { commit, type StoreWrite } from '../../store/commit.ts';
@@ -52,6 +54,8 @@ export class Follower {
   readonly #deps: WorkflowDeps;
   /** When each site was last fetched, in monotonic milliseconds. */
   readonly #fetched = new Map<string, number>();
+  /** A mirror has one user at a time. */
+  readonly #mirrorLocks = new Map<string, Mutex>();
   readonly #settingsLock = new Mutex();
 
   constructor(deps: WorkflowDeps) {
@@ -60,9 +64,7 @@ export class Follower {
 
   readonly handlers: Handlers<'git.follow' | 'git.unfollow' | 'git.sync' | 'git.list'> = {
     'git.list': async () =>
-      Promise.all(
-        (await followedSites.list(this.#deps.database)).map((site) => withCurrentState(this.#deps.database, site)),
-      ),
+      Promise.all((await followedSites.list(this.#deps.database)).map((site) => this.#describe(site))),
     'git.follow': (input, { operator }) => this.#settingsLock.run(() => this.#follow(input, operator)),
     'git.unfollow': async ({ name }, { operator }) => {
       await this.#settingsLock.run(() => this.#unfollow(name, operator));
@@ -85,6 +87,15 @@ export class Follower {
     },
   };
 
+  async #describe(site: FollowedSite): Promise<FollowedSite> {
+    const { head } = site;
+    if (head?.state !== 'applying' || head.run === undefined) return withCurrentState(this.#deps.database, site);
+    const run = await this.#deps.stateOf(head.run);
+    if (run.pausedBy === null && usesAtGate(run).length === 0) return site;
+    const why = `its run is ${run.pausedBy === null ? 'at a manual gate' : 'paused'}; continue with: controller runs promote ${head.run}`;
+    return { ...site, head: { ...head, why } };
+  }
+
   fetchSoon(name: string): void {
     this.#fetched.delete(name);
   }
@@ -93,19 +104,42 @@ export class Follower {
     tasks.start('replaced-commits', signal, () => cancelReplacedRuns(this.#deps, signal));
     for (const { name } of await followedSites.list(this.#deps.database))
       tasks.start(`git/${name}`, signal, (retry) =>
-        this.#poll(name, signal, retry).catch((error: unknown) => {
-          this.fetchSoon(name);
-          if (!(error instanceof BranchChanged)) throw error;
-        }),
+        this.#withBranch(name, signal, (branch) => this.#poll(branch, retry)),
       );
   }
 
-  async #poll(name: string, signal: AbortSignal, retry: RetryIfTransient): Promise<void> {
-    const { database, data, integrations, externalSecrets, log } = this.#deps;
-    const site = await followedSites.get(database, name);
-    if (site === undefined || site.paused) return;
-    const branch = new Branch(this.#deps, site, signal);
-    await catchUp(branch);
+  /** Fetches the branch whose commit a plan belongs to, which withdraws the plan's request if that commit has been replaced. */
+  async refreshBeforeApproval(plan: RunId, signal: AbortSignal): Promise<void> {
+    const site = (await followedSites.list(this.#deps.database)).find(({ head }) => head?.plan === plan);
+    if (site !== undefined)
+      await this.#withBranch(site.name, signal, (branch) => this.#deployer(branch, () => {}).fetch());
+  }
+
+  async #withBranch(name: string, signal: AbortSignal, work: (branch: Branch) => Promise<unknown>): Promise<void> {
+    try {
+      await cached(this.#mirrorLocks, name, () => new Mutex()).run(async () => {
+        const site = await followedSites.get(this.#deps.database, name);
+        if (site === undefined || site.paused) return;
+        const branch = new Branch(this.#deps, site, signal);
+        await catchUp(branch);
+        await work(branch);
+      });
+    } catch (error) {
+      this.fetchSoon(name);
+      if (!(error instanceof BranchChanged)) throw error;
+    }
+  }
+
+  #deployer(branch: Branch, retry: RetryIfTransient): Deployer {
+    const { data, integrations, seams } = this.#deps;
+    const options = { ...integrations.git, signal: branch.signal };
+    return new Deployer(branch, seams?.mirror ?? new Mirror(join(data, 'git'), branch.record, options), retry);
+  }
+
+  async #poll(branch: Branch, retry: RetryIfTransient): Promise<void> {
+    const { externalSecrets, log } = this.#deps;
+    const site = branch.record;
+    const { name } = site;
     // A commit is only planned right after a fetch, because the branch may have moved on while it waited.
     const delayIfDue = site.fetchError === undefined ? 0 : Math.min(REFETCH_MS, site.everyMs);
     const delayMs = (await isDue(branch)) ? delayIfDue : site.everyMs;
@@ -115,8 +149,7 @@ export class Follower {
       await externalSecrets
         ?.refresh([site.webhookSecret], site.operator)
         .catch((err: unknown) => log.error({ err }, `Could not read the webhook secret of ${name}`));
-    const mirror = this.#deps.seams?.mirror ?? new Mirror(join(data, 'git'), site, { ...integrations.git, signal });
-    const deployer = new Deployer(branch, mirror, retry);
+    const deployer = this.#deployer(branch, retry);
     const latest = await deployer.fetch();
     if (latest !== undefined && (await isDue(branch))) await deployer.deploy(latest);
   }
@@ -133,6 +166,7 @@ export class Follower {
       recordDeed({ operator, verb: 'git.unfollow', subject: name }),
     );
     this.#fetched.delete(name);
+    this.#mirrorLocks.delete(name);
     await rm(join(data, 'git', name), { recursive: true, force: true, maxRetries: 3 });
   }
 
