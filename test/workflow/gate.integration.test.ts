@@ -223,3 +223,12 @@ test('a commit cannot be approved once its revert has been pushed', async () => 
     'withdrawn',
   );
 });
+
+test('a rollback after a destroy warns that its migration will run', async () => {
+  await fleet.call('git.unfollow', { name: 'shop' });
+  await fleet.apply(hashOf(await build()), undefined, { intent: { is: 'destroy' } });
+  const { run } = await fleet.call('site.rollback', { site: 'shop', version: 1, limit: null });
+  expect(await fleet.events(run)).toContainEqual(
+    expect.objectContaining({ note: expect.stringContaining('warning: the job app.migrate has no record') }),
+  );
+});

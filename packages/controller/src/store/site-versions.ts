@@ -16,6 +16,7 @@ export interface SiteVersion {
   /** The apply whose limits the code keeps. It differs from `run` once an operator without limits has applied it too. */
   readonly trustedRun: RunId;
   readonly succeeded: 0 | 1;
+  /** Whether a rollback replaced it. Meaningless while a host has it. */
   readonly rolledBack: 0 | 1;
 }
 

@@ -8,6 +8,7 @@ import { recordDeed } from '../../store/audit.ts';
 import { commit } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
 import { instancesBefore } from '../../store/deployments.ts';
+import { lastWriters } from '../../store/partial-writes.ts';
 import { graphNodes } from '../../store/run-event-queries.ts';
 import { createdOf } from '../../store/runs.ts';
 import type { Plans } from '../sites/plans.ts';
@@ -144,6 +145,8 @@ async function changesVersion(
   if (intent.is === 'undo') return (await instancesBefore(database, intent.run)).size > 0;
   if (intent.is !== 'converge') return false;
   const applied = new Map((await appliedStates(database, site)).map((state) => [state.instance, state.bundle]));
+  // Only an apply can record that a half-applied host is in order.
+  for (const instance of (await lastWriters(database, site)).keys()) applied.delete(instance);
   return (await graphNodes(database, run)).some(
     ({ instance, job }) => job === null && applied.get(instance) !== bundle,
   );

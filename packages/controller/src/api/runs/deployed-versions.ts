@@ -3,7 +3,6 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { filterAsync, flatMapAsync } from '../../async-arrays.ts';
 import type { Reach } from '../../query/reach.ts';
-import { versionsPresent } from '../../run/versions/present.ts';
 import { type AppliedState, appliedStates, newestFirst, sitesOnHosts } from '../../store/applied-state.ts';
 import type { Database } from '../../store/database.ts';
 import { findDeployment } from '../../store/deployments.ts';
@@ -12,6 +11,7 @@ import { instanceVersions, onLiveHosts } from '../../store/instance-versions.ts'
 import { lastWriters } from '../../store/partial-writes.ts';
 import { createdOf, findRun, hostsOfRun } from '../../store/runs.ts';
 import { desiredOf, type SiteVersion, siteVersions } from '../../store/site-versions.ts';
+import { versionsPresent } from '../../store/versions-present.ts';
 import { summariseHosts } from '../sites/host-summary.ts';
 
 const MAX_VERSIONS = 50;

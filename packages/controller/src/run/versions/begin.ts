@@ -1,4 +1,5 @@
 import type { RunEventOf, RunId, Sha256 } from '@rolecall/protocol';
+import { kindOf } from '@rolecall/protocol/run-kind';
 import type { Services } from '../../contract/services.ts';
 import { partsOfBundle } from '../../plan/enrolled-hosts.ts';
 import { isAllUses } from '../../plan/index.ts';
@@ -6,7 +7,15 @@ import type { StoreWrite } from '../../store/commit.ts';
 import { addDeployment, findDeployment, saveInstancesBefore } from '../../store/deployments.ts';
 import { type InstanceVersion, instanceVersions } from '../../store/instance-versions.ts';
 import { finishOf } from '../../store/runs.ts';
-import { addVersion, type Desired, desiredOf, setDesired, siteVersions } from '../../store/site-versions.ts';
+import {
+  addVersion,
+  type Desired,
+  desiredOf,
+  setDesired,
+  siteVersions,
+  updateVersions,
+} from '../../store/site-versions.ts';
+import { versionsPresent } from '../../store/versions-present.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 
 type Created = RunEventOf<'created'>;
@@ -54,8 +63,11 @@ export async function beginDeployment(
   }));
   const decision = await decisionOf(store, created, desiredBefore, { version, movesInstances: moving.length > 0 });
   const undoes = intent.is === 'undo' ? intent.run : null;
+  const present = [...(await versionsPresent(database, site))].filter((number) => number !== null);
   return [
     ...writes,
+    // The last deployment that finds a version on a host is the one that replaces it.
+    updateVersions(site, present, { rolledBack: kindOf(created) === 'rollback' ? 1 : 0 }),
     addDeployment({ run, site, term, version, bundle, sourceRun, desiredBefore, undoes }),
     saveInstancesBefore(run, before),
     ...(decision === undefined ? [] : [setDesired(site, { run, term, ...decision })]),
@@ -73,12 +85,14 @@ async function versionFor(
   const alike = current.find((row) => row.bundle === bundle);
   const reused = intent.is === 'recipe' ? alike : await findDeployment(store.database, repeats);
   if (reused !== undefined) return reused;
-  if (alike !== undefined && returnsTo === undefined) return { version: alike.version };
-  const [code, versions] = await Promise.all([codeOfBundle(store, bundle), siteVersions(store.database, site)]);
+  const versions = await siteVersions(store.database, site);
+  const codeOf = (number: number | null | undefined) => versions.find(({ version }) => version === number)?.code;
+  const code = codeOf(alike?.version) ?? (await codeOfBundle(store, bundle));
   const newest = versions[0]?.version ?? 0;
-  const reusable = new Set(returnsTo ? [returnsTo] : [newest, desired.version, ...current.map((row) => row.version)]);
-  const same = versions.find((other) => other.code === code && reusable.has(other.version));
-  if (same !== undefined) return { version: same.version };
+  // After a rollback, several versions can have the same code. Hosts must not move between them for no reason.
+  const inUse = [...new Set(current.map((row) => row.version))].sort((a, b) => b - a);
+  const same = (returnsTo ? [returnsTo] : [desired.version, ...inUse, newest]).find((other) => codeOf(other) === code);
+  if (same !== undefined) return { version: same };
   return { version: newest + 1, writes: [addVersion({ site, version: newest + 1, code, run })] };
 }
 

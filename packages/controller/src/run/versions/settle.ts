@@ -4,7 +4,7 @@ import { isAllUses, type PlanDeps, type Prepared } from '../../plan/index.ts';
 import { scopeOf } from '../../plan/site-version.ts';
 import { decideWrites, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { changesAfter, type Deployment, deploymentsBefore, findDeployment } from '../../store/deployments.ts';
+import { changesAfter, type Deployment, findDeployment } from '../../store/deployments.ts';
 import { instanceVersions, onLiveHosts } from '../../store/instance-versions.ts';
 import type { Reader } from '../../store/reader.ts';
 import { hostsBeforeApply } from '../../store/records.ts';
@@ -84,7 +84,7 @@ export const settleSite = (database: Database, run: RunState, outcome: Outcome):
         ? await baselinesAfterUndo(reader, created.intent, isUniform)
         : await baselinesAfterApply(reader, created, desired, scopeOf(database, created) === undefined);
     return [
-      ...(await versionUpdates(reader, created, deployment, inUse)),
+      ...(await versionUpdates(reader, created, deployment)),
       setDesired(site, {
         ...desired,
         ...(isUniform && { version: inUse[0] ?? null }),
@@ -99,23 +99,14 @@ const isUnlimited = ({ scopes, within, needsApproval, approvedBy }: Created): bo
 async function versionUpdates(
   reader: Reader,
   created: Created,
-  { site, run, version, undoes, desiredBefore }: Deployment,
-  inUse: readonly number[],
+  { site, run, version }: Deployment,
 ): Promise<readonly StoreWrite[]> {
-  const writes: StoreWrite[] = [updateVersions(site, inUse, { rolledBack: 0 })];
-  if (undoes !== null || created.returnsTo !== undefined) {
-    const runs = [undoes ?? desiredBefore.run, ...(await deploymentsBefore(reader, run))];
-    const replaced = (await Promise.all(runs.map((other) => findDeployment(reader, other)))).flatMap(
-      (other) => other?.version ?? [],
-    );
-    writes.unshift(updateVersions(site, replaced, { rolledBack: 1 }));
-  }
   const stored = await findVersion(reader, site, version);
-  if (stored === undefined) return writes;
+  if (stored === undefined) return [];
   const trusted = await createdOf(reader, stored.trustedRun);
   const wasTrusted = trusted !== undefined && choosesVersion(trusted) && isUnlimited(trusted);
   const vouches = choosesVersion(created) && isUnlimited(created) && !wasTrusted;
-  return [...writes, updateVersions(site, [stored.version], { succeeded: 1, ...(vouches && { trustedRun: run }) })];
+  return [updateVersions(site, [stored.version], { succeeded: 1, ...(vouches && { trustedRun: run }) })];
 }
 
 /** An apply of all roles becomes the first baseline, and replaces those that cover no other hosts. */

@@ -66,7 +66,7 @@ export async function catchUp(branch: Branch): Promise<void> {
   const { head } = branch.record;
   if (head === undefined) return;
   if (head.state === 'applying' && head.run !== undefined) return endApply(branch, head, head.run);
-  if (!['planning', 'waiting', 'awaiting-approval'].includes(head.state)) return;
+  if (!['planning', 'waiting', 'awaiting-approval', 'failed'].includes(head.state)) return;
   const approval = head.state === 'awaiting-approval' && head.plan ? await approvalOf(database, head.plan) : undefined;
   if (approval?.run != null)
     return branch.save({
@@ -77,6 +77,8 @@ export async function catchUp(branch: Branch): Promise<void> {
     return fail(branch, head, `The request for approval is ${approval.state}`);
   const state = await laterState(database, branch.record);
   if (state === undefined || head.built === undefined) return;
+  // Once an operator has deployed a failed commit, a later rollback must not bring its failure back.
+  if (head.state === 'failed' && (state !== 'applied' || head.built.commit !== head.commit)) return;
   // The other run may yet be cancelled, or turn out to be the approved one.
   const { run } = await desiredOf(database, head.built.site);
   if (run !== null && (await findRun(database, run))?.finished === null) return;
@@ -86,7 +88,7 @@ export async function catchUp(branch: Branch): Promise<void> {
     state === 'applied'
       ? []
       : branch.deps.outbox.writesFor({ event: 'commit-dropped', follow, commit: head.commit, why });
-  await branch.save({ head: { ...head, state, why: undefined } }, withdrawRequest(head), ...notice);
+  await branch.save({ head: { ...head, state, error: undefined, why: undefined } }, withdrawRequest(head), ...notice);
 }
 
 /** Every failed apply is announced as `run-failed`, so this sends no notice of its own. */

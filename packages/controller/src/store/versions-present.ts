@@ -1,10 +1,10 @@
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
-import type { Database } from '../../store/database.ts';
-import { findDeployment } from '../../store/deployments.ts';
-import { siteHostsOf } from '../../store/host-roles.ts';
-import { findHost } from '../../store/hosts.ts';
-import { instanceVersions, onLiveHosts } from '../../store/instance-versions.ts';
-import { partialWrites } from '../../store/partial-writes.ts';
+import type { Database } from './database.ts';
+import { findDeployment } from './deployments.ts';
+import { siteHostsOf } from './host-roles.ts';
+import { findHost } from './hosts.ts';
+import { instanceVersions, onLiveHosts } from './instance-versions.ts';
+import { partialWrites } from './partial-writes.ts';
 
 /**
  * Returns the versions that a site's hosts have, even if only in part. It also contains null if an instance is between two
