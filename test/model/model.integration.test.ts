@@ -1,0 +1,67 @@
+import { STEP_KINDS } from './operator.ts';
+import { Releases } from './releases.ts';
+import { check, stepsOf } from './sequence.ts';
+import type { Step } from './steps.ts';
+
+const SEEDS = [2, 46, 118, 464, 471];
+const STEPS = 30;
+
+const releases = new Releases();
+
+beforeAll(() => releases.build());
+afterAll(() => releases.close());
+
+test('the seeds cover every kind of step, and every way for a rollback to end', () => {
+  const steps = SEEDS.flatMap((seed) => stepsOf(seed, STEPS));
+  const covered = steps.flatMap((step) => [step.is, `${step.is} ${step.trouble?.is ?? 'plain'}`, ...Object.keys(step)]);
+  const ends = ['plain', 'fail', 'cancel', 'restart'].flatMap((end) => [`apply ${end}`, `rollback ${end}`]);
+  expect([...STEP_KINDS, ...ends, 'limit'].filter((kind) => !covered.includes(kind))).toEqual([]);
+});
+
+test.each(SEEDS)('the controller agrees with the model for seed %i', (seed) => check(releases, stepsOf(seed, STEPS)));
+
+const trouble = { is: 'fail', host: 'b' } as const;
+
+test.each<[string, Step[]]>([
+  [
+    'a rollback runs the migration that a failed apply of its version did not reach',
+    [
+      { is: 'apply', release: 3, trouble },
+      { is: 'rollback', version: 2 },
+    ],
+  ],
+  [
+    'a new host gets the version that a rollback restored, although a newer one has the same code',
+    [{ is: 'apply', release: 2 }, { is: 'apply', release: 1 }, { is: 'rollback', version: 1 }, { is: 'join' }],
+  ],
+  [
+    'a version that an apply has replaced does not count as rolled back',
+    [
+      { is: 'apply', release: 2, limit: 'b', trouble },
+      { is: 'apply', release: 1 },
+      { is: 'rollback', version: 1 },
+    ],
+  ],
+  [
+    'a rollback does not bring back the failure of a commit that an operator has deployed',
+    [
+      { is: 'follow', needsApproval: false },
+      { is: 'commit', release: 2, trouble },
+      { is: 'apply', release: 2 },
+      { is: 'rollback', version: 1 },
+    ],
+  ],
+  [
+    'the revert of a release that was rolled back skips the old migration',
+    [
+      { is: 'follow', needsApproval: false },
+      { is: 'commit', release: 3 },
+      { is: 'rollback', version: 1 },
+      { is: 'revert', release: 1 },
+    ],
+  ],
+  [
+    'a commit without changes requests approval if a host is half applied',
+    [{ is: 'apply', release: 2, limit: 'b', trouble }, { is: 'follow', needsApproval: true }, { is: 'approve' }],
+  ],
+])('%s', (_, steps) => check(releases, [{ is: 'apply', release: 1 }, ...steps]));
