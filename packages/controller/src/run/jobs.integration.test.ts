@@ -213,7 +213,7 @@ describe('a job whose host disconnects while it runs', () => {
       if (message.type === 'apply' && message.assignment.includes('.schema@')) hub.unlink(host);
       return send(host, message);
     };
-    expect(outcomes(await controller.finished(run))).toMatchObject({ 'db.schema@-': 'unknown' });
+    expect(outcomes(await controller.finished(run))).toMatchObject({ 'db.schema@-': 'unreachable' });
     hub.send = send;
     await hub.link(a);
     expect(outcomes(await applied())).toMatchObject({ 'db.schema@-': 'changed' });
