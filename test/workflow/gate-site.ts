@@ -18,17 +18,26 @@ export interface GateSite {
   readonly frozen?: boolean;
   readonly manualGate?: boolean;
   readonly renamed?: boolean;
+  readonly withoutApp?: boolean;
   readonly withoutStore?: boolean;
 }
 
-export const gateSite = ({ release = '1', schema = '1', frozen, manualGate, renamed, withoutStore }: GateSite) =>
+export const gateSite = ({
+  release = '1',
+  schema = '1',
+  frozen,
+  manualGate,
+  renamed,
+  withoutApp,
+  withoutStore,
+}: GateSite) =>
   defineSite({
     name: 'shop',
     hosts: { 'prod-1': {}, 'staging-1': {} },
     rollout: { batch: 1, freezes: frozen ? [SALE] : [], manualGate: manualGate === true },
     moved: { uses: renamed ? { app: 'web' } : {} },
     use: () => {
-      app.on(['prod-1', 'staging-1'], { release, schema }, { as: renamed ? 'web' : 'app' });
+      if (!withoutApp) app.on(['prod-1', 'staging-1'], { release, schema }, { as: renamed ? 'web' : 'app' });
       if (!withoutStore) store.on('prod-1');
     },
   });

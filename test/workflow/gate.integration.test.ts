@@ -186,6 +186,14 @@ test('the revert of a migration needs approval, which outlasts an unrelated comm
   expect([(await head())?.plan, releases(), migrations.at(-1)]).toEqual([plan, ['1', '1'], 'migrate 1']);
 });
 
+test('a commit needs approval to bring back a removed role whose migration would run again', async () => {
+  await push({ withoutApp: true }, 'applied');
+  await push({}, 'awaiting-approval');
+  expect((await head())?.why).toContain('earlier key 1');
+  await approve();
+  await reaches('applied');
+});
+
 test('a rollback shows after an unrelated commit, and stands after the next one and after new options', async () => {
   await push({ release: '2' }, 'applied');
   const run = (await head())?.run as RunId;

@@ -15,7 +15,7 @@ import { instanceId, jobId, jobOf, jobOn, partsOfInstance } from '@rolecall/prot
 import { flatMapAsync } from '../async-arrays.ts';
 import type { Services } from '../contract/services.ts';
 import type { Database } from '../store/database.ts';
-import { type JobRecord, jobRecord, lastSuccessWith } from '../store/jobs.ts';
+import { type JobRecord, jobRecord, lastSuccessWith, ranBeforeRemoval } from '../store/jobs.ts';
 import { listReasons } from './availability/refusal.ts';
 import { type StoredCatalog, storeCatalog } from './catalog.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
@@ -169,10 +169,19 @@ export const hasSucceeded = (record: JobRecord | undefined, key: string | null):
   lastSuccessWith(record, key) !== undefined;
 
 /** Describes a job that would run with a key from before its last success, as the migration of a reverted release does. */
-export const whyKeyGoesBack = ({ use, name, form, key }: JobNode, record: JobRecord | undefined): string | undefined =>
-  form === 'job' && key !== null && record?.earlierKeys.includes(key) && !hasSucceeded(record, key)
-    ? `the job ${use}.${name} would run again with its earlier key ${key}`
-    : undefined;
+export async function whyKeyGoesBack(
+  database: Database,
+  site: SiteDocument,
+  { use, name, form, key }: JobNode,
+): Promise<string | undefined> {
+  if (form !== 'job' || key === null) return undefined;
+  const record = await recordOfJob(database, site, use, name);
+  const goesBack =
+    record === undefined
+      ? await ranBeforeRemoval(database, { site: site.name, use, job: name }, key)
+      : record.earlierKeys.includes(key) && !hasSucceeded(record, key);
+  return goesBack ? `the job ${use}.${name} would run again with its earlier key ${key}` : undefined;
+}
 
 /** Returns the outputs of a use's jobs by name, omitting jobs that have not succeeded yet. */
 export async function jobOutputsOf(

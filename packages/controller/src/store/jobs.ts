@@ -1,12 +1,14 @@
+import { hash } from 'node:crypto';
 import type { AssignmentId, HostName, InstanceId, JobName, Json, RunId, UseName } from '@rolecall/protocol';
 import type { Insertable, NotNull, Selectable } from 'kysely';
 import { defineLookup } from './lookup.ts';
 import type { Reader } from './reader.ts';
+import { Records } from './records.ts';
 import { isIn } from './sql.ts';
 import { defineStatement, pluck } from './statements.ts';
 import type { Tables } from './tables.ts';
 import type { Transaction } from './transaction.ts';
-import { defineBulkWrite, defineWrite } from './write.ts';
+import { applyWrite, defineBulkWrite, defineWrite } from './write.ts';
 
 /**
  * A `begun` job may still be running on its host, and an `interrupted` one was cut off partway. In both cases it is
@@ -248,6 +250,24 @@ export const jobsLeftOpen = async (
   (await leftOpenRows(reader, host)).map(({ run, assignment }) => ({ run, assignment }));
 
 /** Deletes the job records of a removed cluster, so that a new cluster with the same name starts from scratch. */
-export const forgetJobs = defineStatement(({ query }: Transaction, site: string, use: UseName) =>
-  query.deleteFrom('job_record').where('site', '=', site).where('use', '=', use),
-);
+export const forgetJobs = defineWrite(async (transaction: Transaction, site: string, use: UseName): Promise<void> => {
+  const rows = await transaction.query
+    .deleteFrom('job_record')
+    .where(({ and }) => and({ site, use }))
+    .returningAll()
+    .execute();
+  for (const { job, key, earlierKeys } of rows.map(asRecord))
+    if (key !== null)
+      await applyWrite(
+        transaction,
+        removedJobs.put({ name: `${site}/${use}.${job}`, keys: [key, ...earlierKeys].map(digestOf) }),
+      );
+});
+
+/** The effects of a job outlast its role. Keys are hashed, because one that names a run or a blob would keep it from being pruned. */
+const removedJobs = new Records<{ readonly name: string; readonly keys: readonly string[] }>('removed-job');
+const digestOf = (key: string): string => hash('sha256', key, 'base64');
+
+/** Whether a job had this key before its role was removed. */
+export const ranBeforeRemoval = async (reader: Reader, { site, use, job }: Named, key: string): Promise<boolean> =>
+  (await removedJobs.get(reader, `${site}/${use}.${job}`))?.keys.includes(digestOf(key)) ?? false;

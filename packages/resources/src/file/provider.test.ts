@@ -42,3 +42,13 @@ test('replaces a symlink only with replacesLink and does not inherit its mode', 
   expect(await converge(fileProvider, host, resources({ replacesLink: true }))).toMatchObject({ is: 'settled' });
   expect(await host.stat('/srv/a')).toMatchObject({ type: 'file', owner: 'root', mode: 0o644 });
 });
+
+test('a rollback of some keys leaves the file alone if its validation rejects the result', async () => {
+  const validate = ['check', '{}'];
+  const host = new FakeHost({ files: { '/srv/a': 'databases 16\n' }, commands: [{ argv: validate, exitCode: 1 }] });
+  const params = kinds.file.params.parse({ path: '/srv/a', format: 'space', keys: { databases: '32' }, validate });
+  const prior = await fileProvider.capture?.(host, params);
+  await host.writeFile('/srv/a', { content: Buffer.from('databases 32\n'), ...OTHERS });
+  await expect(fileProvider.restore?.(host, params, prior ?? {})).rejects.toMatchObject({ code: 'invalid_content' });
+  expect(Buffer.from(await host.readFile('/srv/a')).toString()).toBe('databases 32\n');
+});

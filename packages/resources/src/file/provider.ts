@@ -9,7 +9,6 @@ import { isRhel } from '../host/family.ts';
 import { lookAll, sha256Of } from '../host/look-all.ts';
 import { decodeLossless, encodeLossless, isText } from '../host/lossless-text.ts';
 import { type Ownership, ownershipAfter, ownershipOf, ownershipText, statedText } from '../host/ownership.ts';
-import { filePriors } from '../host/path-prior.ts';
 import { precheckParentDirectory } from '../host/precheck-parent.ts';
 import { readEach } from '../host/read-each.ts';
 import { bytesOf, insteadOf, putFiles, textOf } from '../host/regular-file.ts';
@@ -20,7 +19,7 @@ import { setPartsChecked } from './parts/overlapping-parts.ts';
 import type { Parts } from './parts/owned.ts';
 import { type FileSpec, isInParts, onlyLetsGo, readParts, removeParts, setParts, wantedParts } from './parts/parts.ts';
 import { sharedParts } from './parts/sharing.ts';
-import { captureFile } from './parts/undo.ts';
+import { captureFile, restoreFile } from './parts/undo.ts';
 import type { FileParams } from './resource.ts';
 
 export interface FileState extends Parts {
@@ -275,8 +274,8 @@ export const fileProvider: Provider<FileParams, FileState> = {
     await precheckParentDirectory(host, change.params.path, ownershipAfter(change), folders);
     if (isInParts(change.params)) await mergedContent(host, change, ownershipAfter(change));
   },
-  ...filePriors<FileParams>(({ path }) => [path]),
   capture: captureFile,
+  restore: restoreFile,
   shared: sharedParts,
   gone: ({ holdsParts }) => holdsParts === false,
   async remove(host, params) {

@@ -49,14 +49,14 @@ const depth = (path: string): number => path.split('/').length;
  * Restores a snapshot for a provider's `restore`, touching no other paths. First removes entries, deepest first, then
  * recreates the captured ones, outermost first. Throws if a directory to be removed is not empty.
  */
-export async function restorePaths(host: Host, paths: Paths): Promise<void> {
+export async function restorePaths(host: Host, paths: Paths, validate?: readonly string[]): Promise<void> {
   const entries = Object.entries(paths).sort(([first], [second]) => depth(first) - depth(second));
   for (const [path, prior] of entries) await assertRestorable(host, path, prior);
   for (const [path, prior] of entries.toReversed()) {
     const current = await host.stat(path);
     if (current !== undefined && current.type !== prior?.type) await host.removeEntry(path);
   }
-  for (const [path, prior] of entries) if (prior !== null) await restorePath(host, path, prior);
+  for (const [path, prior] of entries) if (prior !== null) await restorePath(host, path, prior, validate);
 }
 
 /** Throws if the entry was not stored in the snapshot and has changed since. Called before anything is modified. */
@@ -82,12 +82,12 @@ const notRestorable = (path: string, reason: string): ResourceError =>
     hint: 'Restore it from a backup, or leave this resource unchanged.',
   });
 
-async function restorePath(host: Host, path: string, prior: PathPrior): Promise<void> {
+async function restorePath(host: Host, path: string, prior: PathPrior, validate?: readonly string[]): Promise<void> {
   switch (prior.type) {
     case 'file': {
       const { owner, group, mode, content } = prior;
       if (!content.kept) return host.setAttributes(path, { owner, group, mode });
-      return host.writeFile(path, { content: Buffer.from(content.base64, 'base64'), owner, group, mode });
+      return host.writeFile(path, { content: Buffer.from(content.base64, 'base64'), owner, group, mode, validate });
     }
     case 'directory':
       return host.makeDirectory(path, { owner: prior.owner, group: prior.group, mode: prior.mode });

@@ -67,7 +67,10 @@ export async function checkJob(check: JobCheck): Promise<JobCheckResult> {
   if (answer.is === 'done') return { is: 'done', why: answer.why };
   if (check.found.refusal !== undefined) return { is: 'stuck', outcome: 'failed', fault: check.found.refusal };
   // The gate could not see a job whose role waits for another role's outputs.
-  const repeat = !check.mayRepeat && check.found.step === undefined ? whyKeyGoesBack(job, record) : undefined;
+  const repeat =
+    !check.mayRepeat && check.found.step === undefined
+      ? await whyKeyGoesBack(check.planning.services.database, check.prepared.site, job)
+      : undefined;
   if (repeat !== undefined) return failed('not_automatic', `${repeat}. That needs an operator, so apply the site`);
   return unsettled(check, record) ?? (await checkClusterHealth(check)) ?? { is: 'open', why: answer.why };
 }

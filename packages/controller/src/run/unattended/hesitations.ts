@@ -3,7 +3,7 @@ import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { removesUnmanagedFiles } from '../../plan/exclusive-rules.ts';
 import type { PlanDeps } from '../../plan/index.ts';
-import { recordOfJob, whyKeyGoesBack } from '../../plan/jobs.ts';
+import { whyKeyGoesBack } from '../../plan/jobs.ts';
 import { storesData } from '../../plan/stateful.ts';
 import { appliedStates } from '../../store/applied-state.ts';
 import { createdOf } from '../../store/runs.ts';
@@ -21,10 +21,7 @@ const repeatedJobs: Check = async ({ services, evaluatorOf }, plan, { bundle }) 
   const { instances } = plan;
   const site = await evaluatorOf(bundle).ask({ call: 'site' });
   const due = instances.values().flatMap(({ job, planned }) => (job !== null && planned?.outcome !== 'ok' ? job : []));
-  return flatMapAsync(
-    due,
-    async (job) => whyKeyGoesBack(job, await recordOfJob(services.database, site, job.use, job.name)) ?? [],
-  );
+  return flatMapAsync(due, async (job) => (await whyKeyGoesBack(services.database, site, job)) ?? []);
 };
 
 /** A reviewed plan has shown the same files to a person. */

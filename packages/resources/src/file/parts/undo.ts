@@ -4,7 +4,7 @@ import type { Host } from '../../contract/host.ts';
 import type { PathPrior, Prior } from '../../contract/prior.ts';
 import type { Observed } from '../../contract/provider.ts';
 import { decodeLossless, encodeLossless } from '../../host/lossless-text.ts';
-import { capturePaths } from '../../host/path-prior.ts';
+import { capturePaths, restorePaths } from '../../host/path-prior.ts';
 import type { FileParams } from '../resource.ts';
 import { type OwnedPart, ownedParts } from './owned.ts';
 import { type FileSpec, isInParts, setParts } from './parts.ts';
@@ -25,6 +25,10 @@ export async function captureFile(
   if (!isInParts(params) || isReseeded || paths[params.path] === null) return { paths };
   return { paths, released: (params.letGo ?? []).map(({ part }) => part as unknown as Json) };
 }
+
+/** Undoing some parts is validated like removing them, because the rest of the file, or the service's data, may need them now. */
+export const restoreFile = (host: Host, { validate }: FileParams, { paths = {}, released }: Prior): Promise<void> =>
+  restorePaths(host, paths, released === undefined ? undefined : validate);
 
 /** Returns the snapshot's text, an empty one if the file did not exist, or undefined if it was not kept. */
 function formerText(was: PathPrior | null): string | undefined {
