@@ -148,7 +148,7 @@ test('a run gives up its site if a freeze begins, and continues afterwards', asy
   expect(releases()).toEqual(['2', '2']);
 });
 
-test('a freeze does not take a commit past its manual gate, and a newer commit replaces it', async () => {
+test('neither a freeze nor the commit that replaces it takes a change past its manual gate', async () => {
   await push({ release: '3', manualGate: true }, 'applying');
   await announced({ event: 'run-waiting', run: (await head())?.run });
   const run = (await head())?.run;
@@ -159,6 +159,8 @@ test('a freeze does not take a commit past its manual gate, and a newer commit r
   );
   await thaw();
   expect([await openRuns(), releases()]).toMatchObject([[{ run }], ['2', '3']]);
+  await push({ release: '3', manualGate: true, schema: '1' }, 'awaiting-approval');
+  expect((await head())?.why).toContain('continue an unfinished rollout');
   await push({}, 'applied');
   expect(releases()).toEqual(['1', '1']);
 });

@@ -6,6 +6,7 @@ import type { PlanDeps } from '../../plan/index.ts';
 import { whyKeyGoesBack } from '../../plan/jobs.ts';
 import { storesData } from '../../plan/stateful.ts';
 import { appliedStates } from '../../store/applied-state.ts';
+import { instanceVersions } from '../../store/instance-versions.ts';
 import { createdOf } from '../../store/runs.ts';
 import { findVersion } from '../../store/site-versions.ts';
 import { hasEnded, isFrozen } from '../rollout/calendar.ts';
@@ -69,7 +70,25 @@ const liftedFreezes: Check = async ({ services: { database }, evaluatorOf }, _, 
 const revertedRenames: Check = async (planning, _, { site, bundle, cause }) =>
   cause === 'commit' ? renamesRevertedBy(planning, site, bundle) : [];
 
-const CHECKS = [revertedRenames, repeatedJobs, unmanagedRemovals, dataRemovals, liftedFreezes];
+/** Canaries that already have a change are not part of the next rollout, so that one would take it past its gate. */
+const skippedGates: Check = async ({ services, evaluatorOf }, { instances }, { site, bundle, cause }) => {
+  if (cause !== 'commit') return [];
+  const next = await evaluatorOf(bundle).ask({ call: 'site' });
+  const current = await instanceVersions(services.database, site);
+  return next.uses.flatMap(({ use }) => {
+    if (settingsOf(next, use).manualGate !== true) return [];
+    const planned = (outcome: string) =>
+      current.filter(
+        ({ instance }) =>
+          partsOfInstance(instance).use === use && instances.get(instance)?.planned?.outcome === outcome,
+      );
+    const [ahead, behind] = [planned('ok')[0], planned('changed').at(-1)];
+    const continues = ahead && behind && ahead.version !== behind.version && ahead.term > behind.term;
+    return continues ? [`the commit would continue an unfinished rollout of ${use}, which has a manual gate`] : [];
+  });
+};
+
+const CHECKS = [skippedGates, revertedRenames, repeatedJobs, unmanagedRemovals, dataRemovals, liftedFreezes];
 
 /** Returns the steps of a plan that only a person may take. */
 export async function hesitationsIn(planning: PlanDeps, plan: RunState): Promise<readonly string[]> {
