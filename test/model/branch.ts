@@ -2,7 +2,7 @@ import type { GitOrigin } from '@rolecall/protocol';
 import type { Releases } from './releases.ts';
 import type { Release } from './steps.ts';
 
-/** Stands in for the controller's git mirror. A commit's id is its position in the branch, counted from 1. */
+/** Replaces the controller's git mirror. A commit's id is its position in the branch, counted from 1. */
 export class Branch {
   readonly commits: Release[] = [1];
   readonly #releases: Releases;

@@ -3,7 +3,7 @@ import { Releases } from './releases.ts';
 import { check, stepsOf } from './sequence.ts';
 import type { Step } from './steps.ts';
 
-const SEEDS = [2, 46, 118, 464, 471];
+const SEEDS = [46, 96, 114, 341, 471];
 const STEPS = 30;
 
 const releases = new Releases();

@@ -2,7 +2,7 @@ import { FollowModel, type Overruled } from './follow-model.ts';
 import { Effects, type Instance, SiteModel, type Version } from './site-model.ts';
 import type { Host, Release, Step } from './steps.ts';
 
-/** Predicts what each step does, including the unattended work that follows it. It imports nothing of the product. */
+/** Predicts the effects of each step, including the unattended work that follows it. It imports nothing of the product. */
 export class Model {
   readonly site = new SiteModel();
   readonly commits: Release[] = [1];

@@ -25,7 +25,7 @@ export interface Instance {
   unmended?: boolean;
 }
 
-/** What one step causes. */
+/** The effects of one step. */
 export class Effects {
   readonly runs: string[] = [];
   readonly notices: string[] = [];
@@ -52,7 +52,7 @@ export class SiteModel {
   readonly versions: Version[] = [];
   /** The versions whose migration has run, oldest first. */
   readonly #migrations: Version[] = [];
-  /** What the last rollback set out to do, until an apply overrides it. */
+  /** The targets of the last rollback, until an apply overrides it. */
   #rollback: Targets | undefined;
   desired: Version | undefined;
   /** The successful applies since the last rollback began, newest first. */

@@ -7,7 +7,7 @@ export type Release = (typeof RELEASES)[number];
 /** The key of a release's migration. */
 export const schemaOf = (release: Release): number => (release < 3 ? 1 : 2);
 
-/** What happens when a run is about to change `host`. The other hosts finish their work. */
+/** A disruption when a run is about to change `host`. The other hosts finish their work. */
 export interface Trouble {
   readonly is: 'fail' | 'cancel' | 'restart';
   readonly host: Host;
