@@ -64,4 +64,13 @@ test.each<[string, Step[]]>([
     'a commit without changes requests approval if a host is half applied',
     [{ is: 'apply', release: 2, limit: 'b', trouble }, { is: 'follow', needsApproval: true }, { is: 'approve' }],
   ],
+  [
+    'a run that is cancelled before any change keeps the previous versions',
+    [
+      { is: 'apply', release: 2 },
+      { is: 'apply', release: 1 },
+      { is: 'edit', host: 'b' },
+      { is: 'rollback', version: 1, trouble: { is: 'cancel', host: 'b' } },
+    ],
+  ],
 ])('%s', (_, steps) => check(releases, [{ is: 'apply', release: 1 }, ...steps]));

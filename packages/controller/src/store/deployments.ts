@@ -60,22 +60,25 @@ export const addDeployment = defineStatement(
       .values({ ...row, source_run: sourceRun, desired_before: JSON.stringify(desiredBefore) }),
 );
 
-/** What an instance had before a deployment, and so returns to in its rollback. Both fields are null for a new instance. */
+/** What an instance had before a deployment, and so returns to in its rollback. The fields are null for a new instance. */
 export interface InstanceBefore {
   readonly instance: InstanceId;
   readonly deployment: RunId | null;
   readonly catalog: Sha256 | null;
+  /** Its previous version at that time. */
+  readonly previous?: number | null;
 }
 
 type ChangeState = Tables['instance_change']['state'];
 
 export const saveInstancesBefore = defineWrite(
   async ({ query }: Transaction, run: RunId, instances: readonly InstanceBefore[]): Promise<void> => {
-    const rows = instances.map(({ instance, deployment, catalog }) => ({
+    const rows = instances.map(({ instance, deployment, catalog, previous = null }) => ({
       run,
       instance,
       deployment_before: deployment,
       catalog_before: catalog,
+      previous_before: previous,
       state: 'unchanged' as const,
     }));
     await inChunks(rows, (chunk) =>
@@ -93,7 +96,13 @@ export async function instancesBefore(
 ): Promise<ReadonlyMap<InstanceId, InstanceBefore & { readonly state: ChangeState }>> {
   const rows = await query
     .selectFrom('instance_change')
-    .select(['instance', 'deployment_before as deployment', 'catalog_before as catalog', 'state'])
+    .select([
+      'instance',
+      'deployment_before as deployment',
+      'catalog_before as catalog',
+      'previous_before as previous',
+      'state',
+    ])
     .where('run', '=', run)
     .orderBy('instance')
     .execute();

@@ -2,12 +2,13 @@ import type { InstanceId, RunId } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { sql } from 'kysely';
 import type { Database } from './database.ts';
-import { type Deployment, findDeployment } from './deployments.ts';
+import { type Deployment, findDeployment, type InstanceBefore } from './deployments.ts';
 import { findHost } from './hosts.ts';
 import { deleteInstanceRows, instanceKey, type SiteInstance } from './instance-rows.ts';
 import type { Reader } from './reader.ts';
-import { excluded, inChunks } from './sql.ts';
-import { defineBulkWrite } from './write.ts';
+import { excluded, inChunks, isIn } from './sql.ts';
+import type { Transaction } from './transaction.ts';
+import { defineBulkWrite, defineWrite } from './write.ts';
 
 /** The version that one role has on one host. */
 export interface InstanceVersion extends Pick<Deployment, 'term' | 'bundle' | 'sourceRun'> {
@@ -66,6 +67,21 @@ export const setInstanceVersion = defineBulkWrite(
             }),
           ),
       );
+    }
+  },
+);
+
+/** A run that changed nothing must not make its version the previous one. */
+export const restorePreviousVersions = defineWrite(
+  async (transaction: Transaction, site: string, instances: readonly InstanceBefore[]): Promise<void> => {
+    for (const [previous, alike] of Map.groupBy(instances, (before) => before.previous ?? null)) {
+      const ids = alike.map(({ instance }) => instance);
+      await transaction.query
+        .updateTable('instance_version')
+        .set({ previous })
+        .where('site', '=', site)
+        .where(isIn(transaction, 'instance', ids))
+        .execute();
     }
   },
 );

@@ -35,6 +35,7 @@ export interface VersionTables {
     instance: InstanceId;
     deployment_before: RunId | null;
     catalog_before: Sha256 | null;
+    previous_before: number | null;
     state: 'unchanged' | 'changed' | 'undone';
   };
 }

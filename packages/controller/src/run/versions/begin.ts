@@ -60,6 +60,7 @@ export async function beginDeployment(
     instance,
     deployment: byInstance.get(instance)?.deployment ?? null,
     catalog: applied,
+    previous: byInstance.get(instance)?.previous ?? null,
   }));
   const decision = await decisionOf(store, created, desiredBefore, { version, movesInstances: moving.length > 0 });
   const undoes = intent.is === 'undo' ? intent.run : null;

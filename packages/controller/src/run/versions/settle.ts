@@ -4,8 +4,8 @@ import { isAllUses, type PlanDeps, type Prepared } from '../../plan/index.ts';
 import { scopeOf } from '../../plan/site-version.ts';
 import { decideWrites, type StoreWrite } from '../../store/commit.ts';
 import type { Database } from '../../store/database.ts';
-import { changesAfter, type Deployment, findDeployment } from '../../store/deployments.ts';
-import { instanceVersions, onLiveHosts } from '../../store/instance-versions.ts';
+import { changesAfter, type Deployment, findDeployment, instancesBefore } from '../../store/deployments.ts';
+import { instanceVersions, onLiveHosts, restorePreviousVersions } from '../../store/instance-versions.ts';
 import type { Reader } from '../../store/reader.ts';
 import { hostsBeforeApply } from '../../store/records.ts';
 import { createdOf } from '../../store/runs.ts';
@@ -65,7 +65,10 @@ export const settleSite = (database: Database, run: RunState, outcome: Outcome):
     const deployment = await findDeployment(reader, created?.run);
     if (created === null || deployment === undefined) return [];
     const { site, version } = deployment;
-    if (isAbandoned(run, outcome)) return [setDesired(site, deployment.desiredBefore)];
+    if (isAbandoned(run, outcome)) {
+      const before = [...(await instancesBefore(reader, created.run)).values()];
+      return [restorePreviousVersions(site, before), setDesired(site, deployment.desiredBefore)];
+    }
     if (created.repeats !== undefined) return [];
     if (outcome === 'failed' || outcome === 'cancelled') {
       const worksSomewhere = run.instances.values().some((node) => node.job === null && node.outcome === 'changed');

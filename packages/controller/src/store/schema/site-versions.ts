@@ -51,6 +51,7 @@ const statements = (text: string, integer: string, options: string): string => `
     instance ${text} NOT NULL,
     deployment_before ${text},
     catalog_before ${text},
+    previous_before ${integer},
     state ${text} NOT NULL,
     PRIMARY KEY (run, instance)
   ) ${options};
