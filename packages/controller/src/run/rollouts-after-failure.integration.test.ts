@@ -111,6 +111,7 @@ describe('a migration', () => {
     await bed.finish(run);
     expect(await bed.planNotes({ intent: { is: 'undo', run } })).toEqual([
       expect.stringContaining(`the job shop.migrate has run since b,c,d had the version of run ${firstRun()}`),
+      expect.stringContaining('version 2 stays on shop@a'),
     ]);
   });
 
