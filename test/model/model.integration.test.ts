@@ -73,4 +73,8 @@ test.each<[string, Step[]]>([
       { is: 'rollback', version: 1, trouble: { is: 'cancel', host: 'b' } },
     ],
   ],
+  [
+    'a repair that a freeze has held does not start on an offline host',
+    [{ is: 'freeze' }, { is: 'edit', host: 'b' }, { is: 'repair' }, { is: 'disconnect' }, { is: 'thaw' }],
+  ],
 ])('%s', (_, steps) => check(releases, [{ is: 'apply', release: 1 }, ...steps]));

@@ -75,5 +75,7 @@ async function reapply(
   const caller = limitedLike(deps.database, source, { ...own, repeats: source.run, unattended: { cause: 'repair' } });
   const tags = drifted.map(({ use }) => use as string as Tag);
   const plan = await runToEnd(deps, { ...planRequest(source), limit: `host = ${host}`, tags }, caller);
+  // The host has gone offline since its check. An apply would occupy the site while it waits, so the next check repairs it.
+  if (plan.finished?.outcome === 'unreachable') return;
   await refuseCutShort(deps.database, await runToEnd(deps, applyRequest(plan), caller));
 }
