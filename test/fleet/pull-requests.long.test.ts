@@ -225,7 +225,7 @@ longTest('a followed branch has its reviewed merge approved and applied, across 
     '--needs-approval',
   );
   expect(await webhook('wrong')).toBe('401');
-  expect(await resultOf(commit)).toEqual({ commit, state: 'awaiting-approval', plan: expect.any(String) });
+  expect(await resultOf(commit)).toMatchObject({ commit, state: 'awaiting-approval', plan: expect.any(String) });
   await restart();
   expect(await motd()).toBe('edited');
   await outputOf(fleet, 'approvals', 'approve', (await head())?.plan ?? '', '-y');

@@ -62,7 +62,7 @@ export const windowHandlers = (
       throw new ControllerError(
         'not_found',
         `No window or freeze is named ${name}. List them with: controller windows`,
-        { hint: 'to remove one that a site declares, edit the site and apply it' },
+        { hint: 'to remove a period that a site declares, edit the site and apply it' },
       );
     await commit(database, periods.drop(name), recordDeed({ operator, verb: 'windows.remove', subject: name }));
     return {};

@@ -2,7 +2,7 @@ import type { Access, Api, Input, Output, RunEventOf, RunId, RunScope, Verb } fr
 import type { Reach } from '../query/reach.ts';
 import type { StoreWrite } from '../store/commit.ts';
 
-/** Describes work that the controller starts by itself. Its apply has to pass the gate in `run/unattended`. */
+/** Describes work that the controller starts automatically. Its apply has to pass the gate in `run/unattended`. */
 export interface Unattended {
   readonly cause: NonNullable<RunEventOf<'created'>['cause']>;
   /** A run with a higher term that changes the site's desired state supersedes the work. */

@@ -33,7 +33,7 @@ async function ranInRolledBackVersion(
   const deployment = await lastSuccessOf(database, record);
   if (deployment?.version == null) return false;
   const { site, version } = deployment;
-  // An apply that has begun must come to the same result as its plan.
+  // An apply that has started must come to the same result as its plan.
   const desired = (await findDeployment(database, run))?.desiredBefore ?? (await desiredOf(database, site));
   if (desired.action === 'rollback' && version > (desired.version ?? version)) return true;
   return (

@@ -6,7 +6,7 @@ import { createdOf } from '../store/runs.ts';
 import { cached } from './cached.ts';
 import type { SourceApply } from './site-version.ts';
 
-/** Everything that is needed to evaluate a site as a deployment applied it. */
+/** The inputs needed to evaluate a site as a deployment applied it. */
 export interface PastApply {
   readonly created: RunEventOf<'created'>;
   readonly decided: readonly RunEventOf<'decided'>[];

@@ -22,7 +22,7 @@ export interface AppliedState {
   readonly term: number | null;
   readonly sourceRun: RunId | null;
   readonly bundle: Sha256 | null;
-  /** 1 if a change that may take it down has begun, and has not succeeded. */
+  /** 1 if a change that may take it down has started, and has not succeeded. */
   readonly unproven: 0 | 1;
   /**
    * 1 if the agent has since reconnected with different records, for example after either side was restored from a

@@ -60,7 +60,7 @@ export const addDeployment = defineStatement(
       .values({ ...row, source_run: sourceRun, desired_before: JSON.stringify(desiredBefore) }),
 );
 
-/** What an instance had before a deployment, and so returns to in its rollback. The fields are null for a new instance. */
+/** An instance's state before a deployment, which a rollback restores. The fields are null for a new instance. */
 export interface InstanceBefore {
   readonly instance: InstanceId;
   readonly deployment: RunId | null;

@@ -128,17 +128,17 @@ export const recentRepairs = new Records<{
   readonly repairs: readonly { readonly host: string; readonly at: number }[];
 }>('recent-repairs');
 
-/** What unattended work needs to know to tell when a freeze or a closed window no longer holds it. */
+/** A wait for a freeze to end, or for a window to open. */
 export interface CalendarWait extends Pick<RunEventOf<'created'>, 'site' | 'cause'> {
   /** The calendars in the site's code. */
   readonly declared: readonly Calendar[];
-  /** Why it had to wait. */
+  /** The periods that were closed when it started. */
   readonly reasons: readonly string[];
 }
 export const heldWork = new Records<HeldWork & { readonly name: string; readonly wait?: CalendarWait | undefined }>(
   'held-work',
 );
-/** What each site had declared before the apply that is now running. */
+/** Each site's hosts and mode from before its running apply. */
 export const hostsBeforeApply = new Records<{
   readonly name: string;
   readonly run: RunId;

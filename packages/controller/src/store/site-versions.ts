@@ -57,11 +57,11 @@ export const updateVersions = defineStatement(
       .where(isIn(transaction, 'version', versions)),
 );
 
-/** What operators and commits last decided that a site should have. */
+/** A site's desired state, as an operator or a commit last set it. */
 export interface Desired {
   /** The version for the whole site. Null if it never had one, or was destroyed. */
   readonly version: number | null;
-  /** The last run that set out to change any host's version, its term, and what it did. */
+  /** The last run that set out to change any host's version, its term, and its action. */
   readonly run: RunId | null;
   readonly term: number;
   readonly action: Tables['desired_version']['action'];

@@ -44,13 +44,13 @@ export const VersionRow = z.strictObject({
 });
 export type VersionRow = z.infer<typeof VersionRow>;
 
-/** Unattended work that cannot go on. */
+/** Unattended work that cannot continue. */
 export const HeldWork = z.strictObject({
   site: z.string(),
   cause: z.enum(['commit', 'repair', 'rotation', 'automatic']),
   why: z.string(),
   since: z.number(),
-  /** False if it continues by itself, for example after a freeze. */
+  /** False if it continues automatically, for example after a freeze. */
   needsOperator: z.boolean(),
 });
 export type HeldWork = z.infer<typeof HeldWork>;

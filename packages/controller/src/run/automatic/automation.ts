@@ -39,7 +39,7 @@ export class Automation {
   readonly #attempts = new Map<string, number>();
   /** When to try a failed change again, by its bundle and version. Any other change is tried at once. */
   readonly #retries = new Map<string, { readonly at: number; readonly delayMs: number; readonly error: unknown }>();
-  /** What has held each site in the current pass. */
+  /** The error that held each site in the current pass. */
   readonly #held = new Map<string, unknown>();
 
   constructor(deps: Omit<AutomaticDeps, 'report'>, notify: Notify) {

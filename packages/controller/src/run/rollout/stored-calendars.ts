@@ -16,7 +16,7 @@ async function allCalendars(
     return [site, { windows, freezes: own.filter((period) => period.is === 'freeze') }] as const;
   });
   if (cause === undefined || cause === 'commit') return stored;
-  // A commit that brings both a freeze and a change waits for that freeze. Other unattended work must observe it meanwhile.
+  // A commit that brings both a freeze and a change waits for that freeze. Other unattended work must observe it too.
   const waiting = (await heldWork.list(database)).filter((work) => work.cause === 'commit');
   const pending = waiting.flatMap(({ site, wait }) =>
     (wait?.declared ?? []).map(({ freezes }): [string, Calendar] => [site, { windows: [], freezes }]),

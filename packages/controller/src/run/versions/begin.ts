@@ -97,7 +97,7 @@ async function versionFor(
   return { version: newest + 1, writes: [addVersion({ site, version: newest + 1, code, run })] };
 }
 
-/** Returns what a run decides about its site, or undefined if it only applies what was decided before. */
+/** Returns the desired state that a run sets, or undefined if it leaves that unchanged. */
 async function decisionOf(
   { database }: VersionStore,
   created: Created,

@@ -24,6 +24,6 @@ export async function renamesRevertedBy(
         ([former, name]) =>
           declares(former) && !applied.has(former) && !declares(name) && !Object.hasOwn(moved.uses, name),
       )
-      .map(([former, name]) => `${name} would be removed, and created again under its former name ${former}`),
+      .map(([former, name]) => `${name} would be removed, and created again under its previous name ${former}`),
   );
 }

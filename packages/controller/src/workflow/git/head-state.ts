@@ -30,7 +30,7 @@ async function isDeployed(
   return true;
 }
 
-/** Returns what has become of the last commit that was built, or undefined if nobody has deployed anything since. */
+/** Returns the state of the last built commit after later deployments, or undefined if there were none. */
 export async function laterState(
   database: Database,
   site: FollowedSite,

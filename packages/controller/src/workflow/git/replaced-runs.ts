@@ -6,7 +6,7 @@ import { createdOf } from '../../store/runs.ts';
 import type { WorkflowDeps } from '../deps.ts';
 import { openApplies } from '../runs.ts';
 
-/** Whether a run has changed nothing yet, or could only go on after a manual gate or with an offline host. */
+/** Whether a run has changed nothing yet, or could only continue after a manual gate or with an offline host. */
 function isWaiting({ hub }: WorkflowDeps, run: RunState): boolean {
   const nodes = run.instances.values();
   const open = nodes.filter(({ phase }) => phase !== 'ended');
