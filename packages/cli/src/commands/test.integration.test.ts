@@ -50,5 +50,8 @@ test("the how-to's role passes its test after it has been packed and installed i
   writeFileSync(join(site, 'motd.test.ts'), TEST.replace('./motd.ts', '@example/motd'));
   writeFileSync(join(site, 'site.ts'), SITE);
   expect(controller('test', 'site')).toMatchObject({ status: 0, stdout: expect.stringContaining('pass 1') });
-  expect(controller('--data', 'state', '--standalone', 'validate', 'site')).toMatchObject({ status: 0, stderr: '' });
+  expect(controller('--data', 'state', '--standalone', 'validate', 'site')).toMatchObject({
+    status: 0,
+    stderr: 'warning: skipped the resources and templates of motd on a: not enrolled\n',
+  });
 });

@@ -20,7 +20,7 @@ type Failure = Pick<FailureRow, 'instance' | 'outcome'>;
 
 /** Stands for the instances of a run that failed before it had any. */
 const WHOLE_SITE = '*@-' as InstanceId;
-/** A recipe may never run again. After this long, a complete apply of its site dismisses its failure. */
+/** A recipe may never run again. After this long, an operator's apply of its whole site dismisses its failure. */
 const RECIPE_FAILURE_MS = 86_400_000;
 
 /** Deletes the failures that a run has resolved, and records its own. */
@@ -71,7 +71,7 @@ function isResolved(failure: FailureRow, { created, finished, at }: RunEnd, outc
   const coversSite = succeeded(finished.outcome) && isUnlimited(created);
   if (work !== 'deploy') return failure.work === work && succeeded(outcome);
   if (!['deploy', 'repair', 'rotation'].includes(failure.work))
-    return coversSite && at - failure.last_at > RECIPE_FAILURE_MS;
+    return coversSite && created.cause === undefined && at - failure.last_at > RECIPE_FAILURE_MS;
   return succeeded(outcome) || coversSite || (succeeded(finished.outcome) && isUndone(failure, created));
 }
 

@@ -77,6 +77,9 @@ async function collectWarnings(reader: Reader, run: RunId): Promise<RunWarning[]
   return warningsOf(events.reduce(follow, emptyRun()));
 }
 
+/** A warning may quote the URL of a private repository, whose user name, path or query can hold a token. */
+const withOriginsOnly = (text: string): string => text.replace(/:\/\/(?:[^\s/]*@)?([^\s/?]*)\S*/g, '://$1');
+
 /** Queues a notice if the run has failed. A host's error may quote its files, so only its name is sent. */
 export async function queueNotice(
   transaction: Transaction,
@@ -90,7 +93,7 @@ export async function queueNotice(
     failed.length > 0 ? `${foldNames(failed.map(([instance]) => titleOf(instance)))} did not succeed` : fault?.message;
   const lines = warnings
     .slice(0, MAX_WARNINGS_IN_NOTICE)
-    .map((warning) => warningText(warning).slice(0, MAX_LINE_LENGTH));
+    .map((warning) => withOriginsOnly(warningText(warning)).slice(0, MAX_LINE_LENGTH));
   const details = { ...(why && { why: why.slice(0, MAX_LINE_LENGTH) }), ...(lines.length > 0 && { warnings: lines }) };
   const notice = { event: 'run-failed', site, run, kind: kindOf(created), outcome, ...details } as const;
   await applyWrite(transaction, unaddressedNotices.put({ name: run, notice }));

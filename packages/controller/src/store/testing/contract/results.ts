@@ -120,6 +120,21 @@ export function resultsContract(): void {
     expect(await failures()).toEqual([]);
   });
 
+  test("a nightly apply does not dismiss a failed backup, but an operator's apply does after a day", async () => {
+    await ran('failed', {}, recipe('backup'));
+    await write(execute('UPDATE instance_failure SET last_at = 0'));
+    await ran('ok', { [webA]: 'ok' }, { cause: 'schedule' });
+    expect(await failures()).toEqual(['web.backup@- incomplete']);
+    await ran('ok', { [webA]: 'ok' });
+    expect(await failures()).toEqual([]);
+  });
+
+  test('a notice omits the credentials and paths of URLs', async () => {
+    const why = 'cannot fetch https://ann:secret@apt.example.test/token/deb today';
+    await write(events(r1, { event: 'probed', instance: webA, holds: true, why }), finished(r1, 'failed'));
+    expect(await notices()).toMatchObject([{ warnings: ['use web: cannot fetch https://apt.example.test today (a)'] }]);
+  });
+
   test('derives the kinds, failures and unsent notices of the runs in an older store', async () => {
     const announced = await ran('failed', { [webA]: 'failed' });
     const unsent = await ran('failed', { [webB]: 'failed' });
