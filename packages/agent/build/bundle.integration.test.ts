@@ -60,3 +60,9 @@ test('rebuilds the bundle only when a source changes', async () => {
   writeFileSync(main, 'console.log(22);\n');
   expect((await buildBundle(directory, main)).sha256).not.toBe(first.sha256);
 });
+
+test('embeds shell scripts without their header comments', async () => {
+  const { code } = await bundleCode(path('../../resources/src/generated/programs.ts'));
+  expect(String(code)).toContain('#!/bin/sh\nset -eu\npattern=');
+  expect(String(code)).not.toContain('#!/bin/sh\n#');
+});

@@ -10,6 +10,7 @@ import { licencesOf } from './licences.ts';
 import { modulePath } from './module-path.ts';
 import { packagesIn } from './packages-in.ts';
 import { ptyPlugin } from './pty-plugin.ts';
+import { scriptHeaders } from './script-headers.ts';
 import { shortNames } from './short-names.ts';
 import { wsClient } from './ws-client.ts';
 
@@ -92,7 +93,7 @@ async function runEsbuild(
       metafile: true,
       write: false,
       logLevel: 'silent',
-      plugins: [ptyPlugin, shortNames, wsClient],
+      plugins: [ptyPlugin, scriptHeaders, shortNames, wsClient],
       // Use the ES module build, which can be tree-shaken. This saves 33 KB.
       alias: { yaml: YAML_MODULES },
       // Optional dependencies that don't exist on any supported host.
