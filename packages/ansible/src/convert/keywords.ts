@@ -1,6 +1,8 @@
 import { type Dict, isDict } from '../jinja/values.ts';
 import { batchesOf } from './serial.ts';
 
+const SUDO_PROGRAMS = ['sudo', 'sudo.ws', 'sudo-rs'].flatMap((name) => [name, `/usr/bin/${name}`]);
+
 /** The kind of entry that has a keyword. Tasks inherit from an `import`, but not from an `include`. */
 export type Level = 'play' | 'role' | 'block' | 'import' | 'include' | 'task';
 
@@ -143,7 +145,7 @@ export const KEYWORDS: Readonly<Record<string, Rule>> = {
       ? left('`async` with `poll: 0` runs in the background')
       : undefined,
   become: converted,
-  become_exe: () => left('`become_exe`'),
+  become_exe: unlessOneOf(SUDO_PROGRAMS, left('`become_exe`')),
   become_flags: () => differs('`become_flags` is lost: commands start without a login shell'),
   become_method: unlessOneOf(['sudo', 'su', 'community.general.doas'], left('`become_method`')),
   become_user: converted,

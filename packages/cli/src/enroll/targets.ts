@@ -24,6 +24,9 @@ export interface TargetOptions extends LoginOptions, Pick<SshOptions, 'ssh' | 'l
   readonly label: readonly string[];
 }
 
+/** Ubuntu installs the original sudo as sudo.ws, next to sudo-rs. */
+const SUDO_PROGRAMS = ['sudo', 'sudo.ws', 'sudo-rs'];
+
 type Passwords = Pick<SshLogin, 'password' | 'sudoPassword'>;
 
 const SSH_CONNECTIONS = /^(ansible\.(builtin|legacy)\.)?(ssh|smart|paramiko|paramiko_ssh)$/;
@@ -127,7 +130,7 @@ function inventoryLogin(settings: ConnectionSettings, options: LoginOptions, pas
   const { sshProgram, sudoProgram } = settings;
   if (sshProgram !== null && basename(sshProgram) !== 'ssh')
     return { unsupported: `ssh_executable is ${sshProgram}, but only ssh is supported; use ProxyCommand instead` };
-  if (sudoProgram !== null && basename(sudoProgram) !== 'sudo' && user !== 'root')
+  if (sudoProgram !== null && !SUDO_PROGRAMS.includes(basename(sudoProgram)) && user !== 'root')
     return { unsupported: `become_exe is ${sudoProgram}, but only sudo is supported; connect as root` };
   return {
     destination: address,
@@ -142,5 +145,6 @@ function inventoryLogin(settings: ConnectionSettings, options: LoginOptions, pas
     ],
     password: settings.password ?? passwords.password,
     sudoPassword: settings.sudoPassword ?? passwords.sudoPassword,
+    sudoProgram: sudoProgram ?? undefined,
   };
 }

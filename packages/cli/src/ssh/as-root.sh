@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs $script as root. The caller sets $script and $password. Both travel only through pipes and shell builtins, so
+# Runs $script as root. The caller sets $sudo, $script and $password. They travel only through pipes and shell builtins, so
 # they appear in no process list. If $script is empty, the caller sends the output of `feed` itself once it has read
 # "rolecall-ready", and can then keep talking to the script.
 # shellcheck disable=SC2154,SC2016
@@ -27,15 +27,16 @@ rolecall_as_root() {
     run '' env
     return
   fi
-  command -v sudo >/dev/null || fail "sudo is not installed; install it, or connect as root"
-  if refusal=$(LC_ALL=C sudo -n sh -c : 2>&1); then
-    run '' sudo -n
+  command -v "$sudo" >/dev/null || sudo=sudo
+  command -v "$sudo" >/dev/null || fail "sudo is not installed; install it, or connect as root"
+  if refusal=$(LC_ALL=C "$sudo" -n sh -c : 2>&1); then
+    run '' "$sudo" -n
     return
   fi
   if [ -n "$password" ]; then
     # Try the password alone first. Otherwise sudo would take the script's lines for more attempts, and lock the account.
-    if refusal=$(printf '%s\n' "$password" | LC_ALL=C sudo -S -p '' sh -c : 2>&1); then
-      run "$password" sudo -S -p ''
+    if refusal=$(printf '%s\n' "$password" | LC_ALL=C "$sudo" -S -p '' sh -c : 2>&1); then
+      run "$password" "$sudo" -S -p ''
       return
     fi
   fi

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { Readable, Writable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connectionFailure, HostFailure, scriptFailure } from './host-failure.ts';
-import { AS_ROOT, quoted, type SshLogin, spawnShell } from './run-as-root.ts';
+import { asRootInput, type SshLogin, spawnShell } from './run-as-root.ts';
 
 const LOGIN_TIMEOUT_MS = 120_000;
 const CLOSE_TIMEOUT_MS = 120_000;
@@ -52,7 +52,7 @@ export async function startAsRoot(login: SshLogin, script: string): Promise<Root
   const readLine = () => lineOf(child.stdout, ended);
   const timer = setTimeout(() => kill('the login timed out'), LOGIN_TIMEOUT_MS);
   try {
-    child.stdin.write(`password=${quoted(login.sudoPassword ?? '')}\nscript=\n${AS_ROOT}`);
+    child.stdin.write(asRootInput(login));
     while (!isConnected) isConnected = (await readLine()).endsWith('rolecall-connected');
     // Wait for "rolecall-ready".
     await readLine();

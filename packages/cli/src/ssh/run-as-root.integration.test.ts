@@ -48,6 +48,16 @@ test.each([false, true])('passes the script and the password only on stdin (sudo
   expect(existsSync(join(dir, 'ran'))).toBe(false);
 });
 
+test.each([
+  ['sudo.ws', 'sudo.ws'],
+  ['/missing/sudo.ws', 'sudo'],
+])('with the sudo program %s, runs %s', async (sudoProgram, used) => {
+  program('sudo.ws', SUDO);
+  const login = { destination: 'web-1', args: [], sudoPassword: PASSWORD, sudoProgram };
+  expect(await runAsRoot(login, 'echo hello', TIMEOUT_MS)).toBe('hello\n');
+  expect(calls().match(/^sudo\S*/gm)).toEqual([used, used, used]);
+});
+
 test('does not use sudo as root', async () => {
   program('id', 'echo 0');
   expect(await run('echo hello')).toBe('hello\n');

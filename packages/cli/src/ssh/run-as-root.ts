@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { durationText } from '@rolecall/protocol/duration';
 import { connectionFailure, HostFailure, scriptFailure } from './host-failure.ts';
 
-export const AS_ROOT = readFileSync(new URL('./as-root.sh', import.meta.url), 'utf8');
+const AS_ROOT = readFileSync(new URL('./as-root.sh', import.meta.url), 'utf8');
 const ASKPASS = join(import.meta.dirname, 'askpass.sh');
 /** as-root.sh prints this first. It separates the script's output from that of login scripts. */
 const CONNECTED = 'rolecall-connected\n';
@@ -23,6 +23,8 @@ export interface SshLogin {
   readonly args: readonly string[];
   readonly password?: string | undefined;
   readonly sudoPassword?: string | undefined;
+  /** The name or path of sudo. Hosts that lack it use `sudo`. */
+  readonly sudoProgram?: string | undefined;
 }
 
 interface SshResult {
@@ -34,13 +36,17 @@ interface SshResult {
 /** Quotes text as a single shell word. */
 export const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
+/** Returns as-root.sh, preceded by the variables that it needs. */
+export const asRootInput = ({ sudoPassword = '', sudoProgram = 'sudo' }: SshLogin, script = ''): string =>
+  `password=${quoted(sudoPassword)}\nsudo=${quoted(sudoProgram)}\nscript=${quoted(script)}\n${AS_ROOT}`;
+
 /**
  * Runs a shell script as root through the system's `ssh`, and returns its output. The script and the sudo password are
  * sent on stdin.
  * @throws HostFailure
  */
 export async function runAsRoot(login: SshLogin, script: string, timeoutMs: number): Promise<string> {
-  const input = `password=${quoted(login.sudoPassword ?? '')}\nscript=${quoted(script)}\n${AS_ROOT}`;
+  const input = asRootInput(login, script);
   for (let attempt = 1; ; attempt++) {
     const { exitCode, stdout, stderr } = await ssh(login, input, timeoutMs);
     const start = stdout.indexOf(CONNECTED);
