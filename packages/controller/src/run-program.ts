@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { homedir } from 'node:os';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 
 const MAX_OUTPUT_BYTES = 16 * 1024 ** 2;
@@ -13,6 +14,16 @@ export interface ProgramOptions {
   readonly signal?: AbortSignal;
 }
 
+/** systemd sets no HOME for a unit without `User=`, and git needs it to find its credential helper. */
+export function homeDirectory(): string | undefined {
+  try {
+    return homedir();
+  } catch {
+    // A container may run under a user id that has no account.
+    return undefined;
+  }
+}
+
 /**
  * Runs a program on the controller, and returns its standard output.
  * @throws ControllerError `program_failed`, with the end of its standard error
@@ -24,7 +35,7 @@ export function runProgram(
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted();
     const inherited = Object.entries(process.env).filter(([name]) => INHERITED.test(name));
-    const env = { ...Object.fromEntries(inherited), ...environment };
+    const env = { HOME: homeDirectory(), ...Object.fromEntries(inherited), ...environment };
     // In a process group of its own, so that helpers such as ssh can be stopped with it.
     const child = spawn(program, args, { cwd, env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
     const fail = (reason: string): void => reject(new ControllerError('program_failed', `${program} ${reason}`));

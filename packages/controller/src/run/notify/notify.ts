@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { homeDirectory } from '../../run-program.ts';
 import type { RunFailedNotice, RunWaitingNotice } from '../../store/run-results.ts';
 
 /** The notification program is killed after this long. */
@@ -49,7 +50,7 @@ export type Notify = (notice: Notice) => void;
 /** Runs `program` with the notice as JSON on standard input. */
 export const sendToProgram = (program: string, notice: Notice, signal?: AbortSignal): Promise<void> =>
   new Promise((resolve, reject) => {
-    const env = { ...process.env, ROLECALL_DATABASE: undefined, PGPASSWORD: undefined };
+    const env = { HOME: homeDirectory(), ...process.env, ROLECALL_DATABASE: undefined, PGPASSWORD: undefined };
     const child = spawn(program, [], { env, stdio: ['pipe', 'ignore', 'pipe'], timeout: TIMEOUT_MS, signal });
     let stderr = '';
     child.stderr.on('data', (bytes: Buffer) => {
