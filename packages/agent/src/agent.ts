@@ -2,7 +2,7 @@ import { createPrivateKey } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Details, Facts, FromAgent, JsonObject, PackageList, Sha256 } from '@rolecall/protocol';
-import { MAX_PACK_BYTES, REVISION_OF_DISK_IDS, REVISION_OF_EDITS } from '@rolecall/protocol/limits';
+import { MAX_PACK_BYTES, REVISION_OF_EDITS } from '@rolecall/protocol/limits';
 import type { SourcePackages } from '@rolecall/protocol/source-packages';
 import type { AnyProvider } from '@rolecall/resources';
 import type { Binding } from './apply/catalog/bind.ts';
@@ -33,7 +33,7 @@ import { Renewal } from './connection/link/renewal.ts';
 import { SyncedDocument } from './connection/link/synced-document.ts';
 import { hostLinkOf, recordLastConnected } from './connection/link/witness.ts';
 import { handlerOf } from './dispatch.ts';
-import { withoutDiskIds } from './facts/disks.ts';
+import { factsForRevision } from './facts/for-revision.ts';
 import { hashOf } from './facts/hash.ts';
 import type { Commands, HostFor, PendingRestartLedger } from './host/contract.ts';
 import type { Log } from './log.ts';
@@ -103,7 +103,7 @@ export function startAgent(options: AgentOptions): Agent {
     name: 'the facts',
     gather: async () => {
       lastFacts = await gatherFacts(link.localAddress);
-      return revision < REVISION_OF_DISK_IDS ? withoutDiskIds(lastFacts) : lastFacts;
+      return factsForRevision(lastFacts, revision);
     },
     hashOf: hashFacts,
     message: (hash, facts) => ({ type: 'facts', hash, facts }),

@@ -30,6 +30,9 @@ const PYTHONS: Readonly<Record<string, string>> = {
   focal: '3.8.10',
   jammy: '3.10.12',
   noble: '3.12.3',
+  plucky: '3.13',
+  questing: '3.13',
+  resolute: '3.14',
   el8: '3.6.8',
   el9: '3.9',
   el10: '3.12',
@@ -41,6 +44,11 @@ const megabytes = (bytes: number): number => Math.floor(bytes / MIB);
 
 export const familyFacts = (id: string): Readonly<Record<'os_family' | 'pkg_mgr', string>> =>
   familyOfOs(id) === 'rhel' ? { os_family: 'RedHat', pkg_mgr: 'dnf' } : { os_family: 'Debian', pkg_mgr: 'apt' };
+
+function apparmorStatus(isEnabled: boolean | undefined): string {
+  if (isEnabled === undefined) return 'unknown';
+  return isEnabled ? 'enabled' : 'disabled';
+}
 
 function system({ os, kernel }: Facts): Record<string, unknown> {
   const known = knownFact(os);
@@ -71,9 +79,9 @@ function system({ os, kernel }: Facts): Record<string, unknown> {
     fips: isRhel && /\bfips=1\b/.test(knownFact(kernel)?.commandLine ?? ''),
     selinux:
       mode === 'disabled' ? { status: mode } : { status: 'enabled', mode, config_mode: configuredMode, type: policy },
-    apparmor: { status: 'disabled' },
+    apparmor: { status: apparmorStatus(isRhel ? false : known?.apparmor) },
     selinux_python_present: isRhel,
-    python: { version: { major: 3, minor: Number(python?.split('.')[1]) } },
+    python: { version: { major: 3, ...(python && { minor: Number(python.split('.')[1]) }) } },
     python_version: python,
     distribution_file_variety: os_family,
     distribution_file_path: isRhel ? '/etc/redhat-release' : '/etc/os-release',

@@ -22,6 +22,8 @@ export const Facts = z.strictObject({
       codename: text,
       architecture: text,
       machineId: text,
+      /** Whether AppArmor is enabled. Older agents do not report it. */
+      apparmor: z.boolean().exactOptional(),
       /** Only the RHEL family reports it, so controllers that predate that family never receive it. */
       selinux: z.strictObject({ mode: text, configuredMode: text, policy: text }).exactOptional(),
     }),

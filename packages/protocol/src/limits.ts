@@ -7,7 +7,7 @@ export const MAX_FRAME_BYTES = 256 * 1024;
 export const MAX_JSON_DEPTH = 32;
 
 /** The oldest and newest protocol revisions that this release supports. */
-export const REVISION = { min: 1, max: 12 } as const;
+export const REVISION = { min: 1, max: 13 } as const;
 
 /** First revision with packs. `packs` isn't sent to older agents. */
 export const REVISION_OF_PACKS = 2;
@@ -92,6 +92,9 @@ export const REVISION_OF_EDITS = 12;
 
 /** First revision with source packages, and with upgrades of listed packages. */
 export const REVISION_OF_SOURCES = 12;
+
+/** First revision in which the controller accepts the fact `os.apparmor`. */
+export const REVISION_OF_APPARMOR = 13;
 
 /** Limits for the result of a `health` query, so that it fits in a frame. */
 export const MAX_HEALTH_UNITS = 256;

@@ -1,7 +1,8 @@
+import { existsSync } from 'node:fs';
 import { arch } from 'node:process';
 import type { Facts } from '@rolecall/protocol';
 import { isRhel } from '../host/family.ts';
-import { type FactSource, readPairs, readText, readTextIfAny } from './source.ts';
+import { at, type FactSource, readPairs, readText, readTextIfAny } from './source.ts';
 
 /** Debian names of the two supported architectures. */
 const DEBIAN_NAMES: Readonly<Record<string, string>> = { x64: 'amd64', arm64: 'arm64' };
@@ -18,6 +19,7 @@ export function readOs(source: FactSource): Facts['os'] {
     codename: field('VERSION_CODENAME') ?? '',
     architecture: DEBIAN_NAMES[arch] ?? arch,
     machineId: readText(source, '/etc/machine-id'),
+    apparmor: existsSync(at(source, '/sys/kernel/security/apparmor')),
     ...(isRhel(source.root) && { selinux: readSelinux(source) }),
   };
 }

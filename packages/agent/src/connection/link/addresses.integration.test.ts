@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { REVISION_OF_ADDRESSES, REVISION_OF_DISK_IDS } from '@rolecall/protocol/limits';
+import { REVISION_OF_ADDRESSES, REVISION_OF_APPARMOR, REVISION_OF_DISK_IDS } from '@rolecall/protocol/limits';
 import { gatherFacts } from '../../facts/gather.ts';
 import { readSettings, settingsFiles } from '../../settings.ts';
 import { FakeController } from '../../testing/fake-controller.ts';
@@ -55,16 +55,18 @@ test('settings that were edited while the agent ran are not overwritten', () => 
 });
 
 test.each([
-  [REVISION_OF_DISK_IDS - 1, false],
-  [REVISION_OF_DISK_IDS, true],
+  [REVISION_OF_DISK_IDS - 1, false, false],
+  [REVISION_OF_DISK_IDS, true, false],
+  [REVISION_OF_APPARMOR, true, true],
 ])(
-  'a controller with revision %i receives disk ids: %s',
-  async (revision, hasIds) => {
+  'a controller with revision %i receives disk ids: %s, and AppArmor: %s',
+  async (revision, hasIds, hasApparmor) => {
     site.controller.options.welcome = { revision };
     const root = new URL('../../facts/fixtures/debian-12', import.meta.url).pathname;
     site.startAgent({ gatherFacts: () => gatherFacts({ root }) });
     const { facts } = await site.controller.until(() => site.controller.messages('facts')[0], 60_000);
     expect(JSON.stringify(facts.disks).includes('"serial"')).toBe(hasIds);
+    expect('apparmor' in facts.os).toBe(hasApparmor);
   },
   120_000,
 );
