@@ -40,6 +40,8 @@ export interface Item {
   readonly at: Place;
   /** Handlers to run when it changes. */
   readonly notify: readonly string[];
+  /** True if a change to it does not count as a change by its task. */
+  readonly isSilent?: true;
   /** The part of the play that it belongs to, if the play has delegations. See `Parts`. */
   readonly part?: number | undefined;
   /** The inventory name of the host that it is delegated to. */

@@ -38,7 +38,9 @@ export function afterEarlier(item: Item, items: readonly Item[]): readonly Item[
     return [{ ...item, params: laterUser(merged, params) }];
   }
   const between = items.slice(index + 1);
-  const mayBeUndone = between.some((other) => RUNS_CODE.includes(other.kind) && !other.params.changesNothing);
+  const mayBeUndone = between.some(
+    (other) => RUNS_CODE.includes(other.kind) && !other.params.changesNothing && !other.isSilent,
+  );
   if (kind === 'absent' && params.recursive === true && mayBeUndone) {
     const isGone = ['sh', '-c', 'test ! -e "$1" && test ! -L "$1"', 'is absent', key];
     return [asCommand(item, ['rm', '-rf', '--one-file-system', '--', key], isGone)];

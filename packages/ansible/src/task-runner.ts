@@ -212,7 +212,7 @@ export class TaskRunner {
     const isAsked = register !== undefined && readings.names.includes(register);
     const result = module.run(without(known(given)), this.#contextFor(name, { ...options, isAsked }, at));
     const isSilent = !isLegacy && options.changed_when === false;
-    const ids = isSilent ? [] : this.items.slice(startIndex).map(idOf);
+    const ids = isSilent ? [] : this.items.slice(startIndex).flatMap((item) => (item.isSilent ? [] : [idOf(item)]));
     if (!isLegacy && ids.length > 0) for (const topic of notified(options)) this.#options.notify(topic, ids);
     if (register === undefined) return;
     if (isAsked && result?.program !== undefined) readings.note?.(register, result.program);
@@ -227,8 +227,17 @@ export class TaskRunner {
   #contextFor(name: string, options: ModuleParams, at: Place): ModuleContext {
     const { variables, isLegacy, role } = this.#options;
     const notify = isLegacy ? notified(options) : [];
+    const itemOf = (kind: Item['kind'], key: string, params: ModuleParams): Item => ({
+      kind,
+      key,
+      params,
+      guard: this.#guard,
+      at,
+      notify,
+      ...this.#placeOf(options),
+    });
     const add: ModuleContext['add'] = (kind, key, params = {}) => {
-      const item: Item = { kind, key, params, guard: this.#guard, at, notify, ...this.#placeOf(options) };
+      const item = itemOf(kind, key, params);
       return (isLegacy ? [item] : afterEarlier(item, this.items)).map((each) => this.#add(each)).includes(true);
     };
     return {
@@ -241,6 +250,7 @@ export class TaskRunner {
       files: role().files,
       project: role().project,
       add: isLegacy ? add : asTaskUser(add, options),
+      addSilentCommand: (key, params) => this.#add({ ...itemOf('command', key, params), notify: [], isSilent: true }),
       where: (shell, then) => this.withGuard({ shell }, then),
     };
   }

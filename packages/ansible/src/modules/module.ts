@@ -22,6 +22,8 @@ export interface ModuleContext {
   readonly project?: Project | undefined;
   /** Adds a resource to the role. Returns false if an earlier task has already declared exactly the same. */
   readonly add: (kind: Item['kind'], key: string, params?: ModuleParams) => boolean;
+  /** Adds a command that Ansible's module would not run. It neither notifies handlers nor marks the task as changed. */
+  readonly addSilentCommand: (name: string, params: ModuleParams) => void;
   /** Guards the resources added by `then` with a shell condition that runs on the host. */
   readonly where: (shell: string, then: () => void) => void;
 }

@@ -183,3 +183,22 @@ test.each([
   const [command] = await resourcesOf(`${stat}, { command: a, when: s.stat.${member} }`);
   expect(passes(command?.onlyIf)).toBe(expected);
 });
+
+test('sysctl links sysctl.conf where the boot would not read it, without notifying handlers', async () => {
+  const list = await resourcesOf('{ sysctl: { name: vm.swappiness, value: 1 }, notify: restart }');
+  expect(list.at(-1)?.params.runOn).toEqual(['file:/etc/sysctl.conf', 'command:set vm.swappiness']);
+  const etc = join(dir, 'etc');
+  writeFiles(etc, { 'sysctl.conf': 'vm.swappiness=1', 'sysctl.d/99-sysctl.conf': '# Not a link' });
+  const run = (argv: string[]) =>
+    spawnSync(
+      'env',
+      argv.map((arg) => arg.replace(/^\/etc/, etc)),
+    ).status;
+  const { argv, unless } = list[1]?.params ?? {};
+  expect([run(unless), run(argv), run(unless)]).toEqual([1, 0, 0]);
+});
+
+test('sysctl adds no link for a file in sysctl.d', async () => {
+  const list = await resourcesOf('{ sysctl: { name: vm.swappiness, value: 1, sysctl_file: /etc/sysctl.d/a.conf } }');
+  expect(list.map(({ key }) => key)).toEqual(['/etc/sysctl.d/a.conf', 'set vm.swappiness']);
+});

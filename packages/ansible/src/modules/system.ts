@@ -9,15 +9,26 @@ const sysctlValue = (value: string): string =>
     .replace(/^(n|no|off|false|f)$/i, '0')
     .trim();
 
+const SYSCTL_CONF = '/etc/sysctl.conf';
+const IS_LINKED = 'for file in "$2"/*.conf; do [ "$file" -ef "$1" ] && exit; done';
+
+/** At boot, systemd reads sysctl.conf only through a link, which Debian 13 and Ubuntu 26.04 no longer have. */
+const LINK_SYSCTL_CONF = {
+  argv: ['ln', '-sf', SYSCTL_CONF, '/etc/sysctl.d/99-sysctl.rolecall.conf'],
+  unless: ['sh', '-c', IS_LINKED, 'is linked', SYSCTL_CONF, '/etc/sysctl.d'],
+  onInterrupted: 'rerun',
+};
+
 const sysctl: Module = {
   accepts: ['name', 'key', 'value', 'val', 'state', 'sysctl_set', 'reload', 'ignoreerrors', 'sysctl_file'],
-  run(given, { add, isLegacy }) {
+  run(given, { add, addSilentCommand, isLegacy }) {
     if (text(given, 'state') === 'absent') throw new JinjaError('unsupported', 'removing a sysctl is not supported');
     const [name, written] = [requireText(given, 'name', 'key'), requireText(given, 'value', 'val')];
     const value = isLegacy ? written : sysctlValue(written);
-    const file = text(given, 'sysctl_file') ?? '/etc/sysctl.conf';
+    const file = text(given, 'sysctl_file') ?? SYSCTL_CONF;
     const match = `^\\s*${name.replaceAll('.', '[.]')}\\s*=`;
     add('file', file, { lines: [{ line: `${name}=${value}`, match, last: true }] });
+    if (file === SYSCTL_CONF && !isLegacy) addSilentCommand(`load ${file} at boot for ${name}`, LINK_SYSCTL_CONF);
     if (yes(given, 'reload') !== false || yes(given, 'sysctl_set')) {
       const path = `/proc/sys/${name.replaceAll('.', '/')}`;
       add('command', `set ${name}`, {
