@@ -15,7 +15,7 @@ export default defineSite({
   name: 'wire-demo',
   mode: 'demo',
   sizes: DEMO,
-  os: ['ubuntu 24.04', 'debian 12', 'debian 13'],
+  os: ['ubuntu 24.04', 'ubuntu 26.04', 'debian 12', 'debian 13'],
   network: { reserved: RANGES, avoid: ['10.0.0.0/8'] },
   hosts: { demo: {} },
   use: (context) => {

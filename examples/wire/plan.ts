@@ -60,7 +60,7 @@ export const wire = ({ name, domain, front, relays, callers, time: servers, admi
     mode: 'production',
     sizes: PRODUCTION,
     servers: SERVERS,
-    os: ['ubuntu 24.04', 'debian 12', 'debian 13'],
+    os: ['ubuntu 24.04', 'ubuntu 26.04', 'debian 12', 'debian 13'],
     clockSpread: '1s',
     network: {
       reserved: RANGES,

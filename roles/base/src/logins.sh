@@ -35,8 +35,9 @@ done <$etc/sshd_config >"$work/after"
 
 # Older sshd versions lack -G. The fallback -T also needs the host keys and sshd's runtime directory.
 /usr/sbin/sshd -G >/dev/null 2>&1 && shows=-G || shows=-T
+# OpenSSH 10.4 prints the names in mixed case.
 show() {
-  /usr/sbin/sshd "$shows" "$@" | grep -E "^(port|listenaddress|allowtcpforwarding|permitrootlogin|maxauthtries|authenticationmethods|authorizedkeys(file|command)|trustedusercakeys|(pubkey|password|kbdinteractive)authentication|(allow|deny)(users|groups)) "
+  /usr/sbin/sshd "$shows" "$@" | sed 's/^[^ ]*/\L&/' | grep -E "^(port|listenaddress|allowtcpforwarding|permitrootlogin|maxauthtries|authenticationmethods|authorizedkeys(file|command)|trustedusercakeys|(pubkey|password|kbdinteractive)authentication|(allow|deny)(users|groups)) "
 }
 # The first call prints all settings. Later calls print only those that differ for one account.
 both() {

@@ -21,7 +21,7 @@ case $1 in
   goes-by)
     found=$(settings) || exit 1
     for line in "maxauthtries $2" "passwordauthentication $3"; do
-      echo "$found" | grep -qxF "$line" || { echo "sshd is not using the setting $line. Check that /etc/ssh/sshd_config starts by including its drop-in directory."; exit 1; }
+      echo "$found" | grep -qixF "$line" || { echo "sshd is not using the setting $line. Check that /etc/ssh/sshd_config starts by including its drop-in directory."; exit 1; }
     done
     ;;
 esac

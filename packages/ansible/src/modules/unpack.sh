@@ -5,7 +5,8 @@ set -eu
 source=$1
 case "$source" in
   *://*)
-    part=$(mktemp)
+    # /tmp may be a small tmpfs.
+    part=$(mktemp -p "${TMPDIR:-/var/tmp}")
     trap 'rm -f "$part"' EXIT
     if command -v curl >/dev/null; then curl -fsSL --retry 3 -o "$part" "$source"; else wget -q -O "$part" "$source"; fi
     ;;

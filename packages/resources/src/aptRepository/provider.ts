@@ -13,6 +13,7 @@ import { canReadSources, sourceConflictError } from './conflicts.ts';
 import { type KeyFacts, keyFacts } from './expiry.ts';
 import { OURS, refuseForeign } from './foreign.ts';
 import type { AptRepositoryParams } from './resource.ts';
+import { withBaseArchitectures } from './variants.ts';
 
 export interface AptRepositoryState {
   readonly sources: string;
@@ -95,13 +96,20 @@ async function read(host: Host, params: Wanted): Promise<Observed<AptRepositoryS
   return {
     is: 'present',
     state: {
-      sources: new TextDecoder().decode(sources.bytes),
+      sources: await comparableSources(host, params, new TextDecoder().decode(sources.bytes)),
       ...(key?.is === 'file' ? { key: describeKey(new TextDecoder().decode(key.bytes)) } : {}),
       access: [...new Set(files.map(({ entry }) => accessOf(entry)))].join(', '),
       ...(facts?.expiresAt === undefined ? {} : { keyEnds: facts.expiresAt }),
       trust: expired === undefined ? TRUSTED : `its key expired on ${expired}`,
     },
   };
+}
+
+/** `want` cannot know the host's architectures, so this returns its text only if the file is right for this host. */
+async function comparableSources(host: Host, params: Wanted, text: string): Promise<string> {
+  const declared = sourcesOf(params, signedBy(params));
+  if (text === sourcesOf(await withBaseArchitectures(host, params), signedBy(params))) return declared;
+  return text === declared ? `${text}# Architectures is missing\n` : text;
 }
 
 async function factsOf(host: Host, { key, keyFile }: Wanted): Promise<KeyFacts | undefined> {
@@ -194,7 +202,7 @@ export const aptRepositoryProvider: Provider<AptRepositoryParams, AptRepositoryS
   read: (host, resources) => readEach(resources, (params) => read(host, params)),
   foresee: (host, { params }) => assertNotForeign(host, params),
   async write(host, changes) {
-    for (const { params } of changes) await write(host, params);
+    for (const { params } of changes) await write(host, await withBaseArchitectures(host, params));
   },
   ...filePriors<AptRepositoryParams>(pathsOf),
   async remove(host, params) {

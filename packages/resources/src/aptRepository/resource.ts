@@ -87,6 +87,7 @@ export const aptRepository = defineKind({
 })`,
   holdsData: false,
   notes: [
+    "If apt prefers an architecture variant such as amd64v3, a PPA without `architectures` is limited to dpkg's architectures. It could otherwise look empty.",
     'Replacing `key` with `keyFile` or `trusted` leaves /etc/apt/keyrings/NAME.asc on the host. apt trusts it only for sources that name it.',
     'The repository is tested separately first, so one that is unreachable or not signed by its key never breaks the others. Afterwards apt refreshes it like any other.',
     'Plans show when the key expires. After that date an apply fails, because apt can no longer trust what it downloads. Update the key in the site.',

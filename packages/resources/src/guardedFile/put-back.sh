@@ -1,6 +1,8 @@
 #!/bin/sh
 # usage: put-back RECORD FILE COMMAND...
 # Restores the previous version of FILE, then runs COMMAND to activate it. Only root can write to the file's directory.
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 former=$1/former path=$2
 shift 2
 if [ -e "$former" ]; then

@@ -16,13 +16,16 @@ const hostWith = ({ files, commands = [] }: Given): FakeHost =>
     ],
   });
 
-test('blacklisting unloads a module, blocks it and updates the initramfs', async () => {
-  const host = hostWith({ files: { ...LOADED, '/usr/sbin/update-initramfs': '' }, commands: [{ argv: ['sh', '…'] }] });
-  expect(await apply(host, 'kernelModule', BLACKLISTED)).toMatchObject({ is: 'settled' });
-  expect(commandsOf(host)).toEqual(['rmmod -- x', expect.stringMatching(/refresh-initramfs x$/)]);
-  expect(await textOf(host, OPTIONS)).toBe('# Written by Rolecall.\nblacklist x\ninstall x /bin/false\n');
-  expect(await host.list('/etc/modules-load.d')).toEqual([]);
-});
+test.each(['/usr/sbin/update-initramfs', '/usr/bin/dracut'])(
+  'blacklisting unloads a module, blocks it and updates the initramfs with %s',
+  async (tool) => {
+    const host = hostWith({ files: { ...LOADED, [tool]: '' }, commands: [{ argv: ['sh', '…'] }] });
+    expect(await apply(host, 'kernelModule', BLACKLISTED)).toMatchObject({ is: 'settled' });
+    expect(commandsOf(host)).toEqual(['rmmod -- x', expect.stringMatching(/refresh-initramfs x$/)]);
+    expect(await textOf(host, OPTIONS)).toBe('# Written by Rolecall.\nblacklist x\ninstall x /bin/false\n');
+    expect(await host.list('/etc/modules-load.d')).toEqual([]);
+  },
+);
 
 test('tries again in the next apply if the initramfs could not be updated', async () => {
   const host = hostWith({

@@ -27,6 +27,7 @@ export interface KernelModuleState {
 const TIMEOUT_MS = 60_000;
 const INITRAMFS_TIMEOUT_MS = 1_800_000;
 const UPDATE_INITRAMFS = '/usr/sbin/update-initramfs';
+const DRACUT = '/usr/bin/dracut';
 
 const pendingId = ({ name }: KernelModuleParams): string => `module-${name}`;
 
@@ -67,7 +68,8 @@ async function refuseBuiltIn(host: Host, { name, blacklist }: KernelModuleParams
 }
 
 async function refreshInitramfs(host: Host, { name }: KernelModuleParams): Promise<void> {
-  if (!(await ownsKernel(host)) || (await host.stat(UPDATE_INITRAMFS)) === undefined) return;
+  if (!(await ownsKernel(host)) || ((await host.stat(UPDATE_INITRAMFS)) ?? (await host.stat(DRACUT))) === undefined)
+    return;
   const argv = ['sh', '-c', REFRESH_INITRAMFS, 'refresh-initramfs', name];
   const command = { argv, timeoutMs: INITRAMFS_TIMEOUT_MS, uninterruptible: true };
   await runChecked(host, `Failed to update the initramfs for ${name}`, command, 'Check the free space in /boot.');

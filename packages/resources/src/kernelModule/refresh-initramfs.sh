@@ -4,9 +4,12 @@
 # root file system is mounted.
 set -eu
 pattern="/$(printf %s "$1" | sed 's/[-_]/[-_]/g')\\.ko"
-for image in /boot/initrd.img-*; do
-  version=${image#/boot/initrd.img-}
+list=$(command -v lsinitramfs || echo lsinitrd)
+for image in /boot/initrd.img-* /boot/initramfs-*.img; do
+  version=${image#/boot/init*-}
+  version=${version%.img}
   [ -d "/lib/modules/$version" ] || continue
-  contents=$(lsinitramfs "$image")
-  if printf '%s\n' "$contents" | grep -q -- "$pattern"; then update-initramfs -u -k "$version"; fi
+  contents=$("$list" "$image")
+  printf '%s\n' "$contents" | grep -q -- "$pattern" || continue
+  if command -v update-initramfs >/dev/null; then update-initramfs -u -k "$version"; else dracut --force "$image" "$version"; fi
 done

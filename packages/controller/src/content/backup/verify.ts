@@ -1,8 +1,8 @@
 import { mkdtemp, open, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { findDamage } from '../../store/integrity.ts';
+import { largeTmpdir } from './large-tmpdir.ts';
 import type { BackupManifest } from './manifest.ts';
 import { discardPart, readBackup } from './read.ts';
 import { writeAll } from './write-all.ts';
@@ -15,7 +15,7 @@ const REQUIRED_PARTS = ['store.db', 'secrets.key', 'ca/ca.key'];
  * @throws ControllerError `damaged`, `other_format`
  */
 export async function verifyBackup(name: string, source: AsyncIterable<Uint8Array>): Promise<BackupManifest> {
-  const dir = await mkdtemp(join(tmpdir(), 'rolecall-check-'));
+  const dir = await mkdtemp(join(await largeTmpdir(), 'rolecall-check-'));
   try {
     const path = join(dir, 'store.db');
     const manifest = await readBackup(name, source, async (part, content) => {

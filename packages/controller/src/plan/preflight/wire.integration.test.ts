@@ -63,6 +63,13 @@ describe('the Wire example', () => {
     expect(await preflight(await subjectFrom(evaluator, site, figures))).toEqual([]);
   });
 
+  test.each(['production.ts', 'demo.ts'])('%s accepts Ubuntu 26.04', async (name) => {
+    const { site, evaluator, figures } = await exampleOf(name);
+    for (const { facts } of Object.values(figures.hosts))
+      Object.assign(facts?.os ?? {}, { id: 'ubuntu', version: '26.04', codename: 'resolute' });
+    expect(await preflight(await subjectFrom(evaluator, site, figures))).toEqual([]);
+  });
+
   test('defines at least thirty injectable faults', () => {
     expect(new Set(plantedFaults.map(named)).size).toBeGreaterThanOrEqual(30);
   });
