@@ -56,7 +56,7 @@ export class ModelHost extends TestAgent {
     const { argv, environment = {}, user = 'root' } = params;
     if (argv[0] === 'rm') return this.#files.delete(argv.at(-1));
     if (argv[0] === 'install') this.#files.set(argv.at(-1), '');
-    else if (argv[0] === 'chown') Object.assign(this.#events.at(-1) ?? {}, { user: argv[3].replace(/:$/, '') });
+    else if (argv[3] === 'chown') Object.assign(this.#events.at(-1) ?? {}, { user: argv[4] });
     else this.#events.push({ run: argv.at(-1), environment, user });
     return true;
   }

@@ -60,6 +60,11 @@ describe('inherited keywords', () => {
     ]);
   });
 
+  test('accept the name that Ubuntu gives to the original sudo', async () => {
+    const list = await resourcesOf('- { command: migrate, become_exe: sudo.ws }');
+    expect(list.map(({ params }) => params.argv)).toEqual([['migrate']]);
+  });
+
   test('give files and directories to become_user', async () => {
     const list = await resourcesOf(`
 - become_user: app
@@ -71,7 +76,7 @@ describe('inherited keywords', () => {
       ['mkdir', '-p', '--', '/srv/app'],
       'directory',
       'file',
-      ['chown', '-h', '--', 'app:', '/srv/app/a'],
+      ['sh', '-c', expect.stringContaining('id -g'), 'chown', 'app', '/srv/app/a'],
     ]);
     expect([list[0]?.params.user, list[2]?.params.owner]).toEqual(['app', 'app']);
     expect(list[3]?.params.runOn).toEqual(['file:/srv/app/a']);

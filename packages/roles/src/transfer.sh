@@ -4,6 +4,8 @@
 #   transfer fetch SHA256 FILE    Downloads an artifact by checksum.
 #   transfer take NAME FILE       Downloads a file that an earlier step of the same recipe uploaded.
 set -eu
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 settings=/etc/rolecall
 # The agent updates this setting when another controller takes over, so it is read for every request.
 controller() { sed -n 's/.*"controller": *"\([^"]*\)".*/\1/p' "$settings/agent.json"; }

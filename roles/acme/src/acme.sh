@@ -5,6 +5,8 @@
 # The first line of each NAME.pem records its request, so that new names or a new authority are noticed.
 # shellcheck disable=SC2154 # The settings file defines the variables.
 set -euf -o pipefail
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 task=$1
 directory=${ACME_DIRECTORY:-$2}
 # shellcheck source=/dev/null

@@ -21,6 +21,8 @@
 #   take-in FILE       imports one member's archive
 #   settle             drops the rows that this member does not own, enables compaction and ends the restore
 set -eu
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 . /etc/cassandra/node.conf
 data=/var/lib/cassandra tag=rolecall-backup held=/var/backups/cassandra/held
 # Incoming files must be on the file system of the data, and in a directory that the server may write to.

@@ -6,6 +6,8 @@
 # server cannot read, and still exits 0. This script fails unless every file was loaded. It also loads rows that other
 # members own, so run nodetool cleanup afterwards.
 set -eu
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 . /etc/cassandra/node.conf
 
 die() { echo "$*" >&2; exit 1; }

@@ -9,6 +9,8 @@
 #   remember       records the site's credentials as accepted
 #   change         gives the cluster the site's credentials
 set -eu
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 . /etc/cassandra/node.conf
 login=/etc/cassandra/login accepted=/etc/cassandra/login.accepted first=/etc/cassandra/first-start
 

@@ -19,6 +19,8 @@
 #   replicated, replicate KEYSPACE=COPIES…    see cassandra-copies
 #   repair, repair-again, snapshot            see cassandra-upkeep
 set -eu
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 . /etc/cassandra/node.conf
 data=/var/lib/cassandra member=/var/lib/cassandra/member first=/etc/cassandra/first-start
 

@@ -7,6 +7,8 @@
 #   check          checks that the role's nodetool and login work, and that the variables SECRET_* are the keystore passwords, before any member stops
 #   adopt          stops the old service and marks the data as a member's
 set -eu
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 data=/var/lib/cassandra saved=/etc/cassandra/before-rolecall
 
 die() { echo "$*" >&2; exit 1; }

@@ -8,6 +8,8 @@
 #   compare FILE  compares the restored etcd with the backup's manifest
 #   count         reads every object through the API and prints the count
 set -eu
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 name='' address=''
 # shellcheck source=/dev/null
 . /etc/kubernetes/node.conf

@@ -14,6 +14,8 @@
 #   serves                  checks that the local API server is ready
 #   ready                   like serves, and also checks that this node is Ready
 set -eu
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 name='' address='' port=6443 node='' control_plane='' ignore=none
 # shellcheck source=/dev/null
 . /etc/kubernetes/control-plane.conf

@@ -1,6 +1,8 @@
 #!/bin/sh
 # Decides whether and how this node starts. Only a node whose `founding` file names it can create a cluster.
 # shellcheck disable=SC2015,SC2086,SC2154 # See client.sh.
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 
 guard_record=/var/lib/rolecall-guard/elasticsearch
 consent=${founding%/*}/given-up

@@ -3,6 +3,8 @@
 # before the cluster's password changes, and after a rollback.
 # usage: elasticsearch-password kept|keep CLIENT_SH_TEXT    The new password is in PASSWORD.
 # shellcheck disable=SC2154 # See client.sh.
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 current=/etc/elasticsearch/password
 # Before a node's first apply, there is nothing to keep.
 [ -e "$current" ] && [ -e /etc/elasticsearch/member.conf ] || exit 0

@@ -1,6 +1,8 @@
 #!/bin/sh
 # Labels the data directory, and keeps it usable after the system was reinstalled.
 # shellcheck disable=SC2154 # See client.sh.
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 
 label=$data/.rolecall-member-of
 

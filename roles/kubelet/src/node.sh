@@ -13,6 +13,8 @@
 #   ready                   checks that kubelet runs, the node is ready, and its last test pod did not fail;
 #                           passes with a warning while the cluster has no network plugin
 set -eu
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 name='' address='' endpoint='' tokens='' part='' pods='' ignore='none'
 # shellcheck source=/dev/null
 . /etc/kubernetes/node.conf

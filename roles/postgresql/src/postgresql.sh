@@ -2,6 +2,8 @@
 # usage: postgresql USE VERSION CLUSTER PORT DATA TASK [ARGUMENT…]
 # shellcheck disable=SC2034 # restore.sh uses these variables too.
 set -eu -o pipefail
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 use=$1 version=$2 cluster=$3 port=$4 data=$5 task=$6
 shift 6
 bin=/usr/lib/postgresql/$version/bin

@@ -2,6 +2,8 @@
 # Functions shared by redis-data, redis-backup and redis-start. Their variables come from the settings file, and the
 # including scripts use the ones set here.
 # shellcheck disable=SC1091,SC2034,SC2154
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 . /usr/local/lib/rolecall/redis-member.conf
 conf=/etc/redis/redis.conf
 sentinel_conf=/etc/redis/sentinel.conf

@@ -9,6 +9,8 @@
 #   pack FILE            archives the messages of this node, which must be stopped
 #   unpack FILE          restores the messages and deletes FILE; existing messages are moved aside
 set -eu
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 rest='' others='' elsewhere='' written='' nodes=''
 # shellcheck source=/dev/null
 . /etc/waku/member.conf

@@ -1,6 +1,8 @@
 #!/bin/bash
 # usage: wireguard INTERFACE TASK [ARGUMENT…]
 set -eu -o pipefail
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 interface=$1 task=$2
 shift 2
 base=/etc/wireguard/$interface

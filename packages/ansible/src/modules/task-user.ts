@@ -5,6 +5,9 @@ import { isGiven, type ModuleParams, text } from './values.ts';
 /** Ansible lets a task run for as long as it takes, whereas a command has five minutes by default. */
 export const NO_TIMEOUT_SECONDS = 86_400;
 
+/** Only the host knows the user's login group. GNU's chown selects it for a trailing colon, but uutils' does not. */
+const SET_OWNER = 'group=$(id -g -- "$1") && chown -h -- "$1:$group" "$2"';
+
 export function environmentOf({ environment }: ModuleParams): Record<string, string> {
   const entries = Object.entries(isDict(environment) ? environment : {}).filter(([, value]) => isGiven(value));
   return Object.fromEntries(entries.map(([name, value]) => [name, textOf(value)]));
@@ -36,9 +39,8 @@ export function asTaskUser(add: ModuleContext['add'], options: ModuleParams): Mo
     // The agent only writes a file into a user's directory if the file belongs to that user.
     if (!add(kind, key, kind === 'file' ? { owner: user, ...params } : params)) return false;
     if ((kind !== 'file' && kind !== 'link') || params.group !== undefined) return true;
-    // Only the host knows the user's login group, which the trailing colon selects.
     return add('command', `give ${key} to ${user}`.slice(-190), {
-      argv: ['chown', '-h', '--', `${params.owner ?? user}:`, key],
+      argv: ['sh', '-c', SET_OWNER, 'chown', String(params.owner ?? user), key],
       runOn: [`${kind}:${key}`],
       onInterrupted: 'rerun',
       // As root, this could be redirected through a link that the user puts into the path.

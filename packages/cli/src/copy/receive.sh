@@ -3,6 +3,8 @@
 # Downloads a file from the controller, and replaces the destination atomically. An existing file keeps its owner, and
 # its mode unless MODE is set.
 set -eu
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 settings=/etc/rolecall
 target=$2
 case $target in */) [ -d "$target" ] || { echo "$target is not a directory" >&2 && exit 1; } ;; esac

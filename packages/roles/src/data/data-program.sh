@@ -2,6 +2,8 @@
 # shellcheck disable=SC2154 # Rolecall replaces the next line with the settings, location.sh, manifest.sh and retention.sh.
 # SETTINGS
 set -u -o pipefail
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 shopt -s nullglob
 
 usage() {

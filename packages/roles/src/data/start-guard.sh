@@ -12,6 +12,8 @@
 # shellcheck disable=SC2154 # Rolecall puts the settings and guard-volumes.sh in place of the next line.
 # SETTINGS
 set -u
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 records=/var/lib/rolecall-guard
 reports=/run/rolecall-guard
 record=$records/$name

@@ -33,7 +33,8 @@ sub write_file {
     chmod $mode // 0600, $file;
     chown $user, $group, $file if defined $user;
     print {$file} $text and close $file or fail("cannot write $path: $!");
-    run('sync', "$path.part");
+    # The sync of uutils flushes every disk and ignores write errors.
+    run(-x '/usr/bin/gnusync' ? 'gnusync' : 'sync', "$path.part");
     rename "$path.part", $path or fail("cannot write $path: $!");
 }
 

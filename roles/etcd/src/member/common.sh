@@ -2,6 +2,8 @@
 # Settings and helpers for the member script. member-program.ts concatenates the files in this directory.
 # shellcheck disable=SC2034 # The other files use these variables.
 set -eu
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 name='' peer='' here='' others='' token='' keep=''
 # shellcheck source=/dev/null
 . /etc/etcd/member.conf

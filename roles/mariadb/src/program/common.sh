@@ -2,6 +2,8 @@
 # usage: mariadb DATA TASK [ARGUMENT…]
 # shellcheck disable=SC2034 # program.ts appends the other files of this directory.
 set -eu -o pipefail
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 declared=$1
 data=$(readlink -m "$1")
 task=$2

@@ -127,7 +127,7 @@ restore() {
   [ ! -e "$unpacked/$MANIFEST" ] || mv "$unpacked/$MANIFEST" "$1.manifest"
   tee "$1.restored" >"$unpacked/.rolecall-restored" </proc/sys/kernel/random/uuid
   sync -f "$1"
-  chown -R mysql: "$unpacked"
+  chown -R "mysql:$(id -g mysql)" "$unpacked"
   stage_linked_databases "$unpacked"
   exchange
   # The guard records the new data at once, so that a reboot before the start is guarded too.

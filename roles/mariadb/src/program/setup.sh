@@ -37,10 +37,10 @@ take_ownership() {
   # Files of root in the other directories, which may be shared, are not the server's.
   if [ "$previous" -ne 0 ]; then
     while read -r path; do
-      [[ $path -ef $data || $path -ef $data/mysql || ! -d $path ]] || chown -R --from="$previous" mysql: "$path/"
+      [[ $path -ef $data || $path -ef $data/mysql || ! -d $path ]] || chown -R --from="$previous" "mysql:$(id -g mysql)" "$path/"
     done < <(data_paths)
   fi
   # The system tables come last, so that an interrupted change is repeated.
-  find "$data" -path "$data/mysql" -prune -o -uid "$previous" -exec chown -h mysql: {} +
-  chown -R mysql: "$data/mysql"
+  find "$data" -path "$data/mysql" -prune -o -uid "$previous" -exec chown -h "mysql:$(id -g mysql)" {} +
+  chown -R "mysql:$(id -g mysql)" "$data/mysql"
 }

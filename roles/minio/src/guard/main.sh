@@ -9,6 +9,8 @@
 #   check-sets     checks that no erasure set of the running cluster is beyond its parity
 #   watch          sends the server through the start guard if its drives are swapped while it runs
 # shellcheck disable=SC2046,SC2086,SC2154 # survey.sh and count.sh come first. Names and paths contain no spaces.
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 task=${1:-}
 # The reason comes last. The start guard of an older release passes further arguments until the apply has replaced it.
 for reason; do :; done

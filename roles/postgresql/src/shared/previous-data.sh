@@ -1,5 +1,7 @@
 # shellcheck shell=bash disable=SC2154,SC2034
 # Keeps the data that a restore replaces, and compares the result with it.
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 
 # The birth time is needed because a later directory can reuse the inode.
 identity_of() { stat -Lc '%i %W' "$1"; }

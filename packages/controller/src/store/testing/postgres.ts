@@ -70,7 +70,7 @@ export class TestPostgres {
   async addSynchronousStandby(): Promise<TestPostgres> {
     const standby = new TestPostgres(this.#programs, await freePort(), this.#password);
     const url = this.#urlOf('postgres');
-    if (IS_ROOT) await run('chown', ['postgres:', standby.#directory]);
+    if (IS_ROOT) await run('chown', ['postgres:postgres', standby.#directory]);
     const options = ['--pgdata=data', '--write-recovery-conf', '--checkpoint=fast', '--no-sync', `--dbname=${url}`];
     await run('setpriv', [...UNPRIVILEGED, join(this.#programs, 'pg_basebackup'), ...options], {
       cwd: standby.#directory,
@@ -127,7 +127,7 @@ export class TestPostgres {
 
   async #initialize(): Promise<void> {
     writeFileSync(join(this.#directory, 'password'), this.#password);
-    if (IS_ROOT) await run('chown', ['-R', 'postgres:', this.#directory]);
+    if (IS_ROOT) await run('chown', ['-R', 'postgres:postgres', this.#directory]);
     const access = ['--username=postgres', '--pwfile=password', '--auth=scram-sha-256'];
     // Most real databases do not sort by bytes, so the tests must not depend on that.
     const locale = ['--encoding=UTF8', '--locale=C', '--locale-provider=icu', '--icu-locale=en'];
