@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Catalog, Change, FromAgent, HostName, Sha256, ToAgent, ToAgentOf, Warning } from '@rolecall/protocol';
 import { encodeOutput, REVISION } from '@rolecall/protocol';
+import { FOREIGN_SOURCES } from '@rolecall/protocol/source-markers';
 import { WebSocket } from 'ws';
 import { hashFacts, hashOf } from '../../packages/agent/src/facts/hash.ts';
 import { FakeAgent, type Uplink } from '../../packages/controller/src/testing/fake-agent.ts';
@@ -84,6 +85,7 @@ export class LiveHost implements Uplink {
       versions: [version],
       binaries: [name],
     }));
+    sources.push({ name: FOREIGN_SOURCES, versions: ['0'], binaries: [] });
     this.#send({ type: 'sources', hash: hashOf(sources) as Sha256, sources });
   }
 

@@ -61,7 +61,7 @@ test('finds the hosts with a CVE, and patches them', async () => {
     }),
   );
   await succeed(fleet, ['vulnerabilities', 'import', file]);
-  await until('the package is reported', async () => (await fleet.cli(['vulnerabilities'])).exitCode === 2);
+  await until('the package is reported', async () => (await fleet.cli(['vulnerabilities'])).stdout.includes(CVE));
   for (const name of ['Vulnerabilities', CVE, 'Patch these hosts…']) await follow(name);
   expect(await page.getByLabel('Hosts', { exact: true }).inputValue()).toBe('web-2');
   await page.getByLabel('Reboot').selectOption('never');

@@ -106,7 +106,7 @@ test('missing and old advisories are reported as unknown', async () => {
 test('patch --cve installs only the fix, and the finding stays until a restart', async () => {
   await sh(readFileSync(join(import.meta.dirname, 'discover/vulnerable-packages.sh'), 'utf8'));
   await importAdvisory(new Date());
-  await until('the package is reported', async () => (await fleet.cli(['vulnerabilities'])).exitCode === 2);
+  await until('the package is reported', async () => (await fleet.cli(['vulnerabilities'])).stdout.includes(CVE));
   expect((await succeed(fleet, ['query', `cve.${CVE} = fix-available`])).stdout).toContain('live');
   const patched = await fleet.cli(['patch', '--cve', CVE, 'live', '--reboot', 'never', '-y'], {
     timeoutMs: 300_000,

@@ -156,6 +156,34 @@ test('a patch fails for as long as its vulnerability remains', async () => {
   await until('the failure is announced', async () => noticesOf(failed.run).length > 0);
 });
 
+test('a patch that installs every existing fix succeeds, and warns of a package without one', async () => {
+  const [facts] = await call('query', { where: 'a', select: ['os.id', 'os.version'] });
+  const [id, release, modified] = [
+    'CVE-2099-0002',
+    `${facts?.values['os.id']}:${facts?.values['os.version']}`,
+    Date.now(),
+  ];
+  const affected = [
+    { release, name: 'zlib', ranges: [[{ introduced: '0' }, { fixed: '2' }]], versions: [], needsPro: true },
+    { release, name: 'klibc', ranges: [[{ introduced: '0' }]], versions: [], severity: 'low' },
+  ];
+  await call('advisories.import', {
+    advisories: [{ id, modified, cves: [id], affected }],
+    completes: { [release]: { modified, count: 1 } },
+  });
+  host.reportSources({ zlib: '1', klibc: '1' });
+  await until(
+    'it is reported',
+    async () => (await call('vulnerabilities.list', { where: 'a', id })).findings.length > 0,
+  );
+  expect((await fleet.run('vulnerabilities', id)).stdout).toMatch(/2 \(Ubuntu Pro\).*low +no-fix/s);
+  host.agent.behaviour.changed = () => host.reportSources({ zlib: '2', klibc: '1' });
+  const { code, stdout, stderr } = await fleet.run(...PATCH_ARGS, 'a', '--cve', id, '-y');
+  delete host.agent.behaviour.changed;
+  expect(stdout + stderr).toContain(`klibc has no fix for ${id}`);
+  expect(code).toBe(0);
+});
+
 test('an operator who needs approval cannot refresh the package lists with a plan', async () => {
   const { token } = await call('tokens.create', {
     name: 'junior',

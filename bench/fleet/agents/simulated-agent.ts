@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { createSecureContext, type SecureContext } from 'node:tls';
 import type { Facts, FromAgent, JsonObject, PackageList, Report, Sha256, ToAgent, ToAgentOf } from '@rolecall/protocol';
 import { REVISION } from '@rolecall/protocol/limits';
+import { FOREIGN_SOURCES } from '@rolecall/protocol/source-markers';
 import { WebSocket } from 'ws';
 import { type Connection, Dialer } from '../../../packages/agent/src/connection/link/dialer.ts';
 import { Heartbeat } from '../../../packages/agent/src/connection/link/heartbeat.ts';
@@ -169,6 +170,7 @@ export class SimulatedAgent {
         versions: [version],
         binaries: [name],
       }));
+      sources.push({ name: FOREIGN_SOURCES, versions: ['0'], binaries: [] });
       this.#send({ type: 'sources', hash, sources });
     }
     const details = detailsOf(this.#identity.index) as JsonObject;

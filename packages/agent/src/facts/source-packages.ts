@@ -1,22 +1,24 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { version as kernelBuild, release } from 'node:os';
 import { MAX_FRAME_BYTES } from '@rolecall/protocol/limits';
-import { UNPACKAGED_KERNEL, UNSCANNED_PROCESSES } from '@rolecall/protocol/source-markers';
+import { FOREIGN_SOURCES, UNPACKAGED_KERNEL, UNSCANNED_PROCESSES } from '@rolecall/protocol/source-markers';
 import type { SourcePackage, SourcePackages } from '@rolecall/protocol/source-packages';
 import { messageOf } from '../error.ts';
+import { isRhel } from '../host/family.ts';
 import { query } from '../host/query.ts';
 import type { Log } from '../log.ts';
+import { LISTS } from './lists-date.ts';
+import { debsFrom, ownRpms, releaseIndexes } from './package-origins.ts';
 import { replacedPackages } from './replaced-packages.ts';
 
 const DPKG_FORMAT = ['db:Status-Status', 'Package', 'Version', 'source:Package', 'source:Version']
   .map((field) => `\${${field}}`)
   .join(' ');
-const RPM_FORMAT = 'installed %{NAME} %{EVR} %{SOURCERPM}';
 
-async function outputLines(argv: readonly string[]): Promise<string[]> {
+async function output(...argv: readonly string[]): Promise<string> {
   const { exitCode, stdout, stderr } = await query(argv);
   if (exitCode !== 0) throw new Error(`${argv[0]} failed: ${stderr}`);
-  return stdout.split('\n').filter(Boolean);
+  return stdout;
 }
 
 const marker = (name: string): SourcePackage => ({ name, versions: ['0'], binaries: [] });
@@ -30,7 +32,7 @@ function sourceRpmVersions(lines: readonly string[]): ReadonlyMap<string, string
   const rows = lines.map((line) => line.split(' '));
   for (const [source, binaries] of Map.groupBy(rows, (row) => row[3] ?? '')) {
     const version = /-([^-]+-[^-]+)\.(no)?src\.rpm$/.exec(source)?.[1];
-    if (version === undefined) continue;
+    if (!version) continue;
     const all = binaries.map((row) => row[2] ?? '');
     const same = all.filter((own) => own.replace(/^\d+:/, '') === version);
     const epoch = Math.max(...(same.length > 0 ? same : all).map((own) => Number(/^(\d+):/.exec(own)?.[1] ?? 0)));
@@ -82,22 +84,48 @@ export function groupBySource(
 export function withRunningKernel(sources: readonly SourcePackage[], build: string): SourcePackage[] {
   const kernel = / Debian (\d\S+)/.exec(build)?.[1];
   const corrected = sources.map((source) => (kernel && source.name === 'linux' ? { ...source, kernel } : source));
-  if (corrected.some((source) => source.kernel !== undefined)) return corrected;
+  if (corrected.some((source) => source.kernel)) return corrected;
   return [...corrected, marker(UNPACKAGED_KERNEL)];
+}
+
+/** apt can take a second to load its lists, so it is asked again only after they or the packages have changed. */
+let cached: { readonly key: string; readonly names: readonly string[] } | undefined;
+
+/** Returns the installed binary packages that are known to come from the host's release. */
+async function ownPackages(list: string): Promise<readonly string[]> {
+  if (isRhel()) return ownRpms(await output('rpm', '-qa', '--qf', '%{NAME} %{VENDOR}\n'));
+  const key = list + statSync(LISTS).mtimeMs;
+  if (cached?.key !== key) {
+    cached = {
+      key,
+      names: debsFrom(
+        releaseIndexes(await output('apt-cache', 'policy'), readFileSync('/etc/os-release', 'utf8')),
+        await output('apt-cache', 'policy', '?installed'),
+        release(),
+      ),
+    };
+  }
+  return cached.names;
 }
 
 /** Never rejects, so that the controller does not keep an outdated list. */
 export async function readSourcePackages(log: Log): Promise<SourcePackages> {
   try {
-    const hasDpkg = existsSync('/var/lib/dpkg/info') && !existsSync('/etc/redhat-release');
-    const lines = await outputLines(
-      hasDpkg ? ['dpkg-query', '-Wf', `${DPKG_FORMAT}\n`] : ['rpm', '-qa', '--qf', `${RPM_FORMAT}\n`],
-    );
+    const hasDpkg = !isRhel();
+    const list = await (hasDpkg
+      ? output('dpkg-query', '-Wf', `${DPKG_FORMAT}\n`)
+      : output('rpm', '-qa', '--qf', 'installed %{NAME} %{EVR} %{SOURCERPM}\n'));
     const replaced = await replacedPackages(hasDpkg).catch(
       (error: unknown) => void log('warning', `cannot check for processes that need a restart: ${messageOf(error)}`),
     );
-    const installed = groupBySource(lines.sort(), release(), replaced ?? new Set());
-    if (replaced === undefined) installed.push(marker(UNSCANNED_PROCESSES));
+    const installed = groupBySource(list.match(/.+/g)?.sort() ?? [], release(), replaced ?? new Set());
+    // Without the marker, the controller reports that the origins are unknown.
+    const own = await ownPackages(list).catch((): readonly string[] => []);
+    const binaries = installed.flatMap((source) =>
+      source.binaries.every((name) => own.includes(name)) ? [] : source.name,
+    );
+    if (binaries.length < Math.min(installed.length, 1_000)) installed.push({ ...marker(FOREIGN_SOURCES), binaries });
+    if (!replaced) installed.push(marker(UNSCANNED_PROCESSES));
     const sources = existsSync('/run/systemd/container') ? installed : withRunningKernel(installed, kernelBuild());
     // The controller would close the connection.
     const invalid = sources.find(

@@ -19,7 +19,7 @@ export const define: Define = (command, context) => {
   command
     .command('import')
     .description('import advisories in the OSV format')
-    .argument('<source>', 'a JSON file, a zip archive, a directory or a URL')
+    .argument('<source>', 'a JSON file, a zip or tar.xz archive, a directory or a URL')
     .action(async (source: string) => {
       const { importAdvisories } = await import('../vulnerabilities/import.ts');
       await importAdvisories(openClient(context), context, source);

@@ -35,7 +35,9 @@ export async function importAdvisories(client: Client, { stdout, stderr }: Conte
       batch.push(advisory);
       bytes += size;
       count++;
-      for (const release of new Set(advisory.affected.map((entry) => entry.release))) {
+      // A release at its end of life keeps only withdrawn records, which must not make it look up to date.
+      const maintained = advisory.affected.filter(({ withdrawn }) => !withdrawn);
+      for (const release of new Set(maintained.map((entry) => entry.release))) {
         const before = completes[release] ?? { modified: 0, count: 0 };
         completes[release] = { modified: Math.max(before.modified, advisory.modified), count: before.count + 1 };
       }

@@ -1,6 +1,8 @@
 import { Advisory, RangeEvent } from '@rolecall/protocol/api/vulnerabilities';
 import { z } from 'zod';
+import { severityOf } from './severity.ts';
 
+const scores = z.array(z.object({ score: z.unknown().optional() })).nullish();
 const ids = z.array(z.string()).nullish();
 
 /** The fields of the OSV schema that affect matching. Minor versions may add others. */
@@ -9,6 +11,9 @@ const OsvRecord = z.object({
   id: z.string(),
   modified: z.iso.datetime({ offset: true }),
   withdrawn: z.string().optional(),
+  summary: z.string().nullish(),
+  details: z.string().nullish(),
+  severity: scores,
   aliases: ids,
   upstream: ids,
   related: ids,
@@ -19,10 +24,15 @@ const OsvRecord = z.object({
         package: z.object({ ecosystem: z.string(), name: z.string() }).optional(),
         ranges: z.array(z.object({ type: z.string(), events: z.array(RangeEvent) })).nullish(),
         versions: ids,
+        severity: scores,
+        ecosystem_specific: z.record(z.string(), z.unknown()).nullish(),
       }),
     )
     .nullish(),
 });
+
+type OsvRecord = z.infer<typeof OsvRecord>;
+type OsvEntry = NonNullable<OsvRecord['affected']>[number];
 
 /** Variants such as FIPS and extended update support have their own version lines, so they do not match. */
 const ECOSYSTEMS = {
@@ -45,12 +55,28 @@ const cvesIn = (names: readonly string[]): string[] => [
   ...new Set(names.flatMap((name) => /CVE-\d{4}-\d+$/.exec(name) ?? [])),
 ];
 
-function cvesOf({ id, aliases, upstream, related, references }: z.infer<typeof OsvRecord>): readonly string[] {
+function cvesOf({ id, aliases, upstream, related, references }: OsvRecord): readonly string[] {
   const own = cvesIn([id, ...(aliases ?? []), ...(upstream ?? [])]);
   // Some errata name a CVE that they fix only in a link.
   const reports = ERRATUM.test(id) ? (references ?? []).filter(({ type }) => type === 'REPORT') : [];
   // Records from before `upstream` existed have their CVEs in `related`.
   return cvesIn([...(own.length > 0 ? own : (related ?? [])), ...reports.map(({ url = '' }) => url)]);
+}
+
+/** Canonical also withdraws CVE records that it merely stops updating. Only their text tells of a real rejection. */
+const isRetracted = ({ id, withdrawn, details }: OsvRecord): boolean =>
+  id.startsWith('UBUNTU-CVE-') ? /^\s*(\*\* REJECT \*\*|Rejected reason:)/i.test(details ?? '') : Boolean(withdrawn);
+
+function annotationsOf(record: OsvRecord, entry: OsvEntry) {
+  const { ubuntu_priority, urgency, availability } = entry.ecosystem_specific ?? {};
+  const given = [...(entry.severity ?? []), ...(record.severity ?? [])].map(({ score }) => score);
+  // The summary of an erratum can start with its rating, as in "Important: openssl security update".
+  const severity = severityOf([ubuntu_priority, urgency, ...given, record.summary?.split(':')[0]]);
+  const needsPro =
+    typeof availability === 'string'
+      ? availability.includes('Ubuntu Pro')
+      : entry.package?.ecosystem.startsWith('Ubuntu:Pro:');
+  return { ...(severity && { severity }), ...(needsPro && { needsPro }), ...(record.withdrawn && { withdrawn: true }) };
 }
 
 /** Converts an OSV record, and adds the ecosystems that it had to skip to `skipped`. Throws if it is invalid. */
@@ -60,7 +86,7 @@ export function parseOsv(json: unknown, skipped: Set<string>): Advisory {
   const isRoutine = cves.length === 0 && ERRATUM.exec(record.id)?.groups?.routine !== undefined;
   // Ubuntu's live patch notices list CVEs that affect only some of their kernels.
   const affected = (
-    record.withdrawn || record.id.startsWith('LSN-') || isRoutine ? [] : (record.affected ?? [])
+    isRetracted(record) || record.id.startsWith('LSN-') || isRoutine ? [] : (record.affected ?? [])
   ).flatMap((entry) => {
     const release = releaseOf(entry.package?.ecosystem ?? '');
     if (release === undefined) {
@@ -74,9 +100,19 @@ export function parseOsv(json: unknown, skipped: Set<string>): Advisory {
       ranges.some((events) => !events.some((event) => 'introduced' in event))
     )
       throw new Error(`${record.id} has no usable version range for ${entry.package?.name}`);
-    // Records of unfixed packages list hundreds of versions that their range already covers.
-    const coversAll = ranges.some((events) => JSON.stringify(events) === '[{"introduced":"0"}]');
-    return [{ release, name: entry.package?.name, ranges, versions: coversAll ? [] : versions }];
+    // Ubuntu's records, and those of unfixed packages, list hundreds of versions that their range already covers.
+    const coversAll = ranges.some(
+      (events) => release.startsWith('ubuntu:') || JSON.stringify(events) === '[{"introduced":"0"}]',
+    );
+    return [
+      {
+        release,
+        name: entry.package?.name,
+        ranges,
+        versions: coversAll ? [] : versions,
+        ...annotationsOf(record, entry),
+      },
+    ];
   });
   return Advisory.parse({ id: record.id, modified: Date.parse(record.modified), cves, affected });
 }

@@ -8,14 +8,15 @@ export function reportText({ findings, hostGroups, unknown }: VulnerabilityRepor
   const hosts = hostGroups.map((names) => foldNames(names));
   const rows = findings.map((found) => [
     found.id,
+    found.severity ?? 'unrated',
     found.state,
     found.package,
     found.installed,
-    found.fixed ?? '',
+    `${found.fixed ?? ''}${found.needsPro ? ' (Ubuntu Pro)' : ''}`,
     hosts[found.hostGroup] ?? '',
   ]);
   return [
-    rows.length === 0 ? '' : table(['ID', 'STATE', 'PACKAGE', 'INSTALLED', 'FIXED IN', 'HOSTS'], rows),
+    rows.length === 0 ? '' : table(['ID', 'SEVERITY', 'STATE', 'PACKAGE', 'INSTALLED', 'FIXED IN', 'HOSTS'], rows),
     ...unknown.map((entry) => `Unknown for ${foldNames(entry.hosts)}: ${printable(entry.why)}\n`),
   ].join('');
 }

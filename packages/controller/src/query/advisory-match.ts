@@ -1,11 +1,18 @@
-import type { AffectedPackage, RangeEvent, Vulnerability } from '@rolecall/protocol/api/vulnerabilities';
+import {
+  type AffectedPackage,
+  highestSeverity,
+  type RangeEvent,
+  type Vulnerability,
+} from '@rolecall/protocol/api/vulnerabilities';
 import { compareRpmVersions } from '@rolecall/protocol/rpm-version';
 import type { SourcePackage } from '@rolecall/protocol/source-packages';
 import { compareVersions } from './debian-version.ts';
 
 type Compare = (a: string, b: string) => number;
 
-type Entry = Pick<AffectedPackage, 'ranges' | 'versions'>;
+type Entry = Omit<AffectedPackage, 'release' | 'name'>;
+
+export type Match = Pick<Vulnerability, 'state' | 'installed' | 'fixed' | 'severity' | 'needsPro'>;
 
 export const usesRpm = (release: string): boolean => !/^(debian|ubuntu):/.test(release);
 
@@ -31,6 +38,19 @@ function isInRange(version: string, events: readonly RangeEvent[], compare: Comp
 const fixesIn = ({ ranges }: Entry): string[] =>
   ranges.flat().flatMap((event) => ('fixed' in event && event.fixed !== '0' ? event.fixed : []));
 
+const withoutCounter = (version: string): string => version.replace(/^0:|\d+$/g, '');
+
+/** Whether a version differs from a fix only in its last number, which makes them comparable whatever its origin. */
+export const isInLineWithFix = (version: string, entries: readonly Entry[]): boolean =>
+  entries.flatMap(fixesIn).some((fix) => withoutCounter(fix) === withoutCounter(version));
+
+/** An entry stays unfixed if the fix is only in Ubuntu Pro, or came after its record was withdrawn. */
+function withoutSuperseded(entries: readonly Entry[]): readonly Entry[] {
+  const fixed = entries.filter((entry) => fixesIn(entry).length > 0);
+  if (fixed.some(({ needsPro }) => needsPro)) return fixed;
+  return fixed.length === 0 ? entries : entries.filter((entry) => !entry.withdrawn || fixed.includes(entry));
+}
+
 const isModular = (version: string): boolean => /\.module[_+]el/.test(version);
 const prefixOf = (version: string, parts: number): string => version.replace(/^\d+:/, '').split(/[.-]/, parts).join();
 
@@ -51,9 +71,17 @@ export function matchPackage(
   release: string,
   { versions, kernel, replaced }: SourcePackage,
   all: readonly Entry[],
-): Pick<Vulnerability, 'state' | 'installed' | 'fixed'> | undefined {
+): Match | undefined {
   const compare = usesRpm(release) ? compareRpmVersions : compareVersions;
-  const entries = usesRpm(release) && versions.length === 1 ? ofSameStream(all, versions.join()) : all;
+  const entries =
+    usesRpm(release) && versions.length === 1 ? ofSameStream(all, versions.join()) : withoutSuperseded(all);
+  const matchOf = (state: Match['state'], installed: string, fixed: string | null): Match => ({
+    state,
+    installed,
+    fixed,
+    severity: highestSeverity(all.map(({ severity }) => severity)),
+    needsPro: fixed !== null && entries.every((entry) => entry.needsPro || !fixesIn(entry).includes(fixed)),
+  });
   const isAffected = (version: string): boolean =>
     entries.some(
       (entry) => entry.versions.includes(version) || entry.ranges.some((events) => isInRange(version, events, compare)),
@@ -65,11 +93,11 @@ export function matchPackage(
   if (installed !== undefined) {
     const later = fixes.filter((fix) => compare(fix, installed) > 0);
     const fixed = later.find((fix) => !isAffected(fix)) ?? later.at(-1) ?? null;
-    return { state: fixed === null ? 'no-fix' : 'fix-available', installed, fixed };
+    return matchOf(fixed === null ? 'no-fix' : 'fix-available', installed, fixed);
   }
   const newest = sorted.at(-1) ?? '';
   const fixed = fixes.findLast((fix) => compare(fix, newest) <= 0) ?? null;
   // The version of a replaced library is not known, so it may predate any fix.
   const needsRestart = kernel === undefined ? replaced && fixed !== null : isAffected(kernel);
-  return needsRestart ? { state: 'restart-needed', installed: newest, fixed } : undefined;
+  return needsRestart ? matchOf('restart-needed', newest, fixed) : undefined;
 }

@@ -1,8 +1,42 @@
 import type { Advisory, AffectedPackage } from '@rolecall/protocol/api/vulnerabilities';
 import type { Reader } from './reader.ts';
-import { greatest, inChunks, isIn, lastOfEach, overwrite } from './sql.ts';
+import { inChunks, isIn, lastOfEach, overwrite } from './sql.ts';
 import type { Transaction } from './transaction.ts';
 import { defineWrite } from './write.ts';
+
+const packageRowsOf = ({ id, affected }: Advisory) =>
+  [...Map.groupBy(affected, ({ release, name }) => `${release} ${name}`)].map(([key, entries]) => {
+    const [distribution = '', source = ''] = key.split(' ');
+    return { advisory: id, distribution, source, affected: JSON.stringify(entries) };
+  });
+
+const storedPackages = (reader: Reader, ids: readonly string[]) =>
+  reader.query
+    .selectFrom('advisory_package')
+    .select(['advisory', 'affected'])
+    .where(isIn(reader, 'advisory', ids))
+    .execute();
+
+/** Omits the advisories that are already stored. Times alone do not tell, because a newer CLI may read more of a record. */
+export async function changedAdvisories(reader: Reader, given: readonly Advisory[]): Promise<readonly Advisory[]> {
+  const ids = given.map(({ id }) => id);
+  const rows = await reader.query
+    .selectFrom('advisory')
+    .selectAll()
+    .where(isIn(reader, 'id', ids))
+    .execute();
+  const stored = new Map(rows.map((row) => [row.id, row]));
+  const packages = Map.groupBy(await storedPackages(reader, ids), ({ advisory }) => advisory);
+  const contentOf = (own: readonly { affected: string }[] = []): string => `${own.map((row) => row.affected).sort()}`;
+  return given.filter((advisory) => {
+    const row = stored.get(advisory.id);
+    return (
+      row?.modified !== advisory.modified ||
+      row.cves !== JSON.stringify(advisory.cves) ||
+      contentOf(packages.get(advisory.id)) !== contentOf(packageRowsOf(advisory))
+    );
+  });
+}
 
 /** Adds or replaces advisories, unless a newer version of one is already stored. */
 export const putAdvisories = defineWrite(async (transaction: Transaction, given: readonly Advisory[]) => {
@@ -45,12 +79,7 @@ export const putAdvisories = defineWrite(async (transaction: Transaction, given:
     [...new Set([id, ...cves])].map((name) => ({ name, advisory: id })),
   );
   await inChunks(names, (chunk) => query.insertInto('advisory_name').values(chunk));
-  const packages = advisories.flatMap(({ id, affected }) =>
-    [...Map.groupBy(affected, ({ release, name }) => `${release} ${name}`)].map(([key, entries]) => {
-      const [distribution = '', source = ''] = key.split(' ');
-      return { advisory: id, distribution, source, affected: JSON.stringify(entries) };
-    }),
-  );
+  const packages = advisories.flatMap(packageRowsOf);
   await inChunks(packages, (chunk) => query.insertInto('advisory_package').values(chunk));
 });
 
@@ -60,9 +89,7 @@ export const recordFeed = defineWrite((transaction: Transaction, distribution: s
     .insertInto('advisory_feed')
     .values({ distribution, modified })
     .onConflict((conflict) =>
-      conflict
-        .column('distribution')
-        .doUpdateSet({ modified: greatest(transaction, 'advisory_feed.modified', 'excluded.modified') }),
+      conflict.column('distribution').doUpdateSet({ modified }).where('advisory_feed.modified', '<', modified),
     )
     .execute(),
 );
@@ -79,11 +106,9 @@ export const advisoriesNamed = async ({ query }: Reader, name: string): Promise<
     (row) => row.advisory,
   );
 
-/** Returns the releases that these advisories name. */
-export async function distributionsIn(reader: Reader, advisories: readonly string[]): Promise<readonly string[]> {
-  const rows = reader.query.selectFrom('advisory_package').select('distribution').distinct();
-  return (await rows.where(isIn(reader, 'advisory', advisories)).execute()).map((row) => row.distribution);
-}
+/** Returns what these advisories say about all packages and releases. */
+export const entriesOf = async (reader: Reader, advisories: readonly string[]): Promise<readonly AffectedPackage[]> =>
+  (await storedPackages(reader, advisories)).flatMap(({ affected }) => JSON.parse(affected));
 
 /** Returns the number of advisories, by release. */
 export async function advisoryCounts({ query }: Reader): Promise<ReadonlyMap<string, number>> {
@@ -107,6 +132,27 @@ export const affectedSources = async (
   only?: readonly string[],
 ): Promise<readonly string[]> =>
   (await packagesIn(reader, release, only).select('source').distinct().execute()).map(({ source }) => source);
+
+export const isSourceCovered = async (reader: Reader, release: string, source: string): Promise<boolean> =>
+  (await packagesIn(reader, release, undefined).select('source').where('source', '=', source).limit(1).execute())
+    .length > 0;
+
+/** Returns the `linux` and `linux-*` packages of a release's advisories. Seeks each name, as they have most of the rows. */
+export async function linuxSourcesOf(reader: Reader, release: string): Promise<readonly string[]> {
+  const rows = reader.query
+    .selectFrom('advisory_package')
+    .select('source')
+    .where('source', '<', 'linux.')
+    .orderBy('source')
+    .limit(1);
+  const names: string[] = [];
+  let row = await rows.where('source', '>=', 'linux').executeTakeFirst();
+  while (row !== undefined) {
+    if (await isSourceCovered(reader, release, row.source)) names.push(row.source);
+    row = await rows.where('source', '>', row.source).executeTakeFirst();
+  }
+  return names;
+}
 
 /** Returns what advisories say about a package. `ids` has an advisory's CVEs, or else its own id. */
 export async function advisoriesFor(

@@ -36,16 +36,29 @@ export const sourceNamesIn = async (reader: Reader, digests: readonly string[]):
       .execute()
   ).map(({ source }) => source);
 
-/** Returns a `SourcePackage` as JSON, for each set that has it. */
+/** Returns the named `SourcePackage`s of these sets, as JSON. */
 export const sourceIn = (
   reader: Reader,
   digests: readonly string[],
-  source: string,
+  ...sources: readonly string[]
 ): Promise<readonly Tables['source_package'][]> =>
   reader.query
     .selectFrom('source_package')
     .selectAll()
-    .where('source', '=', source)
+    .where(isIn(reader, 'source', sources))
+    .where(isIn(reader, 'digest', digests))
+    .execute();
+
+/** Like `sourceIn`, for `linux` and `linux-*`. */
+export const linuxSourcesIn = (
+  reader: Reader,
+  digests: readonly string[],
+): Promise<readonly Tables['source_package'][]> =>
+  reader.query
+    .selectFrom('source_package')
+    .selectAll()
+    .where('source', '>=', 'linux')
+    .where('source', '<', 'linux.')
     .where(isIn(reader, 'digest', digests))
     .execute();
 

@@ -6,7 +6,7 @@ import { Expression, HostHealth } from './fleet.ts';
 import { answers } from './route.ts';
 import { RunRow } from './runs.ts';
 import { HostSummary } from './sites.ts';
-import { VULNERABILITY_STATES } from './vulnerabilities.ts';
+import { Severity, VULNERABILITY_STATES } from './vulnerabilities.ts';
 
 /** Hosts that have the same value at a path. */
 export const HostGroup = z.strictObject({
@@ -69,7 +69,16 @@ export const summaryRoutes = {
     z.strictObject({ where: Expression, state: state.optional(), search: z.string().max(200).optional() }),
     z.strictObject({
       counts: z.record(state, z.int()),
-      rows: z.array(z.strictObject({ id: z.string(), state, packages: z.array(z.string()), hosts: z.int() })),
+      rows: z.array(
+        z.strictObject({
+          id: z.string(),
+          state,
+          severity: Severity.nullable(),
+          needsPro: z.boolean(),
+          packages: z.array(z.string()),
+          hosts: z.int(),
+        }),
+      ),
       more: z.int(),
       unknown: z.array(z.strictObject({ why: z.string(), hosts: HostSummary })),
       unknownHosts: z.int(),

@@ -18,15 +18,28 @@ export const RangeEvent = z.union([
 ]);
 export type RangeEvent = z.infer<typeof RangeEvent>;
 
+/** From the most severe to the least. */
+export const SEVERITIES = ['critical', 'high', 'medium', 'low', 'negligible'] as const;
+export const Severity = z.enum(SEVERITIES);
+export type Severity = z.infer<typeof Severity>;
+
+export const highestSeverity = (given: readonly (Severity | null | undefined)[]): Severity | null =>
+  SEVERITIES.find((severity) => given.includes(severity)) ?? null;
+
 export const AffectedPackage = z.strictObject({
   release: Release,
   name: word,
   ranges: z.array(z.array(RangeEvent).max(1_000)).max(100),
   versions: z.array(word).max(10_000),
+  severity: Severity.optional(),
+  /** Its fixes need an Ubuntu Pro subscription. */
+  needsPro: z.literal(true).optional(),
+  /** The record is still valid, but no longer updated. */
+  withdrawn: z.literal(true).optional(),
 });
 export type AffectedPackage = z.infer<typeof AffectedPackage>;
 
-/** The parts of an OSV record that matching needs. A withdrawn record affects nothing. */
+/** The parts of an OSV record that matching needs. A retracted record affects nothing. */
 export const Advisory = z.strictObject({
   id: AdvisoryId,
   modified: z.int().min(0),
@@ -44,6 +57,10 @@ export const Vulnerability = z.strictObject({
   installed: z.string(),
   fixed: z.string().nullable(),
   state: z.enum(VULNERABILITY_STATES),
+  /** Null if no advisory rates it. */
+  severity: Severity.nullable(),
+  /** The fixed version needs an Ubuntu Pro subscription. */
+  needsPro: z.boolean(),
   binaries: z.array(z.string()),
   /** An index into `hostGroups`. Thousands of findings can have the same hosts. */
   hostGroup: z.int(),

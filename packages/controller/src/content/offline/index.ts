@@ -1,3 +1,4 @@
+export { readTar } from '@rolecall/agent/tar';
 export { type Manifest, membersOf } from './manifest.ts';
 export { aptResolveCommand, aptShowCommand, type PackageUri, repositoryIndex, stanzasOf, urisOf } from './packages.ts';
 export { type Checked, checkExport } from './read.ts';

@@ -21,7 +21,7 @@ import type { PlanDeps } from '../deps.ts';
 import { emptyGraph } from '../graph/graph.ts';
 import { mapWithConcurrency } from '../map-with-concurrency.ts';
 import type { Carried, Prepared, PreparedInstance } from '../prepared.ts';
-import { type CveFix, cveFixOf } from './cve-fix.ts';
+import { type CveFix, cveFixOf, cveWarnings } from './cve-fix.ts';
 import { allApplied, evaluateInstancesOn } from './host-instances.ts';
 import { patchHoldsOf } from './patch-holds.ts';
 import { turnsOf } from './turns.ts';
@@ -80,7 +80,8 @@ export async function preparePatch(deps: PlanDeps, { wish, limit, isAway }: Patc
   const notes = found.carried
     .flatMap(patchHoldsOf)
     .map(({ host, reason }) => ({ event: 'noted' as const, about: host, note: `warning: ${reason}` }));
-  return { site, graph: emptyGraph, evaluator, decisions: [], notes, instances };
+  const cveNotes = cveWarnings(exposures).map((note) => ({ event: 'noted' as const, about: USE, note }));
+  return { site, graph: emptyGraph, evaluator, decisions: [], notes: [...notes, ...cveNotes], instances };
 }
 
 interface HostState {

@@ -3,6 +3,7 @@ import { foldNames } from '@rolecall/protocol/fold-names';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { NOT_CONFIGURED, NOT_INSTALLED } from '@rolecall/protocol/package-transaction';
 import { succeeded } from '@rolecall/protocol/run-result';
+import { flavoursOf } from '../../query/kernel-series.ts';
 import { type Exposure, exposuresTo } from '../../query/vulnerabilities.ts';
 import type { Reader } from '../../store/reader.ts';
 import { NOT_REFRESHED } from './refresh-lists.ts';
@@ -22,6 +23,9 @@ const hostOf = ({ instance }: Planned): HostName => partsOfInstance(instance).ho
 const warns = ({ warnings }: Planned, prefix: string): boolean =>
   warnings.some(({ kind, sentence }) => kind === 'packageUpdates' && sentence.startsWith(prefix));
 
+const upgrades = ({ changes }: Planned): boolean =>
+  changes.some(({ kind, action }) => kind === 'packageUpdates' && action !== 'keep');
+
 /** With old lists, an upgrade succeeds and misses updates. */
 export const staleLists = (plans: readonly Planned[], mode: RunMode): Shortfall => ({
   hosts: plans.filter((planned) => warns(planned, NOT_REFRESHED)).map(hostOf),
@@ -34,8 +38,7 @@ export const staleLists = (plans: readonly Planned[], mode: RunMode): Shortfall 
 
 /** An upgrade configures all pending packages first, and fails if it cannot. */
 function leavesUnfinished(planned: Planned): boolean {
-  const upgrades = planned.changes.some(({ kind, action }) => kind === 'packageUpdates' && action !== 'keep');
-  return warns(planned, NOT_INSTALLED) || (warns(planned, NOT_CONFIGURED) && !upgrades);
+  return warns(planned, NOT_INSTALLED) || (warns(planned, NOT_CONFIGURED) && !upgrades(planned));
 }
 
 /** apt regards half-installed packages as up to date. */
@@ -51,7 +54,11 @@ export const unfinishedPackages = (plans: readonly Planned[]): Shortfall => ({
 const describeExposure = (exposure: Exposure): string =>
   'unknown' in exposure
     ? exposure.unknown
-    : exposure.map((found) => `${found.package} ${found.installed} (${found.state})`).join(', ');
+    : exposure
+        .map(
+          (found) => `${found.package} ${found.installed} (${found.state}${found.needsPro ? ', with Ubuntu Pro' : ''})`,
+        )
+        .join(', ');
 
 /** Returns the hosts that are not known to be free of a vulnerability, grouped by the reason. */
 export async function remainingExposure(
@@ -60,7 +67,15 @@ export async function remainingExposure(
   cve: string | undefined,
 ): Promise<readonly Shortfall[]> {
   if (cve === undefined || plans.length === 0) return [];
-  const exposures = await exposuresTo(reader, plans.map(hostOf), cve);
+  // A patch that installed every existing fix has succeeded, and its plan warns of the other packages. An unfixed
+  // kernel still counts, because the patch itself may have moved to its series.
+  const upgraded = new Set(plans.filter(upgrades).map(hostOf));
+  const exposures = await exposuresTo(
+    reader,
+    plans.map(hostOf),
+    cve,
+    (found, host) => upgraded.has(host) && found.state === 'no-fix' && flavoursOf(found).length === 0,
+  );
   return [...Map.groupBy(exposures, ([, exposure]) => describeExposure(exposure))].map(([reason, group]) => ({
     hosts: group.map(([host]) => host as HostName),
     faultOn: (hosts) => ({

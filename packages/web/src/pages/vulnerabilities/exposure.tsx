@@ -20,7 +20,8 @@ export const Exposure = ({ findings, hostGroups, unknown }: Output<'vulnerabilit
             {host}
           </a>
         ),
-        State: ({ state }) => <StateLabel state={state} />,
+        Severity: ({ severity }) => severity ?? 'unrated',
+        State: ({ state, needsPro }) => <StateLabel state={state} needsPro={needsPro} />,
         Package: (finding) => finding.package,
         Installed: ({ installed }) => installed,
         'Fixed in': ({ fixed }) => fixed,

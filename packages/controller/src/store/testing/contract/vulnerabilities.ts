@@ -4,13 +4,22 @@ import {
   advisoriesNamed,
   advisoryCounts,
   affectedSources,
-  distributionsIn,
+  changedAdvisories,
+  entriesOf,
   feedTimes,
+  linuxSourcesOf,
   putAdvisories,
   recordFeed,
 } from '../../advisories.ts';
 import { revokeHost } from '../../hosts.ts';
-import { dropRevokedSources, putSources, sourceIn, sourceNamesIn, sourceSetsOf } from '../../source-packages.ts';
+import {
+  dropRevokedSources,
+  linuxSourcesIn,
+  putSources,
+  sourceIn,
+  sourceNamesIn,
+  sourceSetsOf,
+} from '../../source-packages.ts';
 import { a, b, database, h1, write } from './fixture.ts';
 
 export function vulnerabilitiesContract(): void {
@@ -25,9 +34,29 @@ export function vulnerabilitiesContract(): void {
     expect(await advisoriesFor(database, release, 'curl')).toEqual([
       { advisory: advisory.id, ids: advisory.cves, affected },
     ]);
-    expect(await distributionsIn(database, [advisory.id])).toEqual([release]);
+    expect(await entriesOf(database, [advisory.id])).toEqual(affected);
     expect([...(await advisoryCounts(database))]).toEqual([[release, 1]]);
     expect([...(await feedTimes(database))]).toEqual([[release, advisory.modified]]);
+  });
+
+  test('an advisory counts as changed only if its time or content differs', async () => {
+    const affected = ['wget', 'curl'].map((name) => ({ release, name, ranges: [], versions: ['1'] }));
+    const advisory = { id: 'DSA-1-1', modified: Date.now(), cves: [], affected };
+    await write(putAdvisories([advisory]));
+    const edits = [{ modified: advisory.modified + 1 }, { cves: ['CVE-2026-1'] }, { affected: affected.slice(1) }];
+    const changed = edits.map((edit) => ({ ...advisory, ...edit }));
+    expect(await changedAdvisories(database, [advisory, ...changed])).toEqual(changed);
+  });
+
+  test('finds kernel sources by name', async () => {
+    const sources = ['curl', 'linux', 'linux-aws', 'linuxptp'].map((name) => ({ name, versions: ['1'] }));
+    const affected = sources.map((source) => ({ ...source, release, ranges: [] }));
+    const installed = sources.map((source) => ({ ...source, binaries: [] }));
+    await write(putAdvisories([{ id: 'DSA-1-1', modified: 1, cves: [], affected }]), putSources(a, h1, installed));
+    expect(await linuxSourcesOf(database, release)).toEqual(['linux', 'linux-aws']);
+    expect(await linuxSourcesOf(database, 'debian:13')).toEqual([]);
+    const digests = [...(await sourceSetsOf(database, [a])).values()].map(({ digest }) => digest);
+    expect(await linuxSourcesIn(database, digests)).toHaveLength(2);
   });
 
   test('pruning deletes the source packages of revoked hosts, unless another host shares them', async () => {
