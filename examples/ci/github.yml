@@ -19,7 +19,7 @@ jobs:
       pull-requests: write
     steps:
       - uses: actions/checkout@v4
-      - run: npm install -g "$ROLECALL_PACKAGE"
+      - run: npm install -g --allow-remote=all "$ROLECALL_PACKAGE"
       - run: controller login "$ROLECALL_URL" --ci --fingerprint "$ROLECALL_FINGERPRINT"
       - name: Plan and comment
         env:
@@ -40,6 +40,6 @@ jobs:
       id-token: write
     steps:
       - uses: actions/checkout@v4
-      - run: npm install -g "$ROLECALL_PACKAGE"
+      - run: npm install -g --allow-remote=all "$ROLECALL_PACKAGE"
       - run: controller login "$ROLECALL_URL" --ci --fingerprint "$ROLECALL_FINGERPRINT"
       - run: controller apply --reviewed --yes

@@ -6,7 +6,7 @@ default:
     ROLECALL_ID_TOKEN:
       aud: $ROLECALL_URL
   before_script:
-    - npm install -g "$ROLECALL_PACKAGE"
+    - npm install -g --allow-remote=all "$ROLECALL_PACKAGE"
     - controller login "$ROLECALL_URL" --ci --fingerprint "$ROLECALL_FINGERPRINT"
 
 plan:

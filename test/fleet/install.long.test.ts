@@ -73,7 +73,7 @@ test(
   async () => {
     const machine = await machineWithNpm('git-1');
     await copyRepository(machine);
-    await runTimed(machine, 'npm', 'install', '-g', 'git+file:///srv/rolecall.git');
+    await runTimed(machine, 'npm', 'install', '-g', '--allow-git=all', 'git+file:///srv/rolecall.git');
     await out(machine, 'controller', 'install');
     await lab.host('web-1').rebuild();
     await firstApply(machine, lab.host('web-1'));
