@@ -47,3 +47,7 @@ export function recentChanges(directory: string, since?: string): Changes | unde
   if (changed === undefined || untracked === undefined) return undefined;
   return { base, files: `${changed}\0${untracked}`.split('\0').filter((file) => file !== '') };
 }
+
+/** Returns the abbreviated commit of the working tree, with `-dirty` if it has uncommitted changes. */
+export const currentCommit = (directory: string): string =>
+  git(directory, 'describe', '--always', '--dirty', '--exclude=*') ?? 'an unknown commit';
