@@ -1,16 +1,18 @@
-import { accessSync, constants } from 'node:fs';
+import { accessSync, constants, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isUbuntu, type Suite } from './base/suite.ts';
 import { run, runOrThrow } from './machine/command.ts';
 import { LabError } from './machine/error.ts';
 
-/** Maps programs to the Debian packages that provide them. */
+/** Maps programs, or the paths of other files, to the Debian packages that provide them. */
 type PackageOf = Readonly<Record<string, string>>;
 
 /** The programs that the lab runs. */
 const FOR_LABS: PackageOf = {
   'systemd-nspawn': 'systemd-container',
   debootstrap: 'debootstrap',
+  // Ubuntu's debootstrap cannot verify Debian's archive without it.
+  '/usr/share/keyrings/debian-archive-keyring.gpg': 'debian-archive-keyring',
   nft: 'nftables',
   ip: 'iproute2',
   nsenter: 'util-linux',
@@ -22,10 +24,13 @@ export const FOR_VMS: PackageOf = { 'qemu-system-x86_64': 'qemu-system-x86', deb
 
 const SYSTEM_FOLDERS = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
 
+const isInstalled = (name: string): boolean =>
+  name.startsWith('/') ? existsSync(name) : SYSTEM_FOLDERS.some((folder) => isExecutable(join(folder, name)));
+
 /** Lists the Debian packages that are missing on this machine, in a stable order. */
 export function missingPackages(programs: PackageOf = FOR_LABS): readonly string[] {
   return Object.entries(programs)
-    .filter(([program]) => !SYSTEM_FOLDERS.some((folder) => isExecutable(join(folder, program))))
+    .filter(([name]) => !isInstalled(name))
     .map(([, packageName]) => packageName);
 }
 

@@ -1,5 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { run, runOrThrow } from '../machine/command.ts';
+import { allowBridge, disallowBridge } from './machine-firewall.ts';
 import { bridgeOf, routeTableOf } from './names.ts';
 import { removeTable, replaceTable } from './nft.ts';
 import { gatewayOf, subnetOf } from './subnet.ts';
@@ -22,12 +23,14 @@ export async function openBridge(lab: number): Promise<void> {
   await runOrThrow(['ip', 'address', 'replace', `${gatewayOf(lab)}/24`, 'dev', bridgeOf(lab)]);
   await runOrThrow(['ip', 'link', 'set', bridgeOf(lab), 'up']);
   await forwardPackets();
+  await allowBridge(bridgeOf(lab));
   await replaceTable('ip', routeTableOf(lab), routeChains(lab));
 }
 
 /** Removes the bridge and its NAT rules. */
 export async function removeBridge(lab: number): Promise<void> {
   if (await hasLink(bridgeOf(lab))) await runOrThrow(['ip', 'link', 'delete', bridgeOf(lab)]);
+  await disallowBridge(bridgeOf(lab));
   await removeTable('ip', routeTableOf(lab));
 }
 
