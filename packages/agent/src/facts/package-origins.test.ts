@@ -10,7 +10,7 @@ test.each([
   ['v=24.04,o=Ubuntu,a=noble-backports,n=noble', []],
   ['v=22.04,o=Ubuntu,a=jammy,n=jammy', []],
   ['v=24.04,o=LP-PPA-someone,a=noble,n=noble', []],
-])('tells whether %s is part of Ubuntu 24.04', (release, expected) => {
+])('decides whether %s is part of Ubuntu 24.04', (release, expected) => {
   expect(releaseIndexes(`Package files:\n 500 ${OWN}\n     release ${release}\n`, 'VERSION_CODENAME=noble')).toEqual(
     expected,
   );

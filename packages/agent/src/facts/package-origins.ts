@@ -7,7 +7,7 @@ export function releaseIndexes(policy: string, os: string): string[] {
 
 /** Returns the installed packages that come from `indexes`, given `apt-cache policy PACKAGE...` and `uname -r`. */
 export function debsFrom(indexes: readonly string[], policy: string, kernel: string): string[] {
-  // Tells for each index in a part of a version table whether it is one of `indexes`.
+  // Returns for each index in a part of a version table whether it is one of `indexes`.
   const offers = (text = '') => (text.match(/(?<= {6}-?\d+ )\w.*/g) ?? []).map((index) => indexes.includes(index));
   return policy.split(/^(?=\S)/m).flatMap((text) => {
     const [newer, rest] = text.split(' *** ');

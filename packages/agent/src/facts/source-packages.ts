@@ -88,7 +88,7 @@ export function withRunningKernel(sources: readonly SourcePackage[], build: stri
   return [...corrected, marker(UNPACKAGED_KERNEL)];
 }
 
-/** apt can take a second to load its lists, so it is asked again only after they or the packages have changed. */
+/** apt can take a second to load its lists, so it is queried again only after they or the packages have changed. */
 let cached: { readonly key: string; readonly names: readonly string[] } | undefined;
 
 /** Returns the installed binary packages that are known to come from the host's release. */

@@ -63,7 +63,7 @@ function cvesOf({ id, aliases, upstream, related, references }: OsvRecord): read
   return cvesIn([...(own.length > 0 ? own : (related ?? [])), ...reports.map(({ url = '' }) => url)]);
 }
 
-/** Canonical also withdraws CVE records that it merely stops updating. Only their text tells of a real rejection. */
+/** Canonical also withdraws CVE records that it merely stops updating. Only their text shows a real rejection. */
 const isRetracted = ({ id, withdrawn, details }: OsvRecord): boolean =>
   id.startsWith('UBUNTU-CVE-') ? /^\s*(\*\* REJECT \*\*|Rejected reason:)/i.test(details ?? '') : Boolean(withdrawn);
 
@@ -100,7 +100,7 @@ export function parseOsv(json: unknown, skipped: Set<string>): Advisory {
       ranges.some((events) => !events.some((event) => 'introduced' in event))
     )
       throw new Error(`${record.id} has no usable version range for ${entry.package?.name}`);
-    // Ubuntu's records, and those of unfixed packages, list hundreds of versions that their range already covers.
+    // Ubuntu's records, and records of unfixed packages, list hundreds of versions that their range already covers.
     const coversAll = ranges.some(
       (events) => release.startsWith('ubuntu:') || JSON.stringify(events) === '[{"introduced":"0"}]',
     );

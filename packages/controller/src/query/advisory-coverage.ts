@@ -67,7 +67,7 @@ async function kernelGaps(scope: Scope): Promise<Map<string, string>> {
   const inUse = [...scope.kernels].flatMap(([digest, kernels]) =>
     kernels.filter((kernel) => !isFallback(kernel, kernels)).map(({ name }) => ({ digest, name })),
   );
-  // Every kernel has vulnerabilities, so one that no advisory names is not tracked.
+  // Every kernel has vulnerabilities, so a kernel that no advisory names is not tracked.
   for (const [name, sets] of Map.groupBy(inUse, (kernel) => kernel.name))
     if (!(await isSourceCovered(scope.reader, scope.release, name)))
       for (const { digest } of sets) gaps.set(digest, `the advisories do not cover its kernel, ${name}`);

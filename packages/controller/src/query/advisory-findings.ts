@@ -15,7 +15,7 @@ import {
 
 type Finding = Omit<Vulnerability, 'hostGroup'>;
 
-/** What the advisories say about one package, by vulnerability. */
+/** The advisory entries of one package, by vulnerability. */
 type Entries = ReadonlyMap<string, readonly AffectedPackage[]>;
 
 async function readEntries({ reader, release, filter }: Scope, source: string): Promise<Entries> {

@@ -24,7 +24,7 @@ export const successorOf = (source: SourcePackage, kernels: readonly SourcePacka
 export const isFallback = (source: SourcePackage, kernels: readonly SourcePackage[]): boolean =>
   source.kernel === undefined && successorOf(source, kernels) !== undefined;
 
-/** Returns those of `names` that an upgrade of the source's metapackage can move to. */
+/** Returns the sources in `names` that an upgrade of the source's metapackage can move to. */
 export function seriesOfMetapackage({ name, binaries }: SourcePackage, names: readonly string[]): string[] {
   const metapackages = binaries.filter((binary) => /^linux-image-(?!unsigned-|.*-lts-)[a-z]/.test(binary));
   const base = name.replace(/(-hwe)?(-\d+\.\d+)?$/, '');
@@ -34,7 +34,7 @@ export function seriesOfMetapackage({ name, binaries }: SourcePackage, names: re
   );
 }
 
-/** Matches a running kernel that the next boot replaces. If the successor is affected, its own finding says what to do. */
+/** Matches a running kernel that the next boot replaces. If the successor is affected, only its finding is reported. */
 export function matchReplacedKernel(
   release: string,
   match: Match,
