@@ -98,6 +98,11 @@ export class Controller {
     return processorTimeOf(this.#process?.pid ?? 0);
   }
 
+  /** The controller's highest resident memory so far, in bytes. */
+  get peakMemory(): number {
+    return Number(/^VmHWM:\s+(\d+)/m.exec(readFileSync(`/proc/${this.#process?.pid}/status`, 'utf8'))?.[1]) * 1024;
+  }
+
   /** Returns the controller's anonymous memory after garbage collection, in bytes. */
   async memory(): Promise<number> {
     await this.inside('/memory');
