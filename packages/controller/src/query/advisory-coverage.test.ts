@@ -52,11 +52,14 @@ test("a higher epoch clears only the distribution's own package", async () => {
   expect(await reports([redis, foreign()], fix)).toMatchObject(both(CLEAR));
 });
 
-test("a vendor's package is unknown for a similar name in any release, but not for other software", async () => {
+test("a vendor's package is unknown for a similar name in any release, and a warning otherwise", async () => {
   const installed = [source('docker-ce', '5:27'), foreign('docker-ce')];
   const elsewhere = { ...entry('docker.io', '26'), release: 'ubuntu:24.04' };
   expect(await reports(installed, elsewhere)).toMatchObject(both(unknown('docker-ce')));
-  expect(await reports(installed, entry('curl'))).toMatchObject([CLEAR, unknown('docker-ce')]);
+  expect(await reports(installed, entry('curl'))).toMatchObject([
+    { ...CLEAR, warnings: [expect.stringContaining('docker-ce')] },
+    unknown('docker-ce'),
+  ]);
 });
 
 test('a FIPS kernel is unknown, except for a CVE in another package', async () => {

@@ -61,6 +61,16 @@ async function originGaps(scope: Scope): Promise<Map<string, string>> {
   return gaps;
 }
 
+/** A vendor can ship affected code under any name, so the answer for one CVE names the packages that it assumes are unrelated. */
+export async function originWarnings(scope: Scope, gaps: ReadonlyMap<string, string>): Promise<string[]> {
+  if (scope.filter === undefined) return [];
+  const named = new Set(scope.filter.entries.map(({ name }) => name));
+  const names = [...(await installedIn(scope, [FOREIGN_SOURCES]))]
+    .flatMap(([digest, [marker]]) => (gaps.has(digest) ? [] : (marker?.binaries ?? [])))
+    .filter((name) => !named.has(name));
+  return names.length === 0 ? [] : [`${scope.release}: ${notCovered([...new Set(names)].sort())}`];
+}
+
 async function kernelGaps(scope: Scope): Promise<Map<string, string>> {
   const gaps = new Map<string, string>();
   if (scope.filter?.entries.some(({ name }) => isKernelName(name)) === false) return gaps;

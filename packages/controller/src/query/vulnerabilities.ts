@@ -10,7 +10,7 @@ import { feedTimes } from '../store/advisories.ts';
 import { scalarsAt } from '../store/fact-index.ts';
 import type { Reader } from '../store/reader.ts';
 import { sourceSetsOf } from '../store/source-packages.ts';
-import { coverageGaps, whyNoData } from './advisory-coverage.ts';
+import { coverageGaps, originWarnings, whyNoData } from './advisory-coverage.ts';
 import { findingsIn } from './advisory-findings.ts';
 import { filterFor, kernelsIn, type Scope } from './advisory-scope.ts';
 
@@ -42,12 +42,14 @@ export async function findVulnerabilities(
   };
   const report: VulnerabilityReport = { findings: [], hostGroups: [], unknown: [] };
   const gaps = new Map<string, string | undefined>();
+  const warnings: string[] = [];
   for (const [release, members] of Map.groupBy(hosts, releaseOf)) {
     const byDigest = Map.groupBy(members, (host) => sets.get(host)?.digest ?? '');
     const digests = [...byDigest.keys()];
     const scope = { reader, release, digests, filter, kernels: await kernelsIn(reader, digests) };
     const [noData, setGaps] = [whyNoData(release, feeds.get(release), filter), await coverageGaps(scope)];
     for (const host of members) gaps.set(host, noData ?? setGaps.get(sets.get(host)?.digest ?? ''));
+    warnings.push(...(await originWarnings(scope, setGaps)));
     await addFindings(report, scope, byDigest);
   }
   // A replaced set is deleted, so its host would look unaffected.
@@ -62,7 +64,7 @@ export async function findVulnerabilities(
   for (const [why, members] of Map.groupBy(hosts, whyUnknown))
     if (why !== undefined) report.unknown.push({ why, hosts: members });
   report.findings.sort((a, b) => byUrgency(a, b) || Number(a.id < b.id) - Number(a.id > b.id));
-  return report;
+  return warnings.length === 0 ? report : { ...report, warnings };
 }
 
 async function addFindings(

@@ -72,6 +72,8 @@ export const VulnerabilityReport = z.strictObject({
   hostGroups: z.array(z.array(HostName)),
   /** The hosts for which findings may be missing. */
   unknown: z.array(z.strictObject({ why: z.string(), hosts: z.array(HostName) })),
+  /** The packages that the answer for one CVE assumes are unrelated to it. */
+  warnings: z.array(z.string()).optional(),
 });
 export type VulnerabilityReport = z.infer<typeof VulnerabilityReport>;
 
