@@ -2,15 +2,20 @@ import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core';
 import { netlinkBlocker } from './netlink-blocker.ts';
+import { isSnap } from './snap.ts';
 
 /** Executable names used by the Debian, Ubuntu and Google packages. */
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
 
-/** Returns `ROLECALL_CHROMIUM` if it is set, or else the first Chromium on the PATH. */
+/**
+ * Returns `ROLECALL_CHROMIUM`, the first Chromium on the PATH, or Playwright's own. A snap is passed over, because it
+ * cannot read the tests' temporary files.
+ */
 export function findChromium(): string | undefined {
   if (process.env.ROLECALL_CHROMIUM !== undefined) return process.env.ROLECALL_CHROMIUM;
   const folders = (process.env.PATH ?? '').split(delimiter);
-  return NAMES.flatMap((name) => folders.map((folder) => join(folder, name))).find(isExecutable);
+  const onPath = NAMES.flatMap((name) => folders.map((folder) => join(folder, name)));
+  return [...onPath, chromium.executablePath()].find((path) => isExecutable(path) && !isSnap(path));
 }
 
 /** Launches Chromium without background network traffic, and unaware of changes to this machine's network. */

@@ -34,6 +34,13 @@ export function missingPackages(programs: PackageOf = FOR_LABS): readonly string
     .map(([, packageName]) => packageName);
 }
 
+/** Returns why this process may not boot test hosts, if it may not. Root in an ordinary container may not. */
+export async function whyNoLab(): Promise<string | undefined> {
+  if (process.getuid?.() !== 0) return 'test hosts need root';
+  const { exitCode, stderr } = await run(['unshare', '--mount', '--net', 'mount', '-t', 'tmpfs', 'none', '/tmp']);
+  return exitCode === 0 ? undefined : `test hosts need namespaces and mounts (${stderr.trim()})`;
+}
+
 /**
  * Checks that this machine can run labs. Throws LabError `needs-root` or `needs-packages` with the fix in its message.
  * With `install`, missing packages are installed instead.

@@ -2,12 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { EXIT_NEEDS_PROGRAM } from '../artifacts/error.ts';
+import { whyNoLab } from '../lab/requirements.ts';
 import { recentChanges } from './changes.ts';
 import { dependencyFinder } from './dependencies.ts';
 import { projectFiles, ROOT } from './files.ts';
 import { costOf } from './host-suites.ts';
 import { runJest } from './jest.ts';
-import { ensureChromium, isRoot, NEEDS_ROOT, prepareHosts } from './parts.ts';
+import { ensureChromium, prepareHosts } from './parts.ts';
 import { run } from './process.ts';
 import { failure, NOTHING, notRun, type Result, sum } from './results.ts';
 import { selectAffected } from './select-affected.ts';
@@ -59,7 +60,8 @@ export async function runAffected(options: AffectedOptions): Promise<Result> {
   const suites = select(options);
   if (options.list) console.log(suites.join('\n'));
   if (options.list || suites.length === 0) return NOTHING;
-  if (!isRoot()) return notRun(suites, NEEDS_ROOT);
+  const obstacle = await whyNoLab();
+  if (obstacle !== undefined) return notRun(suites, obstacle);
   if (limitMs === 0) return notRun(suites, OUT_OF_TIME);
   const prepared = await prepareHosts();
   if (prepared.failed > 0) return prepared;

@@ -3,13 +3,14 @@
 import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { whyNoLab } from '../lab/requirements.ts';
 import { currentCommit } from './changes.ts';
 import { dependencyFinder, sharedInputs } from './dependencies.ts';
 import { projectFiles, ROOT } from './files.ts';
 import { runJest } from './jest.ts';
 import { type Job, longJobs } from './long-jobs.ts';
 import { type Passes, passText, shardFilter, stalestFirst } from './long-passes.ts';
-import { isRoot, NEEDS_ROOT, prepareHosts } from './parts.ts';
+import { prepareHosts } from './parts.ts';
 import { NOTHING, notRun, type Result, sum } from './results.ts';
 import { loadState, saveState } from './saved-state.ts';
 
@@ -58,7 +59,8 @@ export async function runLong({ patterns, shard, list, restart, minutes }: LongO
   console.log(`${jobs.length - pending.length} of ${jobs.length} jobs have already passed with this code.`);
   if (list || pending.length === 0) return NOTHING;
   const names = pending.map(({ name }) => name);
-  if (!isRoot()) return notRun(names, NEEDS_ROOT);
+  const obstacle = await whyNoLab();
+  if (obstacle !== undefined) return notRun(names, obstacle);
   const outdated = names.flatMap((name) => (passes[name] ? [[name, { ...passes[name], fingerprint: '' }]] : []));
   saveState(STATE, { ...passes, ...Object.fromEntries(outdated) });
   const commit = currentCommit(ROOT);

@@ -1,7 +1,8 @@
 // The parts of `npm test`.
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findChromium } from '../browser/chromium.ts';
-import { ensurePackages, requireLab } from '../lab/requirements.ts';
+import { ensurePackages, requireLab, whyNoLab } from '../lab/requirements.ts';
 import { shellcheckCommand } from '../shellcheck.ts';
 import { projectFiles, ROOT } from './files.ts';
 import { runJest } from './jest.ts';
@@ -11,13 +12,16 @@ import { filesIn } from './tiers.ts';
 
 const BIN = join(ROOT, 'node_modules/.bin');
 
-export const isRoot = (): boolean => process.getuid?.() === 0;
+const isRoot = (): boolean => process.getuid?.() === 0;
 
-export const NEEDS_ROOT = 'test hosts need root';
+/** Ubuntu packages Chromium only as a snap. */
+const isOnUbuntu = (): boolean => /^ID=ubuntu$/m.test(readFileSync('/etc/os-release', 'utf8'));
+
+const NEEDS_CHROMIUM = 'install a Chromium that is not a snap: npx playwright-core install --with-deps chromium';
 
 /** Installs Chromium if it is missing and this user can. Returns whether it is available. */
 export async function ensureChromium(): Promise<boolean> {
-  if (findChromium() === undefined && isRoot()) await ensurePackages({ chromium: 'chromium' });
+  if (findChromium() === undefined && isRoot() && !isOnUbuntu()) await ensurePackages({ chromium: 'chromium' });
   return findChromium() !== undefined;
 }
 
@@ -50,12 +54,13 @@ const integration = (): Promise<Result> =>
 
 async function browser(): Promise<Result> {
   const files = filesIn('browser', projectFiles());
-  return (await ensureChromium()) ? runJest(files, { workers: 2, hostless: true }) : notRun(files, 'install chromium');
+  return (await ensureChromium()) ? runJest(files, { workers: 2, hostless: true }) : notRun(files, NEEDS_CHROMIUM);
 }
 
 async function hosts(): Promise<Result> {
   const files = filesIn('hosts', projectFiles());
-  if (!isRoot()) return notRun(files, NEEDS_ROOT);
+  const obstacle = await whyNoLab();
+  if (obstacle !== undefined) return notRun(files, obstacle);
   const prepared = await prepareHosts();
   // Hosts mostly wait for timers, disks and each other, so two workers nearly halve the time.
   return prepared.failed > 0 ? prepared : runJest(files, { workers: 2 });

@@ -24,8 +24,9 @@ export interface HostSystem {
 
 /** Opens the local host and recovers a previous agent's state. Must run as root. */
 export async function openHost({ folders, runner, agent }: HostSystemOptions): Promise<HostSystem> {
-  // Package installations mount it over `/usr/sbin/policy-rc.d` for one command.
-  installPolicy(POLICY_RC_D);
+  // Package installations mount it over `/usr/sbin/policy-rc.d` for one command. The local demo installs none, and must
+  // not write to /opt.
+  if (process.env.ROLECALL_UNPRIVILEGED === undefined) installPolicy(POLICY_RC_D);
   const [accounts, boot] = [new Accounts(), openBoot()];
   const commands = await openCommands({ folders, runner, accounts, boot });
   const owed = openPendingRestarts({ folder: folders.state, boot });
