@@ -10,6 +10,7 @@ const ROOT = join(import.meta.dirname, '../..');
 const DEMO = join(ROOT, 'test/demo.ts');
 const SIZE = { cols: 110, rows: 20 };
 const FRAMES = 30;
+const REDRAW_MS = 30;
 /** The recording ends before the demo's list of commands to try. */
 const END = 'demo: took';
 
@@ -34,17 +35,21 @@ const demo = spawn(process.execPath, [DEMO], {
   env: process.env as Record<string, string>,
   encoding: null,
 });
-demo.onData((bytes) => chunks.push(decoder.decode(bytes, { stream: true })));
+let lastOutput = 0;
+demo.onData((bytes) => {
+  // A redraw arrives in several pieces, and no frame may show half of one.
+  const start = performance.now() - lastOutput < REDRAW_MS ? chunks.pop() : '';
+  chunks.push(start + decoder.decode(bytes, { stream: true }));
+  lastOutput = performance.now();
+});
 const { exitCode } = await new Promise<{ readonly exitCode: number }>((resolve) => demo.onExit(resolve));
 if (exitCode !== 0) throw new Error(`The demo failed:\n${chunks.join('').slice(-4_000)}`);
 await runOrThrow([process.execPath, DEMO, 'down'], { timeoutMs: 120_000 });
 
 const terminal = new xterm.Terminal(SIZE);
 const screens: Frame[] = [];
-for (const chunk of chunks.slice(
-  0,
-  chunks.findIndex((text) => text.includes(END)),
-)) {
+for (const text of chunks.slice(0, chunks.findIndex((text) => text.includes(END)) + 1)) {
+  const [chunk = ''] = text.split(END);
   await new Promise<void>((resolve) => terminal.write(chunk.replace(/ticket=[\w-]+/, 'ticket=TICKET'), resolve));
   const { active } = terminal.buffer;
   screens.push(Array.from({ length: SIZE.rows }, (_, row) => textOf(active.getLine(active.baseY + row))));

@@ -1,5 +1,6 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { run, runOrThrow } from './command.ts';
 import { LabError } from './error.ts';
@@ -18,8 +19,14 @@ export function mounts(): readonly Mount[] {
     .map((line) => ({ at: decodePath(line.split(' ')[4] ?? ''), type: line.split(' - ')[1]?.split(' ')[0] ?? '' }));
 }
 
+/** The kernel lists real paths. The last component is not resolved, because removing a link leaves its target alone. */
+function asListed(path: string): string {
+  return existsSync(dirname(path)) ? join(realpathSync(dirname(path)), basename(path)) : path;
+}
+
 /** Checks whether a path is a mount point. */
-export function isMounted(at: string): boolean {
+export function isMounted(path: string): boolean {
+  const at = asListed(path);
   return mounts().some((mount) => mount.at === at);
 }
 
@@ -37,7 +44,8 @@ export async function mountOverlay(paths: {
 /**
  * Unmounts everything at or below a directory. Falls back to a lazy unmount if a dying process still holds a file open.
  */
-export async function unmountBelow(folder: string): Promise<void> {
+export async function unmountBelow(path: string): Promise<void> {
+  const folder = asListed(path);
   const below = mounts().filter((mount) => mount.at === folder || mount.at.startsWith(`${folder}/`));
   for (const mount of below.reverse()) {
     if ((await run(['umount', mount.at])).exitCode === 0) continue;
@@ -47,7 +55,8 @@ export async function unmountBelow(folder: string): Promise<void> {
 }
 
 /** Unmounts and removes a directory. Never deletes through a remaining mount, whose files don't belong to the lab. */
-export async function removeFolder(folder: string): Promise<void> {
+export async function removeFolder(path: string): Promise<void> {
+  const folder = asListed(path);
   await unmountBelow(folder);
   const remaining = mounts().find((mount) => mount.at.startsWith(`${folder}/`));
   if (remaining)

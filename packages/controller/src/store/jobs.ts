@@ -264,7 +264,7 @@ export const forgetJobs = defineWrite(async (transaction: Transaction, site: str
       );
 });
 
-/** The effects of a job outlast its role. Keys are hashed, because one that names a run or a blob would keep it from being pruned. */
+/** The effects of a job outlast its role. Keys are hashed, because a key that names a run or a blob would keep it from being pruned. */
 const removedJobs = new Records<{ readonly name: string; readonly keys: readonly string[] }>('removed-job');
 const digestOf = (key: string): string => hash('sha256', key, 'base64');
 

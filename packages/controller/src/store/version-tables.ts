@@ -1,6 +1,6 @@
 import type { InstanceId, RunId, Sha256 } from '@rolecall/protocol';
 
-/** The tables that record what is deployed. */
+/** The tables that record the deployed versions. */
 export interface VersionTables {
   site_version: {
     site: string;

@@ -112,7 +112,7 @@ async function versionUpdates(
   return [updateVersions(site, [stored.version], { succeeded: 1, ...(vouches && { trustedRun: run }) })];
 }
 
-/** An apply of all roles becomes the first baseline, and replaces those that cover no other hosts. */
+/** An apply of all roles becomes the first baseline, and replaces baselines that cover no other hosts. */
 async function baselinesAfterApply(
   reader: Reader,
   created: Created,

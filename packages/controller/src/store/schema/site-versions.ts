@@ -62,7 +62,7 @@ const statements = (text: string, integer: string, options: string): string => `
   INSERT INTO workflow_record (kind, name, body)
     SELECT 'position', '${VERSION_BACKFILL}', '{"name":"${VERSION_BACKFILL}","at":0}' WHERE EXISTS (SELECT 1 FROM run);`;
 
-/** The record of what is deployed. The modules that read these tables explain their columns. */
+/** The record of deployed versions. The modules that read these tables explain their columns. */
 export const siteVersionSchema: Migration = {
   id: 'site-versions-1',
   sql: statements('TEXT', 'INTEGER', 'STRICT, WITHOUT ROWID'),
