@@ -1,16 +1,14 @@
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { clusterDemo, removeHosts } from './demo/cluster.ts';
 import { localDemo } from './demo/local.ts';
 import { log, show } from './demo/output.ts';
-import { FOLDER, PIDS, stopProcesses } from './demo/state.ts';
-import { whyNoLab } from './lab/requirements.ts';
+import { FOLDER, stopProcesses } from './demo/state.ts';
+import { requireLab, whyNoLab } from './lab/requirements.ts';
 
 async function runDemo(demo: () => Promise<string>): Promise<void> {
-  if (existsSync(PIDS)) throw new Error('a demo already exists; remove it first: npm run demo -- down');
-  if (existsSync(FOLDER)) throw new Error(`${FOLDER} exists; remove it, or set ROLECALL_DEMO to a new directory`);
+  if (existsSync(FOLDER)) throw new Error('a demo already exists; remove it first: npm run demo -- down');
   const started = performance.now();
   mkdirSync(FOLDER, { mode: 0o700 });
-  writeFileSync(PIDS, '');
   const nextSteps = await demo();
   await show('query', 'mem.total > 256MiB', '--select', 'cpu.count,mem.total,os.codename');
   await show('web', '--no-open');
@@ -19,7 +17,7 @@ async function runDemo(demo: () => Promise<string>): Promise<void> {
 }
 
 async function takeDown(): Promise<void> {
-  if (!existsSync(PIDS)) throw new Error('there is no demo to remove');
+  if (!existsSync(FOLDER)) throw new Error('there is no demo to remove');
   await stopProcesses();
   try {
     await removeHosts();
@@ -35,6 +33,7 @@ async function main(command: string): Promise<void> {
   if (command !== '') throw new Error(`unknown argument "${command}"; expected "local" or "down"`);
   const reason = await whyNoLab();
   if (reason !== undefined) log(`${reason}, so this machine is the only host`);
+  else await requireLab({ install: true });
   await runDemo(reason === undefined ? clusterDemo : localDemo);
 }
 

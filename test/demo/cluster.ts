@@ -4,7 +4,6 @@ import { startControllerProcess } from '../fleet/harness/controller-process.ts';
 import { enrol } from '../fleet/harness/fleet.ts';
 import { down } from '../lab/cli/remove.ts';
 import { startLab } from '../lab/lab.ts';
-import { requireLab } from '../lab/requirements.ts';
 import { log, show } from './output.ts';
 import { FOLDER, readIfExists, recordProcess } from './state.ts';
 
@@ -15,7 +14,6 @@ const HOSTS = ['db-1', 'db-2', 'db-3'];
 
 /** Boots and enrols three hosts, and applies the Redis example. Returns the commands to try next. */
 export async function clusterDemo(): Promise<string> {
-  await requireLab({ install: true });
   log('booting three hosts (the first run also builds their Debian image)');
   const lab = await startLab({ hosts: HOSTS, keep: true });
   log(`booted ${lab.hosts.map(({ name, address }) => `${name} at ${address}`).join(', ')}`);

@@ -6,8 +6,11 @@ const UID = process.getuid?.() ?? 0;
 const STOP_TIMEOUT_MS = 30_000;
 
 /** Holds the demo controller's data, and what `down` needs to know. */
-export const FOLDER = resolve(process.env.ROLECALL_DEMO ?? `/var/tmp/rolecall-demo${UID === 0 ? '' : `-${UID}`}`);
-export const PIDS = join(FOLDER, 'demo-processes');
+export const FOLDER = resolve(
+  process.env.ROLECALL_DEMO_PARENT ?? '/var/tmp',
+  `rolecall-demo${UID === 0 ? '' : `-${UID}`}`,
+);
+const PIDS = join(FOLDER, 'pid');
 
 export const readIfExists = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '');
 
