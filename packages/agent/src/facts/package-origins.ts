@@ -20,7 +20,7 @@ export function debsFrom(indexes: readonly string[], policy: string, kernel: str
   });
 }
 
-/** Returns the distribution's packages, given lines with a name and a vendor. */
+/** Returns the distribution's packages, given lines with a name and a vendor. CloudLinux built some of AlmaLinux's. */
 export function ownRpms(text: string): string[] {
-  return text.match(/^\S+(?= (Red Hat|AlmaLinux|Rocky))/gm) ?? [];
+  return text.match(/^\S+(?= (Red Hat|AlmaLinux|CloudLinux|Rocky))/gm) ?? [];
 }

@@ -62,6 +62,13 @@ test("a vendor's package is unknown for a similar name in any release, and a war
   ]);
 });
 
+test('without origins, a similar name is unknown, and any other answer has a warning', async () => {
+  const installed = [source('docker-ce', '5:27')];
+  expect(await reports(installed, entry('docker.io', '26'))).toMatchObject(both(unknown('origin')));
+  const [report] = await reports(installed, entry('curl'));
+  expect(report).toMatchObject({ ...CLEAR, warnings: [expect.stringContaining('origin')] });
+});
+
 test('a FIPS kernel is unknown, except for a CVE in another package', async () => {
   const installed = [running(kernel('linux-fips', '5.15.0-9')), foreign()];
   expect(await reports(installed, entry('linux', '5.15.0-10.1'))).toMatchObject(both(unknown('linux-fips')));

@@ -1,6 +1,7 @@
 import { FOREIGN_SOURCES, UNPACKAGED_KERNEL, UNSCANNED_PROCESSES } from '@rolecall/protocol/source-markers';
 import type { SourcePackage } from '@rolecall/protocol/source-packages';
 import { isSourceCovered } from '../store/advisories.ts';
+import { sourceNamesIn } from '../store/source-packages.ts';
 import { isInLineWithFix, usesRpm } from './advisory-match.ts';
 import { type Filter, installedIn, type Scope } from './advisory-scope.ts';
 import { isFallback, isKernelName } from './kernel-series.ts';
@@ -45,6 +46,9 @@ async function originGaps(scope: Scope): Promise<Map<string, string>> {
   const stems = new Set([...named].map(stemOf));
   const markers = await installedIn(scope, [FOREIGN_SOURCES]);
   const installed = await installedIn(scope, [...named]);
+  const unmarked = scope.digests.filter((digest) => filter && !markers.has(digest) && !installed.has(digest));
+  const namesakes = (await sourceNamesIn(scope.reader, unmarked)).filter((name) => stems.has(stemOf(name)));
+  const withNamesakes = await installedIn({ ...scope, digests: unmarked }, namesakes);
   const entries = Map.groupBy(filter?.entries.filter((entry) => entry.release === release) ?? [], ({ name }) => name);
   const isComparable = ({ name, versions, kernel }: SourcePackage): boolean =>
     (kernel ? [kernel] : versions).every((version) => isInLineWithFix(version, entries.get(name) ?? []));
@@ -56,7 +60,8 @@ async function originGaps(scope: Scope): Promise<Map<string, string>> {
       (!filter || stems.has(stemOf(name))) && !settled.some((source) => source.name === name);
     const foreign = markers.get(digest)?.[0]?.binaries.filter(isInDoubt);
     if (foreign?.length) gaps.set(digest, notCovered(foreign));
-    if (!foreign && (!filter || sources.some(({ name }) => isInDoubt(name)))) gaps.set(digest, UNKNOWN_ORIGIN);
+    if (!foreign && (!filter || withNamesakes.has(digest) || sources.some(({ name }) => isInDoubt(name))))
+      gaps.set(digest, UNKNOWN_ORIGIN);
   }
   return gaps;
 }
@@ -65,10 +70,15 @@ async function originGaps(scope: Scope): Promise<Map<string, string>> {
 export async function originWarnings(scope: Scope, gaps: ReadonlyMap<string, string>): Promise<string[]> {
   if (scope.filter === undefined) return [];
   const named = new Set(scope.filter.entries.map(({ name }) => name));
-  const names = [...(await installedIn(scope, [FOREIGN_SOURCES]))]
+  const markers = await installedIn(scope, [FOREIGN_SOURCES]);
+  const names = [...markers]
     .flatMap(([digest, [marker]]) => (gaps.has(digest) ? [] : (marker?.binaries ?? [])))
     .filter((name) => !named.has(name));
-  return names.length === 0 ? [] : [`${scope.release}: ${notCovered([...new Set(names)].sort())}`];
+  const hasUnmarked = scope.digests.some((digest) => digest !== '' && !gaps.has(digest) && !markers.has(digest));
+  return [
+    ...(names.length > 0 ? [notCovered([...new Set(names)].sort())] : []),
+    ...(hasUnmarked ? [UNKNOWN_ORIGIN] : []),
+  ].map((text) => `on a host with ${scope.release}, ${text}`);
 }
 
 async function kernelGaps(scope: Scope): Promise<Map<string, string>> {

@@ -92,7 +92,13 @@ export async function exposuresTo(
   id: string,
   isIgnored?: (finding: Vulnerability, host: HostName) => boolean,
 ): Promise<ReadonlyMap<string, Exposure>> {
-  const { findings, hostGroups, unknown } = await findVulnerabilities(reader, hosts as readonly HostName[], id);
+  return exposuresIn(await findVulnerabilities(reader, hosts as readonly HostName[], id), isIgnored);
+}
+
+export function exposuresIn(
+  { findings, hostGroups, unknown }: VulnerabilityReport,
+  isIgnored?: (finding: Vulnerability, host: HostName) => boolean,
+): ReadonlyMap<string, Exposure> {
   const found = new Map<string, readonly Vulnerability[]>();
   for (const finding of findings)
     for (const host of hostGroups[finding.hostGroup] ?? [])

@@ -15,7 +15,7 @@ import {
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
-import { exposuresTo } from '../../query/vulnerabilities.ts';
+import { exposuresIn, findVulnerabilities } from '../../query/vulnerabilities.ts';
 import { storeCatalog } from '../catalog.ts';
 import type { PlanDeps } from '../deps.ts';
 import { emptyGraph } from '../graph/graph.ts';
@@ -60,7 +60,8 @@ export async function preparePatch(deps: PlanDeps, { wish, limit, isAway }: Patc
   const found = await evaluateInstancesOn(deps, hosts, isAway ? { isAway } : {});
   const carried = Map.groupBy(found.carried, ({ one }) => one.host);
   const applied = Map.groupBy(found.applied, ({ instance }) => partsOfInstance(instance).host);
-  const exposures = wish.cve === undefined ? undefined : await exposuresTo(services.database, hosts, wish.cve);
+  const report = wish.cve === undefined ? undefined : await findVulnerabilities(services.database, hosts, wish.cve);
+  const exposures = report && exposuresIn(report);
   const turns = turnsOf(found.carried.filter(isMember).map(membershipOf));
   const instances = await mapWithConcurrency(hosts, async (host) =>
     nodeOf(deps, wish, host, {
@@ -80,7 +81,7 @@ export async function preparePatch(deps: PlanDeps, { wish, limit, isAway }: Patc
   const notes = found.carried
     .flatMap(patchHoldsOf)
     .map(({ host, reason }) => ({ event: 'noted' as const, about: host, note: `warning: ${reason}` }));
-  const cveNotes = cveWarnings(exposures).map((note) => ({ event: 'noted' as const, about: USE, note }));
+  const cveNotes = (report ? cveWarnings(report) : []).map((note) => ({ event: 'noted' as const, about: USE, note }));
   return { site, graph: emptyGraph, evaluator, decisions: [], notes: [...notes, ...cveNotes], instances };
 }
 

@@ -4,11 +4,16 @@ import { Table } from '../../parts/table.tsx';
 import { StateLabel } from './vulnerability-table.tsx';
 
 /** Lists the hosts that have one vulnerability, and those for which that is unknown. */
-export const Exposure = ({ findings, hostGroups, unknown }: Output<'vulnerabilities.list'>) => (
+export const Exposure = ({ findings, hostGroups, unknown, warnings }: Output<'vulnerabilities.list'>) => (
   <>
     {unknown.map(({ why, hosts }) => (
       <p key={why} class="notice">
         Unknown for {foldNames(hosts)}: {why}
+      </p>
+    ))}
+    {warnings?.map((text) => (
+      <p key={text} class="notice">
+        Warning: {text}
       </p>
     ))}
     <Table
