@@ -25,7 +25,7 @@ export async function readConfigDirectory(host: Host, directory: string): Promis
 }
 
 /** Follows symlinks, because 99-sysctl.conf links to /etc/sysctl.conf, and a link to /dev/null disables a file. */
-async function readLines(host: Host, path: string, links = 0): Promise<Omit<ConfigFile, 'name'>> {
+export async function readLines(host: Host, path: string, links = 0): Promise<Omit<ConfigFile, 'name'>> {
   const entry = await host.stat(path);
   if (entry?.target !== undefined && links < MAX_LINKS)
     return readLines(host, posix.resolve(posix.dirname(path), entry.target), links + 1);

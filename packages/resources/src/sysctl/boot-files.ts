@@ -1,4 +1,5 @@
-import type { ConfigFile } from '../host/config-directory.ts';
+import type { Host } from '../contract/host.ts';
+import { type ConfigFile, readConfigDirectory, readLines } from '../host/config-directory.ts';
 import { interfaceGlob, keyOf, moduleOf } from './key.ts';
 import type { SysctlParams } from './resource.ts';
 import { isSameValue, normalize } from './value.ts';
@@ -34,9 +35,25 @@ const assignmentsIn = ({ lines }: ConfigFile): readonly { key: string; value: st
     return { key: keyOf(name), value: value === undefined ? undefined : normalize(value) };
   });
 
+const FUTURE_LINK = '99-sysctl.rolecall';
+
+/** Includes /etc/sysctl.conf even if nothing links to it yet, because an imported task may link it in the same apply. */
+export async function bootFiles(host: Host): Promise<readonly ConfigFile[]> {
+  const files = await readConfigDirectory(host, 'sysctl.d');
+  const legacy = { name: FUTURE_LINK, ...(await readLines(host, '/etc/sysctl.conf')) };
+  if (files.some(({ path }) => path === legacy.path)) return files;
+  // Until then it overrides no other file, so it must not hide their values.
+  return [legacy, ...files];
+}
+
 /** Returns the keys that are named in any file. systemd-sysctl never applies a glob to them. */
 export const explicitKeys = (files: readonly ConfigFile[]): ReadonlySet<string> =>
-  new Set(files.flatMap(assignmentsIn).map(({ key }) => key));
+  new Set(
+    files
+      .filter(({ name }) => name !== FUTURE_LINK)
+      .flatMap(assignmentsIn)
+      .map(({ key }) => key),
+  );
 
 /** Returns the path of the file that would give the key another value at boot, if there is one. */
 export function overridingFile(files: readonly ConfigFile[], params: SysctlParams): string | undefined {

@@ -72,6 +72,12 @@ test('turns redirects off on each interface that has no setting of its own', asy
   expect(await apply(host, 'sysctl', params)).toEqual({ is: 'settled', differing: ['differingInterfaces'] });
 });
 
+test('overrides a sysctl.conf that is not linked yet', async () => {
+  const host = hostWith({ files: { '/proc/sys/vm/swappiness': '1\n', '/etc/sysctl.conf': 'vm.swappiness=30\n' } });
+  await apply(host, 'sysctl', { name: 'vm.swappiness', value: '1' });
+  expect(host.writes).toContain('write /etc/sysctl.d/zz-rolecall-vm.swappiness.conf');
+});
+
 test('overrides a later file that would undo the value at boot', async () => {
   const host = hostWith({
     files: {

@@ -1,12 +1,20 @@
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Coming, Observed, Provider } from '../contract/provider.ts';
-import { type ConfigFile, readConfigDirectory } from '../host/config-directory.ts';
+import type { ConfigFile } from '../host/config-directory.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { readEach, readTogether } from '../host/read-each.ts';
 import { lookAtFile, textOf } from '../host/regular-file.ts';
 import { dropFile, putText } from '../host/system-file.ts';
-import { modulePath, moduleText, overridePath, overridingFile, settingPath, settingText } from './boot-files.ts';
+import {
+  bootFiles,
+  modulePath,
+  moduleText,
+  overridePath,
+  overridingFile,
+  settingPath,
+  settingText,
+} from './boot-files.ts';
 import { isFinal } from './final.ts';
 import { interfaceGlob } from './key.ts';
 import { differingInterfaces, kernelValue, loadModuleOf, setAndVerify, setInterfaces, setLive } from './live.ts';
@@ -25,8 +33,6 @@ export interface SysctlState {
   /** Per-interface keys that the setting covers and that have another value. */
   readonly differingInterfaces: readonly string[] | null;
 }
-
-const bootFiles = (host: Host): Promise<readonly ConfigFile[]> => readConfigDirectory(host, 'sysctl.d');
 
 async function liveValue(host: Host, { name, value }: SysctlParams): Promise<string | null> {
   const [desired, live] = [normalize(value), await kernelValue(host, name)];
