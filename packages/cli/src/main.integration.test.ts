@@ -49,6 +49,7 @@ test.each([
   ['two combined options', ['apply', '-bK'], "unknown option '-bK'\n  agents run as root on their hosts"],
   ['an option with a value', ['apply', '--forks=10'], "unknown option '--forks=10'\n  all hosts run in parallel"],
   ['an unknown subcommand', ['secrets', 'lst'], "unknown command 'secrets lst'\n  available commands: list, "],
+  ['an extra argument', ['secrets', 'show', 'a', 'b'], "too many arguments for 'show'"],
   ['an unknown option', ['apply', '--limt', 'a'], "unknown option '--limt'\n(Did you mean --limit?)"],
 ])('rejects %s and suggests an alternative', (_what, args, text) => {
   const { status, stdout, stderr } = controller(...args);

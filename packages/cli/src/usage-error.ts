@@ -6,8 +6,7 @@ import { familiarOption } from './options/familiar-options.ts';
 
 /** Formats a usage error with a suggested fix. `name` is the command that was invoked. */
 export function usageText({ message, code }: CommanderError, program: Command, name: string | undefined): string {
-  const lines =
-    (code === 'commander.excessArguments' && unknownSubcommand(message, program, name)) || withFamiliarHint(message);
+  const lines = (code === 'commander.excessArguments' && unknownSubcommand(program, name)) || withFamiliarHint(message);
   return `${lines.join('\n')}\n(add --help for usage)\n`;
 }
 
@@ -24,14 +23,16 @@ function withFamiliarHint(message: string): readonly string[] {
 }
 
 /** Reports an excess argument as an unknown subcommand if the command has subcommands and takes no arguments. */
-function unknownSubcommand(message: string, program: Command, name: string | undefined): readonly string[] | undefined {
+function unknownSubcommand(program: Command, name: string | undefined): readonly string[] | undefined {
   const called = program.commands.find((command) => command.name() === name);
-  const arg = / got \d+: ([^,]+?)(?:,.*)?\.$/.exec(message)?.[1];
   if (called === undefined || called.commands.length === 0 || called.registeredArguments.length > 0) return undefined;
+  const [arg = ''] = called.args;
+  // The excess argument belongs to a subcommand that exists.
+  if (called.commands.some((command) => [command.name(), ...command.aliases()].includes(arg))) return undefined;
   const subcommands = documentedCommands(called).map((command) => command.name());
   return [
     `error: unknown command '${name} ${arg}'`,
-    `  available commands: ${nearestFirst(subcommands, arg ?? '').join(', ')}`,
+    `  available commands: ${nearestFirst(subcommands, arg).join(', ')}`,
   ];
 }
 
