@@ -196,7 +196,7 @@ test('a commit needs approval to bring back a removed role whose migration would
   await reaches('applied');
 });
 
-test('a rollback shows after an unrelated commit, and stands after the next one and after new options', async () => {
+test('a rollback shows after an unrelated commit, and survives the next commit and new options', async () => {
   await push({ release: '2' }, 'applied');
   const run = (await head())?.run as RunId;
   await push({ release: '2' }, 'applied');

@@ -9,7 +9,7 @@ import { table } from './views/table.ts';
 
 export const MAX_VERSIONS = 1_000;
 
-/** Returns the given site, or else the only one that has been applied. */
+/** Returns the given site, or else the only applied site. */
 export async function siteNamed(client: Client, name: string | undefined): Promise<string> {
   if (name !== undefined) return name;
   const sites = (await client.call('sites.list', {})).filter(({ applied }) => applied !== null).map(({ site }) => site);

@@ -269,7 +269,7 @@ describe('runs', () => {
     expect([await storedRuns(), await rollbackLimitOf(database, 's')]).toEqual([[apply, 'run-0021'], -1]);
   });
 
-  test('keeps the last ten versions, and the one that a host still has', async () => {
+  test('keeps the last ten versions, and any version still on a host', async () => {
     await deploy(['db@a']);
     for (let i = 0; i < 14; i++) await deploy(['web@a']);
     clock.advanceDays(365);

@@ -61,7 +61,7 @@ export function usesNeededBy({ instances }: RunState, use: UseName): ReadonlySet
   return uses;
 }
 
-/** Returns the one-time jobs that run before a use's members: its own early ones, and those of the uses that it needs. */
+/** Returns the one-time jobs that run before a use's members: its early jobs, and its dependencies' jobs. */
 export function migrationsBefore(run: RunState, use: UseName): readonly InstanceState[] {
   return [...usesNeededBy(run, use)]
     .flatMap((name) => run.instances.ofWhole(name))

@@ -67,7 +67,7 @@ export async function beginDeployment(
   const present = [...(await versionsPresent(database, site))].filter((number) => number !== null);
   return [
     ...writes,
-    // The last deployment that finds a version on a host is the one that replaces it.
+    // The last deployment that finds a version on a host replaces it.
     updateVersions(site, present, { rolledBack: kindOf(created) === 'rollback' ? 1 : 0 }),
     addDeployment({ run, site, term, version, bundle, sourceRun, desiredBefore, undoes }),
     saveInstancesBefore(run, before),

@@ -57,7 +57,7 @@ export async function untouchedInstances(
     );
 }
 
-/** Omits the instances whose record only an apply may add or drop: those with state, and those that another site has taken. */
+/** Omits instances that have state or now belong to another site, because only an apply may add or drop their records. */
 export async function withoutMembershipChanges(
   { services: { database }, evaluatorOf }: PlanDeps,
   site: string,
