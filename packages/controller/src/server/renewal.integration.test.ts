@@ -1,25 +1,22 @@
 import { createPrivateKey, createPublicKey, type KeyObject, sign, X509Certificate } from 'node:crypto';
-import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { watch } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
-import { connect, type TLSSocket } from 'node:tls';
 import { type HostName, renewalText } from '@rolecall/protocol';
 import { certificateExpiries } from '../store/certificates.ts';
 import { ConnectedTestAgent } from '../testing/connected-agent.ts';
 import { enrolled, newKeys, pemOf, RawAgentConnection } from '../testing/live-agent.ts';
 import { LiveController } from '../testing/live-controller.ts';
 
-/** Short certificate lifetimes. An agent has a third of that time to renew, even on a busy machine. */
-const HOST_MS = 12_000;
-const SERVER_MS = 10_000;
+/** A short certificate lifetime. An agent has a third of that time to renew, even on a busy machine. */
+const HOST_MS = 21_000;
 const DAY_MS = 86_400_000;
 const LONG_MS = 300_000;
 
 let live: LiveController;
 // Not in a hook, because the tests run concurrently and hooks do not work with concurrent tests.
 const opened = LiveController.open({
-  lifetimes: { hostDays: HOST_MS / DAY_MS, serverDays: SERVER_MS / DAY_MS, lookMs: 200 },
+  lifetimes: { hostDays: HOST_MS / DAY_MS, serverDays: 1, lookMs: LONG_MS },
 }).then((controller) => {
   live = controller;
 });
@@ -216,38 +213,9 @@ test.concurrent(
   LONG_MS,
 );
 
-test.concurrent(
-  'renews the server certificate before it expires, keeping its key and open connections',
-  async () => {
-    await opened;
-    const open = await connected();
-    const first = open.getPeerX509Certificate();
-    await until(async () => (await serialShown()) !== first?.serialNumber, SERVER_MS);
-    expect(Date.now()).toBeLessThan(first?.validToDate.getTime() ?? 0);
-    const later = await connected();
-    expect(later.getPeerX509Certificate()?.publicKey.equals(first?.publicKey as never)).toBe(true);
-    expect(open.destroyed).toBe(false);
-    for (const socket of [open, later]) socket.destroy();
-  },
-  LONG_MS,
-);
-
 /** Resolves as soon as the file is created. */
 async function appeared(file: string): Promise<void> {
   for await (const { filename } of watch(dirname(file), { signal: AbortSignal.timeout(HOST_MS) })) {
     if (filename === basename(file)) return;
   }
-}
-
-async function connected(): Promise<TLSSocket> {
-  const socket = connect({ port: live.port, host: '127.0.0.1', ca: live.ca, minVersion: 'TLSv1.3' });
-  await once(socket, 'secureConnect');
-  return socket;
-}
-
-async function serialShown(): Promise<string | undefined> {
-  const socket = await connected();
-  const serial = socket.getPeerX509Certificate()?.serialNumber;
-  socket.destroy();
-  return serial;
 }

@@ -24,7 +24,7 @@ export function keepCertificateFresh(
   let current: unknown;
   const check = async () => {
     const context = await secureContextOf(hostCa, names);
-    if (current !== undefined && current !== context.cert) server.setSecureContext(context);
+    if (current !== context.cert) server.setSecureContext(context);
     current = context.cert;
   };
   check().catch(failed);
