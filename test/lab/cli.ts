@@ -1,4 +1,5 @@
 /** The lab's command line: `npm run lab -- VERB ...`. */
+import { SUITES } from './base/suite.ts';
 import { base, up } from './cli/make.ts';
 import { down } from './cli/remove.ts';
 import { exec, ip, list, lose, onEach, start } from './cli/use.ts';
@@ -7,7 +8,7 @@ import { requireLab } from './requirements.ts';
 
 const USAGE = `Throwaway systemd hosts on this machine. They stay until they are taken down.
 
-  up COUNT | up NAME...    boot hosts (h1, h2, ... for a count) [--suite bookworm|trixie|jammy|noble] [--cache PACKAGE]
+  up COUNT | up NAME...    boot hosts (h1, h2, ... for a count) [--suite SUITE] [--cache PACKAGE]
                            with --vm, virtual machines instead of containers
   exec NAME CMD...         run a command on a host, as root
   ip NAME...               its address
@@ -21,6 +22,7 @@ const USAGE = `Throwaway systemd hosts on this machine. They stay until they are
   down [NAME...]           remove hosts and their disks (without a name: all made by hand or kept)
   base [SUITE]             build the base tree now
 
+Suites: ${SUITES.join(', ')}.
 A host of a running test needs its lab: LAB/NAME, as list shows it.`;
 
 const COMMANDS: Readonly<Record<string, (words: readonly string[]) => Promise<void>>> = {

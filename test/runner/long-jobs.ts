@@ -14,6 +14,8 @@ export const REPEATS: readonly { readonly env: Job['env']; readonly suites: RegE
   { env: { TEST_DATABASE: 'postgres' }, suites: /fleet\/(redis|drift|interruptions|jobs|removal)\.fleet\./ },
   { env: { LAB_SUITE: 'trixie' }, suites: /\/(redis|ledger|kinds[\w-]*)\.fleet\./ },
   { env: { LAB_SUITE: 'noble' }, suites: /\/(redis|minio|restund|container|kinds-files)\.fleet\./ },
+  { env: { LAB_SUITE: 'resolute' }, suites: /\/(elasticsearch|minio|redis|restund)\.fleet\./ },
+  { env: { LAB_SUITE: 'resolute' }, suites: /\/(cassandra-rejoin|enroll-ssh|kinds-contract|kubernetes)\.long\./ },
   { env: { LAB_SUITE: 'el9' }, suites: /\/kinds-contract\.long\./ },
   { env: { LAB_SUITE: 'jammy' }, suites: /\/(base|redis)\.fleet\./ },
 ];

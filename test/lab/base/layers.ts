@@ -9,7 +9,7 @@ import { basesFolder } from '../state/folder.ts';
 import { labNumbers } from '../state/record.ts';
 import { draftLayer } from './draft.ts';
 import { applyRhelLayout, rhelLayoutScript, withRhelExtras, withRhelTools } from './rhel.ts';
-import { isUbuntu, type Suite } from './suite.ts';
+import { isUbuntu, type Suite, UBUNTU_BASES } from './suite.ts';
 import { buildTree } from './tree.ts';
 import { buildUbuntu } from './ubuntu.ts';
 import { buildVmLayer } from './vm.ts';
@@ -50,11 +50,11 @@ export async function withLayers<T>(request: BaseRequest, use: (layers: readonly
   });
 }
 
-/** Builds the lower layers: a Debian tree, or for Ubuntu, the Debian 12 tree with the Ubuntu layer on top. */
+/** Builds the lower layers: a Debian tree, and on top of it any layers of another distribution. */
 async function buildBelow(suite: Suite): Promise<readonly string[]> {
   if (suite === 'el9') return withRhelTools(await buildTree('bookworm'));
   if (!isUbuntu(suite)) return [await buildTree(suite)];
-  const tree = await buildTree('bookworm');
+  const tree = await buildTree(UBUNTU_BASES[suite]);
   return [await buildUbuntu(tree, suite), tree];
 }
 

@@ -1,16 +1,23 @@
 import { LabError } from '../machine/error.ts';
 
 /**
- * The supported host systems: Debian 12 and 13, and Debian 12 with the layout of Ubuntu 22.04 or 24.04 (see ubuntu.ts)
+ * The supported host systems: Debian 12 and 13, and Debian with the layout of an Ubuntu release (see ubuntu.ts)
  * or of Rocky Linux 9 (see rhel.ts).
  */
-export const SUITES = ['bookworm', 'trixie', 'jammy', 'noble', 'el9'] as const;
+export const SUITES = ['bookworm', 'trixie', 'jammy', 'noble', 'resolute', 'el9'] as const;
 
 export type Suite = (typeof SUITES)[number];
-export type UbuntuSuite = 'jammy' | 'noble';
+export type UbuntuSuite = 'jammy' | 'noble' | 'resolute';
 export type DebianSuite = Exclude<Suite, UbuntuSuite | 'el9'>;
 
-export const isUbuntu = (suite: Suite): suite is UbuntuSuite => suite === 'jammy' || suite === 'noble';
+/** The Debian release that each Ubuntu layout is built on. */
+export const UBUNTU_BASES: Readonly<Record<UbuntuSuite, DebianSuite>> = {
+  jammy: 'bookworm',
+  noble: 'bookworm',
+  resolute: 'trixie',
+};
+
+export const isUbuntu = (suite: Suite): suite is UbuntuSuite => suite in UBUNTU_BASES;
 
 /** Returns the suite in LAB_SUITE, or Debian 12 by default. */
 export function defaultSuite(): Suite {

@@ -3,6 +3,7 @@ import type { UbuntuSuite } from './suite.ts';
 const RELEASES = {
   jammy: { version: '22.04', point: '22.04.5', name: 'Jammy Jellyfish' },
   noble: { version: '24.04', point: '24.04.3', name: 'Noble Numbat' },
+  resolute: { version: '26.04', point: '26.04', name: 'Resolute Raccoon' },
 } as const;
 
 function osRelease(suite: UbuntuSuite): string {

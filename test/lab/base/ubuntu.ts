@@ -5,6 +5,7 @@ import { runOrThrow } from '../machine/command.ts';
 import { resolverForHosts } from '../network/resolver.ts';
 import { basesFolder } from '../state/folder.ts';
 import { draftLayer } from './draft.ts';
+import { RUST_TOOLS, USE_RUST_TOOLS, unstableSources } from './rust-tools.ts';
 import type { UbuntuSuite } from './suite.ts';
 import { ubuntuFiles } from './ubuntu-files.ts';
 
@@ -37,39 +38,43 @@ const commandsOf = (suite: UbuntuSuite): readonly (readonly string[])[] => [
   ['chmod', '0440', '/etc/sudoers.d/90-cloud-init-users'],
   // These timers would download packages once a host has been running for a while.
   ['systemctl', 'disable', 'apt-daily.timer', 'apt-daily-upgrade.timer'],
-  ...(suite === 'noble'
+  ...(suite !== 'jammy'
     ? [
         ['systemctl', 'disable', 'ssh.service'],
         ['systemctl', 'enable', 'ssh.socket'],
       ]
     : []),
+  ...(suite === 'resolute' ? [['sh', '-ec', USE_RUST_TOOLS]] : []),
 ];
 
 /**
- * Builds the layer that makes Debian 12 look like an Ubuntu cloud image, if necessary, and returns its directory. All
+ * Builds the layer that makes Debian look like an Ubuntu cloud image, if necessary, and returns its directory. All
  * packages still come from Debian's archive. The caller must hold the bases lock.
  */
 export async function buildUbuntu(tree: string, suite: UbuntuSuite): Promise<string> {
-  const fingerprint = JSON.stringify([PACKAGES, ubuntuFiles(suite), commandsOf(suite)]);
+  const packages = suite === 'resolute' ? [...PACKAGES, ...RUST_TOOLS] : PACKAGES;
+  const sources = suite === 'resolute' ? unstableSources() : {};
+  const fingerprint = JSON.stringify([packages, sources, ubuntuFiles(suite), commandsOf(suite)]);
   const layer = join(
     basesFolder(),
     `ubuntu-${suite}-${createHash('sha256').update(fingerprint).digest('hex').slice(0, 8)}`,
   );
   if (existsSync(layer)) return layer;
   return draftLayer({ layers: [tree], draft: `${layer}.building`, layer: () => layer }, async (root) => {
-    await install(root);
+    for (const [path, text] of Object.entries(sources)) put(root, path, text);
+    await install(root, packages);
     for (const [path, text] of Object.entries(ubuntuFiles(suite))) put(root, path, text);
     for (const argv of commandsOf(suite)) await runOrThrow(['chroot', root, ...argv]);
-    if (suite === 'noble') renameSources(root);
+    if (suite !== 'jammy') renameSources(root);
   });
 }
 
-async function install(root: string): Promise<void> {
+async function install(root: string, packages: readonly string[]): Promise<void> {
   const limit = { timeoutMs: INSTALL_TIMEOUT_MS };
   put(root, NO_SERVICES, '#!/bin/sh\nexit 101\n', 0o755);
   await runOrThrow(['chroot', root, 'apt-get', 'update', '--error-on=any'], limit);
   const options = ['--yes', '--no-install-recommends', '-o', 'Dpkg::Options::=--force-confold'];
-  const argv = ['env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get', 'install', ...options, ...PACKAGES];
+  const argv = ['env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get', 'install', ...options, ...packages];
   await runOrThrow(['chroot', root, ...argv], limit);
   await runOrThrow(['chroot', root, 'apt-get', 'clean']);
   rmSync(join(root, NO_SERVICES));
