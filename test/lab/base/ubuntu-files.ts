@@ -88,6 +88,10 @@ export const ubuntuFiles = (suite: UbuntuSuite): Readonly<Record<string, string>
   'etc/lsb-release': `DISTRIB_ID=Ubuntu\nDISTRIB_RELEASE=${RELEASES[suite].version}\nDISTRIB_CODENAME=${suite}\n`,
   'etc/logrotate.conf': LOGROTATE,
   'etc/rsyslog.d/20-ubuntu.conf': SYSLOG,
+  ...(suite === 'resolute' && {
+    // Debian 13's unit does not let rsyslog change its user.
+    'etc/systemd/system/rsyslog.service.d/ubuntu.conf': '[Service]\nCapabilityBoundingSet=CAP_SETUID CAP_SETGID\n',
+  }),
   'etc/apt/apt.conf.d/50unattended-upgrades': UPGRADES,
   'etc/cloud/cloud.cfg.d/90_dpkg.cfg': CLOUD,
   'etc/cloud/ds-identify.cfg': 'datasource: NoCloud\n',
