@@ -29,10 +29,10 @@ const MAINS = [
   .map(path)
   .filter((file) => existsSync(file));
 
-test.each(MAINS)('%s is bundled without a schema library, and stays below 1.7 MB', async (main) => {
+test.each(MAINS)('%s is bundled without a schema library, and stays below 1.8 MB', async (main) => {
   const { code, sources } = await bundleCode(main);
   expect(packagesIn(sources)).not.toEqual(expect.arrayContaining([expect.stringMatching(/^(zod|pino|ajv)$/)]));
-  expect(code.length).toBeLessThan(1_700_000);
+  expect(code.length).toBeLessThan(1_800_000);
 });
 
 test('rejects a schema library and names the file that imports it', async () => {

@@ -1,4 +1,4 @@
-import { debsFrom, ownRpms, releaseIndexes } from './package-origins.ts';
+import { debOrigins, ownRpms, releaseIndexes, withSeveralMaintainers } from './package-origins.ts';
 
 const OWN = 'http://mirror/ubuntu noble/main amd64 Packages';
 const VENDOR = 'https://vendor/deb noble/main amd64 Packages';
@@ -22,19 +22,29 @@ const installed = (version: string, index?: string): string =>
 const policy = (name: string, table: string): string => `${name}:\n  Version table:\n${table}`;
 
 test.each([
-  ['the current version', offer('3', VENDOR) + installed('2', OWN), ['redis']],
-  ['a version that the archive has replaced', offer('3', OWN) + installed('2'), ['redis']],
-  ["a vendor's version", installed('2', VENDOR) + offer('1', OWN), []],
-  ['a version that either may have replaced', offer('4', VENDOR) + offer('3', OWN) + installed('2'), []],
-  ['a newer version from a file', installed('2') + offer('1', OWN), []],
-  ['a package that no repository has', installed('2'), []],
+  ['the current version', offer('3', VENDOR) + installed('2', OWN), 'release'],
+  ['a version that the archive has replaced', offer('3', OWN) + installed('2'), 'superseded'],
+  ["a vendor's version", installed('2', VENDOR) + offer('1', OWN), 'other'],
+  ['a version that either may have replaced', offer('4', VENDOR) + offer('3', OWN) + installed('2'), 'other'],
+  ['a newer version from a file', installed('2') + offer('1', OWN), 'other'],
+  ['a package that no repository has', installed('2'), 'other'],
 ])('finds the origin of %s', (_, table, expected) => {
-  expect(debsFrom([OWN], policy('redis:i386', table), '6.1')).toEqual(expected);
+  expect(debOrigins([OWN], policy('redis:i386', table), '6.1')).toEqual([{ name: 'redis:i386', origin: expected }]);
 });
 
 test('a kernel that no repository has matters only while it is running', () => {
   const text = policy('linux-image-6.1.0-2', installed('1')) + policy('linux-image-6.12.0-1', installed('2'));
-  expect(debsFrom([OWN], text, '6.12.0-1')).toEqual(['linux-image-6.1.0-2']);
+  expect(debOrigins([OWN], text, '6.12.0-1').map(({ origin }) => origin)).toEqual(['release', 'other']);
+});
+
+test("tells a vendor's old package from one that the archive has replaced by its maintainer", () => {
+  const records = [
+    ['nginx', 'Ubuntu Developers <devel@ubuntu.example>'],
+    ['nginx', 'Vendor <packaging@vendor.example>'],
+    ['curl', 'Ubuntu Developers <devel@ubuntu.example>'],
+    ['curl', 'Ubuntu Core Developers <devel@ubuntu.example>'],
+  ].map(([name, maintainer]) => `Package: ${name}\nMaintainer: ${maintainer}\n\n`);
+  expect(withSeveralMaintainers(records.join(''))).toEqual(['nginx']);
 });
 
 test('judges an RPM by its vendor', () => {

@@ -5,19 +5,34 @@ export function releaseIndexes(policy: string, os: string): string[] {
   );
 }
 
-/** Returns the installed packages that come from `indexes`, given `apt-cache policy PACKAGE...` and `uname -r`. */
-export function debsFrom(indexes: readonly string[], policy: string, kernel: string): string[] {
-  // Returns for each index in a part of a version table whether it is one of `indexes`.
-  const offers = (text = '') => (text.match(/(?<= {6}-?\d+ )\w.*/g) ?? []).map((index) => indexes.includes(index));
-  return policy.split(/^(?=\S)/m).flatMap((text) => {
+/** A `superseded` version is in no repository, and only the release has a newer one. It may also come from a file. */
+export type Origin = 'release' | 'superseded' | 'other';
+
+/** Returns the origin of each installed package, given `apt-cache policy PACKAGE...` and `uname -r`. */
+export function debOrigins(
+  indexes: readonly string[],
+  policy: string,
+  kernel: string,
+): { readonly name: string; readonly origin: Origin }[] {
+  const indexesIn = (text = ''): string[] => text.match(/(?<= {6}-?\d+ )\w.*/g) ?? [];
+  const isRelease = (index: string): boolean => indexes.includes(index);
+  const originOf = (text: string): Origin => {
     const [newer, rest] = text.split(' *** ');
-    const isOwn =
-      offers(rest?.split(/\n {5}\S/)[0]).includes(true) ||
-      // Archives drop a version when they publish the next, and the whole name of an old kernel.
-      (!offers(text).includes(false) &&
-        (offers(newer).length > 0 || (/^linux-\w+-\d/.test(text) && !text.includes(kernel))));
-    return isOwn ? text.split(':', 1) : [];
-  });
+    const installed = rest?.split(/\n {5}\S/)[0];
+    if (indexesIn(installed).some(isRelease)) return 'release';
+    if (!indexesIn(text).every(isRelease)) return 'other';
+    // Archives drop a version when they publish the next, and the whole name of an old kernel.
+    if (indexesIn(newer).length > 0) return 'superseded';
+    return /^linux-\w+-\d/.test(text) && !text.includes(kernel) ? 'release' : 'other';
+  };
+  return policy.split(/^(?=\S)/m).map((text) => ({ name: text.slice(0, text.indexOf(':\n')), origin: originOf(text) }));
+}
+
+/** Returns the packages whose versions do not all have the same maintainer address, given `apt-cache show`. */
+export function withSeveralMaintainers(records: string): string[] {
+  const byName = Map.groupBy(records.split('\n\n'), (record) => /^Package: (\S+)/m.exec(record)?.[1] ?? '');
+  const addressOf = (record: string) => /^Maintainer: .*<(.+)>/m.exec(record)?.[1];
+  return [...byName].flatMap(([name, versions]) => (new Set(versions.map(addressOf)).size > 1 ? name : []));
 }
 
 /** Returns the distribution's packages, given lines with a name and a vendor. CloudLinux built some of AlmaLinux's. */

@@ -8,7 +8,7 @@ import { isRhel } from '../host/family.ts';
 import { query } from '../host/query.ts';
 import type { Log } from '../log.ts';
 import { LISTS } from './lists-date.ts';
-import { debsFrom, ownRpms, releaseIndexes } from './package-origins.ts';
+import { debOrigins, ownRpms, releaseIndexes, withSeveralMaintainers } from './package-origins.ts';
 import { replacedPackages } from './replaced-packages.ts';
 
 const DPKG_FORMAT = ['db:Status-Status', 'Package', 'Version', 'source:Package', 'source:Version']
@@ -88,6 +88,17 @@ export function withRunningKernel(sources: readonly SourcePackage[], build: stri
   return [...corrected, marker(UNPACKAGED_KERNEL)];
 }
 
+const withoutArchitecture = (name: string): string => name.replace(/:.*/, '');
+
+async function ownDebs(): Promise<readonly string[]> {
+  const indexes = releaseIndexes(await output('apt-cache', 'policy'), readFileSync('/etc/os-release', 'utf8'));
+  const packages = debOrigins(indexes, await output('apt-cache', 'policy', '?installed'), release());
+  const { superseded = [], other = [] } = Object.groupBy(packages, ({ origin }) => origin);
+  const records = superseded.length > 0 ? await output('apt-cache', 'show', ...superseded.map(({ name }) => name)) : '';
+  const foreign = new Set([...other.map(({ name }) => withoutArchitecture(name)), ...withSeveralMaintainers(records)]);
+  return packages.map(({ name }) => withoutArchitecture(name)).filter((name) => !foreign.has(name));
+}
+
 /** apt can take a second to load its lists, so it is queried again only after they or the packages have changed. */
 let cached: { readonly key: string; readonly names: readonly string[] } | undefined;
 
@@ -95,16 +106,7 @@ let cached: { readonly key: string; readonly names: readonly string[] } | undefi
 async function ownPackages(list: string): Promise<readonly string[]> {
   if (isRhel()) return ownRpms(await output('rpm', '-qa', '--qf', '%{NAME} %{VENDOR}\n'));
   const key = list + statSync(LISTS).mtimeMs;
-  if (cached?.key !== key) {
-    cached = {
-      key,
-      names: debsFrom(
-        releaseIndexes(await output('apt-cache', 'policy'), readFileSync('/etc/os-release', 'utf8')),
-        await output('apt-cache', 'policy', '?installed'),
-        release(),
-      ),
-    };
-  }
+  if (cached?.key !== key) cached = { key, names: await ownDebs() };
   return cached.names;
 }
 
@@ -120,7 +122,10 @@ export async function readSourcePackages(log: Log): Promise<SourcePackages> {
     );
     const installed = groupBySource(list.match(/.+/g)?.sort() ?? [], release(), replaced ?? new Set());
     // Without the marker, the controller reports that the origins are unknown.
-    const own = await ownPackages(list).catch((): readonly string[] => []);
+    const own = await ownPackages(list).catch((error: unknown): readonly string[] => {
+      log('warning', `cannot determine the origin of the installed packages: ${messageOf(error)}`);
+      return [];
+    });
     const binaries = installed.flatMap((source) =>
       source.binaries.every((name) => own.includes(name)) ? [] : source.name,
     );
