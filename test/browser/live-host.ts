@@ -79,13 +79,13 @@ export class LiveHost implements Uplink {
   }
 
   /** Reports the source packages that advisories are matched with. */
-  reportSources(versions: Readonly<Record<string, string>>): void {
+  reportSources(versions: Readonly<Record<string, string>>, foreign: string[] = []): void {
     const sources = Object.entries(versions).map(([name, version]) => ({
       name,
       versions: [version],
       binaries: [name],
     }));
-    sources.push({ name: FOREIGN_SOURCES, versions: ['0'], binaries: [] });
+    sources.push({ name: FOREIGN_SOURCES, versions: ['0'], binaries: foreign });
     this.#send({ type: 'sources', hash: hashOf(sources) as Sha256, sources });
   }
 

@@ -166,6 +166,7 @@ test('a patch that installs every existing fix succeeds, and warns of a package 
   const affected = [
     { release, name: 'zlib', ranges: [[{ introduced: '0' }, { fixed: '2' }]], versions: [], needsPro: true },
     { release, name: 'klibc', ranges: [[{ introduced: '0' }]], versions: [], severity: 'low' },
+    { release, name: 'minizip', ranges: [[{ introduced: '0' }]], versions: [] },
   ];
   await call('advisories.import', {
     advisories: [{ id, modified, cves: [id], affected }],
@@ -177,11 +178,19 @@ test('a patch that installs every existing fix succeeds, and warns of a package 
     async () => (await call('vulnerabilities.list', { where: 'a', id })).findings.length > 0,
   );
   expect((await fleet.run('vulnerabilities', id)).stdout).toMatch(/2 \(Ubuntu Pro\).*low +no-fix/s);
-  host.agent.behaviour.changed = () => host.reportSources({ zlib: '2', klibc: '1' });
+  host.agent.behaviour.changed = () => host.reportSources({ zlib: '2', klibc: '1', minizip: '1' });
   const { code, stdout, stderr } = await fleet.run(...PATCH_ARGS, 'a', '--cve', id, '-y');
   delete host.agent.behaviour.changed;
   expect(stdout + stderr).toContain(`klibc has no fix for ${id}`);
+  expect(stdout + stderr).toContain(`minizip has no fix for ${id}`);
   expect(code).toBe(0);
+});
+
+test('a query for a CVE warns of packages that the advisories may not cover', async () => {
+  host.reportSources({ shop: '1' }, ['shop']);
+  await until('it is reported', async () => (await call('vulnerabilities.list', { where: 'a' })).findings.length === 0);
+  const { stderr } = await fleet.run('query', `cve.${CVE} exists`, '--json');
+  expect(stderr).toMatch(/^warning: .*from outside its release: shop/m);
 });
 
 test('an operator who needs approval cannot refresh the package lists with a plan', async () => {

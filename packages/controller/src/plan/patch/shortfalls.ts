@@ -67,7 +67,7 @@ export async function remainingExposure(
   cve: string | undefined,
 ): Promise<readonly Shortfall[]> {
   if (cve === undefined || plans.length === 0) return [];
-  // A patch that installed every existing fix has succeeded, and its plan warns of the other packages. An unfixed
+  // A patch that installed every existing fix has succeeded, and warns of the other packages. An unfixed
   // kernel still counts, because the patch itself may have moved to its series.
   const upgraded = new Set(plans.filter(upgrades).map(hostOf));
   const exposures = await exposuresTo(

@@ -1,7 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Fault, RunEventOf } from '@rolecall/protocol';
 import { succeeded } from '@rolecall/protocol/run-result';
+import { cveWarnings } from '../../plan/patch/cve-fix.ts';
 import { faultOfShortfalls, remainingExposure, staleLists, unfinishedPackages } from '../../plan/patch/shortfalls.ts';
+import { findVulnerabilities } from '../../query/vulnerabilities.ts';
 import { patchIn } from '../state/intent.ts';
 import type { DriverOptions } from './options.ts';
 
@@ -32,6 +34,13 @@ export async function verifyPatch(
   const deadline = performance.now() + REPORT_WAIT_MS;
   const mayWait = (): boolean => performance.now() < deadline && !abort.aborted && log.state.cancelling === 0;
   while (mayWait() && (await remainingExposure(database, changed, patch.cve)).length > 0) await sleep(POLL_MS);
+  const [first] = patched;
+  if (patch.cve !== undefined && first !== undefined) {
+    // The upgrade may have installed a package that has no fix, which the plan could not warn of.
+    const hosts = patched.map(({ host }) => host);
+    for (const note of cveWarnings(await findVulnerabilities(database, hosts, patch.cve)))
+      await log.append({ event: 'noted', about: first.use, note });
+  }
   const shortfalls = [
     staleLists(plans, 'apply'),
     unfinishedPackages(plans),
