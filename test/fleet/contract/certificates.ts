@@ -5,7 +5,7 @@ const describeCertificate = (path: string, keyPath: string): string => `x509() {
   x509 -pubkey | grep -q . && [ "$(x509 -pubkey)" = "$(openssl pkey -pubout -in ${keyPath})" ] || exit 0
   x509 -text | grep -oE 'DNS:[a-z.]+|Web (Server|Client)|Key Algorithm: .*' | sed 's/Key Algorithm: //'
   seconds() { date -d "$(x509 "$1" | cut -d= -f2)" +%s; }
-  echo $((($(seconds -enddate) - $(seconds -startdate)) / 86400)); x509 -issuer`;
+  echo $((($(seconds -enddate) - $(seconds -startdate)) / 86400)); x509 -issuer -nameopt oneline`;
 
 const pem = (name: string) => ({ certificate: valueNamed(`${name}.crt`), key: valueNamed(`${name}.key`) });
 

@@ -21,6 +21,7 @@ export const PACKAGES = [
   'iptables',
   'locales',
   'logrotate',
+  'nftables',
   'openssl',
   'podman',
   'postgresql',

@@ -45,7 +45,7 @@ export const SYSTEM_CASES: readonly ContractCase[] = [
     fixed: { name: 'tool' },
     prepare: `update-alternatives --install /usr/bin/tool tool /usr/bin/true 3
       for program in id who; do update-alternatives --install /usr/bin/tool tool /usr/bin/$program 1; done`,
-    probe: 'readlink -f /usr/bin/tool',
+    probe: 'readlink "$(readlink /usr/bin/tool)"',
     create: [{ path: '/usr/bin/id' }, '/usr/bin/id'],
     change: [{ path: '/usr/bin/who' }, '/usr/bin/who'],
     omit: [{ path: '/usr/bin/who' }, '/usr/bin/who'],
@@ -72,7 +72,8 @@ export const SYSTEM_CASES: readonly ContractCase[] = [
     // The global `compress` shows whether `compress: false` really turns compression off.
     prepare: `sed -i 's/^#compress/compress/' /etc/logrotate.conf
       mkdir /srv/logs; for log in one.log two.log one.log.1 two.log.1; do echo text >/srv/logs/$log; done`,
-    probe: `logrotate -d /etc/logrotate.conf 2>&1 | grep -A1 '^rotating pattern: /srv/logs' | grep -oE '/srv[^ ]*|after 1 days|weekly|monthly|[0-9]+ rotations|>= [0-9]+'
+    probe: `summary=$(logrotate -d /etc/logrotate.conf 2>&1 | grep -A1 '^rotating pattern: /srv/logs')
+      for part in '/srv[^ ]*|after 1 days|weekly|monthly|[0-9]+ rotations' '>= [0-9]+'; do echo "$summary" | grep -oE "$part"; done
       logrotate -d -f /etc/logrotate.conf 2>&1 | sed -n '\\|^rotating pattern: /srv/logs|,\\|^rotating pattern: /var|p' |
         grep -oE '^(switching euid from 0 to 1 and|compressing|truncating|creating new.*| *echo [a-z]+)' | sed 's/.*/[&]/' | sort -u`,
     create: [
