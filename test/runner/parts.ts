@@ -7,12 +7,11 @@ import { shellcheckCommand } from '../shellcheck.ts';
 import { projectFiles, ROOT } from './files.ts';
 import { runJest } from './jest.ts';
 import { run } from './process.ts';
+import { isRoot, provideForTests } from './programs.ts';
 import { failure, NOTHING, notRun, type Result, sum } from './results.ts';
-import { filesIn } from './tiers.ts';
+import { filesIn, type Group } from './tiers.ts';
 
 const BIN = join(ROOT, 'node_modules/.bin');
-
-const isRoot = (): boolean => process.getuid?.() === 0;
 
 /** Ubuntu packages Chromium only as a snap. */
 const isOnUbuntu = (): boolean => /^ID=ubuntu$/m.test(readFileSync('/etc/os-release', 'utf8'));
@@ -46,11 +45,15 @@ async function checks(): Promise<Result> {
   return sum(results);
 }
 
-const unit = (): Promise<Result> => runJest(filesIn('unit', projectFiles()), { workers: 2, hostless: true });
+async function hostless(group: Group, workers: number): Promise<Result> {
+  const { runnable, omitted } = await provideForTests(filesIn(group, projectFiles()));
+  return sum([omitted, await runJest(runnable, { workers, hostless: true })]);
+}
+
+const unit = (): Promise<Result> => hostless('unit', 2);
 
 /** These tests spend about a third of their time waiting, so a third worker keeps two cores busy. */
-const integration = (): Promise<Result> =>
-  runJest(filesIn('integration', projectFiles()), { workers: 3, hostless: true });
+const integration = (): Promise<Result> => hostless('integration', 3);
 
 async function browser(): Promise<Result> {
   const files = filesIn('browser', projectFiles());

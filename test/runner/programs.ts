@@ -1,0 +1,47 @@
+// The programs that some tests need, and that a fresh machine may lack.
+import { globSync } from 'node:fs';
+import { ensurePackages, missingPackages } from '../lab/requirements.ts';
+import { notRun, type Result, sum } from './results.ts';
+
+export const isRoot = (): boolean => process.getuid?.() === 0;
+
+interface Need {
+  readonly packageName: string;
+  readonly tests: RegExp;
+  /** Installs the package if it is missing and this user can. Returns whether the tests can run. */
+  readonly provide: () => Promise<boolean>;
+}
+
+const program = (name: string, packageName: string, tests: RegExp): Need => ({
+  packageName,
+  tests,
+  provide: async () => {
+    if (isRoot()) await ensurePackages({ [name]: packageName });
+    return missingPackages({ [name]: packageName }).length === 0;
+  },
+});
+
+const NEEDS: readonly Need[] = [
+  program('groff', 'groff-base', /cli\/build\/reference\.integration/),
+  {
+    packageName: 'postgresql',
+    tests: /(store\/(contract|postgres\/engine)|test\/cluster\/.*)\.integration/,
+    // As root, the tests install it themselves, without starting a server.
+    provide: async () => isRoot() || globSync('/usr/lib/postgresql/*/bin/initdb').length > 0,
+  },
+];
+
+/** Returns the test files that can run on this machine, and a result that lists the others. */
+export async function provideForTests(
+  files: readonly string[],
+): Promise<{ readonly runnable: readonly string[]; readonly omitted: Result }> {
+  let runnable = files;
+  const omissions: Result[] = [];
+  for (const { packageName, tests, provide } of NEEDS) {
+    const affected = runnable.filter((file) => tests.test(file));
+    if (affected.length === 0 || (await provide())) continue;
+    omissions.push(notRun(affected, `install ${packageName}`));
+    runnable = runnable.filter((file) => !affected.includes(file));
+  }
+  return { runnable, omitted: sum(omissions) };
+}
