@@ -33,6 +33,13 @@ test.each<[string, KnownKind, object, NonNullable<Given['files']>, string]>([
     'sudo ignores these rules',
   ],
   [
+    'sudo-rs has its own file, which does not include /etc/sudoers.d',
+    'sudoers',
+    { name: 'a', content: '' },
+    { '/etc/sudoers.d/a': '', '/etc/sudoers': '@includedir /etc/sudoers.d\n', '/etc/sudoers-rs': '' },
+    'sudo-rs ignores these rules',
+  ],
+  [
     'a later file overrides a limit',
     'limits',
     { domain: 'app', soft: { nofile: 9 } },

@@ -9,12 +9,19 @@ import type { SudoersParams } from './resource.ts';
 const VISUDO = '/usr/sbin/visudo';
 const pathOf = ({ name }: SudoersParams): string => `/etc/sudoers.d/${name}`;
 
+/** sudo-rs prefers its own file, if that exists. */
+const MAIN_FILES = { sudo: '/etc/sudoers', 'sudo-rs': '/etc/sudoers-rs' };
+
 const INCLUDES_DIRECTORY = /^[ \t]*[#@]includedir[ \t]+"?(\/etc\/)?sudoers\.d\/?"?[ \t]*$/m;
 
 async function findProblems(host: Host): Promise<readonly string[]> {
-  const main = await textOf(host, '/etc/sudoers');
-  if (main === undefined || INCLUDES_DIRECTORY.test(main)) return [];
-  return ['sudo ignores these rules, because /etc/sudoers lacks the line "@includedir /etc/sudoers.d"'];
+  const problems: string[] = [];
+  for (const [program, path] of Object.entries(MAIN_FILES)) {
+    const text = await textOf(host, path);
+    if (text !== undefined && !INCLUDES_DIRECTORY.test(text))
+      problems.push(`${program} ignores these rules, because ${path} lacks the line "@includedir /etc/sudoers.d"`);
+  }
+  return problems;
 }
 
 const file = ownFile<SudoersParams>({
