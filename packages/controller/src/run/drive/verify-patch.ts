@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Fault, RunEventOf } from '@rolecall/protocol';
+import type { Fault, HostName, RunEventOf } from '@rolecall/protocol';
 import { succeeded } from '@rolecall/protocol/run-result';
 import { cveWarnings } from '../../plan/patch/cve-fix.ts';
 import { faultOfShortfalls, remainingExposure, staleLists, unfinishedPackages } from '../../plan/patch/shortfalls.ts';
@@ -21,10 +21,9 @@ export interface PatchVerdict {
  * Fails the hosts that are not fully patched although their upgrade succeeded. This happens at the end of the run,
  * because such a host is healthy, and must not keep the others from getting their updates.
  */
-export async function verifyPatch(
-  { log, services: { database } }: DriverOptions,
-  abort: AbortSignal,
-): Promise<PatchVerdict> {
+export async function verifyPatch(options: DriverOptions, abort: AbortSignal): Promise<PatchVerdict> {
+  const { log } = options;
+  const { database } = options.services;
   const patch = patchIn(log.state);
   if (patch === undefined) return { fault: null, failures: [] };
   const { instances } = log.state;
@@ -34,13 +33,7 @@ export async function verifyPatch(
   const deadline = performance.now() + REPORT_WAIT_MS;
   const mayWait = (): boolean => performance.now() < deadline && !abort.aborted && log.state.cancelling === 0;
   while (mayWait() && (await remainingExposure(database, changed, patch.cve)).length > 0) await sleep(POLL_MS);
-  const [first] = patched;
-  if (patch.cve !== undefined && first !== undefined) {
-    // The upgrade may have installed a package that has no fix, which the plan could not warn of.
-    const hosts = patched.map(({ host }) => host);
-    for (const note of cveWarnings(await findVulnerabilities(database, hosts, patch.cve)))
-      await log.append({ event: 'noted', about: first.use, note });
-  }
+  if (patch.cve !== undefined) await warnOfNewExposure(options, patched, patch.cve);
   const shortfalls = [
     staleLists(plans, 'apply'),
     unfinishedPackages(plans),
@@ -54,4 +47,18 @@ export async function verifyPatch(
     return fault === undefined ? [] : [{ event: 'ended', instance, outcome: 'failed', fault }];
   });
   return { fault: faultOfShortfalls(shortfalls), failures };
+}
+
+/** The upgrade may have installed a package that has no fix, which the plan could not warn of. */
+async function warnOfNewExposure(
+  { log, prepared, services }: DriverOptions,
+  patched: readonly { readonly host: HostName; readonly use: string }[],
+  cve: string,
+): Promise<void> {
+  const about = patched[0]?.use;
+  if (about === undefined) return;
+  const hosts = patched.map(({ host }) => host);
+  const known = new Set(prepared.notes.map(({ note }) => note));
+  for (const note of cveWarnings(await findVulnerabilities(services.database, hosts, cve)))
+    if (!known.has(note)) await log.append({ event: 'noted', about, note });
 }
