@@ -30,5 +30,5 @@ for directory in "$@"; do
   fi
   [ "$task" = apply ] || exit 1
   # chown changes each directory after its contents, so an interrupted run is repeated.
-  chown -Rh --from="$owner" "$account:$(id -g "$account")" "$directory/."
+  "$(command -v gnuchown || echo chown)" -Rh --from="$owner" "$account:$(id -g "$account")" "$directory/."
 done

@@ -7,6 +7,8 @@
 set -euf -o pipefail
 # The sync of uutils flushes every disk and ignores write errors.
 if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
+# The install of uutils cannot overwrite a file from a pipe, and can lose data after a write error.
+if command -v gnuinstall >/dev/null; then install() { gnuinstall "$@"; }; fi
 task=$1
 directory=${ACME_DIRECTORY:-$2}
 # shellcheck source=/dev/null

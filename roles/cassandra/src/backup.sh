@@ -138,7 +138,7 @@ pack() {
     die "The snapshot $tag on $name has changed or was deleted since it was taken. Start another backup."
   verify_checksums "${2:-1}" "${3:-1}" ||
     die "$name has a corrupt SSTable, which no restore would accept. Run nodetool scrub and a repair there, then start another backup."
-  need_room "$(dirname "$1")" "$(files "${2:-1}" "${3:-1}" | du -cb --files0-from=- | tail -n 1 | cut -f 1)"
+  need_room "$(dirname "$1")" "$(files "${2:-1}" "${3:-1}" | xargs -0 -r stat -c %s | awk '{ sum += $1 } END { printf "%.0f", sum }')"
   rm -f "$1.part"
   for top in $(data_directories); do add_files "$1.part" "${2:-1}" "${3:-1}" "$top"; done
   tar -C "$held" -rf "$1.part" about

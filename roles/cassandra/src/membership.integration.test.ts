@@ -62,7 +62,7 @@ describe('before a start, a member', () => {
 
 describe('a replacement', () => {
   const aside = () => readdirSync(host.inside(DATA)).filter((name) => name.startsWith('replaced-'));
-  beforeEach(() => host.program('/usr/local/bin/chown', ':'));
+  beforeEach(() => host.program('/usr/local/bin/gnuchown', ':'));
 
   test('leaves intact data where it is', () => {
     expect([run('nothing-to-set-aside'), run('set-aside'), aside(), run('has-data')]).toEqual([0, 0, [], 0]);

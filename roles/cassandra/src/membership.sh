@@ -79,7 +79,7 @@ set_aside() {
   for folder in $folders; do
     [ -d "$folder" ] || continue
     # A new file system belongs to root.
-    chown -h cassandra:cassandra "$folder"
+    "$(command -v gnuchown || echo chown)" -h cassandra:cassandra "$folder"
     runuser -u cassandra -- mkdir -p "$aside/${folder#"$data"/}"
     runuser -u cassandra -- find "$folder/" -mindepth 1 -maxdepth 1 ! -name lost+found -exec mv -t "$aside/${folder#"$data"/}" {} +
   done

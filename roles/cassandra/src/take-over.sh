@@ -9,6 +9,8 @@
 set -eu
 # The sync of uutils flushes every disk and ignores write errors.
 if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
+# The install of uutils cannot overwrite a file from a pipe, and can lose data after a write error.
+if command -v gnuinstall >/dev/null; then install() { gnuinstall "$@"; }; fi
 data=/var/lib/cassandra saved=/etc/cassandra/before-rolecall
 
 die() { echo "$*" >&2; exit 1; }

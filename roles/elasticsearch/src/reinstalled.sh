@@ -3,6 +3,8 @@
 # shellcheck disable=SC2154 # See client.sh.
 # The sync of uutils flushes every disk and ignores write errors.
 if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
+# The install of uutils cannot overwrite a file from a pipe, and can lose data after a write error.
+if command -v gnuinstall >/dev/null; then install() { gnuinstall "$@"; }; fi
 
 label=$data/.rolecall-member-of
 
@@ -27,6 +29,6 @@ data_owned() {
 own_data() {
   cd "$data" || return 1
   find . -mindepth 1 ! -path ./_state ! -path ./nodes/0/_state ! -name '.rolecall-*' ! -name lost+found \
-    -execdir chown -h "$owner:$account" {} +
-  find . -maxdepth 3 -name _state -execdir chown -h "$owner:$account" {} +
+    -execdir "$(command -v gnuchown || echo chown)" -h "$owner:$account" {} +
+  find . -maxdepth 3 -name _state -execdir "$(command -v gnuchown || echo chown)" -h "$owner:$account" {} +
 }

@@ -44,7 +44,8 @@ test('changes the owner of format.json last, and not at all if another file fail
   const own = drive('own', 'xl');
   writeFileSync(join(own, 'object'), '');
   const give = (status: number): string => {
-    writeFileSync(join(dir, 'chown'), `#!/bin/sh\necho "$*"\nexit ${status}\n`, { mode: 0o755 });
+    for (const name of ['chown', 'gnuchown'])
+      writeFileSync(join(dir, name), `#!/bin/sh\necho "$*"\nexit ${status}\n`, { mode: 0o755 });
     const env = { PATH: `${dir}:${process.env.PATH}` };
     return spawnSync('sh', ['-c', DRIVES, 'drives', 'give-to', 'minio', own], { encoding: 'utf8', env }).stdout;
   };

@@ -36,7 +36,7 @@ case $task in
     ;;
   are-owned-by) [ ! -e "$2/$format" ] || [ "$(stat -c %U "$2/$format")" = "$1" ] ;;
   # format.json goes last, so that are-owned-by fails after an interruption.
-  give-to) find -H "$2" ! -path "$2/$format" -exec chown -h "$1:$1" {} + && chown "$1:$1" "$2/$format" ;;
+  give-to) find -H "$2" ! -path "$2/$format" -exec "$(command -v gnuchown || echo chown)" -h "$1:$1" {} + && chown "$1:$1" "$2/$format" ;;
   have-apart)
     owner=$(stat -c %U "$1")
     [ "$owner" = root ] || [ "$owner" != "$(stat -c %U "$2")" ]

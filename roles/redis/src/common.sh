@@ -4,6 +4,8 @@
 # shellcheck disable=SC1091,SC2034,SC2154
 # The sync of uutils flushes every disk and ignores write errors.
 if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
+# The install of uutils cannot overwrite a file from a pipe, and can lose data after a write error.
+if command -v gnuinstall >/dev/null; then install() { gnuinstall "$@"; }; fi
 . /usr/local/lib/rolecall/redis-member.conf
 conf=/etc/redis/redis.conf
 sentinel_conf=/etc/redis/sentinel.conf

@@ -74,7 +74,7 @@ own_data() {
   ! is_directory_unwritable || chown redis:redis "$dir/"
   # Root must not follow a link that the server's account may have created.
   for each in "$dir/$dump" "$dir/$folder"; do
-    [ ! -e "$each" ] || chown -R -h redis:redis "$each" || die "could not make redis the owner of $each"
+    [ ! -e "$each" ] || "$(command -v gnuchown || echo chown)" -R -h redis:redis "$each" || die "could not make redis the owner of $each"
   done
 }
 

@@ -174,7 +174,7 @@ export function attributes(
   if (differs.length === 0) return;
   const chown = `${owner ?? ''}${group === undefined ? '' : `:${group}`}`;
   const steps = [
-    ...(chown === '' ? [] : [`chown ${isRecursive ? '-R -h' : '-h'} -- "$2" "$1"`]),
+    ...(chown === '' ? [] : [`"$(command -v gnuchown || echo chown)" ${isRecursive ? '-R -h' : '-h'} -- "$2" "$1"`]),
     ...(mode === undefined ? [] : [`chmod ${isRecursive ? '-R ' : ''}-- "$3" "$1"`]),
   ];
   add('command', `owner and mode of ${path}`, {

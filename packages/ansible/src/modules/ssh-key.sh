@@ -15,4 +15,4 @@ if [ -n "$4" ]; then
 else
   ssh-keygen -q -t "$3" -C "$comment" -N "$PASSPHRASE" -f "$file"
 fi
-chown -h "$1:$(id -g "$1")" "$folder" "$file" "$file.pub"
+"$(command -v gnuchown || echo chown)" -h "$1:$(id -g "$1")" "$folder" "$file" "$file.pub"

@@ -6,7 +6,7 @@ import { isGiven, type ModuleParams, text } from './values.ts';
 export const NO_TIMEOUT_SECONDS = 86_400;
 
 /** Only the host knows the user's login group. GNU's chown selects it for a trailing colon, but uutils' does not. */
-const SET_OWNER = 'group=$(id -g -- "$1") && chown -h -- "$1:$group" "$2"';
+const SET_OWNER = 'group=$(id -g -- "$1") && "$(command -v gnuchown || echo chown)" -h -- "$1:$group" "$2"';
 
 export function environmentOf({ environment }: ModuleParams): Record<string, string> {
   const entries = Object.entries(isDict(environment) ? environment : {}).filter(([, value]) => isGiven(value));

@@ -5,6 +5,8 @@
 #   has-trust, store-trust    for the PEM certificates in AUTHORITIES
 # shellcheck disable=SC2154 # member.conf defines the variables.
 set -eu
+# The install of uutils cannot overwrite a file from a pipe, and can lose data after a write error.
+if command -v gnuinstall >/dev/null; then install() { gnuinstall "$@"; }; fi
 # shellcheck source=/dev/null
 . /etc/elasticsearch/member.conf
 config=${keystore%/*}

@@ -41,6 +41,6 @@ take_ownership() {
     done < <(data_paths)
   fi
   # The system tables come last, so that an interrupted change is repeated.
-  find "$data" -path "$data/mysql" -prune -o -uid "$previous" -exec chown -h "mysql:$(id -g mysql)" {} +
+  find "$data" -path "$data/mysql" -prune -o -uid "$previous" -exec "$(command -v gnuchown || echo chown)" -h "mysql:$(id -g mysql)" {} +
   chown -R "mysql:$(id -g mysql)" "$data/mysql"
 }

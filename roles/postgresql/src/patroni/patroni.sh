@@ -178,7 +178,9 @@ create) create ;;
 has-data)
   has_data
   # Plans see a read-only file system.
-  record_progress 2>/dev/null || true
+  if [ -w "$(dirname "$(progress_file)")" ]; then
+    record_progress || echo "warning: cannot write $(progress_file), so an old copy of the data may go unnoticed" >&2
+  fi
   ;;
 identity | position | counts) "print_$task" ;;
 record-volumes) record_volumes ;;

@@ -2,6 +2,8 @@
 # Keeps the data that a restore replaces, and compares the result with it.
 # The sync of uutils flushes every disk and ignores write errors.
 if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
+# The install of uutils cannot overwrite a file from a pipe, and can lose data after a write error.
+if command -v gnuinstall >/dev/null; then install() { gnuinstall "$@"; }; fi
 
 # The birth time is needed because a later directory can reuse the inode.
 identity_of() { stat -Lc '%i %W' "$1"; }
