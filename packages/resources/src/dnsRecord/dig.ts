@@ -39,6 +39,13 @@ const HINTS: Readonly<Record<string, string>> = {
 export const keyArgs = async (host: Host, { keyFile }: DnsRecordParams): Promise<readonly string[]> =>
   keyFile !== undefined && (await host.stat(keyFile)) !== undefined ? ['-k', keyFile] : [];
 
+/** dig's AppArmor profile denies it key files in /etc, but not a pipe. */
+async function runDig(host: Host, params: DnsRecordParams, query: readonly string[]): Promise<Completed> {
+  const completed = await host.query(['dig', ...DIG_OPTIONS, ...(await keyArgs(host, params)), ...query]);
+  if (params.keyFile === undefined || !/permission denied/i.test(completed.stderr)) return completed;
+  return host.query(['sh', '-c', 'cat -- "$0" | dig -k /dev/stdin "$@"', params.keyFile, ...DIG_OPTIONS, ...query]);
+}
+
 /** Sends one query to the server in `params`. */
 export async function dig(
   host: Host,
@@ -48,7 +55,7 @@ export async function dig(
 ): Promise<DnsResponse | QueryFailure> {
   const { server, port } = params;
   const query = ['-p', `${port}`, '-q', name, '-t', type, `@${server}`];
-  const completed = await host.query(['dig', ...DIG_OPTIONS, ...(await keyArgs(host, params)), ...query]);
+  const completed = await runDig(host, params, query);
   if (completed.exitCode === COMMAND_NOT_FOUND) {
     return { is: 'failure', reason: 'cannot be queried until the package bind9-dnsutils is installed' };
   }
