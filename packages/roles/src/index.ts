@@ -12,6 +12,7 @@ export {
   replicasFirst,
   valuesByHost,
 } from './agree.ts';
+export { apparmorRules } from './apparmor.ts';
 export { asShipped } from './as-shipped.ts';
 export {
   type Asked,

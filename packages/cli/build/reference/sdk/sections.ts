@@ -48,7 +48,7 @@ export const SECTIONS: readonly Section[] = [
     introduction: `Each of these functions declares one resource, and links to the page that lists its options. Every kind also accepts
 the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
     hasResourceFunctions: true,
-    names: names('parallel afterRemoval Declared KindFunction Written'),
+    names: names('parallel afterRemoval apparmorRules Declared KindFunction Written'),
   },
   {
     title: 'Custom resource kinds',
