@@ -30,3 +30,7 @@ test.each([
 ])('refuses with "%s"', (message, answers, hosts) => {
   expect(() => decision(answers, hosts)).toThrow(message);
 });
+
+test('only hosts that report AppArmor get rules for it', () => {
+  expect(decision({ a: says('apparmor', 'key A'), b: says('key B') }).hostsWithApparmor).toEqual(['a']);
+});

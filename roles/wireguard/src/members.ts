@@ -15,6 +15,8 @@ export interface Member {
 
 export interface Decision {
   readonly members: readonly Member[];
+  /** Decisions that 0.2.0 recorded do not have this. */
+  readonly hostsWithApparmor?: readonly string[];
   readonly warnings: readonly string[];
 }
 
@@ -83,5 +85,8 @@ export function decide(params: Params, hosts: readonly NetworkedHost[], answers:
       ? `The public key of ${name} is not known yet, so its peers cannot reach it. Apply again once it has one`
       : [],
   );
-  return { members, warnings };
+  const hostsWithApparmor = [...found].flatMap(([name, lines]) =>
+    lines.some(([word]) => word === 'apparmor') ? name : [],
+  );
+  return { members, hostsWithApparmor, warnings };
 }

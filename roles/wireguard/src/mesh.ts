@@ -1,5 +1,6 @@
 import {
   act,
+  apparmorRules,
   ask,
   assert,
   command,
@@ -20,7 +21,7 @@ import {
 import { digestOf } from './keys.ts';
 import { type Decision, decide, type Found, type Member } from './members.ts';
 import { type Params, params } from './params.ts';
-import { HEADER, PROGRAM_TEXT, task } from './program.ts';
+import { HEADER, HOOK_RULES, PROGRAM_TEXT, task } from './program.ts';
 
 type Context = HostContext<Params> & { readonly decided: Decision };
 
@@ -69,6 +70,8 @@ function peersText({ params: { port, peers }, host, decided }: Context): string 
 function resources(context: Context): readonly Declared[] {
   const {
     use,
+    host,
+    decided,
     params: { interface: name, userspace, metrics },
   } = context;
   if (!selfOf(context).responded) {
@@ -81,6 +84,9 @@ function resources(context: Context): readonly Declared[] {
   return [
     pkg('iproute2', { remove: 'keep' }),
     ...(userspace ? [pkg('wireguard-go')] : []),
+    ...(decided.hostsWithApparmor?.includes(host.name)
+      ? apparmorRules('wg-quick', { name: use, rules: HOOK_RULES })
+      : []),
     peers,
     settings,
     // The package's reload would unset the peers and the key, because they are not in the interface's own file.

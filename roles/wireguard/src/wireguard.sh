@@ -14,18 +14,20 @@ fail() {
   exit 1
 }
 
-# Prints "foreign REASON", "key PUBLIC-KEY" and "peer NAME PUBLIC-KEY".
+# Prints "foreign REASON", "apparmor", "key PUBLIC-KEY" and "peer NAME PUBLIC-KEY".
 inspect() {
   if [ -e "$base.conf" ]; then
     [ "$(head -n 1 "$base.conf")" = "$1" ] || echo "foreign $base.conf was not written by Rolecall"
   elif [ -e "/sys/class/net/$interface" ]; then
     echo "foreign the interface $interface already exists"
   fi
+  if [[ -d /sys/kernel/security/apparmor && -d /etc/apparmor.d/local ]]; then echo apparmor; fi
   if [ -s "$key" ] && command -v wg >/dev/null; then echo "key $(wg pubkey <"$key")"; fi
   if [ -e "$base.peers" ]; then awk '$2 == "member" { name = $3 } $1 == "PublicKey" && name { print "peer", name, $3; name = "" }' "$base.peers"; fi
 }
 
 # wg syncconf unsets whatever its input lacks, including the private key.
+# As a hook of wg-quick, this may run only the programs in its AppArmor profile and in HOOK_RULES of program.ts.
 load() {
   local settings private peers
   settings=$(wg-quick strip "$interface")
