@@ -1,4 +1,5 @@
 import { type Answered, type Host, refuse } from '@rolecall/roles';
+import { profileRules } from './apparmor.ts';
 import type { Params } from './params.ts';
 
 /** The lines that inspect.sh printed, each split into words. */
@@ -20,6 +21,8 @@ export interface Decision {
   readonly restoreMarker: string | null;
   /** False until a host that 0.2.0 set up is applied again. */
   readonly writesManifests: boolean;
+  /** Additions to the server's AppArmor profile. Decisions that 0.2.0 recorded have none. */
+  readonly profileRules?: readonly string[];
 }
 
 export interface Server {
@@ -69,5 +72,10 @@ export function decide(params: Params, host: Host, wasApplied: boolean, answer: 
     isLost: ((hadData && !has('has-data')) || isReinstalled) && !params.replace.includes(host.name),
     restoreMarker: fact('restoring')?.join(' ') ?? null,
     writesManifests: has('manifests'),
+    profileRules: profileRules(
+      params,
+      data,
+      answer.value.map((words) => words.join(' ')),
+    ),
   };
 }

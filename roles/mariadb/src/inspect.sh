@@ -1,7 +1,8 @@
 #!/bin/bash
-# usage: inspect DATA
+# usage: inspect DATA [PATH…]
 #
 # Prints this host's MariaDB, one fact per line. It does not connect to it. DATA is where a new server would be created.
+# The PATHs are those that the site's settings name.
 set -u
 own=/etc/mysql/mariadb.conf.d/zz-rolecall.cnf
 if dpkg-query -W -f '${db:Status-Status}\n' 'mysql-server*' 'mysql-community-server*' 'percona-*server*' 2>/dev/null | grep -qx installed; then
@@ -20,7 +21,7 @@ if [ -x /usr/sbin/mariadbd ]; then
   # Without its unit, only the package for drills is installed. systemctl cannot reach systemd from a query.
   if [ -e "$own" ] || [ -e /lib/systemd/system/mariadb.service ] || is_running; then
     data=$(option datadir)
-    data=${data:-/var/lib/mysql} port=$(option port) address=$(option 'bind[-_]address')
+    data=${data:-$(default_data)} port=$(option port) address=$(option 'bind[-_]address')
     echo "server ${data%/} ${port:-3306}"
     echo "address ${address:-*}"
   fi
@@ -43,5 +44,10 @@ if [ -e /usr/local/sbin/rolecall-data-mariadb ]; then echo manifests; fi
 if [ -e "$own" ]; then
   echo own-file
   sed -nE 's/^(datadir|port|bind_address) =.*/own \1/p; s/^# tuned$/tuned/p' "$own"
+fi
+if [[ -d /sys/kernel/security/apparmor && -d /etc/apparmor.d/local ]]; then
+  echo apparmor
+  for path in "${data%/}" "${@:2}"; do echo "resolved $path -> $(readlink -m "$path")"; done
+  sed -n '/^# BEGIN rolecall mariadb$/,/^# END /s/^[^#]/allowed &/p' /etc/apparmor.d/local/mariadbd 2>/dev/null
 fi
 exit 0

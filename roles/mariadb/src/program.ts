@@ -1,9 +1,13 @@
 import { programText } from '@rolecall/roles';
 import type { Server } from './decide.ts';
 
+const DEFAULT_DATA_TEXT = programText(new URL('./program/default-data.sh', import.meta.url));
+
+export const INSPECT = [DEFAULT_DATA_TEXT, programText(new URL('./inspect.sh', import.meta.url))].join('\n');
 export const PROGRAM = '/usr/local/lib/rolecall/mariadb';
 export const PROGRAM_TEXT = [
   programText(new URL('./program/common.sh', import.meta.url)),
+  DEFAULT_DATA_TEXT,
   programText(new URL('./program/layout.sh', import.meta.url)),
   programText(new URL('./program/setup.sh', import.meta.url)),
   programText(new URL('./program/count.sh', import.meta.url)),

@@ -1,4 +1,5 @@
 import {
+  apparmorRules,
   command,
   type Declared,
   directory,
@@ -47,13 +48,23 @@ function settingLines(server: Server): readonly string[] {
   ];
 }
 
-function toolResources({ params, host }: Server): readonly Declared[] {
+function apparmorResources({ params, decided: { profileRules: rules = [] } }: Server): readonly Declared[] {
+  if (rules.length === 0) return [];
+  return apparmorRules(
+    'mariadbd',
+    params.restoring === 'drill' ? { name: 'mariadb-drill', rules } : { name: 'mariadb', rules, ...KEPT },
+  );
+}
+
+function toolResources(server: Server): readonly Declared[] {
+  const { params, host } = server;
   const suffix = requireFact(host.facts.os).version === '22.04' ? '-10.6' : '';
   return [
     pkg(`mariadb-server-core${suffix}`, KEPT),
     ...['mariadb-backup', 'zstd'].map((name) => pkg(name, params.restoring === 'drill' ? {} : KEPT)),
     directory('/usr/local/lib/rolecall'),
     file(PROGRAM, { content: PROGRAM_TEXT, mode: 0o755 }),
+    ...apparmorResources(server),
   ];
 }
 

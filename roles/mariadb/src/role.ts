@@ -1,13 +1,13 @@
-import { act, ask, bootstrapNode, check, defineRole, type Job, programText } from '@rolecall/roles';
+import { act, ask, bootstrapNode, check, defineRole, type Job } from '@rolecall/roles';
+import { pathsIn } from './apparmor.ts';
 import { data } from './data.ts';
 import { DEFAULT_DATA, decide, type Found, type Server } from './decide.ts';
 import { params } from './params.ts';
-import { BACKUP_DEADLINE_MS, task } from './program.ts';
+import { BACKUP_DEADLINE_MS, INSPECT, task } from './program.ts';
 import { backup, drill, restore } from './recipes.ts';
 import { resources } from './resources.ts';
 import { loginsOf, ROTATION } from './rotation.ts';
 
-const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
 const EXPORTER_PORT = 9104;
 
 /** The first backup does not wait for the schedule, so that a backup that cannot work fails the apply. */
@@ -31,11 +31,21 @@ export const mariadb = defineRole({
   cluster: { sizes: [1] },
   observe: {
     setup: ({ params: options }) =>
-      ask.command(['bash', '-c', INSPECT, 'inspect', options.data ?? DEFAULT_DATA], {
-        ...{ reads: 'everything', timeoutMs: 30_000 },
-        parse: ({ exitCode, stdout }): Found | undefined =>
-          exitCode === 0 ? stdout.split('\n').map((line) => line.split(' ')) : undefined,
-      }),
+      ask.command(
+        [
+          'bash',
+          '-c',
+          INSPECT,
+          'inspect',
+          options.data ?? DEFAULT_DATA,
+          ...pathsIn(options.settings).map(([, path]) => path),
+        ],
+        {
+          ...{ reads: 'everything', timeoutMs: 30_000 },
+          parse: ({ exitCode, stdout }): Found | undefined =>
+            exitCode === 0 ? stdout.split('\n').map((line) => line.split(' ')) : undefined,
+        },
+      ),
   },
   whenBlank: () => ({ setup: [] }),
   decide: ({ params: options, peers, answers, appliedOn }) => {

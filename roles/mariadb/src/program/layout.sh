@@ -7,7 +7,7 @@ ENGINE_DIRECTORIES=(innodb_data_home_dir innodb_log_group_home_dir innodb_undo_d
 configured_data() {
   local path
   path=$(option datadir) || return
-  realpath -ms -- "${path:-/var/lib/mysql}"
+  realpath -ms -- "${path:-$(default_data)}"
 }
 
 has_data() {

@@ -1,0 +1,34 @@
+import { profileRules } from './apparmor.ts';
+import { params } from './params.ts';
+
+const DATA_RULE = '"/srv/mysql/{,**}" rwk,';
+const fileRules = (given: object, ...lines: readonly string[]) =>
+  profileRules(params.parse(given), '/srv/mysql', ['apparmor', ...lines]).filter((rule) => rule.startsWith('"'));
+
+test('a host without AppArmor gets no rules', () => {
+  expect(profileRules(params.parse({}), '/srv/mysql', [])).toEqual([]);
+});
+
+test.each([
+  [{ max_connections: 9, log_bin: 'relative', init_connect: '/* nothing */' }, []],
+  [{ ssl_key: '/tls/key.pem' }, ['"/tls/key.pem{,/,/**}" r,']],
+  [{ file_key_management_filekey: 'FILE:/keys/password' }, ['"/keys/password{,/,/**}" r,']],
+  [{ log_bin: '/logs.d/bin.log' }, ['"/logs.d/" r,', '"/logs.d/bin{,.*,-*}" rwk,']],
+  [{ tmpdir: '/a/:/b' }, ['"/a/{,**}" rwk,', '"/b/{,**}" rwk,']],
+  [{ loose_plugin_dir: '/plugins' }, ['"/plugins/{,**}" mr,']],
+  [{ tmpdir: '/a "[*]' }, [String.raw`"/a \"\[\*\]/{,**}" rwk,`]],
+])('the settings %j add %j', (settings, rules) => {
+  expect(fileRules({ settings })).toEqual([DATA_RULE, ...rules]);
+});
+
+test('a rule names the target of a link', () => {
+  expect(fileRules({}, 'resolved /srv/mysql -> /my disk/mysql')).toEqual(['"/my disk/mysql/{,**}" rwk,']);
+});
+
+test('the rules for earlier settings stay, and none is repeated', () => {
+  expect(fileRules({}, `allowed ${DATA_RULE}`, 'allowed "/old/" r,')).toEqual([DATA_RULE, '"/old/" r,']);
+});
+
+test('a drill gets only its own directory', () => {
+  expect(fileRules({ restoring: 'drill', settings: { tmpdir: '/a' } })).toEqual(['"/var/lib/mysql-drill/{,**}" rwk,']);
+});
