@@ -14,7 +14,7 @@ import { command, file } from './kinds.ts';
 export function apparmorRules(
   profile: string,
   options: {
-    /** Distinguishes these rules from those of other roles on the host. */
+    /** The name of the block, which must be unique on the host. */
     readonly name: string;
     readonly rules: readonly string[];
     /** Keeps the rules when the role is removed. */

@@ -1,5 +1,6 @@
 import { profileRules } from './apparmor.ts';
 import { params } from './params.ts';
+import { resources } from './resources.ts';
 
 const DATA_RULE = '"/srv/mysql/{,**}" rwk,';
 const fileRules = (given: object, ...lines: readonly string[]) =>
@@ -29,6 +30,13 @@ test('the rules for earlier settings stay, and none is repeated', () => {
   expect(fileRules({}, `allowed ${DATA_RULE}`, 'allowed "/old/" r,')).toEqual([DATA_RULE, '"/old/" r,']);
 });
 
-test('a drill gets only its own directory', () => {
-  expect(fileRules({ restoring: 'drill', settings: { tmpdir: '/a' } })).toEqual(['"/var/lib/mysql-drill/{,**}" rwk,']);
+test('a drill gets its own directory, although the decision was made without its parameters', () => {
+  const declared = resources({
+    params: params.parse({ restoring: 'drill' }),
+    host: { facts: { os: { version: '26.04' } } },
+    decided: { profileRules: [DATA_RULE] },
+  } as never);
+  expect(declared.find(({ key }) => key === '/etc/apparmor.d/local/mariadbd')?.params).toMatchObject({
+    blocks: { 'mariadb-drill': expect.stringContaining('"/var/lib/mysql-drill/{,**}" rwk,') },
+  });
 });

@@ -1,8 +1,5 @@
 import type { Params } from './params.ts';
 
-/** drill.sh unpacks the backup here. */
-const DRILL_DATA = '/var/lib/mysql-drill';
-
 /** The role starts mariadbd as root to check settings, create the system tables, and drill. Older profiles may lack these. */
 const CAPABILITIES = 'capability dac_override dac_read_search setgid setuid,';
 
@@ -24,6 +21,9 @@ function rulesFor([option, path]: NamedPath): readonly string[] {
   return [rule(path.replace(/[^/]*$/, ''), '/', 'r'), rule(path.replace(/\.[^./]*$/, ''), '{,.*,-*}', 'rwk')];
 }
 
+/** drill.sh unpacks the backup into this directory. */
+export const DRILL_RULES = [CAPABILITIES, ...rulesFor(['datadir', '/var/lib/mysql-drill'])];
+
 /** Returns the absolute paths in `settings`, including those in lists such as `/a:/b`, and after `FILE:`. */
 export const pathsIn = (settings: Params['settings']): readonly NamedPath[] =>
   Object.entries(settings).flatMap(([option, value]) =>
@@ -36,7 +36,6 @@ export const pathsIn = (settings: Params['settings']): readonly NamedPath[] =>
 /** Returns the rules that the profile `mariadbd` needs, given the lines of inspect.sh. A host without AppArmor needs none. */
 export function profileRules(params: Params, data: string, lines: readonly string[]): readonly string[] {
   if (!lines.includes('apparmor')) return [];
-  if (params.restoring === 'drill') return [CAPABILITIES, ...rulesFor(['datadir', DRILL_DATA])];
   const after = (prefix: string) => lines.flatMap((line) => (line.startsWith(prefix) ? line.slice(prefix.length) : []));
   const paths: readonly NamedPath[] = [['datadir', data], ...pathsIn(params.settings)];
   // AppArmor checks the path that a link leads to.

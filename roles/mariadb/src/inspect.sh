@@ -2,7 +2,7 @@
 # usage: inspect DATA [PATH…]
 #
 # Prints this host's MariaDB, one fact per line. It does not connect to it. DATA is where a new server would be created.
-# The PATHs are those that the site's settings name.
+# Each PATH is from the site's settings.
 set -u
 own=/etc/mysql/mariadb.conf.d/zz-rolecall.cnf
 if dpkg-query -W -f '${db:Status-Status}\n' 'mysql-server*' 'mysql-community-server*' 'percona-*server*' 2>/dev/null | grep -qx installed; then

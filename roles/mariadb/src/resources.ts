@@ -13,6 +13,7 @@ import {
   timer,
   unit,
 } from '@rolecall/roles';
+import { DRILL_RULES } from './apparmor.ts';
 import { refusalOf } from './data.ts';
 import { hasRemoteClients, type Server } from './decide.ts';
 import { objectResources } from './objects.ts';
@@ -52,7 +53,7 @@ function apparmorResources({ params, decided: { profileRules: rules = [] } }: Se
   if (rules.length === 0) return [];
   return apparmorRules(
     'mariadbd',
-    params.restoring === 'drill' ? { name: 'mariadb-drill', rules } : { name: 'mariadb', rules, ...KEPT },
+    params.restoring === 'drill' ? { name: 'mariadb-drill', rules: DRILL_RULES } : { name: 'mariadb', rules, ...KEPT },
   );
 }
 
