@@ -22,6 +22,10 @@ test.each([
   expect(fileRules({ settings })).toEqual([DATA_RULE, ...rules]);
 });
 
+test("the paths in an adopted server's own options are allowed", () => {
+  expect(fileRules({}, 'option tmpdir /my disk')).toEqual([DATA_RULE, '"/my disk/{,**}" rwk,']);
+});
+
 test('a rule names the target of a link', () => {
   expect(fileRules({}, 'resolved /srv/mysql -> /my disk/mysql')).toEqual(['"/my disk/mysql/{,**}" rwk,']);
 });

@@ -37,7 +37,8 @@ export const pathsIn = (settings: Params['settings']): readonly NamedPath[] =>
 export function profileRules(params: Params, data: string, lines: readonly string[]): readonly string[] {
   if (!lines.includes('apparmor')) return [];
   const after = (prefix: string) => lines.flatMap((line) => (line.startsWith(prefix) ? line.slice(prefix.length) : []));
-  const paths: readonly NamedPath[] = [['datadir', data], ...pathsIn(params.settings)];
+  const hostSettings = Object.fromEntries(after('option ').map((line) => line.split(/ (.*)/)));
+  const paths: readonly NamedPath[] = [['datadir', data], ...pathsIn(hostSettings), ...pathsIn(params.settings)];
   // AppArmor checks the path that a link leads to.
   const needed = paths.flatMap(([option, path]) => rulesFor([option, after(`resolved ${path} -> `)[0] ?? path]));
   // Earlier rules stay: the server uses its old paths until it restarts, and its old binary logs even longer.

@@ -32,3 +32,9 @@ test("the package's empty server on a reinstalled system does not pass for the d
   expect(decision({}, false, ...packaged).isLost).toBe(false);
   expect(decision({ replace: ['db-1'] }, true, ...packaged).isLost).toBe(false);
 });
+
+test('refuses an empty server that a package upgrade created next to the old data', () => {
+  expect(() => decision({}, true, 'server /var/lib/mariadb 3306', 'has-data', 'left-behind')).toThrow(
+    '/var/lib/mysql has databases',
+  );
+});

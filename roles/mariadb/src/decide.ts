@@ -49,6 +49,10 @@ export function decide(params: Params, host: Host, wasApplied: boolean, answer: 
   const where = `MariaDB on ${host.name}`;
   if (has('foreign'))
     refuse(`The database server on ${host.name} cannot be taken over, because ${fact('foreign')?.join(' ')}`);
+  if (has('left-behind'))
+    refuse(
+      `${where} uses the empty /var/lib/mariadb, but /var/lib/mysql has databases. Set datadir = /var/lib/mysql on the host, or \`data: '/var/lib/mariadb'\` to ignore them`,
+    );
   if (has('no-network') && hasRemoteClients(params))
     refuse(`${where} has skip-networking, so \`clients\` cannot reach it. Remove that option`);
   if (has('scattered') && (params.backups ?? params.restoring) !== undefined)

@@ -38,7 +38,12 @@ fi
 if [ -d "$data/mysql" ]; then echo has-data; fi
 marker=$(readlink -m "$data").restoring
 if [ -e "$marker" ]; then echo "restoring $marker"; fi
-databases=$(find -L "$data" -mindepth 1 -maxdepth 1 -type d ! -name mysql ! -name sys ! -name performance_schema ! -name lost+found 2>/dev/null)
+databases_in() {
+  find -L "$1" -mindepth 1 -maxdepth 1 -type d ! -name mysql ! -name sys ! -name performance_schema ! -name lost+found 2>/dev/null
+}
+databases=$(databases_in "$data")
+# A package upgrade that does not recognize the old data creates an empty server in its new default directory.
+if [[ $data != "$1" && $data == /var/lib/mariadb && -z $databases && -n $(databases_in /var/lib/mysql) ]]; then echo left-behind; fi
 if [[ -z $databases && ! -e $data/.rolecall-member && ! -e /usr/local/lib/rolecall/mariadb ]]; then echo unused; fi
 if [ -e /usr/local/sbin/rolecall-data-mariadb ]; then echo manifests; fi
 if [ -e "$own" ]; then
@@ -48,6 +53,11 @@ fi
 if [[ -d /sys/kernel/security/apparmor && -d /etc/apparmor.d/local ]]; then
   echo apparmor
   for path in "${data%/}" "${@:2}"; do echo "resolved $path -> $(readlink -m "$path")"; done
+  # An adopted server has paths in its own option files.
+  if [ -e /lib/systemd/system/mariadb.service ] && ! grep -qs '^datadir =' "$own"; then
+    sed -nE '/^--(basedir|datadir)=|(password|filekey|secret.key|token)=\//d; s/^--([^=]+)=(FILE:)?\//\1 \//p' <<<"${options:-}" |
+      while read -r name path; do echo "option ${name//-/_} $(readlink -m "$path")"; done
+  fi
   sed -n '/^# BEGIN rolecall mariadb$/,/^# END /s/^[^#]/allowed &/p' /etc/apparmor.d/local/mariadbd 2>/dev/null
 fi
 exit 0
