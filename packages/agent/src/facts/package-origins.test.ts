@@ -37,7 +37,7 @@ test('a kernel that no repository has matters only while it is running', () => {
   expect(debOrigins([OWN], text, '6.12.0-1').map(({ origin }) => origin)).toEqual(['release', 'other']);
 });
 
-test("tells a vendor's old package from one that the archive has replaced by its maintainer", () => {
+test("recognises a vendor's old package by its maintainer", () => {
   const records = [
     ['nginx', 'Ubuntu Developers <devel@ubuntu.example>'],
     ['nginx', 'Vendor <packaging@vendor.example>'],

@@ -44,7 +44,7 @@ export class HostDetailsReader {
     };
   }
 
-  /** Describes an instance as of `run`, or of a later run that has begun to change it. */
+  /** Describes an instance as of `run`, or of a later run that has started to change it. */
   async #latestState({
     site,
     instance,
