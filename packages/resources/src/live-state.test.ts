@@ -194,3 +194,13 @@ describe('artifact', () => {
     expect(host.commands).toEqual([]);
   });
 });
+
+test('warns of existing rules that sudo-rs rejects', async () => {
+  const host = new FakeHost({
+    files: { '/etc/sudoers.d/a': 'rules\n', '/usr/lib/cargo/bin/sudo': '' },
+    commands: [{ argv: ['visudo', '-c', '-f', '/etc/sudoers.d/a'], exitCode: 1, stderr: 'wildcards are not allowed' }],
+  });
+  expect(await warningsFor(host, 'sudoers', { name: 'a', content: 'rules' })).toEqual([
+    expect.stringContaining('wildcards are not allowed'),
+  ]);
+});

@@ -7,6 +7,7 @@ import { textOf } from '../host/regular-file.ts';
 import type { SudoersParams } from './resource.ts';
 
 const VISUDO = '/usr/sbin/visudo';
+const SUDO_RS = '/usr/lib/cargo/bin/sudo';
 const pathOf = ({ name }: SudoersParams): string => `/etc/sudoers.d/${name}`;
 
 /** sudo-rs prefers its own file, if that exists. */
@@ -14,8 +15,15 @@ const MAIN_FILES = { sudo: '/etc/sudoers', 'sudo-rs': '/etc/sudoers-rs' };
 
 const INCLUDES_DIRECTORY = /^[ \t]*[#@]includedir[ \t]+"?(\/etc\/)?sudoers\.d\/?"?[ \t]*$/m;
 
-async function findProblems(host: Host): Promise<readonly string[]> {
-  const problems: string[] = [];
+/** A release upgrade can replace sudo with sudo-rs, which rejects some rules that were valid when they were written. */
+async function rejections(host: Host, path: string): Promise<readonly string[]> {
+  if ((await host.stat(SUDO_RS)) === undefined || (await host.stat(path)) === undefined) return [];
+  const completed = await host.query(['visudo', '-c', '-f', path]);
+  return succeeded(completed) ? [] : [`sudo rejects the current rules: ${completed.stderr.trim().split('\n')[0]}`];
+}
+
+async function findProblems(host: Host, params: SudoersParams): Promise<readonly string[]> {
+  const problems = [...(await rejections(host, pathOf(params)))];
   for (const [program, path] of Object.entries(MAIN_FILES)) {
     const text = await textOf(host, path);
     if (text !== undefined && !INCLUDES_DIRECTORY.test(text))
