@@ -86,7 +86,7 @@ function refusal(
   const more = outside.length > MAX_NAMES ? ` and ${outside.length - MAX_NAMES} more` : '';
   const hosts = `${outside.slice(0, MAX_NAMES).join(', ')}${more}`;
   // Only plans and applies have --limit.
-  const advice = verb === 'runs.start' ? 'select permitted hosts with --limit; ' : '';
+  const advice = verb === 'runs.start' ? 'select only permitted hosts (in a site, with --limit); ' : '';
   return new ControllerError('not_allowed', `${operator} has no permission for ${actionOf(verb)} on ${hosts}`, {
     hint: `${advice}permissions of ${operator}: ${grantsText(grants)}`,
   });
