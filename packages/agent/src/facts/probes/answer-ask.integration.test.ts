@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { chmodSync, copyFileSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, copyFileSync, existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer as createHttp, type Server as HttpServer } from 'node:http';
 import { type AddressInfo, connect, createServer, type Server } from 'node:net';
 import { tmpdir, userInfo } from 'node:os';
@@ -189,7 +189,9 @@ describe('processes', () => {
     await once(child, 'spawn');
     return child;
   };
-  beforeEach(() => copyFileSync('/usr/bin/tail', join(directory, 'program-with-a-long-name')));
+  // The programs of uutils do not work under another name.
+  const tail = existsSync('/usr/bin/gnutail') ? '/usr/bin/gnutail' : '/usr/bin/tail';
+  beforeEach(() => copyFileSync(tail, join(directory, 'program-with-a-long-name')));
 
   test('finds a process by its full name, and includes arguments only on request', async () => {
     const { pid } = await run([]);
