@@ -1,4 +1,4 @@
-import { debOrigins, ownRpms, releaseIndexes, withSeveralMaintainers } from './package-origins.ts';
+import { debOrigins, ownRpms, releaseIndexes, sourceAliases, withSeveralMaintainers } from './package-origins.ts';
 
 const OWN = 'http://mirror/ubuntu noble/main amd64 Packages';
 const VENDOR = 'https://vendor/deb noble/main amd64 Packages';
@@ -45,6 +45,12 @@ test("recognises a vendor's old package by its maintainer", () => {
     ['curl', 'Ubuntu Core Developers <devel@ubuntu.example>'],
   ].map(([name, maintainer]) => `Package: ${name}\nMaintainer: ${maintainer}\n\n`);
   expect(withSeveralMaintainers(records.join(''))).toEqual(['nginx']);
+});
+
+test("finds the distribution's source name for a vendor's package", () => {
+  const records = 'Package: podman\nSource: libpod (4.3.1)\n\nPackage: podman\n\nPackage: shop\nSource: shops\n\n';
+  expect(sourceAliases(records, new Set(['podman', 'shop']))).toEqual(['libpod', 'podman']);
+  expect(sourceAliases(records, new Set())).toEqual([]);
 });
 
 test('judges an RPM by its vendor', () => {

@@ -28,12 +28,25 @@ export function debOrigins(
   return policy.split(/^(?=\S)/m).map((text) => ({ name: text.slice(0, text.indexOf(':\n')), origin: originOf(text) }));
 }
 
-/** Returns the packages whose versions do not all have the same maintainer address, given `apt-cache show`. */
-export function withSeveralMaintainers(records: string): string[] {
+/** Returns the packages whose versions differ in a field, with its values. A missing field defaults to the package's name. */
+function differingIn(records: string, field: RegExp): ReadonlyMap<string, readonly string[]> {
   const byName = Map.groupBy(records.split('\n\n'), (record) => /^Package: (\S+)/m.exec(record)?.[1] ?? '');
-  const addressOf = (record: string) => /^Maintainer: .*<(.+)>/m.exec(record)?.[1];
-  return [...byName].flatMap(([name, versions]) => (new Set(versions.map(addressOf)).size > 1 ? name : []));
+  const differing = new Map<string, readonly string[]>();
+  for (const [name, versions] of byName) {
+    const values = new Set(versions.map((record) => field.exec(record)?.[1] ?? name));
+    if (values.size > 1) differing.set(name, [...values]);
+  }
+  return differing;
 }
+
+/** Returns the packages whose versions do not all have the same maintainer address, given `apt-cache show`. */
+export const withSeveralMaintainers = (records: string): string[] => [
+  ...differingIn(records, /^Maintainer: .*<(.+)>/m).keys(),
+];
+
+/** Returns the source names of those `packages` that have several. Advisories know a vendor's podman as libpod. */
+export const sourceAliases = (records: string, packages: ReadonlySet<string>): string[] =>
+  [...differingIn(records, /^Source: (\S+)/m)].flatMap(([name, sources]) => (packages.has(name) ? sources : []));
 
 /** Returns the distribution's packages, given lines with a name and a vendor. CloudLinux built some of AlmaLinux's. */
 export function ownRpms(text: string): string[] {

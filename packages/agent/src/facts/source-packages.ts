@@ -8,7 +8,7 @@ import { isRhel } from '../host/family.ts';
 import { query } from '../host/query.ts';
 import type { Log } from '../log.ts';
 import { LISTS } from './lists-date.ts';
-import { debOrigins, ownRpms, releaseIndexes, withSeveralMaintainers } from './package-origins.ts';
+import { debOrigins, ownRpms, releaseIndexes, sourceAliases, withSeveralMaintainers } from './package-origins.ts';
 import { replacedPackages } from './replaced-packages.ts';
 
 const DPKG_FORMAT = ['db:Status-Status', 'Package', 'Version', 'source:Package', 'source:Version']
@@ -90,24 +90,35 @@ export function withRunningKernel(sources: readonly SourcePackage[], build: stri
 
 const withoutArchitecture = (name: string): string => name.replace(/:.*/, '');
 
-async function ownDebs(): Promise<readonly string[]> {
+interface Origins {
+  /** The installed binary packages that are known to come from the host's release. */
+  readonly own: readonly string[];
+  /** Further source names under which advisories may list the other packages. */
+  readonly aliases: readonly string[];
+}
+
+async function readDebOrigins(): Promise<Origins> {
   const indexes = releaseIndexes(await output('apt-cache', 'policy'), readFileSync('/etc/os-release', 'utf8'));
+  if (indexes.length === 0) return { own: [], aliases: [] };
   const packages = debOrigins(indexes, await output('apt-cache', 'policy', '?installed'), release());
-  const { superseded = [], other = [] } = Object.groupBy(packages, ({ origin }) => origin);
-  const records = superseded.length > 0 ? await output('apt-cache', 'show', ...superseded.map(({ name }) => name)) : '';
-  const foreign = new Set([...other.map(({ name }) => withoutArchitecture(name)), ...withSeveralMaintainers(records)]);
-  return packages.map(({ name }) => withoutArchitecture(name)).filter((name) => !foreign.has(name));
+  const doubtful = packages.filter(({ origin }) => origin !== 'release');
+  const records = doubtful.length > 0 ? await output('apt-cache', 'show', ...doubtful.map(({ name }) => name)) : '';
+  const others = doubtful.filter(({ origin }) => origin === 'other').map(({ name }) => withoutArchitecture(name));
+  const foreign = new Set([...others, ...withSeveralMaintainers(records)]);
+  return {
+    own: packages.map(({ name }) => withoutArchitecture(name)).filter((name) => !foreign.has(name)),
+    aliases: sourceAliases(records, foreign),
+  };
 }
 
 /** apt can take a second to load its lists, so it is queried again only after they or the packages have changed. */
-let cached: { readonly key: string; readonly names: readonly string[] } | undefined;
+let cached: { readonly key: string; readonly origins: Origins } | undefined;
 
-/** Returns the installed binary packages that are known to come from the host's release. */
-async function ownPackages(list: string): Promise<readonly string[]> {
-  if (isRhel()) return ownRpms(await output('rpm', '-qa', '--qf', '%{NAME} %{VENDOR}\n'));
+async function readOrigins(list: string): Promise<Origins> {
+  if (isRhel()) return { own: ownRpms(await output('rpm', '-qa', '--qf', '%{NAME} %{VENDOR}\n')), aliases: [] };
   const key = list + statSync(LISTS).mtimeMs;
-  if (cached?.key !== key) cached = { key, names: await ownDebs() };
-  return cached.names;
+  if (cached?.key !== key) cached = { key, origins: await readDebOrigins() };
+  return cached.origins;
 }
 
 /** Never rejects, so that the controller does not keep an outdated list. */
@@ -122,13 +133,12 @@ export async function readSourcePackages(log: Log): Promise<SourcePackages> {
     );
     const installed = groupBySource(list.match(/.+/g)?.sort() ?? [], release(), replaced ?? new Set());
     // Without the marker, the controller reports that the origins are unknown.
-    const own = await ownPackages(list).catch((error: unknown): readonly string[] => {
+    const { own, aliases } = await readOrigins(list).catch((error: unknown): Origins => {
       log('warning', `cannot determine the origin of the installed packages: ${messageOf(error)}`);
-      return [];
+      return { own: [], aliases: [] };
     });
-    const binaries = installed.flatMap((source) =>
-      source.binaries.every((name) => own.includes(name)) ? [] : source.name,
-    );
+    const foreign = installed.filter((source) => !source.binaries.every((name) => own.includes(name)));
+    const binaries = [...new Set([...foreign.map(({ name }) => name), ...aliases])];
     if (binaries.length < Math.min(installed.length, 1_000)) installed.push({ ...marker(FOREIGN_SOURCES), binaries });
     if (!replaced) installed.push(marker(UNSCANNED_PROCESSES));
     const sources = existsSync('/run/systemd/container') ? installed : withRunningKernel(installed, kernelBuild());

@@ -1,5 +1,6 @@
 import { showTime } from '@rolecall/protocol/show-value';
 import type { Client } from '../client/client.ts';
+import { cvesIn } from './cve-warnings.ts';
 import type { Row } from './rows-text.ts';
 
 /**
@@ -37,7 +38,9 @@ export async function findStored(
   if (when === undefined) {
     const rows = await client.call('query', { where, select, withUnknown: true });
     const unknown = rows.filter((row) => row.unknown).map(({ host }) => host);
-    const reason = `a fact in the query is missing or cannot be compared on ${formatHostList(unknown)}. See: controller facts ${unknown[0]}`;
+    const [cve] = cvesIn(where);
+    const command = cve === undefined ? `facts ${unknown[0]}` : `vulnerabilities ${cve}`;
+    const reason = `a fact in the query is missing or cannot be compared on ${formatHostList(unknown)}. See: controller ${command}`;
     const partial = rows.filter((row) => row.incomplete !== undefined);
     const missing = new Set(partial.flatMap((row) => row.incomplete ?? []));
     const gaps = `Values of ${[...missing].join(', ')} are unknown or incomplete on ${formatHostList(partial.map(({ host }) => host))}.\n`;

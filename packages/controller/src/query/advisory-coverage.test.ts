@@ -62,6 +62,18 @@ test("a vendor's package is unknown for a similar name in any release, and a war
   ]);
 });
 
+test("a vendor's package is unknown under the distribution's source name too", async () => {
+  const installed = [source('podman', '4.0.0'), foreign('podman', 'libpod')];
+  expect(await reports(installed, entry('libpod', '5'))).toMatchObject(both(unknown('libpod')));
+});
+
+test('warns that the kernel of a container was not checked', async () => {
+  const [container] = await reports([foreign()], entry('linux', '6.8.0-2.1'));
+  expect(container).toMatchObject({ ...CLEAR, warnings: [expect.stringContaining('kernel of a container')] });
+  const [machine] = await reports([running(kernel('linux', '6.8.0-2')), foreign()], entry('linux', '6.8.0-2.1'));
+  expect(machine).not.toHaveProperty('warnings');
+});
+
 test('without origins, a similar name is unknown, and any other answer has a warning', async () => {
   const installed = [source('docker-ce', '5:27')];
   expect(await reports(installed, entry('docker.io', '26'))).toMatchObject(both(unknown('origin')));

@@ -81,6 +81,18 @@ export async function originWarnings(scope: Scope, gaps: ReadonlyMap<string, str
   ].map((text) => `on a host with ${scope.release}, ${text}`);
 }
 
+/** A container runs the kernel of its machine, which it can neither check nor patch. */
+export function kernelWarnings(
+  { filter, release, digests, kernels }: Scope,
+  gaps: ReadonlyMap<string, string>,
+): string[] {
+  if (usesRpm(release) || !filter?.entries.some(({ name }) => isKernelName(name))) return [];
+  const lacksKernel = (digest: string): boolean => !kernels.get(digest)?.some(({ kernel }) => kernel !== undefined);
+  return digests.some((digest) => digest !== '' && !gaps.has(digest) && lacksKernel(digest))
+    ? [`the kernel of a container with ${release} was not checked; check the machine that runs it`]
+    : [];
+}
+
 async function kernelGaps(scope: Scope): Promise<Map<string, string>> {
   const gaps = new Map<string, string>();
   if (scope.filter?.entries.some(({ name }) => isKernelName(name)) === false) return gaps;

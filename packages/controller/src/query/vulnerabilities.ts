@@ -10,7 +10,7 @@ import { feedTimes } from '../store/advisories.ts';
 import { scalarsAt } from '../store/fact-index.ts';
 import type { Reader } from '../store/reader.ts';
 import { sourceSetsOf } from '../store/source-packages.ts';
-import { coverageGaps, originWarnings, whyNoData } from './advisory-coverage.ts';
+import { coverageGaps, kernelWarnings, originWarnings, whyNoData } from './advisory-coverage.ts';
 import { findingsIn } from './advisory-findings.ts';
 import { filterFor, kernelsIn, type Scope } from './advisory-scope.ts';
 
@@ -49,7 +49,7 @@ export async function findVulnerabilities(
     const scope = { reader, release, digests, filter, kernels: await kernelsIn(reader, digests) };
     const [noData, setGaps] = [whyNoData(release, feeds.get(release), filter), await coverageGaps(scope)];
     for (const host of members) gaps.set(host, noData ?? setGaps.get(sets.get(host)?.digest ?? ''));
-    warnings.push(...(await originWarnings(scope, setGaps)));
+    warnings.push(...(await originWarnings(scope, setGaps)), ...kernelWarnings(scope, setGaps));
     await addFindings(report, scope, byDigest);
   }
   // A replaced set is deleted, so its host would look unaffected.
