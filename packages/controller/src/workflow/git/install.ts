@@ -11,6 +11,8 @@ const NPM_CI = [
   '--ignore-scripts',
   '--script-shell=/bin/false',
   '--git=/bin/false',
+  // npm 12 refuses tarball URLs by default.
+  '--allow-remote=all',
   '--no-bin-links',
   '--no-audit',
   '--no-fund',
