@@ -17,6 +17,8 @@ const settings = {
   tmpdir: '/srv/scratch [1]',
   ssl_cert: '/srv/tls/cert.pem',
   ssl_key: '/srv/tls/key.pem',
+  // An emulated client on a busy machine can need more than 10 s for its TLS handshake.
+  connect_timeout: 120,
 };
 
 /** The roles and kinds whose programs AppArmor confines, one part at a time. */
