@@ -6,8 +6,8 @@ import { ensurePackages, requireLab, whyNoLab } from '../lab/requirements.ts';
 import { shellcheckCommand } from '../shellcheck.ts';
 import { projectFiles, ROOT } from './files.ts';
 import { runJest } from './jest.ts';
+import { isRoot, provideForTests } from './needs.ts';
 import { run } from './process.ts';
-import { isRoot, provideForTests } from './programs.ts';
 import { failure, NOTHING, notRun, type Result, sum } from './results.ts';
 import { filesIn, type Group } from './tiers.ts';
 

@@ -1,19 +1,20 @@
-// The programs that some tests need, and that a fresh machine may lack.
+// The programs and privileges that some tests need although they boot no hosts.
 import { globSync } from 'node:fs';
-import { ensurePackages, missingPackages } from '../lab/requirements.ts';
+import { ensurePackages, missingPackages, whyNoLab } from '../lab/requirements.ts';
 import { notRun, type Result, sum } from './results.ts';
 
 export const isRoot = (): boolean => process.getuid?.() === 0;
 
 interface Need {
-  readonly packageName: string;
+  /** Shown if the tests cannot run. */
+  readonly hint: string;
   readonly tests: RegExp;
-  /** Installs the package if it is missing and this user can. Returns whether the tests can run. */
+  /** Installs what is missing, if this user can. Returns whether the tests can run. */
   readonly provide: () => Promise<boolean>;
 }
 
 const program = (name: string, packageName: string, tests: RegExp): Need => ({
-  packageName,
+  hint: `install ${packageName}`,
   tests,
   provide: async () => {
     if (isRoot()) await ensurePackages({ [name]: packageName });
@@ -24,10 +25,15 @@ const program = (name: string, packageName: string, tests: RegExp): Need => ({
 const NEEDS: readonly Need[] = [
   program('groff', 'groff-base', /cli\/build\/reference\.integration/),
   {
-    packageName: 'postgresql',
+    hint: 'install postgresql',
     tests: /(store\/(contract|postgres\/engine)|test\/cluster\/.*)\.integration/,
     // As root, the tests install it themselves, without starting a server.
     provide: async () => isRoot() || globSync('/usr/lib/postgresql/*/bin/initdb').length > 0,
+  },
+  {
+    hint: 'run as root, where namespaces and mounts are allowed',
+    tests: /host\/guard\/run-read-only\.test/,
+    provide: async () => (await whyNoLab()) === undefined,
   },
 ];
 
@@ -37,10 +43,10 @@ export async function provideForTests(
 ): Promise<{ readonly runnable: readonly string[]; readonly omitted: Result }> {
   let runnable = files;
   const omissions: Result[] = [];
-  for (const { packageName, tests, provide } of NEEDS) {
+  for (const { hint, tests, provide } of NEEDS) {
     const affected = runnable.filter((file) => tests.test(file));
     if (affected.length === 0 || (await provide())) continue;
-    omissions.push(notRun(affected, `install ${packageName}`));
+    omissions.push(notRun(affected, hint));
     runnable = runnable.filter((file) => !affected.includes(file));
   }
   return { runnable, omitted: sum(omissions) };
