@@ -23,6 +23,7 @@ const program = (name: string, packageName: string, tests: RegExp): Need => ({
 });
 
 const NEEDS: readonly Need[] = [
+  program('strip', 'binutils', /build-agent\.integration/),
   program('groff', 'groff-base', /cli\/build\/reference\.integration/),
   {
     hint: 'install postgresql',
