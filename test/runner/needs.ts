@@ -9,7 +9,7 @@ interface Need {
   /** Shown if the tests cannot run. */
   readonly hint: string;
   readonly tests: RegExp;
-  /** Installs what is missing, if this user can. Returns whether the tests can run. */
+  /** Installs a missing package, if this user can. Returns whether the tests can run. */
   readonly provide: () => Promise<boolean>;
 }
 
