@@ -19,7 +19,9 @@ const INCLUDES_DIRECTORY = /^[ \t]*[#@]includedir[ \t]+"?(\/etc\/)?sudoers\.d\/?
 async function rejections(host: Host, path: string): Promise<readonly string[]> {
   if ((await host.stat(SUDO_RS)) === undefined || (await host.stat(path)) === undefined) return [];
   const completed = await host.query(['visudo', '-c', '-f', path]);
-  return succeeded(completed) ? [] : [`sudo rejects the current rules: ${completed.stderr.trim().split('\n')[0]}`];
+  if (succeeded(completed)) return [];
+  const [first] = completed.stderr.trim().split('\n');
+  return [`sudo rejects the current rules: ${first}. To see all errors, run: visudo -c -f ${path}`];
 }
 
 async function findProblems(host: Host, params: SudoersParams): Promise<readonly string[]> {
