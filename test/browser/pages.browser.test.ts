@@ -1,5 +1,6 @@
 import axe from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
+import { until } from '../fleet/harness/fleet.ts';
 import { launch, loaded, signedIn } from './chromium.ts';
 import type { LiveFleet } from './live-fleet.ts';
 import { call, openSampleFleet } from './sample-fleet.ts';
@@ -75,6 +76,19 @@ test('a CVE that no advisory mentions is unknown, not absent', async () => {
   await page.keyboard.press('Enter');
   await page.getByText('no imported advisory mentions CVE-2099-9999').waitFor();
   expect(await page.getByText('No host is affected').count()).toBe(0);
+});
+
+test('a search for a CVE says what the advisories may not cover', async () => {
+  fleet.host('web-1').reportSources({ shop: '1' }, ['shop']);
+  const report = () => call(fleet, 'vulnerabilities.list', { where: '*', id: 'CVE-2099-0001' });
+  await until('it is reported', async () => (await report()).warnings !== undefined);
+  await open(`/hosts?where=${encodeURIComponent('cve.CVE-2099-0001 exists')}`);
+  await expect(
+    page
+      .getByText(/^Warning: /)
+      .first()
+      .textContent(),
+  ).resolves.toContain('outside its release: shop');
 });
 
 const problemsOnPage = (): Promise<string[]> =>

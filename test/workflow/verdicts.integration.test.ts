@@ -189,8 +189,10 @@ test('a patch that installs every existing fix succeeds, and warns of a package 
 test('a query for a CVE warns of packages that the advisories may not cover', async () => {
   host.reportSources({ shop: '1' }, ['shop']);
   await until('it is reported', async () => (await call('vulnerabilities.list', { where: 'a' })).findings.length === 0);
-  const { stderr } = await fleet.run('query', `cve.${CVE} exists`, '--json');
-  expect(stderr).toMatch(/^warning: .*from outside its release: shop/m);
+  for (const command of ['query', 'hosts']) {
+    const { stderr } = await fleet.run(command, `cve.${CVE} exists`, '--json');
+    expect(stderr.match(/^warning: .*from outside its release: shop/gm)).toHaveLength(1);
+  }
 });
 
 test('an operator who needs approval cannot refresh the package lists with a plan', async () => {

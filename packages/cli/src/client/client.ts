@@ -39,9 +39,11 @@ export interface Client {
   putPiece(hash: Sha256, piece: FileChunk): Promise<Output<'artifacts.begin'>>;
 }
 
+type Warn = (warning: string) => void;
+
 /** Calls fail if the controller does not respond at all for `timeoutMs`. */
-export function connect(address: Address, timeoutMs = DEFAULT_TIMEOUT_MS): Client {
-  const exchange = exchangeWith(address, timeoutMs);
+export function connect(address: Address, timeoutMs = DEFAULT_TIMEOUT_MS, warn?: Warn): Client {
+  const exchange = exchangeWith(address, timeoutMs, warn);
   return {
     async call(verb, input, signal) {
       const response = await exchange('POST', `/api/${verb}`, JSON.stringify(input), signal);
@@ -77,7 +79,7 @@ type Exchange = (method: string, path: string, body: Body, signal?: AbortSignal)
 /** Limits how often one request follows the leader to another controller. */
 const MAX_ATTEMPTS = 5;
 
-function exchangeWith(configured: Address, timeoutMs: number): Exchange {
+function exchangeWith(configured: Address, timeoutMs: number, warn?: Warn): Exchange {
   const leader = new Leader(configured, (address, request) =>
     sendRequest(address, request, (cause) => (request.signal?.aborted ? cause : unreachable(address, cause))),
   );
@@ -92,6 +94,7 @@ function exchangeWith(configured: Address, timeoutMs: number): Exchange {
         if (!leader.isCluster || attempt === MAX_ATTEMPTS || !wasNeverSent(error)) throw error;
       });
       if (response === undefined) continue;
+      for (const warning of JSON.parse(response.warnings ?? '[]')) warn?.(warning);
       if (response.status < 300) return watchdog.body(response.body);
       const fault = parseApiError(await text(watchdog.body(response.body)));
       const { isStandby } = response.cluster;

@@ -27,6 +27,8 @@ export interface Request {
 export interface Answer {
   readonly status: number;
   readonly cluster: ClusterHeaders;
+  /** A JSON array of the limits of this answer. */
+  readonly warnings?: string | undefined;
   readonly body: AsyncIterable<Uint8Array>;
 }
 

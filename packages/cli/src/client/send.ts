@@ -1,4 +1,5 @@
 import type { ClientRequest, RequestOptions } from 'node:http';
+import { WARNINGS_HEADER } from '@rolecall/protocol/query-warnings';
 import { readClusterHeaders } from '@rolecall/protocol/standby';
 import type { Address } from './address.ts';
 import { type Answer, isFileChunk, type Request } from './request.ts';
@@ -15,7 +16,12 @@ export function sendRequest(
   return new Promise((resolve, reject) => {
     const outgoing = open(address, { method, path, headers, ...(signal === undefined ? {} : { signal }) });
     outgoing.on('response', (response) =>
-      resolve({ status: response.statusCode ?? 500, cluster: readClusterHeaders(response.headers), body: response }),
+      resolve({
+        status: response.statusCode ?? 500,
+        cluster: readClusterHeaders(response.headers),
+        warnings: response.headers[WARNINGS_HEADER]?.toString(),
+        body: response,
+      }),
     );
     outgoing.on('error', (cause) => reject(explain(cause)));
     if (!isFileChunk(body)) outgoing.end(body);

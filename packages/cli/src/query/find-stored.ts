@@ -1,6 +1,6 @@
+import { cvesIn } from '@rolecall/protocol/query-warnings';
 import { showTime } from '@rolecall/protocol/show-value';
 import type { Client } from '../client/client.ts';
-import { cvesIn } from './cve-warnings.ts';
 import type { Row } from './rows-text.ts';
 
 /**

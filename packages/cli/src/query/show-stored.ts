@@ -1,6 +1,5 @@
 import type { Client } from '../client/client.ts';
 import { type Column, keyByColumnName, pathOf } from './columns.ts';
-import { cveWarnings } from './cve-warnings.ts';
 import { CHANGED, type FoundStored, findStored, type When } from './find-stored.ts';
 import { compareValues } from './order.ts';
 import { groupsOf, groupsText, rowsText } from './rows-text.ts';
@@ -40,10 +39,7 @@ export async function showStored(
   const shown = options.columns.map(({ path }) => path);
   const found = await findStored(client, where, { paths, shown }, when);
   const result = format(found, { where, when, columns, by, order }, options);
-  const warnings = await cveWarnings(client, [where, ...paths]);
-  return found.isIncomplete === true
-    ? { ...result, note: warnings + found.note, isIncomplete: true }
-    : { ...result, note: warnings + result.note };
+  return found.isIncomplete === true ? { ...result, note: found.note, isIncomplete: true } : result;
 }
 
 interface Layout {

@@ -27,22 +27,24 @@ const entry = (name: string, fixed?: string): AffectedPackage => ({
 });
 
 /** Returns the report for one CVE, and the full report. */
-async function reports(installed: SourcePackage[], ...affected: AffectedPackage[]) {
+async function reportsOn(release: string, installed: SourcePackage[], ...affected: AffectedPackage[]) {
+  const [id, version] = release.split(':');
   const database = await openSqlite(':memory:');
   try {
     await commit(
       database,
       enrolHost(HOST, {}, { id: 'id' as HostId, serial: '1', notAfter: 0, sealingKey: '' }),
-      putFacts(HOST, HASH, { os: { id: 'ubuntu', version: '22.04' } } as Facts),
+      putFacts(HOST, HASH, { os: { id, version } } as Facts),
       putSources(HOST, HASH, installed),
       putAdvisories([{ id: CVE, modified: 1, cves: [CVE], affected }]),
-      recordFeed(RELEASE, Date.now()),
+      recordFeed(release, Date.now()),
     );
     return [await findVulnerabilities(database, [HOST], CVE), await findVulnerabilities(database, [HOST])];
   } finally {
     await database.close();
   }
 }
+const reports = reportsOn.bind(null, RELEASE);
 const both = (report: object) => [report, report];
 
 test("a higher epoch clears only the distribution's own package", async () => {
@@ -72,6 +74,14 @@ test('warns that the kernel of a container was not checked', async () => {
   expect(container).toMatchObject({ ...CLEAR, warnings: [expect.stringContaining('kernel of a container')] });
   const [machine] = await reports([running(kernel('linux', '6.8.0-2')), foreign()], entry('linux', '6.8.0-2.1'));
   expect(machine).not.toHaveProperty('warnings');
+});
+
+test('warns of the kernel of a container in the RHEL family too', async () => {
+  const fix = { ...entry('kernel', '5.14.0-2.el9'), release: 'almalinux:9' };
+  const [container] = await reportsOn(fix.release, [foreign()], fix);
+  expect(container).toMatchObject({ ...CLEAR, warnings: [expect.stringContaining('kernel of a container')] });
+  const [machine] = await reportsOn(fix.release, [running(source('kernel', '5.14.0-2.el9')), foreign()], fix);
+  expect(machine).toEqual({ ...CLEAR, hostGroups: [] });
 });
 
 test('without origins, a similar name is unknown, and any other answer has a warning', async () => {

@@ -82,11 +82,10 @@ export async function originWarnings(scope: Scope, gaps: ReadonlyMap<string, str
 }
 
 /** A container runs the kernel of its machine, which it can neither check nor patch. */
-export function kernelWarnings(
-  { filter, release, digests, kernels }: Scope,
-  gaps: ReadonlyMap<string, string>,
-): string[] {
-  if (usesRpm(release) || !filter?.entries.some(({ name }) => isKernelName(name))) return [];
+export async function kernelWarnings(scope: Scope, gaps: ReadonlyMap<string, string>): Promise<string[]> {
+  const { filter, release, digests } = scope;
+  if (!filter?.entries.some(({ name }) => isKernelName(name))) return [];
+  const kernels = usesRpm(release) ? await installedIn(scope, ['kernel', 'kernel-rt']) : scope.kernels;
   const lacksKernel = (digest: string): boolean => !kernels.get(digest)?.some(({ kernel }) => kernel !== undefined);
   return digests.some((digest) => digest !== '' && !gaps.has(digest) && lacksKernel(digest))
     ? [`the kernel of a container with ${release} was not checked; check the machine that runs it`]

@@ -49,7 +49,7 @@ export async function findVulnerabilities(
     const scope = { reader, release, digests, filter, kernels: await kernelsIn(reader, digests) };
     const [noData, setGaps] = [whyNoData(release, feeds.get(release), filter), await coverageGaps(scope)];
     for (const host of members) gaps.set(host, noData ?? setGaps.get(sets.get(host)?.digest ?? ''));
-    warnings.push(...(await originWarnings(scope, setGaps)), ...kernelWarnings(scope, setGaps));
+    warnings.push(...(await originWarnings(scope, setGaps)), ...(await kernelWarnings(scope, setGaps)));
     await addFindings(report, scope, byDigest);
   }
   // A replaced set is deleted, so its host would look unaffected.

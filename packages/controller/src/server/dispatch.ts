@@ -1,9 +1,12 @@
 import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Output } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { WARNINGS_HEADER } from '@rolecall/protocol/query-warnings';
 import type { AllHandlers, Parts } from '../api/parts.ts';
 import { callVerb, routeFor } from '../api/rights/call-verb.ts';
 import type { Operator } from '../auth/operators/operators.ts';
+import { cveWarningsHeader } from './cve-warnings.ts';
 import { OPERATORS_BODY, readJson, sendJson } from './http/respond.ts';
 import { operatorInBrowser } from './web/session.ts';
 
@@ -31,9 +34,17 @@ export async function dispatch(
   const route = routeFor(operator, verb);
   const given = await readJson(request, OPERATORS_BODY);
   if (!NEEDS_NO_HOSTS.test(verb)) await parts.reconnected;
-  if (disconnect.signal.aborted) return;
-  const result = callVerb(parts.database, handlers, operator, { verb, route, given, signal: disconnect.signal });
-  if (route.streams) await sendLines(response, result as AsyncIterable<unknown>, disconnect.signal);
+  const { signal } = disconnect;
+  const call = (verb: string, given: unknown): unknown =>
+    callVerb(parts.database, handlers, operator, { verb, route: routeFor(operator, verb), given, signal });
+  const warnings = await cveWarningsHeader(
+    given,
+    async (id) => call('vulnerabilities.list', { where: '*', id }) as Promise<Output<'vulnerabilities.list'>>,
+  );
+  if (warnings !== undefined) response.setHeader(WARNINGS_HEADER, warnings);
+  if (signal.aborted) return;
+  const result = call(verb, given);
+  if (route.streams) await sendLines(response, result as AsyncIterable<unknown>, signal);
   else sendJson(response, 200, await result);
 }
 

@@ -1,5 +1,6 @@
 import type { LiveAnswer } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
+import { cvesIn } from '@rolecall/protocol/query-warnings';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { useStream } from '../../link/use.ts';
 import { download } from '../../parts/download.ts';
@@ -7,6 +8,7 @@ import { ErrorBox } from '../../parts/error-box.tsx';
 import { Page } from '../../parts/page.tsx';
 import { useSearchParam } from '../../shell/search-param.ts';
 import { type Column, columnsWith, sorted } from './columns.ts';
+import { CveWarnings } from './cve-warnings.tsx';
 import { asCsv, asJson } from './files.ts';
 import { HostTable } from './host-table.tsx';
 import { emptyKnownHosts, foldHosts } from './known-hosts.ts';
@@ -89,6 +91,9 @@ export default function HostsPage() {
         />
       )}
       {fault && <ErrorBox fault={fault} />}
+      {cvesIn(where, ...paths).map((id) => (
+        <CveWarnings key={id} id={id} />
+      ))}
       {known.unknown.size > 0 && (
         <p class="quiet">
           Cannot determine whether {unknown} {known.unknown.size === 1 ? 'matches' : 'match'}: a fact in the expression
