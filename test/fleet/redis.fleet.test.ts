@@ -1,3 +1,4 @@
+import type { CriticalPath } from '@rolecall/protocol/critical-path';
 import type { CommandResult } from '../lab/machine/command.ts';
 import { nothingDiffersAfterBoot } from './harness/boot.ts';
 import { changedSite } from './harness/changed-site.ts';
@@ -49,6 +50,14 @@ describe('the redis example on three hosts', () => {
     expect([firstApply.exitCode, firstApply.stderr.slice(-2000)]).toEqual([0, expect.anything()]);
     for (const host of HOSTS) expect(await redis.sentinels(host)).toContain('status=ok');
     for (const host of HOSTS) expect(await redis.sentinels(host)).toContain('slaves=2,sentinels=3');
+  });
+
+  test('--timings accounts for nine tenths of the first apply', async () => {
+    const shown = await fleet.cli(['runs', 'show', JSON.parse(firstApply.stdout).run, '--timings', '--json']);
+    const { totalMs, unaccountedMs, steps }: CriticalPath = JSON.parse(shown.stdout).timings;
+    expect(unaccountedMs / totalMs).toBeLessThanOrEqual(0.1);
+    expect(steps.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['stage', 'probe']));
+    expect(steps.flatMap(({ resources = [] }) => resources.map(({ kind }) => kind))).toContain('service');
   });
 
   test('Prometheus scrapes every exporter from the other roles', async () => {

@@ -1,6 +1,8 @@
 import type { InstanceId, RunId, RunRow } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { type CriticalPath, criticalPath } from '@rolecall/protocol/critical-path';
 import { MAX_STREAM_BYTES } from '@rolecall/protocol/limits';
+import { RunTimeline } from '@rolecall/protocol/run-timeline';
 import { Option } from 'commander';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
@@ -22,6 +24,7 @@ import { commitLines } from '../views/run-notices.ts';
 import { since } from '../views/since.ts';
 import { styleFor } from '../views/style.ts';
 import { table } from '../views/table.ts';
+import { timingsText } from '../views/timings-text.ts';
 
 /** `controller runs`, `runs show [RUN]`, `runs logs RUN [INSTANCE]`, `runs cancel|pause|promote RUN`. */
 export const define: Define = (command, context) => {
@@ -39,6 +42,7 @@ export const define: Define = (command, context) => {
     .addOption(new Option('--exit-status', "follow the run, and exit with the run's status").implies({ follow: true }))
     .option('-D, --diff', 'show changed lines, and all values')
     .addOption(verboseOption())
+    .option('--timings', 'show where the time went: the gates, stages, resources and probes on the critical path')
     .option('--json', 'output as JSON')
     .action((run: string | undefined, options: ShowOptions) => show(context, run as RunId | undefined, options));
   command
@@ -86,6 +90,7 @@ interface ShowOptions {
   readonly exitStatus?: boolean;
   readonly diff?: boolean;
   readonly verbose?: boolean;
+  readonly timings?: boolean;
   readonly json?: boolean;
 }
 
@@ -109,9 +114,11 @@ async function show(context: Context, runId: RunId | undefined, options: ShowOpt
     for await (const event of client.stream('runs.events', { run, after: 0, follow: false })) live.see(event);
   }
   const view = options.follow === true ? await watchRun(client, run, live, context.stderr) : live.end();
+  const timings = options.timings === true ? await timingsOf(client, run) : undefined;
   const style = styleFor(context.stdout);
   if (options.json !== true) for (const line of commitLines(view)) context.stdout.write(`${line}\n`);
-  if (options.json === true) context.stdout.write(`${JSON.stringify(runDocument(view))}\n`);
+  if (options.json === true) context.stdout.write(`${JSON.stringify({ ...runDocument(view), timings })}\n`);
+  else if (timings !== undefined) context.stdout.write(`${timingsText(timings)}${outcomeLine(view.finished?.outcome)}`);
   else if (view.created?.mode === 'plan') context.stdout.write(planText(view, { style, diff: true }));
   else
     context.stdout.write(
@@ -119,6 +126,14 @@ async function show(context: Context, runId: RunId | undefined, options: ShowOpt
     );
   if (options.exitStatus === true) process.exitCode = exitCodeOf(view, false);
 }
+
+async function timingsOf(client: Client, run: RunId): Promise<CriticalPath> {
+  const events = await Array.fromAsync(client.stream('runs.events', { run, after: 0, follow: false }));
+  return criticalPath(new RunTimeline(events));
+}
+
+const outcomeLine = (outcome: string | undefined): string =>
+  outcome === undefined ? 'The run is still in progress. Times end at its latest event.\n' : `Outcome: ${outcome}\n`;
 
 async function logs(context: Context, run: RunId, instance: InstanceId | null, follow: boolean): Promise<void> {
   let last = '';

@@ -77,10 +77,8 @@ test('lists drains, probes and resources with details, merging identical ones', 
       [6, { event: 'probed', instance: `redis@${host}`, probe: 'probe', holds: false, why: 'it loads its data' }],
       [9, ended(`redis@${host}`)],
     ] as const;
-  const events = story([0, graph(['redis@db-1'], ['redis@db-2'])], ...rolloutOn('db-1'), ...rolloutOn('db-2'), [
-    9,
-    finished,
-  ]);
+  const rollouts = [...rolloutOn('db-1'), ...rolloutOn('db-2')].sort(([a], [b]) => a - b);
+  const events = story([0, graph(['redis@db-1'], ['redis@db-2'])], ...rollouts, [9, finished]);
   expect(timeSpent(events).longest).toEqual([
     { what: 'probe', who: 'redis@db-[1-2]', about: 'it loads its data', ms: 4 * MINUTE },
     { what: 'drain', who: 'redis@db-[1-2]', about: '', ms: 3 * MINUTE },

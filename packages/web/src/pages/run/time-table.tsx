@@ -1,3 +1,5 @@
+import { type CriticalPath, stepText } from '@rolecall/protocol/critical-path';
+import { titleOf } from '@rolecall/protocol/id-parts';
 import { useRef } from 'preact/hooks';
 import { useLink } from '../../link/use.ts';
 import { durationOf } from '../../parts/time.ts';
@@ -13,6 +15,7 @@ const LABELS: Readonly<Record<Span['what'], string>> = {
 };
 /** Minimum interval between recomputations during a live run. It grows with the number of events. */
 const EVERY_MS = 5_000;
+const MAX_PATH_ROWS = 200;
 
 /** Returns the time breakdown of a run, recomputed periodically while it is live and once when it ends. */
 export function useSpent(moments: RunHistory): Spent {
@@ -28,7 +31,7 @@ export function useSpent(moments: RunHistory): Spent {
   return cache.current?.spent as Spent;
 }
 
-/** Shows the time summary and the longest spans. */
+/** Shows the time summary, the longest spans and the critical path. */
 export function TimeSpent({ spent }: { readonly spent: Spent }) {
   const { longest, totalMs } = spent;
   return (
@@ -57,6 +60,44 @@ export function TimeSpent({ spent }: { readonly spent: Spent }) {
           </tbody>
         </table>
       )}
+      <PathTable path={spent} />
     </section>
+  );
+}
+
+function PathTable({ path: { steps, totalMs, unaccountedMs } }: { readonly path: CriticalPath }) {
+  const isLong = ({ ms }: { readonly ms: number }) => ms >= Math.max(1_000, totalMs / MAX_PATH_ROWS);
+  const shown = steps.filter(isLong);
+  if (shown.length === 0) return null;
+  return (
+    <details>
+      <summary>Critical path</summary>
+      <table class="stacks">
+        <thead>
+          <tr>
+            <th>Duration</th>
+            <th>Instance</th>
+            <th>Step</th>
+            <th>Slow resources</th>
+          </tr>
+        </thead>
+        <tbody>
+          {shown.map((step) => (
+            <tr key={step.startMs}>
+              <td>{durationOf(step.ms)}</td>
+              <td>{step.instance && titleOf(step.instance)}</td>
+              <td>{stepText(step)}</td>
+              <td>
+                {step.resources
+                  ?.filter(isLong)
+                  .map(({ kind, key, ms }) => `${kind} ${key} (${durationOf(ms)})`)
+                  .join(', ')}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p>Short steps are not listed. Not accounted for: {durationOf(unaccountedMs)}.</p>
+    </details>
   );
 }
