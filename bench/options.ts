@@ -12,3 +12,9 @@ export function optionsOf<const Options extends NonNullable<ParseArgsConfig['opt
     process.exit(1);
   }
 }
+
+/** Parses the value of an option such as `--runs`. */
+export function positiveInteger(option: string, text: string): number {
+  if (/^[1-9]\d{0,4}$/.test(text)) return Number(text);
+  throw new Error(`${option}: "${text}" is not a number from 1 to 99999.`);
+}

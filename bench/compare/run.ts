@@ -5,7 +5,8 @@ import { startControllerProcess } from '../../test/fleet/harness/controller-proc
 import { enrol } from '../../test/fleet/harness/fleet.ts';
 import { type Lab, startLab } from '../../test/lab/lab.ts';
 import { requireLab } from '../../test/lab/requirements.ts';
-import { optionsOf } from '../options.ts';
+import { alternating } from '../comparison.ts';
+import { optionsOf, positiveInteger } from '../options.ts';
 import { writeSite } from '../peers/rolecall.ts';
 import { samplesOf, showMs } from '../samples.ts';
 import { checkOut, ROOT } from './checkout.ts';
@@ -34,11 +35,6 @@ const options = optionsOf(USAGE, {
 /** Applies the site, and returns the time from the start of the CLI to its exit, in ms. Throws if anything changed. */
 type NoOp = () => Promise<number>;
 
-function positiveInteger(name: 'runs' | 'count'): number {
-  if (/^[1-9]\d{0,4}$/.test(options[name])) return Number(options[name]);
-  throw new Error(`--${name}: "${options[name]}" is not a number from 1 to 99999.`);
-}
-
 /** Starts the controller of a source tree, enrolls the host, and applies the workload for the first time. */
 async function prepare(tree: string, lab: Lab, host: string, cleanup: AsyncDisposableStack): Promise<NoOp> {
   const bin = join(tree, 'packages/controller/bin/controller.js');
@@ -47,7 +43,7 @@ async function prepare(tree: string, lab: Lab, host: string, cleanup: AsyncDispo
   const directory = mkdtempSync(join(tmpdir(), 'rolecall-compare-'));
   cleanup.defer(() => rmSync(directory, { recursive: true }));
   await enrol(controller, lab.host(host));
-  const site = writeSite(directory, [host], positiveInteger('count'));
+  const site = writeSite(directory, [host], positiveInteger('--count', options.count));
   const apply = async (...flags: readonly string[]): Promise<number> => {
     const started = performance.now();
     const { exitCode, stdout, stderr } = await controller.cli(['apply', site, '-y', ...flags]);
@@ -62,17 +58,14 @@ async function prepare(tree: string, lab: Lab, host: string, cleanup: AsyncDispo
 
 async function main(): Promise<void> {
   if (options.help) return console.log(USAGE);
-  const [runs, count] = [positiveInteger('runs'), positiveInteger('count')];
+  const [runs, count] = [positiveInteger('--runs', options.runs), positiveInteger('--count', options.count)];
   await requireLab({ install: true });
   const otherTree = options.directory === undefined ? await checkOut(options.commit) : resolve(options.directory);
   await using cleanup = new AsyncDisposableStack();
   const lab = cleanup.use(await startLab({ hosts: ['this', 'other'] }));
   const ours = { noOp: await prepare(ROOT, lab, 'this', cleanup), times: [] as number[] };
   const theirs = { noOp: await prepare(otherTree, lab, 'other', cleanup), times: [] as number[] };
-  for (let i = 0; i < runs; i++) {
-    // Alternate who goes first, so that neither always runs while the other's controller is finishing up.
-    for (const { noOp, times } of i % 2 === 0 ? [ours, theirs] : [theirs, ours]) times.push(await noOp());
-  }
+  for (const { noOp, times } of alternating(runs, [ours, theirs])) times.push(await noOp());
   const [current, other] = [samplesOf(ours.times), samplesOf(theirs.times)];
   console.log(`No-op apply of ${count} resources`);
   console.log(`this clone: ${showMs(current)}`);

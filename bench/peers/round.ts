@@ -1,6 +1,6 @@
 import { insideCommand } from '../../test/lab/host/exec.ts';
 import { type Floor, prepareFloor } from './floor.ts';
-import { type Cost, type Meters, measured } from './measure.ts';
+import { type Cost, measured } from './measure.ts';
 import type { Peer, Ready, Target } from './peer.ts';
 import { freshTarget, metersOf } from './target.ts';
 
@@ -13,19 +13,25 @@ export interface Round {
   readonly floor: Floor;
 }
 
-/** Runs one round. Throws if the peer fails, or exits successfully without converging. */
+/** Runs one round. */
 export async function playRound(peer: Peer, count: number): Promise<Round> {
-  await using target = await freshTarget(count, peer.hostPackages);
-  const meters = metersOf(target);
-  const ready = await peer.prepare(target);
-  try {
-    return await play(peer, target, ready, { ...meters, servers: ready.servers ?? [] });
-  } finally {
-    await ready.remove?.();
-  }
+  await using cleanup = new AsyncDisposableStack();
+  const { target, apply, verify } = await startPeer(peer, count, cleanup);
+  const first = await apply('first apply');
+  const noop = await apply('no-op', false);
+  const [file] = target.load.files;
+  await target.host.exec(['sh', '-c', `echo by hand >> ${file?.path}`]);
+  const change = await apply('one change');
+  return { first, noop, change, floor: await verify() };
 }
 
-async function play(peer: Peer, target: Target, ready: Ready, meters: Meters): Promise<Round> {
+/** Prepares a peer on a fresh host. `apply` throws if the peer fails, or exits successfully without converging. */
+export async function startPeer(peer: Peer, count: number, cleanup: AsyncDisposableStack) {
+  const target = cleanup.use(await freshTarget(count, peer.hostPackages));
+  const hostMeters = metersOf(target);
+  const ready = await peer.prepare(target);
+  cleanup.defer(async () => ready.remove?.());
+  const meters = { ...hostMeters, servers: ready.servers ?? [] };
   const verify = await prepareFloor(target.host, target.load, target.folder);
   const apply = async (phase: string, skipsPeak = true): Promise<Cost> => {
     const cost = await measured(...commandOf(target, ready), { ...meters, skipsPeak });
@@ -37,12 +43,7 @@ async function play(peer: Peer, target: Target, ready: Ready, meters: Meters): P
       `${peer.name}, ${phase}: ${ok} resources are correct, ${bad} differ, ${active} services are running:\n${cost.output}`,
     );
   };
-  const first = await apply('first apply');
-  const noop = await apply('no-op', false);
-  const [file] = target.load.files;
-  await target.host.exec(['sh', '-c', `echo by hand >> ${file?.path}`]);
-  const change = await apply('one change');
-  return { first, noop, change, floor: await verify() };
+  return { target, apply, verify };
 }
 
 /**

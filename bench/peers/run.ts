@@ -1,4 +1,5 @@
 import { requireLab } from '../../test/lab/requirements.ts';
+import { alternating, Comparison } from '../comparison.ts';
 import { optionsOf } from '../options.ts';
 import { ansible, mitogen } from './ansible.ts';
 import { cfengine } from './cfengine.ts';
@@ -7,18 +8,19 @@ import { puppet } from './puppet.ts';
 import { pyinfra } from './pyinfra.ts';
 import { peersText, type Result, writeSection } from './report.ts';
 import { rolecall } from './rolecall.ts';
-import { playRound, type Round } from './round.ts';
+import { playRound, type Round, startPeer } from './round.ts';
 import { salt } from './salt.ts';
 import { loadSavedRounds, saveRounds } from './saved-rounds.ts';
 import { distanceText, scaleText } from './scale.ts';
 
-const USAGE = `npm run bench:peers -- [--runs N] [--count N] [--only NAME]... [--keep FILE] [--scale] [--distance] [--print]
+const USAGE = `npm run bench:peers -- [--runs N] [--count N] [--only NAME]... [--keep FILE] [--no-op] [--scale] [--distance] [--print]
 
 As root. Applies the same resources with Rolecall and with its peers on fresh throwaway hosts, and writes docs/performance.md.
   --runs N     how often each is measured (default 5)
   --count N    how many resources (default 200)
   --only NAME  just this one: rolecall, ansible, mitogen, pyinfra, salt, puppet or cfengine; printed, not written, unless rounds are kept
   --keep FILE  rounds are kept there, and those that it holds count: goes on with a measurement that was interrupted
+  --no-op      just the no-op, in turns on one host for each tool; prints the ratios to Rolecall
   --scale      Rolecall alone: 1 to 32 hosts, and 10 to 10,000 resources on one host
   --distance   Rolecall alone: five hosts at 0, 30 and 150 ms
   --print      print what would be written`;
@@ -30,6 +32,7 @@ const values = optionsOf(USAGE, {
   count: { type: 'string', default: '200' },
   only: { type: 'string', multiple: true },
   keep: { type: 'string' },
+  'no-op': { type: 'boolean', default: false },
   scale: { type: 'boolean', default: false },
   distance: { type: 'boolean', default: false },
   print: { type: 'boolean', default: false },
@@ -74,6 +77,20 @@ async function measurePeers(
   return [...results.values()];
 }
 
+async function compareNoOps(selected: readonly Peer[], count: number, runs: number): Promise<void> {
+  await using cleanup = new AsyncDisposableStack();
+  const others = selected.filter((peer) => peer !== rolecall);
+  const sides = [];
+  for (const peer of [rolecall, ...others]) {
+    const { apply } = await startPeer(peer, count, cleanup);
+    await apply('first apply');
+    sides.push({ name: peer.name, apply });
+  }
+  const times = new Comparison(`no-op of ${count} resources`, 'ms');
+  for (const { name, apply } of alternating(runs, sides)) times.add(name, (await apply('no-op')).wallMs);
+  for (const { name } of others) times.printRatio(name, rolecall.name);
+}
+
 const roundsOf = (results: Iterable<Result>): Readonly<Record<string, readonly Round[]>> =>
   Object.fromEntries(Array.from(results, ({ name, rounds }) => [name, rounds]));
 
@@ -109,6 +126,7 @@ async function main(): Promise<void> {
   if (values.distance) show('distance', await distanceText(runs, say));
   if (values.scale || values.distance) return;
   const count = Number(values.count);
+  if (values['no-op']) return compareNoOps(chosen(), count, runs);
   show('peers', peersText(await measurePeers(chosen(), { count, runs, file: values.keep }), count, runs));
 }
 

@@ -13,11 +13,15 @@ export const ANSIBLE_PACKAGES = ['python3', 'python3-apt', 'python3-packaging'];
 export async function prepareAnsible(fleet: Fleet, directory: string): Promise<() => Promise<unknown>> {
   const [key, inventory] = [join(directory, 'key'), join(directory, 'hosts')];
   await runOrThrow(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', key]);
-  for (const host of [...WEB_HOSTS, 'db-1'].map(fleet.host)) {
+  const prepareHost = async (name: string): Promise<void> => {
+    const host = fleet.host(name);
+    // An agent gathers facts whenever packages change, which would count against Ansible.
+    await out(host, 'systemctl', 'stop', 'rolecall-agent');
     await installOnHost(host, ANSIBLE_PACKAGES);
     await out(host, 'mkdir', '-p', '-m', '700', '/root/.ssh');
     await host.writeFile('/root/.ssh/authorized_keys', readFileSync(`${key}.pub`), '600');
-  }
+  };
+  await Promise.all([...WEB_HOSTS, 'db-1'].map(prepareHost));
   const lineOf = (name: string): string => `${name} ansible_host=${fleet.host(name).address}`;
   const variables = ['[all:vars]', `services=${fleet.host('services').address}`, 'password=benchmark'];
   writeFileSync(inventory, ['[web]', ...WEB_HOSTS.map(lineOf), '[db]', lineOf('db-1'), ...variables, ''].join('\n'));

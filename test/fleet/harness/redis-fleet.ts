@@ -8,7 +8,7 @@ export const EXAMPLE = join(import.meta.dirname, '../../../examples/redis/site.t
 export const HOSTS = ['db-1', 'db-2', 'db-3'] as const;
 /** The password. Tests check that it appears only where it is needed. */
 export const CANARY = 'canary-5d1f7c-of-this-test';
-const PACKAGES = [
+export const PACKAGES = [
   'redis-server',
   'redis-sentinel',
   'prometheus-redis-exporter',

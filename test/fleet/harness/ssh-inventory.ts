@@ -1,5 +1,5 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { installAnsible } from '../../ansible/install.ts';
 import { type LabHost, startLab } from '../../lab/lab.ts';
@@ -29,7 +29,11 @@ export async function startSshInventory(count: number): Promise<SshInventory> {
   const names = Array.from({ length: count }, (_, index) => `h-${index + 1}`);
   const lab = await startLab({ hosts: names, cachedPackages: PACKAGES });
   opened.defer(() => lab.remove());
-  for (const host of lab.hosts) await prepare(host, readFileSync(join(project, 'key.pub'), 'utf8'));
+  const unprepared = lab.hosts.values();
+  const worker = async (): Promise<void> => {
+    for (const host of unprepared) await prepare(host, readFileSync(join(project, 'key.pub'), 'utf8'));
+  };
+  await Promise.all(Array.from({ length: availableParallelism() + 1 }, worker));
   const controller = await startControllerProcess(lab.gateway);
   opened.defer(() => controller.remove());
   write('known_hosts', await runOrThrow(['ssh-keyscan', '-T', '60', ...lab.hosts.map(({ address }) => address)]));
