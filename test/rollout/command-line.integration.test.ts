@@ -33,6 +33,8 @@ test('apply follows the automatic rollback of a failed canary, and still fails',
   expect(stderr).not.toContain('--resume');
   const { run, rollback } = JSON.parse(stdout);
   expect((await fleet.run('runs', 'show', run, '--exit-status')).code).toBe(4);
+  const { timings } = JSON.parse((await fleet.run('runs', 'show', run, '--timings', '--json')).stdout);
+  expect(timings.steps).toContainEqual(expect.objectContaining({ kind: 'stage', name: 'converge' }));
   expect((await fleet.run('runs', 'show', rollback.run, '--exit-status')).code).toBe(0);
 });
 

@@ -1,4 +1,4 @@
-import type { InstanceId, RunId, RunRow } from '@rolecall/protocol';
+import type { InstanceId, RunId, RunRow, StoredEvent } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { type CriticalPath, criticalPath } from '@rolecall/protocol/critical-path';
 import { MAX_STREAM_BYTES } from '@rolecall/protocol/limits';
@@ -128,7 +128,8 @@ async function show(context: Context, runId: RunId | undefined, options: ShowOpt
 }
 
 async function timingsOf(client: Client, run: RunId): Promise<CriticalPath> {
-  const events = await Array.fromAsync(client.stream('runs.events', { run, after: 0, follow: false }));
+  const events: StoredEvent[] = [];
+  for await (const event of client.stream('runs.events', { run, after: 0, follow: false })) events.push(event);
   return criticalPath(new RunTimeline(events));
 }
 
