@@ -1,4 +1,4 @@
-import { groupBySource, withRunningKernel } from './source-packages.ts';
+import { groupBySource, installedNames, withRunningKernel } from './source-packages.ts';
 
 test('uses the source version of rebuilt packages, and maps signed kernels to their real source', () => {
   const lines = [
@@ -40,4 +40,9 @@ test('reports a running kernel whose package was removed', () => {
   const sources = [{ name: 'linux', versions: ['6.1.124-1'], binaries: [] }];
   expect(withRunningKernel(sources, '#1 SMP Debian 6.1.76-1 (2024-02-01)')).toMatchObject([{ kernel: '6.1.76-1' }]);
   expect(withRunningKernel(sources, '#1 SMP').map(({ name }) => name)).toEqual(['linux', '(unpackaged-kernel)']);
+});
+
+test('asks apt about every package that has files on the host, in each architecture', () => {
+  const list = 'installed libc6 1 glibc 1 libc6:i386\nconfig-files old 1 old 1 old\nunpacked new 1 new 1 new\n';
+  expect(installedNames(list)).toEqual(['libc6:i386', 'new']);
 });

@@ -11,7 +11,7 @@ import { LISTS } from './lists-date.ts';
 import { debOrigins, ownRpms, releaseIndexes, sourceAliases, withSeveralMaintainers } from './package-origins.ts';
 import { replacedPackages } from './replaced-packages.ts';
 
-const DPKG_FORMAT = ['db:Status-Status', 'Package', 'Version', 'source:Package', 'source:Version']
+const DPKG_FORMAT = ['db:Status-Status', 'Package', 'Version', 'source:Package', 'source:Version', 'binary:Package']
   .map((field) => `\${${field}}`)
   .join(' ');
 
@@ -20,6 +20,8 @@ async function output(...argv: readonly string[]): Promise<string> {
   if (exitCode !== 0) throw new Error(`${argv[0]} failed: ${stderr}`);
   return stdout;
 }
+
+const isInstalled = (status?: string): boolean => status !== 'not-installed' && status !== 'config-files';
 
 const marker = (name: string): SourcePackage => ({ name, versions: ['0'], binaries: [] });
 
@@ -51,7 +53,7 @@ export function groupBySource(
   const rpmVersions = sourceRpmVersions(lines);
   for (const line of lines) {
     const [status, binary = '', version = '', source = '', sourceVersion] = line.split(' ');
-    if (status === 'not-installed' || status === 'config-files' || binary === 'gpg-pubkey') continue;
+    if (!isInstalled(status) || binary === 'gpg-pubkey') continue;
     // Red Hat and AlmaLinux name binary packages. Signed kernels have their own source, which no advisory names.
     const names =
       sourceVersion === undefined
@@ -97,10 +99,18 @@ interface Origins {
   readonly aliases: readonly string[];
 }
 
-async function readDebOrigins(): Promise<Origins> {
+/** Returns the installed packages in dpkg-query's output, with the architecture where apt needs it. */
+export const installedNames = (list: string): string[] =>
+  list.split('\n').flatMap((line) => {
+    const [status, , , , , name] = line.split(' ');
+    return name !== undefined && isInstalled(status) ? name : [];
+  });
+
+async function readDebOrigins(list: string): Promise<Origins> {
   const indexes = releaseIndexes(await output('apt-cache', 'policy'), readFileSync('/etc/os-release', 'utf8'));
   if (indexes.length === 0) return { own: [], aliases: [] };
-  const packages = debOrigins(indexes, await output('apt-cache', 'policy', '?installed'), release());
+  // The pattern ?installed gives the same answer, but apt first computes the state of every available package.
+  const packages = debOrigins(indexes, await output('apt-cache', 'policy', ...installedNames(list)), release());
   const doubtful = packages.filter(({ origin }) => origin !== 'release');
   const records = doubtful.length > 0 ? await output('apt-cache', 'show', ...doubtful.map(({ name }) => name)) : '';
   const others = doubtful.filter(({ origin }) => origin === 'other').map(({ name }) => withoutArchitecture(name));
@@ -117,7 +127,7 @@ let cached: { readonly key: string; readonly origins: Origins } | undefined;
 async function readOrigins(list: string): Promise<Origins> {
   if (isRhel()) return { own: ownRpms(await output('rpm', '-qa', '--qf', '%{NAME} %{VENDOR}\n')), aliases: [] };
   const key = list + statSync(LISTS).mtimeMs;
-  if (cached?.key !== key) cached = { key, origins: await readDebOrigins() };
+  if (cached?.key !== key) cached = { key, origins: await readDebOrigins(list) };
   return cached.origins;
 }
 

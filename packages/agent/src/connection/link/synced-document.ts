@@ -23,6 +23,8 @@ export class SyncedDocument<T> {
   #hash: Sha256 | undefined;
   #held: ControllerHash;
   #gathering: Promise<void> | undefined;
+  /** The number of passes that have started. */
+  #passes = 0;
 
   constructor(options: SyncedDocumentOptions<T>) {
     this.#options = options;
@@ -39,9 +41,15 @@ export class SyncedDocument<T> {
     return this.gather();
   }
 
-  /** Gathers the document and sends it if it changed, or regardless with `always`. Calls are serialized. */
+  /**
+   * Gathers the document and sends it if it changed, or regardless with `always`. Calls that arrive during a pass share
+   * the next one, because the current one may have missed their change.
+   */
   async gather(options: { readonly always?: boolean } = {}): Promise<void> {
+    const passesBefore = this.#passes;
     while (this.#gathering !== undefined) await this.#gathering;
+    if (this.#passes > passesBefore && options.always !== true) return;
+    this.#passes++;
     this.#gathering = this.#gatherOnce(options.always ?? false);
     await this.#gathering;
     this.#gathering = undefined;
