@@ -1,6 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { readdir, readFile, rename, rm, stat, utimes, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rename, rm, stat, utimes, writeFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type { Sha256 } from '@rolecall/protocol';
@@ -73,3 +74,12 @@ export async function sweep(cache: string): Promise<void> {
     if (found !== undefined && found.mtimeMs < Date.now() - maxAgeMs) await rm(path, { recursive: true, force: true });
   }
 }
+
+/** Creates and sweeps the cache directory, and returns its path. */
+export async function openCache(cache = defaultCache()): Promise<string> {
+  await mkdir(cache, { recursive: true });
+  await sweep(cache);
+  return cache;
+}
+
+const defaultCache = (): string => join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'rolecall');

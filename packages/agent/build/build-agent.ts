@@ -1,8 +1,5 @@
-import { mkdir } from 'node:fs/promises';
-import { homedir } from 'node:os';
-import { join } from 'node:path';
 import type { Sha256 } from '@rolecall/protocol';
-import { sweep } from './artifact.ts';
+import { openCache } from './artifact.ts';
 import { buildBundle } from './bundle.ts';
 import { modulePath } from './module-path.ts';
 import { type Architecture, buildRuntime, hasParts } from './runtime.ts';
@@ -80,11 +77,3 @@ export async function buildAgents(options: BuildAgentsOptions = {}): Promise<Age
 
 const ARCHITECTURES: readonly Architecture[] = ['amd64', 'arm64'];
 const NATIVE_ARCHITECTURE: Architecture = process.arch === 'arm64' ? 'arm64' : 'amd64';
-
-async function openCache(cache = defaultCache()): Promise<string> {
-  await mkdir(cache, { recursive: true });
-  await sweep(cache);
-  return cache;
-}
-
-const defaultCache = (): string => join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'rolecall');

@@ -14,6 +14,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runtimeFolder } from '../src/layout.ts';
 import { sweep } from './artifact.ts';
+import { repackWithZstd } from './repack.ts';
 import { buildRuntime, type Runtime } from './runtime.ts';
 
 let directory: string;
@@ -68,6 +69,18 @@ test("all files are owned by root and are in the layout's runtime directory", as
     'node',
     'pty.node',
   ]);
+});
+
+test('the zstd copy has the same files, modes and owners under any umask, and is cached', async () => {
+  const original = await build();
+  const before = process.umask(0o077);
+  const copy = await repackWithZstd(original, cache).finally(() => process.umask(before));
+  const tarOf = (path: string) => execFileSync('dpkg-deb', ['--fsys-tarfile', path]);
+  expect(tarOf(copy.path).equals(tarOf(original.path))).toBe(true);
+  expect(readFileSync(copy.path).includes('data.tar.zst')).toBe(true);
+  expect(sha256(copy.path)).toBe(copy.sha256);
+  rmSync(original.path);
+  expect(await repackWithZstd(original, cache)).toEqual(copy);
 });
 
 test('rebuilds a cached package that is truncated', async () => {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { publish } from '../agents/enroll/agent-files.ts';
+import { publish, withZstdRuntimes } from '../agents/enroll/agent-files.ts';
 import { builtOrImported } from '../agents/enroll/imported-agent.ts';
 import { AgentHub } from '../agents/hub/hub.ts';
 import { Admission } from '../agents/packs/admission.ts';
@@ -66,7 +66,13 @@ export async function openParts(
     smallCatalog: (hash) => blobs.small(hash),
   });
   opened.defer(() => hub.close());
-  const agentFiles = memoizeAsync(options.agentFiles ?? (() => builtOrImported(database, blobs)));
+  const ownAgentFiles = async () => {
+    const files = await builtOrImported(database, blobs);
+    // A single command would spend longer repacking than its hosts save.
+    if (options.standalone) return files;
+    return withZstdRuntimes(files, (err) => log.info({ err }, 'could not repack the runtime with zstd; hosts get xz'));
+  };
+  const agentFiles = memoizeAsync(options.agentFiles ?? ownAgentFiles);
   const serviceCa = await ServiceCa.open(join(data, 'services-ca'));
   const secrets = await Secrets.open(database, join(data, 'secrets.key'));
   const operators = new Operators(database, data);

@@ -98,8 +98,8 @@ ROLECALL_CA
   keep() { :; }
 @FILES@
   if [ "$changed" = yes ]; then
+    systemctl enable --quiet --no-reload "$unit"
     systemctl daemon-reload
-    systemctl enable --quiet "$unit"
     systemctl restart "$unit"
     say "started $unit"
   elif ! systemctl is-active --quiet "$unit"; then
@@ -111,14 +111,15 @@ ROLECALL_CA
   # --- Wait for the agent to connect.
   # Take the first hostId, because a re-enrolled host also records its previous id.
   host_id=$(sed -n '/"hostId"/{s/.*"hostId": *"\([0-9a-f-]*\)".*/\1/p;q;}' "$settings/agent.json")
-  waited=0
-  while [ "$waited" -lt 30 ]; do
+  polls=0
+  while [ "$polls" -lt 33 ]; do
     if get joined "$work/state" 2>/dev/null && [ "$(cat "$work/state")" = linked ]; then
       say 'done: the agent is connected to the controller'
       return 0
     fi
-    sleep 1
-    waited=$((waited + 1))
+    # Most agents connect within the first second.
+    if [ "$polls" -lt 4 ]; then sleep 0.25; else sleep 1; fi
+    polls=$((polls + 1))
   done
   fail "the agent is installed but did not connect within 30 s; check: journalctl -u $unit -n 20"
 } </dev/null

@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync
 import { join } from 'node:path';
 import { enrolmentOf, newKeys, sendEnrolment } from '../../testing/live-agent.ts';
 import { LiveController } from '../../testing/live-controller.ts';
+import { withZstdRuntimes } from './agent-files.ts';
 
 /** Programs that the script may call. Each is replaced with a stub that only logs the call. */
 const STUBS = `id curl dpkg dpkg-deb sha256sum getconf systemctl sed grep mktemp rm mkdir mv cp ln readlink cat
@@ -122,4 +123,22 @@ test('never passes the token or the host id as a program argument', async () => 
   // Elsewhere they appear only in the shell's built-in printf and in a program's environment.
   const uses = script.split('\n').filter((line) => /\$\{?(token|host_id)\b/.test(line));
   expect(uses.map((line) => line.trim().split(' ')[0])).toEqual(['printf', 'enrolled=$(ROLECALL_TOKEN=$token']);
+});
+
+test.each([
+  ['debian', 'gzip, xz, zstd, none', 'zstd'],
+  ['debian', 'gzip, xz, none', 'xz'],
+  ['rhel', 'gzip, xz, zstd, none', 'xz'],
+])('a %s host whose dpkg allows %s gets the %s runtime', (family, types, expected) => {
+  writeFileSync(join(live.folder, 'dpkg-deb'), `#!/bin/sh\necho 'Allowed types: ${types}.'\n`, { mode: 0o755 });
+  const env = { PATH: `${live.folder}:/usr/bin:/bin`, family, runtime: 'xz', runtime_zstd: 'zstd' };
+  const input = `. '${import.meta.dirname}/unpack.sh'; runtime_package`;
+  expect(spawnSync('/bin/sh', { input, env, encoding: 'utf8' }).stdout).toBe(`${expected}\n`);
+});
+
+test('keeps the original runtime if it cannot be repacked', async () => {
+  const errors: unknown[] = [];
+  // This controller's runtimes are not Debian packages.
+  expect(await withZstdRuntimes(live.files, (error) => errors.push(error))).toEqual(live.files);
+  expect(errors).toHaveLength(live.files.runtimes.length);
 });

@@ -87,9 +87,10 @@ const FINAL_EXIT_CODE = `"\${ROLECALL_REFUSED:-1}"`;
 export const refusingScript = (message: string, isFinal: boolean): string =>
   `printf 'rolecall: %s\\n' ${quoted(message)} >&2\nexit ${isFinal ? FINAL_EXIT_CODE : 1}\n`;
 
-function runtimeCase(files: AgentFiles, { architecture, sha256, id }: AgentFiles['runtimes'][number]): string {
+function runtimeCase(files: AgentFiles, { architecture, sha256, id, zstd }: AgentFiles['runtimes'][number]): string {
   return `    ${architecture})
       runtime=${sha256}
+      runtime_zstd=${zstd?.sha256 ?? sha256}
       runtime_folder=${quoted(runtimeFolder(id))}
       release_folder=${quoted(releaseFolder(files.bundle.sha256, id))} ;;`;
 }

@@ -22,6 +22,11 @@ with open(sys.argv[1], "rb") as package:
 ' "$1" "$2"
 }
 
+# Prints the hash of the runtime package that this host unpacks fastest. Debian 11's dpkg and RHEL's Python lack zstd.
+runtime_package() {
+  if [ "$family" = debian ] && dpkg-deb --help | grep -qw zstd; then echo "$runtime_zstd"; else echo "$runtime"; fi
+}
+
 # Gives paths the labels that the SELinux policy has for them.
 relabel() {
   if [ -e /sys/fs/selinux/enforce ] && command -v restorecon >/dev/null; then restorecon -R -i "$@"; fi
@@ -30,7 +35,7 @@ relabel() {
 # Unpacks the agent and its Node runtime next to any existing releases.
 unpack_release() {
   if [ ! -x "$runtime_folder/node" ]; then
-    fetch "$runtime" "$work/runtime.deb"
+    fetch "$(runtime_package)" "$work/runtime.deb"
     rm -rf "$root/.unpacked"
     extract "$work/runtime.deb" "$root/.unpacked"
     rm -f "$work/runtime.deb"
