@@ -1,5 +1,6 @@
 import { setTimeout as pauseFor } from 'node:timers/promises';
 import type { EvaluatorAnswer, InstanceId, RunEventOf } from '@rolecall/protocol';
+import { probePause } from './probe-pace.ts';
 
 /** Runs a probe once. */
 export type Probe = (instance: InstanceId, probe: 'probe' | 'clusterProbe') => Promise<EvaluatorAnswer<'judge'>>;
@@ -25,10 +26,20 @@ export interface Proving {
 
 /** How long a cluster may take to converge after a member restarts. Cassandra's ring delay alone is 30 s. */
 export const PROOF_MS = 120_000;
-const FIRST_PAUSE_MS = 250;
-const MAX_PAUSE_MS = 5_000;
 /** A probe that is making progress changes its reason every time, so it is reported at this interval. */
 const PROGRESS_REPORT_MS = 15_000;
+
+/** How many members this controller is probing, across all runs. */
+let fleetProbes = 0;
+
+function countProbes(count: number): Disposable {
+  fleetProbes += count;
+  return {
+    [Symbol.dispose]() {
+      fleetProbes -= count;
+    },
+  };
+}
 
 interface FailingMember {
   readonly member: InstanceId;
@@ -58,9 +69,12 @@ export async function waitUntilHealthy(
   return proof.clusterOf.length === 0 ? undefined : poll(proof.clusterOf, 'clusterProbe');
 
   async function poll(members: readonly InstanceId[], which: 'probe' | 'clusterProbe'): Promise<string | undefined> {
+    using _ = countProbes(members.length);
+    const began = performance.now();
     let reported = '';
     let reportedAt = Number.NEGATIVE_INFINITY;
-    for (let pause = FIRST_PAUSE_MS; !abort.aborted; pause = Math.min(MAX_PAUSE_MS, pause * 1.6)) {
+    for (let failures = 1; !abort.aborted; failures++) {
+      const probedAt = performance.now();
       const notes = new Map<string, string>();
       const failing = await firstThatFails(members, which, notes);
       updateElapsed();
@@ -77,6 +91,7 @@ export async function waitUntilHealthy(
         reportedAt = counted;
       }
       if (spent > limitMs) return why;
+      const pause = probePause({ failures, elapsedMs: counted - began, probeMs: counted - probedAt, fleetProbes });
       await pauseFor(pause * (0.75 + Math.random() / 2), undefined, { signal: abort }).catch(() => undefined);
       updateElapsed();
     }
