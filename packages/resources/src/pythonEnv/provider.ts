@@ -1,12 +1,13 @@
 import { dirname } from 'node:path';
 import { ResourceError } from '../contract/error.ts';
-import type { Host } from '../contract/host.ts';
+import type { Command, Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { commandFailed, runChecked, succeeded } from '../host/checked.ts';
 import { makeOwnedDirectory } from '../host/owned-directory.ts';
 import { readEach } from '../host/read-each.ts';
 import { isNonEmptyDirectory, removeTree } from '../host/remove-tree.ts';
 import { textAt } from '../host/text-at.ts';
+import { createCommand, prepareCache, removeCache, requestedBy } from './create.ts';
 import { requirementsDigest } from './requirements.ts';
 import type { PythonEnvParams } from './resource.ts';
 
@@ -50,16 +51,24 @@ async function read(host: Host, params: PythonEnvParams): Promise<Observed<Pytho
   return { is: 'unknown', reason: `${path} is not a Python environment. Move it away first.` };
 }
 
-async function run(host: Host, params: PythonEnvParams, argv: readonly string[]): Promise<void> {
+async function run(host: Host, params: PythonEnvParams, command: Pick<Command, 'argv' | 'input'>): Promise<void> {
   const { path, user, environment, requirements } = params;
   const directory = requirements === undefined ? path : dirname(requirements);
-  await runChecked(host, `Failed to set up ${path}`, { argv, user, environment, directory, timeoutMs: TIMEOUT_MS });
+  await runChecked(host, `Failed to set up ${path}`, {
+    ...command,
+    user,
+    environment,
+    directory,
+    timeoutMs: TIMEOUT_MS,
+  });
 }
 
 const pip = (host: Host, params: PythonEnvParams, ...args: readonly string[]): Promise<void> =>
-  run(host, params, [`${params.path}/bin/python`, '-m', 'pip', '--disable-pip-version-check', '--no-input', ...args]);
+  run(host, params, {
+    argv: [`${params.path}/bin/python`, '-m', 'pip', '--disable-pip-version-check', '--no-input', ...args],
+  });
 
-async function createIfNeeded(host: Host, params: PythonEnvParams): Promise<void> {
+async function repairIfNeeded(host: Host, params: PythonEnvParams): Promise<void> {
   const { path, python } = params;
   const link = `${path}/bin/python`;
   const isSame = succeeded(await host.query(['test', link, '-ef', python]));
@@ -71,17 +80,21 @@ async function createIfNeeded(host: Host, params: PythonEnvParams): Promise<void
   }
   const seesSystem = /^include-system-site-packages = true/m.test((await textAt(host, `${path}/pyvenv.cfg`)) ?? '');
   // venv keeps existing links, which may lead to another interpreter.
-  await run(host, params, ['rm', '-f', '--', link, `${link}3`]);
-  await run(host, params, [python, '-m', 'venv', ...(seesSystem ? ['--system-site-packages'] : []), path]);
+  await run(host, params, { argv: ['rm', '-f', '--', link, `${link}3`] });
+  await run(host, params, { argv: [python, '-m', 'venv', ...(seesSystem ? ['--system-site-packages'] : []), path] });
 }
 
 async function write(host: Host, params: PythonEnvParams): Promise<void> {
-  const { path, packages, requirements, user = 'root' } = params;
+  const { path, user = 'root' } = params;
   await makeOwnedDirectory(host, path, user);
-  await createIfNeeded(host, params);
   const digest = await requirementsDigest(host, params);
-  const requested = [...(requirements === undefined ? [] : ['--requirement', requirements]), ...packages];
-  if (requested.length > 0) await pip(host, params, 'install', ...requested);
+  if (await isEnvironment(host, params)) {
+    await repairIfNeeded(host, params);
+    if (requestedBy(params).length > 0) await pip(host, params, 'install', ...requestedBy(params));
+  } else {
+    await prepareCache(host, params);
+    await run(host, params, createCommand(params));
+  }
   const content = new TextEncoder().encode([digest, ...(await installed(host, params)), ''].join('\n'));
   const { owner = user, group = 'root' } = (await host.stat(path)) ?? {};
   await host.writeFile(`${path}/${RECORD}`, { content, owner, group, mode: 0o644 });
@@ -112,6 +125,7 @@ export const pythonEnvProvider: Provider<PythonEnvParams, PythonEnvState> = {
   footprint: ({ path }) => ({ paths: [path], trees: [path] }),
   async remove(host, params) {
     if (await isEnvironment(host, params)) await removeTree(host, params.path);
+    await removeCache(host, params);
   },
   async capture(host, params) {
     return { state: { packages: (await isEnvironment(host, params)) ? [...(await installed(host, params))] : null } };
