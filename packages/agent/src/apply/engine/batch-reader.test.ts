@@ -30,3 +30,19 @@ test('reads only the next batch right after a write, and more once it needed no 
   for (const bound of all) await reader.read(bound);
   expect(memory.reads).toBe(2);
 });
+
+test('after a write, runs later guards in advance only as earlier ones pass', async () => {
+  const memory = new MemoryHost();
+  const sizes: number[] = [];
+  const { read } = memory.command;
+  memory.command.read = (host, commands) => {
+    sizes.push(commands.length);
+    return read(host, commands);
+  };
+  const commands = Array.from({ length: 8 }, (_, i) => resource('command', `command-${i}`));
+  const all = bindTo(memory, [...resourcesOf('setting', 1), ...commands]);
+  const reader = new BatchReader(all, memory.host);
+  reader.forget();
+  for (const bound of all) await reader.read(bound);
+  expect(sizes).toEqual([1, 1, 2, 4]);
+});

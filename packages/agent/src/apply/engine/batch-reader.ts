@@ -11,14 +11,17 @@ export type Observations = Map<BoundResource, Observed<object>>;
 
 /**
  * Reads resources in batches, grouped by kind. A write invalidates earlier reads (a package may install files), so the
- * read-ahead then restarts small and grows. Consecutive writes each cost one small read, and a single write among many
- * resources costs little more than a second pass.
+ * read-ahead then restarts small, with only the kind that is needed, and grows. Consecutive writes each cost one small
+ * read, and a single write among many resources costs little more than a second pass.
  */
 export class BatchReader {
   readonly #resources: readonly BoundResource[];
   readonly #host: Host;
   readonly #cache: Map<number, Observed<object>>;
   #readAhead = Number.POSITIVE_INFINITY;
+  /** The number of actions that were read since the last write. */
+  #actionsRead = 0;
+  #hasWritten = false;
 
   /**
    * @param host The host used for batched reads.
@@ -33,7 +36,8 @@ export class BatchReader {
   }
 
   async read(bound: BoundResource): Promise<Observed<object>> {
-    if (!this.#cache.has(bound.index)) await this.#readFrom(bound.index);
+    if (!this.#cache.has(bound.index)) await this.#readFrom(bound);
+    if (bound.provider.action === 'run') this.#actionsRead++;
     return this.#cache.get(bound.index) ?? readOne(bound);
   }
 
@@ -41,6 +45,8 @@ export class BatchReader {
   forget(): void {
     this.#cache.clear();
     this.#readAhead = INITIAL_READ_AHEAD;
+    this.#actionsRead = 0;
+    this.#hasWritten = true;
   }
 
   /** Reads a batch of resources that will be applied together. */
@@ -51,16 +57,19 @@ export class BatchReader {
     if (rest.length > 0 && this.#readAhead === INITIAL_READ_AHEAD) {
       this.#readAhead *= GROWTH;
       await this.#load([missing, ...rest]);
-    } else if (this.#readAhead > run.length) await this.#readFrom(missing.index);
+    } else if (this.#readAhead > run.length) await this.#readFrom(missing);
     else if (rest.length > 0) await this.#load([missing, ...rest]);
   }
 
-  async #readFrom(index: number): Promise<void> {
+  async #readFrom({ index, provider }: BoundResource): Promise<void> {
     const next = this.#resources.filter(
       (bound) => bound.index >= index && bound.index < index + this.#readAhead && !this.#cache.has(bound.index),
     );
     this.#readAhead *= GROWTH;
-    const kinds = [...Map.groupBy(next, (bound) => bound.provider).values()];
+    const byKind = Map.groupBy(next, (bound) => bound.provider);
+    // Reading an action runs its guard, so risk no more of those than have just passed.
+    const limit = provider.action === 'run' ? this.#actionsRead : undefined;
+    const kinds = this.#hasWritten ? [byKind.get(provider)?.slice(0, limit) ?? []] : [...byKind.values()];
     await Promise.all(kinds.filter(({ length }) => length > 1).map((sameKind) => this.#load(sameKind)));
   }
 

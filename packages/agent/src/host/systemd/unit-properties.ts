@@ -28,6 +28,7 @@ const UNIT_PROPERTIES: Readonly<Record<string, Type>> = {
   NeedDaemonReload: 'b',
   InvocationID: 'ay',
   ActiveEnterTimestampMonotonic: 't',
+  InactiveExitTimestampMonotonic: 't',
 };
 const SERVICE_PROPERTIES: Readonly<Record<string, Type>> = {
   Type: 's',
