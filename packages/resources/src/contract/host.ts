@@ -239,6 +239,11 @@ export interface Host {
   owed(service: string): Promise<readonly Owed[]>;
   /** Marks a service's pending actions as done. */
   settle(service: string): Promise<void>;
+  /**
+   * If present, `write` may return before `check` has finished. The resource with these `params` fails if it rejects.
+   * See `Provider.canOverlap`.
+   */
+  deferCheck?(params: object, check: Promise<void>): void;
   /** The other packages on this host and the planned transactions. Set for the package kinds. */
   readonly packageScope?: PackageScope | undefined;
   /** Omitted if there is no connection that could be broken. */

@@ -49,6 +49,13 @@ export interface Provider<Params, State extends object> {
    * default, each is written and verified before the next. An error that affects only some of them should name them.
    */
   readonly together?: true;
+  /**
+   * Returns true if a resource that a new instance creates may be written while earlier services are still being
+   * watched. The write must neither use nor disturb them. By default, the engine waits.
+   */
+  canOverlap?(change: Write<Params, State>): boolean;
+  /** Repeats the checks of an interrupted `write` whose resource now has the desired state. Throws if they fail. */
+  checkInterrupted?(host: Host, params: Params, state: State): Promise<void>;
   /** @deprecated Has no effect. */
   readonly runsCommands?: true;
   /** @deprecated Has no effect. */

@@ -96,6 +96,7 @@ export const directoryProvider: Provider<DirectoryParams, DirectoryState> = {
   want: (params) => ({ type: 'directory', ...statedText(params) }),
   read: readAll,
   together: true,
+  canOverlap: () => true,
   write,
   foresee: (host, change, folders) =>
     precheckParentDirectory(host, change.params.path, ownershipAfter(change, DEFAULT_MODE), folders),

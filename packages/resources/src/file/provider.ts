@@ -264,6 +264,7 @@ export const fileProvider: Provider<FileParams, FileState> = {
   want,
   read: readAll,
   together: true,
+  canOverlap: () => true,
   write,
   affects: async (host, coming) => [
     ...(await durabilityWarnings(host, coming)),

@@ -1,6 +1,6 @@
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
-import { runChecked } from './checked.ts';
+import { runChecked, runInTurn } from './checked.ts';
 import { lookAtFile } from './regular-file.ts';
 import { showUnits, type UnitProperties } from './systemctl.ts';
 
@@ -46,3 +46,16 @@ export const systemctl = (host: Host, what: string, ...args: readonly string[]):
     argv: ['systemctl', ...args],
     timeoutMs: TIMEOUT_MS,
   });
+
+/** Like {@link systemctl}, for several calls that share one runner. */
+export const systemctlInTurn = (
+  host: Host,
+  what: string,
+  params: object,
+  calls: readonly (readonly string[])[],
+): Promise<void> =>
+  runInTurn(
+    host,
+    calls.map((args) => ({ argv: ['systemctl', ...args], what: `${what}: systemctl failed`, params })),
+    TIMEOUT_MS,
+  );

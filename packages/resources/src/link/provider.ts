@@ -41,6 +41,7 @@ export const linkProvider: Provider<LinkParams, LinkState> = {
   want: ({ target }) => ({ target }),
   read: readAll,
   together: true,
+  canOverlap: () => true,
   async write(host, changes) {
     for (const { params } of changes) {
       await needFolder(host, params.path);

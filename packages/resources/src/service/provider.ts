@@ -29,7 +29,10 @@ import {
   pollUntilSettled,
   queryBasicUnitState,
   queryUnitsBriefly,
+  requireStaysUp,
   type Units,
+  waitUntilStarted,
+  watchAgain,
 } from './watch.ts';
 
 export interface ServiceState {
@@ -46,12 +49,8 @@ export interface ServiceState {
 
 type Change = Write<ServiceParams, ServiceState>;
 
-/**
- * How long to wait for units in transition, in ms: briefly when reading (e.g. just after boot), and longer after a
- * start.
- */
+/** How long a read waits for units in transition (e.g. just after boot), in ms. */
 const SETTLE_READ = 10_000;
-const SETTLE_WRITE = 120_000;
 
 /** Returns the resource key, under which the host records pending restarts. */
 const keyOf = (name: string): string => name.replace(/\.service$/, '');
@@ -188,7 +187,13 @@ async function write(host: Host, changes: readonly Change[]): Promise<void> {
   const { done, refused } = await runServiceCommands(host, acts);
   for (const { params } of acts.slice(done)) reached.delete(params);
   const started = acts.slice(0, done).filter(bringsUp);
-  const crashed = await findCrashedServices(host, started, SETTLE_WRITE, since);
+  const before = await waitUntilStarted(host, started);
+  const areFirstStarts = started.every(
+    ({ params }) => units.get(unitName(params.name))?.get('ActiveState') === 'inactive',
+  );
+  const defer = areFirstStarts && refused === undefined && failure === undefined ? host.deferCheck : undefined;
+  for (const service of started) defer?.(service.params, requireStaysUp(host, service, before, since));
+  const crashed = await findCrashedServices(host, defer === undefined ? started : [], before, since);
   const restarted = new Set(started.map(({ params }) => params));
   for (const params of reached) {
     if (!crashed.has(params) && (params.restart !== 'later' || restarted.has(params)))
@@ -274,6 +279,9 @@ export const serviceProvider: Provider<ServiceParams, ServiceState> = {
   read: (host, wanted) => readTogether(wanted, (all) => read(host, all)),
   write,
   together: true,
+  // A stop or a restart could spread to the units that are being watched.
+  canOverlap: ({ params, found }) => params.running === true && found.is === 'present' && found.state.owed.length === 0,
+  checkInterrupted: async (host, params, { running }) => (running ? watchAgain(host, params) : undefined),
   listensTo: ({ restartOn, reloadOn }) => [...listensFor('restart', restartOn), ...listensFor('reload', reloadOn)],
   gone: isGone,
   capture,

@@ -125,20 +125,32 @@ const changedSince = (before: UnitProperties | undefined, after: UnitProperties 
 /** Returns CLOCK_MONOTONIC in microseconds, the clock that systemd uses for start times. */
 export const monotonicNow = (): number => Number(process.hrtime.bigint() / 1000n);
 
+/** How long to wait for a unit in transition after a start, in ms. */
+const START_TIMEOUT = 120_000;
+
+/** Waits until the services have finished starting, and returns their state. */
+export const waitUntilStarted = async (host: Host, started: readonly Started[]): Promise<Units> =>
+  started.length === 0
+    ? new Map()
+    : pollUntilSettled(
+        host,
+        started.map(({ params }) => unitName(params.name)),
+        START_TIMEOUT,
+      );
+
 /**
- * Returns an error for each started service that does not stay up. Checks once they have settled, and again after the
- * stability window. `since` is a time before the first one was started.
+ * Returns an error for each started service that does not stay up for the stability window. `before` is their state
+ * once they had started, and `since` is a time before the first one was started.
  */
 export async function findCrashedServices(
   host: Host,
   started: readonly Started[],
-  timeoutMs: number,
+  before: Units,
   since: number,
 ): Promise<ReadonlyMap<ServiceParams, ResourceError>> {
   const crashed = new Map<ServiceParams, ResourceError>();
   if (started.length === 0) return crashed;
   const names = started.map(({ params }) => unitName(params.name));
-  const before = await pollUntilSettled(host, names, timeoutMs);
   await pause(host, Math.max(...names.map((name) => remainingStabilityWindow(before.get(name), since))));
   const after = await lookAt(host, names);
   for (const service of started) {
@@ -153,6 +165,18 @@ export async function findCrashedServices(
     );
   }
   return crashed;
+}
+
+/** Like {@link findCrashedServices} for one service, but throws its error. */
+export async function requireStaysUp(host: Host, service: Started, before: Units, since: number): Promise<void> {
+  const [error] = (await findCrashedServices(host, [service], before, since)).values();
+  if (error !== undefined) throw error;
+}
+
+/** Gives a running service a whole stability window, because an earlier agent may have died during its first one. */
+export async function watchAgain(host: Host, params: ServiceParams): Promise<void> {
+  const service = { params, argv: ['systemctl', 'status', unitName(params.name)] };
+  await requireStaysUp(host, service, await waitUntilStarted(host, [service]), monotonicNow());
 }
 
 /** Returns the rest of the stability window in ms, or the whole window if the service was only reloaded. */

@@ -2,7 +2,7 @@ import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { lastLines, succeeded } from '../host/checked.ts';
-import { dropUnits, putUnit, systemctl, unitPath, unitsAt, unitTextAt } from '../host/own-units.ts';
+import { dropUnits, putUnit, systemctl, systemctlInTurn, unitPath, unitsAt, unitTextAt } from '../host/own-units.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { readEach, readTogether } from '../host/read-each.ts';
 import { dropFile } from '../host/system-file.ts';
@@ -83,10 +83,12 @@ async function write(host: Host, params: TimerParams): Promise<void> {
   await validateCalendar(host, params);
   await putUnit(host, names.service, serviceText(params));
   await putUnit(host, names.timer, timerText(params));
-  await systemctl(host, failureMessage(params), 'daemon-reload');
-  await systemctl(host, failureMessage(params), 'enable', names.timer);
-  // A running timer keeps its previously computed trigger time until it is restarted.
-  await systemctl(host, failureMessage(params), 'restart', names.timer);
+  await systemctlInTurn(host, failureMessage(params), params, [
+    ['enable', '--no-reload', names.timer],
+    ['daemon-reload'],
+    // A running timer keeps its previously computed trigger time until it is restarted.
+    ['restart', names.timer],
+  ]);
 }
 
 /** Returns the file in which systemd records the last run for `catchUp`. */
@@ -97,6 +99,7 @@ const pathsOf = (params: TimerParams): readonly string[] => Object.values(unitsO
 /** Manages timers as a pair of units. A job in progress is never interrupted. */
 export const timerProvider: Provider<TimerParams, TimerState> = {
   simulates: true,
+  canOverlap: () => true,
   textProperties: ['service', 'timer'],
   want: (params) => ({
     service: serviceText(params),

@@ -183,6 +183,7 @@ export const unitProvider: Provider<UnitParams, UnitState> = {
   }),
   read: (host, wanted) => readTogether(wanted, (all) => read(host, all)),
   together: true,
+  canOverlap: () => true,
   async write(host, changes) {
     const encoder = new TextEncoder();
     const wanted = changes.map(({ params }) => params);

@@ -7,7 +7,10 @@ export const onlyIfGuard = (argv: readonly string[]): Guard => ({ argv, actsOnSu
  * Wraps a provider so that its resource is only managed if the `onlyIf` command exits with 0. Otherwise it is reported
  * as up to date.
  */
-export function withOnlyIf({ together: _, ...provider }: AnyProvider, onlyIf: readonly string[]): AnyProvider {
+export function withOnlyIf(
+  { together: _together, canOverlap: _canOverlap, ...provider }: AnyProvider,
+  onlyIf: readonly string[],
+): AnyProvider {
   return {
     ...provider,
     async read(host, desired): Promise<readonly Observed<object>[]> {

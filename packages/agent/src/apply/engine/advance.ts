@@ -82,12 +82,18 @@ export const isRoutine = (bound: BoundResource): boolean => bound.provider.chang
 
 export const changed = (change: Change): FinalPhase => ({ at: 'done', outcome: 'changed', change });
 
-function afterReading(bound: BoundResource, observed: Observed<object>, interrupted: Change | undefined): Phase {
+async function afterReading(
+  bound: BoundResource,
+  observed: Observed<object>,
+  interrupted: Change | undefined,
+): Promise<Phase> {
   const found = requireKnown(bound, observed);
   const change = changeOf(bound, found);
   if (change?.action === 'keep') return { at: 'done', outcome: 'ok', change };
   if (change !== undefined) return { at: 'writing', change, found };
-  return interrupted === undefined ? { at: 'done', outcome: 'ok' } : changed(interrupted);
+  if (interrupted === undefined) return { at: 'done', outcome: 'ok' };
+  if (found.is === 'present') await bound.provider.checkInterrupted?.(bound.host, bound.params, found.state);
+  return changed(interrupted);
 }
 
 function afterVerifying(bound: BoundResource, observed: Observed<object>, change: Change): FinalPhase {

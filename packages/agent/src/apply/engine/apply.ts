@@ -5,6 +5,7 @@ import type { FinalPhase, Phase } from './advance.ts';
 import { batchAt, settleBatch } from './batch.ts';
 import { BatchReader, type Observations } from './batch-reader.ts';
 import type { BoundResource } from './bound.ts';
+import { DeferredChecks } from './deferred-checks.ts';
 import { groupAt, restOfGroup, settleGroup } from './parallel.ts';
 import { listenersOf } from './restart-on-change.ts';
 import { type ApplyContext, type ApplyHooks, settle } from './settle.ts';
@@ -28,6 +29,8 @@ export interface ApplyWork {
   readonly begun: ReadonlyMap<number, Phase>;
   /** Fresh observations that can be reused until the first write. */
   readonly seen?: Observations | undefined;
+  /** Whether a new instance is creating the resource. Nothing else is written before earlier checks have passed. */
+  readonly isNew?: (bound: BoundResource) => boolean;
 }
 
 export interface Applied {
@@ -36,38 +39,61 @@ export interface Applied {
   readonly fault?: Fault | undefined;
 }
 
+interface Tally {
+  /** The number of finished resources. */
+  reached: number;
+  changed: number;
+  failed: number;
+  /** The first error. */
+  fault: Fault | undefined;
+}
+
 /**
  * Brings resources to their desired state in order, batching the writes of providers that support it. Stops at the
  * first failure.
  */
 export async function applyCatalog(work: ApplyWork, hooks: ApplyHooks): Promise<Applied> {
-  const { resources, host, owed, next, changed, failed: failedBefore = 0, fault } = work;
+  const { resources, host, owed, next } = work;
+  const tally: Tally = { reached: next, changed: work.changed, failed: work.failed ?? 0, fault: work.fault };
+  const checks = new DeferredChecks((change, outcome, durationMs, fault) => {
+    if (outcome !== 'ok') tally[outcome]++;
+    tally.fault ??= fault;
+    hooks.settled(change, outcome, durationMs, fault);
+  });
   const context: ApplyContext = {
     reader: new BatchReader(resources, host, work.seen),
     listeners: listenersOf(resources),
     owed,
-    hooks,
+    hooks: { ...hooks, settled: checks.report },
   };
-  const counts = { ok: Math.max(0, next - changed - failedBefore), changed, removed: 0, failed: failedBefore };
   const initialPhase = (bound: BoundResource): Phase => work.begun.get(bound.index) ?? { at: 'accepted' };
-  if (fault !== undefined) {
-    for (const end of await settleGroup(restOfGroup(resources, next), initialPhase, context)) counts[outcomeOf(end)]++;
-    return { ...ended('failed', counts, work), fault };
+  if (work.fault !== undefined) {
+    tally.reached += (await settleGroup(restOfGroup(resources, next), initialPhase, context)).length;
+    return resultOf(tally, resources.length);
   }
-  for (let index = next; index < resources.length; ) {
-    if (hooks.isCancelled()) return ended('cancelled', counts, work);
-    const group = groupAt(resources, index);
+  while (tally.reached < resources.length) {
+    const group = groupAt(resources, tally.reached);
+    const batch = batchAt(resources, tally.reached);
+    const mayOverlap = group.length === 0 && batch.every((bound) => isOverlapCandidate(bound, work));
+    if (checks.arePending && !(mayOverlap && (await checks.canOverlap(batch, context.reader)))) {
+      await checks.finish();
+      // The services may have written files meanwhile.
+      context.reader.forget();
+    }
+    if (tally.fault !== undefined || hooks.isCancelled()) break;
     const ends =
       group.length > 0
         ? await settleGroup(group, initialPhase, context)
-        : await settleRun(batchAt(resources, index), initialPhase, context);
-    for (const end of ends) counts[outcomeOf(end)]++;
-    const failed = ends.find((end) => end.at === 'failed');
-    if (failed !== undefined) return { ...ended('failed', counts, work), fault: failed.fault };
-    index += ends.length;
+        : await settleRun(mayOverlap ? checks.allowFor(batch) : batch, initialPhase, context);
+    tally.reached += ends.length;
+    if (ends.some(({ at }) => at === 'failed')) break;
   }
-  return ended(counts.changed > 0 ? 'changed' : 'ok', counts, work);
+  await checks.finish();
+  return resultOf(tally, resources.length);
 }
+
+const isOverlapCandidate = (bound: BoundResource, { isNew, begun }: ApplyWork): boolean =>
+  bound.provider.canOverlap !== undefined && isNew?.(bound) === true && !begun.has(bound.index);
 
 async function settleRun(
   run: readonly BoundResource[],
@@ -79,9 +105,10 @@ async function settleRun(
   return [await settle(head, initialPhase(head), context)];
 }
 
-const outcomeOf = (end: FinalPhase): 'ok' | 'changed' | 'failed' => (end.at === 'failed' ? 'failed' : end.outcome);
-
-function ended(outcome: Applied['outcome'], counts: Omit<Applied['counts'], 'skipped'>, work: ApplyWork): Applied {
-  const { ok, changed, failed } = counts;
-  return { outcome, counts: { ...counts, skipped: work.resources.length - ok - changed - failed } };
+function resultOf({ reached, changed, failed, fault }: Tally, total: number): Applied {
+  const ok = Math.max(0, reached - changed - failed);
+  const counts = { ok, changed, removed: 0, failed, skipped: total - ok - changed - failed };
+  if (fault !== undefined) return { outcome: 'failed', counts, fault };
+  if (reached < total) return { outcome: 'cancelled', counts };
+  return { outcome: changed > 0 ? 'changed' : 'ok', counts };
 }

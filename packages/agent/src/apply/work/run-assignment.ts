@@ -7,6 +7,7 @@ import { fetchWithRetries } from '../catalog/fetch-with-retries.ts';
 import { type Applied, applyCatalog } from '../engine/apply.ts';
 import type { Observations } from '../engine/batch-reader.ts';
 import type { BoundResource } from '../engine/bound.ts';
+import { createdByNewInstance } from '../engine/new-resources.ts';
 import type { ApplyHooks } from '../engine/settle.ts';
 import { withPackageScope } from '../packages/scope.ts';
 import { absentAmong, readPersistent } from './absent.ts';
@@ -60,7 +61,18 @@ export async function runAssignment(work: ActiveWork, given: WorkDeps, isStopped
   const hooks = hooksFor(work, catalog.undo, parts, isStopped);
   // Pass on `fault`, in case a previous agent hit a failure but stopped before it could send the final report.
   const applied = await applyCatalog(
-    { resources, host, owed: parts.owed, next, changed, failed, fault, begun, seen },
+    {
+      resources,
+      host,
+      owed: parts.owed,
+      next,
+      changed,
+      failed,
+      fault,
+      begun,
+      seen,
+      isNew: createdByNewInstance(work, parts.journal.state.ledger),
+    },
     { ...hooks, settled: (change, ...result) => hooks.settled(withResult(change), ...result) },
   );
   if (applied.outcome === 'cancelled' && isStopped()) return 'stopped';
