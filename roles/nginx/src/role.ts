@@ -127,12 +127,12 @@ function resources(context: Context): readonly Declared[] {
   return [
     pkg('nginx', { start: false }),
     ...(isRhel ? rhelResources(context) : []),
-    ...afterRemoval(`${use}-after-removal`, ['systemctl', '--no-block', 'try-reload-or-restart', 'nginx']),
     directory('/usr/local/lib/rolecall'),
     file(PROGRAM, { content: PROGRAM_TEXT, mode: 0o755 }),
     ...(acme === undefined ? [] : acmeResources(acme).filter(({ key }) => key !== '/usr/local/lib/rolecall')),
     ...(certificates.length === 0 ? [] : [directory('/etc/nginx/rolecall'), ...certificates]),
     ...(replacesDefault(options, facts) ? [absent('/etc/nginx/sites-enabled/default')] : []),
+    ...afterRemoval(`${use}-after-removal`, ['systemctl', '--no-block', 'try-reload-or-restart', 'nginx']),
     config,
     service('nginx', {
       ...{ enabled: true, running: true, reloadOn: [config, ...certificates] },

@@ -178,6 +178,8 @@ export function server(
     unit(rename('redis-server.service'), { dropIn: 'rolecall', content: rename(serverUnit(given)) }),
     unit(rename('redis-first-sync.service'), { content: rename(firstSyncUnit) }),
     unit(rename('redis-server.service'), { dropIn: 'rolecall-start', content: rename(startDropIn) }),
+    // Declared here, so that all units share one reload of systemd.
+    unit(rename('redis-sentinel.service'), { dropIn: 'rolecall', content: rename(retryingDropIn()) }),
     guardData(),
     acl,
     conf,
@@ -204,7 +206,6 @@ export function sentinel(
     ...ownedByServer(given.engine),
   });
   return [
-    unit(rename('redis-sentinel.service'), { dropIn: 'rolecall', content: rename(retryingDropIn()) }),
     acl,
     conf,
     service(rename('redis-sentinel'), {

@@ -1,6 +1,6 @@
 import type { Declared } from '../declared.ts';
 import { testRole } from '../evaluator/test-role.ts';
-import { type DataSet, defineRole, directory, guardData, parallel, service } from '../index.ts';
+import { type DataSet, defineRole, directory, guardData, parallel, service, unit } from '../index.ts';
 
 const DATA = { name: 'db', unit: 'db.service', paths: ['/srv/db'] };
 const CHECK = 'db has its data and may start';
@@ -30,6 +30,12 @@ test.each<[string, object, () => Declared[], string[]]>([
 ])('the guard surrounds the start %s', (_, options, resources, expected) => {
   const keys = keysOf({ ...DATA, ...options }, resources);
   expect(keys.filter((key) => [CHECK, ...expected].includes(key))).toEqual(expected);
+});
+
+test("the guard's units and service are next to the role's own", () => {
+  const keys = keysOf(DATA, () => [unit('db.service', { content: '' }), start()]).join();
+  expect(keys).toContain('db.service,db.service.d/start-guard.conf,rolecall-guard-db.service');
+  expect(keys).toContain('rolecall-guard-db,db,');
 });
 
 test('each data set gets a guard and a data program', () => {

@@ -20,6 +20,8 @@ export const guardData = (): Declared => declare({ kind: MARKER, key: '', params
 
 const isMarker = ({ kind }: Declared): boolean => kind === MARKER;
 const isAssertion = ({ kind }: Declared): boolean => kind === 'assert';
+const isLoneUnit = (resource: Declared, list: readonly Declared[]): boolean =>
+  resource.kind === 'unit' && groupAround(resource, list).length === 1;
 
 /** The assertion skips an outdated guard. Without this, changed paths would be refused only once the service had stopped. */
 const checkAgain = ({ name }: DataSet): Declared =>
@@ -52,12 +54,23 @@ function addGuard(
   const end = service === undefined ? list.length : list.findLastIndex((resource) => group.includes(resource)) + 1;
   // The check comes first, so that nothing is written to the directory under a missing volume.
   const first = marker === undefined ? before.filter(isAssertion) : [];
-  const guard = [
-    ...before.filter((resource) => !first.includes(resource)),
+  const guard = before.filter((resource) => !first.includes(resource));
+  // Adjacent units share a reload of systemd, and services with no command between them are watched together.
+  const ownUnits = list.slice(0, start).findLastIndex((resource) => !isLoneUnit(resource, list)) + 1;
+  return [
+    ...first,
+    ...list.slice(0, ownUnits),
+    ...guard.filter(({ kind }) => !['unit', 'assert', 'service'].includes(kind)),
+    ...list.slice(ownUnits, start),
+    ...guard.filter(({ kind }) => kind === 'unit'),
+    ...guard.filter(isAssertion),
     program,
     ...first.map(() => declare({ ...checkAgain(set), source })),
+    ...guard.filter(({ kind }) => kind === 'service'),
+    ...list.slice(start, end),
+    after,
+    ...list.slice(end),
   ];
-  return [...first, ...list.slice(0, start), ...guard, ...list.slice(start, end), after, ...list.slice(end)];
 }
 
 /**
