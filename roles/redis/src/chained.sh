@@ -5,8 +5,12 @@
 
 # Prints the members that follow a server which is not a primary.
 chained() {
+  primaries=
   for each in $peers; do
-    follows=$(field "$(member "$each" info replication)" master_host)
+    replication=$(member "$each" info replication)
+    case "$replication" in *role:master*) primaries="$primaries $each"; continue ;; esac
+    follows=$(field "$replication" master_host)
+    case "$primaries " in *" $follows "*) continue ;; esac
     [ -z "$follows" ] || [ "$(field "$(member "$follows" info replication)" role)" = master ] || echo "$each"
   done
 }

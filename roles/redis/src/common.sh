@@ -18,7 +18,7 @@ die() { echo "$*" >&2; exit 1; }
 ask() { /usr/local/lib/rolecall/redis-member ask server "$@"; }
 # Sends a command to the server or sentinel at an address and port.
 ask_at() { /usr/local/lib/rolecall/redis-member ask at "$@" 2>/dev/null; }
-field() { printf '%s\n' "$1" | tr -d '\r' | sed -n "s/^$2://p"; }
+field() { printf '%s\n' "$1" | sed -n "s/\r//g; s/^$2://p"; }
 # A starting server counts as running, because it is already reading its data. One that is waiting to be restarted does
 # not.
 runs() { case "$(systemctl show -p SubState --value redis-server)" in dead* | failed* | auto-restart* | start-pre | '') return 1 ;; esac; }
@@ -33,7 +33,9 @@ write_file() {
 }
 
 # Prints a key's value in redis.conf, without quotes. The last occurrence wins.
-written() { sed -n "s/^[[:blank:]]*$1[[:blank:]][[:blank:]]*//Ip" "$conf" 2>/dev/null | tail -n 1 | tr -d "\"'\\r" | sed 's/[[:blank:]]*$//'; }
+written() {
+  sed -n -e "/^[[:blank:]]*$1[[:blank:]][[:blank:]]*/I { s///; s/[\"'\r]//g; s/[[:blank:]]*\$//; h; }" -e '$ { x; /./p; }' "$conf" 2>/dev/null || :
+}
 # Replaces a key in redis.conf, or removes it if the value is empty. $1 matches all names of the key.
 rewrite() {
   [ -e "$conf" ] || return 0

@@ -1,11 +1,17 @@
 import { readServer } from './answers.ts';
 import { configWarnings } from './config-warnings.ts';
+import { readInstallation } from './installation.ts';
 
+const installationWith = (renamed: readonly string[]) =>
+  readInstallation({ exitCode: 0, stdout: renamed.map((name) => `renamed="${name}"\n`).join(''), stderr: '' });
 const on = (value: unknown) => ({ 'db-1': { is: 'value', value } });
 const warnings = (maxMemoryPolicy: string, policy: string, renamed: readonly string[] = []) =>
   configWarnings(
     { maxMemoryPolicy } as never,
-    { server: on(readServer(`role:master\r\nmaxmemory_policy:${policy}\r\n`)), renamed: on(renamed) } as never,
+    {
+      server: on(readServer(`role:master\r\nmaxmemory_policy:${policy}\r\n`)),
+      installation: on(installationWith(renamed)),
+    } as never,
   );
 
 test('warns if a cache would start to reject writes', () => {

@@ -1,29 +1,20 @@
-import { type Asked, ask, valuesByHost } from '@rolecall/roles';
-import { type Engine, renamer } from './engines.ts';
+import { valuesByHost } from '@rolecall/roles';
 import type { Observed } from './observed.ts';
 import type { Params } from './params.ts';
-import { CONFIG } from './paths.ts';
 
 /** The commands that the role, replication or Sentinel send to a server. */
 const NEEDED =
   'acl bgrewriteaof bgsave client config dbsize exec failover info lastsave multi ping psync publish replconf replicaof role save script shutdown slaveof subscribe';
 
-/** Lists the renamed commands without their new names, which serve as passwords. */
-export const askRenamed = (engine: Engine): Asked<readonly string[]> =>
-  ask.command(['awk', 'tolower($1) == "rename-command" { print tolower($2) }', renamer(engine)(CONFIG)], {
-    reads: 'everything',
-    parse: ({ stdout }) => stdout.match(/\w+/g) ?? [],
-  });
-
 /** Returns warnings about hand-made settings that the role replaces, or that break it. */
-export function configWarnings({ maxMemoryPolicy }: Params, { server, renamed }: Observed): readonly string[] {
+export function configWarnings({ maxMemoryPolicy }: Params, { server, installation }: Observed): readonly string[] {
   const evicting = valuesByHost(server).flatMap(([host, { evicts }]) =>
     evicts !== undefined && maxMemoryPolicy === 'noeviction'
       ? `${host} evicts keys when it is full, and will reject writes instead. To keep that, set maxMemoryPolicy: '${evicts}'`
       : [],
   );
-  const restricted = valuesByHost(renamed).flatMap(([host, commands]) => {
-    const needed = commands.filter((command) => NEEDED.split(' ').includes(command));
+  const restricted = valuesByHost(installation).flatMap(([host, { renamed = [] }]) => {
+    const needed = renamed.filter((command) => NEEDED.split(' ').includes(command));
     return needed.length === 0
       ? []
       : `${host} renames ${needed.join(', ').toUpperCase()}, so backups or failovers may fail. Remove its rename-command lines, and restrict clients with \`users\``;

@@ -4,7 +4,7 @@
 engine=$1 other=$2
 shift 2
 conf=/etc/$engine/$engine.conf
-values() { sed -n "s/^[[:blank:]]*$1[[:blank:]][[:blank:]]*//Ip" "$2" 2>/dev/null | tr -d '\r' | sed 's/[[:blank:]]*$//'; }
+values() { sed -n "/^[[:blank:]]*$1[[:blank:]][[:blank:]]*/I { s///; s/\r//g; s/[[:blank:]]*\$//; p; }" "$2" 2>/dev/null; }
 
 package=$(dpkg-query -W -f='${db:Status-Status} ${Version}' "$engine-server" 2>/dev/null)
 case "$package" in
@@ -29,6 +29,8 @@ scan() {
 }
 values loadmodule "$conf" | sed 's/^/module=/'
 scan "$conf" 0
+# The new names serve as passwords, so leave them out.
+awk 'tolower($1) == "rename-command" { print "renamed=" tolower($2) }' "$conf" 2>/dev/null
 grep -rls -e '^[^#;]*--loadmodule' "/etc/systemd/system/$engine-server.service" "/etc/systemd/system/$engine-server.service.d" | sed 's/^/included=/'
 for path in "$@"; do [ -f "$path" ] || echo "missing=$path"; done
 

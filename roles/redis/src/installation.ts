@@ -18,6 +18,8 @@ export interface Installation {
   readonly included: readonly string[];
   /** Paths of the site's modules that do not exist on the host, if any. */
   readonly missing?: readonly string[];
+  /** The commands that its configuration renames, if any. */
+  readonly renamed?: readonly string[];
   readonly databases: number;
   /** Whether the host is a member of a cluster of the other engine, or has data files of it. */
   readonly other: 'member' | 'data' | null;
@@ -36,6 +38,7 @@ export function readInstallation({ exitCode, stdout }: RawAnswers['command']): I
   const [installed] = values('installed');
   const [candidate] = values('candidate');
   const missing = values('missing');
+  const renamed = values('renamed').join(' ').match(/\w+/g);
   const [other] = values('other');
   return {
     version: installed ?? candidate ?? null,
@@ -46,6 +49,7 @@ export function readInstallation({ exitCode, stdout }: RawAnswers['command']): I
     modules: values('module'),
     included: values('included'),
     ...(missing.length > 0 && { missing }),
+    ...(renamed !== null && { renamed }),
     databases: Number(values('databases').at(-1)) || DEFAULT_DATABASES,
     other: other === 'member' || other === 'data' ? other : null,
   };

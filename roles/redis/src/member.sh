@@ -31,7 +31,7 @@ count() { set -- $1; echo $#; }
 role() { server role | sed -n 1p; }
 link() { server role | sed -n 4p; }
 primary() { sentinel sentinel get-master-addr-by-name main | sed -n 1p; }
-field() { printf '%s\n' "$1" | tr -d '\r' | sed -n "s/^$2://p"; }
+field() { printf '%s\n' "$1" | sed -n "s/\r//g; s/^$2://p"; }
 # Reads alternating NAME and VALUE lines for replicas or sentinels. Prints the addresses whose field $1 equals $2.
 with() { awk -v field="$1" -v value="$2" 'NR % 2 { key = $0; next } key == "ip" { ip = $0 } key == field && $0 == value { print ip }'; }
 
@@ -106,22 +106,31 @@ state() {
   info=$(server info)
   now=$(primary)
   theirs=$(member "${now:-$address}" info)
-  echo "role=$(field "$info" role)"
-  echo "loading=$(field "$info" loading)"
-  echo "loaded=$(field "$info" loading_loaded_bytes)"
-  echo "toLoad=$(field "$info" loading_total_bytes)"
-  echo "link=$(field "$info" master_link_status)"
-  [ ! -e /var/lib/redis-unsynced ] || echo "unsynced=$(field "$info" aof_current_rewrite_time_sec)"
-  echo "syncing=$(field "$info" master_sync_in_progress)"
-  echo "got=$(field "$info" master_sync_read_bytes)"
-  echo "toGet=$(field "$info" master_sync_total_bytes)"
-  # A full sync starts with a snapshot on the primary, during which the replica receives nothing.
-  echo "saving=$(field "$theirs" rdb_current_bgsave_time_sec)"
-  echo "offset=$(field "$info" slave_repl_offset)"
+  unsynced=0
+  [ ! -e /var/lib/redis-unsynced ] || unsynced=1
+  # A full sync starts with a snapshot on the primary (`saving`), during which the replica receives nothing.
+  printf '%s\n' "$info" '# Primary' "$theirs" | awk -F '[:\r]' -v unsynced="$unsynced" '
+    $0 == "# Primary" { is_primary = 1 }
+    !is_primary { own[$1] = $2; next }
+    { primary[$1] = $2 }
+    /^slave[0-9]*:.*state=online/ { online++ }
+    END {
+      print "role=" own["role"]
+      print "loading=" own["loading"]
+      print "loaded=" own["loading_loaded_bytes"]
+      print "toLoad=" own["loading_total_bytes"]
+      print "link=" own["master_link_status"]
+      if (unsynced) print "unsynced=" own["aof_current_rewrite_time_sec"]
+      print "syncing=" own["master_sync_in_progress"]
+      print "got=" own["master_sync_read_bytes"]
+      print "toGet=" own["master_sync_total_bytes"]
+      print "saving=" primary["rdb_current_bgsave_time_sec"]
+      print "offset=" own["slave_repl_offset"]
+      print "primaryOffset=" primary["master_repl_offset"]
+      print "online=" online + 0
+    }'
   echo "primary=$now"
-  echo "primaryOffset=$(field "$theirs" master_repl_offset)"
   echo "replicas=$( (for each in $peers; do known "$each" & done; wait) | awk '$3 > most { most = $3 } END { print most + 0 }')"
-  echo "online=$(printf '%s\n' "$theirs" | grep -c '^slave[0-9]*:.*state=online')"
   echo "quorum=$(timeout 2 redis-cli $tls -p "$sentinel_port" sentinel ckquorum main 2>&1 | sed -n 1p)"
 }
 

@@ -21,8 +21,6 @@ export interface Observed {
   readonly installation?: Answers<Installation>;
   /** The number of databases of each running server. */
   readonly databases?: Answers<number>;
-  /** The commands that each host's configuration renames or disables. */
-  readonly renamed?: Answers<readonly string[]>;
   /** The memory limit in bytes from the last apply. Queried only if the site sets none. */
   readonly limit?: Answers<number>;
 }

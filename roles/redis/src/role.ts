@@ -22,7 +22,7 @@ import {
   replyFromCli,
 } from './answers.ts';
 import { minReplicasFor, quorumOf, readLimit, type Settled } from './config.ts';
-import { askRenamed, configWarnings } from './config-warnings.ts';
+import { configWarnings } from './config-warnings.ts';
 import { dataSet } from './data-set.ts';
 import { type Engine, minPackageVersion, renamer } from './engines.ts';
 import { EXPORTER, EXPORTER_PORT, exporter } from './exporter.ts';
@@ -225,7 +225,6 @@ const defineEngine = (engine: Engine, instead: (params: Readonly<Record<string, 
       databases: ({ params }) => queryRedis('server', ['CONFIG', 'GET', 'databases'], params, readDatabases),
       installation: ({ params, host }) =>
         askInstallation(engine, (declaredModules(params) ?? []).map(pathOf), packagingOn(host)),
-      renamed: () => askRenamed(engine),
       limit: ({ params }) =>
         params.maxMemory === undefined ? ask.file(renamer(engine)(MEMBER_SETTINGS), { parse: readLimit }) : null,
     },
