@@ -23,6 +23,18 @@ cd /
 
 sql() { sql_in postgres "$1"; }
 
+# An apply validates several files, and initdb takes most of that time, so this keeps a copy of its result. The copy is
+# not synced, and therefore counts only until the next boot.
+create_scratch_cluster() {
+  local cache=/var/cache/rolecall-postgresql copy
+  copy=$cache/$(stat -c %i-%Z "$bin/postgres")-$(</proc/sys/kernel/random/boot_id).tar
+  if [ -f "$copy" ] && as_postgres tar -xp -C "$scratch" <"$copy"; then return; fi
+  rm -rf "$scratch/data"
+  as_postgres "$bin/initdb" --no-sync --auth=trust --locale=C "$scratch/data" >/dev/null
+  { rm -rf "$cache" && mkdir -m 700 "$cache" && as_postgres tar -c -C "$scratch" data >"$copy.$$" && mv "$copy.$$" "$copy"; } ||
+    rm -f "$copy.$$"
+}
+
 # usage: validate hba|conf.d/NAME CANDIDATE
 # Starts an empty server with this configuration. The real one would fail only after it has been stopped.
 validate() {
@@ -33,7 +45,7 @@ validate() {
   cp -aL "$config" "$scratch/config"
   if [ "$1" = hba ]; then set -- pg_hba.conf "$2"; fi
   install -o postgres -m 600 "$2" "$scratch/config/$1"
-  as_postgres "$bin/initdb" --no-sync --auth=trust --locale=C "$scratch/data" >/dev/null
+  create_scratch_cluster
   options="--config-file=$scratch/config/postgresql.conf --data-directory=$scratch/data -k $scratch --listen-addresses=
     --external-pid-file=$scratch/pid --shared-buffers=16MB --huge-pages=off --archive-command=false --logging-collector=off
     --log-destination=stderr"
