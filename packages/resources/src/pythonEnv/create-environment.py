@@ -1,7 +1,7 @@
 # usage: python -I - PATH CACHE [--requirement FILE] [REQUIREMENT...]
 # Creates a virtual environment in the empty directory PATH. If pip resolves the requirements to the same wheels as for
 # a copy in CACHE, that copy is used instead of installing them. Must run on Python 3.6.
-import contextlib, fcntl, hashlib, importlib.util, json, os, re, shutil, subprocess, sys, sysconfig, tempfile, venv, zipfile
+import contextlib, fcntl, hashlib, importlib.util, json, os, re, shutil, subprocess, sys, sysconfig, tempfile, venv, zipfile, zlib
 from pathlib import Path
 
 MAX_COPIES = 3
@@ -64,17 +64,17 @@ def install(environment, *options, **process):
 
 
 def files_in(tree):
-    files = (Path(parent, name) for parent, _, names in os.walk(str(tree)) for name in names)
-    return sorted(file for file in files if not file.is_symlink())
+    files = (os.path.join(parent, name) for parent, _, names in os.walk(os.fsencode(tree)) for name in names)
+    return sorted(file for file in files if not os.path.islink(file))
 
 
 def checksum(tree):
-    digest = hashlib.sha256()
-    for file in files_in(tree):
-        content = file.read_bytes()
-        digest.update(b'%s\0%d\0' % (os.fsencode(file), len(content)))
-        digest.update(content)
-    return digest.hexdigest()
+    """Detects accidental damage, such as from a power cut. Only the owner can write to the cache."""
+    value = 0
+    for name in files_in(tree):
+        with open(name, 'rb', 0) as file:
+            value = zlib.crc32(file.read(), zlib.crc32(name, value))
+    return value
 
 
 def find_entry(wheels):
@@ -122,7 +122,7 @@ def reuse(entry, origin):
 
 def store(entry, wheels):
     shutil.rmtree(str(entry), ignore_errors=True)
-    size = sum(file.stat().st_size for file in files_in(path))
+    size = sum(map(os.path.getsize, files_in(path)))
     if not wheels or size > min(MAX_COPY_BYTES, shutil.disk_usage(str(cache)).free / 10):
         return
     for old in sorted(cache.iterdir(), key=os.path.getmtime, reverse=True)[MAX_COPIES - 1:]:
