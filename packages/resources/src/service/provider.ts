@@ -8,6 +8,7 @@ import { errorOf } from '../host/error-of.ts';
 import { readTogether } from '../host/read-each.ts';
 import { showUnits, type UnitProperties } from '../host/systemctl.ts';
 import { unitName } from '../host/unit-name.ts';
+import { isGenerated } from './generated-links.ts';
 import { refuseImpossibleMask } from './mask.ts';
 import type { ServiceParams } from './resource.ts';
 import { bringsUp, runServiceCommands, SERVICE_TIMEOUT_MS, type ServiceCommand, unmask } from './run-commands.ts';
@@ -57,16 +58,6 @@ const keyOf = (name: string): string => name.replace(/\.service$/, '');
 
 const formatPending = (owed: readonly Owed[]): readonly string[] =>
   [...new Set(owed.map(({ action, because }) => `${action}: ${because}`))].sort();
-
-const GENERATED = '/run/systemd/generator';
-
-/** Returns true if a generator enables the unit on every boot, as for PostgreSQL clusters. */
-async function isGenerated(host: Host, name: string, unit: UnitProperties): Promise<boolean> {
-  if (unit.get('UnitFileState') !== 'enabled-runtime') return false;
-  const directories = (await host.list(GENERATED)).filter((entry) => /\.(wants|requires)$/.test(entry));
-  const links = await Promise.all(directories.map((directory) => host.stat(`${GENERATED}/${directory}/${name}`)));
-  return links.some((link) => link !== undefined);
-}
 
 async function observe(host: Host, params: ServiceParams, units: Units): Promise<Observed<ServiceState>> {
   const unit = units.get(unitName(params.name));

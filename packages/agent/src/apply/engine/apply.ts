@@ -77,7 +77,7 @@ export async function applyCatalog(work: ApplyWork, hooks: ApplyHooks): Promise<
     const mayOverlap = group.length === 0 && batch.every((bound) => isOverlapCandidate(bound, work));
     if (checks.arePending && !(mayOverlap && (await checks.canOverlap(batch, context.reader)))) {
       await checks.finish();
-      // The services may have written files meanwhile.
+      // The services may have written files during the wait.
       context.reader.forget();
     }
     if (tally.fault !== undefined || hooks.isCancelled()) break;
