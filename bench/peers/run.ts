@@ -19,7 +19,7 @@ As root. Applies the same resources with Rolecall and with its peers on fresh th
   --runs N     how often each is measured (default 5)
   --count N    how many resources (default 200)
   --only NAME  just this one: rolecall, ansible, mitogen, pyinfra, salt, puppet or cfengine; printed, not written, unless rounds are kept
-  --keep FILE  rounds are kept there, and those that it holds count: goes on with a measurement that was interrupted
+  --keep FILE  saves the rounds there, and resumes an interrupted measurement from it
   --no-op      just the no-op, in turns on one host for each tool; prints the ratios to Rolecall
   --scale      Rolecall alone: 1 to 32 hosts, and 10 to 10,000 resources on one host
   --distance   Rolecall alone: five hosts at 0, 30 and 150 ms

@@ -33,7 +33,7 @@ const probed = (instance: string, why = '') => ({ event: 'probed', instance, pro
 const held = (instance: string, gate: string) => ({ event: 'held', instance, holds: [{ gate, reason: 'closed' }] });
 const ended = (instance: string) => ({ event: 'ended', instance });
 
-test('follows hosts and dependencies, and leaves out work that delayed nothing', () => {
+test('follows hosts and dependencies, and omits work that delayed nothing', () => {
   const run: Entry[] = [
     [0, { event: 'created' }],
     [1, graph],
@@ -70,6 +70,7 @@ test('follows hosts and dependencies, and leaves out work that delayed nothing',
 
 test.each([
   ['window', '9 app@b gate window: closed'],
+  ['host', '9 - not accounted for'],
   ['needs', '9 - not accounted for'],
 ])('an idle live run that last reported the gate %s', (gate, line) => {
   expect(

@@ -3,7 +3,7 @@ import type { HostName, InstanceId } from './ids.ts';
 import type { Hold } from './run-event.ts';
 import type { Activity, ResourceTime, RunTimeline } from './run-timeline.ts';
 
-/** Waits are reported only after a second, so an earlier report says nothing about a shorter gap. */
+/** Waits are reported only after a second, so an earlier report does not explain a shorter gap. */
 const MIN_GATE_MS = 1_000;
 
 /** A stretch of the critical path. */
@@ -14,7 +14,7 @@ export interface PathStep {
   readonly name?: string;
   readonly instance?: InstanceId;
   readonly host?: HostName;
-  /** Why a gate was closed, or why a probe did not pass at first. */
+  /** The reason why a gate was closed, or why a probe did not pass at first. */
   readonly reason?: string;
   /** Since the start of the run. */
   readonly startMs: number;
@@ -66,8 +66,10 @@ export function stepText({ kind, name, reason }: PathStep): string {
   return `${kind}${name && name !== kind ? ` ${name}` : ''}${reason ? `: ${reason}` : ''}`;
 }
 
-/** A wait for a dependency explains no gap, because the dependency's own work is on the path. */
-const explainsGap = (hold: Hold | undefined): hold is Hold => hold !== undefined && hold.gate !== 'needs';
+/** These gates explain no gap: they open when another instance's work ends, and that work is on the path itself. */
+const WAITS_FOR_WORK = ['needs', 'host'];
+
+const explainsGap = (hold: Hold | undefined): hold is Hold => hold !== undefined && !WAITS_FOR_WORK.includes(hold.gate);
 
 function causeOfGap({ instance, hold }: { instance: InstanceId; hold?: Hold | undefined }, ms: number): Cause {
   if (ms < MIN_GATE_MS || !explainsGap(hold)) return { kind: 'unaccounted', instance };

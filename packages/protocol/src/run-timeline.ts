@@ -8,7 +8,7 @@ const MIN_RESOURCE_MS = 100;
 export interface ResourceTime {
   readonly kind: string;
   readonly key: string;
-  /** Measured by the agent. Resources may overlap, and those of one batch share its time equally. */
+  /** Measured by the agent. Resources may overlap, and a batch is divided equally among its resources. */
   readonly ms: number;
 }
 
@@ -41,7 +41,7 @@ interface Progress {
   hold?: Hold | undefined;
 }
 
-/** What each instance of a run did and when, derived from the times of the run's events. */
+/** The activities of every instance in a run, derived from the times of its events. */
 export class RunTimeline {
   /** In the order in which they ended. Unfinished activities come last, and end at `to`. */
   readonly activities: Activity[] = [];

@@ -77,7 +77,7 @@ function spansOf({ kind, name, instance, reason, resources, from, to }: Activity
   return name === 'drain' || name === 'undrain' ? [...changes, { what: 'drain', who, about: '', ms }] : changes;
 }
 
-/** Returns the waits that have a reported reason, including those that still last. */
+/** Returns the waits that have a reported reason, including unfinished ones. */
 function waitsOf({ activities, instances, from, to }: RunTimeline): readonly Span[] {
   const waits: Span[] = [];
   const idleSince = new Map<InstanceId, number>();
