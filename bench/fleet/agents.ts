@@ -18,6 +18,8 @@ export interface AgentsOptions {
   readonly ca: string;
   readonly identities: string;
   readonly count: number;
+  /** Leaves out package lists and details, which take long to store and are only needed for queries. */
+  readonly factsOnly?: boolean;
 }
 
 /** Manages the processes that run the simulated agents. */
@@ -27,10 +29,10 @@ export class Agents {
 
   constructor(options: AgentsOptions) {
     this.#options = options;
-    const { port, ca, identities } = options;
+    const { port, ca, identities, factsOnly = false } = options;
     const shards = Math.ceil(options.count / AGENTS_PER_PROCESS);
     this.#processes = Array.from({ length: shards }, (_, shard) =>
-      fork(PROGRAM, [this.#socket(shard), port, ca, identities, shard, shards].map(String), {
+      fork(PROGRAM, [this.#socket(shard), port, ca, identities, shard, shards, factsOnly].map(String), {
         execArgv: [`--max-old-space-size=${HEAP_MIB}`],
       }),
     );

@@ -10,7 +10,7 @@ import { Relay } from './relays.ts';
 /** Number of hosts enrolled per token. */
 const BATCH_SIZE = 500;
 const TOKEN_MS = 600_000;
-const CONNECT_TIMEOUT_S = 1_800;
+export const CONNECT_TIMEOUT_S = 1_800;
 
 export interface OpenFleet extends Fleet {
   /** The controller's memory without any connections, in bytes. */

@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { optionsOf } from '../options.ts';
 import { writeSection } from '../peers/report.ts';
 import { AGENTS_PER_PROCESS } from './agents.ts';
+import { compareWithCommit } from './compare.ts';
 import { measureAdHoc, measureCommands, measureRealisticSite, measureRollouts } from './measure-commands.ts';
 import { measureLinks } from './measure-links.ts';
 import { measureQueries } from './measure-queries.ts';
@@ -23,7 +24,14 @@ Measures one controller with simulated agents on this machine: real enrolments a
   --keep FOLDER  stores and enrolments stay there and are used again: the next time is quicker
   --port PORT    of the controller (default 17443)
   --profile      also writes a processor profile of the controller for each part, into the folder that is kept
-  --write        puts the table into docs/performance.md`;
+  --write        puts the table into docs/performance.md
+
+npm run bench:fleet -- --against COMMIT [--runs N] [--hosts N,N] [--only commands|realistic] [--keep FOLDER] [--port PORT]
+
+Compares this clone with an earlier commit, in turns: the first plan and apply for 10,000 hosts (commands), and the first plan
+for 2,000 hosts with 200 resources (realistic). Each run starts a controller on a fresh copy of the store.
+  --runs N       runs of each version (default 3). 0 only installs the commit and enrolls the hosts.
+  --keep FOLDER  where the enrolled fleets stay (default .cache/bench-fleet)`;
 
 const PARTS: Readonly<Record<string, (fleet: OpenFleet) => Promise<readonly Metric[]>>> = {
   links: (fleet) => measureLinks(fleet, fleet.emptyBytes),
@@ -39,7 +47,9 @@ const PARTS: Readonly<Record<string, (fleet: OpenFleet) => Promise<readonly Metr
 const DEFAULT_PARTS = ['links', 'queries', 'commands', 'rollouts', 'restart', 'relay-restart'];
 
 const values = optionsOf(USAGE, {
-  hosts: { type: 'string', default: '100,10000' },
+  hosts: { type: 'string' },
+  against: { type: 'string' },
+  runs: { type: 'string' },
   relays: { type: 'string', default: '0' },
   only: { type: 'string', multiple: true },
   keep: { type: 'string' },
@@ -49,6 +59,7 @@ const values = optionsOf(USAGE, {
   help: { type: 'boolean', default: false },
 });
 
+const givenSizes = values.hosts?.split(',').map(Number);
 const relays = Number(values.relays);
 const say = (line: string): void => void process.stderr.write(`bench: ${line}\n`);
 
@@ -84,7 +95,8 @@ async function measureFleet(root: string, hosts: number): Promise<readonly Metri
 }
 
 async function main(): Promise<void> {
-  const sizes = values.hosts.split(',').map(Number);
+  if (values.runs !== undefined) throw new Error('--runs requires --against');
+  const sizes = givenSizes ?? [100, 10_000];
   if (!Number.isInteger(relays) || relays < 0 || relays > 250) throw new Error('--relays must be from 0 to 250');
   const largest = Math.max(...sizes);
   requireFiles(Math.max(Math.ceil(largest / Math.max(1, relays)), Math.min(largest, AGENTS_PER_PROCESS)));
@@ -102,5 +114,23 @@ async function main(): Promise<void> {
   }
 }
 
+async function compare(commit: string): Promise<void> {
+  if (values.profile || values.write || relays !== 0)
+    throw new Error('--against cannot be combined with --profile, --write or --relays');
+  const runs = Number(values.runs ?? 3);
+  if (!Number.isInteger(runs) || runs < 0) throw new Error('--runs must be a whole number');
+  const root = resolve(values.keep ?? join(import.meta.dirname, '../../.cache/bench-fleet'));
+  await compareWithCommit({
+    commit,
+    parts: values.only,
+    sizes: givenSizes,
+    runs,
+    root,
+    port: Number(values.port),
+    say,
+  });
+}
+
 if (values.help) console.log(USAGE);
+else if (values.against !== undefined) await compare(values.against);
 else await main();

@@ -34,6 +34,7 @@ export default defineSite({
 /** Like `writeSite`, but with 5 roles and 200 resources on each host. */
 export function writeRealisticSite(folder: string, hosts: number): string {
   const file = join(folder, 'realistic-site.ts');
+  mkdirSync(folder, { recursive: true });
   copyFileSync(join(import.meta.dirname, 'realistic-roles.ts'), join(folder, 'realistic-roles.ts'));
   writeFileSync(
     file,

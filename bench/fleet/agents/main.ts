@@ -6,10 +6,11 @@ import { SimulatedAgent } from './simulated-agent.ts';
 import { Stats } from './stats.ts';
 
 /**
- * Runs many agents in one process: `node main.ts SOCKET PORT CA IDENTITIES SHARD SHARDS`. Serves statistics on the
- * socket at `/`, and at `/reset`, which also clears them. Exits with its parent.
+ * Runs many agents in one process: `node main.ts SOCKET PORT CA IDENTITIES SHARD SHARDS FACTS_ONLY`. Serves statistics
+ * on the socket at `/`, and at `/reset`, which also clears them. Exits with its parent.
  */
-const [socket = '', port, caFile = '', identitiesFile = '', shard = '0', shards = '1'] = process.argv.slice(2);
+const [socket = '', port, caFile = '', identitiesFile = '', shard = '0', shards = '1', factsOnly] =
+  process.argv.slice(2);
 const CONCURRENCY = 48;
 /** Delay between the first connection attempts of consecutive agents. */
 const STAGGER_MS = 4;
@@ -23,7 +24,13 @@ function gateFor(url: string): Gate {
 }
 
 const stats = new Stats();
-const shared = { port: Number(port), ca: readFileSync(caFile, 'utf8'), stats, gateFor };
+const shared = {
+  port: Number(port),
+  ca: readFileSync(caFile, 'utf8'),
+  stats,
+  gateFor,
+  factsOnly: factsOnly === 'true',
+};
 const lines = readFileSync(identitiesFile, 'utf8').trim().split('\n');
 const agents = lines
   .filter((_, index) => index % Number(shards) === Number(shard))

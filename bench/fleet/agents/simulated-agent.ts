@@ -32,6 +32,7 @@ export interface Shared {
   /** The controller's CA certificate, in PEM. */
   readonly ca: string;
   readonly stats: Stats;
+  readonly factsOnly?: boolean;
   /** Each address has its own gate, so that attempts on a dead controller do not hold up the others. */
   readonly gateFor: (url: string) => Gate;
 }
@@ -156,7 +157,7 @@ export class SimulatedAgent {
     });
     for (const { seq, body } of this.#unacknowledged) this.#send({ type: 'report', seq, body });
     if (welcome.factsHash !== this.#factsHash) this.#sendFacts();
-    this.#sendPackagesAndDetails(welcome);
+    if (!this.#shared.factsOnly) this.#sendPackagesAndDetails(welcome);
   }
 
   #sendPackagesAndDetails({ packagesHash, detailsHash, sourcesHash }: ToAgentOf<'welcome'>): void {
