@@ -1,14 +1,14 @@
 import { z } from 'zod';
 import { OnlyIf, Parallel, Removal } from './catalog.ts';
 import { KindName } from './ids.ts';
-import { JsonObject } from './json.ts';
+import { OpaqueJson } from './json.ts';
 import { Source } from './source.ts';
 
 /** A resource as declared by a role. If a helper function of the role created it, `source` is that line. */
 export const Declared = z.strictObject({
   kind: KindName,
   key: z.string().min(1).max(4096),
-  params: JsonObject,
+  params: z.record(z.string().max(4096), OpaqueJson),
   remove: Removal.optional(),
   parallel: Parallel.optional(),
   onlyIf: OnlyIf.optional(),

@@ -13,6 +13,8 @@ const MARKERS = /\u{E000}secret:([A-Za-z0-9._/-]{1,200})\u{E001}/gu;
 
 /** Returns the distinct secrets that a text refers to, in order of appearance. */
 export function secretsIn(text: string): readonly SecretName[] {
+  // `matchAll` copies its pattern, which is slow, and most texts have no secret.
+  if (text.search(MARKERS) === -1) return [];
   return [...new Set([...text.matchAll(MARKERS)].map((match) => match[1] as SecretName))];
 }
 

@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { compileWhenHot, USES_BEFORE_COMPILING } from '@rolecall/protocol/compile-when-hot';
 import { ResourceError } from './contract/error.ts';
 import { FakeHost, type Given } from './fake-host.ts';
 import { modeText } from './host/paths.ts';
@@ -97,4 +98,21 @@ test.each(cases)('%s: %s', async (kind, _name, { given, params, expected }) => {
   await run();
   expect(host.writes).toEqual([]);
   expect(host.commands.map(({ argv }) => argv.join(' '))).toEqual(expected.again ?? []);
+});
+
+test('a compiled schema gives the same parameters and errors as its original', () => {
+  for (const [kind, , { params }] of cases) {
+    const schema = kinds[kind].params;
+    for (let uses = 0; uses < USES_BEFORE_COMPILING; uses++) compileWhenHot(schema);
+    for (const valid of [params].flat()) {
+      const damaged = Object.keys(valid).flatMap((key) =>
+        [undefined, '', -1].map((value) => ({ ...valid, [key]: value })),
+      );
+      for (const input of [valid, { ...valid, misspelt: 1 }, ...damaged]) {
+        const [fast, slow] = [compileWhenHot(schema).safeParse(input), schema.safeParse(input)];
+        expect(JSON.stringify(fast.data ?? fast.error?.issues)).toBe(JSON.stringify(slow.data ?? slow.error?.issues));
+      }
+    }
+  }
+  expect(compileWhenHot(kinds.file.params)).not.toBe(kinds.file.params);
 });

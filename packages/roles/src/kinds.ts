@@ -1,4 +1,5 @@
 import { OnlyIf, Removal, type Source, secretsIn } from '@rolecall/protocol';
+import { compileWhenHot } from '@rolecall/protocol/compile-when-hot';
 import { type InputOf, kinds } from '@rolecall/resources';
 import type { z } from 'zod';
 import { type Declared, declare } from './declared.ts';
@@ -84,7 +85,9 @@ export function declaredAt<K extends AnyKind>(
       at,
     });
   }
-  const parsed = kind.params.safeParse(plainAt(params, at));
+  // A role's own kind may use another version of zod.
+  const schema = kind.kind.includes('.') ? kind.params : compileWhenHot(kind.params);
+  const parsed = schema.safeParse(plainAt(params, at));
   if (!parsed.success) {
     const issues = parsed.error.issues.map(({ path, message }) =>
       path.length === 0 ? message : `${path.join('.')}: ${message}`,

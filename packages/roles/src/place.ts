@@ -31,11 +31,18 @@ export const placeOf = (below: AnyFunction): Source =>
   // Try a single frame first, because formatting a whole stack costs more than declaring the resource.
   placeWithin(1, below) ?? placeWithin(Error.stackTraceLimit, below) ?? UNKNOWN_SOURCE;
 
+/** The same lines declare resources for every host, so their stacks are parsed once. */
+const parsedStacks = new Map<string, Source | undefined>();
+const MAX_PARSED_STACKS = 10_000;
+
 function placeWithin(frames: number, below: AnyFunction): Source | undefined {
   const target: { stack?: string } = {};
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = frames;
   Error.captureStackTrace(target, below);
   Error.stackTraceLimit = stackTraceLimit;
-  return placeInStack(target.stack ?? '');
+  const { stack = '' } = target;
+  if (parsedStacks.size >= MAX_PARSED_STACKS) parsedStacks.clear();
+  if (!parsedStacks.has(stack)) parsedStacks.set(stack, Object.freeze(placeInStack(stack)));
+  return parsedStacks.get(stack);
 }

@@ -49,3 +49,8 @@ describe('plain data', () => {
     expect(() => plain(loop)).toThrow(RoleError);
   });
 });
+
+test('keeps __proto__ as an ordinary key', () => {
+  const text = '{"a":1,"__proto__":{"b":2},"c":3}';
+  expect(JSON.stringify(plain(JSON.parse(text)))).toBe(text);
+});

@@ -45,8 +45,17 @@ export function plain(value: unknown, path: readonly string[] = []): Json {
 
 /** Like `plain`, for an object. Undefined properties are omitted. */
 export function plainObject(value: object, path: readonly string[] = []): JsonObject {
-  const entries = Object.entries(value).filter(([, item]) => item !== undefined);
-  return Object.fromEntries(entries.map(([key, item]) => [key, plain(item, [...path, key])]));
+  let result: Record<string, Json> = {};
+  for (const key of Object.keys(value)) {
+    const item = (value as Record<string, unknown>)[key];
+    if (item === undefined) continue;
+    // Most values are strings, which are never refused and so need no path.
+    const converted = plain(item, typeof item === 'string' ? path : [...path, key]);
+    // Assigning to `__proto__` would set the prototype.
+    if (key === '__proto__') result = { ...result, [key]: converted };
+    else result[key] = converted;
+  }
+  return result;
 }
 
 /** Like `plainObject`, but attributes errors to the given source location. */

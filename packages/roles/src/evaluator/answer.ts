@@ -5,6 +5,7 @@ import {
   type Json,
   type Parallel,
 } from '@rolecall/protocol';
+import { compileWhenHot } from '@rolecall/protocol/compile-when-hot';
 import type { z } from 'zod';
 import { addGuards } from '../data/add-guards.ts';
 import { type Declared, isDeclared } from '../declared.ts';
@@ -137,7 +138,7 @@ export function answer(site: BuiltSite, call: EvaluatorCall): Json {
   if ('peers' in call) locate(call.peers, site.findAddress);
   const value = plain(handle(site, call), []);
   const schema: z.ZodType = evaluatorAnswers[call.call];
-  const known = schema.safeParse(value);
+  const known = compileWhenHot(schema).safeParse(value);
   if (known.success) return known.data as Json;
   const [issue] = known.error.issues;
   throw new RoleError(

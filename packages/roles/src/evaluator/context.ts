@@ -24,23 +24,41 @@ function guarded(peer: Member): Member {
       },
     });
   }
-  return member;
+  return Object.freeze(member);
+}
+
+interface Members {
+  readonly all: readonly Member[];
+  readonly byName: ReadonlyMap<string, Member>;
+}
+
+/** The calls for one use share their peers. Searching them for each host would take quadratic time. */
+const indexed = new WeakMap<readonly Member[], Members>();
+
+function membersOf(peers: readonly Member[]): Members {
+  const known = indexed.get(peers);
+  if (known !== undefined) return known;
+  const all = peers.map(guarded);
+  const members = { all, byName: new Map(all.map((member) => [member.name, member])) };
+  indexed.set(peers, members);
+  return members;
 }
 
 /** Builds the context for a cluster-level function, replacing secret markers with `Secret` objects. */
 export const forCluster = ({ use, params, peers, record, decided }: RoleContext) => ({
   use,
   params: revive(params),
-  peers: peers.some(({ facts }) => areWithheld(facts)) ? peers.map(guarded) : peers,
+  // A copy, because roles sort it in place.
+  peers: membersOf(peers).all.slice(),
   record,
   decided: revive(decided),
 });
 
 /** Builds the context for a host-level function. */
 export function forHost(call: RoleContext & { readonly host: string }) {
-  const host = call.peers.find((peer) => peer.name === call.host);
+  const host = membersOf(call.peers).byName.get(call.host);
   if (host === undefined) throw new RoleError('unknown_host', `${call.host} is not a member of ${call.use}`);
-  return { ...forCluster(call), host: guarded(host) };
+  return { ...forCluster(call), host };
 }
 
 /** Calls a role function. Throws if it returns a promise, because evaluation is synchronous. */

@@ -20,7 +20,7 @@ function subjectOf({ wish, peers }: Call): object {
     if (peer === undefined) throw new RoleError('unknown_host', `${name} is not a member of ${wish.use}`);
     return peer as Host;
   };
-  if (host === null) return { members: peers };
+  if (host === null) return { members: [...peers] };
   const coming = to === null || wish.recipe === 'decommission' ? {} : { coming: found(to) };
   const staying = peers.filter(({ name }) => name !== host && name !== to);
   const again = to === null && wish.recipe !== 'decommission' ? { coming: found(host) } : {};

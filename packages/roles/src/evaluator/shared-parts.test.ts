@@ -1,3 +1,5 @@
+import type { RoleContext } from '@rolecall/protocol';
+import { forCluster } from './context.ts';
 import { SharedPartCache } from './shared-parts.ts';
 
 const peers = ['a', 'b'].map((name) => ({ name, address: `10.0.0.${name}`, labels: {}, facts: {} }));
@@ -22,8 +24,9 @@ describe('data shared between calls', () => {
 
   test('cannot be mutated by a call', () => {
     const kept = new SharedPartCache();
-    const call = kept.callOf({ ...brief, shared, keep: { p: peers, e: {} } }) as { readonly peers: object[] };
-    call.peers.reverse();
+    const call = kept.callOf({ ...brief, shared, keep: { p: peers, e: {} } }) as RoleContext;
+    forCluster(call).peers.reverse();
+    expect(forCluster(call).peers).toEqual(peers);
     expect(() => Object.assign(call.peers[0] ?? {}, { address: 'x' })).toThrow('read only');
     expect(kept.callOf({ ...brief, shared })).toMatchObject({ peers });
   });

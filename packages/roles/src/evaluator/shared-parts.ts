@@ -54,13 +54,11 @@ export class SharedPartCache {
     }
     // Validate with minimal placeholders instead of the large parts.
     const placeholders = {
-      ...(parts.peers && { peers: parts.peers.slice(0, 1) }),
+      ...(parts.peers && { peers: parts.peers.slice(0, 1).map((peer) => ({ ...peer, facts: {} })) }),
       ...(parts.params && { params: {} }),
       ...(parts.decided && { decided: {} }),
     };
-    // Copy the list for each call, because roles sort it in place.
-    const copied = parts.peers && { peers: [...parts.peers] };
-    return { ...EvaluatorCall.parse({ ...brief, ...placeholders }), ...parts, ...copied } as EvaluatorCall;
+    return { ...EvaluatorCall.parse({ ...brief, ...placeholders }), ...parts } as EvaluatorCall;
   }
 
   /**
