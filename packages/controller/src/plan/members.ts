@@ -6,7 +6,7 @@ import type { DocumentFor } from '../query/evaluate.ts';
 import { isNameOrLabel } from '../query/names-only.ts';
 import { documentFor, loadPaths, viewHosts } from '../query/select.ts';
 import { isAppliedOn } from '../store/applied-catalogs.ts';
-import { factsOf } from '../store/facts.ts';
+import { sharedFactsOf } from '../store/facts.ts';
 import { findHost } from '../store/hosts.ts';
 import { selectingPaths } from './graph/matching-hosts.ts';
 
@@ -67,11 +67,11 @@ async function modeledMember(
 
 async function seenMember(services: Services, site: SiteDocument, name: HostName): Promise<Member | undefined> {
   const host = findHost(services.database, name);
-  const stored = await factsOf(services.database, name);
+  const stored = await sharedFactsOf(services.database, name);
   if (host === undefined || host.revoked || stored === undefined) return undefined;
   // Omit volatile facts and those that roles change themselves. A role's output must not vary over time, or as a result
   // of being applied.
-  const { usage: _, services: __, packages: ___, ...facts } = stored.facts;
+  const { usage: _, services: __, packages: ___, ...facts } = stored;
   const declared = site.hosts[name]?.address;
   const address = declared ?? host.address;
   if (address === null) return undefined;

@@ -133,8 +133,10 @@ function compress(plain: Uint8Array, dictionary?: Uint8Array): Uint8Array {
   // With its default window and hash table, zstd finds no matches in most of a large dictionary.
   const windowLog = Math.ceil(Math.log2(bytes));
   const large = { [constants.ZSTD_c_windowLog]: windowLog, [constants.ZSTD_c_hashLog]: Math.min(windowLog - 2, 22) };
+  // Setting up the default level's tables takes several times as long as compressing a small delta.
+  const small = dictionary !== undefined && bytes <= 64 * 1024 && { [constants.ZSTD_c_compressionLevel]: 1 };
   return zstdCompressSync(plain, {
-    params: { [constants.ZSTD_c_checksumFlag]: 1, ...(bytes > 1024 ** 2 && large) },
+    params: { [constants.ZSTD_c_checksumFlag]: 1, ...small, ...(bytes > 1024 ** 2 && large) },
     pledgedSrcSize: plain.length,
     ...(dictionary && { dictionary }),
   });

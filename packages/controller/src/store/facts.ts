@@ -37,6 +37,39 @@ export async function factsOf(reader: Reader, host: string): Promise<StoredFacts
   return row && { hash: row.hash as Sha256, at: row.at, facts: JSON.parse(row.document) as Facts };
 }
 
+/** How long parsed facts are kept after their last use, and how many characters of JSON at most. */
+const SHARED_MS = 30_000;
+const MAX_SHARED_LENGTH = 64 * 1024 ** 2;
+
+const shared = new Map<string, { readonly document: string; readonly facts: Facts }>();
+let sharedLength = 0;
+let expiry: NodeJS.Timeout | undefined;
+
+function forgetSharedFacts(): void {
+  shared.clear();
+  sharedLength = 0;
+  expiry = undefined;
+}
+
+/**
+ * Like `factsOf`, for plans and applies, which read every host's facts several times. It always reads the store, but does
+ * not parse the same document again. The result must not be changed.
+ */
+export async function sharedFactsOf(reader: Reader, host: string): Promise<Facts | undefined> {
+  const document = (await documentRows(reader, host))[0]?.document;
+  if (document === undefined) return undefined;
+  expiry = expiry?.refresh() ?? setTimeout(forgetSharedFacts, SHARED_MS).unref();
+  const known = shared.get(host);
+  if (known?.document === document) return known.facts;
+  const facts = JSON.parse(document) as Facts;
+  const length = sharedLength + document.length - (known?.document.length ?? 0);
+  if (length <= MAX_SHARED_LENGTH) {
+    shared.set(host, { document, facts });
+    sharedLength = length;
+  }
+  return facts;
+}
+
 /** Returns when the host last reported its facts. */
 export const factsAt = async (reader: Reader, host: string): Promise<number | undefined> =>
   (await summaryRows(reader, host))[0]?.at;

@@ -1,7 +1,7 @@
 import type { HostName, Measured, MeasuredHost, SiteDocument } from '@rolecall/protocol';
 import type { Services } from '../../contract/services.ts';
 import { appliedOf } from '../../store/applied.ts';
-import { factsOf } from '../../store/facts.ts';
+import { sharedFactsOf } from '../../store/facts.ts';
 import { findHost } from '../../store/hosts.ts';
 import { modeOf } from '../../store/site-modes.ts';
 import { mapWithConcurrency } from '../map-with-concurrency.ts';
@@ -34,6 +34,6 @@ async function storedHost({ database, hub }: Services, name: HostName): Promise<
     linked: enrolled && hub.isLinked(name),
     address: host?.address ?? null,
     labels: { ...host?.labels },
-    facts: enrolled ? ((await factsOf(database, name))?.facts ?? null) : null,
+    facts: enrolled ? ((await sharedFactsOf(database, name)) ?? null) : null,
   };
 }

@@ -65,7 +65,8 @@ export class Instances {
   }
 
   values(): readonly InstanceState[] {
-    return this.#chunks.flat();
+    // Many times as fast as `flat`.
+    return ([] as InstanceState[]).concat(...this.#chunks);
   }
 
   /** Returns an instance's zero-based rank among its use's members. */

@@ -12,13 +12,21 @@ import {
 } from '../../fact-history.ts';
 import { hostsInRange, hostsWithValue, scalarsAt } from '../../fact-index.ts';
 import { BOUNDS, trimHostHistory } from '../../fact-retention.ts';
-import { factsAt, factsHashOf, factsOf, putFacts } from '../../facts.ts';
+import { factsAt, factsHashOf, factsOf, putFacts, sharedFactsOf } from '../../facts.ts';
 import { packagesHashOf, packagesOf, putPackages, versionsOf, versionsOn } from '../../packages.ts';
 import { defineWrite } from '../../write.ts';
 import { ALL_TIME, a, b, database, h1, h2, h3, ODD_TEXT, write } from './fixture.ts';
 
 export function factsContract(): void {
   const facts = (count: number) => ({ hostname: ODD_TEXT, cpu: { count } }) as unknown as Facts;
+
+  test('shares parsed facts until they change, even under the same hash', async () => {
+    await write(putFacts(a, h1, facts(1)));
+    expect(await sharedFactsOf(database, a)).toBe(await sharedFactsOf(database, a));
+    await write(putFacts(a, h1, facts(2)));
+    expect(await sharedFactsOf(database, a)).toEqual(facts(2));
+    expect(await sharedFactsOf(database, b)).toBeUndefined();
+  });
 
   test('indexes facts and records their changes', async () => {
     await write(putFacts(a, h1, facts(1)), putFacts(b, h1, facts(1)), putFacts(a, h2, facts(2.5)));
