@@ -4,10 +4,10 @@ import {
   type HostName,
   type InstanceId,
   type RunId,
+  SERVICES_AUTHORITY,
   type Sha256,
-  secretsIn,
 } from '@rolecall/protocol';
-import { canonical } from '@rolecall/protocol/canonical';
+import { compileWhenHot } from '@rolecall/protocol/compile-when-hot';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { kinds } from '@rolecall/resources';
@@ -20,6 +20,7 @@ import type { Services } from '../contract/services.ts';
 import { withImageId } from './images.ts';
 import { forAgent, refuseUnknown } from './older-agents.ts';
 import { withPackages } from './packages.ts';
+import { catalogText, secretsInResources, textOf } from './shared-resources.ts';
 
 /** A catalog that has been stored and granted to its host. */
 export interface StoredCatalog {
@@ -77,8 +78,10 @@ async function catalogOf(
     const supported = forAgent(revision, checked(resource, packs));
     resolved.push(await withImageId(services.blobs, await preferController(services.blobs, supported)));
   }
-  const resources = withAuthority(resolved, services.serviceCa) as Catalog['resources'];
-  const names = secretsIn(JSON.stringify(resources));
+  const resources = resolved.map((resource) =>
+    textOf(resource).includes(SERVICES_AUTHORITY) ? withAuthority(resource, services.serviceCa) : resource,
+  );
+  const names = secretsInResources(resources);
   await services.scope?.checkSecrets(host, names);
   await services.scope?.checkCertificates(host, resources);
   await services.scope?.checkArtifacts(host, (await needsOf(services.blobs, { instance, resources })).named);
@@ -122,7 +125,7 @@ export async function storeCatalogTogether(
 }
 
 const namesIn = ({ secrets }: Catalog): readonly string[] => secrets.map(({ name }) => name);
-const bytesOf = (catalog: Catalog): Uint8Array => Buffer.from(canonical(catalog));
+const bytesOf = (catalog: Catalog): Uint8Array => Buffer.from(catalogText(catalog));
 const store = async (blobs: BlobGrants, host: HostName, catalog: Catalog): Promise<Sha256> =>
   blobs.putCatalog(host, bytesOf(catalog), await needsOf(blobs, catalog));
 
@@ -218,7 +221,7 @@ function checkedByKind(resource: Declared): Declared {
   if (kind === undefined) {
     throw new ControllerError('unknown_kind', `unknown kind "${resource.kind}"`, { at: resource.source });
   }
-  const parsed = kind.params.safeParse(resource.params);
+  const parsed = compileWhenHot(kind.params).safeParse(resource.params);
   if (parsed.success) return { ...resource, params: parsed.data as Declared['params'] };
   const issue = parsed.error.issues[0];
   const where = issue === undefined || issue.path.length === 0 ? '' : `${issue.path.join('.')}: `;

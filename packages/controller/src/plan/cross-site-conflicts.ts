@@ -10,6 +10,9 @@ import { clashOf } from './conflicts.ts';
 import { mapWithConcurrency } from './map-with-concurrency.ts';
 import type { PreparedInstance } from './prepared.ts';
 
+/** Catalogs that are read together are also parsed in one event-loop turn. */
+const CONCURRENCY = 64;
+
 type Stores = Pick<Services, 'database' | 'blobs'>;
 type ForeignInstance = Pick<Applied, 'site' | 'instance' | 'catalog'>;
 type Wanted = Pick<PreparedInstance, 'instance' | 'host' | 'catalog' | 'job'>;
@@ -32,13 +35,17 @@ export async function rejectCrossSiteConflicts(
   if (others.size === 0) return;
   const applied = await appliedOf(stores.database, site);
   const theirs = new Map<HostName, Promise<ForeignResources>>();
-  await mapWithConcurrency([...instances], async ({ instance, host, catalog, job }) => {
-    const onHost = others.get(host);
-    if (onHost === undefined || catalog === null || job !== null || applied.get(instance) === catalog) return;
-    const known = await cached(theirs, host, () => resourcesOf(stores, onHost));
-    for (const own of await resourcesIn(stores.blobs, catalog))
-      for (const other of known.get(idOf(own)) ?? []) refuseDifferent(own, instance, other);
-  });
+  await mapWithConcurrency(
+    [...instances],
+    async ({ instance, host, catalog, job }) => {
+      const onHost = others.get(host);
+      if (onHost === undefined || catalog === null || job !== null || applied.get(instance) === catalog) return;
+      const known = await cached(theirs, host, () => resourcesOf(stores, onHost));
+      for (const own of await resourcesIn(stores.blobs, catalog))
+        for (const other of known.get(idOf(own)) ?? []) refuseDifferent(own, instance, other);
+    },
+    CONCURRENCY,
+  );
 }
 
 interface ForeignResource {

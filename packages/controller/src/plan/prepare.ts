@@ -43,11 +43,12 @@ import { refuseOutdatedSite } from './recipe/outdated-site.ts';
 import { refuseUnknownUses, withImmediateRestart } from './restarts.ts';
 import { roleWarnings } from './role-warnings.ts';
 import { scopeLocks } from './scope-locks.ts';
+import { shareResources } from './shared-resources.ts';
 import { type Part, tagFilterFor, unselectedSecrets } from './tag-filter.ts';
 import { unreachableReason } from './unreachable-reason.ts';
 
 /** Instances prepared concurrently: enough to keep the evaluators busy, few enough for one event-loop turn. */
-const CONCURRENCY = 64;
+const CONCURRENCY = 128;
 
 export interface PrepareRequest {
   readonly bundle: Sha256;
@@ -166,7 +167,7 @@ async function claimFor(
   host: HostName,
 ): Promise<void> {
   if (context === null || indexOfHost(context.peers, host) === -1) return;
-  const resources = await evaluator.ask({ call: 'resources', ...context, host });
+  const resources = shareResources(context, await evaluator.ask({ call: 'resources', ...context, host }));
   claims.add(host, use, resources);
   packages?.set(host, [...(packages.get(host) ?? []), ...packagesIn(resources)]);
 }
@@ -262,7 +263,7 @@ export async function prepareInstance(
   await rejectFrozenChanges(services.database, owner, frozen);
   if (observes) await refuseLost(services, owner, role.identity ?? []);
   if (observes && !throwaway && successorOf === undefined) await refuseCopied(services, owner, role.identity ?? []);
-  const resources = await evaluator.ask({ call: 'resources', ...context, host });
+  const resources = shareResources(context, await evaluator.ask({ call: 'resources', ...context, host }));
   const inherited =
     successorOf === undefined ? [] : await inheritedFrom(services, owner, successorOf, role.identity ?? []);
   const restored = await withRestored(services, owner, resources, role.source, inherited);

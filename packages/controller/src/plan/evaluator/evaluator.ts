@@ -11,9 +11,11 @@ import {
   type Source,
 } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
+import { compileWhenHot } from '@rolecall/protocol/compile-when-hot';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { z } from 'zod';
 import type { Evaluations } from '../../store/evaluations.ts';
+import { Batches } from './batches.ts';
 import { describeEnd, refusal } from './exit-reason.ts';
 import { LIMITS, type Limits } from './limits.ts';
 import { mapSources } from './map-sources.ts';
@@ -33,11 +35,9 @@ export interface Evaluator {
   close(): Promise<void>;
 }
 
-/**
- * Maximum number of calls in flight. Others are queued, so that the pipe does not buffer many copies of a fleet's
- * facts.
- */
-const MAX_IN_FLIGHT = 8;
+const BATCH_SIZE = 32;
+/** For older bundles, which get the whole fleet's facts with every call. The pipe must not buffer many copies of them. */
+const SMALL_BATCH_SIZE = 4;
 
 /**
  * Opens a bundle for evaluation. Two processes are started on the first cache miss. Both answer every call, and the
@@ -63,7 +63,7 @@ class TwoProcesses implements Evaluator {
   readonly #limits: Limits;
   readonly #places: SourceLocations;
   readonly #inFlight = new Map<Sha256, Promise<Json>>();
-  readonly #queue: (() => void)[] = [];
+  readonly #batches: Batches;
   #busy = 0;
   #pair: readonly [EvaluatorProcess, EvaluatorProcess] | undefined;
   #idle: NodeJS.Timeout | undefined;
@@ -74,6 +74,7 @@ class TwoProcesses implements Evaluator {
     this.#archive = archive;
     this.bundle = bundle;
     this.#code = archive.enrolled === undefined ? bundle : codeOf(archive);
+    this.#batches = new Batches(archive.keeps ? BATCH_SIZE : SMALL_BATCH_SIZE);
     this.#root = root;
     this.#cache = known;
     this.#limits = limits;
@@ -90,12 +91,12 @@ class TwoProcesses implements Evaluator {
   /** Replaces locations in an installed role, which the author cannot edit, with the line that uses the role. */
   async #pointAtUse(call: EvaluatorCall, result: Json): Promise<unknown> {
     if (!('use' in call)) return result;
-    const sources: Source[] = [];
+    const sources = new Map<string, Source>();
     mapSources(call.call, result, (source) => {
-      sources.push(source);
+      sources.set(source.file, source);
       return source;
     });
-    if (!sources.some(isLibraryCode)) return result;
+    if (![...sources.values()].some(isLibraryCode)) return result;
     if (this.#uses.size === 0) await this.#cached({ call: 'site' });
     const use = this.#uses.get(call.use)?.use;
     const shown = use === undefined || isLibraryCode(use) ? this.#places.site : use;
@@ -122,21 +123,18 @@ class TwoProcesses implements Evaluator {
   async #findOrEvaluate(call: EvaluatorCall, divided: Divided, key: Sha256): Promise<Json> {
     const known = await this.#cache.find(key);
     if (known !== undefined) return this.#recordUses(call.call, known);
-    const answer = await this.#withSlot(() => this.#askBoth(call, divided));
+    const answer = await this.#inBatch(() => this.#askBoth(call, divided));
     this.#cache.keep(key, 'use' in call ? `${call.call} ${call.use}` : call.call, answer);
     return this.#recordUses(call.call, answer);
   }
 
-  async #withSlot<T>(work: () => Promise<T>): Promise<T> {
-    if (this.#busy >= MAX_IN_FLIGHT) await new Promise<void>((resolve) => this.#queue.push(resolve));
-    else this.#busy++;
+  async #inBatch<T>(work: () => Promise<T>): Promise<T> {
+    this.#busy++;
     clearTimeout(this.#idle);
     try {
-      return await work();
+      return await this.#batches.add(work);
     } finally {
-      const next = this.#queue.shift();
-      if (next !== undefined) next();
-      else this.#busy--;
+      this.#busy--;
       if (this.#busy === 0) this.#idle = setTimeout(() => void this.close(), this.#limits.idleMs).unref();
     }
   }
@@ -175,7 +173,7 @@ class TwoProcesses implements Evaluator {
       throw refusal(line.message, at) ?? new ControllerError(line.code, line.message, { at });
     }
     const schema: z.ZodType = evaluatorAnswers[call.call];
-    const parsed = schema.safeParse(line.value);
+    const parsed = compileWhenHot(schema).safeParse(line.value);
     if (!parsed.success) {
       const issue = parsed.error.issues[0];
       const where = issue === undefined || issue.path.length === 0 ? '' : ` at ${issue.path.join('.')}`;

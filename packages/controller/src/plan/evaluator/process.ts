@@ -83,7 +83,7 @@ export class EvaluatorProcess {
       if (this.#ended !== undefined) return reply({ is: 'ended', ended: this.#ended, stderr: this.#stderr });
       const id = this.#next++;
       this.#waiting.push({ id, moreMs: extraMs, reply });
-      this.#child.stdin?.write(`${JSON.stringify({ id, ...call })}\n`);
+      this.#write(`${JSON.stringify({ id, ...call })}\n`);
       if (this.#waiting.length === 1) this.#startClock(extraMs + (id === 1 ? this.#limits.startMs : 0));
     });
   }
@@ -126,6 +126,14 @@ export class EvaluatorProcess {
     this.#closed = true;
     this.#kill();
     await this.#exited;
+  }
+
+  /** Requests that are made together share one system call. */
+  #write(line: string): void {
+    const { stdin } = this.#child;
+    stdin?.cork();
+    stdin?.write(line);
+    process.nextTick(() => stdin?.uncork());
   }
 
   #read(bytes: Buffer): void {

@@ -28,7 +28,7 @@ function partOf(value: object): Promise<Part> {
 
 /**
  * Hashes a value as JSON. A list is hashed item by item, so that the facts of thousands of hosts do not block the event
- * loop.
+ * loop. Their keys are not sorted: that would take longer than the rest, and another order only causes a cache miss.
  */
 async function readPart(value: object): Promise<Part> {
   const hash = createHash('sha256');
@@ -38,7 +38,7 @@ async function readPart(value: object): Promise<Part> {
     length += text.length;
   };
   if (Array.isArray(value)) {
-    await mapInTimeSlices(value, (item) => append(`${length === 0 ? '[' : ','}${canonical(item)}`));
+    await mapInTimeSlices(value, (item) => append(`${length === 0 ? '[' : ','}${JSON.stringify(item)}`));
     append(length === 0 ? '[]' : ']');
   } else append(canonical(value));
   return { hash: hash.digest('hex') as Sha256, length, value };
