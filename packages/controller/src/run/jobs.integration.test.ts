@@ -103,6 +103,7 @@ describe('jobs of a cluster', () => {
       'web@d': 'ok',
     });
     expect(jobsOn(agents)).toHaveLength(3);
+    expect(all(again, 'assigned')).toEqual([]);
     const third = await planned();
     expect((await controller.runs.logOf(third)).state.finished?.outcome).toBe('ok');
   });

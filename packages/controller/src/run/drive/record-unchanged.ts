@@ -1,10 +1,31 @@
 import { loadSite, mapWithConcurrency, type PlanDeps } from '../../plan/index.ts';
 import { commit, commitBatched } from '../../store/commit.ts';
+import type { Database } from '../../store/database.ts';
+import { jobFoundDone, jobRecord } from '../../store/jobs.ts';
 import { siteChanges } from '../prepare/site-changes.ts';
 import type { RunState } from '../state/state.ts';
 import { beginDeployment } from '../versions/begin.ts';
 import { settleSite } from '../versions/settle.ts';
 import { appliedChanges } from './applied-changes.ts';
+
+const jobsOf = ({ instances }: RunState) => instances.values().flatMap(({ job }) => job ?? []);
+
+/**
+ * Whether the jobs of a plan without changes are already recorded as done. Otherwise the apply may have to wait for an
+ * earlier attempt, release its locks or store its output.
+ */
+export async function areJobsSettled(database: Database, plan: RunState): Promise<boolean> {
+  const jobs = jobsOf(plan);
+  if (jobs.length === 0) return true;
+  // A command that runs on every apply appears only as a warning, and may affect a done-probe.
+  if (plan.instances.values().some(({ planned }) => planned?.warnings.some(({ kind }) => kind === 'command')))
+    return false;
+  const settled = await mapWithConcurrency(jobs, async ({ use, name, key, gives }) => {
+    const record = await jobRecord(database, plan.created?.site ?? '', use, name);
+    return record?.state === 'succeeded' && record.key === key && (!gives || record.output !== undefined);
+  });
+  return settled.every(Boolean);
+}
 
 /** Records a plan without changes as applied by `run`, so that later plans, queries and drift checks know its version. */
 export async function recordUnchanged(planning: PlanDeps, run: RunState, plan: RunState): Promise<void> {
@@ -20,5 +41,7 @@ export async function recordUnchanged(planning: PlanDeps, run: RunState, plan: R
   await mapWithConcurrency(members, async (member) =>
     commitBatched(database, ...(await appliedChanges(database, run, member))),
   );
-  await commit(database, settleSite(database, run, 'ok'));
+  const { site, run: id } = run.created;
+  const jobs = jobsOf(plan).map(({ use, name, key }) => jobFoundDone({ site, use, job: name, key, run: id }));
+  await commit(database, ...jobs, settleSite(database, run, 'ok'));
 }

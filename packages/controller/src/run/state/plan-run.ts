@@ -90,7 +90,7 @@ export const hasWork = ({ created, instances }: RunState): boolean =>
         node.gone ||
         node.unproven === true ||
         node.planned?.outcome === 'changed' ||
-        passesOn(node) ||
+        (node.job === null && passesOn(node)) ||
         (!node.formed && node.parts.includes('clusterProbe')),
     );
 
