@@ -18,7 +18,7 @@ export interface AgentsOptions {
   readonly ca: string;
   readonly identities: string;
   readonly count: number;
-  /** Leaves out package lists and details, which take long to store and are only needed for queries. */
+  /** Omits package lists and details, which take long to store and are only needed for queries. */
   readonly factsOnly?: boolean;
 }
 

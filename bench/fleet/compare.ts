@@ -28,7 +28,7 @@ export interface Comparison {
   /** Replaces each workload's own number of hosts. */
   readonly sizes: readonly number[] | undefined;
   readonly runs: number;
-  /** Where the enrolled fleets are kept. */
+  /** Directory for the enrolled fleets. */
   readonly root: string;
   readonly port: number;
   readonly say: (line: string) => void;
