@@ -86,8 +86,7 @@ export function declaredAt<K extends AnyKind>(
     });
   }
   // A role's own kind may use another version of zod.
-  const schema = kind.kind.includes('.') ? kind.params : compileWhenHot(kind.params);
-  const parsed = schema.safeParse(plainAt(params, at));
+  const parsed = (kind.kind.includes('.') ? kind.params : compileWhenHot(kind.params)).safeParse(plainAt(params, at));
   if (!parsed.success) {
     const issues = parsed.error.issues.map(({ path, message }) =>
       path.length === 0 ? message : `${path.join('.')}: ${message}`,
