@@ -51,5 +51,9 @@ export function partsOfAssignment(assignment: AssignmentId): {
   };
 }
 
+/** Whether a stage applies resources that the instance declares, unlike the actions of a drain or a job. */
+export const appliesResources = (stage: Stage): boolean =>
+  stage === 'prepare' || stage === 'stage' || stage === 'converge';
+
 /** Placeholder bundle hash for runs that target hosts rather than a site. */
 export const NO_BUNDLE = '0'.repeat(64) as Sha256;

@@ -71,16 +71,16 @@ export const RunId = z
 export type RunId = z.infer<typeof RunId>;
 
 /**
- * The kind of work on a host: staging what a change needs, draining, converging an instance, undraining, or running a
+ * The kind of work on a host: preparing or staging what a change needs, draining, converging an instance, undraining, or running a
  * job.
  */
-export const Stage = z.enum(['stage', 'drain', 'converge', 'undrain', 'job']);
+export const Stage = z.enum(['prepare', 'stage', 'drain', 'converge', 'undrain', 'job']);
 export type Stage = z.infer<typeof Stage>;
 
 /** `RUN/INSTANCE/STAGE/ATTEMPT`: a unit of work sent to one host. The ID is also its idempotency key. */
 export const AssignmentId = z
   .string()
-  .regex(/^[0-9a-z-]{4,40}\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\/(stage|drain|converge|undrain|job)\/[0-9]{1,6}$/)
+  .regex(/^[0-9a-z-]{4,40}\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\/(prepare|stage|drain|converge|undrain|job)\/[0-9]{1,6}$/)
   .brand<'AssignmentId'>();
 export type AssignmentId = z.infer<typeof AssignmentId>;
 

@@ -26,6 +26,7 @@ export function instanceStatusOf(view: InstanceView, run: Pick<RunView, 'away' |
     case 'draining':
       return { word: 'draining', about: '' };
     case 'working':
+      if (view.isPreparing) return { word: 'working', about: 'preparing' };
       return { word: 'working', about: view.isStaging ? 'staging' : changesLeft(view) };
     case 'probing':
       return { word: 'probing', about: probe };

@@ -7,7 +7,7 @@ export const MAX_FRAME_BYTES = 256 * 1024;
 export const MAX_JSON_DEPTH = 32;
 
 /** The oldest and newest protocol revisions that this release supports. */
-export const REVISION = { min: 1, max: 13 } as const;
+export const REVISION = { min: 1, max: 14 } as const;
 
 /** First revision with packs. `packs` isn't sent to older agents. */
 export const REVISION_OF_PACKS = 2;
@@ -133,3 +133,13 @@ export const MISSED_BEATS = 3;
 
 /** The `unknown` reason for a result that would fit in a message alone, but not together with the others. */
 export const ANSWERS_TOO_LARGE = 'the answers together are too large for one message';
+
+/** First revision with the stage `prepare`. */
+export const REVISION_OF_PREPARATION = 14;
+
+/** With these limits, a preparation fits in one message. */
+export const MAX_DOWNLOADS = 1_500;
+export const MAX_EARLY_PACKAGES = 500;
+
+/** The number of preparations that a host gets at a time. */
+export const MAX_PREPARATIONS = 16;

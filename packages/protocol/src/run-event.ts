@@ -237,8 +237,13 @@ export const RunEvent = z.discriminatedUnion('event', [
   }),
   /** All instances have ended, and the controller is planning the rollback of these uses. */
   z.strictObject({ event: z.literal('rollingBack'), uses: z.array(UseName) }),
-  /** A note about the site as a whole, such as `its host was cut off: left as it is`. */
-  z.strictObject({ event: z.literal('noted'), about: z.string(), note: z.string() }),
+  /** A note about the site as a whole, such as `its host was cut off: left as it is`. With `hosts`, it is a warning about a use. */
+  z.strictObject({
+    event: z.literal('noted'),
+    about: z.string(),
+    note: z.string(),
+    hosts: z.array(HostName).optional(),
+  }),
   /** `notified` is set if it waits for an operator, and a notification was queued. */
   z.strictObject({
     event: z.literal('held'),

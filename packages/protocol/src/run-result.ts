@@ -23,14 +23,15 @@ export function warningsOfInstance({ instance, planned, warnedOf, done }: Instan
 }
 
 /** Returns the warnings that were stored with a run's result. If there are none, collects them from its events. */
-export const warningsOf = ({ finished, instances }: RunView): RunWarning[] =>
+export const warningsOf = ({ finished, instances, warnings = [] }: RunView): RunWarning[] =>
   finished?.warnings ??
-  mergeWarnings(
-    [...instances.values()].map((view) => ({
+  mergeWarnings([
+    ...[...instances.values()].map((view) => ({
       host: view.host ?? partsOfInstance(view.instance).host,
       warnings: warningsOfInstance(view),
     })),
-  );
+    ...warnings.flatMap((warning) => warning.hosts.map((host) => ({ host, warnings: [warning] }))),
+  ]);
 
 /** Lists each warning once, with the hosts that reported it. */
 export function mergeWarnings(

@@ -1,4 +1,4 @@
-import type { Change } from './change.ts';
+import type { Change, RunWarning } from './change.ts';
 import { durationText } from './duration.ts';
 import { partsOfAssignment } from './id-parts.ts';
 import type { HostName, InstanceId, Stage, UseName } from './ids.ts';
@@ -34,8 +34,9 @@ export interface InstanceView {
   readonly doing: 'waiting' | 'draining' | 'working' | 'probing' | 'ended';
   /** When `doing` last changed, in milliseconds since the epoch. */
   readonly since?: number;
-  /** True while the host is only staging what the change will need. */
+  /** True while the host is only preparing or staging what the change will need. */
   readonly isStaging?: boolean;
+  readonly isPreparing?: boolean;
   /** True once the host has accepted the work. It continues even if it goes offline. */
   readonly isBegun?: boolean;
   readonly holds: readonly Hold[];
@@ -58,6 +59,8 @@ export interface RunView {
   readonly instances: ReadonlyMap<InstanceId, InstanceView>;
   readonly decided: readonly RunEventOf<'decided'>[];
   readonly notes: readonly { readonly about: string; readonly note: string }[];
+  /** The controller's own warnings. `warningsOf` adds those of the instances. */
+  readonly warnings?: readonly RunWarning[];
   readonly preflight: readonly PreflightFinding[];
   /** Offline hosts and when they disconnected, in milliseconds since the epoch. */
   readonly away: ReadonlyMap<HostName, number>;
@@ -96,6 +99,11 @@ export function follow(run: RunView, { at, body }: StoredEvent): RunView {
     case 'decided':
       return { ...run, decided: [...run.decided, body] };
     case 'noted':
+      if (body.hosts !== undefined)
+        return {
+          ...run,
+          warnings: [...(run.warnings ?? []), { kind: 'use', key: body.about, sentence: body.note, hosts: body.hosts }],
+        };
       return { ...run, notes: [...run.notes, { about: body.about, note: body.note }] };
     case 'preflight':
       return { ...run, preflight: body.findings };
@@ -178,7 +186,8 @@ function reported({ report }: RunEventOf<'reported'>, previous: InstanceView | u
     }
     case 'finished':
       // After staging, the instance goes back to waiting for its turn.
-      if (previous?.isStaging) return { okCount: report.counts.ok, doing: 'waiting', isStaging: false, isBegun: false };
+      if (previous?.isStaging)
+        return { okCount: report.counts.ok, doing: 'waiting', isStaging: false, isPreparing: false, isBegun: false };
       return { okCount: report.counts.ok };
   }
 }
@@ -186,7 +195,8 @@ function reported({ report }: RunEventOf<'reported'>, previous: InstanceView | u
 const assigned = (stage: Stage): Partial<InstanceView> => ({
   holds: [],
   doing: stage === 'drain' ? 'draining' : 'working',
-  isStaging: stage === 'stage',
+  isStaging: stage === 'stage' || stage === 'prepare',
+  isPreparing: stage === 'prepare',
   isBegun: false,
 });
 

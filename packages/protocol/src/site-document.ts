@@ -103,6 +103,8 @@ export const RoleDocument = z.strictObject({
   identity: z.array(z.string().max(4096)).max(64).optional(),
   /** New software may rewrite the role's data, so such a change is never rolled back automatically. */
   storesData: z.literal(true).optional(),
+  /** Other roles' packages and downloads do not depend on anything that this role does. */
+  selfContained: z.literal(true).optional(),
   /** The role only declares requirements and doesn't manage anything on its hosts. */
   declaredOnly: z.literal(true).optional(),
   /** Drift is repaired automatically when it is detected. */

@@ -4,6 +4,7 @@ import { ExclusiveRules } from './exclusive-rules.ts';
 import { AssignmentId, HostName, InstanceId, Sha256 } from './ids.ts';
 import { MAX_ADDRESSES, MAX_INLINE_CATALOG_BYTES, MAX_TYPED_BYTES } from './limits.ts';
 import { PackageRules } from './package-rules.ts';
+import { Preparation } from './preparation.ts';
 import { SealedSecret } from './secret.ts';
 import { CONTROLLER_URL } from './standby.ts';
 import { TerminalSize } from './terminal-size.ts';
@@ -74,6 +75,8 @@ export const ToAgent = z.discriminatedUnion('type', [
     term: z.int().min(0),
     /** The deadline for delivery, in milliseconds since the epoch on the controller's clock. */
     notAfter: z.number(),
+    /** Set for the stage `prepare`. */
+    preparation: Preparation.optional(),
     packages: PackageRules.optional(),
     exclusive: ExclusiveRules.optional(),
   }),

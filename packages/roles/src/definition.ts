@@ -72,6 +72,11 @@ export interface Definition<
    */
   readonly storesData?: boolean;
   /**
+   * Declares that the role only sets up its own service: no other role's packages or downloads depend on its files,
+   * accounts or commands. Other roles on its hosts can then be prepared ahead of it, and share its package transaction.
+   */
+  readonly selfContained?: boolean;
+  /**
    * Repairs drift automatically, without confirmation, as soon as a scheduled check finds it. By default, drift is only
    * reported.
    * With `'immediately'`, it is also repaired as soon as the agent sees it, at most 3 times an hour on each host.
@@ -211,6 +216,7 @@ export interface ErasedDefinition {
   readonly cluster?: ClusterInput;
   readonly rollout?: RolloutInput;
   readonly storesData?: boolean;
+  readonly selfContained?: boolean;
   readonly runbookParameters?: z.ZodObject | undefined;
   readonly repairsDrift?: true | 'immediately';
   readonly limitWarning?: string;

@@ -149,6 +149,7 @@ const roleDocument = ({ definition, source }: KnownRole) => ({
   ...(definition.declaredOnly === undefined ? {} : { declaredOnly: definition.declaredOnly }),
   ...(definition.repairsDrift === undefined ? {} : { repairsDrift: definition.repairsDrift }),
   ...(definition.limitWarning === undefined ? {} : { limitWarning: definition.limitWarning }),
+  ...(definition.selfContained ? { selfContained: true } : {}),
   ...((definition.storesData ?? definition.data !== undefined) ? { storesData: true } : {}),
   ...(definition.rotation && { rotation: definition.rotation }),
   has: definedParts(definition),

@@ -66,6 +66,7 @@ function probe({ use, params: { port, health, socket } }: Deployment): Asked<unk
 /** Deploys your own application into release directories, and runs it as a service with the name of the use. */
 export const app = defineRole({
   name: 'app',
+  selfContained: true,
   needs: { families: { debian: 'tested', rhel: 'tested' } },
   params,
   cluster: { maxUnavailable: 1 },

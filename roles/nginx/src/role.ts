@@ -145,6 +145,7 @@ function resources(context: Context): readonly Declared[] {
 /** Serves files and proxies applications with the distribution's nginx, next to any hand-made sites. */
 export const nginx = defineRole({
   name: 'nginx',
+  selfContained: true,
   params,
   needs: {
     families: { debian: 'tested', rhel: 'tested' },

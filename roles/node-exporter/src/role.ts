@@ -64,6 +64,7 @@ const portOf = ({ params: { port }, host, decided }: Context): number =>
 /** Exports host metrics (CPU, memory, disk, network) for Prometheus. */
 export const nodeExporter = defineRole({
   name: 'node-exporter',
+  selfContained: true,
   params,
   needs: {
     families: { debian: 'tested', rhel: 'tested' },

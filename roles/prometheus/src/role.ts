@@ -74,6 +74,7 @@ const rulesOf = ({ rules }: Params): readonly Declared[] => {
 /** Runs a Prometheus server that scrapes the services of other roles. */
 export const prometheus = defineRole({
   name: 'prometheus',
+  selfContained: true,
   params,
   needs: {
     families: { debian: 'tested' },

@@ -129,7 +129,6 @@ function resources({
   const isRunning = record?.formed === true && decided.live;
   const member = { host, members: peers.length, given: params, shown: redisTlsFiles(host, params) };
   return [
-    ...memberProgram(host, peers, params),
     ...requireNoMismatch(decided),
     ...requireModuleFiles(host, decided),
     requireNoUpgrade(
@@ -142,6 +141,7 @@ function resources({
     ),
     ...packaging.resources(host, params),
     ...(params.metrics ? [pkg(EXPORTER, { start: false })] : []),
+    ...memberProgram(host, peers, params),
     requireVersion(engine, decided, packaging),
     ...requireNoExtraModules(params, host, decided),
     addModules(params, decided),
@@ -172,6 +172,7 @@ function failOver(engine: Engine, decided: Decision): readonly Declared[] {
 const defineEngine = (engine: Engine, instead: (params: Readonly<Record<string, unknown>>) => object | undefined) =>
   defineRole({
     name: engine,
+    selfContained: true,
     params,
     instead,
     needs: {

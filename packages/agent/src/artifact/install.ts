@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
-import { constants, fsyncSync, lstatSync, mkdirSync, readdirSync, renameSync, unlinkSync } from 'node:fs';
+import { constants, existsSync, fsyncSync, lstatSync, mkdirSync, readdirSync, renameSync, unlinkSync } from 'node:fs';
 import { chmod, chown, type FileHandle, open, writeFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import type { Unpacking } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
 import {
@@ -17,6 +18,7 @@ import { refuseForeign } from '../host/files/trust.ts';
 import { query } from '../host/query.ts';
 import { hasSelinux } from '../host/selinux/labels.ts';
 import { download } from './download.ts';
+import { claimDownload, holdingPath } from './holding-area.ts';
 import { openArchive } from './open-archive.ts';
 import { sourceOf } from './source.ts';
 import { Tree } from './tree.ts';
@@ -32,20 +34,27 @@ type LogLine = (line: string) => void;
  * interrupted download is resumed. The parent directory must be writable only by root.
  */
 export async function install(request: Unpacking, log: LogLine): Promise<void> {
+  const { folder: path, sha256, downloadOnly } = request;
+  if (downloadOnly && !existsSync(dirname(path))) {
+    const part = await open(holdingPath(sha256, path), PART_FLAGS, 0o600);
+    return fetchInto(part, request, log).finally(() => part.close());
+  }
   const accounts = new Accounts();
-  const user = await accounts.user(request.owner);
-  const { gid } = await accounts.group(request.group);
-  const { folder: path } = request;
+  const owner = downloadOnly
+    ? undefined
+    : { uid: (await accounts.user(request.owner)).uid, gid: (await accounts.group(request.group)).gid };
   await withExistingParentDirectory(
     path,
     (folder, at) => refuseForeign(folder, at, accounts, undefined),
     async (folder, name) => {
       try {
         await sweep(folder, partOf(request));
+        claimDownload(sha256, folder.entry(partOf(request)));
         const part = await open(folder.entry(partOf(request)), PART_FLAGS, 0o600);
         try {
           await fetchInto(part, request, log);
-          await unpack(folder, name, part, request, { uid: user.uid, gid });
+          if (owner === undefined) return;
+          await unpack(folder, name, part, request, owner);
         } finally {
           await part.close();
         }

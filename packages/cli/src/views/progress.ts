@@ -14,6 +14,7 @@ export interface Progress {
 
 /** Staging runs on all members concurrently, so it must not be shown as "started". */
 const STARTED: Readonly<Record<Stage, string>> = {
+  prepare: 'preparing',
   stage: 'staging',
   drain: 'draining',
   converge: 'started',

@@ -4,6 +4,7 @@ import {
   type HostName,
   type InstanceId,
   MAX_DECLARED_PACKAGES,
+  MAX_EARLY_PACKAGES,
   MAX_PLANNED_STEPS,
   REVISION_OF_TRANSACTIONS,
   type RunEventOf,
@@ -86,6 +87,22 @@ export class DeclaredPackages {
     );
     const packages = [...declared, ...(this.#unselected?.get(host) ?? [])];
     return packages.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, MAX_DECLARED_PACKAGES);
+  }
+
+  /** The catalog of a preparation lacks most of the instance's own packages, and may only add packages. */
+  async forPreparation(
+    { catalog, planned }: Member & PlannedMember,
+    { declared }: PackageRules,
+  ): Promise<PackageRules> {
+    const own = catalog === null ? [] : packagesIn(await resourcesIn(this.#services.blobs, catalog));
+    return {
+      declared: [...own, ...declared].toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, MAX_DECLARED_PACKAGES),
+      planned: stepsIn(planned?.changes ?? [])
+        .filter(({ action }) => action === 'install')
+        .map(stepId)
+        .slice(0, MAX_EARLY_PACKAGES),
+      exact: true,
+    };
   }
 }
 

@@ -14,7 +14,7 @@ export async function stageCatalog(
   { services }: PlanDeps,
   prepared: Prepared,
   { instance, host, context, parts, catalog, carries, evaluator = prepared.evaluator }: StageTarget,
-  stage: Exclude<Stage, 'converge' | 'job'>,
+  stage: Exclude<Stage, 'prepare' | 'converge' | 'job'>,
   allowDowntime = false,
 ): Promise<StoredCatalog | null> {
   if (carries !== undefined && stage !== 'stage') {

@@ -65,6 +65,7 @@ async function collectWarnings(reader: Reader, run: RunId): Promise<RunWarning[]
     .where((eb) =>
       eb.or([
         eb('body', 'like', '%"warnings":[{%'),
+        eb('body', 'like', '%"event":"noted"%'),
         eb('body', 'like', '%"holds":true%').and('body', 'not like', '%"why":""%'),
         eb('body', 'like', '%"action":"run"%').and('body', 'like', '%"reason":%'),
       ]),

@@ -1,5 +1,5 @@
 import { ResourceError } from '../contract/error.ts';
-import type { Host } from '../contract/host.ts';
+import type { Host, Unpacking } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
 import type { Observed, Provider, Write } from '../contract/provider.ts';
 import { runChecked } from '../host/checked.ts';
@@ -146,20 +146,27 @@ async function write(host: Host, change: Write<ArtifactParams, ArtifactState>): 
     await host.makeDirectory(params.path, DIRECTORY);
   }
   await checkUnpacking(host, change);
-  if (state?.content !== params.sha256 || hasOtherLayout(change)) await unpack(host, params);
+  if (state?.content !== params.sha256 || hasOtherLayout(change)) await host.unpack(unpackingOf(params));
   if (params.link && state?.current !== params.version) await host.makeLink(linkOf(params), params.version);
   const { surplus } = await surplusOf(host, params, await versionsIn(host, params.path), state?.current);
   for (const name of surplus) await removeVersion(host, params.path, name);
 }
 
-async function unpack(host: Host, params: ArtifactParams): Promise<void> {
+async function download(host: Host, params: ArtifactParams): Promise<void> {
+  const found = await read(host, params);
+  const isUnpacked =
+    found.is === 'present' && found.state.content === params.sha256 && !hasOtherLayout({ params, found });
+  if (found.is !== 'unknown' && !isUnpacked) await host.unpack({ ...unpackingOf(params), downloadOnly: true });
+}
+
+function unpackingOf(params: ArtifactParams): Unpacking {
   const format = formatOf(params);
   if (format === undefined) throw new ResourceError('no_format', `The format of ${params.path} is unknown.`);
   const { url, headers, sha256, mode, strip, setuid, owner, group, maxBytes, maxEntries, timeoutMs } = params;
   const from = url === undefined ? {} : { from: { url, headers } };
   const as = { name: nameOf(params), mode };
   const limits = { maxBytes, maxEntries, timeoutMs };
-  await host.unpack({ folder: folderOf(params), sha256, ...from, format, as, strip, setuid, owner, group, ...limits });
+  return { folder: folderOf(params), sha256, ...from, format, as, strip, setuid, owner, group, ...limits };
 }
 
 /** Deletes the record last, so that an interrupted removal is still recognized as a version and retried. */
@@ -267,6 +274,7 @@ export const artifactProvider: Provider<ArtifactParams, ArtifactState> = {
   async write(host, changes) {
     for (const change of changes) await write(host, change);
   },
+  download,
   foresee: checkUnpacking,
   warnings: (_params, state) => [state?.warning ?? [], state?.held ?? []].flat(),
   neededBy: (host, removed, always) =>

@@ -113,9 +113,11 @@ export async function resolveProject(host: Host, params: ComposeParams): Promise
   return { model, directory, images, hashes: Object.fromEntries(lines.map((line) => line.split(' '))) };
 }
 
-/** Pulls the images by digest, and points the tags that the file uses at them. */
-export async function provideImages(host: Host, { images, model }: Desired): Promise<Desired['images']> {
-  const provided: Record<string, Image> = {};
+type PulledImages = Record<string, Image & { readonly id: string }>;
+
+/** Pulls the images by digest, which moves no tag. */
+export async function pullImages(host: Host, { images, model }: Desired): Promise<PulledImages> {
+  const pulled: PulledImages = {};
   for (const [reference, { pinned, id }] of Object.entries(images)) {
     const local = id && (await imageId(host, id));
     const platform = Object.values(model.services).find(({ image }) => image === reference)?.platform;
@@ -124,9 +126,16 @@ export async function provideImages(host: Host, { images, model }: Desired): Pro
       await run(host, `Failed to pull ${pinned}`, ['docker', 'pull', ...options, pinned]);
     const present = local || (pinned && (await imageId(host, pinned)));
     if (!present) throw new ResourceError('other_image', `The image ${reference} is not on this host.`);
-    if (!reference.includes('@') && (await imageId(host, reference)) !== present)
-      await run(host, `Failed to tag ${reference}`, ['docker', 'tag', present, reference]);
-    provided[reference] = { pinned, id: present };
+    pulled[reference] = { pinned, id: present };
   }
-  return provided;
+  return pulled;
+}
+
+/** Pulls the images, and points the tags that the file uses at them. */
+export async function provideImages(host: Host, desired: Desired): Promise<Desired['images']> {
+  const pulled = await pullImages(host, desired);
+  for (const [reference, { id }] of Object.entries(pulled))
+    if (!reference.includes('@') && (await imageId(host, reference)) !== id)
+      await run(host, `Failed to tag ${reference}`, ['docker', 'tag', id, reference]);
+  return pulled;
 }

@@ -4,7 +4,7 @@ import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { readEach, reasonOf } from '../host/read-each.ts';
 import { changesOf, describe, detachedVolumes, lostMounts, type Project } from './changes.ts';
-import { containersOf, resolveProject, run } from './docker.ts';
+import { containersOf, pullImages, resolveProject, run } from './docker.ts';
 import type { ComposeParams } from './resource.ts';
 import { revisionsOf } from './revisions.ts';
 import { up } from './up.ts';
@@ -72,6 +72,9 @@ export const composeProvider: Provider<ComposeParams, ComposeState> = {
       await refuseOtherDirectory(host, params);
       await up(host, params, await resolveProject(host, params), randomBytes(6).toString('hex'));
     }
+  },
+  async download(host, params) {
+    await pullImages(host, await resolveProject(host, params));
   },
   async foresee(host, { params, found }) {
     if (found.is === 'present' && !found.state.containers.startsWith('unknown'))

@@ -138,13 +138,21 @@ async function loadImage(host: Host, params: ContainerParams, sha256: string): P
   );
 }
 
+async function provideImage(host: Host, params: ContainerParams): Promise<void> {
+  if (await hasImage(host, params)) return;
+  await (params.archive === undefined ? pullImage(host, params) : loadImage(host, params, params.archive.sha256));
+}
+
+async function download(host: Host, params: ContainerParams): Promise<void> {
+  if ((await host.stat(`/usr/bin/${params.engine}`)) === undefined)
+    throw new ResourceError('no_engine', `${params.engine} is not installed yet.`);
+  await provideImage(host, params);
+}
+
 /** Writes the unit last, so that its image and environment exist whenever it starts. */
 async function write(host: Host, { params, found }: Write<ContainerParams, ContainerState>): Promise<void> {
-  const { archive } = params;
   const state = found.is === 'present' ? found.state : undefined;
-  if (!(await hasImage(host, params))) {
-    await (archive === undefined ? pullImage(host, params) : loadImage(host, params, archive.sha256));
-  }
+  await provideImage(host, params);
   if ((await host.stat(ENVIRONMENTS)) === undefined) await host.makeDirectory(ENVIRONMENTS, DIRECTORY);
   await host.writeFile(environmentPath(params), {
     content: new TextEncoder().encode(environmentText(params)),
@@ -183,6 +191,7 @@ export const containerProvider: Provider<ContainerParams, ContainerState> = {
   textProperties: ['unit'],
   want,
   read: readAll,
+  download,
   async write(host, changes) {
     for (const change of changes) await write(host, change);
   },

@@ -142,6 +142,8 @@ export interface Unpacking {
   /** The limit for both the download and the unpacked size. */
   readonly maxBytes: number;
   readonly maxEntries: number;
+  /** Only downloads it, for a later request to unpack. The parent of `folder` may be missing. */
+  readonly downloadOnly?: true;
   /** The download timeout. */
   readonly timeoutMs: number;
 }

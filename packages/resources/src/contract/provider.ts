@@ -56,6 +56,8 @@ export interface Provider<Params, State extends object> {
   canOverlap?(change: Write<Params, State>): boolean;
   /** Repeats the checks of an interrupted `write` whose resource now has the desired state. Throws if they fail. */
   checkInterrupted?(host: Host, params: Params, state: State): Promise<void>;
+  /** For built-in kinds: downloads what `write` will need, without any effect on what runs. */
+  download?(host: Host, params: Params): Promise<void>;
   /** @deprecated Has no effect. */
   readonly runsCommands?: true;
   /** @deprecated Has no effect. */

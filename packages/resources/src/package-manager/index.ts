@@ -25,6 +25,8 @@ export function packageManagerOf(host: Host): PackageManager {
     hasLists: async () => (await manager()).hasLists(),
     simulate: async (what, request) => (await manager()).simulate(what, request),
     commit: async (what, prepare) => (await manager()).commit(what, prepare),
+    download: async (what, packages) => (await manager()).download(what, packages),
+    canInstallQuietly: async (packages) => (await manager()).canInstallQuietly(packages),
     needsRefresh: (error) => apt.needsRefresh(error) || dnf.needsRefresh(error),
     refresh: async (what) => (await manager()).refresh(what),
     setHold: async (names, hold) => (await manager()).setHold(names, hold),

@@ -33,6 +33,14 @@ export interface PackageSpec {
   readonly version?: string | undefined;
 }
 
+/** A package that a transaction adds. */
+export interface NewPackage {
+  readonly name: string;
+  readonly version: string;
+  /** Whether the site relies on its installation to start its services. */
+  readonly start: boolean;
+}
+
 /** A request to the package manager, which may add further steps to satisfy dependencies. */
 export interface PackageRequest {
   readonly install: readonly PackageSpec[];
@@ -108,6 +116,10 @@ export interface PackageManager {
    * `prepare` is called again before each attempt.
    */
   commit<Prepared extends Transaction>(what: string, prepare: () => Promise<Prepared>): Promise<Prepared>;
+  /** Downloads packages and their dependencies into the package manager's cache. */
+  download(what: string, packages: readonly PackageSpec[]): Promise<void>;
+  /** Whether a quiet installation of these downloaded packages is known to start no service, and to omit no expected start. */
+  canInstallQuietly(packages: readonly NewPackage[]): Promise<boolean>;
   /** Returns true if fresh package lists might fix this error. */
   needsRefresh(error: unknown): boolean;
   /** Refreshes the package lists. Returns the reason if a repository was unreachable and its old list was kept. */

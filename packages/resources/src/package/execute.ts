@@ -22,7 +22,7 @@ export interface Committed {
   readonly rules: TransactionRules;
 }
 
-async function commit(host: Host, what: string, prepare: Prepare): Promise<Committed> {
+export async function commit(host: Host, what: string, prepare: Prepare): Promise<Committed> {
   const manager = packageManagerOf(host);
   const { steps, rules } = await manager.commit(what, async () => {
     const current = new TransactionRules(await manager.inventory(), host.packageScope);

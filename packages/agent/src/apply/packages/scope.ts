@@ -41,6 +41,9 @@ function declarationOf({ resource, params, provider, instead }: BoundResource): 
   return { name, state: params.absent === true ? 'absent' : 'present', version };
 }
 
+export const declarationsIn = (rules: PackageRules | undefined): PackageDeclaration[] =>
+  rules?.declared.map(({ name, version, absent }) => ({ name, version, state: absent ? 'absent' : 'present' })) ?? [];
+
 /** A package that this role gives up stays installed if another role declares it. */
 function keptIfDeclared(bound: BoundResource, others: readonly PackageDeclaration[]): BoundResource {
   const isNeeded =
@@ -85,9 +88,7 @@ export function withPackageScope(
   };
   if (!work.resources.some(isPackage)) return { ...work, withResult: noticeSources };
   const packages = work.resources.filter(({ resource }) => resource.kind === 'package');
-  const others = rules.declared.map(
-    ({ name, version, absent }): PackageDeclaration => ({ name, version, state: absent ? 'absent' : 'present' }),
-  );
+  const others = declarationsIn(rules);
   const resources = work.resources.map((bound) => keptIfDeclared(bound, others));
   const results = new Map<string, readonly PackageStep[]>();
   const scope: PackageScope = {

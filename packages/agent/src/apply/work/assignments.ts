@@ -7,7 +7,9 @@ import { fetchWithRetries } from '../catalog/fetch-with-retries.ts';
 import { ListRefreshes } from '../packages/list-refreshes.ts';
 import type { WorkDeps } from './deps.ts';
 import { DISK_FULL } from './disk-full.ts';
+import { DOWNLOAD_INDEX } from './downloads.ts';
 import { type Counts, runAssignment } from './run-assignment.ts';
+import { runPreparation } from './run-preparation.ts';
 
 type Apply = ToAgentOf<'apply'>;
 
@@ -84,7 +86,7 @@ export class Assignments {
     this.#guard(this.#latest);
   }
 
-  /** Cancels the rest of an assignment. With `kill`, also terminates its running command. */
+  /** Cancels the rest of an assignment. Terminates its downloads and, with `kill`, its running command. */
   cancel(assignment: AssignmentId, kill: boolean): void {
     if (this.#handleDuplicate(assignment)) return;
     const work = activeOf(this.#parts.journal.state, assignment);
@@ -92,14 +94,21 @@ export class Assignments {
       this.#arriving.set(assignment, true);
     } else if (work !== undefined) {
       this.#parts.journal.append({ is: 'cancelling', assignment });
-      if (kill) this.#guard(this.#kill(work));
+      if (work.message.preparation) this.#guard(this.#kill(assignment, [DOWNLOAD_INDEX]));
+      else if (kill)
+        this.#guard(
+          this.#kill(
+            assignment,
+            work.writing.map(({ change }) => change.index),
+          ),
+        );
     } else this.#guard(this.#finish(assignment, 'cancelled', undefined));
   }
 
-  async #kill({ message, writing }: ActiveWork): Promise<void> {
+  async #kill(assignment: AssignmentId, indexes: readonly number[]): Promise<void> {
     const { commands } = this.#parts;
-    for (const { change } of writing) {
-      for (const id of await commands.startedFor(workId(message.assignment, change.index))) await commands.cancel(id);
+    for (const index of indexes) {
+      for (const id of await commands.startedFor(workId(assignment, index))) await commands.cancel(id);
     }
   }
 
@@ -199,7 +208,11 @@ export class Assignments {
   async #run(work: ActiveWork): Promise<Awaited<ReturnType<typeof runAssignment>>> {
     try {
       const parts = { ...this.#parts, packageLists: this.#packageLists };
-      return await runAssignment(work, parts, () => this.#stopped).finally(() => this.#parts.priors.close());
+      const [{ preparation }, isStopped] = [work.message, () => this.#stopped];
+      const running = preparation
+        ? runPreparation(work, preparation, parts, isStopped)
+        : runAssignment(work, parts, isStopped);
+      return await running.finally(() => this.#parts.priors.close());
     } catch (thrown) {
       if (codeOf(thrown) === 'journal_failed') throw thrown;
       this.#parts.log('error', messageOf(thrown), { assignment: work.message.assignment });

@@ -1,5 +1,5 @@
 import type { Fault, RunId } from '@rolecall/protocol';
-import { partsOfAssignment } from '@rolecall/protocol/id-parts';
+import { appliesResources, partsOfAssignment } from '@rolecall/protocol/id-parts';
 import type { RecordedStep } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
 import { AgentError, codeOf, messageOf } from '../../error.ts';
@@ -30,10 +30,9 @@ export async function beforeWrite(
   await journal.room();
   const { assignment } = work.message;
   const { stage } = partsOfAssignment(assignment);
-  const persistent =
-    stage === 'converge' || stage === 'stage'
-      ? intended.filter(({ bound }) => bound.provider.leavesNothing !== true)
-      : [];
+  const persistent = appliesResources(stage)
+    ? intended.filter(({ bound }) => bound.provider.leavesNothing !== true)
+    : [];
   const seen = await Promise.all(
     persistent.map(async (write) => ({
       prior: await capture(write, work, parts),
@@ -100,7 +99,7 @@ export async function saveSteps(
   parts: WorkDeps,
 ): Promise<void> {
   const { stage } = partsOfAssignment(work.message.assignment);
-  if (stage !== 'converge' && stage !== 'stage') return;
+  if (!appliesResources(stage)) return;
   const record = { resource: bound.resource, place: placeOf({ bound }, work), there: true, made: false, prior: null };
   const fault = await saveSnapshots([{ ...record, steps }], work, undo, parts);
   if (fault !== undefined) throw new ResourceError(fault.code, fault.message, { hint: fault.hint, concerns: 'all' });

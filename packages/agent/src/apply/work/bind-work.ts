@@ -6,6 +6,7 @@ import { hiddenValues } from '../../fault.ts';
 import { type FromCatalog, InstanceHistory, type Leftover } from '../../state/ledger/instance-history.ts';
 import { ledgerCatalogs } from '../../state/ledger/ledger.ts';
 import type { StateSnapshot } from '../../state/snapshot.ts';
+import type { ActiveWork } from '../../state/work.ts';
 import { type BoundCatalog, bindCatalog } from '../catalog/bind.ts';
 import { fetchWithRetries } from '../catalog/fetch-with-retries.ts';
 import { bindLeftovers } from '../leftovers/bind-leftovers.ts';
@@ -23,6 +24,11 @@ export interface Task {
   /** The prefix of its command IDs. */
   readonly work: string;
   readonly exclusive?: ExclusiveRules | undefined;
+}
+
+export async function taskOf({ message }: ActiveWork, { catalogs }: WorkDeps): Promise<Task> {
+  const { assignment, catalog: hash, sealed, exclusive } = message;
+  return { catalog: await fetchWithRetries(() => catalogs.get(hash)), hash, sealed, exclusive, work: assignment };
 }
 
 /** Returns the ledger's current record of earlier writes for the task's instance. */
@@ -109,7 +115,7 @@ function hasChanged(run: RunId, instance: InstanceId, { journal }: WorkDeps): bo
     return (
       id.run === run &&
       id.instance === instance &&
-      id.stage === 'converge' &&
+      (id.stage === 'converge' || id.stage === 'prepare') &&
       body.counts.changed + body.counts.removed > 0
     );
   });

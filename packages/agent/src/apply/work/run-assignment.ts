@@ -3,7 +3,6 @@ import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import type { InstanceHistory, Leftover } from '../../state/ledger/instance-history.ts';
 import { activeOf } from '../../state/snapshot.ts';
 import { type ActiveWork, workId } from '../../state/work.ts';
-import { fetchWithRetries } from '../catalog/fetch-with-retries.ts';
 import { type Applied, applyCatalog } from '../engine/apply.ts';
 import type { Observations } from '../engine/batch-reader.ts';
 import type { BoundResource } from '../engine/bound.ts';
@@ -12,7 +11,7 @@ import type { ApplyHooks } from '../engine/settle.ts';
 import { withPackageScope } from '../packages/scope.ts';
 import { absentAmong, readPersistent } from './absent.ts';
 import { beforeWrite, saveSteps } from './before-write.ts';
-import { bindWork, pastOf, type Task } from './bind-work.ts';
+import { bindWork, pastOf, type Task, taskOf } from './bind-work.ts';
 import type { WorkDeps } from './deps.ts';
 import { withQuarantineCheck } from './quarantine-check.ts';
 import { recoverPhases } from './resume.ts';
@@ -34,11 +33,11 @@ export type Ended =
 
 /** Runs an assignment to completion, resuming from its recorded progress. */
 export async function runAssignment(work: ActiveWork, given: WorkDeps, isStopped: () => boolean): Promise<Ended> {
-  const { assignment, catalog: hash, sealed } = work.message;
-  const catalog = await fetchWithRetries(() => given.catalogs.get(hash));
+  const { assignment } = work.message;
+  const task = await taskOf(work, given);
+  const { catalog } = task;
   const { stage, run } = partsOfAssignment(assignment);
   const parts = withGuards(given, catalog, stage);
-  const task = { catalog, hash, sealed, exclusive: work.message.exclusive, work: assignment };
   const past = pastOf(task, parts);
   const leftovers = await leftoversAtStart(task, work, past);
   const isWhole = stage === 'converge';
@@ -148,7 +147,7 @@ async function prepare(
   return seen;
 }
 
-function hooksFor(work: ActiveWork, undo: RunId | null, parts: WorkDeps, isStopped: () => boolean): ApplyHooks {
+export function hooksFor(work: ActiveWork, undo: RunId | null, parts: WorkDeps, isStopped: () => boolean): ApplyHooks {
   const { journal } = parts;
   const { assignment } = work.message;
   return {

@@ -1,4 +1,5 @@
 import type { Catalog, Stage } from '@rolecall/protocol';
+import { appliesResources } from '@rolecall/protocol/id-parts';
 import type { HostFor } from '../../host/contract.ts';
 import { readPrograms } from '../guards/programs.ts';
 import { GuardWriteAccess } from '../guards/write-access.ts';
@@ -26,8 +27,7 @@ export const withHostFor = (parts: WorkDeps, hostFor: HostFor): WorkDeps => ({
  */
 export function withGuards(parts: WorkDeps, catalog: Catalog, stage: Stage): WorkDeps {
   const { hostFor } = parts.binding;
-  if (stage === 'converge' || stage === 'stage')
-    return withHostFor(parts, writeAccessFor(catalog, parts).wrap(hostFor));
+  if (appliesResources(stage)) return withHostFor(parts, writeAccessFor(catalog, parts).wrap(hostFor));
   return withHostFor(parts, (work) => {
     const { guard: _, ...host } = hostFor(work);
     return host;

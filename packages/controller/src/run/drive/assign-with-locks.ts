@@ -9,6 +9,7 @@ import type { InstanceState } from '../state/instance-state.ts';
 import type { RunLog } from '../state/run-log.ts';
 import { stageOf } from '../state/state.ts';
 import { pointOfNoReturn } from './finish-run.ts';
+import { drainNotes } from './preparation-notes.ts';
 
 /**
  * Records an assignment and takes its locks atomically. Returns false if another run took the locks first. The site
@@ -26,7 +27,7 @@ export async function assignWithLocks(
   const isChange = node.disturbs && converges;
   try {
     await log.appendTogether(
-      [...events, event],
+      [...events, ...(stageOf(event.assignment) === 'drain' ? drainNotes(node) : []), event],
       claimLocks(asHolder(log.state, node), locksOf(node)),
       ...kept,
       recordInstanceOwner({ instance: node.instance, site, run: log.run }),

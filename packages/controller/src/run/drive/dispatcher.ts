@@ -1,7 +1,8 @@
 import type { AssignmentId, HostName, InstanceId, Sha256, Stage } from '@rolecall/protocol';
 import type { ExclusiveRules } from '@rolecall/protocol/exclusive-rules';
-import { partsOfAssignment } from '@rolecall/protocol/id-parts';
+import { appliesResources, partsOfAssignment } from '@rolecall/protocol/id-parts';
 import type { PackageRules } from '@rolecall/protocol/package-rules';
+import type { Preparation } from '@rolecall/protocol/preparation';
 import type { Services } from '../../contract/services.ts';
 import { sealPlannedSecrets } from '../../plan/catalog-secrets.ts';
 import { exclusiveRulesFor } from '../../plan/exclusive-rules.ts';
@@ -11,6 +12,7 @@ import { neverSentEvent, offlineTimeoutEvent, VALID_MS } from '../schedule/offli
 import type { InstanceState } from '../state/instance-state.ts';
 import { isWorking } from '../state/instance-status.ts';
 import { isUnseen } from '../state/intent.ts';
+import { isPreparing } from '../state/preparation.ts';
 import type { RunLog } from '../state/run-log.ts';
 import { stageOf } from '../state/state.ts';
 import { withdraw } from './withdraw.ts';
@@ -22,6 +24,7 @@ const ACCEPT_MS = 3_000;
 export interface Work {
   readonly catalog: Sha256;
   readonly secrets: readonly string[];
+  readonly preparation?: Preparation;
 }
 
 interface DispatcherDeps {
@@ -73,14 +76,17 @@ export class Dispatcher {
     const packages = await this.#packageRules(host, assignment);
     const exclusive = this.#exclusiveRules(host, assignment);
     await services.hub.preload?.(host, work.catalog);
+    // A download may need a secret of the catalog that is being prepared.
+    const upcoming = work.preparation && log.state.instances.get(partsOfAssignment(assignment).instance)?.catalog;
     const isSent = services.hub.send(host, {
       type: 'apply',
       assignment,
       catalog: work.catalog,
-      sealed: [...(await sealPlannedSecrets(services, host, work))],
+      sealed: [...(await sealPlannedSecrets(services, host, { ...work, catalog: upcoming ?? work.catalog }))],
       term: log.state.created?.term ?? 0,
       notAfter: Date.now() + VALID_MS,
       ...(packages && { packages }),
+      ...(work.preparation && { preparation: work.preparation }),
       ...(exclusive && { exclusive }),
     });
     if (isSent) this.#unsent.delete(assignment);
@@ -102,9 +108,10 @@ export class Dispatcher {
     const { instances, created } = log.state;
     const { instance, stage } = partsOfAssignment(assignment);
     const node = instances.get(instance);
-    if (node === undefined || created === null || (stage !== 'converge' && stage !== 'stage')) return undefined;
+    if (node === undefined || created === null || !appliesResources(stage)) return undefined;
     this.#packages ??= new DeclaredPackages(services, created.site, prepared.unselectedPackages);
     const rules = await packageRulesFor(node, instances.onHost(host), this.#packages);
+    if (stage === 'prepare') return this.#packages.forPreparation(node, rules);
     // What a drill removes was not installed yet when it was planned.
     if (node.step?.does === 'remove' && isOfDrill(created.site)) return { declared: rules.declared };
     return created.strict || created.approvedBy !== undefined ? { ...rules, exact: true } : rules;
@@ -154,10 +161,12 @@ export class Dispatcher {
 }
 
 /**
- * The first cancellation covers jobs and whatever a host has not accepted yet, apart from a recipe's `finally` steps.
+ * The first cancellation covers jobs, downloads and whatever a host has not accepted yet, apart from a recipe's `finally` steps.
  * The second covers the rest. An undrain is never cancelled, or the member would stay out of service.
  */
 function isCancelled(node: InstanceState, cancellations: number): boolean {
   if (cancellations === 0 || !isWorking(node) || node.phase === 'undraining') return false;
-  return cancellations > 1 || (node.step?.always !== true && (node.job !== null || !node.accepted));
+  return (
+    cancellations > 1 || (node.step?.always !== true && (node.job !== null || isPreparing(node) || !node.accepted))
+  );
 }

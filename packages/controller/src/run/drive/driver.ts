@@ -32,6 +32,7 @@ import { HealthChecks } from './health-checks.ts';
 import { InstanceWork } from './instance-work.ts';
 import { JobWork } from './job-work.ts';
 import type { DriverOptions } from './options.ts';
+import { Preparations } from './preparations.ts';
 import { Proofs } from './proofs.ts';
 import type { Proof } from './prover.ts';
 import { refuseBroken } from './refuse-broken.ts';
@@ -61,6 +62,7 @@ export class RunDriver {
   readonly #health: HealthChecks;
   readonly #work: InstanceWork;
   readonly #soaks: Soaks;
+  readonly #preparations: Preparations;
   readonly #now: () => number;
   /** Reconnected hosts whose open assignments have not been resent yet. */
   readonly #reconnected = new Set<HostName>();
@@ -85,6 +87,7 @@ export class RunDriver {
       workOf: (instance, stage) => this.#work.of(options.log.state.instances.get(instance), stage),
       failingAlone: (instance, work) => this.#isolated(instance, work),
     });
+    this.#preparations = new Preparations(options, this.#work, this.#dispatcher);
     this.#proofs = new Proofs((member, which) => this.#probe(member, which), {
       tell: (event) => options.log.append(jobOf(event.instance) === undefined ? event : { ...event, probe: 'done' }),
       limitMs: options.pace.proofMs,
@@ -146,6 +149,7 @@ export class RunDriver {
       this.#isolated(move.instance, () => this.#make(move, environment)),
     );
     if (this.#stop.signal.aborted) return;
+    await this.#preparations.assign(moves, (instance, work) => this.#isolated(instance, work));
     // Resolve deferred instances last, because this round's other moves may produce the outputs they need.
     for (const node of await resolveDeferred(this.#options, moves)) this.#instances.set(node.instance, node);
     const timedOut = timedOutInstances(log.expectedState, awaySince, Date.now(), pace.patience);
@@ -157,7 +161,13 @@ export class RunDriver {
     const { log, awaySince, pace } = this.#options;
     const healthOf = this.#health.snapshot(offlineTimeoutOf(log.state, awaySince, pace.patience));
     const environment = environmentOf(this.#otherLocks, log.state, awaySince, pace.patience);
-    return { ...environment, healthOf, now: this.#now(), calendars: this.#calendars ?? [] };
+    return {
+      ...environment,
+      healthOf,
+      preparing: this.#preparations,
+      now: this.#now(),
+      calendars: this.#calendars ?? [],
+    };
   }
 
   async #finish(): Promise<void> {
@@ -216,8 +226,9 @@ export class RunDriver {
         return this.#prove(move);
       case 'end':
         return this.#end(move);
+      case 'prepare':
       case 'work out':
-        // Handled in `#round`, where one evaluation of the site covers all deferred instances.
+        // Handled in `#round`, for several instances at a time.
         return;
     }
   }

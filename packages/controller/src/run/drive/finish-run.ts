@@ -13,6 +13,7 @@ import type { RunState } from '../state/state.ts';
 import { endDeployment } from '../versions/settle.ts';
 import { endOfDrill, whyNothingTested } from './end-drill.ts';
 import type { DriverOptions } from './options.ts';
+import { unusedPreparationNotes } from './preparation-notes.ts';
 import { leavesWorkOpen, refoundingChanges } from './recipe-progress.ts';
 
 /** Returns what to record when an irreversible step is assigned. Staging is never irreversible. */
@@ -46,7 +47,7 @@ export async function finishRun(
   const versions = await endDeployment(planning, log.state, prepared, outcome);
   const roles = await recipeRoleChanges(planning.services.database, log.state, prepared.site);
   await log.appendAll(
-    [...lastEvents, ...events, { event: 'finished', outcome, fault }],
+    [...lastEvents, ...events, ...unusedPreparationNotes(log.state), { event: 'finished', outcome, fault }],
     ...changes,
     ...versions,
     ...roles,

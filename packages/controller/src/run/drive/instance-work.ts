@@ -4,6 +4,7 @@ import type { AppliedClusters } from '../../plan/availability/applied-clusters.t
 import { type PreparedInstance, probeOf, stageCatalog } from '../../plan/index.ts';
 import { recordUnproven } from '../../store/applied.ts';
 import { commit } from '../../store/commit.ts';
+import { downloadsOf } from '../state/downloads.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { allowsDowntime } from '../state/intent.ts';
 import { awaitedInterruptions, drainsItself, progressOf } from '../state/interruptions.ts';
@@ -30,6 +31,9 @@ export class InstanceWork {
     // Use the planned catalog, even if a restarted controller can no longer evaluate the site.
     if (stage === 'converge') return node?.catalog ? { catalog: node.catalog, secrets: node.secrets } : null;
     if (stage === 'job') return node?.handed ? { catalog: node.handed, secrets: node.secrets } : null;
+    // It is sent again without its installation, which may no longer be allowed.
+    if (stage === 'prepare')
+      return node?.handed ? { catalog: node.handed, secrets: node.secrets, preparation: downloadsOf(node) } : null;
     const own = node && this.#instances.get(node.instance);
     if (node === undefined || own === undefined) return null;
     const awaited = awaitedInterruptions(node);

@@ -19,6 +19,14 @@ export interface ClusterHealth {
 
 export const HEALTHY: ClusterHealth = { down: [], repairable: new Set(), fresh: true, overdue: false };
 
+/** What decides whether an instance can be prepared, apart from the state of its run. */
+export interface PreparationFacts {
+  isSupportedOn(host: HostName): boolean;
+  isSelfContained(use: UseName): boolean;
+  /** Returns what the site lists in the `after` of a use, and of everything that the use depends on. */
+  orderedAfter(use: UseName): InstanceId[];
+}
+
 /** The external state that the scheduler needs to choose its moves. */
 export interface Environment {
   isAway(host: HostName): boolean;
@@ -28,6 +36,8 @@ export interface Environment {
   readonly now?: number;
   /** The controller's own windows and freezes. */
   readonly calendars?: readonly Calendar[];
+  /** If omitted, nothing is prepared. */
+  readonly preparing?: PreparationFacts;
   /** Locks held by other runs, or retained for ended instances of this run. */
   readonly held: readonly HeldLock[];
   /**

@@ -7,6 +7,9 @@ export interface CheckedCluster {
   readonly site?: string;
 }
 
+/** The new packages that an instance may install ahead of its turn: none, only those of its `stage`, or all. */
+export type Installable = 'none' | 'staged' | 'all';
+
 /** An action for the driver to take on an instance. An instance without a move is waiting for an event. */
 export type Move =
   | { readonly do: 'end'; readonly instance: InstanceId; readonly outcome: Outcome; readonly fault: Fault | null }
@@ -16,6 +19,13 @@ export type Move =
       readonly instance: InstanceId;
       readonly stage: Stage;
       readonly interruptions?: readonly Interruption[];
+    }
+  /** Download what the instance needs, and install what it may. */
+  | {
+      readonly do: 'prepare';
+      readonly instance: InstanceId;
+      readonly installable: Installable;
+      readonly isFinal: boolean;
     }
   /** Start a job on a member and take its locks. With `unlocked`, only check whether it is done. */
   | { readonly do: 'begin'; readonly instance: InstanceId; readonly host: HostName; readonly unlocked: boolean }
@@ -48,6 +58,8 @@ export function applyMove(before: InstanceState, move: Move): InstanceState {
         phase: move.stage === 'stage' ? 'staging' : 'working',
         interruptions: move.interruptions ?? before.interruptions,
       };
+    case 'prepare':
+      return { ...before, phase: 'staging', preparation: { isFinal: move.isFinal, installed: [] } };
     case 'begin':
       return { ...before, phase: 'asking', host: move.host, unlocked: move.unlocked };
     case 'check health':

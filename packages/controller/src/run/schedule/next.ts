@@ -14,6 +14,7 @@ import { ownClusterInterrupted } from './gates/interruption.ts';
 import { lock, lockedForGood } from './gates/lock.ts';
 import { awaitsClusterChecks, inTurnOrder, interruptionRefused } from './interruptions.ts';
 import { applyMove, end, type Move } from './move.ts';
+import { prepare } from './preparation.ts';
 import { awaitsItsTurn, leftOut, needsBaseline, needsSoak, soak } from './rollout-moves.ts';
 import { RoundIndex } from './round-index.ts';
 import { areTogether, mustGoTogether } from './together.ts';
@@ -98,6 +99,10 @@ function start(instance: InstanceState, index: RoundIndex): Move | undefined {
   if (instance.catalog === null) {
     return missingFor(index, instance).count > 0 ? undefined : { do: 'work out', instance: instance.instance };
   }
+  return prepare(instance, index) ?? takeTurn(instance, index);
+}
+
+function takeTurn(instance: InstanceState, index: RoundIndex): Move | undefined {
   if (awaitsItsTurn(instance, index) || ownClusterInterrupted(instance, index)) return undefined;
   if (awaitsHealthCheck(instance, index) || awaitsClusterChecks(instance, index)) {
     return missingFor(index, instance).count > 0 ? undefined : checkHealth(instance, index);

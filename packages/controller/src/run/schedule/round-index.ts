@@ -43,6 +43,9 @@ export class RoundIndex {
   readonly rollouts: RolloutIndex;
   readonly interruptions: InterruptionIndex;
   readonly site: string;
+  readonly preparing: Environment['preparing'];
+  /** The number of instances that are being prepared. */
+  preparationCount = 0;
   readonly #foundDown = new Map<string, ReadonlyMap<InstanceId, DownMember['state']>>();
   readonly #tallies = new Map<UseName, Tally>();
   /** Tallies by barrier id, for dependencies on a whole use. */
@@ -59,6 +62,7 @@ export class RoundIndex {
   constructor(run: RunState, environment: Environment = EMPTY_ENVIRONMENT) {
     this.run = run;
     this.#environment = environment;
+    this.preparing = environment.preparing;
     this.rollouts = new RolloutIndex(run, environment.now, environment.calendars);
     this.site = run.created?.site ?? '';
     const all = run.instances.values();
@@ -225,7 +229,17 @@ export class RoundIndex {
     return this.#holders.get(host)?.[0];
   }
 
+  /** Only preparations share a host. */
+  holdersOf(host: HostName): readonly InstanceState[] {
+    return this.#holders.get(host) ?? [];
+  }
+
+  onHost(host: HostName): readonly InstanceState[] {
+    return this.run.instances.onHost(host).map((node) => this.#updated.get(node.instance) ?? node);
+  }
+
   #hold(now: InstanceState): void {
+    if (now.phase === 'staging' && now.preparation && now.preparation.fault === undefined) this.preparationCount++;
     for (const name of locksOf(now)) {
       const others = this.#locks.get(name);
       if (holdsLocks(now)) this.#locks.set(name, (others ?? new Map()).set(now.instance, now));

@@ -18,7 +18,7 @@ export const upstreamOf = ({ instances }: RunState, { after }: InstanceState): r
  */
 export function missingFor(
   index: RoundIndex,
-  { after }: InstanceState,
+  { after }: Pick<InstanceState, 'after'>,
 ): { readonly count: number; readonly first: InstanceState | undefined } {
   let count = 0;
   let first: InstanceState | undefined;

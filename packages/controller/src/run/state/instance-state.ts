@@ -15,7 +15,7 @@ import { partsOfInstance } from '@rolecall/protocol/id-parts';
 export type Node = RunEventOf<'graph'>['instances'][number];
 
 /**
- * An instance's progress. Phases only advance, except that an instance returns to `waiting` after staging, and to
+ * An instance's progress. Phases only advance, except that an instance returns to `waiting` after `staging`, which includes preparing, and to
  * `settled` after its soak. In `working`, its host has an unfinished assignment. In `asking`, a job is being checked to see if it is already done.
  */
 export type Phase =
@@ -30,6 +30,15 @@ export type Phase =
   | 'soaking'
   | 'settled'
   | 'ended';
+
+/** What a host did for an instance ahead of its turn. It does not count among the instance's attempts. */
+export interface PreparationState {
+  /** Whether it was the last try, just before a drain. */
+  readonly isFinal: boolean;
+  readonly installed: readonly string[];
+  /** Null if everything was downloaded. Undefined until that is known. */
+  readonly fault?: Fault | null;
+}
 
 /** The state of an instance or job in a run. */
 export interface InstanceState extends Node {
@@ -66,6 +75,7 @@ export interface InstanceState extends Node {
   readonly result: 'ok' | 'changed' | 'failed' | 'cancelled' | 'unknown' | null;
   /** Whether a service was started, restarted or reloaded, so that the probes must run. */
   readonly disturbed: boolean;
+  readonly preparation?: PreparationState;
   /** Whether staging has finished. */
   readonly staged: boolean;
   readonly drained: boolean;

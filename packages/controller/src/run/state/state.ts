@@ -14,6 +14,7 @@ import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import { fresh, type InstanceState } from './instance-state.ts';
 import { mayDisturb } from './instance-status.ts';
 import { Instances } from './instances.ts';
+import { preparationAssigned, preparationReported } from './preparation.ts';
 
 /** The state of a run, derived from its events. */
 export interface RunState {
@@ -108,6 +109,7 @@ function changeOf(before: InstanceState, body: InstanceEvent, run: RunState): Pa
     case 'passed':
       return { passed: true };
     case 'assigned':
+      if (stageOf(body.assignment) === 'prepare') return preparationAssigned(before, body);
       return {
         assignment: body.assignment,
         accepted: false,
@@ -140,6 +142,7 @@ function changeOf(before: InstanceState, body: InstanceEvent, run: RunState): Pa
 }
 
 const PHASE_OF = {
+  prepare: 'staging',
   stage: 'staging',
   drain: 'draining',
   converge: 'working',
@@ -154,6 +157,9 @@ function reported(
   { report }: RunEventOf<'reported'>,
   isKilled: boolean,
 ): Partial<InstanceState> {
+  if (report.report === 'command') return {};
+  const stage = stageOf(report.assignment);
+  if (stage === 'prepare') return preparationReported(before, report);
   if (report.report === 'resource') {
     // A reboot restarts every member.
     const hasRebooted = report.change.kind === 'reboot' && report.change.action === 'run';
@@ -163,9 +169,12 @@ function reported(
   if (report.report !== 'finished' || report.assignment !== before.assignment) return {};
   const fault = report.fault ?? before.fault;
   const result = asResult(report.outcome);
-  switch (stageOf(report.assignment)) {
+  // A change made in an earlier stage counts too.
+  const overall = result === 'ok' && before.result === 'changed' ? 'changed' : result;
+  switch (stage) {
     case 'stage':
-      if (result === 'ok' || result === 'changed') return { assignment: null, phase: 'waiting', staged: true, result };
+      if (result === 'ok' || result === 'changed')
+        return { assignment: null, phase: 'waiting', staged: true, result: overall };
       return { assignment: null, phase: 'settled', result, fault };
     case 'drain':
       if (result === 'ok' || result === 'changed') return { assignment: null, phase: 'drained', drained: true };
@@ -175,8 +184,6 @@ function reported(
       return { assignment: null, phase: 'settled', drained: true, result, fault };
     case 'converge': {
       const phase = result === 'ok' || result === 'changed' ? 'proving' : 'settled';
-      // A change made during staging counts too.
-      const overall = result === 'ok' && before.result === 'changed' ? 'changed' : result;
       // A member whose last change failed may still be drained from it.
       const drained = before.drained || (phase === 'proving' && before.unproven === true && before.applied !== null);
       return { assignment: null, phase, result: overall, fault, disturbed: report.disturbed, drained };

@@ -9,6 +9,7 @@ import type { Upgradable } from '../manager.ts';
 interface Replies {
   readonly simulate: { readonly steps: readonly PackageStep[]; readonly expired: readonly string[] };
   readonly commit: object;
+  readonly download: object;
   readonly offers: {
     readonly offers: Readonly<Record<string, { readonly candidate: string; readonly versions: readonly string[] }>>;
   };
@@ -69,7 +70,7 @@ export function parseReply<Action extends keyof Replies>(what: string, completed
 }
 
 /** Queries dnf's cached metadata. An apply repeats a query that timed out, with a longer limit. */
-export async function queryDnf<Action extends Exclude<keyof Replies, 'commit'>>(
+export async function queryDnf<Action extends Exclude<keyof Replies, 'commit' | 'download'>>(
   host: Host,
   what: string,
   action: Action,

@@ -56,7 +56,7 @@ def override_locks(base, locks, directory):
 
 def load(base, request, directory):
     """Loads the cached metadata. Returns the optional repositories that have none."""
-    writes = request["action"] == "commit"
+    writes = request["action"] in ("commit", "download")
     base.conf.read()
     base.conf.substitutions.update_from_etc("/")
     base.conf.assumeyes = True
@@ -210,6 +210,14 @@ def saved_configuration(base, package):
     return []
 
 
+def download(base, request):
+    """Without keepcache, the next transaction would delete the files even if it did not install them."""
+    simulate(base, request)
+    base.conf.keepcache = True
+    base.download_packages(list(base.transaction.install_set))
+    return {}
+
+
 def commit(base, request):
     if simulate(base, request)["steps"] != request["steps"]:
         raise Failure("changed", "the transaction changed after it was checked")
@@ -287,7 +295,7 @@ def automatic(base, request):
 
 
 def answer(request):
-    actions = {action.__name__: action for action in (simulate, commit, offers, updates, automatic)}
+    actions = {action.__name__: action for action in (simulate, download, commit, offers, updates, automatic)}
     try:
         with tempfile.TemporaryDirectory() as directory, dnf.Base() as base:
             skipped = load(base, request, directory)

@@ -8,7 +8,7 @@ import { dnfError } from './errors.ts';
 import { installedRpms, queryRpm, readInventory } from './inventory.ts';
 import { lockOf, readLocks, withoutHolds, writeLocks } from './locks.ts';
 import { canonicalRpmName } from './rpm-database.ts';
-import { commit, simulate } from './transactions.ts';
+import { commit, download, simulate } from './transactions.ts';
 
 /** Differs from every installed version and meets no minimum, so the apply fetches the metadata and then decides. */
 const UNKNOWN_VERSION = 'unknown until the metadata is fetched';
@@ -74,6 +74,9 @@ export const dnfManager = (host: Host): PackageManager => ({
   hasLists: () => updatesOf(host).then(({ skipped, fetchedAt }) => skipped.length === 0 && fetchedAt !== null),
   simulate: (what, request) => simulate(host, what, request),
   commit: (what, prepare) => commit(host, what, prepare),
+  download: (what, packages) => download(host, what, packages),
+  // Scriptlets are not inspected, but SYSTEMD_OFFLINE keeps them from starting anything.
+  canInstallQuietly: async (packages) => packages.every(({ start }) => !start),
   needsRefresh: (error) =>
     error instanceof ResourceError && ['package_not_found', 'package_metadata'].includes(error.code),
   refresh: (what) => refresh(host, what),

@@ -3,7 +3,7 @@ import type { Host } from '../../contract/host.ts';
 import { runChecked } from '../../host/checked.ts';
 import { systemPython } from '../../host/family.ts';
 import { pause } from '../../host/pause.ts';
-import type { PackageRequest, Simulation, Transaction } from '../manager.ts';
+import type { PackageRequest, PackageSpec, Simulation, Transaction } from '../manager.ts';
 import { bridgeArgv, type DnfFailure, parseReply, queryDnf } from './bridge.ts';
 import { dnfError } from './errors.ts';
 import { installedRpms } from './inventory.ts';
@@ -17,6 +17,7 @@ const RETRY_INTERVAL_MS = 15_000;
 const MAX_ATTEMPTS = 40;
 /** Time after which dnf is reported as slow. It is never killed. */
 const SLOW_AFTER_MS = 1_800_000;
+const DOWNLOAD_TIMEOUT_MS = 3_600_000;
 
 async function bridgeRequest(host: Host, request: PackageRequest): Promise<object> {
   const { install, remove, upgrade, recommends, released = [] } = request;
@@ -45,6 +46,16 @@ export async function simulate(host: Host, what: string, request: PackageRequest
   const removed = steps.filter(({ action }) => action === 'remove').map(({ name }) => name);
   const superseded = request.upgrade === undefined ? expired : removed;
   return { request, steps, superseded, leavesOutdated: true, fromSecurity: [] };
+}
+
+export async function download(host: Host, what: string, install: readonly PackageSpec[]): Promise<void> {
+  const completed = await host.run({
+    argv: bridgeArgv(await systemPython(host)),
+    input: JSON.stringify({ ...(await bridgeRequest(host, { install, remove: [] })), action: 'download' }),
+    timeoutMs: DOWNLOAD_TIMEOUT_MS,
+  });
+  const { failure } = parseReply<'download'>(what, completed);
+  if (failure !== undefined) throw dnfError(what, failure, install);
 }
 
 /** The bridge resolves the request again, and stops unless it gets the same steps. */

@@ -1,0 +1,139 @@
+import {
+  type HostName,
+  type InstanceId,
+  MAX_EARLY_PACKAGES,
+  REVISION_OF_PREPARATION,
+  type UseName,
+} from '@rolecall/protocol';
+import { assignmentId, partsOfInstance } from '@rolecall/protocol/id-parts';
+import { isPackageKind } from '@rolecall/protocol/package-transaction';
+import { resourcesIn } from '../../content/blobs/resources-in.ts';
+import { cached } from '../../plan/cached.ts';
+import { storeCatalog } from '../../plan/catalog.ts';
+import { waitedFor } from '../../plan/graph/graph.ts';
+import { useEdges } from '../../plan/graph/passes/use-edges.ts';
+import { mapWithConcurrency } from '../../plan/index.ts';
+import { recordInstanceOwner } from '../../store/instance-owners.ts';
+import type { PreparationFacts } from '../schedule/environment.ts';
+import type { Installable, Move } from '../schedule/move.ts';
+import { downloadsOf } from '../state/downloads.ts';
+import type { InstanceState } from '../state/instance-state.ts';
+import { isUnstaged, isUp } from '../state/instance-status.ts';
+import { EARLY_ATTEMPT, FINAL_ATTEMPT } from '../state/preparation.ts';
+import type { Dispatcher } from './dispatcher.ts';
+import { type EarlyResources, earlyResources, NOTHING_EARLY } from './early-resources.ts';
+import type { InstanceWork } from './instance-work.ts';
+import type { DriverOptions } from './options.ts';
+
+type Isolate = (instance: InstanceId, work: () => Promise<void>) => Promise<void>;
+type PrepareMove = Extract<Move, { readonly do: 'prepare' }>;
+
+interface Member {
+  readonly node: InstanceState;
+  readonly isFinal: boolean;
+  readonly early: EarlyResources;
+}
+
+/** An instance that is being probed or watched has made its changes. */
+const hasPendingPackages = (node: InstanceState): boolean =>
+  !isUp(node) &&
+  node.phase !== 'proving' &&
+  node.phase !== 'soaking' &&
+  node.planned?.changes.some(({ kind }) => isPackageKind(kind)) === true;
+
+/** Assigns the stage `prepare`, and tells the scheduler what it needs to know about the site for that. */
+export class Preparations implements PreparationFacts {
+  readonly #options: DriverOptions;
+  readonly #work: InstanceWork;
+  readonly #dispatcher: Dispatcher;
+  readonly #selfContained: ReadonlySet<UseName>;
+  readonly #dependencies: ReadonlyMap<UseName, readonly UseName[]>;
+  readonly #orderedAfter = new Map<UseName, InstanceId[]>();
+
+  constructor(options: DriverOptions, work: InstanceWork, dispatcher: Dispatcher) {
+    this.#options = options;
+    this.#work = work;
+    this.#dispatcher = dispatcher;
+    const { uses, graph } = options.prepared;
+    this.#selfContained = new Set(
+      [...(uses?.values() ?? [])].flatMap(({ use, role }) => (role.selfContained ? use : [])),
+    );
+    this.#dependencies = useEdges(graph);
+  }
+
+  isSupportedOn(host: HostName): boolean {
+    return (this.#options.services.hub.revisionOf(host) ?? 0) >= REVISION_OF_PREPARATION;
+  }
+
+  isSelfContained(use: UseName): boolean {
+    return this.#selfContained.has(use);
+  }
+
+  orderedAfter(use: UseName): InstanceId[] {
+    return cached(this.#orderedAfter, use, () => {
+      const own = this.#options.prepared.site.uses.find((other) => other.use === use)?.after ?? [];
+      const inherited = this.#dependencies.get(use)?.flatMap((other) => this.orderedAfter(other)) ?? [];
+      return [...new Set([...own.map(waitedFor), ...inherited])];
+    });
+  }
+
+  /** Makes the `prepare` moves among those of a round. `isolate` turns an error into the failure of one instance. */
+  async assign(moves: readonly Move[], isolate: Isolate): Promise<void> {
+    const byHost = Map.groupBy(
+      moves.filter((move) => move.do === 'prepare'),
+      ({ instance }) => partsOfInstance(instance).host,
+    );
+    await mapWithConcurrency([...byHost], async ([host, own]) =>
+      this.#assignOn(host, await this.#membersOf(host, own, isolate), isolate),
+    );
+  }
+
+  /** The first member that installs anything does so for all. */
+  async #assignOn(host: HostName, members: readonly Member[], isolate: Isolate): Promise<void> {
+    const { log, planning } = this.#options;
+    const idOf = ({ node, isFinal }: Member) =>
+      assignmentId(log.run, node.instance, 'prepare', isFinal ? FINAL_ATTEMPT : EARLY_ATTEMPT);
+    const installing = members.filter(({ early }) => early.resources.length > 0);
+    const installs = installing.map((member) => ({ assignment: idOf(member), packages: member.early.packages }));
+    const assign = async (member: Member): Promise<void> => {
+      const { node, early } = member;
+      const { instance, secrets, catalog: prepares } = node;
+      const { catalog } = await storeCatalog(planning.services, { host, instance, prepares }, early.resources);
+      const owner = { instance, site: log.state.created?.site ?? '', run: log.run };
+      await log.appendTogether(
+        [{ event: 'assigned', instance, assignment: idOf(member), catalog }],
+        ...(installing.includes(member) ? [recordInstanceOwner(owner)] : []),
+      );
+      const preparation = { ...downloadsOf(node), ...(member === installing[0] && { installs }) };
+      await this.#dispatcher.send(host, idOf(member), { catalog, secrets, preparation });
+    };
+    for (const member of members) await isolate(member.node.instance, () => assign(member));
+  }
+
+  /** No package overtakes another on its host, because the first may be what satisfies a dependency of the second. */
+  async #membersOf(host: HostName, moves: readonly PrepareMove[], isolate: Isolate): Promise<Member[]> {
+    const members: Member[] = [];
+    let room = MAX_EARLY_PACKAGES;
+    for (const node of this.#options.log.state.instances.onHost(host)) {
+      const move = moves.find(({ instance }) => instance === node.instance);
+      let early = NOTHING_EARLY;
+      if (move !== undefined)
+        await isolate(node.instance, async () => {
+          const possible = await this.#earlyResources(node, room > 0 ? move.installable : 'none');
+          if (possible.packages.length <= room) early = possible;
+          members.push({ node, early, isFinal: move.isFinal });
+        });
+      room = hasPendingPackages(node) && !early.isComplete ? 0 : room - early.packages.length;
+    }
+    return members;
+  }
+
+  async #earlyResources(node: InstanceState, installable: Installable): Promise<EarlyResources> {
+    if (installable === 'none' || node.catalog === null) return NOTHING_EARLY;
+    const { blobs } = this.#options.services;
+    const staging = isUnstaged(node) ? await this.#work.of(node, 'stage') : null;
+    const staged = staging === null ? [] : await resourcesIn(blobs, staging.catalog);
+    const catalog = await resourcesIn(blobs, node.catalog);
+    return earlyResources(catalog, installable === 'all' ? [staged, catalog] : [staged], node.planned?.changes ?? []);
+  }
+}

@@ -1,0 +1,57 @@
+import { type Change, MAX_DOWNLOADS } from '@rolecall/protocol';
+import { transactionsOf } from '@rolecall/protocol/package-transaction';
+import type { Preparation } from '@rolecall/protocol/preparation';
+import type { InstanceState } from './instance-state.ts';
+
+type Planned = Pick<InstanceState, 'planned'>;
+
+/** The built-in kinds whose providers have `download`. */
+const DOWNLOADING_KINDS = new Set(['artifact', 'container', 'compose']);
+const FETCH_ERRORS = new Set(['not_fetched', 'fetch_timeout', 'wrong_hash', 'too_large']);
+
+const isWrite = ({ action }: Change): boolean => action === 'create' || action === 'update';
+const downloadsContent = (change: Change): boolean => DOWNLOADING_KINDS.has(change.kind) && isWrite(change);
+
+/** If the plan could not resolve a transaction, the package manager has to find the dependencies. */
+const packagesFor = (change: Change): Preparation['packages'] =>
+  transactionsOf(change).flatMap(({ steps, unknown }) => {
+    const isUnresolved = unknown !== undefined && steps.length === 0 && change.kind === 'package' && isWrite(change);
+    return isUnresolved
+      ? [{ name: change.key }]
+      : steps.flatMap(({ name, to }) => (to === null ? [] : { name, version: to }));
+  });
+
+const needsDownload = (change: Change): boolean => downloadsContent(change) || packagesFor(change).length > 0;
+
+/** The scheduler asks this about every waiting instance in every round. */
+const answers = new WeakMap<object, boolean>();
+
+export function hasDownloads({ planned, job }: InstanceState): boolean {
+  if (job !== null || planned?.outcome !== 'changed') return false;
+  if (!answers.has(planned)) answers.set(planned, planned.changes.some(needsDownload));
+  return answers.get(planned) === true;
+}
+
+export function downloadsOf({ planned }: Planned): Preparation {
+  const changes = planned?.changes ?? [];
+  return {
+    packages: changes.flatMap(packagesFor).slice(0, MAX_DOWNLOADS),
+    resources: changes
+      .filter(downloadsContent)
+      .map(({ index }) => index)
+      .slice(0, MAX_DOWNLOADS),
+  };
+}
+
+/** Whether a change installs a package, and is known to do nothing but add packages. */
+export const isNewPackage = (change: Change): boolean =>
+  change.kind === 'package' &&
+  change.action === 'create' &&
+  transactionsOf(change).every(({ steps, unknown }) => !unknown && steps.every(({ action }) => action === 'install'));
+
+/** Whether a download has failed that the change would repeat as it is. An earlier resource could set up a proxy or a login. */
+export function isUnobtainable({ planned, preparation }: InstanceState): boolean {
+  const changes = planned?.changes ?? [];
+  const earlier = changes.slice(0, changes.findLastIndex(needsDownload));
+  return FETCH_ERRORS.has(preparation?.fault?.code ?? '') && earlier.every(needsDownload);
+}

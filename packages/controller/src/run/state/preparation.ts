@@ -1,0 +1,45 @@
+import type { Report, RunEventOf } from '@rolecall/protocol';
+import { partsOfAssignment } from '@rolecall/protocol/id-parts';
+import type { InstanceState } from './instance-state.ts';
+
+/** The attempts in the IDs of preparations. An instance may have either, or both. */
+export const EARLY_ATTEMPT = 1;
+export const FINAL_ATTEMPT = 2;
+
+export const isPreparing = ({ assignment }: InstanceState): boolean =>
+  assignment !== null && partsOfAssignment(assignment).stage === 'prepare';
+
+export function preparationAssigned(
+  before: InstanceState,
+  { assignment, catalog }: RunEventOf<'assigned'>,
+): Partial<InstanceState> {
+  const isFinal = partsOfAssignment(assignment).attempt === FINAL_ATTEMPT;
+  const preparation = { isFinal, installed: before.preparation?.installed ?? [] };
+  return { assignment, accepted: false, phase: 'staging', handed: catalog, preparation };
+}
+
+/** Only a failed installation fails the instance. After anything else, it waits for its turn. */
+export function preparationReported(
+  before: InstanceState,
+  report: Exclude<Report, { report: 'command' }>,
+): Partial<InstanceState> {
+  const { preparation } = before;
+  if (preparation === undefined || report.assignment !== before.assignment) return {};
+  if (report.report === 'accepted') return { accepted: true };
+  const { outcome, fault = null } = report;
+  if (report.report === 'resource') {
+    if (outcome !== 'changed') return { wrote: true, result: 'failed' };
+    const installed = [...preparation.installed, report.change.key];
+    return {
+      wrote: true,
+      result: before.result === 'failed' ? 'failed' : 'changed',
+      preparation: { ...preparation, installed },
+    };
+  }
+  if (before.result === 'failed') return { assignment: null, phase: 'settled', fault };
+  return {
+    assignment: null,
+    phase: 'waiting',
+    preparation: outcome === 'cancelled' ? preparation : { ...preparation, fault },
+  };
+}

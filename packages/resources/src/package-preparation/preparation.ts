@@ -1,0 +1,87 @@
+import { type PackageStep, stepId } from '@rolecall/protocol/package-transaction';
+import { ResourceError } from '../contract/error.ts';
+import type { Host } from '../contract/host.ts';
+import type { PackageScope } from '../contract/package-scope.ts';
+import { rejectDisplaced } from '../package/displaced.ts';
+import { commit } from '../package/execute.ts';
+import { failurePrefix } from '../package/operations.ts';
+import { resolve } from '../package/resolve.ts';
+import type { PackageParams } from '../package/resource.ts';
+import { refusalError } from '../package/rules.ts';
+import { packageManagerOf } from '../package-manager/index.ts';
+import type { NewPackage, PackageSpec } from '../package-manager/manager.ts';
+
+export type { PackageParams };
+
+const DOWNLOAD_FAILED = 'Downloading the packages failed';
+
+/** Downloads packages. If the lists are stale, refreshes them and takes the current versions of those that are not pinned. */
+export async function downloadPackages(
+  host: Host,
+  packages: readonly PackageSpec[],
+  { declared, lists }: PackageScope,
+): Promise<void> {
+  if (packages.length === 0) return;
+  const manager = packageManagerOf(host);
+  const pinOf = (name: string): string | undefined => declared.find((other) => other.name === name)?.version;
+  try {
+    return await manager.download(
+      DOWNLOAD_FAILED,
+      packages.map(({ name, version = pinOf(name) }) => ({ name, version })),
+    );
+  } catch (error) {
+    if (!manager.needsRefresh(error)) throw error;
+  }
+  if (!lists?.refreshed) await manager.refresh(DOWNLOAD_FAILED);
+  if (lists !== undefined) lists.refreshed = true;
+  await manager
+    .download(
+      DOWNLOAD_FAILED,
+      packages.map(({ name }) => ({ name, version: pinOf(name) })),
+    )
+    .catch((error: unknown) => {
+      if (!(error instanceof ResourceError) || error.code === 'package_not_found' || !manager.needsRefresh(error))
+        throw error;
+      const { message, command, lastLines } = error;
+      throw new ResourceError('not_fetched', message, {
+        command,
+        lastLines,
+        hint: 'Check that this host can reach its mirror.',
+      });
+    });
+}
+
+/** Whether these downloaded packages can be installed now without touching a service, and with the same result as later. */
+export async function canInstallEarly(host: Host, packages: readonly NewPackage[]): Promise<boolean> {
+  const manager = packageManagerOf(host);
+  const inventory = await manager.inventory();
+  const missing = packages.filter(({ name }) => inventory.find(name).length === 0);
+  return inventory.unfinished().length === 0 && manager.canInstallQuietly(missing);
+}
+
+export interface MergedInstall {
+  readonly members: readonly PackageParams[];
+  readonly planned: readonly NewPackage[];
+  readonly declared: PackageScope['declared'];
+  /** Called once the transaction has passed its checks. Nothing has changed before that. */
+  beforeCommit(steps: readonly PackageStep[]): Promise<void>;
+}
+
+/** Installs the packages of several roles in one transaction, which may only add planned packages and starts no service. */
+export async function installMerged(
+  host: Host,
+  { members, planned, declared, beforeCommit }: MergedInstall,
+): Promise<void> {
+  const manager = packageManagerOf(host);
+  const operation = { members, request: { install: members, remove: [], quiet: true } };
+  const what = failurePrefix(operation);
+  const ids = planned.map(({ name, version }) => stepId({ action: 'install', name, from: null, to: version }));
+  const scoped = { ...host, packageScope: { declared, planned: new Set(ids) } };
+  const { displaced, rules } = await commit(scoped, what, async (current) => {
+    const resolved = await resolve((request) => manager.simulate(what, request), operation, current);
+    if (resolved.refusal !== undefined) throw refusalError(what, resolved.refusal, 'all');
+    await beforeCommit(resolved.steps);
+    return resolved;
+  });
+  rejectDisplaced(what, displaced, rules);
+}
