@@ -74,6 +74,7 @@ export interface Definition<
   /**
    * Declares that the role only sets up its own service: no other role's packages or downloads depend on its files,
    * accounts or commands. Other roles on its hosts can then be prepared ahead of it, and share its package transaction.
+   * The packages at the start of its `resources` must not depend on its `stage`.
    */
   readonly selfContained?: boolean;
   /**

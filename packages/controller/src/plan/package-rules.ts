@@ -92,16 +92,18 @@ export class DeclaredPackages {
   /** The catalog of a preparation lacks most of the instance's own packages, and may only add packages. */
   async forPreparation(
     { catalog, planned }: Member & PlannedMember,
-    { declared }: PackageRules,
+    rules: PackageRules,
+    isStrict: boolean,
   ): Promise<PackageRules> {
+    const isExact = isStrict && rules.planned !== undefined && rules.unknownFrom === undefined;
     const own = catalog === null ? [] : packagesIn(await resourcesIn(this.#services.blobs, catalog));
     return {
-      declared: [...own, ...declared].toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, MAX_DECLARED_PACKAGES),
+      declared: [...own, ...rules.declared].toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, MAX_DECLARED_PACKAGES),
       planned: stepsIn(planned?.changes ?? [])
         .filter(({ action }) => action === 'install')
         .map(stepId)
         .slice(0, MAX_EARLY_PACKAGES),
-      exact: true,
+      ...(isExact && { exact: true }),
     };
   }
 }

@@ -19,6 +19,8 @@ export type RecordedStep = PackageStep & {
 export interface PackageScope {
   /** If a package is listed twice, the first entry counts. */
   readonly declared: readonly PackageDeclaration[];
+  /** No service may start, whatever the resources say. */
+  readonly quiet?: boolean;
   /** The ids of the steps that the plan showed. Undefined if there was no plan, or if it could not tell. */
   readonly planned?: ReadonlySet<string> | undefined;
   /**

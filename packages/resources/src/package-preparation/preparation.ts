@@ -15,7 +15,10 @@ export type { PackageParams };
 
 const DOWNLOAD_FAILED = 'Downloading the packages failed';
 
-/** Downloads packages. If the lists are stale, refreshes them and takes the current versions of those that are not pinned. */
+/**
+ * Downloads packages. If the lists are stale, refreshes them and takes the current versions of those that are not pinned.
+ * Without `lists`, the planned versions are binding.
+ */
 export async function downloadPackages(
   host: Host,
   packages: readonly PackageSpec[],
@@ -24,31 +27,22 @@ export async function downloadPackages(
   if (packages.length === 0) return;
   const manager = packageManagerOf(host);
   const pinOf = (name: string): string | undefined => declared.find((other) => other.name === name)?.version;
+  const planned = packages.map(({ name, version = pinOf(name) }) => ({ name, version }));
+  const current = packages.map(({ name }) => ({ name, version: pinOf(name) }));
   try {
-    return await manager.download(
-      DOWNLOAD_FAILED,
-      packages.map(({ name, version = pinOf(name) }) => ({ name, version })),
-    );
-  } catch (error) {
-    if (!manager.needsRefresh(error)) throw error;
-  }
-  if (!lists?.refreshed) await manager.refresh(DOWNLOAD_FAILED);
-  if (lists !== undefined) lists.refreshed = true;
-  await manager
-    .download(
-      DOWNLOAD_FAILED,
-      packages.map(({ name }) => ({ name, version: pinOf(name) })),
-    )
-    .catch((error: unknown) => {
-      if (!(error instanceof ResourceError) || error.code === 'package_not_found' || !manager.needsRefresh(error))
-        throw error;
-      const { message, command, lastLines } = error;
-      throw new ResourceError('not_fetched', message, {
-        command,
-        lastLines,
-        hint: 'Check that this host can reach its mirror.',
-      });
+    await manager.download(DOWNLOAD_FAILED, planned).catch(async (error: unknown) => {
+      if (lists === undefined || !manager.needsRefresh(error)) throw error;
+      await manager.refresh(DOWNLOAD_FAILED);
+      lists.refreshed = true;
+      await manager.download(DOWNLOAD_FAILED, current);
     });
+  } catch (error) {
+    if (!(error instanceof ResourceError) || error.code === 'package_not_found' || !manager.needsRefresh(error))
+      throw error;
+    const { message, command, lastLines } = error;
+    const hint = 'Check that this host can reach its mirror, and that its package lists are current.';
+    throw new ResourceError('not_fetched', message, { command, lastLines, hint });
+  }
 }
 
 /** Whether these downloaded packages can be installed now without touching a service, and with the same result as later. */
@@ -65,23 +59,26 @@ export interface MergedInstall {
   readonly declared: PackageScope['declared'];
   /** Called once the transaction has passed its checks. Nothing has changed before that. */
   beforeCommit(steps: readonly PackageStep[]): Promise<void>;
+  saveForRollback(steps: readonly PackageStep[]): Promise<void>;
 }
 
 /** Installs the packages of several roles in one transaction, which may only add planned packages and starts no service. */
 export async function installMerged(
   host: Host,
-  { members, planned, declared, beforeCommit }: MergedInstall,
+  { members, planned, declared, beforeCommit, saveForRollback }: MergedInstall,
 ): Promise<void> {
   const manager = packageManagerOf(host);
   const operation = { members, request: { install: members, remove: [], quiet: true } };
   const what = failurePrefix(operation);
   const ids = planned.map(({ name, version }) => stepId({ action: 'install', name, from: null, to: version }));
-  const scoped = { ...host, packageScope: { declared, planned: new Set(ids) } };
+  const scoped = { ...host, packageScope: { declared, quiet: true, planned: new Set(ids) } };
   const { displaced, rules } = await commit(scoped, what, async (current) => {
     const resolved = await resolve((request) => manager.simulate(what, request), operation, current);
     if (resolved.refusal !== undefined) throw refusalError(what, resolved.refusal, 'all');
     await beforeCommit(resolved.steps);
+    await saveForRollback(resolved.steps);
     return resolved;
   });
+  await saveForRollback(displaced);
   rejectDisplaced(what, displaced, rules);
 }

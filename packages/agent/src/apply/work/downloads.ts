@@ -1,7 +1,9 @@
 import type { CatalogResource, Fault } from '@rolecall/protocol';
+import { isFetchError } from '@rolecall/protocol/fetch-errors';
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import type { Preparation } from '@rolecall/protocol/preparation';
 import type { Host } from '@rolecall/resources';
+import { ResourceError } from '@rolecall/resources/error';
 import { downloadPackages } from '@rolecall/resources/package-preparation';
 import { faultOf } from '../../fault.ts';
 import { type ActiveWork, workId } from '../../state/work.ts';
@@ -25,7 +27,14 @@ async function bindUpcoming(
   return bindCatalog({ ...catalog, resources }, message.sealed, message.assignment, parts.binding);
 }
 
-/** Downloads as much as it can, and returns the first error. */
+/** Container engines report a failed pull like any other failure. */
+function throwAsFetchError(error: unknown): never {
+  if (!(error instanceof ResourceError) || error.code !== 'command_failed') throw error;
+  const { message, command, lastLines, hint } = error;
+  throw new ResourceError('not_fetched', message, { command, lastLines, hint });
+}
+
+/** Downloads as much as it can, and returns the most serious error. */
 export async function download(work: ActiveWork, wanted: Preparation, parts: WorkDeps): Promise<Fault | undefined> {
   const { commands, binding, packageLists, ran } = parts;
   const { assignment, packages: rules } = work.message;
@@ -34,13 +43,14 @@ export async function download(work: ActiveWork, wanted: Preparation, parts: Wor
   for (const command of await commands.startedFor(id)) await commands.settle(command, () => {});
   const { resources, hide } = await bindUpcoming(work, wanted.resources, parts);
   const host: Host = binding.hostFor({ id, hide, onOutput: () => {} });
-  const scope = { declared: declarationsIn(rules), lists: packageLists?.of(partsOfAssignment(assignment).run) };
+  const lists = rules?.exact ? undefined : packageLists?.of(partsOfAssignment(assignment).run);
+  const scope = { declared: declarationsIn(rules), lists };
   const downloads = [
     () => downloadPackages(host, wanted.packages, scope),
     ...resources.map(
       ({ provider, params }) =>
         async () =>
-          provider.download?.(host, params),
+          provider.download?.(host, params).catch(throwAsFetchError),
     ),
   ];
   const faults: Fault[] = [];
@@ -48,5 +58,5 @@ export async function download(work: ActiveWork, wanted: Preparation, parts: Wor
     if (!work.cancelling) await next().catch((error: unknown) => faults.push(faultOf(error, hide)));
   ran?.take(id);
   await commands.forget(id);
-  return faults[0];
+  return faults.find(isFetchError) ?? faults[0];
 }

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Fault } from '@rolecall/protocol';
-import { type PackageStep, withTransaction } from '@rolecall/protocol/package-transaction';
+import { type PackageStep, transactionsOf, withTransaction } from '@rolecall/protocol/package-transaction';
 import type { EarlyInstall } from '@rolecall/protocol/preparation';
 import { ResourceError } from '@rolecall/resources/error';
 import { canInstallEarly, installMerged, type PackageParams } from '@rolecall/resources/package-preparation';
@@ -13,6 +13,7 @@ import { readOne, verify } from '../engine/advance.ts';
 import { changeOf } from '../engine/bound.ts';
 import type { ApplyHooks, PendingWrite } from '../engine/settle.ts';
 import { declarationsIn } from '../packages/scope.ts';
+import { saveSteps } from './before-write.ts';
 import { taskOf } from './bind-work.ts';
 import type { WorkDeps } from './deps.ts';
 import { hooksFor } from './run-assignment.ts';
@@ -78,7 +79,7 @@ function withSteps(shares: readonly Share[], steps: readonly PackageStep[]): Sha
   const all = shares.flatMap(({ writes }) => writes);
   const ownerOf = ({ name }: PackageStep): PendingWrite | undefined =>
     all.find(({ change }) => change.key === name) ??
-    shares.find(({ planned }) => planned.some((other) => other.name === name))?.writes.at(-1);
+    (shares.find(({ planned }) => planned.some((other) => other.name === name)) ?? shares.at(-1))?.writes.at(-1);
   const byOwner = Map.groupBy(steps, ownerOf);
   return shares.map((share) => ({
     ...share,
@@ -87,6 +88,12 @@ function withSteps(shares: readonly Share[], steps: readonly PackageStep[]): Sha
       change: withTransaction(write.change, { steps: byOwner.get(write) ?? [] }),
     })),
   }));
+}
+
+async function saveAllSteps(shares: readonly Share[], parts: WorkDeps): Promise<void> {
+  for (const { work, writes } of shares)
+    for (const { bound, change } of writes)
+      for (const { steps } of transactionsOf(change)) await saveSteps(bound, steps, work, null, parts);
 }
 
 /** An error counts against the packages that it left unfinished, or against all if it left none. */
@@ -124,6 +131,7 @@ export async function installEarly(
     members: resources.map(({ params }) => params as PackageParams),
     planned: shares.flatMap(({ planned }) => planned),
     declared: declarationsIn(shares[0]?.work.message.packages),
+    saveForRollback: (steps) => saveAllSteps(withSteps(shares, steps), parts),
     async beforeCommit(steps) {
       for (const share of withSteps(shares, steps)) {
         // It is called again after a wait for the dpkg lock.

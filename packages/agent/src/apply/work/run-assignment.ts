@@ -49,6 +49,7 @@ export async function runAssignment(work: ActiveWork, given: WorkDeps, isStopped
   const unscoped = { resources: checked, host: hostFor({ id: assignment, hide, onOutput }) };
   const { resources, host, withResult } = withPackageScope(unscoped, work.message.packages, {
     isStaging: stage === 'stage',
+    quiet: stage === 'prepare',
     lists: parts.packageLists?.of(run),
     saveSteps: (resource, steps) => saveSteps(resource, steps, work, catalog.undo, parts),
   });

@@ -12,7 +12,7 @@ import { neverSentEvent, offlineTimeoutEvent, VALID_MS } from '../schedule/offli
 import type { InstanceState } from '../state/instance-state.ts';
 import { isWorking } from '../state/instance-status.ts';
 import { isUnseen } from '../state/intent.ts';
-import { isPreparing } from '../state/preparation.ts';
+import { isPreparing, isPreparingEarly } from '../state/preparation.ts';
 import type { RunLog } from '../state/run-log.ts';
 import { stageOf } from '../state/state.ts';
 import { withdraw } from './withdraw.ts';
@@ -61,7 +61,9 @@ export class Dispatcher {
     const { log } = this.#deps;
     const node = log.state.instances.get(instance);
     if (node === undefined) return;
-    if (this.#isUnsent(node)) await withdraw(log, node, neverSentEvent(node));
+    // It was only downloading, and its host may be back before its turn.
+    if (isPreparingEarly(node) && node.applied !== null) await withdraw(log, node);
+    else if (this.#isUnsent(node)) await withdraw(log, node, neverSentEvent(node));
     else await log.append(offlineTimeoutEvent(node));
   }
 
@@ -111,10 +113,11 @@ export class Dispatcher {
     if (node === undefined || created === null || !appliesResources(stage)) return undefined;
     this.#packages ??= new DeclaredPackages(services, created.site, prepared.unselectedPackages);
     const rules = await packageRulesFor(node, instances.onHost(host), this.#packages);
-    if (stage === 'prepare') return this.#packages.forPreparation(node, rules);
+    const isStrict = created.strict || created.approvedBy !== undefined;
+    if (stage === 'prepare') return this.#packages.forPreparation(node, rules, isStrict);
     // What a drill removes was not installed yet when it was planned.
     if (node.step?.does === 'remove' && isOfDrill(created.site)) return { declared: rules.declared };
-    return created.strict || created.approvedBy !== undefined ? { ...rules, exact: true } : rules;
+    return isStrict ? { ...rules, exact: true } : rules;
   }
 
   /** Resends the open assignments of the selected hosts, unless they are cancelled. Agents deduplicate them by id. */
@@ -146,6 +149,10 @@ export class Dispatcher {
     await Promise.all(
       cancelled.map((node) => (this.#isUnsent(node) ? withdraw(log, node) : this.#sendCancel(node, cancelling > 1))),
     );
+  }
+
+  async cancelPreparation(node: InstanceState): Promise<void> {
+    return this.#isUnsent(node) ? withdraw(this.#deps.log, node) : this.#sendCancel(node, false);
   }
 
   /** `kill` terminates a job. A drain can take hours, so it is terminated too if the role can undrain. */

@@ -144,6 +144,7 @@ export class RunDriver {
     this.#otherLocks = await locksHeldByOthers(database, log.run);
     this.#calendars = await storedCalendars(database, log.state);
     const environment = this.environment();
+    await this.#preparations.cancelUnwanted(environment);
     const moves = nextMoves(log.state, environment);
     await makeMoves(moves, this.#stop.signal, (move) =>
       this.#isolated(move.instance, () => this.#make(move, environment)),

@@ -13,6 +13,7 @@ test.each([
   ['packages and the assertions before them', [resource('assert', 'x'), a, b, resource('assert', 'y')], 'x a b'],
   ['no package that follows another kind', [a, resource('file', '/x'), b], 'a'],
   ['no package that triggers a restart', [a, b, resource('service', 'x', { restartOn: ['package:b'] })], 'a'],
+  ['no package whose assertion depends on another', [a, resource('assert', 'x'), b], 'a'],
   ['no conditional package', [{ ...a, onlyIf: ['true'] }, b], ''],
   ['no package with recommendations', [a, resource('package', 'b', { recommends: true })], 'a'],
 ])('selects %s', (_, catalog, keys) => {

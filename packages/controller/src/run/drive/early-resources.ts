@@ -34,14 +34,17 @@ export function earlyResources(
   const allParams = JSON.stringify(catalog.map(({ params }) => params));
   const canGoEarly = (resource: CatalogResource): boolean => {
     const { kind, onlyIf, params } = resource;
-    if (kind !== 'package' || onlyIf !== undefined) return kind === 'assert';
+    if (kind !== 'package' || onlyIf !== undefined) return false;
     const change = pending.get(idOf(resource));
     const triggersOthers = allParams.includes(JSON.stringify(idOf(resource)));
     return change === undefined || (isNewPackage(change) && !triggersOthers && !params.recommends && !params.hold);
   };
   const leading = lists.flatMap((list) => {
-    const resources = list.flatMap((item) => declared.get(idOf(item)) ?? []);
-    const end = resources.findIndex((resource) => !canGoEarly(resource));
+    const resources = [...new Set(list.flatMap((item) => declared.get(idOf(item)) ?? []))];
+    const first = resources.findIndex((resource) => pending.has(idOf(resource)));
+    const end = resources.findIndex((resource, at) =>
+      resource.kind === 'assert' ? at > first : !canGoEarly(resource),
+    );
     const start = end === -1 ? resources : resources.slice(0, end);
     return start.slice(0, start.findLastIndex((resource) => pending.has(idOf(resource))) + 1);
   });

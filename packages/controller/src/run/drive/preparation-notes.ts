@@ -11,7 +11,7 @@ const MAX_DETAIL = 350;
 const shortened = (text: string): string => (text.length > MAX_DETAIL ? `${text.slice(0, MAX_DETAIL)}…` : text);
 
 function whyNotDownloaded({ preparation, planned, staged }: InstanceState): string | undefined {
-  if (preparation === undefined) return 'its agent was offline, or needs: controller hosts upgrade';
+  if (preparation === undefined) return 'it was not prepared, which needs a current agent (controller hosts upgrade)';
   const changes = planned?.changes ?? [];
   if (!staged && changes.some(changesPackageSources) && changes.some(({ kind }) => isPackageKind(kind)))
     return 'it changes the package sources first. List that change in the `stage` of its role';

@@ -14,12 +14,13 @@ import { waitedFor } from '../../plan/graph/graph.ts';
 import { useEdges } from '../../plan/graph/passes/use-edges.ts';
 import { mapWithConcurrency } from '../../plan/index.ts';
 import { recordInstanceOwner } from '../../store/instance-owners.ts';
-import type { PreparationFacts } from '../schedule/environment.ts';
+import type { Environment, PreparationFacts } from '../schedule/environment.ts';
 import type { Installable, Move } from '../schedule/move.ts';
+import { RolloutIndex } from '../schedule/rollout-index.ts';
 import { downloadsOf } from '../state/downloads.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isUnstaged, isUp } from '../state/instance-status.ts';
-import { EARLY_ATTEMPT, FINAL_ATTEMPT } from '../state/preparation.ts';
+import { EARLY_ATTEMPT, FINAL_ATTEMPT, isPreparing, isPreparingEarly } from '../state/preparation.ts';
 import type { Dispatcher } from './dispatcher.ts';
 import { type EarlyResources, earlyResources, NOTHING_EARLY } from './early-resources.ts';
 import type { InstanceWork } from './instance-work.ts';
@@ -48,6 +49,7 @@ export class Preparations implements PreparationFacts {
   readonly #dispatcher: Dispatcher;
   readonly #selfContained: ReadonlySet<UseName>;
   readonly #dependencies: ReadonlyMap<UseName, readonly UseName[]>;
+  readonly #upstream = new Map<UseName, readonly UseName[]>();
   readonly #orderedAfter = new Map<UseName, InstanceId[]>();
 
   constructor(options: DriverOptions, work: InstanceWork, dispatcher: Dispatcher) {
@@ -69,12 +71,32 @@ export class Preparations implements PreparationFacts {
     return this.#selfContained.has(use);
   }
 
+  upstreamOf(use: UseName): readonly UseName[] {
+    const direct = this.#dependencies.get(use) ?? [];
+    return cached(this.#upstream, use, () => [
+      ...new Set(direct.flatMap((other) => [other, ...this.upstreamOf(other)])),
+    ]);
+  }
+
   orderedAfter(use: UseName): InstanceId[] {
     return cached(this.#orderedAfter, use, () => {
-      const own = this.#options.prepared.site.uses.find((other) => other.use === use)?.after ?? [];
-      const inherited = this.#dependencies.get(use)?.flatMap((other) => this.orderedAfter(other)) ?? [];
-      return [...new Set([...own.map(waitedFor), ...inherited])];
+      const chain = new Set([use, ...this.upstreamOf(use)]);
+      return this.#options.prepared.site.uses.flatMap((other) =>
+        chain.has(other.use) ? other.after.map(waitedFor) : [],
+      );
     });
+  }
+
+  /** Ends the preparations that a stopped rollout no longer needs, or that a pause or a freeze no longer allows. */
+  async cancelUnwanted({ now, calendars }: Environment): Promise<void> {
+    const { state } = this.#options.log;
+    const open = state.instances.values().filter(isPreparing);
+    if (open.length === 0) return;
+    const rollouts = new RolloutIndex(state, now, calendars);
+    const unwanted = open.filter(
+      (node) => rollouts.stop || (isPreparingEarly(node) && (state.pausedBy || rollouts.whyClosed(node))),
+    );
+    await Promise.all(unwanted.map((node) => this.#dispatcher.cancelPreparation(node)));
   }
 
   /** Makes the `prepare` moves among those of a round. `isolate` turns an error into the failure of one instance. */
@@ -134,6 +156,7 @@ export class Preparations implements PreparationFacts {
     const staging = isUnstaged(node) ? await this.#work.of(node, 'stage') : null;
     const staged = staging === null ? [] : await resourcesIn(blobs, staging.catalog);
     const catalog = await resourcesIn(blobs, node.catalog);
-    return earlyResources(catalog, installable === 'all' ? [staged, catalog] : [staged], node.planned?.changes ?? []);
+    const inOrder = this.isSelfContained(node.use) ? [staged, catalog] : [[...staged, ...catalog]];
+    return earlyResources(catalog, installable === 'all' ? inOrder : [staged], node.planned?.changes ?? []);
   }
 }

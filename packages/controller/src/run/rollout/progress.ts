@@ -2,6 +2,7 @@ import type { Fault, Rollout, UseName } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isUp } from '../state/instance-status.ts';
+import { wasAttempted } from '../state/preparation.ts';
 import type { RunState } from '../state/state.ts';
 import { migrationReason, migrationsBefore } from './reversibility.ts';
 
@@ -57,9 +58,7 @@ export function stopOf(run: RunState, progress = progressOfRollouts(run)): Stop 
   const [first] = failing;
   if (first === undefined) return undefined;
   // A host without a baseline was never changed, so its failure does not trigger a rollback.
-  const wanted = failing.filter(
-    ({ rollout, failed }) => rollout.onFailure === 'rollback' && failed.some(({ attempts }) => attempts > 0),
-  );
+  const wanted = failing.filter(({ rollout, failed }) => rollout.onFailure === 'rollback' && failed.some(wasAttempted));
   const isTriggered = run.cancelling === 0 && wanted.some(({ rollout }) => whyIrreversible(run, rollout) === undefined);
   // Other unfinished rollouts have not been judged, and may be the real cause.
   const affected = all.filter((other) => other.rollout.onFailure === 'rollback' && isHalfDone(run, other));

@@ -23,6 +23,8 @@ export const HEALTHY: ClusterHealth = { down: [], repairable: new Set(), fresh: 
 export interface PreparationFacts {
   isSupportedOn(host: HostName): boolean;
   isSelfContained(use: UseName): boolean;
+  /** Returns the direct and indirect dependencies of a use. */
+  upstreamOf(use: UseName): readonly UseName[];
   /** Returns what the site lists in the `after` of a use, and of everything that the use depends on. */
   orderedAfter(use: UseName): InstanceId[];
 }

@@ -15,7 +15,13 @@ const plan = (instance: string, changes: Change[], drains = false) =>
   ({ ...planned(instance, 'changed', drains), changes }) as RunEvent;
 
 function movesOf(run: RunState, facts: Partial<PreparationFacts> = {}): string[] {
-  const preparing = { isSupportedOn: () => true, isSelfContained: () => false, orderedAfter: () => [], ...facts };
+  const preparing = {
+    isSupportedOn: () => true,
+    isSelfContained: () => false,
+    upstreamOf: () => [],
+    orderedAfter: () => [],
+    ...facts,
+  };
   return nextMoves(run, { ...EMPTY_ENVIRONMENT, preparing }).map((move) => {
     const what = move.do === 'prepare' ? `prepare ${move.installable}` : move.do === 'assign' ? move.stage : move.do;
     return `${move.instance} ${what}`;
@@ -43,6 +49,20 @@ test('prepares nothing ahead of an explicit order, for an older agent, or in a p
   expect(movesOf(run, { orderedAfter: () => AFTER_DB.after })).toEqual(['db@b converge']);
   expect(movesOf(run, { isSupportedOn: () => false })).toEqual(['db@b converge']);
   expect(movesOf(fold([{ event: 'paused', operator: 'ann' }], run))).toEqual([]);
+});
+
+test("installs only on the canary's host while a dependency waits for that canary", () => {
+  const batches = [{ hosts: ['a'], canary: true }, { hosts: ['b'] }];
+  const apps = ['app@a', 'app@b', 'app@c'];
+  const run = fold([
+    CREATED,
+    graph(node('db@a'), node('db@b'), ...apps.map((app) => node(app, AFTER_DB))),
+    ...['db@a', 'db@b', ...apps].map((instance) => plan(instance, [INSTALL])),
+    { event: 'rollout', use: 'db', batches, gateAt: null, maxFailed: 1, soakMs: 0 } as unknown as RunEvent,
+  ]);
+  expect(movesOf(run, { upstreamOf: (use) => (use === 'app' ? ['db' as typeof use] : []) })).toEqual([
+    ...['db@a prepare all', 'db@b prepare staged', 'app@a prepare all', 'app@b prepare none', 'app@c prepare none'],
+  ]);
 });
 
 test.each([

@@ -1,16 +1,20 @@
 import { type Change, type HostName, MAX_PREPARATIONS } from '@rolecall/protocol';
+import { instanceId } from '@rolecall/protocol/id-parts';
 import { changesPackageSources } from '@rolecall/protocol/package-transaction';
 import { barrierId } from '../../plan/graph/graph.ts';
 import { hasDownloads, isNewPackage, isUnobtainable } from '../state/downloads.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isUnstaged, isUp } from '../state/instance-status.ts';
 import { drainsItself } from '../state/interruptions.ts';
+import { blockedForGood } from './availability.ts';
 import { batch } from './gates/batch.ts';
 import { earlyJob } from './gates/early-job.ts';
 import { isHeld } from './gates/gates.ts';
 import { calendar, paused } from './gates/pause.ts';
 import { end, type Installable, type Move } from './move.ts';
+import { needsBaseline } from './rollout-moves.ts';
 import type { RoundIndex } from './round-index.ts';
+import { areTogether } from './together.ts';
 import { missingFor } from './upstream.ts';
 
 /** Limits the load on mirrors and registries. Other instances follow as these finish, unless their turn comes first. */
@@ -54,15 +58,27 @@ function mayPrepareEarly(node: InstanceState, index: RoundIndex): boolean {
   );
 }
 
-/** Staging is exempt from a use's own batches and early jobs, so its packages are too. */
+/** Whether a dependency is being rolled out in batches that do not include the instance's host. */
+const followsRollout = ({ use, host }: InstanceState, index: RoundIndex): boolean =>
+  (index.preparing?.upstreamOf(use) ?? []).some((other) => {
+    const progress = index.rollouts.progressOf(other);
+    return (
+      progress?.current !== undefined &&
+      progress.rollout.batches.length > 1 &&
+      index.get(instanceId(other, host))?.batch == null
+    );
+  });
+
+/** Staging is exempt from a use's own batches, early jobs and baselines, so its packages are too. */
 function installableOf(node: InstanceState, index: RoundIndex): Installable {
   const isNew = node.applied === null && node.formerly.length === 0 && index.run.created?.intent.is === 'converge';
   const change = { ...node, staged: true };
   const isInLaterBatch = (other: InstanceState): boolean =>
     other.phase === 'waiting' && batch.holds({ ...other, staged: true }, index) !== undefined;
   if (!isNew || index.placed(change).interruptions.length > 0 || index.obstacleTo(change)?.elsewhere) return 'none';
-  if (predecessorsOf(node, index).some(isInLaterBatch)) return 'none';
-  return isInLaterBatch(node) || earlyJob.holds(change, index) ? 'staged' : 'all';
+  if (blockedForGood(node, index) || followsRollout(node, index) || predecessorsOf(node, index).some(isInLaterBatch))
+    return 'none';
+  return isInLaterBatch(node) || earlyJob.holds(change, index) || needsBaseline(index.run, change) ? 'staged' : 'all';
 }
 
 /** Whether the host is idle, apart from the preparations that this round has given it. */
@@ -73,23 +89,21 @@ function hasRoom(host: HostName, index: RoundIndex): boolean {
   return holders.length < MAX_PREPARATIONS && holders.every(isJustChosen);
 }
 
-/** Whether the instance is about to take a member out of service, and does not have its downloads yet. */
-const needsDownloadsNow = (node: InstanceState, index: RoundIndex): boolean =>
-  (drainsItself(node) || node.interruptions.length > 0) &&
-  node.preparation?.fault !== null &&
-  !isUnstaged(node) &&
-  missingFor(index, node).count === 0;
+/** Whether the instance is about to take a member out of service. Its early downloads may have been deleted since. */
+const mayDrain = (node: InstanceState): boolean =>
+  (drainsItself(node) || node.interruptions.length > 0) && !isUnstaged(node);
 
 /** Returns the move that prepares a waiting instance, if that saves time or shortens a drain. */
 export function prepare(node: InstanceState, index: RoundIndex): Move | undefined {
   const { instance, host, preparation } = node;
   if (!hasDownloads(node) || !index.preparing?.isSupportedOn(host)) return undefined;
+  // Only staging brings members that change together back in step.
+  if (!isUnstaged(node) && areTogether(node, index.tallyOf(node.use))) return undefined;
   if (preparation?.isFinal) return isUnobtainable(node) ? end(node, 'failed', preparation.fault) : undefined;
   if (!hasRoom(host, index) || paused.holds(node, index) || calendar.holds(node, index)) return undefined;
   const isEarly = isHeld(node, index);
   const hasCapacity = !index.isAway(host) && index.preparationCount < MAX_EARLY_AT_ONCE;
-  if (!isEarly && needsDownloadsNow(node, index))
-    return { do: 'prepare', instance, installable: 'none', isFinal: true };
+  if (!isEarly && mayDrain(node)) return { do: 'prepare', instance, installable: 'none', isFinal: true };
   if (!hasCapacity || !mayPrepareEarly(node, index)) return undefined;
   const hasCompany = index.onHost(host).some((other) => other.instance !== instance && mayPrepareEarly(other, index));
   return isEarly || hasCompany

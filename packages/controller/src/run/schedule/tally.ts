@@ -12,6 +12,7 @@ import {
   stopsService,
   wasTouched,
 } from '../state/instance-status.ts';
+import { wasAttempted } from '../state/preparation.ts';
 import { RankSet } from './rank-set.ts';
 
 type Planned = Pick<InstanceState, 'togetherOn' | 'planned'>;
@@ -47,8 +48,8 @@ const COUNTED = {
   restarting: ({ phase, disturbs }: InstanceState) =>
     disturbs && (phase === 'draining' || phase === 'drained' || phase === 'working'),
   /** Started, and then failed or became unreachable. */
-  failed: ({ phase, outcome, attempts }: InstanceState) =>
-    phase === 'ended' && attempts > 0 && (outcome === 'failed' || outcome === 'unreachable'),
+  failed: (member: InstanceState) =>
+    (member.outcome === 'failed' || member.outcome === 'unreachable') && wasAttempted(member),
   /** Will be taken down, but has not started yet. */
   ahead: (member: InstanceState) =>
     (member.phase === 'waiting' || member.phase === 'staging') && member.disturbs && !followsOtherClusters(member),

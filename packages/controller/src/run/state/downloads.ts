@@ -1,4 +1,5 @@
 import { type Change, MAX_DOWNLOADS } from '@rolecall/protocol';
+import { isFetchError } from '@rolecall/protocol/fetch-errors';
 import { transactionsOf } from '@rolecall/protocol/package-transaction';
 import type { Preparation } from '@rolecall/protocol/preparation';
 import type { InstanceState } from './instance-state.ts';
@@ -7,7 +8,6 @@ type Planned = Pick<InstanceState, 'planned'>;
 
 /** The built-in kinds whose providers have `download`. */
 const DOWNLOADING_KINDS = new Set(['artifact', 'container', 'compose']);
-const FETCH_ERRORS = new Set(['not_fetched', 'fetch_timeout', 'wrong_hash', 'too_large']);
 
 const isWrite = ({ action }: Change): boolean => action === 'create' || action === 'update';
 const downloadsContent = (change: Change): boolean => DOWNLOADING_KINDS.has(change.kind) && isWrite(change);
@@ -53,5 +53,5 @@ export const isNewPackage = (change: Change): boolean =>
 export function isUnobtainable({ planned, preparation }: InstanceState): boolean {
   const changes = planned?.changes ?? [];
   const earlier = changes.slice(0, changes.findLastIndex(needsDownload));
-  return FETCH_ERRORS.has(preparation?.fault?.code ?? '') && earlier.every(needsDownload);
+  return isFetchError(preparation?.fault) && earlier.every(needsDownload);
 }

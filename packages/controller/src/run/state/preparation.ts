@@ -6,8 +6,15 @@ import type { InstanceState } from './instance-state.ts';
 export const EARLY_ATTEMPT = 1;
 export const FINAL_ATTEMPT = 2;
 
-export const isPreparing = ({ assignment }: InstanceState): boolean =>
-  assignment !== null && partsOfAssignment(assignment).stage === 'prepare';
+export const isPreparing = ({ assignment, preparation }: InstanceState): boolean =>
+  preparation !== undefined && assignment !== null && partsOfAssignment(assignment).stage === 'prepare';
+
+export const isPreparingEarly = (node: InstanceState): boolean =>
+  node.preparation?.isFinal === false && isPreparing(node);
+
+/** Whether the instance's turn has come, or it has written something ahead of it. */
+export const wasAttempted = ({ attempts, wrote, preparation }: InstanceState): boolean =>
+  attempts > 0 || wrote || preparation?.isFinal === true;
 
 export function preparationAssigned(
   before: InstanceState,

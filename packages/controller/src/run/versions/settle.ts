@@ -24,8 +24,12 @@ const MAX_BASELINES = 50;
 export const mayHaveChanged = ({ instances }: RunState): boolean =>
   instances
     .values()
-    .some(({ job, begun, wrote, attempts, result }) =>
-      job === null ? wrote || (attempts > 0 && (result === null || result === 'unknown')) : begun,
+    .some(({ job, begun, wrote, attempts, result, outcome, preparation }) =>
+      job === null
+        ? wrote ||
+          (outcome === 'unreachable' && preparation !== undefined) ||
+          (attempts > 0 && (result === null || result === 'unknown'))
+        : begun,
     );
 
 /** Whether a run was cancelled so early that it should leave no trace in the record. */

@@ -13,6 +13,8 @@ const DOWNLOAD_TIMEOUT_MS = 3_600_000;
 const STARTS_DIRECTLY = /(\bsystemctl|\sservice|\/etc\/init\.d\/\S+) (.* )?((\S*re)?start|reload|--now)\b/;
 /** Commands, helpers and triggers that start or reload a service unless policy-rc.d forbids it, or that need a running one. */
 const USES_SERVICES = /invoke-rc\.d|[-_]invoke\b|\bdbc_go\b|(dpkg-trigger|^activate).*(reload|restart)/m;
+/** A sourced library may do the same, as PostgreSQL's does. */
+const SOURCES_LIBRARY = /(^|[;&|]|\bthen)\s*(\.|source)\s+(?!\/usr\/share\/debconf\/)["/$]/m;
 
 function archiveOf({ name, version }: PackageSpec, files: readonly string[]): string | undefined {
   if (version === undefined) return undefined;
@@ -47,7 +49,9 @@ export async function canInstallQuietly(host: Host, packages: readonly NewPackag
     const file = archiveOf(added, files);
     const text = file && (await controlTextOf(host, file));
     if (text === undefined || STARTS_DIRECTLY.test(text)) return false;
-    if (added.start && (USES_SERVICES.test(text) || watched.some((path) => text.includes(path)))) return false;
+    const mayStart =
+      USES_SERVICES.test(text) || SOURCES_LIBRARY.test(text) || watched.some((path) => text.includes(path));
+    if (added.start && mayStart) return false;
   }
   return true;
 }

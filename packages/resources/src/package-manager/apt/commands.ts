@@ -116,10 +116,14 @@ export async function updateSource(host: Host, what: string, path: string): Prom
 }
 
 /** Completes an interrupted dpkg run, if there was one. Returns an error if some packages could not be configured. */
-export async function completeInterrupted(host: Host, what: string): Promise<ResourceError | undefined> {
+export async function completeInterrupted(
+  host: Host,
+  what: string,
+  bind?: Command['bind'],
+): Promise<ResourceError | undefined> {
   const audit = await host.query(['dpkg', '--audit']);
   if (audit.stdout.trim() === '' && succeeded(audit)) return undefined;
-  const command = uninterruptible(['dpkg', '--configure', '-a', '--force-confdef', '--force-confold']);
+  const command = uninterruptible(['dpkg', '--configure', '-a', '--force-confdef', '--force-confold'], bind);
   const completed = await runWithLock(host, what, command);
   if (succeeded(completed)) return undefined;
   const hint =

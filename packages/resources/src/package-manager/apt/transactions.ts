@@ -15,6 +15,7 @@ import { parseSimulation } from './simulation.ts';
  * services.
  */
 export const POLICY_RC_D = '/opt/rolecall/libexec/policy-rc.d';
+const QUIET = { '/usr/sbin/policy-rc.d': POLICY_RC_D };
 
 /** A simulation takes no lock, and must not write apt's planner log. */
 const SIMULATE = ['apt-get', '--simulate', '-o', 'Debug::NoLocking=1', '-o', 'Dir::Log::Planner='];
@@ -51,10 +52,10 @@ export async function mark(host: Host, what: string, action: string, names: read
   if (!succeeded(completed)) throw commandFailed(what, command.argv, completed);
 }
 
-function commandOf({ request, steps }: Transaction) {
+function commandOf(host: Host, { request, steps }: Transaction) {
   // apt checks this under its lock, which closes the gap between the simulation and the run.
   const guard = steps.some(({ action }) => action === 'remove') ? [] : ['--no-remove'];
-  const bind = request.quiet ? { '/usr/sbin/policy-rc.d': POLICY_RC_D } : undefined;
+  const bind = request.quiet || host.packageScope?.quiet ? QUIET : undefined;
   return uninterruptible(['apt-get', ...argumentsOf(request), ...guard], bind);
 }
 
@@ -72,7 +73,7 @@ export async function commit<Prepared extends Transaction>(
   let transaction: Prepared | undefined;
   let automatic: readonly string[] = [];
   const completed = await runWithLock(host, what, async () => {
-    const incomplete = await completeInterrupted(host, what);
+    const incomplete = await completeInterrupted(host, what, host.packageScope?.quiet ? QUIET : undefined);
     transaction = await prepare();
     if (incomplete !== undefined && !(await touchesUnfinished(host, transaction))) throw incomplete;
     // Upgrading a package by name can mark it as manually installed, which would exempt it from autoremove.
@@ -81,10 +82,10 @@ export async function commit<Prepared extends Transaction>(
     const installs = new Set(transaction.steps.filter(({ to }) => to !== null).map(({ name }) => name));
     const restored = (transaction.request.automatic ?? []).filter((name) => installs.has(name));
     automatic = [...(await automaticAmong(host, names)), ...restored];
-    return commandOf(transaction);
+    return commandOf(host, transaction);
   });
   if (transaction === undefined) throw new ResourceError('internal', `${what}: no transaction was prepared.`);
-  const { argv } = commandOf(transaction);
+  const { argv } = commandOf(host, transaction);
   if (!succeeded(completed))
     throw await failureOf(host, { what, argv, packages: transaction.request.install, completed });
   await mark(host, what, 'auto', automatic);
