@@ -1,7 +1,7 @@
 // Made from the zod schemas by build/generate.ts: change those, then run `npm run generate`.
 "use strict";
 export const toAgent = validate20;
-const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"sourcesHash":0,"term":0,"addresses":0,"standbys":0,"heartbeatMs":0,"spreadMs":0,"time":0}},"3":{"properties":{"type":0,"id":0,"instance":0,"catalog":0,"sealed":0,"simulate":0,"unapproved":0,"applied":0,"packages":0,"exclusive":0}}}};
+const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"sourcesHash":0,"term":0,"addresses":0,"standbys":0,"heartbeatMs":0,"spreadMs":0,"time":0}},"3":{"properties":{"type":0,"id":0,"instance":0,"catalog":0,"sealed":0,"simulate":0,"unapproved":0,"applied":0,"packages":0,"exclusive":0}},"4":{"properties":{"type":0,"assignment":0,"catalog":0,"sealed":0,"term":0,"notAfter":0,"preparation":0,"packages":0,"exclusive":0}}}};
 const func1 = Object.prototype.hasOwnProperty;
 const pattern4 = new RegExp("^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$", "u");
 const pattern5 = new RegExp("^[0-9a-f]{64}$", "u");
@@ -9,9 +9,9 @@ const pattern9 = new RegExp("^https:\\/\\/[\\w.:[\\]-]+$", "u");
 const pattern11 = new RegExp("^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$", "u");
 const pattern13 = new RegExp("^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$", "u");
 const pattern14 = new RegExp("^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$", "u");
-const pattern17 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
-const pattern23 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
-const pattern24 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
+const pattern17 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(prepare|stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
+const pattern24 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
+const pattern25 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
 
 function validate20(data, {instancePath=""}={}){
 let vErrors = null;
@@ -1275,7 +1275,7 @@ return refuse(validate20, instancePath, lacking(missing8));
 else {
 const _errs130 = errors;
 for(const key8 in data){
-if(!((((((((key8 === "type") || (key8 === "assignment")) || (key8 === "catalog")) || (key8 === "sealed")) || (key8 === "term")) || (key8 === "notAfter")) || (key8 === "packages")) || (key8 === "exclusive"))){
+if(!(func1.call(schema31.oneOf[4].properties, key8))){
 return refuse(validate20, instancePath, 0);
 break;
 }
@@ -1498,31 +1498,31 @@ else {
 var valid25 = true;
 }
 if(valid25){
-if(data.packages !== undefined){
-let data57 = data.packages;
+if(data.preparation !== undefined){
+let data57 = data.preparation;
 const _errs152 = errors;
 if(errors === _errs152){
 if(isTable(data57)){
 let missing10;
-if((data57.declared === undefined) && (missing10 = "declared")){
-return refuse(validate20, instancePath+"/packages", lacking(missing10));
+if(((data57.packages === undefined) && (missing10 = "packages")) || ((data57.resources === undefined) && (missing10 = "resources"))){
+return refuse(validate20, instancePath+"/preparation", lacking(missing10));
 }
 else {
 const _errs154 = errors;
 for(const key10 in data57){
-if(!((((key10 === "declared") || (key10 === "planned")) || (key10 === "exact")) || (key10 === "unknownFrom"))){
-return refuse(validate20, instancePath+"/packages", 0);
+if(!(((key10 === "packages") || (key10 === "resources")) || (key10 === "installs"))){
+return refuse(validate20, instancePath+"/preparation", 0);
 break;
 }
 }
 if(_errs154 === errors){
-if(data57.declared !== undefined){
-let data58 = data57.declared;
+if(data57.packages !== undefined){
+let data58 = data57.packages;
 const _errs155 = errors;
 if(errors === _errs155){
 if(isArray(data58)){
-if(data58.length > 1000){
-return refuse(validate20, instancePath+"/packages/declared", 29);
+if(data58.length > 1500){
+return refuse(validate20, instancePath+"/preparation/packages", 35);
 }
 else {
 var valid29 = true;
@@ -1534,13 +1534,13 @@ if(errors === _errs157){
 if(isTable(data59)){
 let missing11;
 if((data59.name === undefined) && (missing11 = "name")){
-return refuse(validate20, instancePath+"/packages/declared/" + i8, lacking(missing11));
+return refuse(validate20, instancePath+"/preparation/packages/" + i8, lacking(missing11));
 }
 else {
 const _errs159 = errors;
 for(const key11 in data59){
-if(!(((key11 === "name") || (key11 === "version")) || (key11 === "absent"))){
-return refuse(validate20, instancePath+"/packages/declared/" + i8, 0);
+if(!((key11 === "name") || (key11 === "version"))){
+return refuse(validate20, instancePath+"/preparation/packages/" + i8, 0);
 break;
 }
 }
@@ -1551,11 +1551,11 @@ const _errs160 = errors;
 if(errors === _errs160){
 if(isString(data60)){
 if(isLonger(data60, 250)){
-return refuse(validate20, instancePath+"/packages/declared/" + i8+"/name", 30);
+return refuse(validate20, instancePath+"/preparation/packages/" + i8+"/name", 30);
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i8+"/name", 1);
+return refuse(validate20, instancePath+"/preparation/packages/" + i8+"/name", 1);
 }
 }
 var valid30 = _errs160 === errors;
@@ -1570,11 +1570,11 @@ const _errs162 = errors;
 if(errors === _errs162){
 if(isString(data61)){
 if(isLonger(data61, 200)){
-return refuse(validate20, instancePath+"/packages/declared/" + i8+"/version", 25);
+return refuse(validate20, instancePath+"/preparation/packages/" + i8+"/version", 25);
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i8+"/version", 1);
+return refuse(validate20, instancePath+"/preparation/packages/" + i8+"/version", 1);
 }
 }
 var valid30 = _errs162 === errors;
@@ -1582,28 +1582,12 @@ var valid30 = _errs162 === errors;
 else {
 var valid30 = true;
 }
-if(valid30){
-if(data59.absent !== undefined){
-let data62 = data59.absent;
-const _errs164 = errors;
-if(typeof data62 !== "boolean"){
-return refuse(validate20, instancePath+"/packages/declared/" + i8+"/absent", 28);
-}
-if(true !== data62){
-return refuse(validate20, instancePath+"/packages/declared/" + i8+"/absent", 2);
-}
-var valid30 = _errs164 === errors;
-}
-else {
-var valid30 = true;
-}
-}
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared/" + i8, 18);
+return refuse(validate20, instancePath+"/preparation/packages/" + i8, 18);
 }
 }
 var valid29 = _errs157 === errors;
@@ -1614,7 +1598,7 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/declared", 14);
+return refuse(validate20, instancePath+"/preparation/packages", 14);
 }
 }
 var valid28 = _errs155 === errors;
@@ -1623,32 +1607,392 @@ else {
 var valid28 = true;
 }
 if(valid28){
-if(data57.planned !== undefined){
-let data63 = data57.planned;
-const _errs166 = errors;
-if(errors === _errs166){
-if(isArray(data63)){
-if(data63.length > 2500){
-return refuse(validate20, instancePath+"/packages/planned", 31);
+if(data57.resources !== undefined){
+let data62 = data57.resources;
+const _errs164 = errors;
+if(errors === _errs164){
+if(isArray(data62)){
+if(data62.length > 1500){
+return refuse(validate20, instancePath+"/preparation/resources", 35);
 }
 else {
 var valid31 = true;
-const len9 = data63.length;
+const len9 = data62.length;
 for(let i9=0; i9<len9; i9++){
-let data64 = data63[i9];
-const _errs168 = errors;
-if(errors === _errs168){
-if(isString(data64)){
-if(isLonger(data64, 500)){
-return refuse(validate20, instancePath+"/packages/planned/" + i9, 32);
+let data63 = data62[i9];
+const _errs166 = errors;
+if(!(isInteger(data63))){
+return refuse(validate20, instancePath+"/preparation/resources/" + i9, 3);
+}
+if(errors === _errs166){
+if(isNumber(data63)){
+if(data63 > 9007199254740991 || isNaN(data63)){
+return refuse(validate20, instancePath+"/preparation/resources/" + i9, 4);
+}
+else {
+if(data63 < 0 || isNaN(data63)){
+return refuse(validate20, instancePath+"/preparation/resources/" + i9, 7);
+}
+}
+}
+}
+var valid31 = _errs166 === errors;
+if(!valid31){
+break;
+}
+}
 }
 }
 else {
-return refuse(validate20, instancePath+"/packages/planned/" + i9, 1);
+return refuse(validate20, instancePath+"/preparation/resources", 14);
 }
 }
-var valid31 = _errs168 === errors;
-if(!valid31){
+var valid28 = _errs164 === errors;
+}
+else {
+var valid28 = true;
+}
+if(valid28){
+if(data57.installs !== undefined){
+let data64 = data57.installs;
+const _errs168 = errors;
+if(errors === _errs168){
+if(isArray(data64)){
+if(data64.length > 16){
+return refuse(validate20, instancePath+"/preparation/installs", 36);
+}
+else {
+var valid32 = true;
+const len10 = data64.length;
+for(let i10=0; i10<len10; i10++){
+let data65 = data64[i10];
+const _errs170 = errors;
+if(errors === _errs170){
+if(isTable(data65)){
+let missing12;
+if(((data65.assignment === undefined) && (missing12 = "assignment")) || ((data65.packages === undefined) && (missing12 = "packages"))){
+return refuse(validate20, instancePath+"/preparation/installs/" + i10, lacking(missing12));
+}
+else {
+const _errs172 = errors;
+for(const key12 in data65){
+if(!((key12 === "assignment") || (key12 === "packages"))){
+return refuse(validate20, instancePath+"/preparation/installs/" + i10, 0);
+break;
+}
+}
+if(_errs172 === errors){
+if(data65.assignment !== undefined){
+let data66 = data65.assignment;
+const _errs173 = errors;
+if(errors === _errs173){
+if(isString(data66)){
+if(!pattern17.test(data66)){
+return refuse(validate20, instancePath+"/preparation/installs/" + i10+"/assignment", 34);
+}
+}
+else {
+return refuse(validate20, instancePath+"/preparation/installs/" + i10+"/assignment", 1);
+}
+}
+var valid33 = _errs173 === errors;
+}
+else {
+var valid33 = true;
+}
+if(valid33){
+if(data65.packages !== undefined){
+let data67 = data65.packages;
+const _errs175 = errors;
+if(errors === _errs175){
+if(isArray(data67)){
+if(data67.length > 500){
+return refuse(validate20, instancePath+"/preparation/installs/" + i10+"/packages", 37);
+}
+else {
+var valid34 = true;
+const len11 = data67.length;
+for(let i11=0; i11<len11; i11++){
+let data68 = data67[i11];
+const _errs177 = errors;
+if(errors === _errs177){
+if(isTable(data68)){
+let missing13;
+if((((data68.name === undefined) && (missing13 = "name")) || ((data68.version === undefined) && (missing13 = "version"))) || ((data68.start === undefined) && (missing13 = "start"))){
+return refuse(validate20, instancePath+"/preparation/installs/" + i10+"/packages/" + i11, lacking(missing13));
+}
+else {
+const _errs179 = errors;
+for(const key13 in data68){
+if(!(((key13 === "name") || (key13 === "version")) || (key13 === "start"))){
+return refuse(validate20, instancePath+"/preparation/installs/" + i10+"/packages/" + i11, 0);
+break;
+}
+}
+if(_errs179 === errors){
+if(data68.name !== undefined){
+let data69 = data68.name;
+const _errs180 = errors;
+if(errors === _errs180){
+if(isString(data69)){
+if(isLonger(data69, 250)){
+return refuse(validate20, instancePath+"/preparation/installs/" + i10+"/packages/" + i11+"/name", 30);
+}
+}
+else {
+return refuse(validate20, instancePath+"/preparation/installs/" + i10+"/packages/" + i11+"/name", 1);
+}
+}
+var valid35 = _errs180 === errors;
+}
+else {
+var valid35 = true;
+}
+if(valid35){
+if(data68.version !== undefined){
+let data70 = data68.version;
+const _errs182 = errors;
+if(errors === _errs182){
+if(isString(data70)){
+if(isLonger(data70, 200)){
+return refuse(validate20, instancePath+"/preparation/installs/" + i10+"/packages/" + i11+"/version", 25);
+}
+}
+else {
+return refuse(validate20, instancePath+"/preparation/installs/" + i10+"/packages/" + i11+"/version", 1);
+}
+}
+var valid35 = _errs182 === errors;
+}
+else {
+var valid35 = true;
+}
+if(valid35){
+if(data68.start !== undefined){
+const _errs184 = errors;
+if(typeof data68.start !== "boolean"){
+return refuse(validate20, instancePath+"/preparation/installs/" + i10+"/packages/" + i11+"/start", 28);
+}
+var valid35 = _errs184 === errors;
+}
+else {
+var valid35 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/preparation/installs/" + i10+"/packages/" + i11, 18);
+}
+}
+var valid34 = _errs177 === errors;
+if(!valid34){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/preparation/installs/" + i10+"/packages", 14);
+}
+}
+var valid33 = _errs175 === errors;
+}
+else {
+var valid33 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/preparation/installs/" + i10, 18);
+}
+}
+var valid32 = _errs170 === errors;
+if(!valid32){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/preparation/installs", 14);
+}
+}
+var valid28 = _errs168 === errors;
+}
+else {
+var valid28 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/preparation", 18);
+}
+}
+var valid25 = _errs152 === errors;
+}
+else {
+var valid25 = true;
+}
+if(valid25){
+if(data.packages !== undefined){
+let data72 = data.packages;
+const _errs186 = errors;
+if(errors === _errs186){
+if(isTable(data72)){
+let missing14;
+if((data72.declared === undefined) && (missing14 = "declared")){
+return refuse(validate20, instancePath+"/packages", lacking(missing14));
+}
+else {
+const _errs188 = errors;
+for(const key14 in data72){
+if(!((((key14 === "declared") || (key14 === "planned")) || (key14 === "exact")) || (key14 === "unknownFrom"))){
+return refuse(validate20, instancePath+"/packages", 0);
+break;
+}
+}
+if(_errs188 === errors){
+if(data72.declared !== undefined){
+let data73 = data72.declared;
+const _errs189 = errors;
+if(errors === _errs189){
+if(isArray(data73)){
+if(data73.length > 1000){
+return refuse(validate20, instancePath+"/packages/declared", 29);
+}
+else {
+var valid37 = true;
+const len12 = data73.length;
+for(let i12=0; i12<len12; i12++){
+let data74 = data73[i12];
+const _errs191 = errors;
+if(errors === _errs191){
+if(isTable(data74)){
+let missing15;
+if((data74.name === undefined) && (missing15 = "name")){
+return refuse(validate20, instancePath+"/packages/declared/" + i12, lacking(missing15));
+}
+else {
+const _errs193 = errors;
+for(const key15 in data74){
+if(!(((key15 === "name") || (key15 === "version")) || (key15 === "absent"))){
+return refuse(validate20, instancePath+"/packages/declared/" + i12, 0);
+break;
+}
+}
+if(_errs193 === errors){
+if(data74.name !== undefined){
+let data75 = data74.name;
+const _errs194 = errors;
+if(errors === _errs194){
+if(isString(data75)){
+if(isLonger(data75, 250)){
+return refuse(validate20, instancePath+"/packages/declared/" + i12+"/name", 30);
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/declared/" + i12+"/name", 1);
+}
+}
+var valid38 = _errs194 === errors;
+}
+else {
+var valid38 = true;
+}
+if(valid38){
+if(data74.version !== undefined){
+let data76 = data74.version;
+const _errs196 = errors;
+if(errors === _errs196){
+if(isString(data76)){
+if(isLonger(data76, 200)){
+return refuse(validate20, instancePath+"/packages/declared/" + i12+"/version", 25);
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/declared/" + i12+"/version", 1);
+}
+}
+var valid38 = _errs196 === errors;
+}
+else {
+var valid38 = true;
+}
+if(valid38){
+if(data74.absent !== undefined){
+let data77 = data74.absent;
+const _errs198 = errors;
+if(typeof data77 !== "boolean"){
+return refuse(validate20, instancePath+"/packages/declared/" + i12+"/absent", 28);
+}
+if(true !== data77){
+return refuse(validate20, instancePath+"/packages/declared/" + i12+"/absent", 2);
+}
+var valid38 = _errs198 === errors;
+}
+else {
+var valid38 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/declared/" + i12, 18);
+}
+}
+var valid37 = _errs191 === errors;
+if(!valid37){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/declared", 14);
+}
+}
+var valid36 = _errs189 === errors;
+}
+else {
+var valid36 = true;
+}
+if(valid36){
+if(data72.planned !== undefined){
+let data78 = data72.planned;
+const _errs200 = errors;
+if(errors === _errs200){
+if(isArray(data78)){
+if(data78.length > 2500){
+return refuse(validate20, instancePath+"/packages/planned", 31);
+}
+else {
+var valid39 = true;
+const len13 = data78.length;
+for(let i13=0; i13<len13; i13++){
+let data79 = data78[i13];
+const _errs202 = errors;
+if(errors === _errs202){
+if(isString(data79)){
+if(isLonger(data79, 500)){
+return refuse(validate20, instancePath+"/packages/planned/" + i13, 32);
+}
+}
+else {
+return refuse(validate20, instancePath+"/packages/planned/" + i13, 1);
+}
+}
+var valid39 = _errs202 === errors;
+if(!valid39){
 break;
 }
 }
@@ -1658,49 +2002,49 @@ else {
 return refuse(validate20, instancePath+"/packages/planned", 14);
 }
 }
-var valid28 = _errs166 === errors;
+var valid36 = _errs200 === errors;
 }
 else {
-var valid28 = true;
+var valid36 = true;
 }
-if(valid28){
-if(data57.exact !== undefined){
-let data65 = data57.exact;
-const _errs170 = errors;
-if(typeof data65 !== "boolean"){
+if(valid36){
+if(data72.exact !== undefined){
+let data80 = data72.exact;
+const _errs204 = errors;
+if(typeof data80 !== "boolean"){
 return refuse(validate20, instancePath+"/packages/exact", 28);
 }
-if(true !== data65){
+if(true !== data80){
 return refuse(validate20, instancePath+"/packages/exact", 2);
 }
-var valid28 = _errs170 === errors;
+var valid36 = _errs204 === errors;
 }
 else {
-var valid28 = true;
+var valid36 = true;
 }
-if(valid28){
-if(data57.unknownFrom !== undefined){
-let data66 = data57.unknownFrom;
-const _errs172 = errors;
-if(!(isInteger(data66))){
+if(valid36){
+if(data72.unknownFrom !== undefined){
+let data81 = data72.unknownFrom;
+const _errs206 = errors;
+if(!(isInteger(data81))){
 return refuse(validate20, instancePath+"/packages/unknownFrom", 3);
 }
-if(errors === _errs172){
-if(isNumber(data66)){
-if(data66 > 9007199254740991 || isNaN(data66)){
+if(errors === _errs206){
+if(isNumber(data81)){
+if(data81 > 9007199254740991 || isNaN(data81)){
 return refuse(validate20, instancePath+"/packages/unknownFrom", 4);
 }
 else {
-if(data66 < 0 || isNaN(data66)){
+if(data81 < 0 || isNaN(data81)){
 return refuse(validate20, instancePath+"/packages/unknownFrom", 7);
 }
 }
 }
 }
-var valid28 = _errs172 === errors;
+var valid36 = _errs206 === errors;
 }
 else {
-var valid28 = true;
+var valid36 = true;
 }
 }
 }
@@ -1712,56 +2056,56 @@ else {
 return refuse(validate20, instancePath+"/packages", 18);
 }
 }
-var valid25 = _errs152 === errors;
+var valid25 = _errs186 === errors;
 }
 else {
 var valid25 = true;
 }
 if(valid25){
 if(data.exclusive !== undefined){
-let data67 = data.exclusive;
-const _errs174 = errors;
-if(errors === _errs174){
-if(isTable(data67)){
-let missing12;
-if(((data67.catalogs === undefined) && (missing12 = "catalogs")) || ((data67.removable === undefined) && (missing12 = "removable"))){
-return refuse(validate20, instancePath+"/exclusive", lacking(missing12));
+let data82 = data.exclusive;
+const _errs208 = errors;
+if(errors === _errs208){
+if(isTable(data82)){
+let missing16;
+if(((data82.catalogs === undefined) && (missing16 = "catalogs")) || ((data82.removable === undefined) && (missing16 = "removable"))){
+return refuse(validate20, instancePath+"/exclusive", lacking(missing16));
 }
 else {
-const _errs176 = errors;
-for(const key12 in data67){
-if(!((key12 === "catalogs") || (key12 === "removable"))){
+const _errs210 = errors;
+for(const key16 in data82){
+if(!((key16 === "catalogs") || (key16 === "removable"))){
 return refuse(validate20, instancePath+"/exclusive", 0);
 break;
 }
 }
-if(_errs176 === errors){
-if(data67.catalogs !== undefined){
-let data68 = data67.catalogs;
-const _errs177 = errors;
-if(errors === _errs177){
-if(isArray(data68)){
-if(data68.length > 1000){
+if(_errs210 === errors){
+if(data82.catalogs !== undefined){
+let data83 = data82.catalogs;
+const _errs211 = errors;
+if(errors === _errs211){
+if(isArray(data83)){
+if(data83.length > 1000){
 return refuse(validate20, instancePath+"/exclusive/catalogs", 29);
 }
 else {
-var valid33 = true;
-const len10 = data68.length;
-for(let i10=0; i10<len10; i10++){
-let data69 = data68[i10];
-const _errs179 = errors;
-if(errors === _errs179){
-if(isString(data69)){
-if(!pattern5.test(data69)){
-return refuse(validate20, instancePath+"/exclusive/catalogs/" + i10, 8);
+var valid41 = true;
+const len14 = data83.length;
+for(let i14=0; i14<len14; i14++){
+let data84 = data83[i14];
+const _errs213 = errors;
+if(errors === _errs213){
+if(isString(data84)){
+if(!pattern5.test(data84)){
+return refuse(validate20, instancePath+"/exclusive/catalogs/" + i14, 8);
 }
 }
 else {
-return refuse(validate20, instancePath+"/exclusive/catalogs/" + i10, 1);
+return refuse(validate20, instancePath+"/exclusive/catalogs/" + i14, 1);
 }
 }
-var valid33 = _errs179 === errors;
-if(!valid33){
+var valid41 = _errs213 === errors;
+if(!valid41){
 break;
 }
 }
@@ -1771,38 +2115,38 @@ else {
 return refuse(validate20, instancePath+"/exclusive/catalogs", 14);
 }
 }
-var valid32 = _errs177 === errors;
+var valid40 = _errs211 === errors;
 }
 else {
-var valid32 = true;
+var valid40 = true;
 }
-if(valid32){
-if(data67.removable !== undefined){
-let data70 = data67.removable;
-const _errs181 = errors;
-if(errors === _errs181){
-if(isArray(data70)){
-if(data70.length > 1000){
+if(valid40){
+if(data82.removable !== undefined){
+let data85 = data82.removable;
+const _errs215 = errors;
+if(errors === _errs215){
+if(isArray(data85)){
+if(data85.length > 1000){
 return refuse(validate20, instancePath+"/exclusive/removable", 29);
 }
 else {
-var valid34 = true;
-const len11 = data70.length;
-for(let i11=0; i11<len11; i11++){
-let data71 = data70[i11];
-const _errs183 = errors;
-if(errors === _errs183){
-if(isString(data71)){
-if(isLonger(data71, 4096)){
-return refuse(validate20, instancePath+"/exclusive/removable/" + i11, 33);
+var valid42 = true;
+const len15 = data85.length;
+for(let i15=0; i15<len15; i15++){
+let data86 = data85[i15];
+const _errs217 = errors;
+if(errors === _errs217){
+if(isString(data86)){
+if(isLonger(data86, 4096)){
+return refuse(validate20, instancePath+"/exclusive/removable/" + i15, 33);
 }
 }
 else {
-return refuse(validate20, instancePath+"/exclusive/removable/" + i11, 1);
+return refuse(validate20, instancePath+"/exclusive/removable/" + i15, 1);
 }
 }
-var valid34 = _errs183 === errors;
-if(!valid34){
+var valid42 = _errs217 === errors;
+if(!valid42){
 break;
 }
 }
@@ -1812,10 +2156,10 @@ else {
 return refuse(validate20, instancePath+"/exclusive/removable", 14);
 }
 }
-var valid32 = _errs181 === errors;
+var valid40 = _errs215 === errors;
 }
 else {
-var valid32 = true;
+var valid40 = true;
 }
 }
 }
@@ -1825,10 +2169,11 @@ else {
 return refuse(validate20, instancePath+"/exclusive", 18);
 }
 }
-var valid25 = _errs174 === errors;
+var valid25 = _errs208 === errors;
 }
 else {
 var valid25 = true;
+}
 }
 }
 }
@@ -1849,43 +2194,43 @@ props0 = true;
 }
 }
 else if(tag0 === "cancel"){
-const _errs185 = errors;
-if(errors === _errs185){
+const _errs219 = errors;
+if(errors === _errs219){
 if(isTable(data)){
-let missing13;
-if(((data.type === undefined) && (missing13 = "type")) || ((data.assignment === undefined) && (missing13 = "assignment"))){
-return refuse(validate20, instancePath, lacking(missing13));
+let missing17;
+if(((data.type === undefined) && (missing17 = "type")) || ((data.assignment === undefined) && (missing17 = "assignment"))){
+return refuse(validate20, instancePath, lacking(missing17));
 }
 else {
-const _errs187 = errors;
-for(const key13 in data){
-if(!(((key13 === "type") || (key13 === "assignment")) || (key13 === "kill"))){
+const _errs221 = errors;
+for(const key17 in data){
+if(!(((key17 === "type") || (key17 === "assignment")) || (key17 === "kill"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs187 === errors){
+if(_errs221 === errors){
 if(data.type !== undefined){
-let data72 = data.type;
-const _errs188 = errors;
-if(!isString(data72)){
+let data87 = data.type;
+const _errs222 = errors;
+if(!isString(data87)){
 return refuse(validate20, instancePath+"/type", 1);
 }
-if("cancel" !== data72){
+if("cancel" !== data87){
 return refuse(validate20, instancePath+"/type", 2);
 }
-var valid36 = _errs188 === errors;
+var valid44 = _errs222 === errors;
 }
 else {
-var valid36 = true;
+var valid44 = true;
 }
-if(valid36){
+if(valid44){
 if(data.assignment !== undefined){
-let data73 = data.assignment;
-const _errs190 = errors;
-if(errors === _errs190){
-if(isString(data73)){
-if(!pattern17.test(data73)){
+let data88 = data.assignment;
+const _errs224 = errors;
+if(errors === _errs224){
+if(isString(data88)){
+if(!pattern17.test(data88)){
 return refuse(validate20, instancePath+"/assignment", 34);
 }
 }
@@ -1893,21 +2238,21 @@ else {
 return refuse(validate20, instancePath+"/assignment", 1);
 }
 }
-var valid36 = _errs190 === errors;
+var valid44 = _errs224 === errors;
 }
 else {
-var valid36 = true;
+var valid44 = true;
 }
-if(valid36){
+if(valid44){
 if(data.kill !== undefined){
-const _errs192 = errors;
+const _errs226 = errors;
 if(typeof data.kill !== "boolean"){
 return refuse(validate20, instancePath+"/kill", 28);
 }
-var valid36 = _errs192 === errors;
+var valid44 = _errs226 === errors;
 }
 else {
-var valid36 = true;
+var valid44 = true;
 }
 }
 }
@@ -1923,47 +2268,47 @@ props0 = true;
 }
 }
 else if(tag0 === "question"){
-const _errs194 = errors;
-if(errors === _errs194){
+const _errs228 = errors;
+if(errors === _errs228){
 if(isTable(data)){
-let missing14;
-if(((((data.type === undefined) && (missing14 = "type")) || ((data.id === undefined) && (missing14 = "id"))) || ((data.asks === undefined) && (missing14 = "asks"))) || ((data.sealed === undefined) && (missing14 = "sealed"))){
-return refuse(validate20, instancePath, lacking(missing14));
+let missing18;
+if(((((data.type === undefined) && (missing18 = "type")) || ((data.id === undefined) && (missing18 = "id"))) || ((data.asks === undefined) && (missing18 = "asks"))) || ((data.sealed === undefined) && (missing18 = "sealed"))){
+return refuse(validate20, instancePath, lacking(missing18));
 }
 else {
-const _errs196 = errors;
-for(const key14 in data){
-if(!((((key14 === "type") || (key14 === "id")) || (key14 === "asks")) || (key14 === "sealed"))){
+const _errs230 = errors;
+for(const key18 in data){
+if(!((((key18 === "type") || (key18 === "id")) || (key18 === "asks")) || (key18 === "sealed"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs196 === errors){
+if(_errs230 === errors){
 if(data.type !== undefined){
-let data75 = data.type;
-const _errs197 = errors;
-if(!isString(data75)){
+let data90 = data.type;
+const _errs231 = errors;
+if(!isString(data90)){
 return refuse(validate20, instancePath+"/type", 1);
 }
-if("question" !== data75){
+if("question" !== data90){
 return refuse(validate20, instancePath+"/type", 2);
 }
-var valid38 = _errs197 === errors;
+var valid46 = _errs231 === errors;
 }
 else {
-var valid38 = true;
+var valid46 = true;
 }
-if(valid38){
+if(valid46){
 if(data.id !== undefined){
-let data76 = data.id;
-const _errs199 = errors;
-if(errors === _errs199){
-if(isString(data76)){
-if(isLonger(data76, 64)){
+let data91 = data.id;
+const _errs233 = errors;
+if(errors === _errs233){
+if(isString(data91)){
+if(isLonger(data91, 64)){
 return refuse(validate20, instancePath+"/id", 20);
 }
 else {
-if(data76.length < 1){
+if(data91.length < 1){
 return refuse(validate20, instancePath+"/id", 21);
 }
 }
@@ -1972,400 +2317,81 @@ else {
 return refuse(validate20, instancePath+"/id", 1);
 }
 }
-var valid38 = _errs199 === errors;
-}
-else {
-var valid38 = true;
-}
-if(valid38){
-if(data.asks !== undefined){
-let data77 = data.asks;
-const _errs201 = errors;
-if(errors === _errs201){
-if(isArray(data77)){
-if(data77.length > 64){
-return refuse(validate20, instancePath+"/asks", 35);
-}
-else {
-if(data77.length < 1){
-return refuse(validate20, instancePath+"/asks", 36);
-}
-else {
-var valid39 = true;
-const len12 = data77.length;
-for(let i12=0; i12<len12; i12++){
-let data78 = data77[i12];
-const _errs203 = errors;
-if(errors === _errs203){
-if(isTable(data78)){
-const tag1 = data78.ask;
-if(typeof tag1 == "string"){
-if(tag1 === "tcp"){
-const _errs206 = errors;
-if(errors === _errs206){
-if(isTable(data78)){
-if(data78.timeoutMs === undefined){
-data78.timeoutMs = 5000;
-}
-let missing15;
-if(((data78.ask === undefined) && (missing15 = "ask")) || ((data78.port === undefined) && (missing15 = "port"))){
-return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing15));
-}
-else {
-const _errs208 = errors;
-for(const key15 in data78){
-if(!((((key15 === "ask") || (key15 === "host")) || (key15 === "port")) || (key15 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, 0);
-break;
-}
-}
-if(_errs208 === errors){
-if(data78.ask !== undefined){
-let data79 = data78.ask;
-const _errs209 = errors;
-if(!isString(data79)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
-}
-if("tcp" !== data79){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
-}
-var valid42 = _errs209 === errors;
-}
-else {
-var valid42 = true;
-}
-if(valid42){
-if(data78.host !== undefined){
-let data80 = data78.host;
-const _errs211 = errors;
-if(errors === _errs211){
-if(isString(data80)){
-if(isLonger(data80, 255)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/host", 37);
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/host", 1);
-}
-}
-var valid42 = _errs211 === errors;
-}
-else {
-var valid42 = true;
-}
-if(valid42){
-if(data78.port !== undefined){
-let data81 = data78.port;
-const _errs213 = errors;
-if(!(isInteger(data81))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", 3);
-}
-if(errors === _errs213){
-if(isNumber(data81)){
-if(data81 > 65535 || isNaN(data81)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", 38);
-}
-else {
-if(data81 < 1 || isNaN(data81)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", 5);
-}
-}
-}
-}
-var valid42 = _errs213 === errors;
-}
-else {
-var valid42 = true;
-}
-if(valid42){
-let data82 = data78.timeoutMs;
-const _errs215 = errors;
-if(!(isInteger(data82))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
-}
-if(errors === _errs215){
-if(isNumber(data82)){
-if(data82 > 60000 || isNaN(data82)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
-}
-else {
-if(data82 < 100 || isNaN(data82)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
-}
-}
-}
-}
-var valid42 = _errs215 === errors;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12, 18);
-}
-}
-var props1 = true;
-}
-else if(tag1 === "http"){
-const _errs217 = errors;
-if(errors === _errs217){
-if(isTable(data78)){
-if(data78.timeoutMs === undefined){
-data78.timeoutMs = 5000;
-}
-let missing16;
-if(((data78.ask === undefined) && (missing16 = "ask")) || ((data78.url === undefined) && (missing16 = "url"))){
-return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing16));
-}
-else {
-const _errs219 = errors;
-for(const key16 in data78){
-if(!(((key16 === "ask") || (key16 === "url")) || (key16 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, 0);
-break;
-}
-}
-if(_errs219 === errors){
-if(data78.ask !== undefined){
-let data83 = data78.ask;
-const _errs220 = errors;
-if(!isString(data83)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
-}
-if("http" !== data83){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
-}
-var valid44 = _errs220 === errors;
-}
-else {
-var valid44 = true;
-}
-if(valid44){
-if(data78.url !== undefined){
-let data84 = data78.url;
-const _errs222 = errors;
-if(errors === _errs222){
-if(isString(data84)){
-if(!pattern23.test(data84)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/url", 41);
-}
-else {
-if(isLonger(data84, 2048)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/url", 42);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/url", 1);
-}
-}
-var valid44 = _errs222 === errors;
-}
-else {
-var valid44 = true;
-}
-if(valid44){
-let data85 = data78.timeoutMs;
-const _errs224 = errors;
-if(!(isInteger(data85))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
-}
-if(errors === _errs224){
-if(isNumber(data85)){
-if(data85 > 60000 || isNaN(data85)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
-}
-else {
-if(data85 < 100 || isNaN(data85)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
-}
-}
-}
-}
-var valid44 = _errs224 === errors;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12, 18);
-}
-}
-if(props1 !== true){
-props1 = true;
-}
-}
-else if(tag1 === "file"){
-const _errs226 = errors;
-if(errors === _errs226){
-if(isTable(data78)){
-let missing17;
-if(((data78.ask === undefined) && (missing17 = "ask")) || ((data78.path === undefined) && (missing17 = "path"))){
-return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing17));
-}
-else {
-const _errs228 = errors;
-for(const key17 in data78){
-if(!(((key17 === "ask") || (key17 === "path")) || (key17 === "as"))){
-return refuse(validate20, instancePath+"/asks/" + i12, 0);
-break;
-}
-}
-if(_errs228 === errors){
-if(data78.ask !== undefined){
-let data86 = data78.ask;
-const _errs229 = errors;
-if(!isString(data86)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
-}
-if("file" !== data86){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
-}
-var valid46 = _errs229 === errors;
-}
-else {
-var valid46 = true;
-}
-if(valid46){
-if(data78.path !== undefined){
-let data87 = data78.path;
-const _errs231 = errors;
-if(errors === _errs231){
-if(isString(data87)){
-if(isLonger(data87, 4096)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/path", 33);
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/path", 1);
-}
-}
-var valid46 = _errs231 === errors;
-}
-else {
-var valid46 = true;
-}
-if(valid46){
-if(data78.as !== undefined){
-let data88 = data78.as;
-const _errs233 = errors;
-if(!isString(data88)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/as", 1);
-}
-if(!((data88 === "digest") || (data88 === "bytes"))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/as", 43);
-}
 var valid46 = _errs233 === errors;
 }
 else {
 var valid46 = true;
 }
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12, 18);
-}
-}
-if(props1 !== true){
-props1 = true;
-}
-}
-else if(tag1 === "unit"){
+if(valid46){
+if(data.asks !== undefined){
+let data92 = data.asks;
 const _errs235 = errors;
 if(errors === _errs235){
-if(isTable(data78)){
-let missing18;
-if(((data78.ask === undefined) && (missing18 = "ask")) || ((data78.name === undefined) && (missing18 = "name"))){
-return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing18));
+if(isArray(data92)){
+if(data92.length > 64){
+return refuse(validate20, instancePath+"/asks", 38);
 }
 else {
+if(data92.length < 1){
+return refuse(validate20, instancePath+"/asks", 39);
+}
+else {
+var valid47 = true;
+const len16 = data92.length;
+for(let i16=0; i16<len16; i16++){
+let data93 = data92[i16];
 const _errs237 = errors;
-for(const key18 in data78){
-if(!((key18 === "ask") || (key18 === "name"))){
-return refuse(validate20, instancePath+"/asks/" + i12, 0);
-break;
-}
-}
-if(_errs237 === errors){
-if(data78.ask !== undefined){
-let data89 = data78.ask;
-const _errs238 = errors;
-if(!isString(data89)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
-}
-if("unit" !== data89){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
-}
-var valid48 = _errs238 === errors;
-}
-else {
-var valid48 = true;
-}
-if(valid48){
-if(data78.name !== undefined){
-let data90 = data78.name;
+if(errors === _errs237){
+if(isTable(data93)){
+const tag1 = data93.ask;
+if(typeof tag1 == "string"){
+if(tag1 === "tcp"){
 const _errs240 = errors;
 if(errors === _errs240){
-if(isString(data90)){
-if(isLonger(data90, 256)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/name", 44);
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/name", 1);
-}
-}
-var valid48 = _errs240 === errors;
-}
-else {
-var valid48 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12, 18);
-}
-}
-if(props1 !== true){
-props1 = true;
-}
-}
-else if(tag1 === "redis"){
-const _errs242 = errors;
-if(errors === _errs242){
-if(isTable(data78)){
-if(data78.timeoutMs === undefined){
-data78.timeoutMs = 5000;
+if(isTable(data93)){
+if(data93.timeoutMs === undefined){
+data93.timeoutMs = 5000;
 }
 let missing19;
-if((((data78.ask === undefined) && (missing19 = "ask")) || ((data78.port === undefined) && (missing19 = "port"))) || ((data78.words === undefined) && (missing19 = "words"))){
-return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing19));
+if(((data93.ask === undefined) && (missing19 = "ask")) || ((data93.port === undefined) && (missing19 = "port"))){
+return refuse(validate20, instancePath+"/asks/" + i16, lacking(missing19));
 }
 else {
-const _errs244 = errors;
-for(const key19 in data78){
-if(!((((((key19 === "ask") || (key19 === "host")) || (key19 === "port")) || (key19 === "words")) || (key19 === "password")) || (key19 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, 0);
+const _errs242 = errors;
+for(const key19 in data93){
+if(!((((key19 === "ask") || (key19 === "host")) || (key19 === "port")) || (key19 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i16, 0);
 break;
 }
 }
-if(_errs244 === errors){
-if(data78.ask !== undefined){
-let data91 = data78.ask;
-const _errs245 = errors;
-if(!isString(data91)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
+if(_errs242 === errors){
+if(data93.ask !== undefined){
+let data94 = data93.ask;
+const _errs243 = errors;
+if(!isString(data94)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 1);
 }
-if("redis" !== data91){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
+if("tcp" !== data94){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 2);
+}
+var valid50 = _errs243 === errors;
+}
+else {
+var valid50 = true;
+}
+if(valid50){
+if(data93.host !== undefined){
+let data95 = data93.host;
+const _errs245 = errors;
+if(errors === _errs245){
+if(isString(data95)){
+if(isLonger(data95, 255)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/host", 40);
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16+"/host", 1);
+}
 }
 var valid50 = _errs245 === errors;
 }
@@ -2373,17 +2399,22 @@ else {
 var valid50 = true;
 }
 if(valid50){
-if(data78.host !== undefined){
-let data92 = data78.host;
+if(data93.port !== undefined){
+let data96 = data93.port;
 const _errs247 = errors;
-if(errors === _errs247){
-if(isString(data92)){
-if(isLonger(data92, 255)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/host", 37);
+if(!(isInteger(data96))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/port", 3);
 }
+if(errors === _errs247){
+if(isNumber(data96)){
+if(data96 > 65535 || isNaN(data96)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/port", 41);
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/host", 1);
+if(data96 < 1 || isNaN(data96)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/port", 5);
+}
+}
 }
 }
 var valid50 = _errs247 === errors;
@@ -2392,60 +2423,374 @@ else {
 var valid50 = true;
 }
 if(valid50){
-if(data78.port !== undefined){
-let data93 = data78.port;
+let data97 = data93.timeoutMs;
 const _errs249 = errors;
-if(!(isInteger(data93))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", 3);
+if(!(isInteger(data97))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 3);
 }
 if(errors === _errs249){
-if(isNumber(data93)){
-if(data93 > 65535 || isNaN(data93)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", 38);
+if(isNumber(data97)){
+if(data97 > 60000 || isNaN(data97)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 42);
 }
 else {
-if(data93 < 1 || isNaN(data93)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", 5);
+if(data97 < 100 || isNaN(data97)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 43);
 }
 }
 }
 }
 var valid50 = _errs249 === errors;
 }
-else {
-var valid50 = true;
 }
-if(valid50){
-if(data78.words !== undefined){
-let data94 = data78.words;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16, 18);
+}
+}
+var props1 = true;
+}
+else if(tag1 === "http"){
 const _errs251 = errors;
 if(errors === _errs251){
-if(isArray(data94)){
-if(data94.length > 16){
-return refuse(validate20, instancePath+"/asks/" + i12+"/words", 45);
+if(isTable(data93)){
+if(data93.timeoutMs === undefined){
+data93.timeoutMs = 5000;
+}
+let missing20;
+if(((data93.ask === undefined) && (missing20 = "ask")) || ((data93.url === undefined) && (missing20 = "url"))){
+return refuse(validate20, instancePath+"/asks/" + i16, lacking(missing20));
 }
 else {
-if(data94.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i12+"/words", 36);
-}
-else {
-var valid51 = true;
-const len13 = data94.length;
-for(let i13=0; i13<len13; i13++){
-let data95 = data94[i13];
 const _errs253 = errors;
-if(errors === _errs253){
-if(isString(data95)){
-if(isLonger(data95, 1024)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/words/" + i13, 46);
+for(const key20 in data93){
+if(!(((key20 === "ask") || (key20 === "url")) || (key20 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i16, 0);
+break;
+}
+}
+if(_errs253 === errors){
+if(data93.ask !== undefined){
+let data98 = data93.ask;
+const _errs254 = errors;
+if(!isString(data98)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 1);
+}
+if("http" !== data98){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 2);
+}
+var valid52 = _errs254 === errors;
+}
+else {
+var valid52 = true;
+}
+if(valid52){
+if(data93.url !== undefined){
+let data99 = data93.url;
+const _errs256 = errors;
+if(errors === _errs256){
+if(isString(data99)){
+if(!pattern24.test(data99)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/url", 44);
+}
+else {
+if(isLonger(data99, 2048)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/url", 45);
+}
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/words/" + i13, 1);
+return refuse(validate20, instancePath+"/asks/" + i16+"/url", 1);
 }
 }
-var valid51 = _errs253 === errors;
-if(!valid51){
+var valid52 = _errs256 === errors;
+}
+else {
+var valid52 = true;
+}
+if(valid52){
+let data100 = data93.timeoutMs;
+const _errs258 = errors;
+if(!(isInteger(data100))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 3);
+}
+if(errors === _errs258){
+if(isNumber(data100)){
+if(data100 > 60000 || isNaN(data100)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 42);
+}
+else {
+if(data100 < 100 || isNaN(data100)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 43);
+}
+}
+}
+}
+var valid52 = _errs258 === errors;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16, 18);
+}
+}
+if(props1 !== true){
+props1 = true;
+}
+}
+else if(tag1 === "file"){
+const _errs260 = errors;
+if(errors === _errs260){
+if(isTable(data93)){
+let missing21;
+if(((data93.ask === undefined) && (missing21 = "ask")) || ((data93.path === undefined) && (missing21 = "path"))){
+return refuse(validate20, instancePath+"/asks/" + i16, lacking(missing21));
+}
+else {
+const _errs262 = errors;
+for(const key21 in data93){
+if(!(((key21 === "ask") || (key21 === "path")) || (key21 === "as"))){
+return refuse(validate20, instancePath+"/asks/" + i16, 0);
+break;
+}
+}
+if(_errs262 === errors){
+if(data93.ask !== undefined){
+let data101 = data93.ask;
+const _errs263 = errors;
+if(!isString(data101)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 1);
+}
+if("file" !== data101){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 2);
+}
+var valid54 = _errs263 === errors;
+}
+else {
+var valid54 = true;
+}
+if(valid54){
+if(data93.path !== undefined){
+let data102 = data93.path;
+const _errs265 = errors;
+if(errors === _errs265){
+if(isString(data102)){
+if(isLonger(data102, 4096)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/path", 33);
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16+"/path", 1);
+}
+}
+var valid54 = _errs265 === errors;
+}
+else {
+var valid54 = true;
+}
+if(valid54){
+if(data93.as !== undefined){
+let data103 = data93.as;
+const _errs267 = errors;
+if(!isString(data103)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/as", 1);
+}
+if(!((data103 === "digest") || (data103 === "bytes"))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/as", 46);
+}
+var valid54 = _errs267 === errors;
+}
+else {
+var valid54 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16, 18);
+}
+}
+if(props1 !== true){
+props1 = true;
+}
+}
+else if(tag1 === "unit"){
+const _errs269 = errors;
+if(errors === _errs269){
+if(isTable(data93)){
+let missing22;
+if(((data93.ask === undefined) && (missing22 = "ask")) || ((data93.name === undefined) && (missing22 = "name"))){
+return refuse(validate20, instancePath+"/asks/" + i16, lacking(missing22));
+}
+else {
+const _errs271 = errors;
+for(const key22 in data93){
+if(!((key22 === "ask") || (key22 === "name"))){
+return refuse(validate20, instancePath+"/asks/" + i16, 0);
+break;
+}
+}
+if(_errs271 === errors){
+if(data93.ask !== undefined){
+let data104 = data93.ask;
+const _errs272 = errors;
+if(!isString(data104)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 1);
+}
+if("unit" !== data104){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 2);
+}
+var valid56 = _errs272 === errors;
+}
+else {
+var valid56 = true;
+}
+if(valid56){
+if(data93.name !== undefined){
+let data105 = data93.name;
+const _errs274 = errors;
+if(errors === _errs274){
+if(isString(data105)){
+if(isLonger(data105, 256)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/name", 47);
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16+"/name", 1);
+}
+}
+var valid56 = _errs274 === errors;
+}
+else {
+var valid56 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16, 18);
+}
+}
+if(props1 !== true){
+props1 = true;
+}
+}
+else if(tag1 === "redis"){
+const _errs276 = errors;
+if(errors === _errs276){
+if(isTable(data93)){
+if(data93.timeoutMs === undefined){
+data93.timeoutMs = 5000;
+}
+let missing23;
+if((((data93.ask === undefined) && (missing23 = "ask")) || ((data93.port === undefined) && (missing23 = "port"))) || ((data93.words === undefined) && (missing23 = "words"))){
+return refuse(validate20, instancePath+"/asks/" + i16, lacking(missing23));
+}
+else {
+const _errs278 = errors;
+for(const key23 in data93){
+if(!((((((key23 === "ask") || (key23 === "host")) || (key23 === "port")) || (key23 === "words")) || (key23 === "password")) || (key23 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i16, 0);
+break;
+}
+}
+if(_errs278 === errors){
+if(data93.ask !== undefined){
+let data106 = data93.ask;
+const _errs279 = errors;
+if(!isString(data106)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 1);
+}
+if("redis" !== data106){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 2);
+}
+var valid58 = _errs279 === errors;
+}
+else {
+var valid58 = true;
+}
+if(valid58){
+if(data93.host !== undefined){
+let data107 = data93.host;
+const _errs281 = errors;
+if(errors === _errs281){
+if(isString(data107)){
+if(isLonger(data107, 255)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/host", 40);
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16+"/host", 1);
+}
+}
+var valid58 = _errs281 === errors;
+}
+else {
+var valid58 = true;
+}
+if(valid58){
+if(data93.port !== undefined){
+let data108 = data93.port;
+const _errs283 = errors;
+if(!(isInteger(data108))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/port", 3);
+}
+if(errors === _errs283){
+if(isNumber(data108)){
+if(data108 > 65535 || isNaN(data108)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/port", 41);
+}
+else {
+if(data108 < 1 || isNaN(data108)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/port", 5);
+}
+}
+}
+}
+var valid58 = _errs283 === errors;
+}
+else {
+var valid58 = true;
+}
+if(valid58){
+if(data93.words !== undefined){
+let data109 = data93.words;
+const _errs285 = errors;
+if(errors === _errs285){
+if(isArray(data109)){
+if(data109.length > 16){
+return refuse(validate20, instancePath+"/asks/" + i16+"/words", 36);
+}
+else {
+if(data109.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i16+"/words", 39);
+}
+else {
+var valid59 = true;
+const len17 = data109.length;
+for(let i17=0; i17<len17; i17++){
+let data110 = data109[i17];
+const _errs287 = errors;
+if(errors === _errs287){
+if(isString(data110)){
+if(isLonger(data110, 1024)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/words/" + i17, 48);
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16+"/words/" + i17, 1);
+}
+}
+var valid59 = _errs287 === errors;
+if(!valid59){
 break;
 }
 }
@@ -2453,62 +2798,62 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/words", 14);
+return refuse(validate20, instancePath+"/asks/" + i16+"/words", 14);
 }
 }
-var valid50 = _errs251 === errors;
-}
-else {
-var valid50 = true;
-}
-if(valid50){
-if(data78.password !== undefined){
-let data96 = data78.password;
-const _errs255 = errors;
-if(errors === _errs255){
-if(isString(data96)){
-if(isLonger(data96, 1024)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/password", 46);
-}
+var valid58 = _errs285 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/password", 1);
+var valid58 = true;
 }
-}
-var valid50 = _errs255 === errors;
-}
-else {
-var valid50 = true;
-}
-if(valid50){
-let data97 = data78.timeoutMs;
-const _errs257 = errors;
-if(!(isInteger(data97))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
-}
-if(errors === _errs257){
-if(isNumber(data97)){
-if(data97 > 60000 || isNaN(data97)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
-}
-else {
-if(data97 < 100 || isNaN(data97)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
-}
-}
-}
-}
-var valid50 = _errs257 === errors;
-}
-}
-}
-}
-}
-}
+if(valid58){
+if(data93.password !== undefined){
+let data111 = data93.password;
+const _errs289 = errors;
+if(errors === _errs289){
+if(isString(data111)){
+if(isLonger(data111, 1024)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/password", 48);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, 18);
+return refuse(validate20, instancePath+"/asks/" + i16+"/password", 1);
+}
+}
+var valid58 = _errs289 === errors;
+}
+else {
+var valid58 = true;
+}
+if(valid58){
+let data112 = data93.timeoutMs;
+const _errs291 = errors;
+if(!(isInteger(data112))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 3);
+}
+if(errors === _errs291){
+if(isNumber(data112)){
+if(data112 > 60000 || isNaN(data112)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 42);
+}
+else {
+if(data112 < 100 || isNaN(data112)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 43);
+}
+}
+}
+}
+var valid58 = _errs291 === errors;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16, 18);
 }
 }
 if(props1 !== true){
@@ -2516,70 +2861,70 @@ props1 = true;
 }
 }
 else if(tag1 === "command"){
-const _errs259 = errors;
-if(errors === _errs259){
-if(isTable(data78)){
-if(data78.timeoutMs === undefined){
-data78.timeoutMs = 5000;
+const _errs293 = errors;
+if(errors === _errs293){
+if(isTable(data93)){
+if(data93.timeoutMs === undefined){
+data93.timeoutMs = 5000;
 }
-let missing20;
-if(((data78.ask === undefined) && (missing20 = "ask")) || ((data78.argv === undefined) && (missing20 = "argv"))){
-return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing20));
+let missing24;
+if(((data93.ask === undefined) && (missing24 = "ask")) || ((data93.argv === undefined) && (missing24 = "argv"))){
+return refuse(validate20, instancePath+"/asks/" + i16, lacking(missing24));
 }
 else {
-const _errs261 = errors;
-for(const key20 in data78){
-if(!(((((key20 === "ask") || (key20 === "argv")) || (key20 === "group")) || (key20 === "reads")) || (key20 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, 0);
+const _errs295 = errors;
+for(const key24 in data93){
+if(!(((((key24 === "ask") || (key24 === "argv")) || (key24 === "group")) || (key24 === "reads")) || (key24 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i16, 0);
 break;
 }
 }
-if(_errs261 === errors){
-if(data78.ask !== undefined){
-let data98 = data78.ask;
-const _errs262 = errors;
-if(!isString(data98)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
+if(_errs295 === errors){
+if(data93.ask !== undefined){
+let data113 = data93.ask;
+const _errs296 = errors;
+if(!isString(data113)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 1);
 }
-if("command" !== data98){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
+if("command" !== data113){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 2);
 }
-var valid53 = _errs262 === errors;
-}
-else {
-var valid53 = true;
-}
-if(valid53){
-if(data78.argv !== undefined){
-let data99 = data78.argv;
-const _errs264 = errors;
-if(errors === _errs264){
-if(isArray(data99)){
-if(data99.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i12+"/argv", 47);
+var valid61 = _errs296 === errors;
 }
 else {
-if(data99.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i12+"/argv", 36);
+var valid61 = true;
+}
+if(valid61){
+if(data93.argv !== undefined){
+let data114 = data93.argv;
+const _errs298 = errors;
+if(errors === _errs298){
+if(isArray(data114)){
+if(data114.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i16+"/argv", 49);
 }
 else {
-var valid54 = true;
-const len14 = data99.length;
-for(let i14=0; i14<len14; i14++){
-let data100 = data99[i14];
-const _errs266 = errors;
-if(errors === _errs266){
-if(isString(data100)){
-if(isLonger(data100, 4096)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/argv/" + i14, 33);
+if(data114.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i16+"/argv", 39);
+}
+else {
+var valid62 = true;
+const len18 = data114.length;
+for(let i18=0; i18<len18; i18++){
+let data115 = data114[i18];
+const _errs300 = errors;
+if(errors === _errs300){
+if(isString(data115)){
+if(isLonger(data115, 4096)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/argv/" + i18, 33);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/argv/" + i14, 1);
+return refuse(validate20, instancePath+"/asks/" + i16+"/argv/" + i18, 1);
 }
 }
-var valid54 = _errs266 === errors;
-if(!valid54){
+var valid62 = _errs300 === errors;
+if(!valid62){
 break;
 }
 }
@@ -2587,76 +2932,76 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/argv", 14);
+return refuse(validate20, instancePath+"/asks/" + i16+"/argv", 14);
 }
 }
-var valid53 = _errs264 === errors;
-}
-else {
-var valid53 = true;
-}
-if(valid53){
-if(data78.group !== undefined){
-let data101 = data78.group;
-const _errs268 = errors;
-if(errors === _errs268){
-if(isString(data101)){
-if(!pattern24.test(data101)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/group", 48);
-}
+var valid61 = _errs298 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/group", 1);
+var valid61 = true;
 }
-}
-var valid53 = _errs268 === errors;
-}
-else {
-var valid53 = true;
-}
-if(valid53){
-if(data78.reads !== undefined){
-let data102 = data78.reads;
-const _errs270 = errors;
-if(!isString(data102)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/reads", 1);
-}
-if("everything" !== data102){
-return refuse(validate20, instancePath+"/asks/" + i12+"/reads", 2);
-}
-var valid53 = _errs270 === errors;
-}
-else {
-var valid53 = true;
-}
-if(valid53){
-let data103 = data78.timeoutMs;
-const _errs272 = errors;
-if(!(isInteger(data103))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
-}
-if(errors === _errs272){
-if(isNumber(data103)){
-if(data103 > 60000 || isNaN(data103)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
-}
-else {
-if(data103 < 100 || isNaN(data103)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
-}
-}
-}
-}
-var valid53 = _errs272 === errors;
-}
-}
-}
-}
-}
+if(valid61){
+if(data93.group !== undefined){
+let data116 = data93.group;
+const _errs302 = errors;
+if(errors === _errs302){
+if(isString(data116)){
+if(!pattern25.test(data116)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/group", 50);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, 18);
+return refuse(validate20, instancePath+"/asks/" + i16+"/group", 1);
+}
+}
+var valid61 = _errs302 === errors;
+}
+else {
+var valid61 = true;
+}
+if(valid61){
+if(data93.reads !== undefined){
+let data117 = data93.reads;
+const _errs304 = errors;
+if(!isString(data117)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/reads", 1);
+}
+if("everything" !== data117){
+return refuse(validate20, instancePath+"/asks/" + i16+"/reads", 2);
+}
+var valid61 = _errs304 === errors;
+}
+else {
+var valid61 = true;
+}
+if(valid61){
+let data118 = data93.timeoutMs;
+const _errs306 = errors;
+if(!(isInteger(data118))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 3);
+}
+if(errors === _errs306){
+if(isNumber(data118)){
+if(data118 > 60000 || isNaN(data118)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 42);
+}
+else {
+if(data118 < 100 || isNaN(data118)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 43);
+}
+}
+}
+}
+var valid61 = _errs306 === errors;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16, 18);
 }
 }
 if(props1 !== true){
@@ -2664,36 +3009,36 @@ props1 = true;
 }
 }
 else if(tag1 === "clock"){
-const _errs274 = errors;
-if(errors === _errs274){
-if(isTable(data78)){
-let missing21;
-if((data78.ask === undefined) && (missing21 = "ask")){
-return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing21));
+const _errs308 = errors;
+if(errors === _errs308){
+if(isTable(data93)){
+let missing25;
+if((data93.ask === undefined) && (missing25 = "ask")){
+return refuse(validate20, instancePath+"/asks/" + i16, lacking(missing25));
 }
 else {
-const _errs276 = errors;
-for(const key21 in data78){
-if(!(key21 === "ask")){
-return refuse(validate20, instancePath+"/asks/" + i12, 0);
+const _errs310 = errors;
+for(const key25 in data93){
+if(!(key25 === "ask")){
+return refuse(validate20, instancePath+"/asks/" + i16, 0);
 break;
 }
 }
-if(_errs276 === errors){
-if(data78.ask !== undefined){
-let data104 = data78.ask;
-if(!isString(data104)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
+if(_errs310 === errors){
+if(data93.ask !== undefined){
+let data119 = data93.ask;
+if(!isString(data119)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 1);
 }
-if("clock" !== data104){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
+if("clock" !== data119){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 2);
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, 18);
+return refuse(validate20, instancePath+"/asks/" + i16, 18);
 }
 }
 if(props1 !== true){
@@ -2701,366 +3046,30 @@ props1 = true;
 }
 }
 else if(tag1 === "ports"){
-const _errs279 = errors;
-if(errors === _errs279){
-if(isTable(data78)){
-let missing22;
-if(((data78.ask === undefined) && (missing22 = "ask")) || ((data78.ports === undefined) && (missing22 = "ports"))){
-return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing22));
-}
-else {
-const _errs281 = errors;
-for(const key22 in data78){
-if(!((key22 === "ask") || (key22 === "ports"))){
-return refuse(validate20, instancePath+"/asks/" + i12, 0);
-break;
-}
-}
-if(_errs281 === errors){
-if(data78.ask !== undefined){
-let data105 = data78.ask;
-const _errs282 = errors;
-if(!isString(data105)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
-}
-if("ports" !== data105){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
-}
-var valid58 = _errs282 === errors;
-}
-else {
-var valid58 = true;
-}
-if(valid58){
-if(data78.ports !== undefined){
-let data106 = data78.ports;
-const _errs284 = errors;
-if(errors === _errs284){
-if(isArray(data106)){
-if(data106.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports", 47);
-}
-else {
-var valid59 = true;
-const len15 = data106.length;
-for(let i15=0; i15<len15; i15++){
-let data107 = data106[i15];
-const _errs286 = errors;
-if(errors === _errs286){
-if(isTable(data107)){
-let missing23;
-if(((data107.transport === undefined) && (missing23 = "transport")) || ((data107.port === undefined) && (missing23 = "port"))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15, lacking(missing23));
-}
-else {
-const _errs288 = errors;
-for(const key23 in data107){
-if(!((key23 === "transport") || (key23 === "port"))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15, 0);
-break;
-}
-}
-if(_errs288 === errors){
-if(data107.transport !== undefined){
-let data108 = data107.transport;
-const _errs289 = errors;
-if(!isString(data108)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/transport", 1);
-}
-if(!((data108 === "tcp") || (data108 === "udp"))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/transport", 43);
-}
-var valid60 = _errs289 === errors;
-}
-else {
-var valid60 = true;
-}
-if(valid60){
-if(data107.port !== undefined){
-let data109 = data107.port;
-const _errs291 = errors;
-if(!(isInteger(data109))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/port", 3);
-}
-if(errors === _errs291){
-if(isNumber(data109)){
-if(data109 > 65535 || isNaN(data109)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/port", 38);
-}
-else {
-if(data109 < 1 || isNaN(data109)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15+"/port", 5);
-}
-}
-}
-}
-var valid60 = _errs291 === errors;
-}
-else {
-var valid60 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports/" + i15, 18);
-}
-}
-var valid59 = _errs286 === errors;
-if(!valid59){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/ports", 14);
-}
-}
-var valid58 = _errs284 === errors;
-}
-else {
-var valid58 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12, 18);
-}
-}
-if(props1 !== true){
-props1 = true;
-}
-}
-else if(tag1 === "lookup"){
-const _errs293 = errors;
-if(errors === _errs293){
-if(isTable(data78)){
-if(data78.timeoutMs === undefined){
-data78.timeoutMs = 5000;
-}
-let missing24;
-if(((data78.ask === undefined) && (missing24 = "ask")) || ((data78.name === undefined) && (missing24 = "name"))){
-return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing24));
-}
-else {
-const _errs295 = errors;
-for(const key24 in data78){
-if(!(((key24 === "ask") || (key24 === "name")) || (key24 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, 0);
-break;
-}
-}
-if(_errs295 === errors){
-if(data78.ask !== undefined){
-let data110 = data78.ask;
-const _errs296 = errors;
-if(!isString(data110)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
-}
-if("lookup" !== data110){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
-}
-var valid62 = _errs296 === errors;
-}
-else {
-var valid62 = true;
-}
-if(valid62){
-if(data78.name !== undefined){
-let data111 = data78.name;
-const _errs298 = errors;
-if(errors === _errs298){
-if(isString(data111)){
-if(isLonger(data111, 253)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/name", 49);
-}
-else {
-if(data111.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i12+"/name", 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/name", 1);
-}
-}
-var valid62 = _errs298 === errors;
-}
-else {
-var valid62 = true;
-}
-if(valid62){
-let data112 = data78.timeoutMs;
-const _errs300 = errors;
-if(!(isInteger(data112))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
-}
-if(errors === _errs300){
-if(isNumber(data112)){
-if(data112 > 60000 || isNaN(data112)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
-}
-else {
-if(data112 < 100 || isNaN(data112)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
-}
-}
-}
-}
-var valid62 = _errs300 === errors;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12, 18);
-}
-}
-if(props1 !== true){
-props1 = true;
-}
-}
-else if(tag1 === "listen"){
-const _errs302 = errors;
-if(errors === _errs302){
-if(isTable(data78)){
-let missing25;
-if(((((data78.ask === undefined) && (missing25 = "ask")) || ((data78.transport === undefined) && (missing25 = "transport"))) || ((data78.port === undefined) && (missing25 = "port"))) || ((data78.forMs === undefined) && (missing25 = "forMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing25));
-}
-else {
-const _errs304 = errors;
-for(const key25 in data78){
-if(!((((key25 === "ask") || (key25 === "transport")) || (key25 === "port")) || (key25 === "forMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, 0);
-break;
-}
-}
-if(_errs304 === errors){
-if(data78.ask !== undefined){
-let data113 = data78.ask;
-const _errs305 = errors;
-if(!isString(data113)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
-}
-if("listen" !== data113){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
-}
-var valid64 = _errs305 === errors;
-}
-else {
-var valid64 = true;
-}
-if(valid64){
-if(data78.transport !== undefined){
-let data114 = data78.transport;
-const _errs307 = errors;
-if(!isString(data114)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/transport", 1);
-}
-if(!((data114 === "tcp") || (data114 === "udp"))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/transport", 43);
-}
-var valid64 = _errs307 === errors;
-}
-else {
-var valid64 = true;
-}
-if(valid64){
-if(data78.port !== undefined){
-let data115 = data78.port;
-const _errs309 = errors;
-if(!(isInteger(data115))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", 3);
-}
-if(errors === _errs309){
-if(isNumber(data115)){
-if(data115 > 65535 || isNaN(data115)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", 38);
-}
-else {
-if(data115 < 1 || isNaN(data115)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", 5);
-}
-}
-}
-}
-var valid64 = _errs309 === errors;
-}
-else {
-var valid64 = true;
-}
-if(valid64){
-if(data78.forMs !== undefined){
-let data116 = data78.forMs;
-const _errs311 = errors;
-if(!(isInteger(data116))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/forMs", 3);
-}
-if(errors === _errs311){
-if(isNumber(data116)){
-if(data116 > 60000 || isNaN(data116)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/forMs", 39);
-}
-else {
-if(data116 < 100 || isNaN(data116)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/forMs", 40);
-}
-}
-}
-}
-var valid64 = _errs311 === errors;
-}
-else {
-var valid64 = true;
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12, 18);
-}
-}
-if(props1 !== true){
-props1 = true;
-}
-}
-else if(tag1 === "udp"){
 const _errs313 = errors;
 if(errors === _errs313){
-if(isTable(data78)){
-if(data78.timeoutMs === undefined){
-data78.timeoutMs = 5000;
-}
+if(isTable(data93)){
 let missing26;
-if((((data78.ask === undefined) && (missing26 = "ask")) || ((data78.host === undefined) && (missing26 = "host"))) || ((data78.port === undefined) && (missing26 = "port"))){
-return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing26));
+if(((data93.ask === undefined) && (missing26 = "ask")) || ((data93.ports === undefined) && (missing26 = "ports"))){
+return refuse(validate20, instancePath+"/asks/" + i16, lacking(missing26));
 }
 else {
 const _errs315 = errors;
-for(const key26 in data78){
-if(!((((key26 === "ask") || (key26 === "host")) || (key26 === "port")) || (key26 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, 0);
+for(const key26 in data93){
+if(!((key26 === "ask") || (key26 === "ports"))){
+return refuse(validate20, instancePath+"/asks/" + i16, 0);
 break;
 }
 }
 if(_errs315 === errors){
-if(data78.ask !== undefined){
-let data117 = data78.ask;
+if(data93.ask !== undefined){
+let data120 = data93.ask;
 const _errs316 = errors;
-if(!isString(data117)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
+if(!isString(data120)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 1);
 }
-if("udp" !== data117){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
+if("ports" !== data120){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 2);
 }
 var valid66 = _errs316 === errors;
 }
@@ -3068,17 +3077,90 @@ else {
 var valid66 = true;
 }
 if(valid66){
-if(data78.host !== undefined){
-let data118 = data78.host;
+if(data93.ports !== undefined){
+let data121 = data93.ports;
 const _errs318 = errors;
 if(errors === _errs318){
-if(isString(data118)){
-if(isLonger(data118, 255)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/host", 37);
+if(isArray(data121)){
+if(data121.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ports", 49);
+}
+else {
+var valid67 = true;
+const len19 = data121.length;
+for(let i19=0; i19<len19; i19++){
+let data122 = data121[i19];
+const _errs320 = errors;
+if(errors === _errs320){
+if(isTable(data122)){
+let missing27;
+if(((data122.transport === undefined) && (missing27 = "transport")) || ((data122.port === undefined) && (missing27 = "port"))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ports/" + i19, lacking(missing27));
+}
+else {
+const _errs322 = errors;
+for(const key27 in data122){
+if(!((key27 === "transport") || (key27 === "port"))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ports/" + i19, 0);
+break;
+}
+}
+if(_errs322 === errors){
+if(data122.transport !== undefined){
+let data123 = data122.transport;
+const _errs323 = errors;
+if(!isString(data123)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ports/" + i19+"/transport", 1);
+}
+if(!((data123 === "tcp") || (data123 === "udp"))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ports/" + i19+"/transport", 46);
+}
+var valid68 = _errs323 === errors;
+}
+else {
+var valid68 = true;
+}
+if(valid68){
+if(data122.port !== undefined){
+let data124 = data122.port;
+const _errs325 = errors;
+if(!(isInteger(data124))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ports/" + i19+"/port", 3);
+}
+if(errors === _errs325){
+if(isNumber(data124)){
+if(data124 > 65535 || isNaN(data124)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ports/" + i19+"/port", 41);
+}
+else {
+if(data124 < 1 || isNaN(data124)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ports/" + i19+"/port", 5);
+}
+}
+}
+}
+var valid68 = _errs325 === errors;
+}
+else {
+var valid68 = true;
+}
+}
+}
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/host", 1);
+return refuse(validate20, instancePath+"/asks/" + i16+"/ports/" + i19, 18);
+}
+}
+var valid67 = _errs320 === errors;
+if(!valid67){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16+"/ports", 14);
 }
 }
 var valid66 = _errs318 === errors;
@@ -3086,237 +3168,172 @@ var valid66 = _errs318 === errors;
 else {
 var valid66 = true;
 }
-if(valid66){
-if(data78.port !== undefined){
-let data119 = data78.port;
-const _errs320 = errors;
-if(!(isInteger(data119))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", 3);
-}
-if(errors === _errs320){
-if(isNumber(data119)){
-if(data119 > 65535 || isNaN(data119)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", 38);
-}
-else {
-if(data119 < 1 || isNaN(data119)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", 5);
-}
-}
-}
-}
-var valid66 = _errs320 === errors;
-}
-else {
-var valid66 = true;
-}
-if(valid66){
-let data120 = data78.timeoutMs;
-const _errs322 = errors;
-if(!(isInteger(data120))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
-}
-if(errors === _errs322){
-if(isNumber(data120)){
-if(data120 > 60000 || isNaN(data120)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
-}
-else {
-if(data120 < 100 || isNaN(data120)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
-}
-}
-}
-}
-var valid66 = _errs322 === errors;
-}
-}
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, 18);
+return refuse(validate20, instancePath+"/asks/" + i16, 18);
 }
 }
 if(props1 !== true){
 props1 = true;
 }
 }
-else if(tag1 === "processes"){
-const _errs324 = errors;
-if(errors === _errs324){
-if(isTable(data78)){
-let missing27;
-if((data78.ask === undefined) && (missing27 = "ask")){
-return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing27));
-}
-else {
-const _errs326 = errors;
-for(const key27 in data78){
-if(!(((key27 === "ask") || (key27 === "name")) || (key27 === "arguments"))){
-return refuse(validate20, instancePath+"/asks/" + i12, 0);
-break;
-}
-}
-if(_errs326 === errors){
-if(data78.ask !== undefined){
-let data121 = data78.ask;
+else if(tag1 === "lookup"){
 const _errs327 = errors;
-if(!isString(data121)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
+if(errors === _errs327){
+if(isTable(data93)){
+if(data93.timeoutMs === undefined){
+data93.timeoutMs = 5000;
 }
-if("processes" !== data121){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
-}
-var valid68 = _errs327 === errors;
-}
-else {
-var valid68 = true;
-}
-if(valid68){
-if(data78.name !== undefined){
-let data122 = data78.name;
-const _errs329 = errors;
-if(errors === _errs329){
-if(isString(data122)){
-if(isLonger(data122, 256)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/name", 44);
-}
-else {
-if(data122.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i12+"/name", 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/name", 1);
-}
-}
-var valid68 = _errs329 === errors;
-}
-else {
-var valid68 = true;
-}
-if(valid68){
-if(data78.arguments !== undefined){
-const _errs331 = errors;
-if(typeof data78.arguments !== "boolean"){
-return refuse(validate20, instancePath+"/asks/" + i12+"/arguments", 28);
-}
-var valid68 = _errs331 === errors;
-}
-else {
-var valid68 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12, 18);
-}
-}
-if(props1 !== true){
-props1 = true;
-}
-}
-else if(tag1 === "sockets"){
-const _errs333 = errors;
-if(errors === _errs333){
-if(isTable(data78)){
 let missing28;
-if((data78.ask === undefined) && (missing28 = "ask")){
-return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing28));
+if(((data93.ask === undefined) && (missing28 = "ask")) || ((data93.name === undefined) && (missing28 = "name"))){
+return refuse(validate20, instancePath+"/asks/" + i16, lacking(missing28));
 }
 else {
-const _errs335 = errors;
-for(const key28 in data78){
-if(!((key28 === "ask") || (key28 === "port"))){
-return refuse(validate20, instancePath+"/asks/" + i12, 0);
+const _errs329 = errors;
+for(const key28 in data93){
+if(!(((key28 === "ask") || (key28 === "name")) || (key28 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i16, 0);
 break;
 }
 }
-if(_errs335 === errors){
-if(data78.ask !== undefined){
-let data124 = data78.ask;
-const _errs336 = errors;
-if(!isString(data124)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
+if(_errs329 === errors){
+if(data93.ask !== undefined){
+let data125 = data93.ask;
+const _errs330 = errors;
+if(!isString(data125)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 1);
 }
-if("sockets" !== data124){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
+if("lookup" !== data125){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 2);
 }
-var valid70 = _errs336 === errors;
+var valid70 = _errs330 === errors;
 }
 else {
 var valid70 = true;
 }
 if(valid70){
-if(data78.port !== undefined){
-let data125 = data78.port;
-const _errs338 = errors;
-if(!(isInteger(data125))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", 3);
-}
-if(errors === _errs338){
-if(isNumber(data125)){
-if(data125 > 65535 || isNaN(data125)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", 38);
+if(data93.name !== undefined){
+let data126 = data93.name;
+const _errs332 = errors;
+if(errors === _errs332){
+if(isString(data126)){
+if(isLonger(data126, 253)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/name", 51);
 }
 else {
-if(data125 < 1 || isNaN(data125)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/port", 5);
+if(data126.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i16+"/name", 21);
 }
 }
 }
+else {
+return refuse(validate20, instancePath+"/asks/" + i16+"/name", 1);
 }
-var valid70 = _errs338 === errors;
+}
+var valid70 = _errs332 === errors;
 }
 else {
 var valid70 = true;
 }
+if(valid70){
+let data127 = data93.timeoutMs;
+const _errs334 = errors;
+if(!(isInteger(data127))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 3);
+}
+if(errors === _errs334){
+if(isNumber(data127)){
+if(data127 > 60000 || isNaN(data127)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 42);
+}
+else {
+if(data127 < 100 || isNaN(data127)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 43);
+}
+}
+}
+}
+var valid70 = _errs334 === errors;
+}
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, 18);
+return refuse(validate20, instancePath+"/asks/" + i16, 18);
 }
 }
 if(props1 !== true){
 props1 = true;
 }
 }
-else if(tag1 === "journal"){
-const _errs340 = errors;
-if(errors === _errs340){
-if(isTable(data78)){
-if(data78.timeoutMs === undefined){
-data78.timeoutMs = 5000;
-}
+else if(tag1 === "listen"){
+const _errs336 = errors;
+if(errors === _errs336){
+if(isTable(data93)){
 let missing29;
-if((((data78.ask === undefined) && (missing29 = "ask")) || ((data78.unit === undefined) && (missing29 = "unit"))) || ((data78.lines === undefined) && (missing29 = "lines"))){
-return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing29));
+if(((((data93.ask === undefined) && (missing29 = "ask")) || ((data93.transport === undefined) && (missing29 = "transport"))) || ((data93.port === undefined) && (missing29 = "port"))) || ((data93.forMs === undefined) && (missing29 = "forMs"))){
+return refuse(validate20, instancePath+"/asks/" + i16, lacking(missing29));
 }
 else {
-const _errs342 = errors;
-for(const key29 in data78){
-if(!(((((key29 === "ask") || (key29 === "unit")) || (key29 === "lines")) || (key29 === "withinMs")) || (key29 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, 0);
+const _errs338 = errors;
+for(const key29 in data93){
+if(!((((key29 === "ask") || (key29 === "transport")) || (key29 === "port")) || (key29 === "forMs"))){
+return refuse(validate20, instancePath+"/asks/" + i16, 0);
 break;
 }
 }
-if(_errs342 === errors){
-if(data78.ask !== undefined){
-let data126 = data78.ask;
-const _errs343 = errors;
-if(!isString(data126)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
+if(_errs338 === errors){
+if(data93.ask !== undefined){
+let data128 = data93.ask;
+const _errs339 = errors;
+if(!isString(data128)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 1);
 }
-if("journal" !== data126){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
+if("listen" !== data128){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 2);
+}
+var valid72 = _errs339 === errors;
+}
+else {
+var valid72 = true;
+}
+if(valid72){
+if(data93.transport !== undefined){
+let data129 = data93.transport;
+const _errs341 = errors;
+if(!isString(data129)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/transport", 1);
+}
+if(!((data129 === "tcp") || (data129 === "udp"))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/transport", 46);
+}
+var valid72 = _errs341 === errors;
+}
+else {
+var valid72 = true;
+}
+if(valid72){
+if(data93.port !== undefined){
+let data130 = data93.port;
+const _errs343 = errors;
+if(!(isInteger(data130))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/port", 3);
+}
+if(errors === _errs343){
+if(isNumber(data130)){
+if(data130 > 65535 || isNaN(data130)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/port", 41);
+}
+else {
+if(data130 < 1 || isNaN(data130)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/port", 5);
+}
+}
+}
 }
 var valid72 = _errs343 === errors;
 }
@@ -3324,22 +3341,22 @@ else {
 var valid72 = true;
 }
 if(valid72){
-if(data78.unit !== undefined){
-let data127 = data78.unit;
+if(data93.forMs !== undefined){
+let data131 = data93.forMs;
 const _errs345 = errors;
+if(!(isInteger(data131))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/forMs", 3);
+}
 if(errors === _errs345){
-if(isString(data127)){
-if(isLonger(data127, 256)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/unit", 44);
+if(isNumber(data131)){
+if(data131 > 60000 || isNaN(data131)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/forMs", 42);
 }
 else {
-if(data127.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i12+"/unit", 21);
+if(data131 < 100 || isNaN(data131)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/forMs", 43);
 }
 }
-}
-else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/unit", 1);
 }
 }
 var valid72 = _errs345 === errors;
@@ -3347,82 +3364,410 @@ var valid72 = _errs345 === errors;
 else {
 var valid72 = true;
 }
-if(valid72){
-if(data78.lines !== undefined){
-let data128 = data78.lines;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16, 18);
+}
+}
+if(props1 !== true){
+props1 = true;
+}
+}
+else if(tag1 === "udp"){
 const _errs347 = errors;
-if(!(isInteger(data128))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/lines", 3);
-}
 if(errors === _errs347){
-if(isNumber(data128)){
-if(data128 > 1000 || isNaN(data128)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/lines", 50);
+if(isTable(data93)){
+if(data93.timeoutMs === undefined){
+data93.timeoutMs = 5000;
+}
+let missing30;
+if((((data93.ask === undefined) && (missing30 = "ask")) || ((data93.host === undefined) && (missing30 = "host"))) || ((data93.port === undefined) && (missing30 = "port"))){
+return refuse(validate20, instancePath+"/asks/" + i16, lacking(missing30));
 }
 else {
-if(data128 < 1 || isNaN(data128)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/lines", 5);
-}
-}
-}
-}
-var valid72 = _errs347 === errors;
-}
-else {
-var valid72 = true;
-}
-if(valid72){
-if(data78.withinMs !== undefined){
-let data129 = data78.withinMs;
 const _errs349 = errors;
-if(!(isInteger(data129))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 3);
-}
-if(errors === _errs349){
-if(isNumber(data129)){
-if(data129 > 9007199254740991 || isNaN(data129)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 4);
-}
-else {
-if(data129 < 1000 || isNaN(data129)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 16);
+for(const key30 in data93){
+if(!((((key30 === "ask") || (key30 === "host")) || (key30 === "port")) || (key30 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i16, 0);
+break;
 }
 }
+if(_errs349 === errors){
+if(data93.ask !== undefined){
+let data132 = data93.ask;
+const _errs350 = errors;
+if(!isString(data132)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 1);
 }
+if("udp" !== data132){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 2);
 }
-var valid72 = _errs349 === errors;
-}
-else {
-var valid72 = true;
-}
-if(valid72){
-let data130 = data78.timeoutMs;
-const _errs351 = errors;
-if(!(isInteger(data130))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
-}
-if(errors === _errs351){
-if(isNumber(data130)){
-if(data130 > 60000 || isNaN(data130)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
+var valid74 = _errs350 === errors;
 }
 else {
-if(data130 < 100 || isNaN(data130)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
+var valid74 = true;
 }
-}
-}
-}
-var valid72 = _errs351 === errors;
-}
-}
-}
-}
-}
+if(valid74){
+if(data93.host !== undefined){
+let data133 = data93.host;
+const _errs352 = errors;
+if(errors === _errs352){
+if(isString(data133)){
+if(isLonger(data133, 255)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/host", 40);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, 18);
+return refuse(validate20, instancePath+"/asks/" + i16+"/host", 1);
+}
+}
+var valid74 = _errs352 === errors;
+}
+else {
+var valid74 = true;
+}
+if(valid74){
+if(data93.port !== undefined){
+let data134 = data93.port;
+const _errs354 = errors;
+if(!(isInteger(data134))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/port", 3);
+}
+if(errors === _errs354){
+if(isNumber(data134)){
+if(data134 > 65535 || isNaN(data134)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/port", 41);
+}
+else {
+if(data134 < 1 || isNaN(data134)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/port", 5);
+}
+}
+}
+}
+var valid74 = _errs354 === errors;
+}
+else {
+var valid74 = true;
+}
+if(valid74){
+let data135 = data93.timeoutMs;
+const _errs356 = errors;
+if(!(isInteger(data135))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 3);
+}
+if(errors === _errs356){
+if(isNumber(data135)){
+if(data135 > 60000 || isNaN(data135)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 42);
+}
+else {
+if(data135 < 100 || isNaN(data135)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 43);
+}
+}
+}
+}
+var valid74 = _errs356 === errors;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16, 18);
+}
+}
+if(props1 !== true){
+props1 = true;
+}
+}
+else if(tag1 === "processes"){
+const _errs358 = errors;
+if(errors === _errs358){
+if(isTable(data93)){
+let missing31;
+if((data93.ask === undefined) && (missing31 = "ask")){
+return refuse(validate20, instancePath+"/asks/" + i16, lacking(missing31));
+}
+else {
+const _errs360 = errors;
+for(const key31 in data93){
+if(!(((key31 === "ask") || (key31 === "name")) || (key31 === "arguments"))){
+return refuse(validate20, instancePath+"/asks/" + i16, 0);
+break;
+}
+}
+if(_errs360 === errors){
+if(data93.ask !== undefined){
+let data136 = data93.ask;
+const _errs361 = errors;
+if(!isString(data136)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 1);
+}
+if("processes" !== data136){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 2);
+}
+var valid76 = _errs361 === errors;
+}
+else {
+var valid76 = true;
+}
+if(valid76){
+if(data93.name !== undefined){
+let data137 = data93.name;
+const _errs363 = errors;
+if(errors === _errs363){
+if(isString(data137)){
+if(isLonger(data137, 256)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/name", 47);
+}
+else {
+if(data137.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i16+"/name", 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16+"/name", 1);
+}
+}
+var valid76 = _errs363 === errors;
+}
+else {
+var valid76 = true;
+}
+if(valid76){
+if(data93.arguments !== undefined){
+const _errs365 = errors;
+if(typeof data93.arguments !== "boolean"){
+return refuse(validate20, instancePath+"/asks/" + i16+"/arguments", 28);
+}
+var valid76 = _errs365 === errors;
+}
+else {
+var valid76 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16, 18);
+}
+}
+if(props1 !== true){
+props1 = true;
+}
+}
+else if(tag1 === "sockets"){
+const _errs367 = errors;
+if(errors === _errs367){
+if(isTable(data93)){
+let missing32;
+if((data93.ask === undefined) && (missing32 = "ask")){
+return refuse(validate20, instancePath+"/asks/" + i16, lacking(missing32));
+}
+else {
+const _errs369 = errors;
+for(const key32 in data93){
+if(!((key32 === "ask") || (key32 === "port"))){
+return refuse(validate20, instancePath+"/asks/" + i16, 0);
+break;
+}
+}
+if(_errs369 === errors){
+if(data93.ask !== undefined){
+let data139 = data93.ask;
+const _errs370 = errors;
+if(!isString(data139)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 1);
+}
+if("sockets" !== data139){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 2);
+}
+var valid78 = _errs370 === errors;
+}
+else {
+var valid78 = true;
+}
+if(valid78){
+if(data93.port !== undefined){
+let data140 = data93.port;
+const _errs372 = errors;
+if(!(isInteger(data140))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/port", 3);
+}
+if(errors === _errs372){
+if(isNumber(data140)){
+if(data140 > 65535 || isNaN(data140)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/port", 41);
+}
+else {
+if(data140 < 1 || isNaN(data140)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/port", 5);
+}
+}
+}
+}
+var valid78 = _errs372 === errors;
+}
+else {
+var valid78 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16, 18);
+}
+}
+if(props1 !== true){
+props1 = true;
+}
+}
+else if(tag1 === "journal"){
+const _errs374 = errors;
+if(errors === _errs374){
+if(isTable(data93)){
+if(data93.timeoutMs === undefined){
+data93.timeoutMs = 5000;
+}
+let missing33;
+if((((data93.ask === undefined) && (missing33 = "ask")) || ((data93.unit === undefined) && (missing33 = "unit"))) || ((data93.lines === undefined) && (missing33 = "lines"))){
+return refuse(validate20, instancePath+"/asks/" + i16, lacking(missing33));
+}
+else {
+const _errs376 = errors;
+for(const key33 in data93){
+if(!(((((key33 === "ask") || (key33 === "unit")) || (key33 === "lines")) || (key33 === "withinMs")) || (key33 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i16, 0);
+break;
+}
+}
+if(_errs376 === errors){
+if(data93.ask !== undefined){
+let data141 = data93.ask;
+const _errs377 = errors;
+if(!isString(data141)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 1);
+}
+if("journal" !== data141){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 2);
+}
+var valid80 = _errs377 === errors;
+}
+else {
+var valid80 = true;
+}
+if(valid80){
+if(data93.unit !== undefined){
+let data142 = data93.unit;
+const _errs379 = errors;
+if(errors === _errs379){
+if(isString(data142)){
+if(isLonger(data142, 256)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/unit", 47);
+}
+else {
+if(data142.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i16+"/unit", 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16+"/unit", 1);
+}
+}
+var valid80 = _errs379 === errors;
+}
+else {
+var valid80 = true;
+}
+if(valid80){
+if(data93.lines !== undefined){
+let data143 = data93.lines;
+const _errs381 = errors;
+if(!(isInteger(data143))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/lines", 3);
+}
+if(errors === _errs381){
+if(isNumber(data143)){
+if(data143 > 1000 || isNaN(data143)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/lines", 52);
+}
+else {
+if(data143 < 1 || isNaN(data143)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/lines", 5);
+}
+}
+}
+}
+var valid80 = _errs381 === errors;
+}
+else {
+var valid80 = true;
+}
+if(valid80){
+if(data93.withinMs !== undefined){
+let data144 = data93.withinMs;
+const _errs383 = errors;
+if(!(isInteger(data144))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/withinMs", 3);
+}
+if(errors === _errs383){
+if(isNumber(data144)){
+if(data144 > 9007199254740991 || isNaN(data144)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/withinMs", 4);
+}
+else {
+if(data144 < 1000 || isNaN(data144)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/withinMs", 16);
+}
+}
+}
+}
+var valid80 = _errs383 === errors;
+}
+else {
+var valid80 = true;
+}
+if(valid80){
+let data145 = data93.timeoutMs;
+const _errs385 = errors;
+if(!(isInteger(data145))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 3);
+}
+if(errors === _errs385){
+if(isNumber(data145)){
+if(data145 > 60000 || isNaN(data145)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 42);
+}
+else {
+if(data145 < 100 || isNaN(data145)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 43);
+}
+}
+}
+}
+var valid80 = _errs385 === errors;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/asks/" + i16, 18);
 }
 }
 if(props1 !== true){
@@ -3430,128 +3775,128 @@ props1 = true;
 }
 }
 else if(tag1 === "health"){
-const _errs353 = errors;
-if(errors === _errs353){
-if(isTable(data78)){
-if(data78.timeoutMs === undefined){
-data78.timeoutMs = 5000;
+const _errs387 = errors;
+if(errors === _errs387){
+if(isTable(data93)){
+if(data93.timeoutMs === undefined){
+data93.timeoutMs = 5000;
 }
-let missing30;
-if(((data78.ask === undefined) && (missing30 = "ask")) || ((data78.withinMs === undefined) && (missing30 = "withinMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, lacking(missing30));
+let missing34;
+if(((data93.ask === undefined) && (missing34 = "ask")) || ((data93.withinMs === undefined) && (missing34 = "withinMs"))){
+return refuse(validate20, instancePath+"/asks/" + i16, lacking(missing34));
 }
 else {
-const _errs355 = errors;
-for(const key30 in data78){
-if(!((((key30 === "ask") || (key30 === "units")) || (key30 === "withinMs")) || (key30 === "timeoutMs"))){
-return refuse(validate20, instancePath+"/asks/" + i12, 0);
+const _errs389 = errors;
+for(const key34 in data93){
+if(!((((key34 === "ask") || (key34 === "units")) || (key34 === "withinMs")) || (key34 === "timeoutMs"))){
+return refuse(validate20, instancePath+"/asks/" + i16, 0);
 break;
 }
 }
-if(_errs355 === errors){
-if(data78.ask !== undefined){
-let data131 = data78.ask;
-const _errs356 = errors;
-if(!isString(data131)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 1);
+if(_errs389 === errors){
+if(data93.ask !== undefined){
+let data146 = data93.ask;
+const _errs390 = errors;
+if(!isString(data146)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 1);
 }
-if("health" !== data131){
-return refuse(validate20, instancePath+"/asks/" + i12+"/ask", 2);
+if("health" !== data146){
+return refuse(validate20, instancePath+"/asks/" + i16+"/ask", 2);
 }
-var valid74 = _errs356 === errors;
-}
-else {
-var valid74 = true;
-}
-if(valid74){
-if(data78.units !== undefined){
-let data132 = data78.units;
-const _errs358 = errors;
-if(errors === _errs358){
-if(isArray(data132)){
-if(data132.length > 256){
-return refuse(validate20, instancePath+"/asks/" + i12+"/units", 47);
+var valid82 = _errs390 === errors;
 }
 else {
-var valid75 = true;
-const len16 = data132.length;
-for(let i16=0; i16<len16; i16++){
-let data133 = data132[i16];
-const _errs360 = errors;
-if(errors === _errs360){
-if(isString(data133)){
-if(isLonger(data133, 256)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/units/" + i16, 44);
+var valid82 = true;
+}
+if(valid82){
+if(data93.units !== undefined){
+let data147 = data93.units;
+const _errs392 = errors;
+if(errors === _errs392){
+if(isArray(data147)){
+if(data147.length > 256){
+return refuse(validate20, instancePath+"/asks/" + i16+"/units", 49);
 }
 else {
-if(data133.length < 1){
-return refuse(validate20, instancePath+"/asks/" + i12+"/units/" + i16, 21);
+var valid83 = true;
+const len20 = data147.length;
+for(let i20=0; i20<len20; i20++){
+let data148 = data147[i20];
+const _errs394 = errors;
+if(errors === _errs394){
+if(isString(data148)){
+if(isLonger(data148, 256)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/units/" + i20, 47);
+}
+else {
+if(data148.length < 1){
+return refuse(validate20, instancePath+"/asks/" + i16+"/units/" + i20, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/units/" + i16, 1);
+return refuse(validate20, instancePath+"/asks/" + i16+"/units/" + i20, 1);
 }
 }
-var valid75 = _errs360 === errors;
-if(!valid75){
+var valid83 = _errs394 === errors;
+if(!valid83){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12+"/units", 14);
+return refuse(validate20, instancePath+"/asks/" + i16+"/units", 14);
 }
 }
-var valid74 = _errs358 === errors;
-}
-else {
-var valid74 = true;
-}
-if(valid74){
-if(data78.withinMs !== undefined){
-let data134 = data78.withinMs;
-const _errs362 = errors;
-if(!(isInteger(data134))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 3);
-}
-if(errors === _errs362){
-if(isNumber(data134)){
-if(data134 > 9007199254740991 || isNaN(data134)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 4);
+var valid82 = _errs392 === errors;
 }
 else {
-if(data134 < 1 || isNaN(data134)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/withinMs", 5);
+var valid82 = true;
 }
+if(valid82){
+if(data93.withinMs !== undefined){
+let data149 = data93.withinMs;
+const _errs396 = errors;
+if(!(isInteger(data149))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/withinMs", 3);
 }
-}
-}
-var valid74 = _errs362 === errors;
-}
-else {
-var valid74 = true;
-}
-if(valid74){
-let data135 = data78.timeoutMs;
-const _errs364 = errors;
-if(!(isInteger(data135))){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 3);
-}
-if(errors === _errs364){
-if(isNumber(data135)){
-if(data135 > 60000 || isNaN(data135)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 39);
+if(errors === _errs396){
+if(isNumber(data149)){
+if(data149 > 9007199254740991 || isNaN(data149)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/withinMs", 4);
 }
 else {
-if(data135 < 100 || isNaN(data135)){
-return refuse(validate20, instancePath+"/asks/" + i12+"/timeoutMs", 40);
+if(data149 < 1 || isNaN(data149)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/withinMs", 5);
 }
 }
 }
 }
-var valid74 = _errs364 === errors;
+var valid82 = _errs396 === errors;
+}
+else {
+var valid82 = true;
+}
+if(valid82){
+let data150 = data93.timeoutMs;
+const _errs398 = errors;
+if(!(isInteger(data150))){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 3);
+}
+if(errors === _errs398){
+if(isNumber(data150)){
+if(data150 > 60000 || isNaN(data150)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 42);
+}
+else {
+if(data150 < 100 || isNaN(data150)){
+return refuse(validate20, instancePath+"/asks/" + i16+"/timeoutMs", 43);
+}
+}
+}
+}
+var valid82 = _errs398 === errors;
 }
 }
 }
@@ -3559,7 +3904,7 @@ var valid74 = _errs364 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, 18);
+return refuse(validate20, instancePath+"/asks/" + i16, 18);
 }
 }
 if(props1 !== true){
@@ -3567,19 +3912,19 @@ props1 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, 51);
+return refuse(validate20, instancePath+"/asks/" + i16, 53);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, 52);
+return refuse(validate20, instancePath+"/asks/" + i16, 54);
 }
 }
 else {
-return refuse(validate20, instancePath+"/asks/" + i12, 18);
+return refuse(validate20, instancePath+"/asks/" + i16, 18);
 }
 }
-var valid39 = _errs203 === errors;
-if(!valid39){
+var valid47 = _errs237 === errors;
+if(!valid47){
 break;
 }
 }
@@ -3590,125 +3935,125 @@ else {
 return refuse(validate20, instancePath+"/asks", 14);
 }
 }
-var valid38 = _errs201 === errors;
+var valid46 = _errs235 === errors;
 }
 else {
-var valid38 = true;
+var valid46 = true;
 }
-if(valid38){
+if(valid46){
 if(data.sealed !== undefined){
-let data136 = data.sealed;
-const _errs366 = errors;
-if(errors === _errs366){
-if(isArray(data136)){
-if(data136.length > 200){
+let data151 = data.sealed;
+const _errs400 = errors;
+if(errors === _errs400){
+if(isArray(data151)){
+if(data151.length > 200){
 return refuse(validate20, instancePath+"/sealed", 23);
 }
 else {
-var valid76 = true;
-const len17 = data136.length;
-for(let i17=0; i17<len17; i17++){
-let data137 = data136[i17];
-const _errs368 = errors;
-if(errors === _errs368){
-if(isTable(data137)){
-let missing31;
-if((((data137.name === undefined) && (missing31 = "name")) || ((data137.version === undefined) && (missing31 = "version"))) || ((data137.box === undefined) && (missing31 = "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i17, lacking(missing31));
+var valid84 = true;
+const len21 = data151.length;
+for(let i21=0; i21<len21; i21++){
+let data152 = data151[i21];
+const _errs402 = errors;
+if(errors === _errs402){
+if(isTable(data152)){
+let missing35;
+if((((data152.name === undefined) && (missing35 = "name")) || ((data152.version === undefined) && (missing35 = "version"))) || ((data152.box === undefined) && (missing35 = "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i21, lacking(missing35));
 }
 else {
-const _errs370 = errors;
-for(const key31 in data137){
-if(!(((key31 === "name") || (key31 === "version")) || (key31 === "box"))){
-return refuse(validate20, instancePath+"/sealed/" + i17, 0);
+const _errs404 = errors;
+for(const key35 in data152){
+if(!(((key35 === "name") || (key35 === "version")) || (key35 === "box"))){
+return refuse(validate20, instancePath+"/sealed/" + i21, 0);
 break;
 }
 }
-if(_errs370 === errors){
-if(data137.name !== undefined){
-let data138 = data137.name;
-const _errs371 = errors;
-if(errors === _errs371){
-if(isString(data138)){
-if(!pattern13.test(data138)){
-return refuse(validate20, instancePath+"/sealed/" + i17+"/name", 24);
+if(_errs404 === errors){
+if(data152.name !== undefined){
+let data153 = data152.name;
+const _errs405 = errors;
+if(errors === _errs405){
+if(isString(data153)){
+if(!pattern13.test(data153)){
+return refuse(validate20, instancePath+"/sealed/" + i21+"/name", 24);
 }
 else {
-if(isLonger(data138, 200)){
-return refuse(validate20, instancePath+"/sealed/" + i17+"/name", 25);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+"/sealed/" + i17+"/name", 1);
-}
-}
-var valid77 = _errs371 === errors;
-}
-else {
-var valid77 = true;
-}
-if(valid77){
-if(data137.version !== undefined){
-let data139 = data137.version;
-const _errs373 = errors;
-if(!(isInteger(data139))){
-return refuse(validate20, instancePath+"/sealed/" + i17+"/version", 3);
-}
-if(errors === _errs373){
-if(isNumber(data139)){
-if(data139 > 9007199254740991 || isNaN(data139)){
-return refuse(validate20, instancePath+"/sealed/" + i17+"/version", 4);
-}
-else {
-if(data139 < 1 || isNaN(data139)){
-return refuse(validate20, instancePath+"/sealed/" + i17+"/version", 5);
-}
-}
-}
-}
-var valid77 = _errs373 === errors;
-}
-else {
-var valid77 = true;
-}
-if(valid77){
-if(data137.box !== undefined){
-let data140 = data137.box;
-const _errs375 = errors;
-if(errors === _errs375){
-if(errors === _errs375){
-if(isString(data140)){
-if(!pattern14.test(data140)){
-return refuse(validate20, instancePath+"/sealed/" + i17+"/box", 26);
-}
-else {
-if(isLonger(data140, 65536)){
-return refuse(validate20, instancePath+"/sealed/" + i17+"/box", 27);
+if(isLonger(data153, 200)){
+return refuse(validate20, instancePath+"/sealed/" + i21+"/name", 25);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i17+"/box", 1);
+return refuse(validate20, instancePath+"/sealed/" + i21+"/name", 1);
 }
 }
-}
-var valid77 = _errs375 === errors;
-}
-else {
-var valid77 = true;
-}
-}
-}
-}
-}
+var valid85 = _errs405 === errors;
 }
 else {
-return refuse(validate20, instancePath+"/sealed/" + i17, 18);
+var valid85 = true;
+}
+if(valid85){
+if(data152.version !== undefined){
+let data154 = data152.version;
+const _errs407 = errors;
+if(!(isInteger(data154))){
+return refuse(validate20, instancePath+"/sealed/" + i21+"/version", 3);
+}
+if(errors === _errs407){
+if(isNumber(data154)){
+if(data154 > 9007199254740991 || isNaN(data154)){
+return refuse(validate20, instancePath+"/sealed/" + i21+"/version", 4);
+}
+else {
+if(data154 < 1 || isNaN(data154)){
+return refuse(validate20, instancePath+"/sealed/" + i21+"/version", 5);
 }
 }
-var valid76 = _errs368 === errors;
-if(!valid76){
+}
+}
+var valid85 = _errs407 === errors;
+}
+else {
+var valid85 = true;
+}
+if(valid85){
+if(data152.box !== undefined){
+let data155 = data152.box;
+const _errs409 = errors;
+if(errors === _errs409){
+if(errors === _errs409){
+if(isString(data155)){
+if(!pattern14.test(data155)){
+return refuse(validate20, instancePath+"/sealed/" + i21+"/box", 26);
+}
+else {
+if(isLonger(data155, 65536)){
+return refuse(validate20, instancePath+"/sealed/" + i21+"/box", 27);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i21+"/box", 1);
+}
+}
+}
+var valid85 = _errs409 === errors;
+}
+else {
+var valid85 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+"/sealed/" + i21, 18);
+}
+}
+var valid84 = _errs402 === errors;
+if(!valid84){
 break;
 }
 }
@@ -3718,10 +4063,10 @@ else {
 return refuse(validate20, instancePath+"/sealed", 14);
 }
 }
-var valid38 = _errs366 === errors;
+var valid46 = _errs400 === errors;
 }
 else {
-var valid38 = true;
+var valid46 = true;
 }
 }
 }
@@ -3738,47 +4083,47 @@ props0 = true;
 }
 }
 else if(tag0 === "command"){
-const _errs377 = errors;
-if(errors === _errs377){
+const _errs411 = errors;
+if(errors === _errs411){
 if(isTable(data)){
-let missing32;
-if((((((data.type === undefined) && (missing32 = "type")) || ((data.command === undefined) && (missing32 = "command"))) || ((data.argv === undefined) && (missing32 = "argv"))) || ((data.tty === undefined) && (missing32 = "tty"))) || ((data.timeoutMs === undefined) && (missing32 = "timeoutMs"))){
-return refuse(validate20, instancePath, lacking(missing32));
+let missing36;
+if((((((data.type === undefined) && (missing36 = "type")) || ((data.command === undefined) && (missing36 = "command"))) || ((data.argv === undefined) && (missing36 = "argv"))) || ((data.tty === undefined) && (missing36 = "tty"))) || ((data.timeoutMs === undefined) && (missing36 = "timeoutMs"))){
+return refuse(validate20, instancePath, lacking(missing36));
 }
 else {
-const _errs379 = errors;
-for(const key32 in data){
-if(!(((((((key32 === "type") || (key32 === "command")) || (key32 === "argv")) || (key32 === "tty")) || (key32 === "timeoutMs")) || (key32 === "interactive")) || (key32 === "window"))){
+const _errs413 = errors;
+for(const key36 in data){
+if(!(((((((key36 === "type") || (key36 === "command")) || (key36 === "argv")) || (key36 === "tty")) || (key36 === "timeoutMs")) || (key36 === "interactive")) || (key36 === "window"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs379 === errors){
+if(_errs413 === errors){
 if(data.type !== undefined){
-let data141 = data.type;
-const _errs380 = errors;
-if(!isString(data141)){
+let data156 = data.type;
+const _errs414 = errors;
+if(!isString(data156)){
 return refuse(validate20, instancePath+"/type", 1);
 }
-if("command" !== data141){
+if("command" !== data156){
 return refuse(validate20, instancePath+"/type", 2);
 }
-var valid79 = _errs380 === errors;
+var valid87 = _errs414 === errors;
 }
 else {
-var valid79 = true;
+var valid87 = true;
 }
-if(valid79){
+if(valid87){
 if(data.command !== undefined){
-let data142 = data.command;
-const _errs382 = errors;
-if(errors === _errs382){
-if(isString(data142)){
-if(isLonger(data142, 64)){
+let data157 = data.command;
+const _errs416 = errors;
+if(errors === _errs416){
+if(isString(data157)){
+if(isLonger(data157, 64)){
 return refuse(validate20, instancePath+"/command", 20);
 }
 else {
-if(data142.length < 1){
+if(data157.length < 1){
 return refuse(validate20, instancePath+"/command", 21);
 }
 }
@@ -3787,42 +4132,42 @@ else {
 return refuse(validate20, instancePath+"/command", 1);
 }
 }
-var valid79 = _errs382 === errors;
+var valid87 = _errs416 === errors;
 }
 else {
-var valid79 = true;
+var valid87 = true;
 }
-if(valid79){
+if(valid87){
 if(data.argv !== undefined){
-let data143 = data.argv;
-const _errs384 = errors;
-if(errors === _errs384){
-if(isArray(data143)){
-if(data143.length > 256){
-return refuse(validate20, instancePath+"/argv", 47);
+let data158 = data.argv;
+const _errs418 = errors;
+if(errors === _errs418){
+if(isArray(data158)){
+if(data158.length > 256){
+return refuse(validate20, instancePath+"/argv", 49);
 }
 else {
-if(data143.length < 1){
-return refuse(validate20, instancePath+"/argv", 36);
+if(data158.length < 1){
+return refuse(validate20, instancePath+"/argv", 39);
 }
 else {
-var valid80 = true;
-const len18 = data143.length;
-for(let i18=0; i18<len18; i18++){
-let data144 = data143[i18];
-const _errs386 = errors;
-if(errors === _errs386){
-if(isString(data144)){
-if(isLonger(data144, 65536)){
-return refuse(validate20, instancePath+"/argv/" + i18, 27);
+var valid88 = true;
+const len22 = data158.length;
+for(let i22=0; i22<len22; i22++){
+let data159 = data158[i22];
+const _errs420 = errors;
+if(errors === _errs420){
+if(isString(data159)){
+if(isLonger(data159, 65536)){
+return refuse(validate20, instancePath+"/argv/" + i22, 27);
 }
 }
 else {
-return refuse(validate20, instancePath+"/argv/" + i18, 1);
+return refuse(validate20, instancePath+"/argv/" + i22, 1);
 }
 }
-var valid80 = _errs386 === errors;
-if(!valid80){
+var valid88 = _errs420 === errors;
+if(!valid88){
 break;
 }
 }
@@ -3833,111 +4178,111 @@ else {
 return refuse(validate20, instancePath+"/argv", 14);
 }
 }
-var valid79 = _errs384 === errors;
+var valid87 = _errs418 === errors;
 }
 else {
-var valid79 = true;
+var valid87 = true;
 }
-if(valid79){
+if(valid87){
 if(data.tty !== undefined){
-const _errs388 = errors;
+const _errs422 = errors;
 if(typeof data.tty !== "boolean"){
 return refuse(validate20, instancePath+"/tty", 28);
 }
-var valid79 = _errs388 === errors;
+var valid87 = _errs422 === errors;
 }
 else {
-var valid79 = true;
+var valid87 = true;
 }
-if(valid79){
+if(valid87){
 if(data.timeoutMs !== undefined){
-let data146 = data.timeoutMs;
-const _errs390 = errors;
-if(!(isInteger(data146))){
+let data161 = data.timeoutMs;
+const _errs424 = errors;
+if(!(isInteger(data161))){
 return refuse(validate20, instancePath+"/timeoutMs", 3);
 }
-if(errors === _errs390){
-if(isNumber(data146)){
-if(data146 > 86400000 || isNaN(data146)){
-return refuse(validate20, instancePath+"/timeoutMs", 53);
+if(errors === _errs424){
+if(isNumber(data161)){
+if(data161 > 86400000 || isNaN(data161)){
+return refuse(validate20, instancePath+"/timeoutMs", 55);
 }
 else {
-if(data146 < 1000 || isNaN(data146)){
+if(data161 < 1000 || isNaN(data161)){
 return refuse(validate20, instancePath+"/timeoutMs", 16);
 }
 }
 }
 }
-var valid79 = _errs390 === errors;
+var valid87 = _errs424 === errors;
 }
 else {
-var valid79 = true;
+var valid87 = true;
 }
-if(valid79){
+if(valid87){
 if(data.interactive !== undefined){
-let data147 = data.interactive;
-const _errs392 = errors;
-if(errors === _errs392){
-if(isTable(data147)){
-let missing33;
-if(((data147.columns === undefined) && (missing33 = "columns")) || ((data147.rows === undefined) && (missing33 = "rows"))){
-return refuse(validate20, instancePath+"/interactive", lacking(missing33));
+let data162 = data.interactive;
+const _errs426 = errors;
+if(errors === _errs426){
+if(isTable(data162)){
+let missing37;
+if(((data162.columns === undefined) && (missing37 = "columns")) || ((data162.rows === undefined) && (missing37 = "rows"))){
+return refuse(validate20, instancePath+"/interactive", lacking(missing37));
 }
 else {
-const _errs394 = errors;
-for(const key33 in data147){
-if(!((key33 === "columns") || (key33 === "rows"))){
+const _errs428 = errors;
+for(const key37 in data162){
+if(!((key37 === "columns") || (key37 === "rows"))){
 return refuse(validate20, instancePath+"/interactive", 0);
 break;
 }
 }
-if(_errs394 === errors){
-if(data147.columns !== undefined){
-let data148 = data147.columns;
-const _errs395 = errors;
-if(!(isInteger(data148))){
+if(_errs428 === errors){
+if(data162.columns !== undefined){
+let data163 = data162.columns;
+const _errs429 = errors;
+if(!(isInteger(data163))){
 return refuse(validate20, instancePath+"/interactive/columns", 3);
 }
-if(errors === _errs395){
-if(isNumber(data148)){
-if(data148 > 1000 || isNaN(data148)){
-return refuse(validate20, instancePath+"/interactive/columns", 50);
+if(errors === _errs429){
+if(isNumber(data163)){
+if(data163 > 1000 || isNaN(data163)){
+return refuse(validate20, instancePath+"/interactive/columns", 52);
 }
 else {
-if(data148 < 1 || isNaN(data148)){
+if(data163 < 1 || isNaN(data163)){
 return refuse(validate20, instancePath+"/interactive/columns", 5);
 }
 }
 }
 }
-var valid81 = _errs395 === errors;
+var valid89 = _errs429 === errors;
 }
 else {
-var valid81 = true;
+var valid89 = true;
 }
-if(valid81){
-if(data147.rows !== undefined){
-let data149 = data147.rows;
-const _errs397 = errors;
-if(!(isInteger(data149))){
+if(valid89){
+if(data162.rows !== undefined){
+let data164 = data162.rows;
+const _errs431 = errors;
+if(!(isInteger(data164))){
 return refuse(validate20, instancePath+"/interactive/rows", 3);
 }
-if(errors === _errs397){
-if(isNumber(data149)){
-if(data149 > 1000 || isNaN(data149)){
-return refuse(validate20, instancePath+"/interactive/rows", 50);
+if(errors === _errs431){
+if(isNumber(data164)){
+if(data164 > 1000 || isNaN(data164)){
+return refuse(validate20, instancePath+"/interactive/rows", 52);
 }
 else {
-if(data149 < 1 || isNaN(data149)){
+if(data164 < 1 || isNaN(data164)){
 return refuse(validate20, instancePath+"/interactive/rows", 5);
 }
 }
 }
 }
-var valid81 = _errs397 === errors;
+var valid89 = _errs431 === errors;
 }
 else {
-var valid81 = true;
+var valid89 = true;
 }
 }
 }
@@ -3947,34 +4292,34 @@ else {
 return refuse(validate20, instancePath+"/interactive", 18);
 }
 }
-var valid79 = _errs392 === errors;
+var valid87 = _errs426 === errors;
 }
 else {
-var valid79 = true;
+var valid87 = true;
 }
-if(valid79){
+if(valid87){
 if(data.window !== undefined){
-let data150 = data.window;
-const _errs399 = errors;
-if(!(isInteger(data150))){
+let data165 = data.window;
+const _errs433 = errors;
+if(!(isInteger(data165))){
 return refuse(validate20, instancePath+"/window", 3);
 }
-if(errors === _errs399){
-if(isNumber(data150)){
-if(data150 > 9007199254740991 || isNaN(data150)){
+if(errors === _errs433){
+if(isNumber(data165)){
+if(data165 > 9007199254740991 || isNaN(data165)){
 return refuse(validate20, instancePath+"/window", 4);
 }
 else {
-if(data150 < 1 || isNaN(data150)){
+if(data165 < 1 || isNaN(data165)){
 return refuse(validate20, instancePath+"/window", 5);
 }
 }
 }
 }
-var valid79 = _errs399 === errors;
+var valid87 = _errs433 === errors;
 }
 else {
-var valid79 = true;
+var valid87 = true;
 }
 }
 }
@@ -3994,47 +4339,47 @@ props0 = true;
 }
 }
 else if(tag0 === "outputRead"){
-const _errs401 = errors;
-if(errors === _errs401){
+const _errs435 = errors;
+if(errors === _errs435){
 if(isTable(data)){
-let missing34;
-if(((((data.type === undefined) && (missing34 = "type")) || ((data.command === undefined) && (missing34 = "command"))) || ((data.stream === undefined) && (missing34 = "stream"))) || ((data.bytes === undefined) && (missing34 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing34));
+let missing38;
+if(((((data.type === undefined) && (missing38 = "type")) || ((data.command === undefined) && (missing38 = "command"))) || ((data.stream === undefined) && (missing38 = "stream"))) || ((data.bytes === undefined) && (missing38 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing38));
 }
 else {
-const _errs403 = errors;
-for(const key34 in data){
-if(!((((key34 === "type") || (key34 === "command")) || (key34 === "stream")) || (key34 === "bytes"))){
+const _errs437 = errors;
+for(const key38 in data){
+if(!((((key38 === "type") || (key38 === "command")) || (key38 === "stream")) || (key38 === "bytes"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs403 === errors){
+if(_errs437 === errors){
 if(data.type !== undefined){
-let data151 = data.type;
-const _errs404 = errors;
-if(!isString(data151)){
+let data166 = data.type;
+const _errs438 = errors;
+if(!isString(data166)){
 return refuse(validate20, instancePath+"/type", 1);
 }
-if("outputRead" !== data151){
+if("outputRead" !== data166){
 return refuse(validate20, instancePath+"/type", 2);
 }
-var valid83 = _errs404 === errors;
+var valid91 = _errs438 === errors;
 }
 else {
-var valid83 = true;
+var valid91 = true;
 }
-if(valid83){
+if(valid91){
 if(data.command !== undefined){
-let data152 = data.command;
-const _errs406 = errors;
-if(errors === _errs406){
-if(isString(data152)){
-if(isLonger(data152, 64)){
+let data167 = data.command;
+const _errs440 = errors;
+if(errors === _errs440){
+if(isString(data167)){
+if(isLonger(data167, 64)){
 return refuse(validate20, instancePath+"/command", 20);
 }
 else {
-if(data152.length < 1){
+if(data167.length < 1){
 return refuse(validate20, instancePath+"/command", 21);
 }
 }
@@ -4043,49 +4388,49 @@ else {
 return refuse(validate20, instancePath+"/command", 1);
 }
 }
-var valid83 = _errs406 === errors;
+var valid91 = _errs440 === errors;
 }
 else {
-var valid83 = true;
+var valid91 = true;
 }
-if(valid83){
+if(valid91){
 if(data.stream !== undefined){
-let data153 = data.stream;
-const _errs408 = errors;
-if(!isString(data153)){
+let data168 = data.stream;
+const _errs442 = errors;
+if(!isString(data168)){
 return refuse(validate20, instancePath+"/stream", 1);
 }
-if(!(((data153 === "stdout") || (data153 === "stderr")) || (data153 === "terminal"))){
-return refuse(validate20, instancePath+"/stream", 43);
+if(!(((data168 === "stdout") || (data168 === "stderr")) || (data168 === "terminal"))){
+return refuse(validate20, instancePath+"/stream", 46);
 }
-var valid83 = _errs408 === errors;
+var valid91 = _errs442 === errors;
 }
 else {
-var valid83 = true;
+var valid91 = true;
 }
-if(valid83){
+if(valid91){
 if(data.bytes !== undefined){
-let data154 = data.bytes;
-const _errs410 = errors;
-if(!(isInteger(data154))){
+let data169 = data.bytes;
+const _errs444 = errors;
+if(!(isInteger(data169))){
 return refuse(validate20, instancePath+"/bytes", 3);
 }
-if(errors === _errs410){
-if(isNumber(data154)){
-if(data154 > 9007199254740991 || isNaN(data154)){
+if(errors === _errs444){
+if(isNumber(data169)){
+if(data169 > 9007199254740991 || isNaN(data169)){
 return refuse(validate20, instancePath+"/bytes", 4);
 }
 else {
-if(data154 < 0 || isNaN(data154)){
+if(data169 < 0 || isNaN(data169)){
 return refuse(validate20, instancePath+"/bytes", 7);
 }
 }
 }
 }
-var valid83 = _errs410 === errors;
+var valid91 = _errs444 === errors;
 }
 else {
-var valid83 = true;
+var valid91 = true;
 }
 }
 }
@@ -4102,47 +4447,47 @@ props0 = true;
 }
 }
 else if(tag0 === "type"){
-const _errs412 = errors;
-if(errors === _errs412){
+const _errs446 = errors;
+if(errors === _errs446){
 if(isTable(data)){
-let missing35;
-if(((((data.type === undefined) && (missing35 = "type")) || ((data.command === undefined) && (missing35 = "command"))) || ((data.at === undefined) && (missing35 = "at"))) || ((data.bytes === undefined) && (missing35 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing35));
+let missing39;
+if(((((data.type === undefined) && (missing39 = "type")) || ((data.command === undefined) && (missing39 = "command"))) || ((data.at === undefined) && (missing39 = "at"))) || ((data.bytes === undefined) && (missing39 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing39));
 }
 else {
-const _errs414 = errors;
-for(const key35 in data){
-if(!(((((key35 === "type") || (key35 === "command")) || (key35 === "at")) || (key35 === "bytes")) || (key35 === "last"))){
+const _errs448 = errors;
+for(const key39 in data){
+if(!(((((key39 === "type") || (key39 === "command")) || (key39 === "at")) || (key39 === "bytes")) || (key39 === "last"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs414 === errors){
+if(_errs448 === errors){
 if(data.type !== undefined){
-let data155 = data.type;
-const _errs415 = errors;
-if(!isString(data155)){
+let data170 = data.type;
+const _errs449 = errors;
+if(!isString(data170)){
 return refuse(validate20, instancePath+"/type", 1);
 }
-if("type" !== data155){
+if("type" !== data170){
 return refuse(validate20, instancePath+"/type", 2);
 }
-var valid85 = _errs415 === errors;
+var valid93 = _errs449 === errors;
 }
 else {
-var valid85 = true;
+var valid93 = true;
 }
-if(valid85){
+if(valid93){
 if(data.command !== undefined){
-let data156 = data.command;
-const _errs417 = errors;
-if(errors === _errs417){
-if(isString(data156)){
-if(isLonger(data156, 64)){
+let data171 = data.command;
+const _errs451 = errors;
+if(errors === _errs451){
+if(isString(data171)){
+if(isLonger(data171, 64)){
 return refuse(validate20, instancePath+"/command", 20);
 }
 else {
-if(data156.length < 1){
+if(data171.length < 1){
 return refuse(validate20, instancePath+"/command", 21);
 }
 }
@@ -4151,48 +4496,48 @@ else {
 return refuse(validate20, instancePath+"/command", 1);
 }
 }
-var valid85 = _errs417 === errors;
+var valid93 = _errs451 === errors;
 }
 else {
-var valid85 = true;
+var valid93 = true;
 }
-if(valid85){
+if(valid93){
 if(data.at !== undefined){
-let data157 = data.at;
-const _errs419 = errors;
-if(!(isInteger(data157))){
+let data172 = data.at;
+const _errs453 = errors;
+if(!(isInteger(data172))){
 return refuse(validate20, instancePath+"/at", 3);
 }
-if(errors === _errs419){
-if(isNumber(data157)){
-if(data157 > 9007199254740991 || isNaN(data157)){
+if(errors === _errs453){
+if(isNumber(data172)){
+if(data172 > 9007199254740991 || isNaN(data172)){
 return refuse(validate20, instancePath+"/at", 4);
 }
 else {
-if(data157 < 0 || isNaN(data157)){
+if(data172 < 0 || isNaN(data172)){
 return refuse(validate20, instancePath+"/at", 7);
 }
 }
 }
 }
-var valid85 = _errs419 === errors;
+var valid93 = _errs453 === errors;
 }
 else {
-var valid85 = true;
+var valid93 = true;
 }
-if(valid85){
+if(valid93){
 if(data.bytes !== undefined){
-let data158 = data.bytes;
-const _errs421 = errors;
-if(errors === _errs421){
-if(errors === _errs421){
-if(isString(data158)){
-if(!pattern14.test(data158)){
+let data173 = data.bytes;
+const _errs455 = errors;
+if(errors === _errs455){
+if(errors === _errs455){
+if(isString(data173)){
+if(!pattern14.test(data173)){
 return refuse(validate20, instancePath+"/bytes", 26);
 }
 else {
-if(isLonger(data158, 21848)){
-return refuse(validate20, instancePath+"/bytes", 54);
+if(isLonger(data173, 21848)){
+return refuse(validate20, instancePath+"/bytes", 56);
 }
 }
 }
@@ -4201,25 +4546,25 @@ return refuse(validate20, instancePath+"/bytes", 1);
 }
 }
 }
-var valid85 = _errs421 === errors;
+var valid93 = _errs455 === errors;
 }
 else {
-var valid85 = true;
+var valid93 = true;
 }
-if(valid85){
+if(valid93){
 if(data.last !== undefined){
-let data159 = data.last;
-const _errs423 = errors;
-if(typeof data159 !== "boolean"){
+let data174 = data.last;
+const _errs457 = errors;
+if(typeof data174 !== "boolean"){
 return refuse(validate20, instancePath+"/last", 28);
 }
-if(true !== data159){
+if(true !== data174){
 return refuse(validate20, instancePath+"/last", 2);
 }
-var valid85 = _errs423 === errors;
+var valid93 = _errs457 === errors;
 }
 else {
-var valid85 = true;
+var valid93 = true;
 }
 }
 }
@@ -4237,47 +4582,47 @@ props0 = true;
 }
 }
 else if(tag0 === "resize"){
-const _errs425 = errors;
-if(errors === _errs425){
+const _errs459 = errors;
+if(errors === _errs459){
 if(isTable(data)){
-let missing36;
-if((((data.type === undefined) && (missing36 = "type")) || ((data.command === undefined) && (missing36 = "command"))) || ((data.size === undefined) && (missing36 = "size"))){
-return refuse(validate20, instancePath, lacking(missing36));
+let missing40;
+if((((data.type === undefined) && (missing40 = "type")) || ((data.command === undefined) && (missing40 = "command"))) || ((data.size === undefined) && (missing40 = "size"))){
+return refuse(validate20, instancePath, lacking(missing40));
 }
 else {
-const _errs427 = errors;
-for(const key36 in data){
-if(!(((key36 === "type") || (key36 === "command")) || (key36 === "size"))){
+const _errs461 = errors;
+for(const key40 in data){
+if(!(((key40 === "type") || (key40 === "command")) || (key40 === "size"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs427 === errors){
+if(_errs461 === errors){
 if(data.type !== undefined){
-let data160 = data.type;
-const _errs428 = errors;
-if(!isString(data160)){
+let data175 = data.type;
+const _errs462 = errors;
+if(!isString(data175)){
 return refuse(validate20, instancePath+"/type", 1);
 }
-if("resize" !== data160){
+if("resize" !== data175){
 return refuse(validate20, instancePath+"/type", 2);
 }
-var valid87 = _errs428 === errors;
+var valid95 = _errs462 === errors;
 }
 else {
-var valid87 = true;
+var valid95 = true;
 }
-if(valid87){
+if(valid95){
 if(data.command !== undefined){
-let data161 = data.command;
-const _errs430 = errors;
-if(errors === _errs430){
-if(isString(data161)){
-if(isLonger(data161, 64)){
+let data176 = data.command;
+const _errs464 = errors;
+if(errors === _errs464){
+if(isString(data176)){
+if(isLonger(data176, 64)){
 return refuse(validate20, instancePath+"/command", 20);
 }
 else {
-if(data161.length < 1){
+if(data176.length < 1){
 return refuse(validate20, instancePath+"/command", 21);
 }
 }
@@ -4286,76 +4631,76 @@ else {
 return refuse(validate20, instancePath+"/command", 1);
 }
 }
-var valid87 = _errs430 === errors;
+var valid95 = _errs464 === errors;
 }
 else {
-var valid87 = true;
+var valid95 = true;
 }
-if(valid87){
+if(valid95){
 if(data.size !== undefined){
-let data162 = data.size;
-const _errs432 = errors;
-if(errors === _errs432){
-if(isTable(data162)){
-let missing37;
-if(((data162.columns === undefined) && (missing37 = "columns")) || ((data162.rows === undefined) && (missing37 = "rows"))){
-return refuse(validate20, instancePath+"/size", lacking(missing37));
+let data177 = data.size;
+const _errs466 = errors;
+if(errors === _errs466){
+if(isTable(data177)){
+let missing41;
+if(((data177.columns === undefined) && (missing41 = "columns")) || ((data177.rows === undefined) && (missing41 = "rows"))){
+return refuse(validate20, instancePath+"/size", lacking(missing41));
 }
 else {
-const _errs434 = errors;
-for(const key37 in data162){
-if(!((key37 === "columns") || (key37 === "rows"))){
+const _errs468 = errors;
+for(const key41 in data177){
+if(!((key41 === "columns") || (key41 === "rows"))){
 return refuse(validate20, instancePath+"/size", 0);
 break;
 }
 }
-if(_errs434 === errors){
-if(data162.columns !== undefined){
-let data163 = data162.columns;
-const _errs435 = errors;
-if(!(isInteger(data163))){
+if(_errs468 === errors){
+if(data177.columns !== undefined){
+let data178 = data177.columns;
+const _errs469 = errors;
+if(!(isInteger(data178))){
 return refuse(validate20, instancePath+"/size/columns", 3);
 }
-if(errors === _errs435){
-if(isNumber(data163)){
-if(data163 > 1000 || isNaN(data163)){
-return refuse(validate20, instancePath+"/size/columns", 50);
+if(errors === _errs469){
+if(isNumber(data178)){
+if(data178 > 1000 || isNaN(data178)){
+return refuse(validate20, instancePath+"/size/columns", 52);
 }
 else {
-if(data163 < 1 || isNaN(data163)){
+if(data178 < 1 || isNaN(data178)){
 return refuse(validate20, instancePath+"/size/columns", 5);
 }
 }
 }
 }
-var valid88 = _errs435 === errors;
+var valid96 = _errs469 === errors;
 }
 else {
-var valid88 = true;
+var valid96 = true;
 }
-if(valid88){
-if(data162.rows !== undefined){
-let data164 = data162.rows;
-const _errs437 = errors;
-if(!(isInteger(data164))){
+if(valid96){
+if(data177.rows !== undefined){
+let data179 = data177.rows;
+const _errs471 = errors;
+if(!(isInteger(data179))){
 return refuse(validate20, instancePath+"/size/rows", 3);
 }
-if(errors === _errs437){
-if(isNumber(data164)){
-if(data164 > 1000 || isNaN(data164)){
-return refuse(validate20, instancePath+"/size/rows", 50);
+if(errors === _errs471){
+if(isNumber(data179)){
+if(data179 > 1000 || isNaN(data179)){
+return refuse(validate20, instancePath+"/size/rows", 52);
 }
 else {
-if(data164 < 1 || isNaN(data164)){
+if(data179 < 1 || isNaN(data179)){
 return refuse(validate20, instancePath+"/size/rows", 5);
 }
 }
 }
 }
-var valid88 = _errs437 === errors;
+var valid96 = _errs471 === errors;
 }
 else {
-var valid88 = true;
+var valid96 = true;
 }
 }
 }
@@ -4365,10 +4710,10 @@ else {
 return refuse(validate20, instancePath+"/size", 18);
 }
 }
-var valid87 = _errs432 === errors;
+var valid95 = _errs466 === errors;
 }
 else {
-var valid87 = true;
+var valid95 = true;
 }
 }
 }
@@ -4384,47 +4729,47 @@ props0 = true;
 }
 }
 else if(tag0 === "hangUp"){
-const _errs439 = errors;
-if(errors === _errs439){
+const _errs473 = errors;
+if(errors === _errs473){
 if(isTable(data)){
-let missing38;
-if(((data.type === undefined) && (missing38 = "type")) || ((data.command === undefined) && (missing38 = "command"))){
-return refuse(validate20, instancePath, lacking(missing38));
+let missing42;
+if(((data.type === undefined) && (missing42 = "type")) || ((data.command === undefined) && (missing42 = "command"))){
+return refuse(validate20, instancePath, lacking(missing42));
 }
 else {
-const _errs441 = errors;
-for(const key38 in data){
-if(!((key38 === "type") || (key38 === "command"))){
+const _errs475 = errors;
+for(const key42 in data){
+if(!((key42 === "type") || (key42 === "command"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs441 === errors){
+if(_errs475 === errors){
 if(data.type !== undefined){
-let data165 = data.type;
-const _errs442 = errors;
-if(!isString(data165)){
+let data180 = data.type;
+const _errs476 = errors;
+if(!isString(data180)){
 return refuse(validate20, instancePath+"/type", 1);
 }
-if("hangUp" !== data165){
+if("hangUp" !== data180){
 return refuse(validate20, instancePath+"/type", 2);
 }
-var valid90 = _errs442 === errors;
+var valid98 = _errs476 === errors;
 }
 else {
-var valid90 = true;
+var valid98 = true;
 }
-if(valid90){
+if(valid98){
 if(data.command !== undefined){
-let data166 = data.command;
-const _errs444 = errors;
-if(errors === _errs444){
-if(isString(data166)){
-if(isLonger(data166, 64)){
+let data181 = data.command;
+const _errs478 = errors;
+if(errors === _errs478){
+if(isString(data181)){
+if(isLonger(data181, 64)){
 return refuse(validate20, instancePath+"/command", 20);
 }
 else {
-if(data166.length < 1){
+if(data181.length < 1){
 return refuse(validate20, instancePath+"/command", 21);
 }
 }
@@ -4433,10 +4778,10 @@ else {
 return refuse(validate20, instancePath+"/command", 1);
 }
 }
-var valid90 = _errs444 === errors;
+var valid98 = _errs478 === errors;
 }
 else {
-var valid90 = true;
+var valid98 = true;
 }
 }
 }
@@ -4451,28 +4796,28 @@ props0 = true;
 }
 }
 else if(tag0 === "gather"){
-const _errs446 = errors;
-if(errors === _errs446){
+const _errs480 = errors;
+if(errors === _errs480){
 if(isTable(data)){
-let missing39;
-if((data.type === undefined) && (missing39 = "type")){
-return refuse(validate20, instancePath, lacking(missing39));
+let missing43;
+if((data.type === undefined) && (missing43 = "type")){
+return refuse(validate20, instancePath, lacking(missing43));
 }
 else {
-const _errs448 = errors;
-for(const key39 in data){
-if(!(key39 === "type")){
+const _errs482 = errors;
+for(const key43 in data){
+if(!(key43 === "type")){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs448 === errors){
+if(_errs482 === errors){
 if(data.type !== undefined){
-let data167 = data.type;
-if(!isString(data167)){
+let data182 = data.type;
+if(!isString(data182)){
 return refuse(validate20, instancePath+"/type", 1);
 }
-if("gather" !== data167){
+if("gather" !== data182){
 return refuse(validate20, instancePath+"/type", 2);
 }
 }
@@ -4488,47 +4833,47 @@ props0 = true;
 }
 }
 else if(tag0 === "outputHeld"){
-const _errs451 = errors;
-if(errors === _errs451){
+const _errs485 = errors;
+if(errors === _errs485){
 if(isTable(data)){
-let missing40;
-if(((((data.type === undefined) && (missing40 = "type")) || ((data.of === undefined) && (missing40 = "of"))) || ((data.stream === undefined) && (missing40 = "stream"))) || ((data.bytes === undefined) && (missing40 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing40));
+let missing44;
+if(((((data.type === undefined) && (missing44 = "type")) || ((data.of === undefined) && (missing44 = "of"))) || ((data.stream === undefined) && (missing44 = "stream"))) || ((data.bytes === undefined) && (missing44 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing44));
 }
 else {
-const _errs453 = errors;
-for(const key40 in data){
-if(!((((key40 === "type") || (key40 === "of")) || (key40 === "stream")) || (key40 === "bytes"))){
+const _errs487 = errors;
+for(const key44 in data){
+if(!((((key44 === "type") || (key44 === "of")) || (key44 === "stream")) || (key44 === "bytes"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs453 === errors){
+if(_errs487 === errors){
 if(data.type !== undefined){
-let data168 = data.type;
-const _errs454 = errors;
-if(!isString(data168)){
+let data183 = data.type;
+const _errs488 = errors;
+if(!isString(data183)){
 return refuse(validate20, instancePath+"/type", 1);
 }
-if("outputHeld" !== data168){
+if("outputHeld" !== data183){
 return refuse(validate20, instancePath+"/type", 2);
 }
-var valid94 = _errs454 === errors;
+var valid102 = _errs488 === errors;
 }
 else {
-var valid94 = true;
+var valid102 = true;
 }
-if(valid94){
+if(valid102){
 if(data.of !== undefined){
-let data169 = data.of;
-const _errs456 = errors;
-if(errors === _errs456){
-if(isString(data169)){
-if(isLonger(data169, 400)){
-return refuse(validate20, instancePath+"/of", 55);
+let data184 = data.of;
+const _errs490 = errors;
+if(errors === _errs490){
+if(isString(data184)){
+if(isLonger(data184, 400)){
+return refuse(validate20, instancePath+"/of", 57);
 }
 else {
-if(data169.length < 1){
+if(data184.length < 1){
 return refuse(validate20, instancePath+"/of", 21);
 }
 }
@@ -4537,49 +4882,49 @@ else {
 return refuse(validate20, instancePath+"/of", 1);
 }
 }
-var valid94 = _errs456 === errors;
+var valid102 = _errs490 === errors;
 }
 else {
-var valid94 = true;
+var valid102 = true;
 }
-if(valid94){
+if(valid102){
 if(data.stream !== undefined){
-let data170 = data.stream;
-const _errs458 = errors;
-if(!isString(data170)){
+let data185 = data.stream;
+const _errs492 = errors;
+if(!isString(data185)){
 return refuse(validate20, instancePath+"/stream", 1);
 }
-if(!(((data170 === "stdout") || (data170 === "stderr")) || (data170 === "terminal"))){
-return refuse(validate20, instancePath+"/stream", 43);
+if(!(((data185 === "stdout") || (data185 === "stderr")) || (data185 === "terminal"))){
+return refuse(validate20, instancePath+"/stream", 46);
 }
-var valid94 = _errs458 === errors;
+var valid102 = _errs492 === errors;
 }
 else {
-var valid94 = true;
+var valid102 = true;
 }
-if(valid94){
+if(valid102){
 if(data.bytes !== undefined){
-let data171 = data.bytes;
-const _errs460 = errors;
-if(!(isInteger(data171))){
+let data186 = data.bytes;
+const _errs494 = errors;
+if(!(isInteger(data186))){
 return refuse(validate20, instancePath+"/bytes", 3);
 }
-if(errors === _errs460){
-if(isNumber(data171)){
-if(data171 > 9007199254740991 || isNaN(data171)){
+if(errors === _errs494){
+if(isNumber(data186)){
+if(data186 > 9007199254740991 || isNaN(data186)){
 return refuse(validate20, instancePath+"/bytes", 4);
 }
 else {
-if(data171 < 0 || isNaN(data171)){
+if(data186 < 0 || isNaN(data186)){
 return refuse(validate20, instancePath+"/bytes", 7);
 }
 }
 }
 }
-var valid94 = _errs460 === errors;
+var valid102 = _errs494 === errors;
 }
 else {
-var valid94 = true;
+var valid102 = true;
 }
 }
 }
@@ -4596,54 +4941,54 @@ props0 = true;
 }
 }
 else if(tag0 === "certificate"){
-const _errs462 = errors;
-if(errors === _errs462){
+const _errs496 = errors;
+if(errors === _errs496){
 if(isTable(data)){
-let missing41;
-if(((data.type === undefined) && (missing41 = "type")) || ((data.certificate === undefined) && (missing41 = "certificate"))){
-return refuse(validate20, instancePath, lacking(missing41));
+let missing45;
+if(((data.type === undefined) && (missing45 = "type")) || ((data.certificate === undefined) && (missing45 = "certificate"))){
+return refuse(validate20, instancePath, lacking(missing45));
 }
 else {
-const _errs464 = errors;
-for(const key41 in data){
-if(!((key41 === "type") || (key41 === "certificate"))){
+const _errs498 = errors;
+for(const key45 in data){
+if(!((key45 === "type") || (key45 === "certificate"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs464 === errors){
+if(_errs498 === errors){
 if(data.type !== undefined){
-let data172 = data.type;
-const _errs465 = errors;
-if(!isString(data172)){
+let data187 = data.type;
+const _errs499 = errors;
+if(!isString(data187)){
 return refuse(validate20, instancePath+"/type", 1);
 }
-if("certificate" !== data172){
+if("certificate" !== data187){
 return refuse(validate20, instancePath+"/type", 2);
 }
-var valid96 = _errs465 === errors;
+var valid104 = _errs499 === errors;
 }
 else {
-var valid96 = true;
+var valid104 = true;
 }
-if(valid96){
+if(valid104){
 if(data.certificate !== undefined){
-let data173 = data.certificate;
-const _errs467 = errors;
-if(errors === _errs467){
-if(isString(data173)){
-if(isLonger(data173, 8192)){
-return refuse(validate20, instancePath+"/certificate", 56);
+let data188 = data.certificate;
+const _errs501 = errors;
+if(errors === _errs501){
+if(isString(data188)){
+if(isLonger(data188, 8192)){
+return refuse(validate20, instancePath+"/certificate", 58);
 }
 }
 else {
 return refuse(validate20, instancePath+"/certificate", 1);
 }
 }
-var valid96 = _errs467 === errors;
+var valid104 = _errs501 === errors;
 }
 else {
-var valid96 = true;
+var valid104 = true;
 }
 }
 }
@@ -4658,43 +5003,43 @@ props0 = true;
 }
 }
 else if(tag0 === "packs"){
-const _errs469 = errors;
-if(errors === _errs469){
+const _errs503 = errors;
+if(errors === _errs503){
 if(isTable(data)){
-let missing42;
-if(((((data.type === undefined) && (missing42 = "type")) || ((data.admitted === undefined) && (missing42 = "admitted"))) || ((data.signature === undefined) && (missing42 = "signature"))) || ((data.certificate === undefined) && (missing42 = "certificate"))){
-return refuse(validate20, instancePath, lacking(missing42));
+let missing46;
+if(((((data.type === undefined) && (missing46 = "type")) || ((data.admitted === undefined) && (missing46 = "admitted"))) || ((data.signature === undefined) && (missing46 = "signature"))) || ((data.certificate === undefined) && (missing46 = "certificate"))){
+return refuse(validate20, instancePath, lacking(missing46));
 }
 else {
-const _errs471 = errors;
-for(const key42 in data){
-if(!((((key42 === "type") || (key42 === "admitted")) || (key42 === "signature")) || (key42 === "certificate"))){
+const _errs505 = errors;
+for(const key46 in data){
+if(!((((key46 === "type") || (key46 === "admitted")) || (key46 === "signature")) || (key46 === "certificate"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs471 === errors){
+if(_errs505 === errors){
 if(data.type !== undefined){
-let data174 = data.type;
-const _errs472 = errors;
-if(!isString(data174)){
+let data189 = data.type;
+const _errs506 = errors;
+if(!isString(data189)){
 return refuse(validate20, instancePath+"/type", 1);
 }
-if("packs" !== data174){
+if("packs" !== data189){
 return refuse(validate20, instancePath+"/type", 2);
 }
-var valid98 = _errs472 === errors;
+var valid106 = _errs506 === errors;
 }
 else {
-var valid98 = true;
+var valid106 = true;
 }
-if(valid98){
+if(valid106){
 if(data.admitted !== undefined){
-let data175 = data.admitted;
-const _errs474 = errors;
-if(errors === _errs474){
-if(isString(data175)){
-if(isLonger(data175, 32768)){
+let data190 = data.admitted;
+const _errs508 = errors;
+if(errors === _errs508){
+if(isString(data190)){
+if(isLonger(data190, 32768)){
 return refuse(validate20, instancePath+"/admitted", 19);
 }
 }
@@ -4702,48 +5047,48 @@ else {
 return refuse(validate20, instancePath+"/admitted", 1);
 }
 }
-var valid98 = _errs474 === errors;
+var valid106 = _errs508 === errors;
 }
 else {
-var valid98 = true;
+var valid106 = true;
 }
-if(valid98){
+if(valid106){
 if(data.signature !== undefined){
-let data176 = data.signature;
-const _errs476 = errors;
-if(errors === _errs476){
-if(isString(data176)){
-if(isLonger(data176, 256)){
-return refuse(validate20, instancePath+"/signature", 44);
+let data191 = data.signature;
+const _errs510 = errors;
+if(errors === _errs510){
+if(isString(data191)){
+if(isLonger(data191, 256)){
+return refuse(validate20, instancePath+"/signature", 47);
 }
 }
 else {
 return refuse(validate20, instancePath+"/signature", 1);
 }
 }
-var valid98 = _errs476 === errors;
+var valid106 = _errs510 === errors;
 }
 else {
-var valid98 = true;
+var valid106 = true;
 }
-if(valid98){
+if(valid106){
 if(data.certificate !== undefined){
-let data177 = data.certificate;
-const _errs478 = errors;
-if(errors === _errs478){
-if(isString(data177)){
-if(isLonger(data177, 8192)){
-return refuse(validate20, instancePath+"/certificate", 56);
+let data192 = data.certificate;
+const _errs512 = errors;
+if(errors === _errs512){
+if(isString(data192)){
+if(isLonger(data192, 8192)){
+return refuse(validate20, instancePath+"/certificate", 58);
 }
 }
 else {
 return refuse(validate20, instancePath+"/certificate", 1);
 }
 }
-var valid98 = _errs478 === errors;
+var valid106 = _errs512 === errors;
 }
 else {
-var valid98 = true;
+var valid106 = true;
 }
 }
 }
@@ -4760,68 +5105,68 @@ props0 = true;
 }
 }
 else if(tag0 === "addresses"){
-const _errs480 = errors;
-if(errors === _errs480){
+const _errs514 = errors;
+if(errors === _errs514){
 if(isTable(data)){
-let missing43;
-if((((data.type === undefined) && (missing43 = "type")) || ((data.addresses === undefined) && (missing43 = "addresses"))) || ((data.standbys === undefined) && (missing43 = "standbys"))){
-return refuse(validate20, instancePath, lacking(missing43));
+let missing47;
+if((((data.type === undefined) && (missing47 = "type")) || ((data.addresses === undefined) && (missing47 = "addresses"))) || ((data.standbys === undefined) && (missing47 = "standbys"))){
+return refuse(validate20, instancePath, lacking(missing47));
 }
 else {
-const _errs482 = errors;
-for(const key43 in data){
-if(!(((key43 === "type") || (key43 === "addresses")) || (key43 === "standbys"))){
+const _errs516 = errors;
+for(const key47 in data){
+if(!(((key47 === "type") || (key47 === "addresses")) || (key47 === "standbys"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs482 === errors){
+if(_errs516 === errors){
 if(data.type !== undefined){
-let data178 = data.type;
-const _errs483 = errors;
-if(!isString(data178)){
+let data193 = data.type;
+const _errs517 = errors;
+if(!isString(data193)){
 return refuse(validate20, instancePath+"/type", 1);
 }
-if("addresses" !== data178){
+if("addresses" !== data193){
 return refuse(validate20, instancePath+"/type", 2);
 }
-var valid100 = _errs483 === errors;
+var valid108 = _errs517 === errors;
 }
 else {
-var valid100 = true;
+var valid108 = true;
 }
-if(valid100){
+if(valid108){
 if(data.addresses !== undefined){
-let data179 = data.addresses;
-const _errs485 = errors;
-if(errors === _errs485){
-if(isArray(data179)){
-if(data179.length > 8){
+let data194 = data.addresses;
+const _errs519 = errors;
+if(errors === _errs519){
+if(isArray(data194)){
+if(data194.length > 8){
 return refuse(validate20, instancePath+"/addresses", 11);
 }
 else {
-var valid101 = true;
-const len19 = data179.length;
-for(let i19=0; i19<len19; i19++){
-let data180 = data179[i19];
-const _errs487 = errors;
-if(errors === _errs487){
-if(isString(data180)){
-if(!pattern9.test(data180)){
-return refuse(validate20, instancePath+"/addresses/" + i19, 12);
+var valid109 = true;
+const len23 = data194.length;
+for(let i23=0; i23<len23; i23++){
+let data195 = data194[i23];
+const _errs521 = errors;
+if(errors === _errs521){
+if(isString(data195)){
+if(!pattern9.test(data195)){
+return refuse(validate20, instancePath+"/addresses/" + i23, 12);
 }
 else {
-if(isLonger(data180, 300)){
-return refuse(validate20, instancePath+"/addresses/" + i19, 13);
+if(isLonger(data195, 300)){
+return refuse(validate20, instancePath+"/addresses/" + i23, 13);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/addresses/" + i19, 1);
+return refuse(validate20, instancePath+"/addresses/" + i23, 1);
 }
 }
-var valid101 = _errs487 === errors;
-if(!valid101){
+var valid109 = _errs521 === errors;
+if(!valid109){
 break;
 }
 }
@@ -4831,43 +5176,43 @@ else {
 return refuse(validate20, instancePath+"/addresses", 14);
 }
 }
-var valid100 = _errs485 === errors;
+var valid108 = _errs519 === errors;
 }
 else {
-var valid100 = true;
+var valid108 = true;
 }
-if(valid100){
+if(valid108){
 if(data.standbys !== undefined){
-let data181 = data.standbys;
-const _errs489 = errors;
-if(errors === _errs489){
-if(isArray(data181)){
-if(data181.length > 8){
+let data196 = data.standbys;
+const _errs523 = errors;
+if(errors === _errs523){
+if(isArray(data196)){
+if(data196.length > 8){
 return refuse(validate20, instancePath+"/standbys", 11);
 }
 else {
-var valid102 = true;
-const len20 = data181.length;
-for(let i20=0; i20<len20; i20++){
-let data182 = data181[i20];
-const _errs491 = errors;
-if(errors === _errs491){
-if(isString(data182)){
-if(!pattern9.test(data182)){
-return refuse(validate20, instancePath+"/standbys/" + i20, 12);
+var valid110 = true;
+const len24 = data196.length;
+for(let i24=0; i24<len24; i24++){
+let data197 = data196[i24];
+const _errs525 = errors;
+if(errors === _errs525){
+if(isString(data197)){
+if(!pattern9.test(data197)){
+return refuse(validate20, instancePath+"/standbys/" + i24, 12);
 }
 else {
-if(isLonger(data182, 300)){
-return refuse(validate20, instancePath+"/standbys/" + i20, 13);
+if(isLonger(data197, 300)){
+return refuse(validate20, instancePath+"/standbys/" + i24, 13);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+"/standbys/" + i20, 1);
+return refuse(validate20, instancePath+"/standbys/" + i24, 1);
 }
 }
-var valid102 = _errs491 === errors;
-if(!valid102){
+var valid110 = _errs525 === errors;
+if(!valid110){
 break;
 }
 }
@@ -4877,10 +5222,10 @@ else {
 return refuse(validate20, instancePath+"/standbys", 14);
 }
 }
-var valid100 = _errs489 === errors;
+var valid108 = _errs523 === errors;
 }
 else {
-var valid100 = true;
+var valid108 = true;
 }
 }
 }
@@ -4896,28 +5241,28 @@ props0 = true;
 }
 }
 else if(tag0 === "restart"){
-const _errs493 = errors;
-if(errors === _errs493){
+const _errs527 = errors;
+if(errors === _errs527){
 if(isTable(data)){
-let missing44;
-if((data.type === undefined) && (missing44 = "type")){
-return refuse(validate20, instancePath, lacking(missing44));
+let missing48;
+if((data.type === undefined) && (missing48 = "type")){
+return refuse(validate20, instancePath, lacking(missing48));
 }
 else {
-const _errs495 = errors;
-for(const key44 in data){
-if(!(key44 === "type")){
+const _errs529 = errors;
+for(const key48 in data){
+if(!(key48 === "type")){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs495 === errors){
+if(_errs529 === errors){
 if(data.type !== undefined){
-let data183 = data.type;
-if(!isString(data183)){
+let data198 = data.type;
+if(!isString(data198)){
 return refuse(validate20, instancePath+"/type", 1);
 }
-if("restart" !== data183){
+if("restart" !== data198){
 return refuse(validate20, instancePath+"/type", 2);
 }
 }
@@ -4933,59 +5278,59 @@ props0 = true;
 }
 }
 else if(tag0 === "goAway"){
-const _errs498 = errors;
-if(errors === _errs498){
+const _errs532 = errors;
+if(errors === _errs532){
 if(isTable(data)){
-let missing45;
-if(((data.type === undefined) && (missing45 = "type")) || ((data.spreadMs === undefined) && (missing45 = "spreadMs"))){
-return refuse(validate20, instancePath, lacking(missing45));
+let missing49;
+if(((data.type === undefined) && (missing49 = "type")) || ((data.spreadMs === undefined) && (missing49 = "spreadMs"))){
+return refuse(validate20, instancePath, lacking(missing49));
 }
 else {
-const _errs500 = errors;
-for(const key45 in data){
-if(!((key45 === "type") || (key45 === "spreadMs"))){
+const _errs534 = errors;
+for(const key49 in data){
+if(!((key49 === "type") || (key49 === "spreadMs"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs500 === errors){
+if(_errs534 === errors){
 if(data.type !== undefined){
-let data184 = data.type;
-const _errs501 = errors;
-if(!isString(data184)){
+let data199 = data.type;
+const _errs535 = errors;
+if(!isString(data199)){
 return refuse(validate20, instancePath+"/type", 1);
 }
-if("goAway" !== data184){
+if("goAway" !== data199){
 return refuse(validate20, instancePath+"/type", 2);
 }
-var valid106 = _errs501 === errors;
+var valid114 = _errs535 === errors;
 }
 else {
-var valid106 = true;
+var valid114 = true;
 }
-if(valid106){
+if(valid114){
 if(data.spreadMs !== undefined){
-let data185 = data.spreadMs;
-const _errs503 = errors;
-if(!(isInteger(data185))){
+let data200 = data.spreadMs;
+const _errs537 = errors;
+if(!(isInteger(data200))){
 return refuse(validate20, instancePath+"/spreadMs", 3);
 }
-if(errors === _errs503){
-if(isNumber(data185)){
-if(data185 > 600000 || isNaN(data185)){
+if(errors === _errs537){
+if(isNumber(data200)){
+if(data200 > 600000 || isNaN(data200)){
 return refuse(validate20, instancePath+"/spreadMs", 15);
 }
 else {
-if(data185 < 0 || isNaN(data185)){
+if(data200 < 0 || isNaN(data200)){
 return refuse(validate20, instancePath+"/spreadMs", 7);
 }
 }
 }
 }
-var valid106 = _errs503 === errors;
+var valid114 = _errs537 === errors;
 }
 else {
-var valid106 = true;
+var valid114 = true;
 }
 }
 }
@@ -5000,11 +5345,11 @@ props0 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, 57);
+return refuse(validate20, instancePath, 59);
 }
 }
 else {
-return refuse(validate20, instancePath, 58);
+return refuse(validate20, instancePath, 60);
 }
 }
 else {
@@ -5017,8 +5362,8 @@ return errors === 0;
 
 export const catalog = validate21;
 const schema32 = {"properties":{"resources":{"items":{"properties":{"kind":0,"key":0,"params":0,"remove":0,"parallel":0,"onlyIf":0,"guardWrites":0,"pack":0,"source":0}}}}};
-const pattern32 = new RegExp("^[0-9a-z-]{4,40}$", "u");
-const pattern33 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
+const pattern33 = new RegExp("^[0-9a-z-]{4,40}$", "u");
+const pattern34 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
 const schema33 = {};
 const wrapper0 = {validate: validate22};
 
@@ -5093,7 +5438,7 @@ errors++;
 }
 var valid2 = _errs14 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath, 59);
+vErrors = noted(vErrors, instancePath, 61);
 errors++;
 break;
 }
@@ -5245,8 +5590,8 @@ let valid2 = false;
 const _errs12 = errors;
 if(errors === _errs12){
 if(isString(data4)){
-if(!pattern32.test(data4)){
-vErrors = noted(vErrors, instancePath+"/undo", 60);
+if(!pattern33.test(data4)){
+vErrors = noted(vErrors, instancePath+"/undo", 62);
 errors++;
 }
 }
@@ -5293,7 +5638,7 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(isArray(data5)){
 if(data5.length > 20000){
-return refuse(validate21, instancePath+"/resources", 61);
+return refuse(validate21, instancePath+"/resources", 63);
 }
 else {
 var valid3 = true;
@@ -5321,8 +5666,8 @@ let data7 = data6.kind;
 const _errs21 = errors;
 if(errors === _errs21){
 if(isString(data7)){
-if(!pattern33.test(data7)){
-return refuse(validate21, instancePath+"/resources/" + i1+"/kind", 62);
+if(!pattern34.test(data7)){
+return refuse(validate21, instancePath+"/resources/" + i1+"/kind", 64);
 }
 }
 else {
@@ -5380,7 +5725,7 @@ errors++;
 }
 var valid5 = _errs27 === errors;
 if(!valid5){
-vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", 59);
+vErrors = noted(vErrors, instancePath+"/resources/" + i1+"/params", 61);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -5418,7 +5763,7 @@ if(!isString(data11)){
 return refuse(validate21, instancePath+"/resources/" + i1+"/remove", 1);
 }
 if(!(((data11 === "always") || (data11 === "keep")) || (data11 === "made"))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/remove", 43);
+return refuse(validate21, instancePath+"/resources/" + i1+"/remove", 46);
 }
 var valid4 = _errs31 === errors;
 }
@@ -5433,7 +5778,7 @@ if(!isString(data12)){
 return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", 1);
 }
 if(!((data12 === "first") || (data12 === "next"))){
-return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", 43);
+return refuse(validate21, instancePath+"/resources/" + i1+"/parallel", 46);
 }
 var valid4 = _errs33 === errors;
 }
@@ -5447,11 +5792,11 @@ const _errs35 = errors;
 if(errors === _errs35){
 if(isArray(data13)){
 if(data13.length > 64){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", 35);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", 38);
 }
 else {
 if(data13.length < 1){
-return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", 36);
+return refuse(validate21, instancePath+"/resources/" + i1+"/onlyIf", 39);
 }
 else {
 var valid7 = true;
@@ -5662,7 +6007,7 @@ const _errs52 = errors;
 if(errors === _errs52){
 if(isArray(data21)){
 if(data21.length > 20000){
-return refuse(validate21, instancePath+"/elsewhere", 61);
+return refuse(validate21, instancePath+"/elsewhere", 63);
 }
 else {
 var valid9 = true;
@@ -5691,11 +6036,11 @@ const _errs57 = errors;
 if(errors === _errs57){
 if(isString(data23)){
 if(isLonger(data23, 4200)){
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", 63);
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", 65);
 }
 else {
 if(data23.length < 6 && [...data23].length < 3){
-return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", 64);
+return refuse(validate21, instancePath+"/elsewhere/" + i3+"/id", 66);
 }
 }
 }
@@ -5891,7 +6236,7 @@ return errors === 0;
 
 export const params_absent = validate24;
 const schema34 = {};
-const pattern38 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
+const pattern39 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
 
 function validate24(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5917,8 +6262,8 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern38.test(data0)){
-return refuse(validate24, instancePath+"/path", 65);
+if(!pattern39.test(data0)){
+return refuse(validate24, instancePath+"/path", 67);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -5951,7 +6296,7 @@ return errors === 0;
 
 export const params_alternatives = validate25;
 const schema35 = {};
-const pattern39 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
+const pattern40 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
 
 function validate25(data, {instancePath=""}={}){
 let vErrors = null;
@@ -5974,12 +6319,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern39.test(data0)){
-return refuse(validate25, instancePath+"/name", 66);
+if(!pattern40.test(data0)){
+return refuse(validate25, instancePath+"/name", 68);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate25, instancePath+"/name", 67);
+return refuse(validate25, instancePath+"/name", 69);
 }
 }
 }
@@ -5995,8 +6340,8 @@ if(data.path !== undefined){
 let data1 = data.path;
 if(true){
 if(isString(data1)){
-if(!pattern38.test(data1)){
-return refuse(validate25, instancePath+"/path", 65);
+if(!pattern39.test(data1)){
+return refuse(validate25, instancePath+"/path", 67);
 }
 else {
 if(isLonger(data1, 4096)){
@@ -6025,10 +6370,10 @@ return errors === 0;
 
 export const params_aptRepository = validate26;
 const schema36 = {"properties":{"name":0,"uris":0,"suites":0,"components":0,"types":0,"architectures":0,"key":0,"keyFile":0,"trusted":0}};
-const pattern41 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
-const pattern42 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
-const pattern43 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
-const pattern46 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
+const pattern42 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
+const pattern43 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
+const pattern44 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
+const pattern47 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
 
 function validate26(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6060,8 +6405,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern41.test(data0)){
-return refuse(validate26, instancePath+"/name", 68);
+if(!pattern42.test(data0)){
+return refuse(validate26, instancePath+"/name", 70);
 }
 }
 else {
@@ -6077,11 +6422,11 @@ let data1 = data.uris;
 if(true){
 if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate26, instancePath+"/uris", 69);
+return refuse(validate26, instancePath+"/uris", 71);
 }
 else {
 if(data1.length < 1){
-return refuse(validate26, instancePath+"/uris", 36);
+return refuse(validate26, instancePath+"/uris", 39);
 }
 else {
 const len0 = data1.length;
@@ -6089,12 +6434,12 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern42.test(data2)){
-return refuse(validate26, instancePath+"/uris/" + i0, 70);
+if(!pattern43.test(data2)){
+return refuse(validate26, instancePath+"/uris/" + i0, 72);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate26, instancePath+"/uris/" + i0, 46);
+return refuse(validate26, instancePath+"/uris/" + i0, 48);
 }
 }
 }
@@ -6122,11 +6467,11 @@ let data3 = data.suites;
 if(true){
 if(isArray(data3)){
 if(data3.length > 20){
-return refuse(validate26, instancePath+"/suites", 69);
+return refuse(validate26, instancePath+"/suites", 71);
 }
 else {
 if(data3.length < 1){
-return refuse(validate26, instancePath+"/suites", 36);
+return refuse(validate26, instancePath+"/suites", 39);
 }
 else {
 const len1 = data3.length;
@@ -6134,8 +6479,8 @@ for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
 if(true){
 if(isString(data4)){
-if(!pattern43.test(data4)){
-return refuse(validate26, instancePath+"/suites/" + i1, 71);
+if(!pattern44.test(data4)){
+return refuse(validate26, instancePath+"/suites/" + i1, 73);
 }
 else {
 if(isLonger(data4, 200)){
@@ -6166,7 +6511,7 @@ let data5 = data.components;
 if(true){
 if(isArray(data5)){
 if(data5.length > 50){
-return refuse(validate26, instancePath+"/components", 72);
+return refuse(validate26, instancePath+"/components", 74);
 }
 else {
 const len2 = data5.length;
@@ -6174,8 +6519,8 @@ for(let i2=0; i2<len2; i2++){
 let data6 = data5[i2];
 if(true){
 if(isString(data6)){
-if(!pattern43.test(data6)){
-return refuse(validate26, instancePath+"/components/" + i2, 71);
+if(!pattern44.test(data6)){
+return refuse(validate26, instancePath+"/components/" + i2, 73);
 }
 else {
 if(isLonger(data6, 200)){
@@ -6202,7 +6547,7 @@ let data7 = data.types;
 if(true){
 if(isArray(data7)){
 if(data7.length < 1){
-return refuse(validate26, instancePath+"/types", 36);
+return refuse(validate26, instancePath+"/types", 39);
 }
 else {
 const len3 = data7.length;
@@ -6212,7 +6557,7 @@ if(!isString(data8)){
 return refuse(validate26, instancePath+"/types/" + i3, 1);
 }
 if(!((data8 === "deb") || (data8 === "deb-src"))){
-return refuse(validate26, instancePath+"/types/" + i3, 43);
+return refuse(validate26, instancePath+"/types/" + i3, 46);
 }
 if(!true){
 break;
@@ -6229,7 +6574,7 @@ let data9 = data.architectures;
 if(true){
 if(isArray(data9)){
 if(data9.length > 20){
-return refuse(validate26, instancePath+"/architectures", 69);
+return refuse(validate26, instancePath+"/architectures", 71);
 }
 else {
 const len4 = data9.length;
@@ -6237,8 +6582,8 @@ for(let i4=0; i4<len4; i4++){
 let data10 = data9[i4];
 if(true){
 if(isString(data10)){
-if(!pattern43.test(data10)){
-return refuse(validate26, instancePath+"/architectures/" + i4, 71);
+if(!pattern44.test(data10)){
+return refuse(validate26, instancePath+"/architectures/" + i4, 73);
 }
 else {
 if(isLonger(data10, 200)){
@@ -6265,12 +6610,12 @@ if(data.key !== undefined){
 let data11 = data.key;
 if(true){
 if(isString(data11)){
-if(!pattern46.test(data11)){
-return refuse(validate26, instancePath+"/key", 73);
+if(!pattern47.test(data11)){
+return refuse(validate26, instancePath+"/key", 75);
 }
 else {
 if(isLonger(data11, 200000)){
-return refuse(validate26, instancePath+"/key", 74);
+return refuse(validate26, instancePath+"/key", 76);
 }
 }
 }
@@ -6286,8 +6631,8 @@ if(data.keyFile !== undefined){
 let data12 = data.keyFile;
 if(true){
 if(isString(data12)){
-if(!pattern38.test(data12)){
-return refuse(validate26, instancePath+"/keyFile", 65);
+if(!pattern39.test(data12)){
+return refuse(validate26, instancePath+"/keyFile", 67);
 }
 else {
 if(isLonger(data12, 4096)){
@@ -6335,10 +6680,10 @@ return errors === 0;
 
 export const params_artifact = validate27;
 const schema37 = {"properties":{"path":0,"version":0,"sha256":0,"url":0,"headers":0,"format":0,"as":0,"mode":0,"strip":0,"link":0,"keep":0,"previous":0,"owner":0,"group":0,"setuid":0,"maxBytes":0,"maxEntries":0,"timeoutMs":0}};
-const pattern49 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
-const pattern51 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
-const pattern52 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
-const pattern55 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
+const pattern50 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
+const pattern52 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
+const pattern53 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
+const pattern56 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
 
 function validate27(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6399,8 +6744,8 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern38.test(data0)){
-return refuse(validate27, instancePath+"/path", 65);
+if(!pattern39.test(data0)){
+return refuse(validate27, instancePath+"/path", 67);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -6423,8 +6768,8 @@ let data1 = data.version;
 const _errs4 = errors;
 if(errors === _errs4){
 if(isString(data1)){
-if(!pattern49.test(data1)){
-return refuse(validate27, instancePath+"/version", 75);
+if(!pattern50.test(data1)){
+return refuse(validate27, instancePath+"/version", 77);
 }
 else {
 if(isLonger(data1, 200)){
@@ -6466,8 +6811,8 @@ let data3 = data.url;
 const _errs8 = errors;
 if(errors === _errs8){
 if(isString(data3)){
-if(!pattern51.test(data3)){
-return refuse(validate27, instancePath+"/url", 76);
+if(!pattern52.test(data3)){
+return refuse(validate27, instancePath+"/url", 78);
 }
 else {
 if(isLonger(data3, 4096)){
@@ -6493,8 +6838,8 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(isString(key1)){
-if(!pattern52.test(key1)){
-vErrors = noted(vErrors, instancePath+"/headers", 77);
+if(!pattern53.test(key1)){
+vErrors = noted(vErrors, instancePath+"/headers", 79);
 errors++;
 }
 }
@@ -6505,7 +6850,7 @@ errors++;
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/headers", 59);
+vErrors = noted(vErrors, instancePath+"/headers", 61);
 errors++;
 validate27.errors = vErrors;
 return false;
@@ -6519,7 +6864,7 @@ const _errs15 = errors;
 if(errors === _errs15){
 if(isString(data5)){
 if(isLonger(data5, 8192)){
-return refuse(validate27, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), 56);
+return refuse(validate27, instancePath+"/headers/" + key2.replace(/[~/]/g, escaped), 58);
 }
 }
 else {
@@ -6546,7 +6891,7 @@ if(!isString(data6)){
 return refuse(validate27, instancePath+"/format", 1);
 }
 if(!(((((((data6 === "tar") || (data6 === "tar.gz")) || (data6 === "tar.xz")) || (data6 === "tar.zst")) || (data6 === "zip")) || (data6 === "deb")) || (data6 === "file"))){
-return refuse(validate27, instancePath+"/format", 43);
+return refuse(validate27, instancePath+"/format", 46);
 }
 var valid0 = _errs17 === errors;
 }
@@ -6559,8 +6904,8 @@ let data7 = data.as;
 const _errs19 = errors;
 if(errors === _errs19){
 if(isString(data7)){
-if(!pattern49.test(data7)){
-return refuse(validate27, instancePath+"/as", 75);
+if(!pattern50.test(data7)){
+return refuse(validate27, instancePath+"/as", 77);
 }
 else {
 if(isLonger(data7, 200)){
@@ -6586,7 +6931,7 @@ return refuse(validate27, instancePath+"/mode", 3);
 if(errors === _errs21){
 if(isNumber(data8)){
 if(data8 > 4095 || isNaN(data8)){
-return refuse(validate27, instancePath+"/mode", 78);
+return refuse(validate27, instancePath+"/mode", 80);
 }
 else {
 if(data8 < 0 || isNaN(data8)){
@@ -6605,7 +6950,7 @@ return refuse(validate27, instancePath+"/strip", 3);
 if(errors === _errs23){
 if(isNumber(data9)){
 if(data9 > 10 || isNaN(data9)){
-return refuse(validate27, instancePath+"/strip", 79);
+return refuse(validate27, instancePath+"/strip", 81);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
@@ -6630,7 +6975,7 @@ return refuse(validate27, instancePath+"/keep", 3);
 if(errors === _errs27){
 if(isNumber(data11)){
 if(data11 > 100 || isNaN(data11)){
-return refuse(validate27, instancePath+"/keep", 80);
+return refuse(validate27, instancePath+"/keep", 82);
 }
 else {
 if(data11 < 1 || isNaN(data11)){
@@ -6646,7 +6991,7 @@ const _errs29 = errors;
 if(errors === _errs29){
 if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate27, instancePath+"/previous", 81);
+return refuse(validate27, instancePath+"/previous", 83);
 }
 else {
 var valid3 = true;
@@ -6681,8 +7026,8 @@ let data14 = data.owner;
 const _errs33 = errors;
 if(errors === _errs33){
 if(isString(data14)){
-if(!pattern55.test(data14)){
-return refuse(validate27, instancePath+"/owner", 82);
+if(!pattern56.test(data14)){
+return refuse(validate27, instancePath+"/owner", 84);
 }
 }
 else {
@@ -6695,8 +7040,8 @@ let data15 = data.group;
 const _errs35 = errors;
 if(errors === _errs35){
 if(isString(data15)){
-if(!pattern55.test(data15)){
-return refuse(validate27, instancePath+"/group", 82);
+if(!pattern56.test(data15)){
+return refuse(validate27, instancePath+"/group", 84);
 }
 }
 else {
@@ -6719,7 +7064,7 @@ return refuse(validate27, instancePath+"/maxBytes", 3);
 if(errors === _errs39){
 if(isNumber(data17)){
 if(data17 > 1099511627776 || isNaN(data17)){
-return refuse(validate27, instancePath+"/maxBytes", 83);
+return refuse(validate27, instancePath+"/maxBytes", 85);
 }
 else {
 if(data17 < 1 || isNaN(data17)){
@@ -6738,7 +7083,7 @@ return refuse(validate27, instancePath+"/maxEntries", 3);
 if(errors === _errs41){
 if(isNumber(data18)){
 if(data18 > 1000000 || isNaN(data18)){
-return refuse(validate27, instancePath+"/maxEntries", 84);
+return refuse(validate27, instancePath+"/maxEntries", 86);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
@@ -6757,7 +7102,7 @@ return refuse(validate27, instancePath+"/timeoutMs", 3);
 if(errors === _errs43){
 if(isNumber(data19)){
 if(data19 > 86400000 || isNaN(data19)){
-return refuse(validate27, instancePath+"/timeoutMs", 53);
+return refuse(validate27, instancePath+"/timeoutMs", 55);
 }
 else {
 if(data19 < 1000 || isNaN(data19)){
@@ -6797,7 +7142,7 @@ return errors === 0;
 
 export const params_assert = validate28;
 const schema38 = {"properties":{"name":0,"command":0,"path":0,"fact":0,"equals":0,"atLeast":0,"atMost":0,"contains":0,"warning":0,"hint":0}};
-const pattern58 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
+const pattern59 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
 
 function validate28(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6847,11 +7192,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate28, instancePath+"/command", 47);
+return refuse(validate28, instancePath+"/command", 49);
 }
 else {
 if(data1.length < 1){
-return refuse(validate28, instancePath+"/command", 36);
+return refuse(validate28, instancePath+"/command", 39);
 }
 else {
 var valid1 = true;
@@ -6892,8 +7237,8 @@ let data3 = data.path;
 const _errs8 = errors;
 if(errors === _errs8){
 if(isString(data3)){
-if(!pattern38.test(data3)){
-return refuse(validate28, instancePath+"/path", 65);
+if(!pattern39.test(data3)){
+return refuse(validate28, instancePath+"/path", 67);
 }
 else {
 if(isLonger(data3, 4096)){
@@ -6916,12 +7261,12 @@ let data4 = data.fact;
 const _errs10 = errors;
 if(errors === _errs10){
 if(isString(data4)){
-if(!pattern58.test(data4)){
-return refuse(validate28, instancePath+"/fact", 85);
+if(!pattern59.test(data4)){
+return refuse(validate28, instancePath+"/fact", 87);
 }
 else {
 if(isLonger(data4, 256)){
-return refuse(validate28, instancePath+"/fact", 44);
+return refuse(validate28, instancePath+"/fact", 47);
 }
 }
 }
@@ -7070,7 +7415,7 @@ const _errs28 = errors;
 if(errors === _errs28){
 if(isString(data10)){
 if(isLonger(data10, 1024)){
-return refuse(validate28, instancePath+"/hint", 46);
+return refuse(validate28, instancePath+"/hint", 48);
 }
 else {
 if(data10.length < 1){
@@ -7109,9 +7454,9 @@ return errors === 0;
 
 export const params_authorizedKey = validate29;
 const schema39 = {};
-const pattern59 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
-const pattern60 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
-const pattern61 = new RegExp("^[^\\n\\r]*\\S$", "u");
+const pattern60 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
+const pattern61 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
+const pattern62 = new RegExp("^[^\\n\\r]*\\S$", "u");
 
 function validate29(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7134,8 +7479,8 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern59.test(data0)){
-return refuse(validate29, instancePath+"/user", 86);
+if(!pattern60.test(data0)){
+return refuse(validate29, instancePath+"/user", 88);
 }
 }
 else {
@@ -7150,12 +7495,12 @@ if(data.key !== undefined){
 let data1 = data.key;
 if(true){
 if(isString(data1)){
-if(!pattern60.test(data1)){
-return refuse(validate29, instancePath+"/key", 87);
+if(!pattern61.test(data1)){
+return refuse(validate29, instancePath+"/key", 89);
 }
 else {
 if(isLonger(data1, 20000)){
-return refuse(validate29, instancePath+"/key", 88);
+return refuse(validate29, instancePath+"/key", 90);
 }
 }
 }
@@ -7171,12 +7516,12 @@ if(data.options !== undefined){
 let data2 = data.options;
 if(true){
 if(isString(data2)){
-if(!pattern61.test(data2)){
-return refuse(validate29, instancePath+"/options", 89);
+if(!pattern62.test(data2)){
+return refuse(validate29, instancePath+"/options", 91);
 }
 else {
 if(isLonger(data2, 5000)){
-return refuse(validate29, instancePath+"/options", 90);
+return refuse(validate29, instancePath+"/options", 92);
 }
 }
 }
@@ -7206,7 +7551,7 @@ let data4 = data3.except;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate29, instancePath+"/exclusive/except", 81);
+return refuse(validate29, instancePath+"/exclusive/except", 83);
 }
 else {
 const len0 = data4.length;
@@ -7214,12 +7559,12 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(true){
 if(isString(data5)){
-if(!pattern60.test(data5)){
-return refuse(validate29, instancePath+"/exclusive/except/" + i0, 87);
+if(!pattern61.test(data5)){
+return refuse(validate29, instancePath+"/exclusive/except/" + i0, 89);
 }
 else {
 if(isLonger(data5, 20000)){
-return refuse(validate29, instancePath+"/exclusive/except/" + i0, 88);
+return refuse(validate29, instancePath+"/exclusive/except/" + i0, 90);
 }
 }
 }
@@ -7262,7 +7607,7 @@ return errors === 0;
 
 export const params_certificate = validate30;
 const schema40 = {"properties":{"path":0,"keyPath":0,"pair":0,"authority":0,"from":0,"trusted":0,"names":0,"usages":0,"keyType":0,"days":0,"renewDays":0,"ports":0,"owner":0,"group":0,"mode":0,"keyMode":0}};
-const pattern65 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
+const pattern66 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
 
 function validate30(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7309,8 +7654,8 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern38.test(data0)){
-return refuse(validate30, instancePath+"/path", 65);
+if(!pattern39.test(data0)){
+return refuse(validate30, instancePath+"/path", 67);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -7330,8 +7675,8 @@ if(data.keyPath !== undefined){
 let data1 = data.keyPath;
 if(true){
 if(isString(data1)){
-if(!pattern38.test(data1)){
-return refuse(validate30, instancePath+"/keyPath", 65);
+if(!pattern39.test(data1)){
+return refuse(validate30, instancePath+"/keyPath", 67);
 }
 else {
 if(isLonger(data1, 4096)){
@@ -7368,7 +7713,7 @@ let data3 = data2.certificate;
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 100000)){
-return refuse(validate30, instancePath+"/pair/certificate", 91);
+return refuse(validate30, instancePath+"/pair/certificate", 93);
 }
 else {
 if(data3.length < 1){
@@ -7389,7 +7734,7 @@ let data4 = data2.key;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 100000)){
-return refuse(validate30, instancePath+"/pair/key", 91);
+return refuse(validate30, instancePath+"/pair/key", 93);
 }
 else {
 if(data4.length < 1){
@@ -7437,7 +7782,7 @@ let data6 = data5.certificate;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 100000)){
-return refuse(validate30, instancePath+"/authority/certificate", 91);
+return refuse(validate30, instancePath+"/authority/certificate", 93);
 }
 else {
 if(data6.length < 1){
@@ -7458,7 +7803,7 @@ let data7 = data5.key;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 100000)){
-return refuse(validate30, instancePath+"/authority/key", 91);
+return refuse(validate30, instancePath+"/authority/key", 93);
 }
 else {
 if(data7.length < 1){
@@ -7502,7 +7847,7 @@ let data9 = data.trusted;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 100000)){
-return refuse(validate30, instancePath+"/trusted", 91);
+return refuse(validate30, instancePath+"/trusted", 93);
 }
 }
 else {
@@ -7517,7 +7862,7 @@ let data10 = data.names;
 if(true){
 if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate30, instancePath+"/names", 81);
+return refuse(validate30, instancePath+"/names", 83);
 }
 else {
 const len0 = data10.length;
@@ -7525,12 +7870,12 @@ for(let i0=0; i0<len0; i0++){
 let data11 = data10[i0];
 if(true){
 if(isString(data11)){
-if(!pattern65.test(data11)){
-return refuse(validate30, instancePath+"/names/" + i0, 92);
+if(!pattern66.test(data11)){
+return refuse(validate30, instancePath+"/names/" + i0, 94);
 }
 else {
 if(isLonger(data11, 253)){
-return refuse(validate30, instancePath+"/names/" + i0, 49);
+return refuse(validate30, instancePath+"/names/" + i0, 51);
 }
 }
 }
@@ -7553,7 +7898,7 @@ let data12 = data.usages;
 if(true){
 if(isArray(data12)){
 if(data12.length < 1){
-return refuse(validate30, instancePath+"/usages", 36);
+return refuse(validate30, instancePath+"/usages", 39);
 }
 else {
 const len1 = data12.length;
@@ -7563,7 +7908,7 @@ if(!isString(data13)){
 return refuse(validate30, instancePath+"/usages/" + i1, 1);
 }
 if(!((data13 === "server") || (data13 === "client"))){
-return refuse(validate30, instancePath+"/usages/" + i1, 43);
+return refuse(validate30, instancePath+"/usages/" + i1, 46);
 }
 if(!true){
 break;
@@ -7581,7 +7926,7 @@ if(!isString(data14)){
 return refuse(validate30, instancePath+"/keyType", 1);
 }
 if(!(((data14 === "ec") || (data14 === "rsa")) || (data14 === "ed25519"))){
-return refuse(validate30, instancePath+"/keyType", 43);
+return refuse(validate30, instancePath+"/keyType", 46);
 }
 if(true){
 let data15 = data.days;
@@ -7591,7 +7936,7 @@ return refuse(validate30, instancePath+"/days", 3);
 if(true){
 if(isNumber(data15)){
 if(data15 > 3650 || isNaN(data15)){
-return refuse(validate30, instancePath+"/days", 93);
+return refuse(validate30, instancePath+"/days", 95);
 }
 else {
 if(data15 < 1 || isNaN(data15)){
@@ -7609,7 +7954,7 @@ return refuse(validate30, instancePath+"/renewDays", 3);
 if(true){
 if(isNumber(data16)){
 if(data16 > 3649 || isNaN(data16)){
-return refuse(validate30, instancePath+"/renewDays", 94);
+return refuse(validate30, instancePath+"/renewDays", 96);
 }
 else {
 if(data16 < 1 || isNaN(data16)){
@@ -7627,11 +7972,11 @@ let data17 = data.ports;
 if(true){
 if(isArray(data17)){
 if(data17.length > 16){
-return refuse(validate30, instancePath+"/ports", 45);
+return refuse(validate30, instancePath+"/ports", 36);
 }
 else {
 if(data17.length < 1){
-return refuse(validate30, instancePath+"/ports", 36);
+return refuse(validate30, instancePath+"/ports", 39);
 }
 else {
 const len2 = data17.length;
@@ -7643,7 +7988,7 @@ return refuse(validate30, instancePath+"/ports/" + i2, 3);
 if(true){
 if(isNumber(data18)){
 if(data18 > 65535 || isNaN(data18)){
-return refuse(validate30, instancePath+"/ports/" + i2, 38);
+return refuse(validate30, instancePath+"/ports/" + i2, 41);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
@@ -7670,8 +8015,8 @@ if(true){
 let data19 = data.owner;
 if(true){
 if(isString(data19)){
-if(!pattern55.test(data19)){
-return refuse(validate30, instancePath+"/owner", 82);
+if(!pattern56.test(data19)){
+return refuse(validate30, instancePath+"/owner", 84);
 }
 }
 else {
@@ -7682,8 +8027,8 @@ if(true){
 let data20 = data.group;
 if(true){
 if(isString(data20)){
-if(!pattern55.test(data20)){
-return refuse(validate30, instancePath+"/group", 82);
+if(!pattern56.test(data20)){
+return refuse(validate30, instancePath+"/group", 84);
 }
 }
 else {
@@ -7698,7 +8043,7 @@ return refuse(validate30, instancePath+"/mode", 3);
 if(true){
 if(isNumber(data21)){
 if(data21 > 4095 || isNaN(data21)){
-return refuse(validate30, instancePath+"/mode", 78);
+return refuse(validate30, instancePath+"/mode", 80);
 }
 else {
 if(data21 < 0 || isNaN(data21)){
@@ -7715,7 +8060,7 @@ return refuse(validate30, instancePath+"/keyMode", 3);
 if(true){
 if(isNumber(data22)){
 if(data22 > 4095 || isNaN(data22)){
-return refuse(validate30, instancePath+"/keyMode", 78);
+return refuse(validate30, instancePath+"/keyMode", 80);
 }
 else {
 if(data22 < 0 || isNaN(data22)){
@@ -7752,8 +8097,8 @@ return errors === 0;
 
 export const params_command = validate31;
 const schema41 = {"properties":{"name":0,"argv":0,"unless":0,"runOn":0,"creates":0,"timeoutMs":0,"user":0,"directory":0,"environment":0,"tty":0,"changesNothing":0,"onInterrupted":0}};
-const pattern68 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
-const pattern72 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
+const pattern69 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
+const pattern73 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
 
 function validate31(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7812,11 +8157,11 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate31, instancePath+"/argv", 47);
+return refuse(validate31, instancePath+"/argv", 49);
 }
 else {
 if(data1.length < 1){
-return refuse(validate31, instancePath+"/argv", 36);
+return refuse(validate31, instancePath+"/argv", 39);
 }
 else {
 var valid1 = true;
@@ -7858,11 +8203,11 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate31, instancePath+"/unless", 47);
+return refuse(validate31, instancePath+"/unless", 49);
 }
 else {
 if(data3.length < 1){
-return refuse(validate31, instancePath+"/unless", 36);
+return refuse(validate31, instancePath+"/unless", 39);
 }
 else {
 var valid2 = true;
@@ -7910,12 +8255,12 @@ let data6 = data5[i2];
 const _errs14 = errors;
 if(errors === _errs14){
 if(isString(data6)){
-if(!pattern68.test(data6)){
-return refuse(validate31, instancePath+"/runOn/" + i2, 95);
+if(!pattern69.test(data6)){
+return refuse(validate31, instancePath+"/runOn/" + i2, 97);
 }
 else {
 if(isLonger(data6, 4200)){
-return refuse(validate31, instancePath+"/runOn/" + i2, 63);
+return refuse(validate31, instancePath+"/runOn/" + i2, 65);
 }
 }
 }
@@ -7944,8 +8289,8 @@ let data7 = data.creates;
 const _errs16 = errors;
 if(errors === _errs16){
 if(isString(data7)){
-if(!pattern38.test(data7)){
-return refuse(validate31, instancePath+"/creates", 65);
+if(!pattern39.test(data7)){
+return refuse(validate31, instancePath+"/creates", 67);
 }
 else {
 if(isLonger(data7, 4096)){
@@ -7971,7 +8316,7 @@ return refuse(validate31, instancePath+"/timeoutMs", 3);
 if(errors === _errs18){
 if(isNumber(data8)){
 if(data8 > 604800000 || isNaN(data8)){
-return refuse(validate31, instancePath+"/timeoutMs", 96);
+return refuse(validate31, instancePath+"/timeoutMs", 98);
 }
 else {
 if(data8 < 1000 || isNaN(data8)){
@@ -7987,8 +8332,8 @@ let data9 = data.user;
 const _errs20 = errors;
 if(errors === _errs20){
 if(isString(data9)){
-if(!pattern55.test(data9)){
-return refuse(validate31, instancePath+"/user", 82);
+if(!pattern56.test(data9)){
+return refuse(validate31, instancePath+"/user", 84);
 }
 }
 else {
@@ -8006,8 +8351,8 @@ let data10 = data.directory;
 const _errs22 = errors;
 if(errors === _errs22){
 if(isString(data10)){
-if(!pattern38.test(data10)){
-return refuse(validate31, instancePath+"/directory", 65);
+if(!pattern39.test(data10)){
+return refuse(validate31, instancePath+"/directory", 67);
 }
 else {
 if(isLonger(data10, 4096)){
@@ -8034,8 +8379,8 @@ for(const key1 in data11){
 const _errs26 = errors;
 if(errors === _errs26){
 if(isString(key1)){
-if(!pattern72.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", 97);
+if(!pattern73.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", 99);
 errors++;
 }
 }
@@ -8046,7 +8391,7 @@ errors++;
 }
 var valid4 = _errs26 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/environment", 59);
+vErrors = noted(vErrors, instancePath+"/environment", 61);
 errors++;
 validate31.errors = vErrors;
 return false;
@@ -8107,7 +8452,7 @@ if(!isString(data15)){
 return refuse(validate31, instancePath+"/onInterrupted", 1);
 }
 if(!((data15 === "rerun") || (data15 === "fail"))){
-return refuse(validate31, instancePath+"/onInterrupted", 43);
+return refuse(validate31, instancePath+"/onInterrupted", 46);
 }
 var valid0 = _errs35 === errors;
 }
@@ -8134,7 +8479,7 @@ return errors === 0;
 
 export const params_compose = validate32;
 const schema42 = {};
-const pattern73 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
+const pattern74 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
 
 function validate32(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8165,8 +8510,8 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern73.test(data0)){
-return refuse(validate32, instancePath+"/name", 98);
+if(!pattern74.test(data0)){
+return refuse(validate32, instancePath+"/name", 100);
 }
 }
 else {
@@ -8185,7 +8530,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(isString(data1)){
 if(isLonger(data1, 100000)){
-return refuse(validate32, instancePath+"/content", 91);
+return refuse(validate32, instancePath+"/content", 93);
 }
 else {
 if(data1.length < 1){
@@ -8208,8 +8553,8 @@ let data2 = data.directory;
 const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data2)){
-if(!pattern38.test(data2)){
-return refuse(validate32, instancePath+"/directory", 65);
+if(!pattern39.test(data2)){
+return refuse(validate32, instancePath+"/directory", 67);
 }
 else {
 if(isLonger(data2, 4096)){
@@ -8235,8 +8580,8 @@ for(const key1 in data3){
 const _errs10 = errors;
 if(errors === _errs10){
 if(isString(key1)){
-if(!pattern72.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", 97);
+if(!pattern73.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", 99);
 errors++;
 }
 }
@@ -8247,7 +8592,7 @@ errors++;
 }
 var valid1 = _errs10 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/environment", 59);
+vErrors = noted(vErrors, instancePath+"/environment", 61);
 errors++;
 validate32.errors = vErrors;
 return false;
@@ -8289,7 +8634,7 @@ return refuse(validate32, instancePath+"/timeoutMs", 3);
 if(errors === _errs15){
 if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate32, instancePath+"/timeoutMs", 53);
+return refuse(validate32, instancePath+"/timeoutMs", 55);
 }
 else {
 if(data5 < 1000 || isNaN(data5)){
@@ -8316,13 +8661,13 @@ return errors === 0;
 
 export const params_container = validate33;
 const schema43 = {"properties":{"name":0,"image":0,"archive":0,"engine":0,"command":0,"environment":0,"ports":0,"volumes":0,"network":0,"user":0,"readOnly":0,"options":0,"after":0,"stopSeconds":0}};
-const pattern77 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
-const pattern80 = new RegExp("^[^\\n\\r\\0]*$", "u");
-const pattern84 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
-const pattern86 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
-const pattern88 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
-const pattern90 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
-const pattern93 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
+const pattern78 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
+const pattern81 = new RegExp("^[^\\n\\r\\0]*$", "u");
+const pattern85 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
+const pattern87 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
+const pattern89 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
+const pattern91 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
+const pattern94 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
 
 function validate33(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8374,8 +8719,8 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern73.test(data0)){
-return refuse(validate33, instancePath+"/name", 98);
+if(!pattern74.test(data0)){
+return refuse(validate33, instancePath+"/name", 100);
 }
 }
 else {
@@ -8393,12 +8738,12 @@ let data1 = data.image;
 const _errs4 = errors;
 if(errors === _errs4){
 if(isString(data1)){
-if(!pattern77.test(data1)){
-return refuse(validate33, instancePath+"/image", 99);
+if(!pattern78.test(data1)){
+return refuse(validate33, instancePath+"/image", 101);
 }
 else {
 if(isLonger(data1, 1024)){
-return refuse(validate33, instancePath+"/image", 46);
+return refuse(validate33, instancePath+"/image", 48);
 }
 }
 }
@@ -8487,7 +8832,7 @@ if(!isString(data5)){
 return refuse(validate33, instancePath+"/engine", 1);
 }
 if(!((data5 === "podman") || (data5 === "docker"))){
-return refuse(validate33, instancePath+"/engine", 43);
+return refuse(validate33, instancePath+"/engine", 46);
 }
 var valid0 = _errs13 === errors;
 if(valid0){
@@ -8496,7 +8841,7 @@ const _errs15 = errors;
 if(errors === _errs15){
 if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate33, instancePath+"/command", 47);
+return refuse(validate33, instancePath+"/command", 49);
 }
 else {
 var valid2 = true;
@@ -8506,8 +8851,8 @@ let data7 = data6[i0];
 const _errs17 = errors;
 if(errors === _errs17){
 if(isString(data7)){
-if(!pattern80.test(data7)){
-return refuse(validate33, instancePath+"/command/" + i0, 100);
+if(!pattern81.test(data7)){
+return refuse(validate33, instancePath+"/command/" + i0, 102);
 }
 else {
 if(isLonger(data7, 4096)){
@@ -8540,8 +8885,8 @@ for(const key2 in data8){
 const _errs21 = errors;
 if(errors === _errs21){
 if(isString(key2)){
-if(!pattern72.test(key2)){
-vErrors = noted(vErrors, instancePath+"/environment", 97);
+if(!pattern73.test(key2)){
+vErrors = noted(vErrors, instancePath+"/environment", 99);
 errors++;
 }
 }
@@ -8552,7 +8897,7 @@ errors++;
 }
 var valid3 = _errs21 === errors;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+"/environment", 59);
+vErrors = noted(vErrors, instancePath+"/environment", 61);
 errors++;
 validate33.errors = vErrors;
 return false;
@@ -8565,8 +8910,8 @@ let data9 = data8[key3];
 const _errs24 = errors;
 if(errors === _errs24){
 if(isString(data9)){
-if(!pattern80.test(data9)){
-return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), 100);
+if(!pattern81.test(data9)){
+return refuse(validate33, instancePath+"/environment/" + key3.replace(/[~/]/g, escaped), 102);
 }
 else {
 if(isLonger(data9, 32768)){
@@ -8596,7 +8941,7 @@ const _errs26 = errors;
 if(errors === _errs26){
 if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate33, instancePath+"/ports", 81);
+return refuse(validate33, instancePath+"/ports", 83);
 }
 else {
 var valid5 = true;
@@ -8606,16 +8951,16 @@ let data11 = data10[i1];
 const _errs28 = errors;
 const _errs30 = errors;
 if(isString(data11)){
-if(!pattern80.test(data11)){
-return refuse(validate33, instancePath+"/ports/" + i1, 100);
+if(!pattern81.test(data11)){
+return refuse(validate33, instancePath+"/ports/" + i1, 102);
 }
 }
 var valid6 = _errs30 === errors;
 if(valid6){
 const _errs31 = errors;
 if(isString(data11)){
-if(!pattern84.test(data11)){
-return refuse(validate33, instancePath+"/ports/" + i1, 101);
+if(!pattern85.test(data11)){
+return refuse(validate33, instancePath+"/ports/" + i1, 103);
 }
 }
 var valid6 = _errs31 === errors;
@@ -8648,7 +8993,7 @@ const _errs32 = errors;
 if(errors === _errs32){
 if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate33, instancePath+"/volumes", 81);
+return refuse(validate33, instancePath+"/volumes", 83);
 }
 else {
 var valid7 = true;
@@ -8658,16 +9003,16 @@ let data13 = data12[i2];
 const _errs34 = errors;
 const _errs36 = errors;
 if(isString(data13)){
-if(!pattern80.test(data13)){
-return refuse(validate33, instancePath+"/volumes/" + i2, 100);
+if(!pattern81.test(data13)){
+return refuse(validate33, instancePath+"/volumes/" + i2, 102);
 }
 }
 var valid8 = _errs36 === errors;
 if(valid8){
 const _errs37 = errors;
 if(isString(data13)){
-if(!pattern86.test(data13)){
-return refuse(validate33, instancePath+"/volumes/" + i2, 102);
+if(!pattern87.test(data13)){
+return refuse(validate33, instancePath+"/volumes/" + i2, 104);
 }
 }
 var valid8 = _errs37 === errors;
@@ -8700,16 +9045,16 @@ let data14 = data.network;
 const _errs38 = errors;
 const _errs40 = errors;
 if(isString(data14)){
-if(!pattern80.test(data14)){
-return refuse(validate33, instancePath+"/network", 100);
+if(!pattern81.test(data14)){
+return refuse(validate33, instancePath+"/network", 102);
 }
 }
 var valid9 = _errs40 === errors;
 if(valid9){
 const _errs41 = errors;
 if(isString(data14)){
-if(!pattern88.test(data14)){
-return refuse(validate33, instancePath+"/network", 103);
+if(!pattern89.test(data14)){
+return refuse(validate33, instancePath+"/network", 105);
 }
 }
 var valid9 = _errs41 === errors;
@@ -8735,16 +9080,16 @@ let data15 = data.user;
 const _errs42 = errors;
 const _errs44 = errors;
 if(isString(data15)){
-if(!pattern80.test(data15)){
-return refuse(validate33, instancePath+"/user", 100);
+if(!pattern81.test(data15)){
+return refuse(validate33, instancePath+"/user", 102);
 }
 }
 var valid10 = _errs44 === errors;
 if(valid10){
 const _errs45 = errors;
 if(isString(data15)){
-if(!pattern90.test(data15)){
-return refuse(validate33, instancePath+"/user", 104);
+if(!pattern91.test(data15)){
+return refuse(validate33, instancePath+"/user", 106);
 }
 }
 var valid10 = _errs45 === errors;
@@ -8776,7 +9121,7 @@ const _errs48 = errors;
 if(errors === _errs48){
 if(isArray(data17)){
 if(data17.length > 100){
-return refuse(validate33, instancePath+"/options", 81);
+return refuse(validate33, instancePath+"/options", 83);
 }
 else {
 var valid11 = true;
@@ -8786,8 +9131,8 @@ let data18 = data17[i3];
 const _errs50 = errors;
 if(errors === _errs50){
 if(isString(data18)){
-if(!pattern80.test(data18)){
-return refuse(validate33, instancePath+"/options/" + i3, 100);
+if(!pattern81.test(data18)){
+return refuse(validate33, instancePath+"/options/" + i3, 102);
 }
 else {
 if(isLonger(data18, 4096)){
@@ -8817,7 +9162,7 @@ const _errs52 = errors;
 if(errors === _errs52){
 if(isArray(data19)){
 if(data19.length > 50){
-return refuse(validate33, instancePath+"/after", 72);
+return refuse(validate33, instancePath+"/after", 74);
 }
 else {
 var valid12 = true;
@@ -8827,16 +9172,16 @@ let data20 = data19[i4];
 const _errs54 = errors;
 const _errs56 = errors;
 if(isString(data20)){
-if(!pattern80.test(data20)){
-return refuse(validate33, instancePath+"/after/" + i4, 100);
+if(!pattern81.test(data20)){
+return refuse(validate33, instancePath+"/after/" + i4, 102);
 }
 }
 var valid13 = _errs56 === errors;
 if(valid13){
 const _errs57 = errors;
 if(isString(data20)){
-if(!pattern93.test(data20)){
-return refuse(validate33, instancePath+"/after/" + i4, 105);
+if(!pattern94.test(data20)){
+return refuse(validate33, instancePath+"/after/" + i4, 107);
 }
 }
 var valid13 = _errs57 === errors;
@@ -8872,7 +9217,7 @@ return refuse(validate33, instancePath+"/stopSeconds", 3);
 if(errors === _errs58){
 if(isNumber(data21)){
 if(data21 > 86400 || isNaN(data21)){
-return refuse(validate33, instancePath+"/stopSeconds", 106);
+return refuse(validate33, instancePath+"/stopSeconds", 108);
 }
 else {
 if(data21 < 1 || isNaN(data21)){
@@ -8908,8 +9253,8 @@ return errors === 0;
 
 export const params_cron = validate34;
 const schema44 = {};
-const pattern94 = new RegExp("^[A-Za-z0-9_-]+$", "u");
-const pattern96 = new RegExp("^[^\\n\\r]*$", "u");
+const pattern95 = new RegExp("^[A-Za-z0-9_-]+$", "u");
+const pattern97 = new RegExp("^[^\\n\\r]*$", "u");
 
 function validate34(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8937,12 +9282,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern94.test(data0)){
-return refuse(validate34, instancePath+"/name", 107);
+if(!pattern95.test(data0)){
+return refuse(validate34, instancePath+"/name", 109);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate34, instancePath+"/name", 67);
+return refuse(validate34, instancePath+"/name", 69);
 }
 }
 }
@@ -8979,8 +9324,8 @@ let data2 = data.user;
 const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data2)){
-if(!pattern59.test(data2)){
-return refuse(validate34, instancePath+"/user", 86);
+if(!pattern60.test(data2)){
+return refuse(validate34, instancePath+"/user", 88);
 }
 }
 else {
@@ -8994,12 +9339,12 @@ let data3 = data.command;
 const _errs8 = errors;
 if(errors === _errs8){
 if(isString(data3)){
-if(!pattern96.test(data3)){
-return refuse(validate34, instancePath+"/command", 108);
+if(!pattern97.test(data3)){
+return refuse(validate34, instancePath+"/command", 110);
 }
 else {
 if(isLonger(data3, 5000)){
-return refuse(validate34, instancePath+"/command", 90);
+return refuse(validate34, instancePath+"/command", 92);
 }
 else {
 if(data3.length < 1){
@@ -9027,8 +9372,8 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(isString(key1)){
-if(!pattern72.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", 97);
+if(!pattern73.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", 99);
 errors++;
 }
 }
@@ -9039,7 +9384,7 @@ errors++;
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/environment", 59);
+vErrors = noted(vErrors, instancePath+"/environment", 61);
 errors++;
 validate34.errors = vErrors;
 return false;
@@ -9052,12 +9397,12 @@ let data5 = data4[key2];
 const _errs15 = errors;
 if(errors === _errs15){
 if(isString(data5)){
-if(!pattern96.test(data5)){
-return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 108);
+if(!pattern97.test(data5)){
+return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 110);
 }
 else {
 if(isLonger(data5, 1000)){
-return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 109);
+return refuse(validate34, instancePath+"/environment/" + key2.replace(/[~/]/g, escaped), 111);
 }
 }
 }
@@ -9120,8 +9465,8 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern38.test(data0)){
-return refuse(validate35, instancePath+"/path", 65);
+if(!pattern39.test(data0)){
+return refuse(validate35, instancePath+"/path", 67);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -9141,8 +9486,8 @@ if(data.owner !== undefined){
 let data1 = data.owner;
 if(true){
 if(isString(data1)){
-if(!pattern55.test(data1)){
-return refuse(validate35, instancePath+"/owner", 82);
+if(!pattern56.test(data1)){
+return refuse(validate35, instancePath+"/owner", 84);
 }
 }
 else {
@@ -9157,8 +9502,8 @@ if(data.group !== undefined){
 let data2 = data.group;
 if(true){
 if(isString(data2)){
-if(!pattern55.test(data2)){
-return refuse(validate35, instancePath+"/group", 82);
+if(!pattern56.test(data2)){
+return refuse(validate35, instancePath+"/group", 84);
 }
 }
 else {
@@ -9177,7 +9522,7 @@ return refuse(validate35, instancePath+"/mode", 3);
 if(true){
 if(isNumber(data3)){
 if(data3 > 4095 || isNaN(data3)){
-return refuse(validate35, instancePath+"/mode", 78);
+return refuse(validate35, instancePath+"/mode", 80);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
@@ -9214,7 +9559,7 @@ return errors === 0;
 
 export const params_dnfModule = validate36;
 const schema46 = {};
-const pattern102 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
+const pattern103 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
 
 function validate36(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9239,8 +9584,8 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern102.test(data0)){
-return refuse(validate36, instancePath+"/name", 110);
+if(!pattern103.test(data0)){
+return refuse(validate36, instancePath+"/name", 112);
 }
 }
 else {
@@ -9261,8 +9606,8 @@ let valid1 = false;
 const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data1)){
-if(!pattern102.test(data1)){
-vErrors = noted(vErrors, instancePath+"/stream", 110);
+if(!pattern103.test(data1)){
+vErrors = noted(vErrors, instancePath+"/stream", 112);
 errors++;
 }
 }
@@ -9320,8 +9665,8 @@ return errors === 0;
 
 export const params_dnfRepository = validate37;
 const schema47 = {"properties":{"name":0,"urls":0,"metalink":0,"mirrorlist":0,"key":0,"keyFile":0,"trusted":0,"signedMetadata":0,"priority":0,"moduleHotfixes":0}};
-const pattern104 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
-const pattern105 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
+const pattern105 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
+const pattern106 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
 
 function validate37(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9353,8 +9698,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern104.test(data0)){
-return refuse(validate37, instancePath+"/name", 111);
+if(!pattern105.test(data0)){
+return refuse(validate37, instancePath+"/name", 113);
 }
 }
 else {
@@ -9370,11 +9715,11 @@ let data1 = data.urls;
 if(true){
 if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate37, instancePath+"/urls", 69);
+return refuse(validate37, instancePath+"/urls", 71);
 }
 else {
 if(data1.length < 1){
-return refuse(validate37, instancePath+"/urls", 36);
+return refuse(validate37, instancePath+"/urls", 39);
 }
 else {
 const len0 = data1.length;
@@ -9382,12 +9727,12 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern105.test(data2)){
-return refuse(validate37, instancePath+"/urls/" + i0, 112);
+if(!pattern106.test(data2)){
+return refuse(validate37, instancePath+"/urls/" + i0, 114);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate37, instancePath+"/urls/" + i0, 46);
+return refuse(validate37, instancePath+"/urls/" + i0, 48);
 }
 }
 }
@@ -9414,12 +9759,12 @@ if(data.metalink !== undefined){
 let data3 = data.metalink;
 if(true){
 if(isString(data3)){
-if(!pattern105.test(data3)){
-return refuse(validate37, instancePath+"/metalink", 112);
+if(!pattern106.test(data3)){
+return refuse(validate37, instancePath+"/metalink", 114);
 }
 else {
 if(isLonger(data3, 1024)){
-return refuse(validate37, instancePath+"/metalink", 46);
+return refuse(validate37, instancePath+"/metalink", 48);
 }
 }
 }
@@ -9435,12 +9780,12 @@ if(data.mirrorlist !== undefined){
 let data4 = data.mirrorlist;
 if(true){
 if(isString(data4)){
-if(!pattern105.test(data4)){
-return refuse(validate37, instancePath+"/mirrorlist", 112);
+if(!pattern106.test(data4)){
+return refuse(validate37, instancePath+"/mirrorlist", 114);
 }
 else {
 if(isLonger(data4, 1024)){
-return refuse(validate37, instancePath+"/mirrorlist", 46);
+return refuse(validate37, instancePath+"/mirrorlist", 48);
 }
 }
 }
@@ -9456,12 +9801,12 @@ if(data.key !== undefined){
 let data5 = data.key;
 if(true){
 if(isString(data5)){
-if(!pattern46.test(data5)){
-return refuse(validate37, instancePath+"/key", 73);
+if(!pattern47.test(data5)){
+return refuse(validate37, instancePath+"/key", 75);
 }
 else {
 if(isLonger(data5, 200000)){
-return refuse(validate37, instancePath+"/key", 74);
+return refuse(validate37, instancePath+"/key", 76);
 }
 }
 }
@@ -9477,8 +9822,8 @@ if(data.keyFile !== undefined){
 let data6 = data.keyFile;
 if(true){
 if(isString(data6)){
-if(!pattern38.test(data6)){
-return refuse(validate37, instancePath+"/keyFile", 65);
+if(!pattern39.test(data6)){
+return refuse(validate37, instancePath+"/keyFile", 67);
 }
 else {
 if(isLonger(data6, 4096)){
@@ -9517,7 +9862,7 @@ return refuse(validate37, instancePath+"/priority", 3);
 if(true){
 if(isNumber(data9)){
 if(data9 > 99 || isNaN(data9)){
-return refuse(validate37, instancePath+"/priority", 113);
+return refuse(validate37, instancePath+"/priority", 115);
 }
 else {
 if(data9 < 1 || isNaN(data9)){
@@ -9552,9 +9897,9 @@ return errors === 0;
 
 export const params_dnsRecord = validate38;
 const schema48 = {};
-const pattern110 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
-const pattern111 = new RegExp("^[^\\p{Cc}]*$", "u");
-const pattern112 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
+const pattern111 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
+const pattern112 = new RegExp("^[^\\p{Cc}]*$", "u");
+const pattern113 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
 
 function validate38(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9586,12 +9931,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern110.test(data0)){
-return refuse(validate38, instancePath+"/name", 114);
+if(!pattern111.test(data0)){
+return refuse(validate38, instancePath+"/name", 116);
 }
 else {
 if(isLonger(data0, 253)){
-return refuse(validate38, instancePath+"/name", 49);
+return refuse(validate38, instancePath+"/name", 51);
 }
 }
 }
@@ -9608,7 +9953,7 @@ if(!isString(data1)){
 return refuse(validate38, instancePath+"/type", 1);
 }
 if(!(((((((((data1 === "A") || (data1 === "AAAA")) || (data1 === "CAA")) || (data1 === "CNAME")) || (data1 === "MX")) || (data1 === "NS")) || (data1 === "PTR")) || (data1 === "SRV")) || (data1 === "TXT"))){
-return refuse(validate38, instancePath+"/type", 43);
+return refuse(validate38, instancePath+"/type", 46);
 }
 if(true){
 if(data.values !== undefined){
@@ -9616,11 +9961,11 @@ let data2 = data.values;
 if(true){
 if(isArray(data2)){
 if(data2.length > 100){
-return refuse(validate38, instancePath+"/values", 81);
+return refuse(validate38, instancePath+"/values", 83);
 }
 else {
 if(data2.length < 1){
-return refuse(validate38, instancePath+"/values", 36);
+return refuse(validate38, instancePath+"/values", 39);
 }
 else {
 const len0 = data2.length;
@@ -9628,12 +9973,12 @@ for(let i0=0; i0<len0; i0++){
 let data3 = data2[i0];
 if(true){
 if(isString(data3)){
-if(!pattern111.test(data3)){
-return refuse(validate38, instancePath+"/values/" + i0, 115);
+if(!pattern112.test(data3)){
+return refuse(validate38, instancePath+"/values/" + i0, 117);
 }
 else {
 if(isLonger(data3, 4000)){
-return refuse(validate38, instancePath+"/values/" + i0, 116);
+return refuse(validate38, instancePath+"/values/" + i0, 118);
 }
 else {
 if(data3.length < 1){
@@ -9668,7 +10013,7 @@ return refuse(validate38, instancePath+"/ttl", 3);
 if(true){
 if(isNumber(data4)){
 if(data4 > 2147483647 || isNaN(data4)){
-return refuse(validate38, instancePath+"/ttl", 117);
+return refuse(validate38, instancePath+"/ttl", 119);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
@@ -9682,12 +10027,12 @@ if(data.server !== undefined){
 let data5 = data.server;
 if(true){
 if(isString(data5)){
-if(!pattern112.test(data5)){
-return refuse(validate38, instancePath+"/server", 118);
+if(!pattern113.test(data5)){
+return refuse(validate38, instancePath+"/server", 120);
 }
 else {
 if(isLonger(data5, 253)){
-return refuse(validate38, instancePath+"/server", 49);
+return refuse(validate38, instancePath+"/server", 51);
 }
 }
 }
@@ -9706,7 +10051,7 @@ return refuse(validate38, instancePath+"/port", 3);
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate38, instancePath+"/port", 38);
+return refuse(validate38, instancePath+"/port", 41);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
@@ -9720,8 +10065,8 @@ if(data.keyFile !== undefined){
 let data7 = data.keyFile;
 if(true){
 if(isString(data7)){
-if(!pattern38.test(data7)){
-return refuse(validate38, instancePath+"/keyFile", 65);
+if(!pattern39.test(data7)){
+return refuse(validate38, instancePath+"/keyFile", 67);
 }
 else {
 if(isLonger(data7, 4096)){
@@ -9755,7 +10100,7 @@ return errors === 0;
 
 export const params_exclusive = validate39;
 const schema49 = {};
-const pattern115 = new RegExp("^[^/](.*[^/])?$", "u");
+const pattern116 = new RegExp("^[^/](.*[^/])?$", "u");
 
 function validate39(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9781,8 +10126,8 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern38.test(data0)){
-return refuse(validate39, instancePath+"/path", 65);
+if(!pattern39.test(data0)){
+return refuse(validate39, instancePath+"/path", 67);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -9810,8 +10155,8 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern115.test(data2)){
-return refuse(validate39, instancePath+"/except/" + i0, 119);
+if(!pattern116.test(data2)){
+return refuse(validate39, instancePath+"/except/" + i0, 121);
 }
 else {
 if(isLonger(data2, 4096)){
@@ -9852,9 +10197,9 @@ return errors === 0;
 
 export const params_file = validate40;
 const schema50 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
-const pattern117 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
-const pattern120 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
-const pattern121 = new RegExp("^[^\\s\\w]+$", "u");
+const pattern118 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
+const pattern121 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
+const pattern122 = new RegExp("^[^\\s\\w]+$", "u");
 
 function validate40(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9882,8 +10227,8 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern38.test(data0)){
-return refuse(validate40, instancePath+"/path", 65);
+if(!pattern39.test(data0)){
+return refuse(validate40, instancePath+"/path", 67);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -9907,7 +10252,7 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(isString(data1)){
 if(isLonger(data1, 8000000)){
-return refuse(validate40, instancePath+"/content", 120);
+return refuse(validate40, instancePath+"/content", 122);
 }
 }
 else {
@@ -9926,7 +10271,7 @@ if(!isString(data2)){
 return refuse(validate40, instancePath+"/encoding", 1);
 }
 if(!((data2 === "utf8") || (data2 === "base64"))){
-return refuse(validate40, instancePath+"/encoding", 43);
+return refuse(validate40, instancePath+"/encoding", 46);
 }
 var valid0 = _errs6 === errors;
 if(valid0){
@@ -9936,7 +10281,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(isString(data3)){
 if(isLonger(data3, 8000000)){
-return refuse(validate40, instancePath+"/seed", 120);
+return refuse(validate40, instancePath+"/seed", 122);
 }
 }
 else {
@@ -9958,13 +10303,13 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(errors === _errs12){
 if(isString(key1)){
-if(!pattern117.test(key1)){
-vErrors = noted(vErrors, instancePath+"/keys", 121);
+if(!pattern118.test(key1)){
+vErrors = noted(vErrors, instancePath+"/keys", 123);
 errors++;
 }
 else {
 if(isLonger(key1, 256)){
-vErrors = noted(vErrors, instancePath+"/keys", 44);
+vErrors = noted(vErrors, instancePath+"/keys", 47);
 errors++;
 }
 else {
@@ -9982,7 +10327,7 @@ errors++;
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/keys", 59);
+vErrors = noted(vErrors, instancePath+"/keys", 61);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -10043,7 +10388,7 @@ errors++;
 }
 var valid4 = _errs29 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 59);
+vErrors = noted(vErrors, instancePath+"/keys/" + key2.replace(/[~/]/g, escaped), 61);
 errors++;
 break;
 }
@@ -10106,12 +10451,12 @@ let data7 = data6[i0];
 const _errs34 = errors;
 if(errors === _errs34){
 if(isString(data7)){
-if(!pattern117.test(data7)){
-return refuse(validate40, instancePath+"/absentKeys/" + i0, 121);
+if(!pattern118.test(data7)){
+return refuse(validate40, instancePath+"/absentKeys/" + i0, 123);
 }
 else {
 if(isLonger(data7, 256)){
-return refuse(validate40, instancePath+"/absentKeys/" + i0, 44);
+return refuse(validate40, instancePath+"/absentKeys/" + i0, 47);
 }
 else {
 if(data7.length < 1){
@@ -10148,7 +10493,7 @@ if(!isString(data8)){
 return refuse(validate40, instancePath+"/format", 1);
 }
 if(!((((((data8 === "redis") || (data8 === "equals")) || (data8 === "space")) || (data8 === "ini")) || (data8 === "yaml")) || (data8 === "json"))){
-return refuse(validate40, instancePath+"/format", 43);
+return refuse(validate40, instancePath+"/format", 46);
 }
 var valid0 = _errs36 === errors;
 }
@@ -10185,12 +10530,12 @@ let data11 = data10.line;
 const _errs43 = errors;
 if(errors === _errs43){
 if(isString(data11)){
-if(!pattern96.test(data11)){
-return refuse(validate40, instancePath+"/lines/" + i1+"/line", 108);
+if(!pattern97.test(data11)){
+return refuse(validate40, instancePath+"/lines/" + i1+"/line", 110);
 }
 else {
 if(isLonger(data11, 10000)){
-return refuse(validate40, instancePath+"/lines/" + i1+"/line", 122);
+return refuse(validate40, instancePath+"/lines/" + i1+"/line", 124);
 }
 }
 }
@@ -10210,7 +10555,7 @@ const _errs45 = errors;
 if(errors === _errs45){
 if(isString(data12)){
 if(isLonger(data12, 1000)){
-return refuse(validate40, instancePath+"/lines/" + i1+"/match", 109);
+return refuse(validate40, instancePath+"/lines/" + i1+"/match", 111);
 }
 else {
 if(data12.length < 1){
@@ -10245,7 +10590,7 @@ const _errs49 = errors;
 if(errors === _errs49){
 if(isString(data14)){
 if(isLonger(data14, 1000)){
-return refuse(validate40, instancePath+"/lines/" + i1+"/after", 109);
+return refuse(validate40, instancePath+"/lines/" + i1+"/after", 111);
 }
 else {
 if(data14.length < 1){
@@ -10269,7 +10614,7 @@ const _errs51 = errors;
 if(errors === _errs51){
 if(isString(data15)){
 if(isLonger(data15, 1000)){
-return refuse(validate40, instancePath+"/lines/" + i1+"/before", 109);
+return refuse(validate40, instancePath+"/lines/" + i1+"/before", 111);
 }
 else {
 if(data15.length < 1){
@@ -10334,13 +10679,13 @@ for(const key5 in data17){
 const _errs57 = errors;
 if(errors === _errs57){
 if(isString(key5)){
-if(!pattern120.test(key5)){
-vErrors = noted(vErrors, instancePath+"/blocks", 123);
+if(!pattern121.test(key5)){
+vErrors = noted(vErrors, instancePath+"/blocks", 125);
 errors++;
 }
 else {
 if(isLonger(key5, 100)){
-vErrors = noted(vErrors, instancePath+"/blocks", 67);
+vErrors = noted(vErrors, instancePath+"/blocks", 69);
 errors++;
 }
 }
@@ -10352,7 +10697,7 @@ errors++;
 }
 var valid8 = _errs57 === errors;
 if(!valid8){
-vErrors = noted(vErrors, instancePath+"/blocks", 59);
+vErrors = noted(vErrors, instancePath+"/blocks", 61);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -10366,7 +10711,7 @@ const _errs60 = errors;
 if(errors === _errs60){
 if(isString(data18)){
 if(isLonger(data18, 1000000)){
-return refuse(validate40, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), 124);
+return refuse(validate40, instancePath+"/blocks/" + key6.replace(/[~/]/g, escaped), 126);
 }
 }
 else {
@@ -10397,7 +10742,7 @@ if(!isString(data19)){
 return refuse(validate40, instancePath+"/marks", 1);
 }
 if(!((data19 === "rolecall") || (data19 === "plain"))){
-return refuse(validate40, instancePath+"/marks", 43);
+return refuse(validate40, instancePath+"/marks", 46);
 }
 var valid0 = _errs62 === errors;
 }
@@ -10410,12 +10755,12 @@ let data20 = data.comment;
 const _errs64 = errors;
 if(errors === _errs64){
 if(isString(data20)){
-if(!pattern121.test(data20)){
-return refuse(validate40, instancePath+"/comment", 125);
+if(!pattern122.test(data20)){
+return refuse(validate40, instancePath+"/comment", 127);
 }
 else {
 if(isLonger(data20, 10)){
-return refuse(validate40, instancePath+"/comment", 126);
+return refuse(validate40, instancePath+"/comment", 128);
 }
 }
 }
@@ -10434,8 +10779,8 @@ let data21 = data.owner;
 const _errs66 = errors;
 if(errors === _errs66){
 if(isString(data21)){
-if(!pattern55.test(data21)){
-return refuse(validate40, instancePath+"/owner", 82);
+if(!pattern56.test(data21)){
+return refuse(validate40, instancePath+"/owner", 84);
 }
 }
 else {
@@ -10453,8 +10798,8 @@ let data22 = data.group;
 const _errs68 = errors;
 if(errors === _errs68){
 if(isString(data22)){
-if(!pattern55.test(data22)){
-return refuse(validate40, instancePath+"/group", 82);
+if(!pattern56.test(data22)){
+return refuse(validate40, instancePath+"/group", 84);
 }
 }
 else {
@@ -10476,7 +10821,7 @@ return refuse(validate40, instancePath+"/mode", 3);
 if(errors === _errs70){
 if(isNumber(data23)){
 if(data23 > 4095 || isNaN(data23)){
-return refuse(validate40, instancePath+"/mode", 78);
+return refuse(validate40, instancePath+"/mode", 80);
 }
 else {
 if(data23 < 0 || isNaN(data23)){
@@ -10519,11 +10864,11 @@ const _errs76 = errors;
 if(errors === _errs76){
 if(isArray(data26)){
 if(data26.length > 256){
-return refuse(validate40, instancePath+"/validate", 47);
+return refuse(validate40, instancePath+"/validate", 49);
 }
 else {
 if(data26.length < 1){
-return refuse(validate40, instancePath+"/validate", 36);
+return refuse(validate40, instancePath+"/validate", 39);
 }
 else {
 var valid10 = true;
@@ -10587,7 +10932,7 @@ return errors === 0;
 
 export const params_filesystem = validate41;
 const schema51 = {};
-const pattern125 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
+const pattern126 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
 
 function validate41(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10610,8 +10955,8 @@ if(data.device !== undefined){
 let data0 = data.device;
 if(true){
 if(isString(data0)){
-if(!pattern38.test(data0)){
-return refuse(validate41, instancePath+"/device", 65);
+if(!pattern39.test(data0)){
+return refuse(validate41, instancePath+"/device", 67);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -10633,7 +10978,7 @@ if(!isString(data1)){
 return refuse(validate41, instancePath+"/type", 1);
 }
 if(!(((data1 === "ext4") || (data1 === "xfs")) || (data1 === "btrfs"))){
-return refuse(validate41, instancePath+"/type", 43);
+return refuse(validate41, instancePath+"/type", 46);
 }
 }
 else {
@@ -10643,8 +10988,8 @@ if(data.label !== undefined){
 let data2 = data.label;
 if(true){
 if(isString(data2)){
-if(!pattern125.test(data2)){
-return refuse(validate41, instancePath+"/label", 127);
+if(!pattern126.test(data2)){
+return refuse(validate41, instancePath+"/label", 129);
 }
 }
 else {
@@ -10660,11 +11005,11 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate41, instancePath+"/options", 47);
+return refuse(validate41, instancePath+"/options", 49);
 }
 else {
 if(data3.length < 1){
-return refuse(validate41, instancePath+"/options", 36);
+return refuse(validate41, instancePath+"/options", 39);
 }
 else {
 const len0 = data3.length;
@@ -10719,10 +11064,10 @@ return errors === 0;
 
 export const params_firewall = validate42;
 const schema52 = {};
-const pattern126 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
-const pattern127 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
-const pattern128 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
-const pattern129 = new RegExp("^[\\w .,:()/-]+$", "u");
+const pattern127 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
+const pattern128 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
+const pattern129 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
+const pattern130 = new RegExp("^[\\w .,:()/-]+$", "u");
 
 function validate42(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10765,8 +11110,8 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern126.test(data0)){
-return refuse(validate42, instancePath+"/name", 128);
+if(!pattern127.test(data0)){
+return refuse(validate42, instancePath+"/name", 130);
 }
 }
 else {
@@ -10814,7 +11159,7 @@ if(!isString(data3)){
 return refuse(validate42, instancePath+"/ingress/" + i0+"/protocol", 1);
 }
 if(!(((data3 === "tcp") || (data3 === "udp")) || (data3 === "any"))){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/protocol", 43);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/protocol", 46);
 }
 var valid2 = _errs9 === errors;
 if(valid2){
@@ -10824,11 +11169,11 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", 81);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", 83);
 }
 else {
 if(data4.length < 1){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", 36);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/ports", 39);
 }
 else {
 var valid3 = true;
@@ -10846,7 +11191,7 @@ errors++;
 if(errors === _errs15){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, 38);
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, 41);
 errors++;
 }
 else {
@@ -10862,8 +11207,8 @@ valid4 = valid4 || _valid0;
 const _errs17 = errors;
 if(errors === _errs17){
 if(isString(data5)){
-if(!pattern127.test(data5)){
-vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, 129);
+if(!pattern128.test(data5)){
+vErrors = noted(vErrors, instancePath+"/ingress/" + i0+"/ports/" + i1, 131);
 errors++;
 }
 }
@@ -10919,7 +11264,7 @@ return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", 29);
 }
 else {
 if(data6.length < 1){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", 36);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers", 39);
 }
 else {
 var valid5 = true;
@@ -10929,8 +11274,8 @@ let data7 = data6[i2];
 const _errs21 = errors;
 if(errors === _errs21){
 if(isString(data7)){
-if(!pattern128.test(data7)){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/peers/" + i2, 130);
+if(!pattern129.test(data7)){
+return refuse(validate42, instancePath+"/ingress/" + i0+"/peers/" + i2, 132);
 }
 }
 else {
@@ -10961,7 +11306,7 @@ if(!isString(data8)){
 return refuse(validate42, instancePath+"/ingress/" + i0+"/action", 1);
 }
 if(!(((data8 === "accept") || (data8 === "drop")) || (data8 === "reject"))){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/action", 43);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/action", 46);
 }
 var valid2 = _errs23 === errors;
 if(valid2){
@@ -10970,12 +11315,12 @@ let data9 = data2.comment;
 const _errs25 = errors;
 if(errors === _errs25){
 if(isString(data9)){
-if(!pattern129.test(data9)){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", 131);
+if(!pattern130.test(data9)){
+return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", 133);
 }
 else {
 if(isLonger(data9, 100)){
-return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", 67);
+return refuse(validate42, instancePath+"/ingress/" + i0+"/comment", 69);
 }
 }
 }
@@ -11046,7 +11391,7 @@ if(!isString(data12)){
 return refuse(validate42, instancePath+"/egress/" + i3+"/protocol", 1);
 }
 if(!(((data12 === "tcp") || (data12 === "udp")) || (data12 === "any"))){
-return refuse(validate42, instancePath+"/egress/" + i3+"/protocol", 43);
+return refuse(validate42, instancePath+"/egress/" + i3+"/protocol", 46);
 }
 var valid7 = _errs32 === errors;
 if(valid7){
@@ -11056,11 +11401,11 @@ const _errs34 = errors;
 if(errors === _errs34){
 if(isArray(data13)){
 if(data13.length > 100){
-return refuse(validate42, instancePath+"/egress/" + i3+"/ports", 81);
+return refuse(validate42, instancePath+"/egress/" + i3+"/ports", 83);
 }
 else {
 if(data13.length < 1){
-return refuse(validate42, instancePath+"/egress/" + i3+"/ports", 36);
+return refuse(validate42, instancePath+"/egress/" + i3+"/ports", 39);
 }
 else {
 var valid8 = true;
@@ -11078,7 +11423,7 @@ errors++;
 if(errors === _errs38){
 if(isNumber(data14)){
 if(data14 > 65535 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, 38);
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, 41);
 errors++;
 }
 else {
@@ -11094,8 +11439,8 @@ valid9 = valid9 || _valid1;
 const _errs40 = errors;
 if(errors === _errs40){
 if(isString(data14)){
-if(!pattern127.test(data14)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, 129);
+if(!pattern128.test(data14)){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/ports/" + i4, 131);
 errors++;
 }
 }
@@ -11151,7 +11496,7 @@ return refuse(validate42, instancePath+"/egress/" + i3+"/peers", 29);
 }
 else {
 if(data15.length < 1){
-return refuse(validate42, instancePath+"/egress/" + i3+"/peers", 36);
+return refuse(validate42, instancePath+"/egress/" + i3+"/peers", 39);
 }
 else {
 var valid10 = true;
@@ -11164,8 +11509,8 @@ let valid11 = false;
 const _errs46 = errors;
 if(errors === _errs46){
 if(isString(data16)){
-if(!pattern128.test(data16)){
-vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, 130);
+if(!pattern129.test(data16)){
+vErrors = noted(vErrors, instancePath+"/egress/" + i3+"/peers/" + i5, 132);
 errors++;
 }
 }
@@ -11228,7 +11573,7 @@ if(!isString(data17)){
 return refuse(validate42, instancePath+"/egress/" + i3+"/action", 1);
 }
 if(!(((data17 === "accept") || (data17 === "drop")) || (data17 === "reject"))){
-return refuse(validate42, instancePath+"/egress/" + i3+"/action", 43);
+return refuse(validate42, instancePath+"/egress/" + i3+"/action", 46);
 }
 var valid7 = _errs50 === errors;
 if(valid7){
@@ -11237,12 +11582,12 @@ let data18 = data11.comment;
 const _errs52 = errors;
 if(errors === _errs52){
 if(isString(data18)){
-if(!pattern129.test(data18)){
-return refuse(validate42, instancePath+"/egress/" + i3+"/comment", 131);
+if(!pattern130.test(data18)){
+return refuse(validate42, instancePath+"/egress/" + i3+"/comment", 133);
 }
 else {
 if(isLonger(data18, 100)){
-return refuse(validate42, instancePath+"/egress/" + i3+"/comment", 67);
+return refuse(validate42, instancePath+"/egress/" + i3+"/comment", 69);
 }
 }
 }
@@ -11261,8 +11606,8 @@ let data19 = data11.user;
 const _errs54 = errors;
 if(errors === _errs54){
 if(isString(data19)){
-if(!pattern55.test(data19)){
-return refuse(validate42, instancePath+"/egress/" + i3+"/user", 82);
+if(!pattern56.test(data19)){
+return refuse(validate42, instancePath+"/egress/" + i3+"/user", 84);
 }
 }
 else {
@@ -11304,7 +11649,7 @@ if(!isString(data20)){
 return refuse(validate42, instancePath+"/ingressPolicy", 1);
 }
 if(!((data20 === "accept") || (data20 === "drop"))){
-return refuse(validate42, instancePath+"/ingressPolicy", 43);
+return refuse(validate42, instancePath+"/ingressPolicy", 46);
 }
 var valid0 = _errs56 === errors;
 if(valid0){
@@ -11315,7 +11660,7 @@ if(!isString(data21)){
 return refuse(validate42, instancePath+"/publishedPorts", 1);
 }
 if(!((data21 === "filter") || (data21 === "open"))){
-return refuse(validate42, instancePath+"/publishedPorts", 43);
+return refuse(validate42, instancePath+"/publishedPorts", 46);
 }
 var valid0 = _errs58 === errors;
 }
@@ -11329,7 +11674,7 @@ if(!isString(data22)){
 return refuse(validate42, instancePath+"/egressPolicy", 1);
 }
 if(!((data22 === "accept") || (data22 === "drop"))){
-return refuse(validate42, instancePath+"/egressPolicy", 43);
+return refuse(validate42, instancePath+"/egressPolicy", 46);
 }
 var valid0 = _errs60 === errors;
 if(valid0){
@@ -11351,7 +11696,7 @@ return refuse(validate42, instancePath+"/undoAfterMs", 15);
 }
 else {
 if(data24 < 10000 || isNaN(data24)){
-return refuse(validate42, instancePath+"/undoAfterMs", 132);
+return refuse(validate42, instancePath+"/undoAfterMs", 134);
 }
 }
 }
@@ -11377,8 +11722,8 @@ return errors === 0;
 
 export const params_git = validate43;
 const schema53 = {};
-const pattern135 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
-const pattern136 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
+const pattern136 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
+const pattern137 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
 
 function validate43(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11403,8 +11748,8 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern38.test(data0)){
-return refuse(validate43, instancePath+"/path", 65);
+if(!pattern39.test(data0)){
+return refuse(validate43, instancePath+"/path", 67);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -11427,12 +11772,12 @@ let data1 = data.repository;
 const _errs4 = errors;
 if(errors === _errs4){
 if(isString(data1)){
-if(!pattern135.test(data1)){
-return refuse(validate43, instancePath+"/repository", 133);
+if(!pattern136.test(data1)){
+return refuse(validate43, instancePath+"/repository", 135);
 }
 else {
 if(isLonger(data1, 2048)){
-return refuse(validate43, instancePath+"/repository", 42);
+return refuse(validate43, instancePath+"/repository", 45);
 }
 }
 }
@@ -11451,12 +11796,12 @@ let data2 = data.ref;
 const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data2)){
-if(!pattern136.test(data2)){
-return refuse(validate43, instancePath+"/ref", 134);
+if(!pattern137.test(data2)){
+return refuse(validate43, instancePath+"/ref", 136);
 }
 else {
 if(isLonger(data2, 255)){
-return refuse(validate43, instancePath+"/ref", 37);
+return refuse(validate43, instancePath+"/ref", 40);
 }
 }
 }
@@ -11510,8 +11855,8 @@ let data5 = data.user;
 const _errs12 = errors;
 if(errors === _errs12){
 if(isString(data5)){
-if(!pattern55.test(data5)){
-return refuse(validate43, instancePath+"/user", 82);
+if(!pattern56.test(data5)){
+return refuse(validate43, instancePath+"/user", 84);
 }
 }
 else {
@@ -11533,8 +11878,8 @@ for(const key1 in data6){
 const _errs16 = errors;
 if(errors === _errs16){
 if(isString(key1)){
-if(!pattern72.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", 97);
+if(!pattern73.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", 99);
 errors++;
 }
 }
@@ -11545,7 +11890,7 @@ errors++;
 }
 var valid1 = _errs16 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/environment", 59);
+vErrors = noted(vErrors, instancePath+"/environment", 61);
 errors++;
 validate43.errors = vErrors;
 return false;
@@ -11601,7 +11946,7 @@ return errors === 0;
 
 export const params_group = validate44;
 const schema54 = {};
-const pattern139 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
+const pattern140 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
 
 function validate44(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11627,12 +11972,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern139.test(data0)){
-return refuse(validate44, instancePath+"/name", 135);
+if(!pattern140.test(data0)){
+return refuse(validate44, instancePath+"/name", 137);
 }
 else {
 if(isLonger(data0, 32)){
-return refuse(validate44, instancePath+"/name", 136);
+return refuse(validate44, instancePath+"/name", 138);
 }
 }
 }
@@ -11652,7 +11997,7 @@ return refuse(validate44, instancePath+"/gid", 3);
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate44, instancePath+"/gid", 137);
+return refuse(validate44, instancePath+"/gid", 139);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
@@ -11717,8 +12062,8 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern38.test(data0)){
-return refuse(validate45, instancePath+"/path", 65);
+if(!pattern39.test(data0)){
+return refuse(validate45, instancePath+"/path", 67);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -11739,7 +12084,7 @@ let data1 = data.content;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1000000)){
-return refuse(validate45, instancePath+"/content", 124);
+return refuse(validate45, instancePath+"/content", 126);
 }
 }
 else {
@@ -11755,11 +12100,11 @@ let data2 = data.apply;
 if(true){
 if(isArray(data2)){
 if(data2.length > 256){
-return refuse(validate45, instancePath+"/apply", 47);
+return refuse(validate45, instancePath+"/apply", 49);
 }
 else {
 if(data2.length < 1){
-return refuse(validate45, instancePath+"/apply", 36);
+return refuse(validate45, instancePath+"/apply", 39);
 }
 else {
 const len0 = data2.length;
@@ -11793,8 +12138,8 @@ if(true){
 let data4 = data.owner;
 if(true){
 if(isString(data4)){
-if(!pattern55.test(data4)){
-return refuse(validate45, instancePath+"/owner", 82);
+if(!pattern56.test(data4)){
+return refuse(validate45, instancePath+"/owner", 84);
 }
 }
 else {
@@ -11805,8 +12150,8 @@ if(true){
 let data5 = data.group;
 if(true){
 if(isString(data5)){
-if(!pattern55.test(data5)){
-return refuse(validate45, instancePath+"/group", 82);
+if(!pattern56.test(data5)){
+return refuse(validate45, instancePath+"/group", 84);
 }
 }
 else {
@@ -11821,7 +12166,7 @@ return refuse(validate45, instancePath+"/mode", 3);
 if(true){
 if(isNumber(data6)){
 if(data6 > 4095 || isNaN(data6)){
-return refuse(validate45, instancePath+"/mode", 78);
+return refuse(validate45, instancePath+"/mode", 80);
 }
 else {
 if(data6 < 0 || isNaN(data6)){
@@ -11836,11 +12181,11 @@ let data7 = data.validate;
 if(true){
 if(isArray(data7)){
 if(data7.length > 256){
-return refuse(validate45, instancePath+"/validate", 47);
+return refuse(validate45, instancePath+"/validate", 49);
 }
 else {
 if(data7.length < 1){
-return refuse(validate45, instancePath+"/validate", 36);
+return refuse(validate45, instancePath+"/validate", 39);
 }
 else {
 const len1 = data7.length;
@@ -11882,7 +12227,7 @@ return refuse(validate45, instancePath+"/undoAfterMs", 15);
 }
 else {
 if(data9 < 10000 || isNaN(data9)){
-return refuse(validate45, instancePath+"/undoAfterMs", 132);
+return refuse(validate45, instancePath+"/undoAfterMs", 134);
 }
 }
 }
@@ -11907,7 +12252,7 @@ return errors === 0;
 
 export const params_hostname = validate46;
 const schema56 = {};
-const pattern143 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
+const pattern144 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
 
 function validate46(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11930,8 +12275,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern143.test(data0)){
-return refuse(validate46, instancePath+"/name", 138);
+if(!pattern144.test(data0)){
+return refuse(validate46, instancePath+"/name", 140);
 }
 else {
 if(isLonger(data0, 64)){
@@ -11957,9 +12302,9 @@ return errors === 0;
 
 export const params_hostsEntry = validate47;
 const schema57 = {};
-const pattern144 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
-const pattern145 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
-const pattern146 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+const pattern145 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
+const pattern146 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
+const pattern147 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
 
 function validate47(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11987,12 +12332,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern144.test(data0)){
-return refuse(validate47, instancePath+"/name", 139);
+if(!pattern145.test(data0)){
+return refuse(validate47, instancePath+"/name", 141);
 }
 else {
 if(isLonger(data0, 253)){
-return refuse(validate47, instancePath+"/name", 49);
+return refuse(validate47, instancePath+"/name", 51);
 }
 }
 }
@@ -12018,8 +12363,8 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(errors === _errs8){
 if(isString(data1)){
-if(!pattern145.test(data1)){
-vErrors = noted(vErrors, instancePath+"/address", 140);
+if(!pattern146.test(data1)){
+vErrors = noted(vErrors, instancePath+"/address", 142);
 errors++;
 }
 }
@@ -12035,8 +12380,8 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(errors === _errs10){
 if(isString(data1)){
-if(!pattern146.test(data1)){
-vErrors = noted(vErrors, instancePath+"/address", 141);
+if(!pattern147.test(data1)){
+vErrors = noted(vErrors, instancePath+"/address", 143);
 errors++;
 }
 }
@@ -12069,12 +12414,12 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(isArray(data1)){
 if(data1.length > 16){
-vErrors = noted(vErrors, instancePath+"/address", 45);
+vErrors = noted(vErrors, instancePath+"/address", 36);
 errors++;
 }
 else {
 if(data1.length < 1){
-vErrors = noted(vErrors, instancePath+"/address", 36);
+vErrors = noted(vErrors, instancePath+"/address", 39);
 errors++;
 }
 else {
@@ -12089,8 +12434,8 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(errors === _errs16){
 if(isString(data2)){
-if(!pattern145.test(data2)){
-vErrors = noted(vErrors, instancePath+"/address/" + i0, 140);
+if(!pattern146.test(data2)){
+vErrors = noted(vErrors, instancePath+"/address/" + i0, 142);
 errors++;
 }
 }
@@ -12106,8 +12451,8 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(errors === _errs18){
 if(isString(data2)){
-if(!pattern146.test(data2)){
-vErrors = noted(vErrors, instancePath+"/address/" + i0, 141);
+if(!pattern147.test(data2)){
+vErrors = noted(vErrors, instancePath+"/address/" + i0, 143);
 errors++;
 }
 }
@@ -12177,7 +12522,7 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(isArray(data3)){
 if(data3.length > 50){
-return refuse(validate47, instancePath+"/aliases", 72);
+return refuse(validate47, instancePath+"/aliases", 74);
 }
 else {
 var valid5 = true;
@@ -12187,12 +12532,12 @@ let data4 = data3[i1];
 const _errs22 = errors;
 if(errors === _errs22){
 if(isString(data4)){
-if(!pattern144.test(data4)){
-return refuse(validate47, instancePath+"/aliases/" + i1, 139);
+if(!pattern145.test(data4)){
+return refuse(validate47, instancePath+"/aliases/" + i1, 141);
 }
 else {
 if(isLonger(data4, 253)){
-return refuse(validate47, instancePath+"/aliases/" + i1, 49);
+return refuse(validate47, instancePath+"/aliases/" + i1, 51);
 }
 }
 }
@@ -12251,7 +12596,7 @@ if(!isString(data0)){
 return refuse(validate48, instancePath+"/enabled", 1);
 }
 if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
-return refuse(validate48, instancePath+"/enabled", 43);
+return refuse(validate48, instancePath+"/enabled", 46);
 }
 }
 else {
@@ -12263,7 +12608,7 @@ if(!isString(data1)){
 return refuse(validate48, instancePath+"/defrag", 1);
 }
 if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
-return refuse(validate48, instancePath+"/defrag", 43);
+return refuse(validate48, instancePath+"/defrag", 46);
 }
 }
 else {
@@ -12282,8 +12627,8 @@ return errors === 0;
 
 export const params_kernelModule = validate49;
 const schema59 = {};
-const pattern150 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
-const pattern152 = new RegExp("^[^\\s\"#\\\\]+$", "u");
+const pattern151 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
+const pattern153 = new RegExp("^[^\\s\"#\\\\]+$", "u");
 
 function validate49(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12311,8 +12656,8 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern150.test(data0)){
-return refuse(validate49, instancePath+"/name", 142);
+if(!pattern151.test(data0)){
+return refuse(validate49, instancePath+"/name", 144);
 }
 }
 else {
@@ -12333,8 +12678,8 @@ for(const key1 in data1){
 const _errs6 = errors;
 if(errors === _errs6){
 if(isString(key1)){
-if(!pattern150.test(key1)){
-vErrors = noted(vErrors, instancePath+"/options", 142);
+if(!pattern151.test(key1)){
+vErrors = noted(vErrors, instancePath+"/options", 144);
 errors++;
 }
 }
@@ -12345,7 +12690,7 @@ errors++;
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/options", 59);
+vErrors = noted(vErrors, instancePath+"/options", 61);
 errors++;
 validate49.errors = vErrors;
 return false;
@@ -12358,12 +12703,12 @@ let data2 = data1[key2];
 const _errs9 = errors;
 if(errors === _errs9){
 if(isString(data2)){
-if(!pattern152.test(data2)){
-return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), 143);
+if(!pattern153.test(data2)){
+return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), 145);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), 46);
+return refuse(validate49, instancePath+"/options/" + key2.replace(/[~/]/g, escaped), 48);
 }
 }
 }
@@ -12409,7 +12754,7 @@ return errors === 0;
 
 export const params_limits = validate50;
 const schema60 = {};
-const pattern153 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
+const pattern154 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
 
 function validate50(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12434,12 +12779,12 @@ let data0 = data.domain;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern153.test(data0)){
-return refuse(validate50, instancePath+"/domain", 144);
+if(!pattern154.test(data0)){
+return refuse(validate50, instancePath+"/domain", 146);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate50, instancePath+"/domain", 67);
+return refuse(validate50, instancePath+"/domain", 69);
 }
 }
 }
@@ -12465,12 +12810,12 @@ vErrors = noted(vErrors, instancePath+"/soft", 1);
 errors++;
 }
 if(!(((((((((((((((((((key1 === "core") || (key1 === "data")) || (key1 === "fsize")) || (key1 === "memlock")) || (key1 === "nofile")) || (key1 === "rss")) || (key1 === "stack")) || (key1 === "cpu")) || (key1 === "nproc")) || (key1 === "as")) || (key1 === "maxlogins")) || (key1 === "maxsyslogins")) || (key1 === "nonewprivs")) || (key1 === "priority")) || (key1 === "locks")) || (key1 === "sigpending")) || (key1 === "msgqueue")) || (key1 === "nice")) || (key1 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+"/soft", 43);
+vErrors = noted(vErrors, instancePath+"/soft", 46);
 errors++;
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+"/soft", 59);
+vErrors = noted(vErrors, instancePath+"/soft", 61);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -12496,7 +12841,7 @@ errors++;
 }
 else {
 if(data2 < -20 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), 145);
+vErrors = noted(vErrors, instancePath+"/soft/" + key2.replace(/[~/]/g, escaped), 147);
 errors++;
 }
 }
@@ -12561,12 +12906,12 @@ vErrors = noted(vErrors, instancePath+"/hard", 1);
 errors++;
 }
 if(!(((((((((((((((((((key3 === "core") || (key3 === "data")) || (key3 === "fsize")) || (key3 === "memlock")) || (key3 === "nofile")) || (key3 === "rss")) || (key3 === "stack")) || (key3 === "cpu")) || (key3 === "nproc")) || (key3 === "as")) || (key3 === "maxlogins")) || (key3 === "maxsyslogins")) || (key3 === "nonewprivs")) || (key3 === "priority")) || (key3 === "locks")) || (key3 === "sigpending")) || (key3 === "msgqueue")) || (key3 === "nice")) || (key3 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+"/hard", 43);
+vErrors = noted(vErrors, instancePath+"/hard", 46);
 errors++;
 }
 var valid4 = _errs17 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+"/hard", 59);
+vErrors = noted(vErrors, instancePath+"/hard", 61);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -12592,7 +12937,7 @@ errors++;
 }
 else {
 if(data4 < -20 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), 145);
+vErrors = noted(vErrors, instancePath+"/hard/" + key4.replace(/[~/]/g, escaped), 147);
 errors++;
 }
 }
@@ -12681,8 +13026,8 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern38.test(data0)){
-return refuse(validate51, instancePath+"/path", 65);
+if(!pattern39.test(data0)){
+return refuse(validate51, instancePath+"/path", 67);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -12703,7 +13048,7 @@ let data1 = data.target;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 4095)){
-return refuse(validate51, instancePath+"/target", 146);
+return refuse(validate51, instancePath+"/target", 148);
 }
 else {
 if(data1.length < 1){
@@ -12741,8 +13086,8 @@ return errors === 0;
 
 export const params_locale = validate52;
 const schema62 = {};
-const pattern155 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
-const pattern156 = new RegExp("^[A-Za-z0-9-]+$", "u");
+const pattern156 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
+const pattern157 = new RegExp("^[A-Za-z0-9-]+$", "u");
 
 function validate52(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12771,12 +13116,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern155.test(data0)){
-return refuse(validate52, instancePath+"/name", 147);
+if(!pattern156.test(data0)){
+return refuse(validate52, instancePath+"/name", 149);
 }
 else {
 if(isLonger(data0, 60)){
-return refuse(validate52, instancePath+"/name", 148);
+return refuse(validate52, instancePath+"/name", 150);
 }
 }
 }
@@ -12791,12 +13136,12 @@ if(true){
 let data1 = data.charset;
 if(true){
 if(isString(data1)){
-if(!pattern156.test(data1)){
-return refuse(validate52, instancePath+"/charset", 149);
+if(!pattern157.test(data1)){
+return refuse(validate52, instancePath+"/charset", 151);
 }
 else {
 if(isLonger(data1, 30)){
-return refuse(validate52, instancePath+"/charset", 150);
+return refuse(validate52, instancePath+"/charset", 152);
 }
 }
 }
@@ -12823,8 +13168,8 @@ return errors === 0;
 
 export const params_logRotate = validate53;
 const schema63 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
-const pattern158 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
-const pattern159 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+const pattern159 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
+const pattern160 = new RegExp("^\\d{1,12}[kMG]?$", "u");
 
 function validate53(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12859,12 +13204,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern94.test(data0)){
-return refuse(validate53, instancePath+"/name", 107);
+if(!pattern95.test(data0)){
+return refuse(validate53, instancePath+"/name", 109);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate53, instancePath+"/name", 67);
+return refuse(validate53, instancePath+"/name", 69);
 }
 }
 }
@@ -12881,11 +13226,11 @@ let data1 = data.paths;
 if(true){
 if(isArray(data1)){
 if(data1.length > 100){
-return refuse(validate53, instancePath+"/paths", 81);
+return refuse(validate53, instancePath+"/paths", 83);
 }
 else {
 if(data1.length < 1){
-return refuse(validate53, instancePath+"/paths", 36);
+return refuse(validate53, instancePath+"/paths", 39);
 }
 else {
 const len0 = data1.length;
@@ -12893,8 +13238,8 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern158.test(data2)){
-return refuse(validate53, instancePath+"/paths/" + i0, 151);
+if(!pattern159.test(data2)){
+return refuse(validate53, instancePath+"/paths/" + i0, 153);
 }
 }
 else {
@@ -12921,7 +13266,7 @@ if(!isString(data3)){
 return refuse(validate53, instancePath+"/every", 1);
 }
 if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
-return refuse(validate53, instancePath+"/every", 43);
+return refuse(validate53, instancePath+"/every", 46);
 }
 if(true){
 let data4 = data.keep;
@@ -12931,7 +13276,7 @@ return refuse(validate53, instancePath+"/keep", 3);
 if(true){
 if(isNumber(data4)){
 if(data4 > 10000 || isNaN(data4)){
-return refuse(validate53, instancePath+"/keep", 152);
+return refuse(validate53, instancePath+"/keep", 154);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
@@ -12945,8 +13290,8 @@ if(data.size !== undefined){
 let data5 = data.size;
 if(true){
 if(isString(data5)){
-if(!pattern159.test(data5)){
-return refuse(validate53, instancePath+"/size", 153);
+if(!pattern160.test(data5)){
+return refuse(validate53, instancePath+"/size", 155);
 }
 }
 else {
@@ -12989,7 +13334,7 @@ return refuse(validate53, instancePath+"/create/mode", 3);
 if(true){
 if(isNumber(data9)){
 if(data9 > 4095 || isNaN(data9)){
-return refuse(validate53, instancePath+"/create/mode", 78);
+return refuse(validate53, instancePath+"/create/mode", 80);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
@@ -13006,8 +13351,8 @@ if(data8.owner !== undefined){
 let data10 = data8.owner;
 if(true){
 if(isString(data10)){
-if(!pattern55.test(data10)){
-return refuse(validate53, instancePath+"/create/owner", 82);
+if(!pattern56.test(data10)){
+return refuse(validate53, instancePath+"/create/owner", 84);
 }
 }
 else {
@@ -13022,8 +13367,8 @@ if(data8.group !== undefined){
 let data11 = data8.group;
 if(true){
 if(isString(data11)){
-if(!pattern55.test(data11)){
-return refuse(validate53, instancePath+"/create/group", 82);
+if(!pattern56.test(data11)){
+return refuse(validate53, instancePath+"/create/group", 84);
 }
 }
 else {
@@ -13066,8 +13411,8 @@ if(data12.user !== undefined){
 let data13 = data12.user;
 if(true){
 if(isString(data13)){
-if(!pattern55.test(data13)){
-return refuse(validate53, instancePath+"/runAs/user", 82);
+if(!pattern56.test(data13)){
+return refuse(validate53, instancePath+"/runAs/user", 84);
 }
 }
 else {
@@ -13082,8 +13427,8 @@ if(data12.group !== undefined){
 let data14 = data12.group;
 if(true){
 if(isString(data14)){
-if(!pattern55.test(data14)){
-return refuse(validate53, instancePath+"/runAs/group", 82);
+if(!pattern56.test(data14)){
+return refuse(validate53, instancePath+"/runAs/group", 84);
 }
 }
 else {
@@ -13110,7 +13455,7 @@ let data15 = data.afterwards;
 if(true){
 if(isArray(data15)){
 if(data15.length > 50){
-return refuse(validate53, instancePath+"/afterwards", 72);
+return refuse(validate53, instancePath+"/afterwards", 74);
 }
 else {
 const len1 = data15.length;
@@ -13118,12 +13463,12 @@ for(let i1=0; i1<len1; i1++){
 let data16 = data15[i1];
 if(true){
 if(isString(data16)){
-if(!pattern96.test(data16)){
-return refuse(validate53, instancePath+"/afterwards/" + i1, 108);
+if(!pattern97.test(data16)){
+return refuse(validate53, instancePath+"/afterwards/" + i1, 110);
 }
 else {
 if(isLonger(data16, 5000)){
-return refuse(validate53, instancePath+"/afterwards/" + i1, 90);
+return refuse(validate53, instancePath+"/afterwards/" + i1, 92);
 }
 }
 }
@@ -13166,9 +13511,9 @@ return errors === 0;
 
 export const params_mount = validate54;
 const schema64 = {};
-const pattern166 = new RegExp("^[^\\s%]+$", "u");
-const pattern167 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
-const pattern168 = new RegExp("^[^\\s,%]+$", "u");
+const pattern167 = new RegExp("^[^\\s%]+$", "u");
+const pattern168 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
+const pattern169 = new RegExp("^[^\\s,%]+$", "u");
 
 function validate54(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13197,8 +13542,8 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern38.test(data0)){
-return refuse(validate54, instancePath+"/path", 65);
+if(!pattern39.test(data0)){
+return refuse(validate54, instancePath+"/path", 67);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -13218,8 +13563,8 @@ if(data.source !== undefined){
 let data1 = data.source;
 if(true){
 if(isString(data1)){
-if(!pattern166.test(data1)){
-return refuse(validate54, instancePath+"/source", 154);
+if(!pattern167.test(data1)){
+return refuse(validate54, instancePath+"/source", 156);
 }
 else {
 if(isLonger(data1, 4096)){
@@ -13239,8 +13584,8 @@ if(data.type !== undefined){
 let data2 = data.type;
 if(true){
 if(isString(data2)){
-if(!pattern167.test(data2)){
-return refuse(validate54, instancePath+"/type", 155);
+if(!pattern168.test(data2)){
+return refuse(validate54, instancePath+"/type", 157);
 }
 }
 else {
@@ -13255,7 +13600,7 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 64){
-return refuse(validate54, instancePath+"/options", 35);
+return refuse(validate54, instancePath+"/options", 38);
 }
 else {
 const len0 = data3.length;
@@ -13263,8 +13608,8 @@ for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
 if(true){
 if(isString(data4)){
-if(!pattern168.test(data4)){
-return refuse(validate54, instancePath+"/options/" + i0, 156);
+if(!pattern169.test(data4)){
+return refuse(validate54, instancePath+"/options/" + i0, 158);
 }
 }
 else {
@@ -13302,8 +13647,8 @@ return errors === 0;
 
 export const params_mysqlDatabase = validate55;
 const schema65 = {};
-const pattern169 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
-const pattern170 = new RegExp("^[a-z0-9_]{1,64}$", "u");
+const pattern170 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
+const pattern171 = new RegExp("^[a-z0-9_]{1,64}$", "u");
 
 function validate55(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13326,8 +13671,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern169.test(data0)){
-return refuse(validate55, instancePath+"/name", 157);
+if(!pattern170.test(data0)){
+return refuse(validate55, instancePath+"/name", 159);
 }
 else {
 if(isLonger(data0, 64)){
@@ -13352,8 +13697,8 @@ if(data.characterSet !== undefined){
 let data1 = data.characterSet;
 if(true){
 if(isString(data1)){
-if(!pattern170.test(data1)){
-return refuse(validate55, instancePath+"/characterSet", 158);
+if(!pattern171.test(data1)){
+return refuse(validate55, instancePath+"/characterSet", 160);
 }
 }
 else {
@@ -13368,8 +13713,8 @@ if(data.collation !== undefined){
 let data2 = data.collation;
 if(true){
 if(isString(data2)){
-if(!pattern170.test(data2)){
-return refuse(validate55, instancePath+"/collation", 158);
+if(!pattern171.test(data2)){
+return refuse(validate55, instancePath+"/collation", 160);
 }
 }
 else {
@@ -13396,7 +13741,7 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate55, instancePath+"/server/host", 37);
+return refuse(validate55, instancePath+"/server/host", 40);
 }
 else {
 if(data4.length < 1){
@@ -13420,7 +13765,7 @@ return refuse(validate55, instancePath+"/server/port", 3);
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate55, instancePath+"/server/port", 38);
+return refuse(validate55, instancePath+"/server/port", 41);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
@@ -13437,8 +13782,8 @@ if(data3.optionFile !== undefined){
 let data6 = data3.optionFile;
 if(true){
 if(isString(data6)){
-if(!pattern38.test(data6)){
-return refuse(validate55, instancePath+"/server/optionFile", 65);
+if(!pattern39.test(data6)){
+return refuse(validate55, instancePath+"/server/optionFile", 67);
 }
 else {
 if(isLonger(data6, 4096)){
@@ -13480,8 +13825,8 @@ return errors === 0;
 
 export const params_mysqlGrant = validate56;
 const schema66 = {};
-const pattern174 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
-const pattern176 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
+const pattern175 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
+const pattern177 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
 
 function validate56(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13507,12 +13852,12 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern169.test(data0)){
-return refuse(validate56, instancePath+"/user", 157);
+if(!pattern170.test(data0)){
+return refuse(validate56, instancePath+"/user", 159);
 }
 else {
 if(isLonger(data0, 80)){
-return refuse(validate56, instancePath+"/user", 159);
+return refuse(validate56, instancePath+"/user", 161);
 }
 else {
 if(data0.length < 1){
@@ -13532,8 +13877,8 @@ if(true){
 let data1 = data.from;
 if(true){
 if(isString(data1)){
-if(!pattern174.test(data1)){
-return refuse(validate56, instancePath+"/from", 160);
+if(!pattern175.test(data1)){
+return refuse(validate56, instancePath+"/from", 162);
 }
 }
 else {
@@ -13545,8 +13890,8 @@ if(data.database !== undefined){
 let data2 = data.database;
 if(true){
 if(isString(data2)){
-if(!pattern169.test(data2)){
-return refuse(validate56, instancePath+"/database", 157);
+if(!pattern170.test(data2)){
+return refuse(validate56, instancePath+"/database", 159);
 }
 else {
 if(isLonger(data2, 64)){
@@ -13572,11 +13917,11 @@ let data3 = data.privileges;
 if(true){
 if(isArray(data3)){
 if(data3.length > 100){
-return refuse(validate56, instancePath+"/privileges", 81);
+return refuse(validate56, instancePath+"/privileges", 83);
 }
 else {
 if(data3.length < 1){
-return refuse(validate56, instancePath+"/privileges", 36);
+return refuse(validate56, instancePath+"/privileges", 39);
 }
 else {
 const len0 = data3.length;
@@ -13584,8 +13929,8 @@ for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
 if(true){
 if(isString(data4)){
-if(!pattern176.test(data4)){
-return refuse(validate56, instancePath+"/privileges/" + i0, 161);
+if(!pattern177.test(data4)){
+return refuse(validate56, instancePath+"/privileges/" + i0, 163);
 }
 }
 else {
@@ -13623,7 +13968,7 @@ let data6 = data5.host;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 255)){
-return refuse(validate56, instancePath+"/server/host", 37);
+return refuse(validate56, instancePath+"/server/host", 40);
 }
 else {
 if(data6.length < 1){
@@ -13647,7 +13992,7 @@ return refuse(validate56, instancePath+"/server/port", 3);
 if(true){
 if(isNumber(data7)){
 if(data7 > 65535 || isNaN(data7)){
-return refuse(validate56, instancePath+"/server/port", 38);
+return refuse(validate56, instancePath+"/server/port", 41);
 }
 else {
 if(data7 < 1 || isNaN(data7)){
@@ -13664,8 +14009,8 @@ if(data5.optionFile !== undefined){
 let data8 = data5.optionFile;
 if(true){
 if(isString(data8)){
-if(!pattern38.test(data8)){
-return refuse(validate56, instancePath+"/server/optionFile", 65);
+if(!pattern39.test(data8)){
+return refuse(validate56, instancePath+"/server/optionFile", 67);
 }
 else {
 if(isLonger(data8, 4096)){
@@ -13733,12 +14078,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern169.test(data0)){
-return refuse(validate57, instancePath+"/name", 157);
+if(!pattern170.test(data0)){
+return refuse(validate57, instancePath+"/name", 159);
 }
 else {
 if(isLonger(data0, 80)){
-return refuse(validate57, instancePath+"/name", 159);
+return refuse(validate57, instancePath+"/name", 161);
 }
 else {
 if(data0.length < 1){
@@ -13758,8 +14103,8 @@ if(true){
 let data1 = data.from;
 if(true){
 if(isString(data1)){
-if(!pattern174.test(data1)){
-return refuse(validate57, instancePath+"/from", 160);
+if(!pattern175.test(data1)){
+return refuse(validate57, instancePath+"/from", 162);
 }
 }
 else {
@@ -13772,7 +14117,7 @@ let data2 = data.password;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 256)){
-return refuse(validate57, instancePath+"/password", 44);
+return refuse(validate57, instancePath+"/password", 47);
 }
 else {
 if(data2.length < 1){
@@ -13816,7 +14161,7 @@ let data5 = data4.host;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 255)){
-return refuse(validate57, instancePath+"/server/host", 37);
+return refuse(validate57, instancePath+"/server/host", 40);
 }
 else {
 if(data5.length < 1){
@@ -13840,7 +14185,7 @@ return refuse(validate57, instancePath+"/server/port", 3);
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate57, instancePath+"/server/port", 38);
+return refuse(validate57, instancePath+"/server/port", 41);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
@@ -13857,8 +14202,8 @@ if(data4.optionFile !== undefined){
 let data7 = data4.optionFile;
 if(true){
 if(isString(data7)){
-if(!pattern38.test(data7)){
-return refuse(validate57, instancePath+"/server/optionFile", 65);
+if(!pattern39.test(data7)){
+return refuse(validate57, instancePath+"/server/optionFile", 67);
 }
 else {
 if(isLonger(data7, 4096)){
@@ -13901,8 +14246,8 @@ return errors === 0;
 
 export const params_package = validate58;
 const schema68 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
-const pattern181 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
-const pattern182 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
+const pattern182 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
+const pattern183 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
 
 function validate58(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13928,8 +14273,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern181.test(data0)){
-return refuse(validate58, instancePath+"/name", 162);
+if(!pattern182.test(data0)){
+return refuse(validate58, instancePath+"/name", 164);
 }
 else {
 if(isLonger(data0, 200)){
@@ -13949,8 +14294,8 @@ if(data.version !== undefined){
 let data1 = data.version;
 if(true){
 if(isString(data1)){
-if(!pattern182.test(data1)){
-return refuse(validate58, instancePath+"/version", 163);
+if(!pattern183.test(data1)){
+return refuse(validate58, instancePath+"/version", 165);
 }
 else {
 if(isLonger(data1, 200)){
@@ -13970,8 +14315,8 @@ if(data.atLeast !== undefined){
 let data2 = data.atLeast;
 if(true){
 if(isString(data2)){
-if(!pattern182.test(data2)){
-return refuse(validate58, instancePath+"/atLeast", 163);
+if(!pattern183.test(data2)){
+return refuse(validate58, instancePath+"/atLeast", 165);
 }
 else {
 if(isLonger(data2, 200)){
@@ -14008,7 +14353,7 @@ let data5 = data.replaces;
 if(true){
 if(isArray(data5)){
 if(data5.length > 100){
-return refuse(validate58, instancePath+"/replaces", 81);
+return refuse(validate58, instancePath+"/replaces", 83);
 }
 else {
 const len0 = data5.length;
@@ -14016,8 +14361,8 @@ for(let i0=0; i0<len0; i0++){
 let data6 = data5[i0];
 if(true){
 if(isString(data6)){
-if(!pattern181.test(data6)){
-return refuse(validate58, instancePath+"/replaces/" + i0, 162);
+if(!pattern182.test(data6)){
+return refuse(validate58, instancePath+"/replaces/" + i0, 164);
 }
 else {
 if(isLonger(data6, 200)){
@@ -14083,8 +14428,8 @@ return errors === 0;
 
 export const params_packageUpdates = validate59;
 const schema69 = {};
-const pattern185 = new RegExp("^[A-Za-z0-9][\\w+.-]{0,199}$", "u");
-const pattern186 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
+const pattern186 = new RegExp("^[A-Za-z0-9][\\w+.-]{0,199}$", "u");
+const pattern187 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
 
 function validate59(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14109,7 +14454,7 @@ if(!isString(data0)){
 return refuse(validate59, instancePath+"/only", 1);
 }
 if(!((data0 === "all") || (data0 === "security"))){
-return refuse(validate59, instancePath+"/only", 43);
+return refuse(validate59, instancePath+"/only", 46);
 }
 if(true){
 if(data.packages !== undefined){
@@ -14125,8 +14470,8 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern185.test(data2)){
-return refuse(validate59, instancePath+"/packages/" + i0, 164);
+if(!pattern186.test(data2)){
+return refuse(validate59, instancePath+"/packages/" + i0, 166);
 }
 }
 else {
@@ -14159,8 +14504,8 @@ for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
 if(true){
 if(isString(data4)){
-if(!pattern186.test(data4)){
-return refuse(validate59, instancePath+"/except/" + i1, 165);
+if(!pattern187.test(data4)){
+return refuse(validate59, instancePath+"/except/" + i1, 167);
 }
 else {
 if(isLonger(data4, 200)){
@@ -14196,7 +14541,7 @@ return errors === 0;
 
 export const params_postgresDatabase = validate60;
 const schema70 = {};
-const pattern189 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
+const pattern190 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
 
 function validate60(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14219,12 +14564,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern80.test(data0)){
-return refuse(validate60, instancePath+"/name", 100);
+if(!pattern81.test(data0)){
+return refuse(validate60, instancePath+"/name", 102);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate60, instancePath+"/name", 166);
+return refuse(validate60, instancePath+"/name", 168);
 }
 else {
 if(data0.length < 1){
@@ -14245,12 +14590,12 @@ if(data.owner !== undefined){
 let data1 = data.owner;
 if(true){
 if(isString(data1)){
-if(!pattern80.test(data1)){
-return refuse(validate60, instancePath+"/owner", 100);
+if(!pattern81.test(data1)){
+return refuse(validate60, instancePath+"/owner", 102);
 }
 else {
 if(isLonger(data1, 63)){
-return refuse(validate60, instancePath+"/owner", 166);
+return refuse(validate60, instancePath+"/owner", 168);
 }
 else {
 if(data1.length < 1){
@@ -14279,8 +14624,8 @@ if(data.encoding !== undefined){
 let data3 = data.encoding;
 if(true){
 if(isString(data3)){
-if(!pattern189.test(data3)){
-return refuse(validate60, instancePath+"/encoding", 167);
+if(!pattern190.test(data3)){
+return refuse(validate60, instancePath+"/encoding", 169);
 }
 }
 else {
@@ -14295,12 +14640,12 @@ if(data.locale !== undefined){
 let data4 = data.locale;
 if(true){
 if(isString(data4)){
-if(!pattern80.test(data4)){
-return refuse(validate60, instancePath+"/locale", 100);
+if(!pattern81.test(data4)){
+return refuse(validate60, instancePath+"/locale", 102);
 }
 else {
 if(isLonger(data4, 63)){
-return refuse(validate60, instancePath+"/locale", 166);
+return refuse(validate60, instancePath+"/locale", 168);
 }
 else {
 if(data4.length < 1){
@@ -14333,7 +14678,7 @@ let data6 = data5.host;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 255)){
-return refuse(validate60, instancePath+"/server/host", 37);
+return refuse(validate60, instancePath+"/server/host", 40);
 }
 else {
 if(data6.length < 1){
@@ -14357,7 +14702,7 @@ return refuse(validate60, instancePath+"/server/port", 3);
 if(true){
 if(isNumber(data7)){
 if(data7 > 65535 || isNaN(data7)){
-return refuse(validate60, instancePath+"/server/port", 38);
+return refuse(validate60, instancePath+"/server/port", 41);
 }
 else {
 if(data7 < 1 || isNaN(data7)){
@@ -14374,12 +14719,12 @@ if(data5.user !== undefined){
 let data8 = data5.user;
 if(true){
 if(isString(data8)){
-if(!pattern80.test(data8)){
-return refuse(validate60, instancePath+"/server/user", 100);
+if(!pattern81.test(data8)){
+return refuse(validate60, instancePath+"/server/user", 102);
 }
 else {
 if(isLonger(data8, 63)){
-return refuse(validate60, instancePath+"/server/user", 166);
+return refuse(validate60, instancePath+"/server/user", 168);
 }
 else {
 if(data8.length < 1){
@@ -14400,8 +14745,8 @@ if(data5.passwordFile !== undefined){
 let data9 = data5.passwordFile;
 if(true){
 if(isString(data9)){
-if(!pattern38.test(data9)){
-return refuse(validate60, instancePath+"/server/passwordFile", 65);
+if(!pattern39.test(data9)){
+return refuse(validate60, instancePath+"/server/passwordFile", 67);
 }
 else {
 if(isLonger(data9, 4096)){
@@ -14423,7 +14768,7 @@ if(!isString(data10)){
 return refuse(validate60, instancePath+"/server/sslMode", 1);
 }
 if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
-return refuse(validate60, instancePath+"/server/sslMode", 43);
+return refuse(validate60, instancePath+"/server/sslMode", 46);
 }
 }
 else {
@@ -14433,8 +14778,8 @@ if(data5.authority !== undefined){
 let data11 = data5.authority;
 if(true){
 if(isString(data11)){
-if(!pattern38.test(data11)){
-return refuse(validate60, instancePath+"/server/authority", 65);
+if(!pattern39.test(data11)){
+return refuse(validate60, instancePath+"/server/authority", 67);
 }
 else {
 if(isLonger(data11, 4096)){
@@ -14454,12 +14799,12 @@ if(data5.service !== undefined){
 let data12 = data5.service;
 if(true){
 if(isString(data12)){
-if(!pattern80.test(data12)){
-return refuse(validate60, instancePath+"/server/service", 100);
+if(!pattern81.test(data12)){
+return refuse(validate60, instancePath+"/server/service", 102);
 }
 else {
 if(isLonger(data12, 63)){
-return refuse(validate60, instancePath+"/server/service", 166);
+return refuse(validate60, instancePath+"/server/service", 168);
 }
 else {
 if(data12.length < 1){
@@ -14530,12 +14875,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern80.test(data0)){
-return refuse(validate61, instancePath+"/name", 100);
+if(!pattern81.test(data0)){
+return refuse(validate61, instancePath+"/name", 102);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate61, instancePath+"/name", 166);
+return refuse(validate61, instancePath+"/name", 168);
 }
 else {
 if(data0.length < 1){
@@ -14556,12 +14901,12 @@ if(data.database !== undefined){
 let data1 = data.database;
 if(true){
 if(isString(data1)){
-if(!pattern80.test(data1)){
-return refuse(validate61, instancePath+"/database", 100);
+if(!pattern81.test(data1)){
+return refuse(validate61, instancePath+"/database", 102);
 }
 else {
 if(isLonger(data1, 63)){
-return refuse(validate61, instancePath+"/database", 166);
+return refuse(validate61, instancePath+"/database", 168);
 }
 else {
 if(data1.length < 1){
@@ -14582,12 +14927,12 @@ if(data.version !== undefined){
 let data2 = data.version;
 if(true){
 if(isString(data2)){
-if(!pattern80.test(data2)){
-return refuse(validate61, instancePath+"/version", 100);
+if(!pattern81.test(data2)){
+return refuse(validate61, instancePath+"/version", 102);
 }
 else {
 if(isLonger(data2, 63)){
-return refuse(validate61, instancePath+"/version", 166);
+return refuse(validate61, instancePath+"/version", 168);
 }
 else {
 if(data2.length < 1){
@@ -14620,7 +14965,7 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate61, instancePath+"/server/host", 37);
+return refuse(validate61, instancePath+"/server/host", 40);
 }
 else {
 if(data4.length < 1){
@@ -14644,7 +14989,7 @@ return refuse(validate61, instancePath+"/server/port", 3);
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate61, instancePath+"/server/port", 38);
+return refuse(validate61, instancePath+"/server/port", 41);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
@@ -14661,12 +15006,12 @@ if(data3.user !== undefined){
 let data6 = data3.user;
 if(true){
 if(isString(data6)){
-if(!pattern80.test(data6)){
-return refuse(validate61, instancePath+"/server/user", 100);
+if(!pattern81.test(data6)){
+return refuse(validate61, instancePath+"/server/user", 102);
 }
 else {
 if(isLonger(data6, 63)){
-return refuse(validate61, instancePath+"/server/user", 166);
+return refuse(validate61, instancePath+"/server/user", 168);
 }
 else {
 if(data6.length < 1){
@@ -14687,8 +15032,8 @@ if(data3.passwordFile !== undefined){
 let data7 = data3.passwordFile;
 if(true){
 if(isString(data7)){
-if(!pattern38.test(data7)){
-return refuse(validate61, instancePath+"/server/passwordFile", 65);
+if(!pattern39.test(data7)){
+return refuse(validate61, instancePath+"/server/passwordFile", 67);
 }
 else {
 if(isLonger(data7, 4096)){
@@ -14710,7 +15055,7 @@ if(!isString(data8)){
 return refuse(validate61, instancePath+"/server/sslMode", 1);
 }
 if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
-return refuse(validate61, instancePath+"/server/sslMode", 43);
+return refuse(validate61, instancePath+"/server/sslMode", 46);
 }
 }
 else {
@@ -14720,8 +15065,8 @@ if(data3.authority !== undefined){
 let data9 = data3.authority;
 if(true){
 if(isString(data9)){
-if(!pattern38.test(data9)){
-return refuse(validate61, instancePath+"/server/authority", 65);
+if(!pattern39.test(data9)){
+return refuse(validate61, instancePath+"/server/authority", 67);
 }
 else {
 if(isLonger(data9, 4096)){
@@ -14741,12 +15086,12 @@ if(data3.service !== undefined){
 let data10 = data3.service;
 if(true){
 if(isString(data10)){
-if(!pattern80.test(data10)){
-return refuse(validate61, instancePath+"/server/service", 100);
+if(!pattern81.test(data10)){
+return refuse(validate61, instancePath+"/server/service", 102);
 }
 else {
 if(isLonger(data10, 63)){
-return refuse(validate61, instancePath+"/server/service", 166);
+return refuse(validate61, instancePath+"/server/service", 168);
 }
 else {
 if(data10.length < 1){
@@ -14818,12 +15163,12 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern80.test(data0)){
-return refuse(validate62, instancePath+"/user", 100);
+if(!pattern81.test(data0)){
+return refuse(validate62, instancePath+"/user", 102);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate62, instancePath+"/user", 166);
+return refuse(validate62, instancePath+"/user", 168);
 }
 else {
 if(data0.length < 1){
@@ -14846,7 +15191,7 @@ if(!isString(data1)){
 return refuse(validate62, instancePath+"/privilege", 1);
 }
 if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
-return refuse(validate62, instancePath+"/privilege", 43);
+return refuse(validate62, instancePath+"/privilege", 46);
 }
 }
 else {
@@ -14858,7 +15203,7 @@ if(!isString(data2)){
 return refuse(validate62, instancePath+"/on", 1);
 }
 if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
-return refuse(validate62, instancePath+"/on", 43);
+return refuse(validate62, instancePath+"/on", 46);
 }
 }
 else {
@@ -14868,12 +15213,12 @@ if(data.database !== undefined){
 let data3 = data.database;
 if(true){
 if(isString(data3)){
-if(!pattern80.test(data3)){
-return refuse(validate62, instancePath+"/database", 100);
+if(!pattern81.test(data3)){
+return refuse(validate62, instancePath+"/database", 102);
 }
 else {
 if(isLonger(data3, 63)){
-return refuse(validate62, instancePath+"/database", 166);
+return refuse(validate62, instancePath+"/database", 168);
 }
 else {
 if(data3.length < 1){
@@ -14893,12 +15238,12 @@ if(true){
 let data4 = data.schema;
 if(true){
 if(isString(data4)){
-if(!pattern80.test(data4)){
-return refuse(validate62, instancePath+"/schema", 100);
+if(!pattern81.test(data4)){
+return refuse(validate62, instancePath+"/schema", 102);
 }
 else {
 if(isLonger(data4, 63)){
-return refuse(validate62, instancePath+"/schema", 166);
+return refuse(validate62, instancePath+"/schema", 168);
 }
 else {
 if(data4.length < 1){
@@ -14916,12 +15261,12 @@ if(data.role !== undefined){
 let data5 = data.role;
 if(true){
 if(isString(data5)){
-if(!pattern80.test(data5)){
-return refuse(validate62, instancePath+"/role", 100);
+if(!pattern81.test(data5)){
+return refuse(validate62, instancePath+"/role", 102);
 }
 else {
 if(isLonger(data5, 63)){
-return refuse(validate62, instancePath+"/role", 166);
+return refuse(validate62, instancePath+"/role", 168);
 }
 else {
 if(data5.length < 1){
@@ -14954,7 +15299,7 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate62, instancePath+"/server/host", 37);
+return refuse(validate62, instancePath+"/server/host", 40);
 }
 else {
 if(data7.length < 1){
@@ -14978,7 +15323,7 @@ return refuse(validate62, instancePath+"/server/port", 3);
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate62, instancePath+"/server/port", 38);
+return refuse(validate62, instancePath+"/server/port", 41);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
@@ -14995,12 +15340,12 @@ if(data6.user !== undefined){
 let data9 = data6.user;
 if(true){
 if(isString(data9)){
-if(!pattern80.test(data9)){
-return refuse(validate62, instancePath+"/server/user", 100);
+if(!pattern81.test(data9)){
+return refuse(validate62, instancePath+"/server/user", 102);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate62, instancePath+"/server/user", 166);
+return refuse(validate62, instancePath+"/server/user", 168);
 }
 else {
 if(data9.length < 1){
@@ -15021,8 +15366,8 @@ if(data6.passwordFile !== undefined){
 let data10 = data6.passwordFile;
 if(true){
 if(isString(data10)){
-if(!pattern38.test(data10)){
-return refuse(validate62, instancePath+"/server/passwordFile", 65);
+if(!pattern39.test(data10)){
+return refuse(validate62, instancePath+"/server/passwordFile", 67);
 }
 else {
 if(isLonger(data10, 4096)){
@@ -15044,7 +15389,7 @@ if(!isString(data11)){
 return refuse(validate62, instancePath+"/server/sslMode", 1);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate62, instancePath+"/server/sslMode", 43);
+return refuse(validate62, instancePath+"/server/sslMode", 46);
 }
 }
 else {
@@ -15054,8 +15399,8 @@ if(data6.authority !== undefined){
 let data12 = data6.authority;
 if(true){
 if(isString(data12)){
-if(!pattern38.test(data12)){
-return refuse(validate62, instancePath+"/server/authority", 65);
+if(!pattern39.test(data12)){
+return refuse(validate62, instancePath+"/server/authority", 67);
 }
 else {
 if(isLonger(data12, 4096)){
@@ -15075,12 +15420,12 @@ if(data6.service !== undefined){
 let data13 = data6.service;
 if(true){
 if(isString(data13)){
-if(!pattern80.test(data13)){
-return refuse(validate62, instancePath+"/server/service", 100);
+if(!pattern81.test(data13)){
+return refuse(validate62, instancePath+"/server/service", 102);
 }
 else {
 if(isLonger(data13, 63)){
-return refuse(validate62, instancePath+"/server/service", 166);
+return refuse(validate62, instancePath+"/server/service", 168);
 }
 else {
 if(data13.length < 1){
@@ -15155,12 +15500,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern80.test(data0)){
-return refuse(validate63, instancePath+"/name", 100);
+if(!pattern81.test(data0)){
+return refuse(validate63, instancePath+"/name", 102);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate63, instancePath+"/name", 166);
+return refuse(validate63, instancePath+"/name", 168);
 }
 else {
 if(data0.length < 1){
@@ -15182,7 +15527,7 @@ let data1 = data.password;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1024)){
-return refuse(validate63, instancePath+"/password", 46);
+return refuse(validate63, instancePath+"/password", 48);
 }
 else {
 if(data1.length < 1){
@@ -15242,7 +15587,7 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate63, instancePath+"/server/host", 37);
+return refuse(validate63, instancePath+"/server/host", 40);
 }
 else {
 if(data7.length < 1){
@@ -15266,7 +15611,7 @@ return refuse(validate63, instancePath+"/server/port", 3);
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate63, instancePath+"/server/port", 38);
+return refuse(validate63, instancePath+"/server/port", 41);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
@@ -15283,12 +15628,12 @@ if(data6.user !== undefined){
 let data9 = data6.user;
 if(true){
 if(isString(data9)){
-if(!pattern80.test(data9)){
-return refuse(validate63, instancePath+"/server/user", 100);
+if(!pattern81.test(data9)){
+return refuse(validate63, instancePath+"/server/user", 102);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate63, instancePath+"/server/user", 166);
+return refuse(validate63, instancePath+"/server/user", 168);
 }
 else {
 if(data9.length < 1){
@@ -15309,8 +15654,8 @@ if(data6.passwordFile !== undefined){
 let data10 = data6.passwordFile;
 if(true){
 if(isString(data10)){
-if(!pattern38.test(data10)){
-return refuse(validate63, instancePath+"/server/passwordFile", 65);
+if(!pattern39.test(data10)){
+return refuse(validate63, instancePath+"/server/passwordFile", 67);
 }
 else {
 if(isLonger(data10, 4096)){
@@ -15332,7 +15677,7 @@ if(!isString(data11)){
 return refuse(validate63, instancePath+"/server/sslMode", 1);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate63, instancePath+"/server/sslMode", 43);
+return refuse(validate63, instancePath+"/server/sslMode", 46);
 }
 }
 else {
@@ -15342,8 +15687,8 @@ if(data6.authority !== undefined){
 let data12 = data6.authority;
 if(true){
 if(isString(data12)){
-if(!pattern38.test(data12)){
-return refuse(validate63, instancePath+"/server/authority", 65);
+if(!pattern39.test(data12)){
+return refuse(validate63, instancePath+"/server/authority", 67);
 }
 else {
 if(isLonger(data12, 4096)){
@@ -15363,12 +15708,12 @@ if(data6.service !== undefined){
 let data13 = data6.service;
 if(true){
 if(isString(data13)){
-if(!pattern80.test(data13)){
-return refuse(validate63, instancePath+"/server/service", 100);
+if(!pattern81.test(data13)){
+return refuse(validate63, instancePath+"/server/service", 102);
 }
 else {
 if(isLonger(data13, 63)){
-return refuse(validate63, instancePath+"/server/service", 166);
+return refuse(validate63, instancePath+"/server/service", 168);
 }
 else {
 if(data13.length < 1){
@@ -15448,8 +15793,8 @@ let data0 = data.path;
 const _errs2 = errors;
 if(errors === _errs2){
 if(isString(data0)){
-if(!pattern38.test(data0)){
-return refuse(validate64, instancePath+"/path", 65);
+if(!pattern39.test(data0)){
+return refuse(validate64, instancePath+"/path", 67);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -15482,12 +15827,12 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data2)){
-if(!pattern135.test(data2)){
-return refuse(validate64, instancePath+"/packages/" + i0, 133);
+if(!pattern136.test(data2)){
+return refuse(validate64, instancePath+"/packages/" + i0, 135);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate64, instancePath+"/packages/" + i0, 46);
+return refuse(validate64, instancePath+"/packages/" + i0, 48);
 }
 }
 }
@@ -15513,8 +15858,8 @@ let data3 = data.requirements;
 const _errs8 = errors;
 if(errors === _errs8){
 if(isString(data3)){
-if(!pattern38.test(data3)){
-return refuse(validate64, instancePath+"/requirements", 65);
+if(!pattern39.test(data3)){
+return refuse(validate64, instancePath+"/requirements", 67);
 }
 else {
 if(isLonger(data3, 4096)){
@@ -15536,8 +15881,8 @@ let data4 = data.python;
 const _errs10 = errors;
 if(errors === _errs10){
 if(isString(data4)){
-if(!pattern38.test(data4)){
-return refuse(validate64, instancePath+"/python", 65);
+if(!pattern39.test(data4)){
+return refuse(validate64, instancePath+"/python", 67);
 }
 else {
 if(isLonger(data4, 4096)){
@@ -15556,8 +15901,8 @@ let data5 = data.user;
 const _errs12 = errors;
 if(errors === _errs12){
 if(isString(data5)){
-if(!pattern55.test(data5)){
-return refuse(validate64, instancePath+"/user", 82);
+if(!pattern56.test(data5)){
+return refuse(validate64, instancePath+"/user", 84);
 }
 }
 else {
@@ -15579,8 +15924,8 @@ for(const key1 in data6){
 const _errs16 = errors;
 if(errors === _errs16){
 if(isString(key1)){
-if(!pattern72.test(key1)){
-vErrors = noted(vErrors, instancePath+"/environment", 97);
+if(!pattern73.test(key1)){
+vErrors = noted(vErrors, instancePath+"/environment", 99);
 errors++;
 }
 }
@@ -15591,7 +15936,7 @@ errors++;
 }
 var valid2 = _errs16 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+"/environment", 59);
+vErrors = noted(vErrors, instancePath+"/environment", 61);
 errors++;
 validate64.errors = vErrors;
 return false;
@@ -15646,7 +15991,7 @@ return errors === 0;
 
 export const params_reboot = validate65;
 const schema75 = {};
-const pattern221 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
+const pattern222 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
 
 function validate65(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15675,8 +16020,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern221.test(data0)){
-return refuse(validate65, instancePath+"/name", 168);
+if(!pattern222.test(data0)){
+return refuse(validate65, instancePath+"/name", 170);
 }
 else {
 if(isLonger(data0, 200)){
@@ -15697,15 +16042,15 @@ if(!isString(data1)){
 return refuse(validate65, instancePath+"/when", 1);
 }
 if(!((data1 === "required") || (data1 === "once"))){
-return refuse(validate65, instancePath+"/when", 43);
+return refuse(validate65, instancePath+"/when", 46);
 }
 if(true){
 if(data.path !== undefined){
 let data2 = data.path;
 if(true){
 if(isString(data2)){
-if(!pattern38.test(data2)){
-return refuse(validate65, instancePath+"/path", 65);
+if(!pattern39.test(data2)){
+return refuse(validate65, instancePath+"/path", 67);
 }
 else {
 if(isLonger(data2, 4096)){
@@ -15726,11 +16071,11 @@ let data3 = data.command;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate65, instancePath+"/command", 47);
+return refuse(validate65, instancePath+"/command", 49);
 }
 else {
 if(data3.length < 1){
-return refuse(validate65, instancePath+"/command", 36);
+return refuse(validate65, instancePath+"/command", 39);
 }
 else {
 const len0 = data3.length;
@@ -15768,7 +16113,7 @@ return refuse(validate65, instancePath+"/quietWithinMs", 3);
 if(true){
 if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate65, instancePath+"/quietWithinMs", 53);
+return refuse(validate65, instancePath+"/quietWithinMs", 55);
 }
 else {
 if(data5 < 0 || isNaN(data5)){
@@ -15794,7 +16139,7 @@ return errors === 0;
 
 export const params_selinuxBoolean = validate66;
 const schema76 = {};
-const pattern223 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
+const pattern224 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
 
 function validate66(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15820,8 +16165,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern223.test(data0)){
-return refuse(validate66, instancePath+"/name", 169);
+if(!pattern224.test(data0)){
+return refuse(validate66, instancePath+"/name", 171);
 }
 }
 else {
@@ -15849,7 +16194,7 @@ return errors === 0;
 
 export const params_selinuxFileContext = validate67;
 const schema77 = {};
-const pattern224 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
+const pattern225 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
 
 function validate67(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15872,12 +16217,12 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern224.test(data0)){
-return refuse(validate67, instancePath+"/path", 170);
+if(!pattern225.test(data0)){
+return refuse(validate67, instancePath+"/path", 172);
 }
 else {
 if(isLonger(data0, 1024)){
-return refuse(validate67, instancePath+"/path", 46);
+return refuse(validate67, instancePath+"/path", 48);
 }
 }
 }
@@ -15893,8 +16238,8 @@ if(data.type !== undefined){
 let data1 = data.type;
 if(true){
 if(isString(data1)){
-if(!pattern223.test(data1)){
-return refuse(validate67, instancePath+"/type", 169);
+if(!pattern224.test(data1)){
+return refuse(validate67, instancePath+"/type", 171);
 }
 }
 else {
@@ -15918,7 +16263,7 @@ return errors === 0;
 
 export const params_selinuxPort = validate68;
 const schema78 = {};
-const pattern226 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
+const pattern227 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
 
 function validate68(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15941,8 +16286,8 @@ if(data.port !== undefined){
 let data0 = data.port;
 if(true){
 if(isString(data0)){
-if(!pattern226.test(data0)){
-return refuse(validate68, instancePath+"/port", 171);
+if(!pattern227.test(data0)){
+return refuse(validate68, instancePath+"/port", 173);
 }
 }
 else {
@@ -15957,8 +16302,8 @@ if(data.type !== undefined){
 let data1 = data.type;
 if(true){
 if(isString(data1)){
-if(!pattern223.test(data1)){
-return refuse(validate68, instancePath+"/type", 169);
+if(!pattern224.test(data1)){
+return refuse(validate68, instancePath+"/type", 171);
 }
 }
 else {
@@ -16004,8 +16349,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern93.test(data0)){
-return refuse(validate69, instancePath+"/name", 105);
+if(!pattern94.test(data0)){
+return refuse(validate69, instancePath+"/name", 107);
 }
 else {
 if(isLonger(data0, 200)){
@@ -16054,12 +16399,12 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(true){
 if(isString(data5)){
-if(!pattern68.test(data5)){
-return refuse(validate69, instancePath+"/restartOn/" + i0, 95);
+if(!pattern69.test(data5)){
+return refuse(validate69, instancePath+"/restartOn/" + i0, 97);
 }
 else {
 if(isLonger(data5, 4200)){
-return refuse(validate69, instancePath+"/restartOn/" + i0, 63);
+return refuse(validate69, instancePath+"/restartOn/" + i0, 65);
 }
 }
 }
@@ -16089,12 +16434,12 @@ for(let i1=0; i1<len1; i1++){
 let data7 = data6[i1];
 if(true){
 if(isString(data7)){
-if(!pattern68.test(data7)){
-return refuse(validate69, instancePath+"/reloadOn/" + i1, 95);
+if(!pattern69.test(data7)){
+return refuse(validate69, instancePath+"/reloadOn/" + i1, 97);
 }
 else {
 if(isLonger(data7, 4200)){
-return refuse(validate69, instancePath+"/reloadOn/" + i1, 63);
+return refuse(validate69, instancePath+"/reloadOn/" + i1, 65);
 }
 }
 }
@@ -16120,11 +16465,11 @@ let data8 = data.reloadCommand;
 if(true){
 if(isArray(data8)){
 if(data8.length > 64){
-return refuse(validate69, instancePath+"/reloadCommand", 35);
+return refuse(validate69, instancePath+"/reloadCommand", 38);
 }
 else {
 if(data8.length < 1){
-return refuse(validate69, instancePath+"/reloadCommand", 36);
+return refuse(validate69, instancePath+"/reloadCommand", 39);
 }
 else {
 const len2 = data8.length;
@@ -16166,7 +16511,7 @@ if(!isString(data10)){
 return refuse(validate69, instancePath+"/restart", 1);
 }
 if(!((data10 === "now") || (data10 === "later"))){
-return refuse(validate69, instancePath+"/restart", 43);
+return refuse(validate69, instancePath+"/restart", 46);
 }
 }
 else {
@@ -16213,12 +16558,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern94.test(data0)){
-return refuse(validate70, instancePath+"/name", 107);
+if(!pattern95.test(data0)){
+return refuse(validate70, instancePath+"/name", 109);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate70, instancePath+"/name", 67);
+return refuse(validate70, instancePath+"/name", 69);
 }
 }
 }
@@ -16235,7 +16580,7 @@ let data1 = data.content;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1000000)){
-return refuse(validate70, instancePath+"/content", 124);
+return refuse(validate70, instancePath+"/content", 126);
 }
 }
 else {
@@ -16300,8 +16645,8 @@ valid1 = valid1 || _valid0;
 const _errs6 = errors;
 if(errors === _errs6){
 if(isString(data0)){
-if(!pattern38.test(data0)){
-vErrors = noted(vErrors, instancePath+"/path", 65);
+if(!pattern39.test(data0)){
+vErrors = noted(vErrors, instancePath+"/path", 67);
 errors++;
 }
 else {
@@ -16356,7 +16701,7 @@ return refuse(validate71, instancePath+"/sizeMiB", 3);
 if(errors === _errs10){
 if(isNumber(data2)){
 if(data2 > 1048576 || isNaN(data2)){
-return refuse(validate71, instancePath+"/sizeMiB", 172);
+return refuse(validate71, instancePath+"/sizeMiB", 174);
 }
 else {
 if(data2 < 1 || isNaN(data2)){
@@ -16380,7 +16725,7 @@ return refuse(validate71, instancePath+"/priority", 3);
 if(errors === _errs12){
 if(isNumber(data3)){
 if(data3 > 32767 || isNaN(data3)){
-return refuse(validate71, instancePath+"/priority", 173);
+return refuse(validate71, instancePath+"/priority", 175);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
@@ -16410,8 +16755,8 @@ return errors === 0;
 
 export const params_sysctl = validate72;
 const schema82 = {};
-const pattern233 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
-const pattern234 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+const pattern234 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
+const pattern235 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
 
 function validate72(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16434,8 +16779,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern233.test(data0)){
-return refuse(validate72, instancePath+"/name", 174);
+if(!pattern234.test(data0)){
+return refuse(validate72, instancePath+"/name", 176);
 }
 else {
 if(isLonger(data0, 200)){
@@ -16455,8 +16800,8 @@ if(data.value !== undefined){
 let data1 = data.value;
 if(true){
 if(isString(data1)){
-if(!pattern234.test(data1)){
-return refuse(validate72, instancePath+"/value", 175);
+if(!pattern235.test(data1)){
+return refuse(validate72, instancePath+"/value", 177);
 }
 else {
 if(isLonger(data1, 4096)){
@@ -16490,8 +16835,8 @@ return errors === 0;
 
 export const params_timer = validate73;
 const schema83 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
-const pattern235 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
-const pattern236 = new RegExp("^[^\\n\\r%]+$", "u");
+const pattern236 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
+const pattern237 = new RegExp("^[^\\n\\r%]+$", "u");
 
 function validate73(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16526,8 +16871,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern235.test(data0)){
-return refuse(validate73, instancePath+"/name", 176);
+if(!pattern236.test(data0)){
+return refuse(validate73, instancePath+"/name", 178);
 }
 }
 else {
@@ -16543,11 +16888,11 @@ let data1 = data.argv;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate73, instancePath+"/argv", 47);
+return refuse(validate73, instancePath+"/argv", 49);
 }
 else {
 if(data1.length < 1){
-return refuse(validate73, instancePath+"/argv", 36);
+return refuse(validate73, instancePath+"/argv", 39);
 }
 else {
 const len0 = data1.length;
@@ -16582,8 +16927,8 @@ if(data.calendar !== undefined){
 let data3 = data.calendar;
 if(true){
 if(isString(data3)){
-if(!pattern236.test(data3)){
-return refuse(validate73, instancePath+"/calendar", 177);
+if(!pattern237.test(data3)){
+return refuse(validate73, instancePath+"/calendar", 179);
 }
 else {
 if(isLonger(data3, 200)){
@@ -16611,7 +16956,7 @@ return refuse(validate73, instancePath+"/spreadMs", 3);
 if(true){
 if(isNumber(data4)){
 if(data4 > 2678400000 || isNaN(data4)){
-return refuse(validate73, instancePath+"/spreadMs", 178);
+return refuse(validate73, instancePath+"/spreadMs", 180);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
@@ -16629,8 +16974,8 @@ if(data.user !== undefined){
 let data6 = data.user;
 if(true){
 if(isString(data6)){
-if(!pattern55.test(data6)){
-return refuse(validate73, instancePath+"/user", 82);
+if(!pattern56.test(data6)){
+return refuse(validate73, instancePath+"/user", 84);
 }
 }
 else {
@@ -16645,8 +16990,8 @@ if(data.directory !== undefined){
 let data7 = data.directory;
 if(true){
 if(isString(data7)){
-if(!pattern38.test(data7)){
-return refuse(validate73, instancePath+"/directory", 65);
+if(!pattern39.test(data7)){
+return refuse(validate73, instancePath+"/directory", 67);
 }
 else {
 if(isLonger(data7, 4096)){
@@ -16666,8 +17011,8 @@ if(data.environmentFile !== undefined){
 let data8 = data.environmentFile;
 if(true){
 if(isString(data8)){
-if(!pattern38.test(data8)){
-return refuse(validate73, instancePath+"/environmentFile", 65);
+if(!pattern39.test(data8)){
+return refuse(validate73, instancePath+"/environmentFile", 67);
 }
 else {
 if(isLonger(data8, 4096)){
@@ -16690,7 +17035,7 @@ return refuse(validate73, instancePath+"/timeoutMs", 3);
 if(true){
 if(isNumber(data9)){
 if(data9 > 2678400000 || isNaN(data9)){
-return refuse(validate73, instancePath+"/timeoutMs", 178);
+return refuse(validate73, instancePath+"/timeoutMs", 180);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
@@ -16704,8 +17049,8 @@ if(data.mutex !== undefined){
 let data10 = data.mutex;
 if(true){
 if(isString(data10)){
-if(!pattern235.test(data10)){
-return refuse(validate73, instancePath+"/mutex", 176);
+if(!pattern236.test(data10)){
+return refuse(validate73, instancePath+"/mutex", 178);
 }
 }
 else {
@@ -16723,7 +17068,7 @@ return refuse(validate73, instancePath+"/mutexWaitMs", 3);
 if(true){
 if(isNumber(data11)){
 if(data11 > 2678400000 || isNaN(data11)){
-return refuse(validate73, instancePath+"/mutexWaitMs", 178);
+return refuse(validate73, instancePath+"/mutexWaitMs", 180);
 }
 else {
 if(data11 < 0 || isNaN(data11)){
@@ -16755,7 +17100,7 @@ return errors === 0;
 
 export const params_timezone = validate74;
 const schema84 = {};
-const pattern241 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
+const pattern242 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
 
 function validate74(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16778,12 +17123,12 @@ if(data.zone !== undefined){
 let data0 = data.zone;
 if(true){
 if(isString(data0)){
-if(!pattern241.test(data0)){
-return refuse(validate74, instancePath+"/zone", 179);
+if(!pattern242.test(data0)){
+return refuse(validate74, instancePath+"/zone", 181);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate74, instancePath+"/zone", 67);
+return refuse(validate74, instancePath+"/zone", 69);
 }
 }
 }
@@ -16805,8 +17150,8 @@ return errors === 0;
 
 export const params_unit = validate75;
 const schema85 = {};
-const pattern242 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
-const pattern243 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
+const pattern243 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
+const pattern244 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
 
 function validate75(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16829,8 +17174,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern242.test(data0)){
-return refuse(validate75, instancePath+"/name", 180);
+if(!pattern243.test(data0)){
+return refuse(validate75, instancePath+"/name", 182);
 }
 else {
 if(isLonger(data0, 200)){
@@ -16850,8 +17195,8 @@ if(data.dropIn !== undefined){
 let data1 = data.dropIn;
 if(true){
 if(isString(data1)){
-if(!pattern243.test(data1)){
-return refuse(validate75, instancePath+"/dropIn", 181);
+if(!pattern244.test(data1)){
+return refuse(validate75, instancePath+"/dropIn", 183);
 }
 else {
 if(isLonger(data1, 200)){
@@ -16872,7 +17217,7 @@ let data2 = data.content;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 1000000)){
-return refuse(validate75, instancePath+"/content", 124);
+return refuse(validate75, instancePath+"/content", 126);
 }
 }
 else {
@@ -16897,7 +17242,7 @@ return errors === 0;
 
 export const params_unmanaged = validate76;
 const schema86 = {};
-const pattern244 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
+const pattern245 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
 
 function validate76(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16920,8 +17265,8 @@ if(data.finding !== undefined){
 let data0 = data.finding;
 if(true){
 if(isString(data0)){
-if(!pattern244.test(data0)){
-return refuse(validate76, instancePath+"/finding", 182);
+if(!pattern245.test(data0)){
+return refuse(validate76, instancePath+"/finding", 184);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -16942,7 +17287,7 @@ let data1 = data.reason;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1000)){
-return refuse(validate76, instancePath+"/reason", 109);
+return refuse(validate76, instancePath+"/reason", 111);
 }
 else {
 if(data1.length < 1){
@@ -16971,7 +17316,7 @@ return errors === 0;
 
 export const params_user = validate77;
 const schema87 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
-const pattern248 = new RegExp("^[^:\\n\\r]*$", "u");
+const pattern249 = new RegExp("^[^:\\n\\r]*$", "u");
 
 function validate77(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16997,12 +17342,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern139.test(data0)){
-return refuse(validate77, instancePath+"/name", 135);
+if(!pattern140.test(data0)){
+return refuse(validate77, instancePath+"/name", 137);
 }
 else {
 if(isLonger(data0, 32)){
-return refuse(validate77, instancePath+"/name", 136);
+return refuse(validate77, instancePath+"/name", 138);
 }
 }
 }
@@ -17022,7 +17367,7 @@ return refuse(validate77, instancePath+"/uid", 3);
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate77, instancePath+"/uid", 137);
+return refuse(validate77, instancePath+"/uid", 139);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
@@ -17039,12 +17384,12 @@ if(data.group !== undefined){
 let data2 = data.group;
 if(true){
 if(isString(data2)){
-if(!pattern139.test(data2)){
-return refuse(validate77, instancePath+"/group", 135);
+if(!pattern140.test(data2)){
+return refuse(validate77, instancePath+"/group", 137);
 }
 else {
 if(isLonger(data2, 32)){
-return refuse(validate77, instancePath+"/group", 136);
+return refuse(validate77, instancePath+"/group", 138);
 }
 }
 }
@@ -17061,7 +17406,7 @@ let data3 = data.groups;
 if(true){
 if(isArray(data3)){
 if(data3.length > 100){
-return refuse(validate77, instancePath+"/groups", 81);
+return refuse(validate77, instancePath+"/groups", 83);
 }
 else {
 const len0 = data3.length;
@@ -17069,12 +17414,12 @@ for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
 if(true){
 if(isString(data4)){
-if(!pattern139.test(data4)){
-return refuse(validate77, instancePath+"/groups/" + i0, 135);
+if(!pattern140.test(data4)){
+return refuse(validate77, instancePath+"/groups/" + i0, 137);
 }
 else {
 if(isLonger(data4, 32)){
-return refuse(validate77, instancePath+"/groups/" + i0, 136);
+return refuse(validate77, instancePath+"/groups/" + i0, 138);
 }
 }
 }
@@ -17109,7 +17454,7 @@ let data6 = data.password;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 2000)){
-return refuse(validate77, instancePath+"/password", 183);
+return refuse(validate77, instancePath+"/password", 185);
 }
 }
 else {
@@ -17132,8 +17477,8 @@ if(data.comment !== undefined){
 let data8 = data.comment;
 if(true){
 if(isString(data8)){
-if(!pattern248.test(data8)){
-return refuse(validate77, instancePath+"/comment", 184);
+if(!pattern249.test(data8)){
+return refuse(validate77, instancePath+"/comment", 186);
 }
 else {
 if(isLonger(data8, 200)){
@@ -17158,8 +17503,8 @@ if(data.home !== undefined){
 let data9 = data.home;
 if(true){
 if(isString(data9)){
-if(!pattern38.test(data9)){
-return refuse(validate77, instancePath+"/home", 65);
+if(!pattern39.test(data9)){
+return refuse(validate77, instancePath+"/home", 67);
 }
 else {
 if(isLonger(data9, 4096)){
@@ -17179,8 +17524,8 @@ if(data.shell !== undefined){
 let data10 = data.shell;
 if(true){
 if(isString(data10)){
-if(!pattern38.test(data10)){
-return refuse(validate77, instancePath+"/shell", 65);
+if(!pattern39.test(data10)){
+return refuse(validate77, instancePath+"/shell", 67);
 }
 else {
 if(isLonger(data10, 4096)){
@@ -17231,8 +17576,8 @@ return errors === 0;
 
 export const params_wait = validate78;
 const schema88 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
-const pattern251 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
-const pattern252 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
+const pattern252 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
+const pattern253 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
 
 function validate78(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17292,7 +17637,7 @@ return refuse(validate78, instancePath+"/port", 3);
 if(true){
 if(isNumber(data1)){
 if(data1 > 65535 || isNaN(data1)){
-return refuse(validate78, instancePath+"/port", 38);
+return refuse(validate78, instancePath+"/port", 41);
 }
 else {
 if(data1 < 1 || isNaN(data1)){
@@ -17308,8 +17653,8 @@ if(true){
 let data2 = data.host;
 if(true){
 if(isString(data2)){
-if(!pattern251.test(data2)){
-return refuse(validate78, instancePath+"/host", 185);
+if(!pattern252.test(data2)){
+return refuse(validate78, instancePath+"/host", 187);
 }
 }
 else {
@@ -17321,12 +17666,12 @@ if(data.url !== undefined){
 let data3 = data.url;
 if(true){
 if(isString(data3)){
-if(!pattern252.test(data3)){
-return refuse(validate78, instancePath+"/url", 186);
+if(!pattern253.test(data3)){
+return refuse(validate78, instancePath+"/url", 188);
 }
 else {
 if(isLonger(data3, 2048)){
-return refuse(validate78, instancePath+"/url", 42);
+return refuse(validate78, instancePath+"/url", 45);
 }
 }
 }
@@ -17342,11 +17687,11 @@ let data4 = data.status;
 if(true){
 if(isArray(data4)){
 if(data4.length > 20){
-return refuse(validate78, instancePath+"/status", 69);
+return refuse(validate78, instancePath+"/status", 71);
 }
 else {
 if(data4.length < 1){
-return refuse(validate78, instancePath+"/status", 36);
+return refuse(validate78, instancePath+"/status", 39);
 }
 else {
 const len0 = data4.length;
@@ -17358,11 +17703,11 @@ return refuse(validate78, instancePath+"/status/" + i0, 3);
 if(true){
 if(isNumber(data5)){
 if(data5 > 599 || isNaN(data5)){
-return refuse(validate78, instancePath+"/status/" + i0, 187);
+return refuse(validate78, instancePath+"/status/" + i0, 189);
 }
 else {
 if(data5 < 100 || isNaN(data5)){
-return refuse(validate78, instancePath+"/status/" + i0, 40);
+return refuse(validate78, instancePath+"/status/" + i0, 43);
 }
 }
 }
@@ -17384,11 +17729,11 @@ let data6 = data.command;
 if(true){
 if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate78, instancePath+"/command", 47);
+return refuse(validate78, instancePath+"/command", 49);
 }
 else {
 if(data6.length < 1){
-return refuse(validate78, instancePath+"/command", 36);
+return refuse(validate78, instancePath+"/command", 39);
 }
 else {
 const len1 = data6.length;
@@ -17423,8 +17768,8 @@ if(data.path !== undefined){
 let data8 = data.path;
 if(true){
 if(isString(data8)){
-if(!pattern38.test(data8)){
-return refuse(validate78, instancePath+"/path", 65);
+if(!pattern39.test(data8)){
+return refuse(validate78, instancePath+"/path", 67);
 }
 else {
 if(isLonger(data8, 4096)){
@@ -17447,7 +17792,7 @@ return refuse(validate78, instancePath+"/timeoutMs", 3);
 if(true){
 if(isNumber(data9)){
 if(data9 > 86400000 || isNaN(data9)){
-return refuse(validate78, instancePath+"/timeoutMs", 53);
+return refuse(validate78, instancePath+"/timeoutMs", 55);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
@@ -17468,7 +17813,7 @@ return refuse(validate78, instancePath+"/everyMs", 15);
 }
 else {
 if(data10 < 100 || isNaN(data10)){
-return refuse(validate78, instancePath+"/everyMs", 40);
+return refuse(validate78, instancePath+"/everyMs", 43);
 }
 }
 }
@@ -17554,7 +17899,10 @@ const texts = [
 "must NOT have more than 2500 items",
 "must NOT have more than 500 characters",
 "must NOT have more than 4096 characters",
-"must match pattern \"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(stage|drain|converge|undrain|job)\\/[0-9]{1,6}$\"",
+"must match pattern \"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(prepare|stage|drain|converge|undrain|job)\\/[0-9]{1,6}$\"",
+"must NOT have more than 1500 items",
+"must NOT have more than 16 items",
+"must NOT have more than 500 items",
 "must NOT have more than 64 items",
 "must NOT have fewer than 1 items",
 "must NOT have more than 255 characters",
@@ -17565,7 +17913,6 @@ const texts = [
 "must NOT have more than 2048 characters",
 "must be equal to one of the allowed values",
 "must NOT have more than 256 characters",
-"must NOT have more than 16 items",
 "must NOT have more than 1024 characters",
 "must NOT have more than 256 items",
 "must match pattern \"^[a-z_][a-z0-9_-]{0,31}$\"",
