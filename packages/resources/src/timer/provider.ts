@@ -99,7 +99,6 @@ const pathsOf = (params: TimerParams): readonly string[] => Object.values(unitsO
 /** Manages timers as a pair of units. A job in progress is never interrupted. */
 export const timerProvider: Provider<TimerParams, TimerState> = {
   simulates: true,
-  canOverlap: () => true,
   textProperties: ['service', 'timer'],
   want: (params) => ({
     service: serviceText(params),
