@@ -14,7 +14,7 @@ import { RunDriver } from './drive/driver.ts';
 import { uploadTicketOf } from './drive/finish-run.ts';
 import type { Pace } from './drive/options.ts';
 import { PROOF_MS } from './drive/prover.ts';
-import { areJobsSettled, recordUnchanged } from './drive/record-unchanged.ts';
+import { areJobsSettled, hasRoutineCommands, recordUnchanged } from './drive/record-unchanged.ts';
 import { recover } from './drive/recover.ts';
 import { reportWrites } from './drive/report-writes.ts';
 import type { RunStarter } from './drive/roll-back.ts';
@@ -197,7 +197,7 @@ export class Runs implements HubListener {
     const instances = planned.instances.values();
     const { created } = planned;
     if (created === null || instances.some((node) => node.planned?.outcome !== 'ok')) return this.#apply(log, planned);
-    if (!(await areJobsSettled(this.#services.database, planned))) return this.#apply(log, planned);
+    if (hasRoutineCommands(planned) || !(await areJobsSettled(this.#services.database, planned))) return this.#apply(log, planned);
     const ended = instances.map(({ instance }): RunEvent => ({ event: 'ended', instance, outcome: 'ok', fault: null }));
     await recordUnchanged(this.#planning, log.state, planned);
     if (membersToVerify(planned).length === 0) {

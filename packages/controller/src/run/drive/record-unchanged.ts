@@ -10,17 +10,16 @@ import { appliedChanges } from './applied-changes.ts';
 
 const jobsOf = ({ instances }: RunState) => instances.values().flatMap(({ job }) => job ?? []);
 
+/** A command with `changesNothing` appears in a plan only as a warning. */
+export const hasRoutineCommands = ({ instances }: RunState): boolean =>
+  instances.values().some(({ planned }) => planned?.warnings.some(({ sentence }) => sentence.endsWith('runs on every apply')));
+
 /**
  * Whether the jobs of a plan without changes are already recorded as done. Otherwise the apply may have to wait for an
  * earlier attempt, release its locks or store its output.
  */
 export async function areJobsSettled(database: Database, plan: RunState): Promise<boolean> {
-  const jobs = jobsOf(plan);
-  if (jobs.length === 0) return true;
-  // A command that runs on every apply appears only as a warning, and may affect a done-probe.
-  if (plan.instances.values().some(({ planned }) => planned?.warnings.some(({ kind }) => kind === 'command')))
-    return false;
-  const settled = await mapWithConcurrency(jobs, async ({ use, name, key, gives }) => {
+  const settled = await mapWithConcurrency(jobsOf(plan), async ({ use, name, key, gives }) => {
     const record = await jobRecord(database, plan.created?.site ?? '', use, name);
     return record?.state === 'succeeded' && record.key === key && (!gives || record.output !== undefined);
   });
