@@ -11,17 +11,19 @@ import { optionsOf, positiveInteger } from '../options.ts';
 import { installOnHost } from '../peers/tools.ts';
 import { ANSIBLE_PACKAGES, prepareAnsible } from './ansible.ts';
 
-const USAGE = `npm run bench:three-tier -- [--runs N] [--releases N] [--bare]
+const USAGE = `npm run bench:three-tier -- [--runs N] [--releases N] [--patched] [--bare]
 
 As root. Sets up examples/three-tier on fresh hosts with Rolecall and with an equivalent Ansible playbook, and deploys
 new releases with each. The tools take turns. All packages are in apt's cache.
   --runs N         first applies of each tool (default 3)
   --releases N     releases after each first apply (default 1)
+  --patched        install the hosts' pending updates first, for both tools
   --bare           also time a bare apt-get install of the same packages`;
 
 const options = optionsOf(USAGE, {
   runs: { type: 'string', default: '3' },
   releases: { type: 'string', default: '1' },
+  patched: { type: 'boolean', default: false },
   bare: { type: 'boolean', default: false },
 });
 const [runs, releases] = [positiveInteger('--runs', options.runs), positiveInteger('--releases', options.releases)];
@@ -58,6 +60,8 @@ async function measureTool(tool: 'Rolecall' | 'Ansible'): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'rolecall-bench-'));
   try {
     await fleet.host('db-1').writeFile('/root/root.crt', lab.root);
+    if (options.patched)
+      await Promise.all(Object.keys(PACKAGES).map((name) => installOnHost(fleet.host(name), ['?upgradable'])));
     const deploy = tool === 'Ansible' ? await prepareAnsible(fleet, directory) : () => applySite(fleet, site.path);
     const measure = async (figure: keyof typeof times, page: string): Promise<void> => {
       const seconds = await secondsOf(deploy);

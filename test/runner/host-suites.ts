@@ -21,6 +21,7 @@ export const COSTS: Readonly<Record<string, Cost>> = {
   'test/fleet/everything.fleet.test.ts': { minutes: 3, artifacts: [] },
   'test/fleet/ledger.fleet.test.ts': { minutes: 2, artifacts: [] },
   'test/fleet/minio.fleet.test.ts': { minutes: 3, artifacts: ['minio', 'mc'] },
+  'test/fleet/preparation.fleet.test.ts': { minutes: 2, artifacts: [] },
   'test/fleet/recipes.fleet.test.ts': { minutes: 2, artifacts: ['etcd'] },
   'test/fleet/restund.fleet.test.ts': { minutes: 2, artifacts: ['coturn'] },
 };

@@ -197,7 +197,8 @@ export class Runs implements HubListener {
     const instances = planned.instances.values();
     const { created } = planned;
     if (created === null || instances.some((node) => node.planned?.outcome !== 'ok')) return this.#apply(log, planned);
-    if (hasRoutineCommands(planned) || !(await areJobsSettled(this.#services.database, planned))) return this.#apply(log, planned);
+    if (hasRoutineCommands(planned) || !(await areJobsSettled(this.#services.database, planned)))
+      return this.#apply(log, planned);
     const ended = instances.map(({ instance }): RunEvent => ({ event: 'ended', instance, outcome: 'ok', fault: null }));
     await recordUnchanged(this.#planning, log.state, planned);
     if (membersToVerify(planned).length === 0) {

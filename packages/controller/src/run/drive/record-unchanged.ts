@@ -12,7 +12,9 @@ const jobsOf = ({ instances }: RunState) => instances.values().flatMap(({ job })
 
 /** A command with `changesNothing` appears in a plan only as a warning. */
 export const hasRoutineCommands = ({ instances }: RunState): boolean =>
-  instances.values().some(({ planned }) => planned?.warnings.some(({ sentence }) => sentence.endsWith('runs on every apply')));
+  instances
+    .values()
+    .some(({ planned }) => planned?.warnings.some(({ sentence }) => sentence.endsWith('runs on every apply')));
 
 /**
  * Whether the jobs of a plan without changes are already recorded as done. Otherwise the apply may have to wait for an
