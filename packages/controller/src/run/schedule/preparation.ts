@@ -74,7 +74,7 @@ function installableOf(node: InstanceState, index: RoundIndex): Installable {
   const isNew = node.applied === null && node.formerly.length === 0 && index.run.created?.intent.is === 'converge';
   const change = { ...node, staged: true };
   const isInLaterBatch = (other: InstanceState): boolean =>
-    other.phase === 'waiting' && batch.holds({ ...other, staged: true }, index) !== undefined;
+    other.phase !== 'ended' && batch.holds({ ...other, staged: true }, index) !== undefined;
   if (!isNew || index.placed(change).interruptions.length > 0 || index.obstacleTo(change)?.elsewhere) return 'none';
   if (blockedForGood(node, index) || followsRollout(node, index) || predecessorsOf(node, index).some(isInLaterBatch))
     return 'none';
