@@ -164,7 +164,8 @@ export {
   RolloutSettings,
   SoakCheck,
 } from './rollout.ts';
-export { Hold, PatchOptions, RunEvent, type RunEventOf, RunIntent, RunMode, StoredEvent } from './run-event.ts';
+export { Hold, RunEvent, type RunEventOf, RunMode, StoredEvent } from './run-event.ts';
+export { PatchOptions, RunIntent } from './run-intent.ts';
 export { makeSealingKeys, openSealed, seal, sealingPublicKey } from './sealed-box.ts';
 export { SealedSecret, SecretName, SecretVersion } from './secret.ts';
 export { fillSecrets, secretMarker, secretsIn } from './secret-marker.ts';

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { Change, RunWarning } from '../change.ts';
 import { HostName, RunId, Sha256, UseName } from '../ids.ts';
 import { Fault } from '../outcome.ts';
-import { RunIntent } from '../run-event.ts';
+import { RunIntent } from '../run-intent.ts';
 import { answers } from './route.ts';
 import { RunRow } from './runs.ts';
 

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { HostName, InstanceId, RunId, Sha256, UseName } from '../ids.ts';
 import { Given } from '../recipe.ts';
 import { OverrideReason } from '../rollout.ts';
-import { PatchOptions } from '../run-event.ts';
+import { PatchOptions } from '../run-intent.ts';
 import { SecretName } from '../secret.ts';
 import { SiteParameters } from '../site-document.ts';
 import { Grants } from './grants.ts';

@@ -10,7 +10,7 @@ import { isStoreClosed } from '../../store/engine.ts';
 import type { HeldLock } from '../../store/locks.ts';
 import { locksHeldByOthers, openHolders, releaseLocks } from '../../store/locks.ts';
 import { clusterOf } from '../prepare/cluster-of.ts';
-import { stopOf } from '../rollout/progress.ts';
+import { hostsToRollBack, stopOf } from '../rollout/progress.ts';
 import { storedCalendars } from '../rollout/stored-calendars.ts';
 import type { Environment } from '../schedule/environment.ts';
 import { environmentOf } from '../schedule/environment.ts';
@@ -20,7 +20,6 @@ import { nextMoves, outcomeOf } from '../schedule/next.ts';
 import { offlineTimeoutOf, timedOutInstances } from '../schedule/offline-timeouts.ts';
 import { needsSoak } from '../schedule/rollout-moves.ts';
 import { RoundIndex } from '../schedule/round-index.ts';
-import { isClusterMember } from '../state/instance-status.ts';
 import { allowsDowntime } from '../state/intent.ts';
 import { assignWithLocks } from './assign-with-locks.ts';
 import { explainTimeout } from './diagnose.ts';
@@ -187,13 +186,10 @@ export class RunDriver {
   #isOver(): boolean {
     const { state } = this.#options.log;
     if (!state.instances.values().every(({ phase }) => phase === 'ended')) return false;
-    // After a controller restart, the hosts must reconnect before their rollback can be planned.
     const { isAway, isGivenUp } = this.environment();
-    const members = (stopOf(state)?.rollsBack ?? []).flatMap((use) => state.instances.ofUse(use));
-    const hosts = members.filter((member) => member.wrote || isClusterMember(member)).map(({ host }) => host);
     // Otherwise the final health check would be skipped.
     const peers = this.#options.isResumed ? peersToVerify(state, this.#instances) : [];
-    return ![...hosts, ...peers].some((host) => isAway(host) && !isGivenUp(host));
+    return ![...hostsToRollBack(state), ...peers].some((host) => isAway(host) && !isGivenUp(host));
   }
 
   /** Runs `work`. An error fails only this instance. */

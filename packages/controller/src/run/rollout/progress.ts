@@ -1,7 +1,7 @@
-import type { Fault, Rollout, UseName } from '@rolecall/protocol';
+import type { Fault, HostName, Rollout, UseName } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import type { InstanceState } from '../state/instance-state.ts';
-import { isUp } from '../state/instance-status.ts';
+import { isClusterMember, isUp } from '../state/instance-status.ts';
 import { wasAttempted } from '../state/preparation.ts';
 import type { RunState } from '../state/state.ts';
 import { migrationReason, migrationsBefore } from './reversibility.ts';
@@ -75,6 +75,12 @@ export function stopOf(run: RunState, progress = progressOfRollouts(run)): Stop 
     },
     rollsBack: rollsBack.map(({ rollout }) => rollout.use),
   };
+}
+
+/** Returns the hosts that must be connected before the automatic rollback can be planned, as after a controller restart. */
+export function hostsToRollBack(run: RunState): readonly HostName[] {
+  const members = (stopOf(run)?.rollsBack ?? []).flatMap((use) => run.instances.ofUse(use));
+  return members.filter((member) => member.wrote || isClusterMember(member)).map(({ host }) => host);
 }
 
 function stopMessage({ rollout: { use, maxFailed }, failed }: Progress): string {
