@@ -78,7 +78,7 @@ test('a CVE that no advisory mentions is unknown, not absent', async () => {
   expect(await page.getByText('No host is affected').count()).toBe(0);
 });
 
-test('a search for a CVE says what the advisories may not cover', async () => {
+test('a search for a CVE warns of packages that the advisories may not cover', async () => {
   fleet.host('web-1').reportSources({ shop: '1' }, ['shop']);
   const report = () => call(fleet, 'vulnerabilities.list', { where: '*', id: 'CVE-2099-0001' });
   await until('it is reported', async () => (await report()).warnings !== undefined);

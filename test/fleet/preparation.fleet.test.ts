@@ -52,7 +52,7 @@ beforeAll(async () => {
 afterAll(() => fleet?.remove(), 120_000);
 
 longTest(
-  'installs in one transaction without starting anything, says so after a failure, and can roll it back',
+  'installs in one transaction without starting anything, warns after a failure, and can roll it back',
   async () => {
     const output = await failureOf(fleet, ...apply('packages=daemon+tool+eager'));
     expect(output).toMatch(/use daemon: was prepared, but not applied: installed daemon\./);

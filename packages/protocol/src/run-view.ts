@@ -59,7 +59,7 @@ export interface RunView {
   readonly instances: ReadonlyMap<InstanceId, InstanceView>;
   readonly decided: readonly RunEventOf<'decided'>[];
   readonly notes: readonly { readonly about: string; readonly note: string }[];
-  /** The controller's own warnings. `warningsOf` adds those of the instances. */
+  /** The controller's own warnings. `warningsOf` adds the instances' warnings. */
   readonly warnings?: readonly RunWarning[];
   readonly preflight: readonly PreflightFinding[];
   /** Offline hosts and when they disconnected, in milliseconds since the epoch. */

@@ -1,6 +1,6 @@
 import { act, artifact, command, defineRole, defineSite, pkg, z } from '@rolecall/roles';
 
-/** Holds its dependents back until /root/verdict exists, and fails unless that says "pass". */
+/** Holds its dependents back until /root/verdict exists, and fails unless that contains "pass". */
 const database = defineRole({
   name: 'database',
   params: z.object({}),

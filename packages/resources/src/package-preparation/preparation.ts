@@ -16,7 +16,7 @@ export type { PackageParams };
 const DOWNLOAD_FAILED = 'Downloading the packages failed';
 
 /**
- * Downloads packages. If the lists are stale, refreshes them and takes the current versions of those that are not pinned.
+ * Downloads packages. If the lists are stale, refreshes them and takes the current versions of unpinned packages.
  * Without `lists`, the planned versions are binding.
  */
 export async function downloadPackages(

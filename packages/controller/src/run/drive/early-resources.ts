@@ -5,7 +5,7 @@ import { isNewPackage } from '../state/downloads.ts';
 
 type Named = Pick<CatalogResource, 'kind' | 'key'>;
 
-/** What an instance can install ahead of its turn. */
+/** The resources that an instance can apply ahead of its turn. */
 export interface EarlyResources {
   /** The packages, and the assertions that precede them. */
   readonly resources: readonly CatalogResource[];

@@ -38,10 +38,10 @@ function unusedWorkOf(node: InstanceState): string | undefined {
   const { installed, fault } = node.preparation;
   if (installed.length > 0)
     return `installed ${shortened(installed.join(', '))}. Nothing was configured or started, but a reboot starts any services that they enabled`;
-  return fault === null ? 'downloaded what it needs' : undefined;
+  return fault === null ? 'downloaded its packages, artifacts or images' : undefined;
 }
 
-/** Returns warnings about what a run prepared for instances whose turn never came. */
+/** Returns warnings about prepared instances whose turn never came. */
 export function unusedPreparationNotes({ instances }: RunState): RunEventOf<'noted'>[] {
   const unused = instances.values().filter(unusedWorkOf);
   return [...Map.groupBy(unused, ({ use }) => use)].flatMap(([use, members]) =>

@@ -42,7 +42,7 @@ const hasPendingPackages = (node: InstanceState): boolean =>
   node.phase !== 'soaking' &&
   node.planned?.changes.some(({ kind }) => isPackageKind(kind)) === true;
 
-/** Assigns the stage `prepare`, and tells the scheduler what it needs to know about the site for that. */
+/** Assigns the stage `prepare`, and answers the scheduler's questions about the site. */
 export class Preparations implements PreparationFacts {
   readonly #options: DriverOptions;
   readonly #work: InstanceWork;
@@ -99,7 +99,7 @@ export class Preparations implements PreparationFacts {
     await Promise.all(unwanted.map((node) => this.#dispatcher.cancelPreparation(node)));
   }
 
-  /** Makes the `prepare` moves among those of a round. `isolate` turns an error into the failure of one instance. */
+  /** Makes a round's `prepare` moves. `isolate` turns an error into the failure of one instance. */
   async assign(moves: readonly Move[], isolate: Isolate): Promise<void> {
     const byHost = Map.groupBy(
       moves.filter((move) => move.do === 'prepare'),

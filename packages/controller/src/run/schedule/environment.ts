@@ -19,7 +19,7 @@ export interface ClusterHealth {
 
 export const HEALTHY: ClusterHealth = { down: [], repairable: new Set(), fresh: true, overdue: false };
 
-/** What decides whether an instance can be prepared, apart from the state of its run. */
+/** The properties of the site and the agents that decide whether an instance can be prepared. */
 export interface PreparationFacts {
   isSupportedOn(host: HostName): boolean;
   isSelfContained(use: UseName): boolean;

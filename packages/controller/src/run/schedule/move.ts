@@ -7,7 +7,7 @@ export interface CheckedCluster {
   readonly site?: string;
 }
 
-/** The new packages that an instance may install ahead of its turn: none, only those of its `stage`, or all. */
+/** The new packages that an instance may install ahead of its turn: none, only the packages in its `stage`, or all. */
 export type Installable = 'none' | 'staged' | 'all';
 
 /** An action for the driver to take on an instance. An instance without a move is waiting for an event. */
@@ -20,7 +20,7 @@ export type Move =
       readonly stage: Stage;
       readonly interruptions?: readonly Interruption[];
     }
-  /** Download what the instance needs, and install what it may. */
+  /** Have the host download and install ahead of the instance's turn. */
   | {
       readonly do: 'prepare';
       readonly instance: InstanceId;

@@ -36,7 +36,7 @@ const appAfter = (db: string, changes: Change[], overrides = {}) =>
     plan('app@a', [INSTALL]),
   ]);
 
-test('prepares an instance that waits for outputs, and starts one that need not wait', () => {
+test('prepares an instance while its dependency runs', () => {
   expect(movesOf(appAfter('db@b', [INSTALL]))).toEqual(['db@b converge', 'app@a prepare all']);
 });
 

@@ -31,7 +31,7 @@ export type Phase =
   | 'settled'
   | 'ended';
 
-/** What a host did for an instance ahead of its turn. It does not count among the instance's attempts. */
+/** The work that a host did for an instance ahead of its turn. It does not count among the instance's attempts. */
 export interface PreparationState {
   /** Whether it was the last try, just before a drain. */
   readonly isFinal: boolean;
