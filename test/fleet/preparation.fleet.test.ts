@@ -13,14 +13,18 @@ require('http').createServer(({ url }, response) => setTimeout(() => {
   response.end(fs.readFileSync('${REPOSITORY}' + url));
 }, /store_2/.test(url) ? 3000 : 0)).listen(8080, '127.0.0.1');`;
 
+const UNIT = '[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n';
 const daemon = (name: string) => ({
-  ...{ name, version: '1' },
+  ...{ name, version: '1', files: { [`usr/lib/systemd/system/${name}.service`]: UNIT } },
   scripts: {
-    postinst: `printf '[Service]\\nExecStart=/bin/sleep infinity\\n[Install]\\nWantedBy=multi-user.target\\n' >/etc/systemd/system/${name}.service
-      systemctl enable ${name}.service
-      deb-systemd-invoke start ${name}.service`,
+    postinst: `[ ! -e /root/broken ] && systemctl enable ${name}.service && deb-systemd-invoke start ${name}.service`,
   },
 });
+/** Starts a service in a way that its scripts do not reveal. */
+const TOOL = {
+  ...{ name: 'tool', version: '1', files: { 'usr/lib/tool': 'deb-systemd-invoke start other.service' } },
+  scripts: { preinst: '[ ! -e /root/slow ] || { rm /root/slow; sleep 600; }', postinst: 'sh /usr/lib/tool' },
+};
 
 let fleet: Fleet;
 const sh = async (host: string, script: string) => (await out(fleet.host(host), 'sh', '-c', script)).trim();
@@ -35,10 +39,16 @@ beforeAll(async () => {
   await sh('db', 'echo fail >/root/verdict');
   await onBoth('rm -f /etc/apt/sources.list /etc/apt/sources.list.d/*; apt-get update -qq');
   for (const host of ['a', 'b'].map(fleet.host)) {
-    await out(host, 'systemd-run', '/opt/rolecall/current/node', '-e', MIRROR);
+    await host.writeFile('/root/mirror.cjs', MIRROR);
+    await host.writeFile(
+      '/etc/systemd/system/mirror.service',
+      UNIT.replace('/bin/sleep infinity', '/opt/rolecall/current/node /root/mirror.cjs'),
+    );
+    await host.writeFile('/etc/systemd/system/other.service', UNIT.replace('multi-user', 'rescue'));
+    await out(host, 'sh', '-c', 'systemctl enable other && systemctl enable --now mirror');
     await offerPackages(host, [
       ...['daemon', 'eager'].map(daemon),
-      { name: 'tool', version: '1' },
+      TOOL,
       { name: 'newer', version: '1', fields: { Depends: 'lib (>= 2)' } },
       ...['1', '2', '3'].flatMap((version) => ['lib', 'store'].map((name) => ({ name, version }))),
     ]);
@@ -65,6 +75,24 @@ longTest(
   },
 );
 
+longTest('a power cut during the installation fails no role, and a boot starts no service', async () => {
+  const boot = async () => {
+    await fleet.host('a').kill();
+    await fleet.host('a').start();
+    await until('a is connected', async () => (await fleet.cli(['run', 'a', '--', 'true'])).exitCode === 0);
+  };
+  await sh('a', 'touch /root/slow');
+  const applying = failureOf(fleet, ...apply('packages=daemon+tool'));
+  await until('a is unpacking', async () => !(await sh('a', 'ls /root')).includes('slow'));
+  await boot();
+  const output = await applying;
+  expect(output).not.toMatch(/^failed (daemon|tool)/m);
+  await boot();
+  expect(await sh('a', 'systemctl is-enabled daemon; systemctl show -P ActiveState daemon')).toBe('enabled\ninactive');
+  await outputOf(fleet, 'rollback', runIn(output), '-y');
+  expect(await installed()).toEqual(['lib=1', 'lib=1']);
+});
+
 longTest('only downloads a package that needs an upgrade', async () => {
   await failureOf(fleet, ...apply('packages=newer'));
   expect(await installed()).toEqual(['lib=1', 'lib=1']);
@@ -80,13 +108,16 @@ longTest('installs nothing during a freeze, behind a canary, or outside --limit'
   expect(await installed()).toEqual(['daemon=1 lib=1 tool=1', 'lib=1']);
 });
 
-longTest('a package that starts its service does so in its turn', async () => {
-  await sh('db', 'rm /root/verdict');
-  const applying = outputOf(fleet, ...apply('packages=daemon+tool+eager'));
-  await until('b is prepared', async () => (await installed())[1] === 'daemon=1 lib=1 tool=1');
+longTest('the next apply completes a failed installation, and starts only the services that should start', async () => {
+  await sh('b', 'touch /root/broken');
+  expect(await failureOf(fleet, ...apply('packages=daemon+tool+eager'))).toMatch(/^failed daemon@b/m);
+  await sh('b', 'rm /root/broken');
   await sh('db', 'echo pass >/root/verdict');
-  await applying;
-  expect(await onBoth('systemctl show -P ActiveState daemon eager | xargs')).toEqual(Array(2).fill('inactive active'));
+  await outputOf(fleet, ...apply('packages=daemon+tool+eager'));
+  expect(await onBoth('systemctl show -P ActiveState daemon eager other | xargs')).toEqual(
+    Array(2).fill('inactive active active'),
+  );
+  expect(await onBoth('find /etc/systemd -name "rolecall-prepared*"')).toEqual(['', '']);
 });
 
 longTest('drains a member only after its downloads, and not at all if they fail', async () => {

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import type { LabHost } from '../lab/lab.ts';
 import { type Fleet, out, startFleet, until } from './harness/fleet.ts';
 import { failureOf, outputOf, runIn } from './harness/one-role.ts';
@@ -18,6 +19,7 @@ const PACKAGES: readonly TinyRpm[] = [
   ...versionsOf('tiny-ssl', ['1', '2']),
   ...versionsOf('tiny-rival', ['1'], 'Conflicts: tiny-ssl'),
   ...versionsOf('tiny-stream', ['1', '2']),
+  ...versionsOf('tiny-early', ['1']),
   ...versionsOf('tiny-old', ['1']),
   ...versionsOf('tiny-renamed', ['2'], 'Obsoletes: tiny-old < 2'),
   ...versionsOf('kmod-tiny', ['1', '2', '3', '4'], 'Provides: installonlypkg(kernel-module)'),
@@ -180,4 +182,13 @@ test("security updates are unknown if only an add-on has advisories, but not gli
 test('the agent can be removed', async () => {
   await outputOf(fleet, 'hosts', 'remove', 'el-1', '-y');
   await until('its files are gone', async () => (await host.exec(['test', '-e', '/opt/rolecall'])).exitCode === 1);
+});
+
+test('downloads a package ahead of its turn, and later installs it from the cache', async () => {
+  await apply('');
+  await failureOf(fleet, 'apply', join(import.meta.dirname, 'sites/early-download.ts'), '-y');
+  expect(await installed('tiny-early')).toBe('');
+  await out(host, 'rm', '/srv/rpm/tiny/noarch/tiny-early-1-1.el9.noarch.rpm');
+  await apply("sdk.pkg('tiny-early')");
+  expect(await installed('tiny-early')).toBe('tiny-early-1');
 });

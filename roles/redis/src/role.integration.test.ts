@@ -99,9 +99,11 @@ describe('redis role', () => {
       '/usr/local/lib/rolecall/redis-member',
       '/usr/local/lib/rolecall/redis-data',
     ]);
-    expect(resources('db-2').slice(0, staged.length)).toEqual(
-      staged.map((resource) => expect.objectContaining({ key: resource.key })),
-    );
+    expect(
+      resources('db-2')
+        .filter(({ kind }) => kind !== 'assert' && kind !== 'package')
+        .slice(0, staged.length),
+    ).toEqual(staged.map((resource) => expect.objectContaining({ key: resource.key })));
   });
 
   test('enables persistence and requires a replica for writes by default', () => {

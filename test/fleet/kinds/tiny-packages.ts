@@ -1,12 +1,15 @@
+import { hash } from 'node:crypto';
 import type { LabHost } from '../../lab/lab.ts';
 
-/** A Debian package that contains only maintainer scripts. */
+/** A Debian package with little more than maintainer scripts. */
 export interface TinyPackage {
   readonly name: string;
   readonly version: string;
   readonly recommends?: string;
   /** Further control fields, such as `Depends`. */
   readonly fields?: Readonly<Record<string, string>>;
+  /** Content by path, without the leading slash. */
+  readonly files?: Readonly<Record<string, string>>;
   /** Shell code by maintainer script name. */
   readonly scripts?: Readonly<Record<string, string>>;
 }
@@ -16,7 +19,7 @@ export const REPOSITORY = '/srv/apt';
 
 /** Builds packages on the host and adds them to apt as a local repository. */
 export async function offerPackages(host: LabHost, packages: readonly TinyPackage[]): Promise<void> {
-  for (const { name, version, recommends, fields, scripts = {} } of packages) {
+  for (const { name, version, recommends, fields, files = {}, scripts = {} } of packages) {
     const folder = `/srv/build/${name}_${version}/DEBIAN`;
     const control = {
       ...{ Package: name, Version: version, Architecture: 'all', Maintainer: 'a test', Description: 'none' },
@@ -25,6 +28,9 @@ export async function offerPackages(host: LabHost, packages: readonly TinyPackag
     };
     const text = Object.entries(control).map(([field, value]) => `${field}: ${value}\n`);
     await host.writeFile(`${folder}/control`, text.join(''));
+    const sums = Object.entries(files).map(([path, content]) => `${hash('md5', content)}  ${path}\n`);
+    if (sums.length > 0) await host.writeFile(`${folder}/md5sums`, sums.join(''));
+    for (const [path, content] of Object.entries(files)) await host.writeFile(`${folder}/../${path}`, content);
     for (const [script, body] of Object.entries(scripts)) {
       await host.writeFile(`${folder}/${script}`, `#!/bin/sh\n${body}\n`, '755');
     }

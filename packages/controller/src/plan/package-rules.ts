@@ -89,9 +89,10 @@ export class DeclaredPackages {
     return packages.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, MAX_DECLARED_PACKAGES);
   }
 
-  /** The catalog of a preparation lacks most of the instance's own packages, and may only add packages. */
+  /** The catalog of a preparation lacks most of the instance's own packages. After a crash, it repairs the whole merged transaction. */
   async forPreparation(
-    { catalog, planned }: Member & PlannedMember,
+    { catalog }: Member,
+    onHost: readonly PlannedMember[],
     rules: PackageRules,
     isStrict: boolean,
   ): Promise<PackageRules> {
@@ -99,7 +100,7 @@ export class DeclaredPackages {
     const own = catalog === null ? [] : packagesIn(await resourcesIn(this.#services.blobs, catalog));
     return {
       declared: [...own, ...rules.declared].toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, MAX_DECLARED_PACKAGES),
-      planned: stepsIn(planned?.changes ?? [])
+      planned: stepsIn(onHost.flatMap(({ planned }) => planned?.changes ?? []))
         .filter(({ action }) => action === 'install')
         .map(stepId)
         .slice(0, MAX_EARLY_PACKAGES),

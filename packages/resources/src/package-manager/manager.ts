@@ -118,8 +118,11 @@ export interface PackageManager {
   commit<Prepared extends Transaction>(what: string, prepare: () => Promise<Prepared>): Promise<Prepared>;
   /** Downloads packages and their dependencies into the package manager's cache. */
   download(what: string, packages: readonly PackageSpec[]): Promise<void>;
-  /** Whether a quiet installation of these downloaded packages is known to start no service, and to omit no expected start. */
-  canInstallQuietly(packages: readonly NewPackage[]): Promise<boolean>;
+  /**
+   * Returns the systemd units of downloaded packages. Undefined if a quiet installation might start a service, or omit an
+   * expected start.
+   */
+  inspectQuietInstall(packages: readonly NewPackage[]): Promise<readonly string[] | undefined>;
   /** Returns true if fresh package lists might fix this error. */
   needsRefresh(error: unknown): boolean;
   /** Refreshes the package lists. Returns the reason if a repository was unreachable and its old list was kept. */

@@ -10,9 +10,11 @@ import type { PackageParams } from '../package/resource.ts';
 import { refusalError } from '../package/rules.ts';
 import { packageManagerOf } from '../package-manager/index.ts';
 import type { NewPackage, PackageSpec } from '../package-manager/manager.ts';
+import type { Block } from './blocked-units.ts';
 
 export type { PackageParams };
 
+const UNIT_DIRECTORIES = ['/etc', '/usr/local/lib', '/usr/lib'].map((base) => `${base}/systemd/system`);
 const DOWNLOAD_FAILED = 'Downloading the packages failed';
 
 /**
@@ -45,12 +47,19 @@ export async function downloadPackages(
   }
 }
 
-/** Whether these downloaded packages can be installed now without touching a service, and with the same result as later. */
-export async function canInstallEarly(host: Host, packages: readonly NewPackage[]): Promise<boolean> {
+/** Returns the block that these downloaded packages need in order to be installed now, or undefined if they have to wait. */
+export async function blockFor(host: Host, planned: readonly NewPackage[]): Promise<Block | undefined> {
   const manager = packageManagerOf(host);
   const inventory = await manager.inventory();
-  const missing = packages.filter(({ name }) => inventory.find(name).length === 0);
-  return inventory.unfinished().length === 0 && manager.canInstallQuietly(missing);
+  const packages = planned.filter(({ name }) => inventory.find(name).length === 0);
+  const units = inventory.unfinished().length === 0 ? await manager.inspectQuietInstall(packages) : undefined;
+  // A hand-made service of the same name must stay able to start.
+  for (const unit of units ?? [])
+    for (const directory of UNIT_DIRECTORIES) {
+      const entry = await host.stat(`${directory}/${unit}`);
+      if (entry !== undefined && entry.target !== '/dev/null') return undefined;
+    }
+  return units && { packages, units };
 }
 
 export interface MergedInstall {

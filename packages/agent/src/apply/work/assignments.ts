@@ -7,7 +7,7 @@ import { fetchWithRetries } from '../catalog/fetch-with-retries.ts';
 import { ListRefreshes } from '../packages/list-refreshes.ts';
 import type { WorkDeps } from './deps.ts';
 import { DISK_FULL } from './disk-full.ts';
-import { DOWNLOAD_INDEX } from './downloads.ts';
+import { OWN_INDEX } from './own-commands.ts';
 import { type Counts, runAssignment } from './run-assignment.ts';
 import { runPreparation } from './run-preparation.ts';
 
@@ -94,7 +94,7 @@ export class Assignments {
       this.#arriving.set(assignment, true);
     } else if (work !== undefined) {
       this.#parts.journal.append({ is: 'cancelling', assignment });
-      if (work.message.preparation) this.#guard(this.#kill(assignment, [DOWNLOAD_INDEX]));
+      if (work.message.preparation) this.#guard(this.#kill(assignment, [OWN_INDEX]));
       else if (kill)
         this.#guard(
           this.#kill(

@@ -2,18 +2,15 @@ import type { CatalogResource, Fault } from '@rolecall/protocol';
 import { isFetchError } from '@rolecall/protocol/fetch-errors';
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import type { Preparation } from '@rolecall/protocol/preparation';
-import type { Host } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
 import { downloadPackages } from '@rolecall/resources/package-preparation';
 import { faultOf } from '../../fault.ts';
-import { type ActiveWork, workId } from '../../state/work.ts';
+import type { ActiveWork } from '../../state/work.ts';
 import { type BoundCatalog, bindCatalog } from '../catalog/bind.ts';
 import { fetchWithRetries } from '../catalog/fetch-with-retries.ts';
 import { declarationsIn } from '../packages/scope.ts';
 import type { WorkDeps } from './deps.ts';
-
-/** Downloads run under an index that no resource has, so that they can be terminated without harm to a write. */
-export const DOWNLOAD_INDEX = 999_999;
+import { withOwnCommands } from './own-commands.ts';
 
 async function bindUpcoming(
   { message }: ActiveWork,
@@ -36,27 +33,16 @@ function throwAsFetchError(error: unknown): never {
 
 /** Downloads as much as it can, and returns the most serious error. */
 export async function download(work: ActiveWork, wanted: Preparation, parts: WorkDeps): Promise<Fault | undefined> {
-  const { commands, binding, packageLists, ran } = parts;
   const { assignment, packages: rules } = work.message;
-  const id = workId(assignment, DOWNLOAD_INDEX);
-  // A previous agent's download may still be running.
-  for (const command of await commands.startedFor(id)) await commands.settle(command, () => {});
   const { resources, hide } = await bindUpcoming(work, wanted.resources, parts);
-  const host: Host = binding.hostFor({ id, hide, onOutput: () => {} });
-  const lists = rules?.exact ? undefined : packageLists?.of(partsOfAssignment(assignment).run);
-  const scope = { declared: declarationsIn(rules), lists };
-  const downloads = [
-    () => downloadPackages(host, wanted.packages, scope),
-    ...resources.map(
-      ({ provider, params }) =>
-        async () =>
-          provider.download?.(host, params).catch(throwAsFetchError),
-    ),
-  ];
+  const lists = rules?.exact ? undefined : parts.packageLists?.of(partsOfAssignment(assignment).run);
   const faults: Fault[] = [];
-  for (const next of downloads)
-    if (!work.cancelling) await next().catch((error: unknown) => faults.push(faultOf(error, hide)));
-  ran?.take(id);
-  await commands.forget(id);
+  const record = (error: unknown): unknown => faults.push(faultOf(error, hide));
+  await withOwnCommands(assignment, hide, parts, async (host) => {
+    if (!work.cancelling)
+      await downloadPackages(host, wanted.packages, { declared: declarationsIn(rules), lists }).catch(record);
+    for (const { provider, params } of resources)
+      if (!work.cancelling) await provider.download?.(host, params).catch(throwAsFetchError).catch(record);
+  });
   return faults.find(isFetchError) ?? faults[0];
 }

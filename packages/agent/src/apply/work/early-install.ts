@@ -1,9 +1,11 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Fault } from '@rolecall/protocol';
+import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import { type PackageStep, transactionsOf, withTransaction } from '@rolecall/protocol/package-transaction';
 import type { EarlyInstall } from '@rolecall/protocol/preparation';
+import { type Block, blockUnits } from '@rolecall/resources/blocked-units';
 import { ResourceError } from '@rolecall/resources/error';
-import { canInstallEarly, installMerged, type PackageParams } from '@rolecall/resources/package-preparation';
+import { blockFor, installMerged, type PackageParams } from '@rolecall/resources/package-preparation';
 import { codeOf } from '../../error.ts';
 import { faultOf } from '../../fault.ts';
 import { activeOf } from '../../state/snapshot.ts';
@@ -28,7 +30,7 @@ const POLL_MS = 20;
 interface Share {
   readonly work: ActiveWork;
   readonly hooks: ApplyHooks;
-  readonly planned: EarlyInstall['packages'];
+  readonly block: Block;
   readonly writes: readonly PendingWrite[];
 }
 
@@ -67,9 +69,10 @@ async function sharesOf(
     const taken = new Set(shares.flatMap(({ writes }) => writes.map(({ change }) => change.key)));
     const writes = missing.filter(({ change }) => !taken.has(change.key));
     if (writes[0] === undefined) continue;
-    if (!(await canInstallEarly(writes[0].bound.host, install.packages))) break;
+    const block = await blockFor(writes[0].bound.host, install.packages);
+    if (block === undefined) break;
     await prepareStaging(await taskOf(work, parts), work, parts);
-    shares.push({ work, writes, planned: install.packages, hooks: hooksFor(work, null, parts, isStopped) });
+    shares.push({ work, writes, block, hooks: hooksFor(work, null, parts, isStopped) });
   }
   return shares;
 }
@@ -79,7 +82,7 @@ function withSteps(shares: readonly Share[], steps: readonly PackageStep[]): Sha
   const all = shares.flatMap(({ writes }) => writes);
   const ownerOf = ({ name }: PackageStep): PendingWrite | undefined =>
     all.find(({ change }) => change.key === name) ??
-    (shares.find(({ planned }) => planned.some((other) => other.name === name)) ?? shares.at(-1))?.writes.at(-1);
+    (shares.find(({ block }) => block.packages.some((other) => other.name === name)) ?? shares.at(-1))?.writes.at(-1);
   const byOwner = Map.groupBy(steps, ownerOf);
   return shares.map((share) => ({
     ...share,
@@ -125,18 +128,22 @@ export async function installEarly(
 ): Promise<void> {
   const shares = await sharesOf(installs, parts, isStopped);
   const resources = shares.flatMap(({ writes }) => writes.map(({ bound }) => bound));
-  if (resources[0] === undefined) return;
+  const host = resources[0]?.host;
+  if (host === undefined) return;
   const [begun, startedAt] = [new Map<ActiveWork, Share>(), performance.now()];
-  const fault = await installMerged(resources[0].host, {
+  const fault = await installMerged(host, {
     members: resources.map(({ params }) => params as PackageParams),
-    planned: shares.flatMap(({ planned }) => planned),
+    planned: shares.flatMap(({ block }) => block.packages),
     declared: declarationsIn(shares[0]?.work.message.packages),
     saveForRollback: (steps) => saveAllSteps(withSteps(shares, steps), parts),
     async beforeCommit(steps) {
       for (const share of withSteps(shares, steps)) {
         // It is called again after a wait for the dpkg lock.
-        const refusal = begun.has(share.work) ? undefined : await share.hooks.beforeWrite(share.writes);
+        const isRepeat = begun.has(share.work);
         begun.set(share.work, share);
+        if (isRepeat) continue;
+        await blockUnits(host, partsOfAssignment(share.work.message.assignment).instance, share.block);
+        const refusal = await share.hooks.beforeWrite(share.writes);
         if (refusal !== undefined) throw new ResourceError(refusal.code, refusal.message, { hint: refusal.hint });
       }
     },

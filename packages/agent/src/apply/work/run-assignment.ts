@@ -1,5 +1,7 @@
+import { existsSync } from 'node:fs';
 import type { Fault, Outcome, ReportOf, RunId } from '@rolecall/protocol';
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
+import { BLOCKS, unblockUnits } from '@rolecall/resources/blocked-units';
 import type { InstanceHistory, Leftover } from '../../state/ledger/instance-history.ts';
 import { activeOf } from '../../state/snapshot.ts';
 import { type ActiveWork, workId } from '../../state/work.ts';
@@ -13,6 +15,7 @@ import { absentAmong, readPersistent } from './absent.ts';
 import { beforeWrite, saveSteps } from './before-write.ts';
 import { bindWork, pastOf, type Task, taskOf } from './bind-work.ts';
 import type { WorkDeps } from './deps.ts';
+import { withOwnCommands } from './own-commands.ts';
 import { withQuarantineCheck } from './quarantine-check.ts';
 import { recoverPhases } from './resume.ts';
 import { prepareStaging, recordPartialSideEffects, recordSideEffects } from './staging.ts';
@@ -53,6 +56,10 @@ export async function runAssignment(work: ActiveWork, given: WorkDeps, isStopped
     lists: parts.packageLists?.of(run),
     saveSteps: (resource, steps) => saveSteps(resource, steps, work, catalog.undo, parts),
   });
+  if ((isWhole || stage === 'stage') && existsSync(BLOCKS))
+    await withOwnCommands(assignment, hide, parts, (own) =>
+      unblockUnits(own, isWhole ? catalog.instance : undefined, catalog.resources),
+    );
   const seen = await prepare(task, work, past, { leftovers, resources }, parts);
   const { next, changed, failed, fault } = work;
   const begun = await recoverPhases(work, resources, parts);

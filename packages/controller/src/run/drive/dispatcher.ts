@@ -114,7 +114,7 @@ export class Dispatcher {
     this.#packages ??= new DeclaredPackages(services, created.site, prepared.unselectedPackages);
     const rules = await packageRulesFor(node, instances.onHost(host), this.#packages);
     const isStrict = created.strict || created.approvedBy !== undefined;
-    if (stage === 'prepare') return this.#packages.forPreparation(node, rules, isStrict);
+    if (stage === 'prepare') return this.#packages.forPreparation(node, instances.onHost(host), rules, isStrict);
     // What a drill removes was not installed yet when it was planned.
     if (node.step?.does === 'remove' && isOfDrill(created.site)) return { declared: rules.declared };
     return isStrict ? { ...rules, exact: true } : rules;

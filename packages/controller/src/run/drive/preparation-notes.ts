@@ -37,7 +37,7 @@ function unusedWorkOf(node: InstanceState): string | undefined {
   if (node.preparation === undefined || hasBegunChange(node)) return undefined;
   const { installed, fault } = node.preparation;
   if (installed.length > 0)
-    return `installed ${shortened(installed.join(', '))}. Nothing was configured or started, but a reboot starts any services that they enabled`;
+    return `installed ${shortened(installed.join(', '))}. Apply again to set them up, or roll back`;
   return fault === null ? 'downloaded its packages, artifacts or images' : undefined;
 }
 

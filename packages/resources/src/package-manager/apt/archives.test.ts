@@ -1,5 +1,5 @@
 import type { Host } from '../../contract/host.ts';
-import { canInstallQuietly } from './archives.ts';
+import { inspectQuietInstall } from './archives.ts';
 
 const hostWith = (stdout: string) =>
   ({
@@ -9,7 +9,7 @@ const hostWith = (stdout: string) =>
     query: async () => ({ stdout }),
   }) as unknown as Host;
 const check = (stdout: string, start: boolean, version = '1:2') =>
-  canInstallQuietly(hostWith(stdout), [{ name: 'tool', version, start }]);
+  inspectQuietInstall(hostWith(stdout), [{ name: 'tool', version, start }]).then((units) => units !== undefined);
 
 test.each([
   ['', true, true],
@@ -18,6 +18,8 @@ test.each([
   ['  . /usr/share/postgresql-common/maintscripts-functions', false, true],
   ['activate-noawait nginx-reload', false, true],
   ['systemctl enable --now tool', false, false],
+  ['systemctl enable tool; deb-systemd-invoke start tool', false, true],
+  [`${'0'.repeat(32)}  lib/systemd/system/tool.service`, false, true],
   ['service tool restart', false, false],
 ])('the script %j allows an early install with start: %s, and without: %s', async (script, ...expected) => {
   const stdout = `#!/bin/sh\n${script}\nPackage: tool\n`;

@@ -15,7 +15,7 @@ import { parseSimulation } from './simulation.ts';
  * services.
  */
 export const POLICY_RC_D = '/opt/rolecall/libexec/policy-rc.d';
-const QUIET = { '/usr/sbin/policy-rc.d': POLICY_RC_D };
+export const QUIET = { '/usr/sbin/policy-rc.d': POLICY_RC_D };
 
 /** A simulation takes no lock, and must not write apt's planner log. */
 const SIMULATE = ['apt-get', '--simulate', '-o', 'Debug::NoLocking=1', '-o', 'Dir::Log::Planner='];

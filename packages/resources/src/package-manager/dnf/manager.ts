@@ -75,8 +75,8 @@ export const dnfManager = (host: Host): PackageManager => ({
   simulate: (what, request) => simulate(host, what, request),
   commit: (what, prepare) => commit(host, what, prepare),
   download: (what, packages) => download(host, what, packages),
-  // Scriptlets are not inspected, but SYSTEMD_OFFLINE keeps them from starting anything.
-  canInstallQuietly: async (packages) => packages.every(({ start }) => !start),
+  // Scriptlets and presets are not inspected.
+  inspectQuietInstall: async () => undefined,
   needsRefresh: (error) =>
     error instanceof ResourceError && ['package_not_found', 'package_metadata'].includes(error.code),
   refresh: (what) => refresh(host, what),
