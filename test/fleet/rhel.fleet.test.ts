@@ -179,11 +179,6 @@ test("security updates are unknown if only an add-on has advisories, but not gli
   await until('it is unknown', async () => !(await matches('updates.security >= 0')));
 });
 
-test('the agent can be removed', async () => {
-  await outputOf(fleet, 'hosts', 'remove', 'el-1', '-y');
-  await until('its files are gone', async () => (await host.exec(['test', '-e', '/opt/rolecall'])).exitCode === 1);
-});
-
 test('downloads a package ahead of its turn, and later installs it from the cache', async () => {
   await apply('');
   await failureOf(fleet, 'apply', join(import.meta.dirname, 'sites/early-download.ts'), '-y');
@@ -191,4 +186,9 @@ test('downloads a package ahead of its turn, and later installs it from the cach
   await out(host, 'rm', '/srv/rpm/tiny/noarch/tiny-early-1-1.el9.noarch.rpm');
   await apply("sdk.pkg('tiny-early')");
   expect(await installed('tiny-early')).toBe('tiny-early-1');
+});
+
+test('the agent can be removed', async () => {
+  await outputOf(fleet, 'hosts', 'remove', 'el-1', '-y');
+  await until('its files are gone', async () => (await host.exec(['test', '-e', '/opt/rolecall'])).exitCode === 1);
 });

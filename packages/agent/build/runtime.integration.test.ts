@@ -75,7 +75,7 @@ test('the zstd copy has the same files, modes and owners under any umask, and is
   const original = await build();
   const before = process.umask(0o077);
   const copy = await repackWithZstd(original, cache).finally(() => process.umask(before));
-  const tarOf = (path: string) => execFileSync('dpkg-deb', ['--fsys-tarfile', path]);
+  const tarOf = (path: string) => execFileSync('dpkg-deb', ['--fsys-tarfile', path], { maxBuffer: 2 ** 28 });
   expect(tarOf(copy.path).equals(tarOf(original.path))).toBe(true);
   expect(readFileSync(copy.path).includes('data.tar.zst')).toBe(true);
   expect(sha256(copy.path)).toBe(copy.sha256);
