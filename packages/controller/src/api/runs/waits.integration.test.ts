@@ -19,6 +19,12 @@ test('reports what each instance waits for, both live and at a past event', asyn
   const release = bed.agent('b').hold();
   const run = await bed.controller.apply(await bed.controller.plan());
   await until(() => bed.agent('b').firstUnacknowledged > 1, 'work on b');
+  // Nothing may change between the next two reads.
+  const log = await bed.controller.runs.logOf(run);
+  await until(
+    () => log.state.instances.values().some(({ use, phase }) => use === 'lone' && phase === 'ended'),
+    'the end of lone',
+  );
   const [now, last] = [await waits(run), (await eventsOf(bed.controller.database, run)).at(-1)?.seq ?? 0];
   expect(reasonOf(now, 'store@c')).toMatchObject({ gate: 'order', by: 'store@b' });
   expect(reasonOf(now, 'web@a')).toMatchObject({ gate: 'needs' });
