@@ -185,6 +185,8 @@ test('filters the list of runs by URL parameters', async () => {
   await page.getByLabel('mode').selectOption('');
   await page.waitForURL('**/runs?site=shop');
   await page.getByLabel('Site').fill('search');
+  // The text must outlast a poll.
+  await page.waitForTimeout(2_500);
   await page.getByLabel('Site').press('Enter');
   await page.getByText('No matching runs.').waitFor();
   await page.context().close();

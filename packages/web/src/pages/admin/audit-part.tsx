@@ -5,6 +5,7 @@ import { useApiQuery } from '../../link/use.ts';
 import { Ago } from '../../parts/ago.tsx';
 import { download } from '../../parts/download.ts';
 import { ErrorBox } from '../../parts/error-box.tsx';
+import { useDraft } from '../../parts/use-draft.ts';
 import { useSearchParam } from '../../shell/search-param.ts';
 import { Allowed } from './allowed.tsx';
 import { asCsv, type Deed, toAuditQuery } from './audit-filter.ts';
@@ -53,12 +54,13 @@ function Field({
   hint,
   first = false,
 }: FieldProps & { readonly hint?: string; readonly first?: boolean }) {
+  const draft = useDraft(value);
   return (
     <label>
       {title}
       <input
         {...(first ? { 'data-search': true } : {})}
-        value={value}
+        {...draft}
         placeholder={hint}
         onChange={({ currentTarget }) => set(currentTarget.value.trim())}
       />

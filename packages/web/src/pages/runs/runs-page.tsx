@@ -8,6 +8,7 @@ import { momentIn } from '../../parts/moments.ts';
 import { Page } from '../../parts/page.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
 import { durationOf } from '../../parts/time.ts';
+import { useDraft } from '../../parts/use-draft.ts';
 import { useSearchParam } from '../../shell/search-param.ts';
 
 const PAGE = 50;
@@ -59,6 +60,7 @@ function TextFilter({
   readonly known: readonly string[];
 }) {
   const [value, set] = useSearchParam(name);
+  const draft = useDraft(value);
   return (
     <>
       <input
@@ -67,7 +69,7 @@ function TextFilter({
         placeholder={label}
         list={`${name}-known`}
         data-search={name === 'site' ? true : undefined}
-        value={value}
+        {...draft}
         onChange={({ currentTarget }) => set(currentTarget.value.trim())}
       />
       <datalist id={`${name}-known`}>
