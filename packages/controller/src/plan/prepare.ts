@@ -48,7 +48,7 @@ import { type Part, tagFilterFor, unselectedSecrets } from './tag-filter.ts';
 import { unreachableReason } from './unreachable-reason.ts';
 
 /** Instances prepared concurrently: enough to keep the evaluators busy, few enough for one event-loop turn. */
-const CONCURRENCY = 128;
+const CONCURRENCY = 64;
 
 export interface PrepareRequest {
   readonly bundle: Sha256;

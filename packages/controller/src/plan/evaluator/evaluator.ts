@@ -35,9 +35,8 @@ export interface Evaluator {
   close(): Promise<void>;
 }
 
-const BATCH_SIZE = 32;
-/** For older bundles, which get the whole fleet's facts with every call. The pipe must not buffer many copies of them. */
-const SMALL_BATCH_SIZE = 4;
+/** Two batches are in flight. Other calls are queued, so that the pipe does not buffer many copies of a fleet's facts. */
+const BATCH_SIZE = 4;
 
 /**
  * Opens a bundle for evaluation. Two processes are started on the first cache miss. Both answer every call, and the
@@ -63,7 +62,7 @@ class TwoProcesses implements Evaluator {
   readonly #limits: Limits;
   readonly #places: SourceLocations;
   readonly #inFlight = new Map<Sha256, Promise<Json>>();
-  readonly #batches: Batches;
+  readonly #batches = new Batches(BATCH_SIZE);
   #busy = 0;
   #pair: readonly [EvaluatorProcess, EvaluatorProcess] | undefined;
   #idle: NodeJS.Timeout | undefined;
@@ -74,7 +73,6 @@ class TwoProcesses implements Evaluator {
     this.#archive = archive;
     this.bundle = bundle;
     this.#code = archive.enrolled === undefined ? bundle : codeOf(archive);
-    this.#batches = new Batches(archive.keeps ? BATCH_SIZE : SMALL_BATCH_SIZE);
     this.#root = root;
     this.#cache = known;
     this.#limits = limits;

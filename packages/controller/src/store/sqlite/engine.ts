@@ -7,8 +7,6 @@ import { migrate } from './migrate.ts';
 const BUSY_MS = 5_000;
 /** The write-ahead log grows during a long read or a large transaction, and is truncated to this size afterwards. */
 const MAX_IDLE_WAL_BYTES = 64 * 1024 ** 2;
-/** The default of 2 MB is too small for the indexes that a plan for thousands of hosts writes to. */
-const PAGE_CACHE_KIB = 16 * 1024;
 const MAX_CACHED_STATEMENTS = 1_000;
 /** Longer statements insert many rows, and seldom the same number twice. */
 const MAX_CACHED_LENGTH = 2_000;
@@ -33,7 +31,6 @@ export class SqliteEngine implements Engine {
       PRAGMA journal_size_limit = ${MAX_IDLE_WAL_BYTES};
       PRAGMA journal_mode = WAL;
       PRAGMA synchronous = FULL;
-      PRAGMA cache_size = -${PAGE_CACHE_KIB};
       PRAGMA foreign_keys = ON;
     `);
     try {
