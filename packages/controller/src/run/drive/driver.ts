@@ -173,7 +173,7 @@ export class RunDriver {
   async #finish(): Promise<void> {
     const { log, planning, pace, prepared } = this.#options;
     const [abort, instances] = [this.#stop.signal, this.#instances];
-    await this.#work.markUnrecovered();
+    await Promise.all([this.#work.markUnrecovered(), this.#preparations.reportUnused()]);
     const stop = stopOf(log.state);
     if (stop !== undefined && stop.rollsBack.length > 0) return rollBack(this.#options, stop, abort);
     const { site, evaluator } = prepared;

@@ -1,4 +1,5 @@
 import type { CatalogResource, Change } from '@rolecall/protocol';
+import { resourceId } from '@rolecall/protocol/id-parts';
 import { isPackageKind, transactionsOf } from '@rolecall/protocol/package-transaction';
 import type { EarlyInstall } from '@rolecall/protocol/preparation';
 import { isNewPackage } from '../state/downloads.ts';
@@ -16,7 +17,7 @@ export interface EarlyResources {
 
 export const NOTHING_EARLY: EarlyResources = { resources: [], packages: [], isComplete: false };
 
-const idOf = ({ kind, key }: Named): string => `${kind}:${key}`;
+const idOf = ({ kind, key }: Named): string => resourceId(kind, key);
 
 /**
  * Selects the new packages at the start of each list, such as a role's `stage` and its `resources`. Anything but an assertion

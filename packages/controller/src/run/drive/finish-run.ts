@@ -13,7 +13,6 @@ import type { RunState } from '../state/state.ts';
 import { endDeployment } from '../versions/settle.ts';
 import { endOfDrill, whyNothingTested } from './end-drill.ts';
 import type { DriverOptions } from './options.ts';
-import { unusedPreparationNotes } from './preparation-notes.ts';
 import { leavesWorkOpen, refoundingChanges } from './recipe-progress.ts';
 
 /** Returns what to record when an irreversible step is assigned. Staging is never irreversible. */
@@ -47,7 +46,7 @@ export async function finishRun(
   const versions = await endDeployment(planning, log.state, prepared, outcome);
   const roles = await recipeRoleChanges(planning.services.database, log.state, prepared.site);
   await log.appendAll(
-    [...lastEvents, ...events, ...unusedPreparationNotes(log.state), { event: 'finished', outcome, fault }],
+    [...lastEvents, ...events, { event: 'finished', outcome, fault }],
     ...changes,
     ...versions,
     ...roles,

@@ -1,6 +1,6 @@
-import type { RunEventOf } from '@rolecall/protocol';
+import { MAX_DOWNLOADS, type RunEventOf } from '@rolecall/protocol';
 import { changesPackageSources, isPackageKind } from '@rolecall/protocol/package-transaction';
-import { hasDownloads } from '../state/downloads.ts';
+import { downloadsOf, hasDownloads } from '../state/downloads.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { hasBegunChange } from '../state/instance-status.ts';
 import type { RunState } from '../state/state.ts';
@@ -15,7 +15,9 @@ function whyNotDownloaded({ preparation, planned, staged }: InstanceState): stri
   const changes = planned?.changes ?? [];
   if (!staged && changes.some(changesPackageSources) && changes.some(({ kind }) => isPackageKind(kind)))
     return 'it changes the package sources first. List that change in the `stage` of its role';
-  return preparation.fault?.message;
+  const { packages, resources } = downloadsOf({ planned });
+  const isCutOff = Math.max(packages.length, resources.length) === MAX_DOWNLOADS;
+  return preparation.fault?.message ?? (isCutOff ? `only ${MAX_DOWNLOADS} downloads are made in advance` : undefined);
 }
 
 /** Returns a warning for an instance that is about to be drained without all of its downloads. */

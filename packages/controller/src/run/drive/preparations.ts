@@ -25,6 +25,7 @@ import type { Dispatcher } from './dispatcher.ts';
 import { type EarlyResources, earlyResources, NOTHING_EARLY } from './early-resources.ts';
 import type { InstanceWork } from './instance-work.ts';
 import type { DriverOptions } from './options.ts';
+import { unusedPreparationNotes } from './preparation-notes.ts';
 
 type Isolate = (instance: InstanceId, work: () => Promise<void>) => Promise<void>;
 type PrepareMove = Extract<Move, { readonly do: 'prepare' }>;
@@ -42,7 +43,7 @@ const hasPendingPackages = (node: InstanceState): boolean =>
   node.phase !== 'soaking' &&
   node.planned?.changes.some(({ kind }) => isPackageKind(kind)) === true;
 
-/** Assigns the stage `prepare`, and answers the scheduler's questions about the site. */
+/** Assigns the stage `prepare`, and provides the scheduler's `PreparationFacts`. */
 export class Preparations implements PreparationFacts {
   readonly #options: DriverOptions;
   readonly #work: InstanceWork;
@@ -97,6 +98,11 @@ export class Preparations implements PreparationFacts {
       (node) => rollouts.stop || (isPreparingEarly(node) && (state.pausedBy || rollouts.whyClosed(node))),
     );
     await Promise.all(unwanted.map((node) => this.#dispatcher.cancelPreparation(node)));
+  }
+
+  async reportUnused(): Promise<void> {
+    const notes = unusedPreparationNotes(this.#options.log.state);
+    if (notes.length > 0) await this.#options.log.appendAll(notes);
   }
 
   /** Makes a round's `prepare` moves. `isolate` turns an error into the failure of one instance. */
