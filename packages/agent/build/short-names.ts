@@ -17,3 +17,7 @@ export const shortNames: Plugin = {
     onLoad({ filter: MINIFIED_FILES }, async ({ path }) => ({ contents: await minify(path), loader: 'js' }));
   },
 };
+
+/** esbuild names each module's initializer after its path. The part below `src` is enough for a stack trace. */
+export const withShortLabels = (bundle: string): string =>
+  bundle.replaceAll(/(?<=__esm\(\{")packages\/\w+\/src\//g, '');
