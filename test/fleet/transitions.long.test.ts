@@ -8,6 +8,9 @@ import { loadSubject, type Observation, SUBJECT_NAMES } from './transitions/subj
 // See transitions/README.md.
 const STEP_MS = 1_800_000;
 const RUN_ID = /\b\d{8}-\d{6}-[a-z0-9]{5}\b/g;
+const NO_CHANGES = /^Plan: nothing to change/m;
+/** A rollback may keep a resource, such as a checkout. The next apply only stops managing it. */
+const NO_WRITES = /^Plan: (nothing to change|\d+ kept \(no longer declared\), \d+ unchanged)/m;
 
 const names = process.env.TRANSITION_ROLES?.split(',') ?? SUBJECT_NAMES;
 const subjects = await Promise.all(names.map(async (name) => [name, await loadSubject(name)] as const));
@@ -19,13 +22,14 @@ describe.each(subjects)('%s', (name, subject) => {
   const { transitions, refusals = {} } = subject;
   const references = new References(name, subject);
 
-  async function expectLikeFresh(installation: Installation, client: LiveClient, choice: Choice) {
+  async function expectLikeFresh(installation: Installation, client: LiveClient, choice: Choice, summary = NO_CHANGES) {
     await client.expectNothingLost();
     const expected = {};
     for (const [path, { shows }] of Object.entries(transitions))
       Object.assign(expected, pick(await references.of(choice[path] ?? 'a'), shows));
     expect(pick(await installation.observe(), Object.keys(expected))).toEqual(expected);
-    const plan = await installation.controller('plan', installation.site, '--detailed-exitcode');
+    const plan = await installation.controller('plan', installation.site);
+    expect(plan).toMatch(summary);
     expect(plan).not.toMatch(/is not in effect|could not be checked/);
   }
 
@@ -72,7 +76,7 @@ describe.each(subjects)('%s', (name, subject) => {
         for (const message of messages) expect(output).toMatch(message);
         await installation.apply(current);
       }
-      await expectLikeFresh(installation, client, current);
+      await expectLikeFresh(installation, client, current, NO_WRITES);
     }
 
     beforeAll(async () => {

@@ -78,7 +78,7 @@ export const subject: Subject = {
   required: { command: ['./serve'], port: 3000 },
   transitions: transitionsIn(BATCHES),
   // The server cannot start with this, so the host must undo it.
-  refusals: { 'raw/ExecStartPre': { a: undefined, b: '/bin/false', message: /restored/ } },
+  refusals: { 'raw/ExecStartPre': { a: undefined, b: '/bin/false', message: /is running again with the previous/ } },
   reasons: {
     'git/ssh': 'It changes how the code is fetched, and not what runs. The web-roles suite uses it.',
     'artifact/url': 'It changes how the code is fetched, and not what runs. The web-roles suite uses it.',

@@ -2,9 +2,11 @@ import type { Fault, RunId } from '@rolecall/protocol';
 import { appliesResources, partsOfAssignment } from '@rolecall/protocol/id-parts';
 import type { RecordedStep } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
+import { unitName } from '@rolecall/resources/unit-name';
 import { AgentError, codeOf, messageOf } from '../../error.ts';
 import { faultOf } from '../../fault.ts';
 import type { DeclarationRef, LedgerEffect, OriginalParts } from '../../state/ledger/ledger.ts';
+import { activeOf } from '../../state/snapshot.ts';
 import type { ActiveWork } from '../../state/work.ts';
 import { type BoundResource, idOf } from '../engine/bound.ts';
 import { disturbs } from '../engine/restart-on-change.ts';
@@ -78,7 +80,12 @@ async function capture(write: PendingWrite, work: ActiveWork, { journal }: WorkD
     throw new AgentError(code, message, { cause });
   });
   const made = journal.state.ledger.made[idOf(write.bound)] === true;
-  return { resource, place: placeOf(write, work), there: exists(write), made, prior: prior ?? null };
+  const record = { resource, place: placeOf(write, work), there: exists(write), made, prior: prior ?? null };
+  const before = activeOf(journal.state, work.message.assignment)?.effects?.activity;
+  // An earlier step may have stopped the service. A rollback must still leave it running.
+  const wasRunning =
+    resource.kind === 'service' && before?.services.some(({ name }) => name === unitName(resource.key));
+  return wasRunning ? { ...record, there: true, prior: { state: { ...prior?.state, running: true } } } : record;
 }
 
 /**
