@@ -22,7 +22,10 @@ afterAll(() => installed.remove());
 test('publishes JavaScript with declarations and every entry point', () => {
   const home = join(installed.site, 'node_modules/@rolecall');
   const files = globSync('**/*', { cwd: home });
-  expect(files.filter((name) => /(?<!\.d)\.ts$/.test(name))).toEqual(['cli/templates/site/site.ts']);
+  expect(files.filter((name) => /(?<!\.d)\.ts$/.test(name)).sort()).toEqual([
+    'cli/templates/site/nginx.ts',
+    'cli/templates/site/site.ts',
+  ]);
   expect(files.filter((name) => /\.test\.|\/fixtures\/|\/cases\//.test(name))).toEqual([]);
   for (const name of globSync('*/package.json', { cwd: home })) {
     const { exports } = JSON.parse(readFileSync(join(home, name), 'utf8')) as {

@@ -4,7 +4,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Define } from '../define.ts';
 import { GENERATED_CONFIG, refreshEditorConfig } from '../editor-config.ts';
 
-/** A minimal example site. */
+/** A minimal example site, and an example role. */
 const TEMPLATE = join(import.meta.dirname, '../../templates/site');
 
 const PROJECT_FILES = {
