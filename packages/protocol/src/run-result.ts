@@ -11,13 +11,13 @@ export const succeeded = (outcome: string | null | undefined): boolean =>
 export const hasFailed = (outcome: string | null | undefined): outcome is 'failed' | 'unknown' | 'unreachable' =>
   outcome === 'failed' || outcome === 'unknown' || outcome === 'unreachable';
 
-/** Returns the warnings from an instance's plan, its probes and its commands. */
+/** Returns the warnings from an instance's plan, its probes and its writes. */
 export function warningsOfInstance({ instance, planned, warnedOf, done }: InstanceView): Omit<RunWarning, 'hosts'>[] {
   return [
     ...(planned?.warnings ?? []),
     ...(warnedOf === undefined ? [] : [{ kind: 'use', key: partsOfInstance(instance).use, sentence: warnedOf }]),
     ...done.flatMap(({ change: { kind, key, action, reason } }) =>
-      action === 'run' && reason !== undefined ? [{ kind, key, sentence: reason }] : [],
+      action !== 'keep' && reason !== undefined ? [{ kind, key, sentence: reason }] : [],
     ),
   ];
 }
