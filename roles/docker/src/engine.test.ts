@@ -45,6 +45,11 @@ test('another order of the keys restarts nothing', () => {
   });
 });
 
+test('a credential, which the host does not report, is not warned of as a change', () => {
+  const onHost = applied({ proxies: { 'http-proxy': 'http://proxy' } });
+  expect(engineWith({ proxies: { 'http-proxy': 'http://ann:1234@proxy' } }, ...onHost)?.warnings).toEqual([]);
+});
+
 test('correcting an edit by hand restarts the engine', () => {
   expect(engineWith({ mtu: 1400 }, ...applied({ mtu: 1300 }, { mtu: 1400 }))?.wasEdited).toBe(true);
 });

@@ -130,9 +130,13 @@ function planSettings(host: Host, params: Params, defaults: Settings, actual: Se
   const isLive = (all: Settings) => all['live-restore'] === true || fact('live-restore-option') !== undefined;
   const hasLiveRestore = isLive({ ...pick(actual, (key) => !removedKeys.includes(key)), ...settings });
   const restarts = changed.some(needsRestart) || (tracksRestarts && !isRecorded);
+  // A credential may or may not have changed. If it has, the service's `mayStop` announces the stop.
+  const comparable = (all: Settings) => canonical(pick(all, (key) => !mayHaveCredentials(settings[key])));
+  const isCertain =
+    recordedText === undefined || changed.some(needsRestart) || comparable(restarted) !== comparable(recorded);
   const warnings = [
     ...delayWarnings(changed, removedKeys, hasLiveRestore),
-    ...(restarts && !hasLiveRestore ? [STOPS_CONTAINERS] : []),
+    ...(restarts && isCertain && !hasLiveRestore ? [STOPS_CONTAINERS] : []),
     ...(restarts && hasLiveRestore && !isLive(actual) ? [ROLLBACK_STOPS_CONTAINERS] : []),
   ];
   const declaredKeys = Object.keys(declared).sort();
