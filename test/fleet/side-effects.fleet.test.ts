@@ -37,6 +37,13 @@ test('finishes the undo if the agent is killed before it and during it', async (
   expect(await served()).toBe(GOOD);
 });
 
+test('a rollback leaves a service running that the run stopped and started again', async () => {
+  const pause = "sdk.command('pause', { argv: ['systemctl', 'stop', 'shop'] }),";
+  const output = await outputOf(fleet, 'apply', site(`${GOOD}workers=3\n`, pause), '-y');
+  await outputOf(fleet, 'rollback', /run (\S+) changed/.exec(output)?.[1] ?? '', '-y');
+  expect(await served()).toBe(GOOD);
+});
+
 test('does not undo after a migration', async () => {
   const output = await failureOf(fleet, 'apply', site(BAD, "sdk.command('migrate', { argv: ['true'] }),"), '-y');
   expect(output).toContain('was not undone, because command migrate changed too');
@@ -71,6 +78,9 @@ test('names the socket that still starts a disabled service', async () => {
     systemctl enable inbox.service`,
   );
   const path = site(GOOD, "sdk.service('inbox', { enabled: false }),");
+  expect(await outputOf(fleet, 'plan', path)).toContain('because inbox.socket starts it');
+  await shell(fleet, 'echo WantedBy=multi-user.target >>/etc/systemd/system/inbox.service; systemctl daemon-reload');
+  site(GOOD, "sdk.service('inbox', { enabled: false, running: false }),");
   expect(await outputOf(fleet, 'plan', path)).toContain('because inbox.socket starts it');
   await shell(fleet, 'systemctl disable inbox.socket');
   expect(await outputOf(fleet, 'plan', path)).not.toContain('inbox.socket');

@@ -29,6 +29,8 @@ export const Stopped = z.strictObject({
   name: z.string().max(300),
   /** The state of a service, or the unit that listened on a port. */
   detail: z.string().max(300).optional(),
+  /** Set for a port that does not count as back while it only listens on loopback. */
+  mustBeReachable: z.boolean().optional(),
 });
 export type Stopped = z.infer<typeof Stopped>;
 

@@ -20,6 +20,8 @@ export interface OpenPort {
   /** The service that listens. Omitted for a socket that only systemd holds, or for a program outside any service. */
   readonly unit?: string | undefined;
   readonly program: string;
+  /** Whether it is bound to more than loopback. */
+  readonly isReachable: boolean;
 }
 
 export interface RunningContainer {

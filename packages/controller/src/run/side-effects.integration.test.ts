@@ -1,6 +1,6 @@
 import { unaddressedNotices } from '../store/run-results.ts';
 import { all } from '../testing/controller.ts';
-import { rolloutBed } from '../testing/rollout-bed.ts';
+import { healthyReport, rolloutBed } from '../testing/rollout-bed.ts';
 
 const bed = rolloutBed();
 beforeEach(() => bed.start());
@@ -23,4 +23,26 @@ test('accepts a port that is open after the probe, and warns about what could no
   expect(all(events, 'finished')[0]?.warnings).toMatchObject([
     { sentence: 'could not check whether it stopped containers: docker timed out', hosts: ['a'] },
   ]);
+});
+
+test('fails if a port only comes back on loopback', async () => {
+  const listeners = [{ transport: 'tcp', port: 8080, loopback: true, unit: 'shop.service' }];
+  bed.misbehave = (_, ask) =>
+    ask.ask === 'health' ? { is: 'value', value: { ...healthyReport(ask), listeners } } : undefined;
+  bed.agent('a').sideEffects = { stopped: [{ name: 'tcp/8080', mustBeReachable: true }], omitted: 0, unchecked: [] };
+  const events = await bed.finish(await bed.apply({ rollout: { canary: 1 } }));
+  expect(all(events, 'ended')[0]?.fault?.message).toContain('tcp/8080 (now only on loopback)');
+});
+
+test("a patch allows the stops that the host's sites allow", async () => {
+  await bed.finish(await bed.apply({ bundle: await bed.site(2, { rollout: { mayStop: ['container/ci-*'] } }) }));
+  const intent = { is: 'patch', only: 'all', reboot: 'always', atOnce: 4, maxFailed: 1, ticket: null } as const;
+  const run = await bed.apply({ intent });
+  await bed.finish(run);
+  expect(bed.controller.hub.sent.map(({ message }) => message)).toContainEqual(
+    expect.objectContaining({
+      assignment: `${run}/system-packages@a/converge/1`,
+      checks: { mayStop: ['container/ci-*'] },
+    }),
+  );
 });

@@ -60,8 +60,7 @@ async function observe(host: Host, params: ServiceParams, units: Units): Promise
       owed,
       isForbidden: isMasked(unit) && params.masked === true,
       isNative: !unit.has(GENERATED_UNIT),
-      ...(params.enabled === false &&
-        !params.masked && { startedBy: await startedBy(host, unitName(params.name), unit) }),
+      ...(params.enabled === false && !params.masked && { startedBy: await startedBy(host, params, unit) }),
     },
   };
 }

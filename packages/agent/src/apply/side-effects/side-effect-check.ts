@@ -80,7 +80,7 @@ export class SideEffectCheck {
       stopped: stopped.slice(0, MAX_SIDE_EFFECTS),
       omitted: Math.max(0, stopped.length - MAX_SIDE_EFFECTS),
       unchecked: [...losses.unchecked],
-      closed: losses.ports,
+      closed: losses.ports.filter(({ isOnLoopback }) => !isOnLoopback),
     };
   }
 

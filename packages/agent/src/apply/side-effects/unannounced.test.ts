@@ -4,6 +4,7 @@ const web = { name: 'web.service', stopsWith: ['web.service', 'shop.target'], so
 const STOPPED = { services: [{ ...web, state: 'inactive', isUninstalled: false }] };
 const UNINSTALLED = { services: [{ ...web, state: 'inactive', isUninstalled: true }] };
 const CLOSED = { ports: [{ name: 'tcp/443', unit: 'web.service', program: 'web' }] };
+const NARROWED = { ports: [{ ...CLOSED.ports[0], isReachable: true, isOnLoopback: true }] };
 const KILLED = { containers: [{ engine: 'docker', name: 'worker', owner: 'shop' }] };
 
 const wrote = (kind: string, key: string, params = {}) => ({ written: [{ resource: { kind, key, params } }] });
@@ -37,6 +38,7 @@ test.each([
     { ...RESTARTED, lines: { removed: ['export TLS=4431', 'version 1.443'], added: ['listen 443'] } },
     'tcp/443',
   ],
+  ['a port that only listens on loopback afterwards', NARROWED, RESTARTED, 'tcp/443'],
   ['a container that a restart of its engine stops', KILLED, wrote('service', 'docker'), 'container/worker'],
   ['a container that a rollback of its engine stops', KILLED, restored('docker', true), 'container/worker'],
   ['a service that a signal was meant to reload', STOPPED, ran('systemctl kill -s HUP web'), 'web.service'],
@@ -54,6 +56,7 @@ test.each([
   ['a removed package', UNINSTALLED, wrote('package', 'web', { absent: true })],
   ['a port in a changed line', CLOSED, { lines: { removed: ['address = :443'], added: [] } }],
   ['a changed listener', CLOSED, { ...RESTARTED, lines: { removed: [], added: ['tls_port = 0'] } }],
+  ['a declared move to loopback', NARROWED, { lines: { removed: ['url *:443'], added: ['url localhost:443'] } }],
   ['a container of a changed project', KILLED, wrote('compose', 'shop')],
   ['a stop in mayStop', KILLED, wrote('service', 'docker', { mayStop: ['container/*'] })],
   ['a stop that the site allows', { ...STOPPED, ...KILLED }, { mayStop: ['w*.service', 'container/worker'] }],

@@ -2,8 +2,9 @@ import type { Stopped } from '@rolecall/protocol';
 import { commandsIn, stopsInCommand } from '@rolecall/protocol/command-stops';
 import { unitName } from '@rolecall/resources/unit-name';
 import type { Losses } from '../../facts/activity/activity.ts';
+import type { ClosedPort } from '../../facts/activity/ports.ts';
 import type { LostService } from '../../facts/activity/services.ts';
-import type { Activity, OpenPort, RunningContainer } from '../../state/activity.ts';
+import type { Activity, RunningContainer } from '../../state/activity.ts';
 import type { BoundResource } from '../engine/bound.ts';
 import { expectedStops } from '../engine/expected-stops.ts';
 import type { ChangedLines } from './changed-lines.ts';
@@ -19,6 +20,7 @@ export interface Announcement {
 }
 
 const LISTENER_SETTING = /(?<![a-z])(listen|bind|ports?(?![a-z]))/i;
+const LOCAL_OR_ANY_ADDRESS = /\b(127\.0\.|localhost|loopback|0\.0\.0\.0)|::1\b/;
 const FIRST_UNPRIVILEGED_PORT = 1_024;
 
 const matches = (pattern: string, name: string): boolean =>
@@ -37,6 +39,14 @@ const mayUninstall = ({ resource: { kind, params }, instead }: Written): boolean
   /^(package|absent$|exclusive$|ansible\.)/.test(kind) ||
   commandsIn(kind, params).some((command) => stopsInCommand(command).some((stop) => stop.of === 'package'));
 
+/** Whether the plan shows a change that may confine a service to loopback. */
+function changesAddresses({ written, lines }: Pick<Announcement, 'written' | 'lines'>): boolean {
+  const actions = written.filter(({ resource: { kind } }) => kind === 'command' || kind.startsWith('ansible.'));
+  return [...lines.removed, ...lines.added, ...actions.map(({ resource }) => JSON.stringify(resource.params))].some(
+    (text) => LOCAL_OR_ANY_ADDRESS.test(text) || LISTENER_SETTING.test(text),
+  );
+}
+
 /** Returns the losses that nothing in the plan explains. The ports of a stopped service are not listed again. Pure. */
 export function unannounced(
   before: Activity,
@@ -51,10 +61,13 @@ export function unannounced(
     before.services.flatMap(({ name, stopsWith, sockets }) => (name === unit ? [...stopsWith, ...sockets] : []));
   const isTouched = (unit: string | undefined): boolean => namesOf(unit).some((name) => touched.has(name));
 
+  const mayMoveToLoopback = losses.ports.length > 0 && changesAddresses({ written, lines });
+
   const explainsService = ({ name, isUninstalled }: LostService): boolean =>
     namesOf(name).some(isExpected) || (isUninstalled && written.some(mayUninstall));
 
-  function explainsPort({ name, unit, program }: OpenPort): boolean {
+  function explainsPort({ name, unit, program, isOnLoopback }: ClosedPort): boolean {
+    if (isOnLoopback && mayMoveToLoopback) return true;
     const [transport, port] = name.split('/');
     const isDown = losses.services.some((lost) => lost.name === unit);
     if (isDown || isExpected(name) || namesOf(unit).some((own) => stoppedUnits.includes(own))) return true;
@@ -84,6 +97,10 @@ export function unannounced(
       .map(({ name }) => ({ name: `container/${name}`.slice(0, 300) })),
     ...losses.ports
       .filter((lost) => !explainsPort(lost))
-      .map(({ name, unit, program }) => ({ name, detail: unit ?? program })),
+      .map(({ name, unit, program, isReachable }) => ({
+        name,
+        detail: unit ?? program,
+        ...(isReachable && !mayMoveToLoopback && { mustBeReachable: true }),
+      })),
   ];
 }

@@ -85,6 +85,7 @@ async function watchStart(
 ): Promise<ReadonlyMap<BoundResource, Fault>> {
   const began = performance.now();
   const crashes = new Map<BoundResource, Fault>();
+  if (services.length === 0) return crashes;
   async function findCrashes({ closed }: Comparison): Promise<boolean> {
     // Just after a boot, a service that is down may still be waiting for its turn.
     if (closed === undefined) return false;
@@ -134,11 +135,9 @@ async function obstacleFor(service: BoundResource, context: WrittenWork): Promis
 
 /** Returns undefined if every service has come back. */
 async function decide(context: WrittenWork, failure: Fault | undefined): Promise<Undoing | undefined> {
-  const services = context.written.filter(
-    (bound) => undoesFailedRestart(bound) && runningBefore(context.effects, bound),
-  );
-  if (services.length === 0) return undefined;
-  const crashes = await watchStart(services, context, failure === undefined ? START_MS : 0);
+  const services = context.written.filter(undoesFailedRestart);
+  const watched = services.filter((service) => runningBefore(context.effects, service));
+  const crashes = await watchStart(watched, context, failure === undefined ? START_MS : 0);
   const down = services.filter((service) => crashes.has(service) || hasFailedStep(service, context));
   const [crash] = crashes.values();
   let fault = failure && crash ? withCrash(failure, crash) : (failure ?? crash);

@@ -1,16 +1,16 @@
 import { existsSync } from 'node:fs';
 import { messageOf } from '../../error.ts';
 import { openBoot } from '../../host/boot.ts';
-import type { Activity, OpenPort, RunningContainer } from '../../state/activity.ts';
+import type { Activity, RunningContainer } from '../../state/activity.ts';
 import { findLostContainers, readContainers } from './containers.ts';
-import { findClosedPorts, readPorts } from './ports.ts';
+import { type ClosedPort, findClosedPorts, readPorts } from './ports.ts';
 import { type Run, runnerUntil } from './sampling.ts';
 import { findLostServices, type LostService, readServices } from './services.ts';
 
 /** The services, ports and containers that have neither stayed up nor ended by themselves. */
 export interface Losses {
   readonly services: readonly LostService[];
-  readonly ports: readonly OpenPort[];
+  readonly ports: readonly ClosedPort[];
   readonly containers: readonly RunningContainer[];
   readonly unchecked: readonly string[];
 }

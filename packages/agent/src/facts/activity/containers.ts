@@ -23,6 +23,8 @@ const FIELDS = [
 const FORMAT = `[${FIELDS.map((field) => `{{json .${field}}}`).join(',')}]`;
 /** The exit codes of SIGKILL and SIGTERM. */
 const KILLED: readonly number[] = [137, 143];
+/** Docker only keeps this many events. */
+const MAX_DOCKER_EVENTS = 256;
 
 const linesOf = (text: string): readonly string[] => text.split('\n').filter((line) => line !== '');
 const isAlive = ({ pid }: RunningContainer): boolean => existsSync(`/proc/${pid}`);
@@ -102,17 +104,23 @@ async function lostByDocker(run: Run, { containers, services, at }: Activity): P
   // A restarted engine has forgotten its events. With live-restore, some container would have survived.
   if (get('InvocationID') !== daemon.invocation) return lostAmong(run, 'docker', ended, () => !own.some(isAlive));
   const period = [`--since=${at / 1_000}`, `--until=${Date.now() / 1_000}`];
-  const { text } = await run([
-    'docker',
-    'events',
-    ...period,
-    '--filter=event=kill',
-    '--format={{.Actor.Attributes.name}}',
-  ]);
-  return lostAmong(run, 'docker', ended, (name) => linesOf(text).includes(name));
+  const format = '--format={{json .Action}} {{.Actor.Attributes.name}}';
+  const events = linesOf((await run(['docker', 'events', ...period, format])).text);
+  const lost = await lostAmong(run, 'docker', ended, (name) => events.includes(`"kill" ${name}`));
+  if (lost.length > 0 || events.length < MAX_DOCKER_EVENTS) return lost;
+  const unexplained = (await lostAmong(run, 'docker', ended, () => true)).map(({ name }) => name);
+  if (unexplained.length === 0) return [];
+  throw new Error(`Docker has dropped the events that show why ${unexplained.join(', ')} ended`);
+}
+
+async function lostByPodman(run: Run, { containers, at }: Activity): Promise<readonly RunningContainer[]> {
+  const ended = containers.filter((container) => container.engine === 'podman' && !isAlive(container));
+  if (ended.length === 0) return [];
+  const filters = [`--since=${new Date(at).toISOString()}`, '--filter=event=stop', '--filter=event=kill'];
+  const { text } = await run(['podman', 'events', '--stream=false', ...filters, '--format={{.Name}}']);
+  return lostAmong(run, 'podman', ended, (name) => linesOf(text).includes(name));
 }
 
 export async function findLostContainers(run: Run, before: Activity): Promise<readonly RunningContainer[]> {
-  const ended = before.containers.filter((container) => container.engine === 'podman' && !isAlive(container));
-  return [...(await lostByDocker(run, before)), ...(await lostAmong(run, 'podman', ended, () => false))];
+  return [...(await lostByDocker(run, before)), ...(await lostByPodman(run, before))];
 }

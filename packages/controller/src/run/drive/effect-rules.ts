@@ -1,14 +1,16 @@
 import {
   type AssignmentId,
   type EffectChecks,
+  type InstanceId,
   REVISION_OF_SIDE_EFFECTS,
   type RolloutSettings,
   type UseName,
 } from '@rolecall/protocol';
-import { partsOfAssignment } from '@rolecall/protocol/id-parts';
+import { partsOfAssignment, partsOfInstance } from '@rolecall/protocol/id-parts';
 import { isPackageKind, transactionsOf } from '@rolecall/protocol/package-transaction';
 import type { Services } from '../../contract/services.ts';
 import type { Prepared } from '../../plan/index.ts';
+import type { Carried } from '../../plan/prepared.ts';
 import { whyBehindMigration } from '../rollout/reversibility.ts';
 import { settingsOf } from '../rollout/settings.ts';
 import type { InstanceState } from '../state/instance-state.ts';
@@ -18,7 +20,7 @@ import { warningAbout } from './side-effects.ts';
 interface EffectRulesDeps {
   readonly services: Services;
   readonly log: RunLog;
-  readonly prepared: Pick<Prepared, 'site'>;
+  readonly prepared: Pick<Prepared, 'site' | 'instances'>;
 }
 
 const OLDER_AGENT =
@@ -43,14 +45,19 @@ const hasUpgraded = ({ wrote, planned }: InstanceState): boolean =>
 export class EffectRules {
   readonly #deps: EffectRulesDeps;
   readonly #migrations = new Map<UseName, Promise<string | undefined>>();
+  /** A patch has no site of its own. It follows those of the roles on each host. */
+  readonly #carried: ReadonlyMap<InstanceId, readonly Carried[]>;
 
   constructor(deps: EffectRulesDeps) {
     this.#deps = deps;
+    this.#carried = new Map(
+      deps.prepared.instances.flatMap(({ instance, carries }) => (carries ? [[instance, carries]] : [])),
+    );
   }
 
   /** Drains and jobs exist to stop things, so they get no checks. */
   async checksFor(assignment: AssignmentId): Promise<EffectChecks | undefined> {
-    const { services, log, prepared } = this.#deps;
+    const { services, log } = this.#deps;
     const { instance, stage } = partsOfAssignment(assignment);
     const node = log.state.instances.get(instance);
     if (node === undefined || (stage !== 'converge' && stage !== 'stage')) return undefined;
@@ -58,9 +65,16 @@ export class EffectRules {
       if (node.planned?.outcome !== 'ok') await log.append(warningAbout(node, OLDER_AGENT));
       return undefined;
     }
-    const mayStop = allowedStops(settingsOf(prepared.site, node.use, log.state.created?.rollout));
+    const mayStop = [...new Set(this.#settingsFor(node).flatMap(allowedStops))];
     const noUndo = stage === 'converge' ? await this.#whyNoUndo(node) : undefined;
     return { mayStop, ...(noUndo && { noUndo }) };
+  }
+
+  #settingsFor({ instance, use }: InstanceState): readonly RolloutSettings[] {
+    const options = this.#deps.log.state.created?.rollout;
+    const carried = this.#carried.get(instance);
+    if (carried === undefined) return [settingsOf(this.#deps.prepared.site, use, options)];
+    return [options ?? {}, ...carried.map(({ of, one }) => settingsOf(of.site, partsOfInstance(one.instance).use))];
   }
 
   /** The agent sees only the instance's own changes. */

@@ -1,4 +1,4 @@
-import type { EvaluatorAnswer, Fault, ReportOf, RunEventOf, Stopped } from '@rolecall/protocol';
+import type { EvaluatorAnswer, Fault, HealthReport, ReportOf, RunEventOf, Stopped } from '@rolecall/protocol';
 import type { Services } from '../../contract/services.ts';
 import { UNANNOUNCED } from '../../store/run-results.ts';
 import { readHealth } from '../rollout/health.ts';
@@ -14,6 +14,8 @@ const STEADY_MS = 15_000;
 const WAITING = 'waiting for ';
 
 const describeStops = (list: string): string => `stopped ${list}, ${UNANNOUNCED}`;
+
+const portName = ({ transport, port }: HealthReport['listeners'][number]): string => `${transport}/${port}`;
 
 function listOf(stopped: readonly Stopped[], omitted = 0): string {
   const listed = stopped
@@ -54,9 +56,13 @@ export async function probeSideEffects(
   const { units = [], listeners = [] } = 'value' in health ? health.value : {};
   const back = new Set([
     ...units.filter(({ active, restarts }) => active === 'active' && restarts === 0).map(({ name }) => name),
-    ...listeners.map(({ transport, port }) => `${transport}/${port}`),
+    ...listeners.map(portName),
   ]);
-  const down = stopped.filter(({ name }) => !back.has(name));
+  const onLoopback = new Set(listeners.filter(({ loopback }) => loopback).map(portName));
+  const down = stopped.flatMap((entry) => {
+    if (entry.mustBeReachable && onLoopback.has(entry.name)) return { ...entry, detail: 'now only on loopback' };
+    return back.has(entry.name) ? [] : entry;
+  });
   if (down.length === 0)
     return {
       holds: true,

@@ -1,0 +1,45 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { siteText } from './faults/subject.ts';
+import type { Fleet } from './harness/fleet.ts';
+import { failureOf, LONG_MS, longTest, outputOf } from './harness/one-role.ts';
+import { PODMAN } from './harness/podman.ts';
+import { shell, startShopHost, writeSite } from './side-effects/shop-host.ts';
+
+const EXAMPLE_ROLE = join(import.meta.dirname, '../../packages/cli/templates/site/nginx.ts');
+
+let fleet: Fleet;
+beforeAll(async () => {
+  fleet = await startShopHost('podman', 'nginx-light');
+}, LONG_MS);
+afterAll(() => fleet?.remove(), 120_000);
+
+longTest('names a Podman container that stops cleanly, and a port that moves to loopback', async () => {
+  await shell(
+    fleet,
+    `${PODMAN}
+    tar -C /bin -c busybox | podman import - idle
+    start() { podman run -d --rm --network=none --cgroups=disabled --ulimit=nofile=1000 --ulimit=nproc=1000 "$@"; }
+    start --name worker idle /busybox sh -c 'trap "exit 0" TERM; /busybox sleep 1d & wait'
+    start --name batch --volume /opt:/opt idle /busybox sh -c 'until [ -e /opt/done ]; do /busybox sleep 0.2; done'
+    echo 8090 >/opt/address
+    systemd-run --unit=api sh -c 'exec busybox httpd -f -p $(cat /opt/address)'
+    echo 'touch /opt/done; podman stop worker; echo 127.0.0.1:8090 >/opt/address; systemctl restart api' >/opt/tidy`,
+  );
+  const site = writeSite(fleet, "sdk.command('tidy', { argv: ['sh', '/opt/tidy'] })");
+  expect(await failureOf(fleet, 'apply', site, '-y')).toContain(
+    'stopped container/worker, tcp/8090 (now only on loopback), which',
+  );
+});
+
+longTest('the role that init writes keeps serving after a bad configuration', async () => {
+  const site = writeSite(fleet);
+  const role = join(dirname(site), 'nginx.ts');
+  const source = readFileSync(EXAMPLE_ROLE, 'utf8');
+  writeFileSync(site, siteText(['h1'], "import { nginx } from './nginx.ts';", 'nginx.on(members, {});'));
+  writeFileSync(role, source);
+  await outputOf(fleet, 'apply', site, '-y');
+  writeFileSync(role, source.replace('root /srv', 'rot /srv'));
+  expect(await failureOf(fleet, 'apply', site, '-y')).toContain('nginx is running again with the previous');
+  expect(await shell(fleet, 'systemctl restart nginx; curl -s 127.0.0.1:8080')).toBe('hello\n');
+});
