@@ -31,7 +31,7 @@ export interface Work {
 interface DispatcherDeps {
   readonly services: Services;
   readonly log: RunLog;
-  readonly prepared: Pick<Prepared, 'unselectedPackages' | 'site'>;
+  readonly prepared: Pick<Prepared, 'site' | 'instances' | 'unselectedPackages'>;
   workOf(instance: InstanceId, stage: Stage): Promise<Work | null>;
   failingAlone(instance: InstanceId, work: () => Promise<void>): Promise<void>;
 }
