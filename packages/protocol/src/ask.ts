@@ -14,7 +14,7 @@ const httpUrl = z
   .max(2048)
   .regex(/^https?:\/\/[^\s/?#][^\s]*$/, 'must start with http:// or https:// and contain no spaces');
 
-/** Other headers could make a GET change something, or unlock a cloud's credentials in a plan that nobody approved. */
+/** Other headers could make a GET change something, or unlock a cloud's credentials in an unapproved plan. */
 const proxyHeaders = z.strictObject({
   Host: z
     .string()

@@ -16,7 +16,7 @@ export const StopPatterns = z
 
 /** Asks an agent to compare its host before and after an assignment. */
 export const EffectChecks = z.strictObject({
-  /** The patterns of the site, the role and the use, and those of the checks that the run skips. */
+  /** The patterns of the site, the role, the use, and the checks that the run skips. */
   mayStop: z.array(z.string().max(300)).max(1_024),
   /** The reason that a failed restart must not be undone. */
   noUndo: z.string().max(1_024).optional(),

@@ -41,7 +41,7 @@ export interface Subject {
   readonly required: Readonly<Record<string, unknown>>;
   readonly transitions: Readonly<Record<string, Transition>>;
   readonly refusals?: Readonly<Record<string, Refusal>>;
-  /** Why a parameter, and everything below it, has no transition. `*` stands for the keys of a table or a list. */
+  /** The reason that a parameter and its children have no transition. `*` stands for the keys of a table or a list. */
   readonly reasons: Readonly<Record<string, string>>;
   /** The parameter that takes the service's own settings, if there is one. It needs ten transitions. */
   readonly freeForm: string | null;

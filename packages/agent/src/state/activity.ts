@@ -30,7 +30,7 @@ export interface RunningContainer {
   readonly pid: number;
   /** Its Compose project, or the unit that runs it. */
   readonly owner?: string | undefined;
-  /** Whether its restart policy says that it should never end. */
+  /** Whether its restart policy keeps it running. */
   readonly isPermanent: boolean;
 }
 

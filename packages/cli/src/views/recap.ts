@@ -51,7 +51,7 @@ function faultBlocks(run: RunView, style: Style): readonly string[] {
     const { instance, outcome, done } = view;
     if (outcome === undefined || !['failed', 'unknown', 'unreachable'].includes(outcome)) return [];
     const failed = done.find((result) => result.outcome === 'failed');
-    // The instance's error may go on to say whether the change was undone.
+    // The instance's error may also report whether the change was undone.
     const fault = view.fault?.message.startsWith(failed?.fault?.message ?? '')
       ? { ...failed?.fault, ...view.fault }
       : failed?.fault;

@@ -99,7 +99,7 @@ const sharedWith = ({ network_mode, ipc, pid, volumes_from }: Service): readonly
   ...(Array.isArray(volumes_from) ? volumes_from.map((source) => `${source}`.replace(/:r[ow]$/, '')) : []),
 ];
 
-/** Returns the services that ask to be restarted when one that they depend on is replaced. */
+/** Returns the services that ask to be restarted when a dependency is replaced. */
 const restartedDependents = ({ services }: Model, isReplaced: (name: string) => boolean): readonly Change[] =>
   Object.entries(services).flatMap(([name, service]) => {
     const [other] =

@@ -73,7 +73,7 @@ export const composeProvider: Provider<ComposeParams, ComposeState> = {
     await pullImages(host, await resolveProject(host, params));
   },
   async foresee(host, { params }) {
-    // The plan already reports why a project cannot be read, and the same apply may provide what is missing.
+    // The plan already reports why a project cannot be read, and the same apply may provide the missing part.
     const project = await projectOf(host, params).catch(() => undefined);
     if (project === undefined) return;
     await refuseOtherDirectory(host, params);

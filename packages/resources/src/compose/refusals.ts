@@ -35,7 +35,7 @@ async function refuseMoveWithoutData(host: Host, { previous, desired, containers
   }
 }
 
-/** A rollback could not bring back what an override file had added to a container that was started by hand. */
+/** A rollback could not bring back the settings that an override file had added to a container that was started by hand. */
 async function refuseDroppedFiles(host: Host, project: Project): Promise<void> {
   if (project.previous !== undefined) return;
   for (const { name, files } of containersTo('recreate', project, changesOf(project))) {

@@ -84,7 +84,7 @@ export const subject: Subject = {
   },
   refusals: { 'ssh/port': { a: 22, b: 2222, message: /listens on 22, not on 2222/ } },
   reasons: {
-    keepUnlocked: 'It only concerns former admins, which a fresh host does not have.',
+    keepUnlocked: 'It only concerns removed admins, which a fresh host does not have.',
     swap: 'A container has no swap of its own.',
     'firewall/overFirewalld': 'It only confirms a take-over from firewalld on the RHEL family.',
   },

@@ -9,7 +9,7 @@ import type { SnapshotRecord } from '../snapshots/record.ts';
 export interface UndoCase {
   readonly service: CatalogResource;
   readonly baseline: Baseline;
-  /** Everything that the run wrote for the instance. */
+  /** All resources that the run wrote for the instance. */
   readonly written: readonly CatalogResource[];
   /** The service's own files among those. */
   readonly files: readonly (SnapshotRecord & ChangedLines)[];

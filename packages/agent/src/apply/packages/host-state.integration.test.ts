@@ -132,7 +132,7 @@ test.each([
   expect(apt.installed()).toEqual(['new 1']);
 });
 
-test('a virtual name installs its only provider, but a provider never stands in for a real package', async () => {
+test('a virtual name installs its only provider, but a provider never satisfies a real package', async () => {
   apt.publish(['tool 1; Provides: real, client (= 1)', 'real 1']);
   const applied = await converge([pkg('client')]);
   expect(applied.steps).toEqual(['install tool 1']);

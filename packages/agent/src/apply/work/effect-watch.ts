@@ -29,7 +29,7 @@ async function recordBaseline({ work, resources, host, parts }: Assignment, read
   await parts.journal.sync();
 }
 
-/** Watches what an assignment does to the host's services. It reads nothing unless something is written. */
+/** Watches an assignment's effects on the host's services. It reads nothing unless something is written. */
 export function watchEffects(assigned: Assignment, hooks: ApplyHooks): EffectWatch {
   const { work, resources, host, parts } = assigned;
   const { assignment, checks } = work.message;

@@ -55,7 +55,7 @@ const withSentence = (fault: Fault, sentence: string): Fault => ({
   message: `${fault.message.slice(0, 2_000).replace(/\.?$/, '.')} ${sentence.slice(0, 2_000)}`,
 });
 
-/** A later step only notices that the service is down. The service's own error says why. */
+/** A later step only notices that the service is down. The service's own error has the cause. */
 const withCrash = (failure: Fault, { code, message, lastLines }: Fault): Fault =>
   failure.code === code ? failure : { ...withSentence(failure, message), lastLines };
 
@@ -77,7 +77,7 @@ function isStarting(
   return (ports === 0 || missing > 0) && elapsedMs < BLIND_START_MS;
 }
 
-/** Watches services until they have reopened their ports, and returns the errors of those that crash. */
+/** Watches services until they have reopened their ports, and returns an error for each crash. */
 async function watchStart(
   services: readonly BoundResource[],
   { check, effects, host, hide, isCancelled }: WrittenWork,

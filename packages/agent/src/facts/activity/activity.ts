@@ -7,7 +7,7 @@ import { type ClosedPort, findClosedPorts, readPorts } from './ports.ts';
 import { type Run, runnerUntil } from './sampling.ts';
 import { findLostServices, type LostService, readServices } from './services.ts';
 
-/** The services, ports and containers that have neither stayed up nor ended by themselves. */
+/** The services, ports and containers that have neither stayed up nor ended normally. */
 export interface Losses {
   readonly services: readonly LostService[];
   readonly ports: readonly ClosedPort[];

@@ -76,7 +76,7 @@ export async function readContainers(
   return lists.flat().filter(({ pid, isUnsteady }) => pid > 0 && !isUnsteady);
 }
 
-/** Returns the containers that are down, unless they ended by themselves. `wasStopped` is what the engine knows. */
+/** Returns the containers that are down, unless they ended normally. `wasStopped` checks the engine's events. */
 async function lostAmong(
   run: Run,
   engine: Engine,

@@ -18,7 +18,7 @@ const MAX_OUTPUT_BYTES = 2 * 1024 * 1024;
 /** Services that come and go with sessions, or with the agent's own work. */
 const TRANSIENT = /^(rolecall-(?!controller|relay)|run-|user@|(serial-|container-|console-)?getty)/;
 
-/** Whatever restarted by itself this recently was not stable before a change. */
+/** A service or container that restarted automatically this recently was not stable before a change. */
 export const UNSTABLE_MS = 60_000;
 
 export const runnerUntil =
@@ -52,7 +52,7 @@ export async function runningServices(run: Run): Promise<readonly string[]> {
   return services;
 }
 
-/** Returns the properties of each unit, under the name that was asked for. */
+/** Returns the properties of each unit, under the requested name. */
 export async function readProperties(
   run: Run,
   names: readonly string[],
@@ -75,7 +75,7 @@ export function hasRestarted(get: UnitProperty, withinMs: number): boolean {
 
 export const isLoopback = ({ local }: Socket): boolean => local.address.startsWith('127.') || local.address === '::1';
 
-/** Lists each port once. If it is bound to several addresses, one that other hosts can reach takes precedence. */
+/** Lists each port once. If it is bound to several addresses, loopback comes last. */
 export function listeningSockets(): readonly Socket[] {
   const byPort = new Map<string, Socket>();
   for (const socket of sockets()) {

@@ -45,7 +45,7 @@ const hasUpgraded = ({ wrote, planned }: InstanceState): boolean =>
 export class EffectRules {
   readonly #deps: EffectRulesDeps;
   readonly #migrations = new Map<UseName, Promise<string | undefined>>();
-  /** A patch has no site of its own. It follows those of the roles on each host. */
+  /** A patch has no site of its own. It follows the sites that are applied on each host. */
   readonly #carried: ReadonlyMap<InstanceId, readonly Carried[]>;
 
   constructor(deps: EffectRulesDeps) {
