@@ -105,6 +105,8 @@ export interface Provider<Params, State extends object> {
    * resources hold data.
    */
   readonly holdsData?: true | ((params: Params) => boolean);
+  /** Set for a property of the host, such as its name. Once undeclared, its value is kept and reported. */
+  readonly alwaysExists?: true;
   /** Set for kinds that leave no state on the host, such as `wait`. There is nothing to remove or restore. */
   readonly leavesNothing?: true;
   /**

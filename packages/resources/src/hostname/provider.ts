@@ -52,7 +52,7 @@ export const hostnameProvider: Provider<HostnameParams, HostnameState> = {
   },
   footprint: () => ({ paths: [FILE] }),
   holdsData: true,
-  gone: () => true,
+  alwaysExists: true,
   remove: async () => {},
   capture: async (host) => ({ paths: await capturePaths(host, [FILE]), state: { live: await liveName(host) } }),
   async restore(host, _params, { paths = {}, state = {} }) {

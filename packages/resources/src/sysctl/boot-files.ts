@@ -6,10 +6,10 @@ import { isSameValue, normalize } from './value.ts';
 
 const HEADER = '# Written by Rolecall.\n';
 
-const fileName = (prefix: string, { name }: SysctlParams): string =>
+const fileName = (prefix: string, { name }: Pick<SysctlParams, 'name'>): string =>
   `${prefix}-rolecall-${name.replaceAll('/', '-')}.conf`;
 
-export const settingPath = (params: SysctlParams): string => `/etc/sysctl.d/${fileName('60', params)}`;
+export const settingPath = (params: Pick<SysctlParams, 'name'>): string => `/etc/sysctl.d/${fileName('60', params)}`;
 
 /** A copy of the setting that sorts last. It exists only if another file would override the setting at boot. */
 export const overridePath = (params: SysctlParams): string => `/etc/sysctl.d/${fileName('zz', params)}`;

@@ -3,13 +3,15 @@ import type { Host } from '../contract/host.ts';
 import { runChecked } from '../host/checked.ts';
 import type { ConfigFile } from '../host/config-directory.ts';
 import { isSettable } from '../host/kernel.ts';
-import { explicitKeys } from './boot-files.ts';
+import { explicitKeys, settingPath } from './boot-files.ts';
 import { expandGlob, interfaceGlob, keyOf, moduleOf } from './key.ts';
 import type { SysctlParams } from './resource.ts';
 import { isSameValue, normalize } from './value.ts';
 
 const TIMEOUT_MS = 30_000;
 const OWNER_READ = 0o400;
+const FORWARDING = /^net\/ipv4\/(ip_forward|conf\/all\/forwarding)$/;
+const REDIRECTS = 'net.ipv4.conf.all.accept_redirects';
 
 /** Returns the current value, null if the key does not exist, or undefined if this host cannot set it. */
 export async function kernelValue(host: Host, name: string): Promise<string | null | undefined> {
@@ -55,13 +57,21 @@ export async function setInterfaces(host: Host, keys: readonly string[], value: 
   await runChecked(host, 'Failed to set a kernel parameter on each interface', { argv, timeoutMs: TIMEOUT_MS });
 }
 
-export async function setLive(host: Host, name: string, value: string): Promise<void> {
+async function writeKey(host: Host, name: string, value: string): Promise<void> {
   await runChecked(
     host,
     `The kernel rejected ${name}`,
     { argv: ['sysctl', '-w', `${name}=${value}`], timeoutMs: TIMEOUT_MS },
     'Check the name and the value. If a module provides the name, declare its kernelModule first. The sysctl program is in the package procps.',
   );
+}
+
+/** The kernel resets `accept_redirects` whenever forwarding changes, so a managed value is set again. */
+export async function setLive(host: Host, name: string, value: string): Promise<void> {
+  const isReset = FORWARDING.test(keyOf(name)) && (await host.stat(settingPath({ name: REDIRECTS }))) !== undefined;
+  const redirects = isReset ? await readKey(host, REDIRECTS) : null;
+  await writeKey(host, name, value);
+  if (redirects !== null) await writeKey(host, REDIRECTS, redirects);
 }
 
 /** Loads the module that provides a missing key, if one is known. */

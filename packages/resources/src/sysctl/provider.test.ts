@@ -30,6 +30,23 @@ test('restores the old value and saves nothing if the kernel stores another valu
   expect([host.writes, await textOf(host, path)]).toEqual([[], '0\n']);
 });
 
+test('keeps redirects off when the kernel resets them with forwarding', async () => {
+  const [forwarding, redirects] = ['/proc/sys/net/ipv4/ip_forward', '/proc/sys/net/ipv4/conf/all/accept_redirects'];
+  const host = hostWith({
+    files: {
+      [forwarding]: '1\n',
+      [redirects]: '0\n',
+      '/etc/sysctl.d/60-rolecall-net.ipv4.conf.all.accept_redirects.conf': '',
+    },
+    commands: [
+      { argv: ['sysctl', '-w', 'net.ipv4.ip_forward=0'], files: { [forwarding]: '0\n', [redirects]: '1\n' } },
+      { argv: ['sysctl', '-w', 'net.ipv4.conf.all.accept_redirects=0'], files: { [redirects]: '0\n' } },
+    ],
+  });
+  await apply(host, 'sysctl', { name: 'net.ipv4.ip_forward', value: 0 });
+  expect(await textOf(host, redirects)).toBe('0\n');
+});
+
 test('refuses a key that only triggers an action', async () => {
   const host = hostWith({ files: { '/proc/sys/vm/drop_caches': { mode: '0200' } } });
   await expect(apply(host, 'sysctl', { name: 'vm.drop_caches', value: 3 })).rejects.toThrow('stores no value');

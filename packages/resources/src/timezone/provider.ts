@@ -69,7 +69,7 @@ export const timezoneProvider: Provider<TimezoneParams, TimezoneState> = {
   },
   footprint: () => ({ paths: [LINK, FILE] }),
   holdsData: true,
-  gone: () => true,
+  alwaysExists: true,
   remove: async () => {},
   ...filePriors<TimezoneParams>(() => [LINK, FILE]),
 };

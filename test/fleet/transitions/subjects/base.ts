@@ -11,7 +11,7 @@ const ssh = (user: string, key: string, command: string) =>
 const sshd = (name: string) => `sshd -T | grep -i '^${name} '`;
 const journald = (name: string) => `systemd-analyze cat-config systemd/journald.conf | grep ^${name}=`;
 
-/** A container cannot change the kernel, so this reads the value for the next boot. */
+/** Reads the value for the next boot, because the kernel keeps an omitted one until then. */
 const sysctl = (name: string, a: number | string, b: number | string): Batch => ({
   [`sysctl/${name}`]: [a, b, `/lib/systemd/systemd-sysctl --cat-config | grep -E '^-?${name} ?=' | tail -n 1`],
 });

@@ -24,6 +24,7 @@ export function removalActionOf(
       pack === undefined ? `this agent does not support the kind ${kind}` : `its pack ${pack} is no longer trusted`,
     );
   if (provider.action === 'run') return kept('its effects cannot be undone');
+  if (provider.alwaysExists) return kept('the host keeps its current value');
   if (remove === 'always') return { is: 'removed' };
   if (remove !== 'made' && holdsData(provider, params)) return kept('it may contain data');
   return made ? { is: 'removed' } : kept('it already existed');
