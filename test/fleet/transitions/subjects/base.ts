@@ -9,7 +9,7 @@ import type { Subject } from '../subject.ts';
 const ssh = (user: string, key: string, command: string) =>
   `ssh -n -o BatchMode=yes -o StrictHostKeyChecking=no -o KexAlgorithms=curve25519-sha256 -i /root/key-${key} ${user}@127.0.0.1 '${command}'`;
 const sshd = (name: string) => `sshd -T | grep -i '^${name} '`;
-const journald = (name: string) => `systemd-analyze cat-config systemd/journald.conf | grep ^${name}=`;
+const journald = (name: string) => `systemd-analyze cat-config systemd/journald.conf | grep ^${name}= | tail -n 1`;
 
 /** Reads the value for the next boot, because the kernel keeps an omitted one until then. */
 const sysctl = (name: string, a: number | string, b: number | string): Batch => ({

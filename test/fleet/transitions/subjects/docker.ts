@@ -93,7 +93,7 @@ export const subject: Subject = {
     dataPaths: { a: undefined, b: ['/srv/missing'], message: /the data directory \/srv\/missing exists/ },
   },
   reasons: {
-    compose: 'It selects a release of the client program, and the lab has only Debian's release.',
+    compose: 'It selects a release of the client program, and the lab has only the release in Debian.',
     'projects/*/timeout': 'It limits how long an apply waits, and leaves nothing on the host.',
   },
   freeForm: 'settings',
