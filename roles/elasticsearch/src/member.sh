@@ -5,11 +5,12 @@
 #   take-part found|join|replace|adopt  allows its first start
 #   resume CLUSTER_ID                   allows its first start on a reinstalled host
 #   label-data, data-labelled           copies member-of to the data directory; checks the copy
-#   own-data, data-owned                gives the data to the server's account; checks its owner
+#   own-data DIRECTORY…, data-owned     gives the data and these to the server's account; checks its owner
 #   has-data, is-member, rejoin         used by the start guard
 #   give-up, given-up                   lets the next start discard the data; checks that this is done or not needed
 #   settled, settle                     checks that the node is in its cluster; waits for that and for all copies
 #   answers, await-answer               the same for a cluster that has no master yet
+#   started, started-or-exited          checks that the server responds; also accepts that it has exited
 #   drain NODES, undrain                prepares to stop this node once NODES nodes have all copies; undoes that
 #   lapse                               undoes a drain if the node did not return in time
 #   returned                            undoes a drain once this node has rejoined
@@ -54,7 +55,7 @@ case "$task" in
   take-part) case "${1:-}" in found | join | replace | adopt) take_part "$1" ;; *) die "usage: take-part found|join|replace|adopt" ;; esac ;;
   label-data) label_data ;;
   data-labelled) data_labelled ;;
-  own-data) own_data ;;
+  own-data) own_data "$@" ;;
   data-owned) data_owned ;;
   has-data) has_data ;;
   give-up) touch "$consent" ;;
@@ -63,6 +64,8 @@ case "$task" in
   # The first master of a new cluster may have no data nodes yet.
   settle) settled || settle; [ "$(get "$here" '/_cat/health?h=node.data' 2>/dev/null | xargs)" = 0 ] || wait_whole 1 ;;
   await-answer) await answers 'did not respond' ;;
+  started) answers || die "$name is not responding. Its last error: $(last_error)" ;;
+  started-or-exited) answers || ! systemctl is-active --quiet elasticsearch ;;
   undrain) release ;;
   whole) whole "${1:?how many nodes}" || { [ -z "${2:-}" ] || echo "moved $(progress)"; exit 1; } ;;
   wait-whole) release_and_wait "${1:?how many nodes}" ;;

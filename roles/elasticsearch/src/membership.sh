@@ -50,6 +50,11 @@ settled() {
 
 restarts() { count=$(systemctl show --property=NRestarts --value elasticsearch 2>/dev/null) || :; echo "${count:-0}"; }
 
+last_error() {
+  error=$(journalctl -u elasticsearch -n 500 -o cat | grep -E '\w(Exception|Error): |check failure|Unrecognized' | tail -n 1)
+  echo "${error:-see journalctl -u elasticsearch}"
+}
+
 # usage: await CHECK FAILURE
 await() {
   end=$(($(date +%s) + 300)) first_restarts=$(restarts)

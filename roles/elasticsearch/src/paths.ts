@@ -31,3 +31,4 @@ export const LONGEST_MS = 7 * 24 * 3_600_000;
 export const programsOf = (version: string): string => `${RELEASES}/${version}`;
 
 export const RETURNED_UNIT = 'elasticsearch-returned.service';
+export const SEED_HOSTS = `${CONFIG}/unicast_hosts.txt`;

@@ -25,9 +25,21 @@ data_owned() {
   done
 }
 
+# usage: own_other_files DIRECTORY…
+# Changes only the files with the data's previous IDs, and none of root's.
+own_other_files() {
+  state=$data/_state
+  [ -e "$state" ] || state=$data/nodes/0/_state
+  chown=$(command -v gnuchown || echo chown)
+  find -H "$@" -uid "$(stat -c %u "$state")" ! -uid 0 -execdir "$chown" -h "$owner" {} +
+  find -H "$@" -gid "$(stat -c %g "$state")" ! -gid 0 -execdir "$chown" -h ":$account" {} +
+}
+
+# usage: own_data OTHER_DIRECTORY…
 # `_state` goes last, so that data_owned fails after an interruption.
 own_data() {
   cd "$data" || return 1
+  own_other_files "$@"
   find . -mindepth 1 ! -path ./_state ! -path ./nodes/0/_state ! -name '.rolecall-*' ! -name lost+found \
     -execdir "$(command -v gnuchown || echo chown)" -h "$owner:$account" {} +
   find . -maxdepth 3 -name _state -execdir "$(command -v gnuchown || echo chown)" -h "$owner:$account" {} +

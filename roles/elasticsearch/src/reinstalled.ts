@@ -2,7 +2,7 @@ import { type Answers, type ClusterRecord, command, type Declared, type Host, va
 import type { Origin } from './answers.ts';
 import { task } from './config.ts';
 import type { Params } from './params.ts';
-import { LONGEST_MS } from './paths.ts';
+import { CONFIG, LOGS, LONGEST_MS } from './paths.ts';
 import type { Before } from './take-over.ts';
 import type { Decision } from './topology.ts';
 
@@ -40,10 +40,14 @@ export const reinstallWarnings = (reinstalled: Reinstalled): readonly string[] =
       `${host} was reinstalled, and starts with the data on its disk. Rolecall cannot tell whether that is the latest copy, so check that the right volume is mounted`,
   );
 
+/** A shared repository is left alone, because the other nodes still use the previous ID. */
+const localRepositories = ({ repositories }: Params['snapshots']): readonly string[] =>
+  Object.values(repositories).flatMap((repository) => (repository.type === 'local' ? [repository.location] : []));
+
 /** A new system may give the server's account another user ID. */
-export const ownData = ({ user, data }: Params): Declared =>
+export const ownData = ({ user, data, snapshots }: Params): Declared =>
   command(`make ${user} the owner of the data in ${data}`, {
-    argv: task('own-data'),
+    argv: task('own-data', CONFIG, LOGS, ...localRepositories(snapshots)),
     unless: task('data-owned'),
     timeoutMs: LONGEST_MS,
     onInterrupted: 'rerun',

@@ -34,8 +34,10 @@ import {
   unitText,
 } from './config.ts';
 import { giveUp } from './data.ts';
+import { awaitRestart, undoPolicy } from './failed-restart.ts';
 import { copyConfig, stopPrevious } from './hand-over.ts';
 import { jvmFiles } from './jvm.ts';
+import { settingsInEffect } from './live-settings.ts';
 import { MEMBER_PROGRAM } from './member-program.ts';
 import { paramsOn } from './nodes.ts';
 import type { Params } from './params.ts';
@@ -52,6 +54,7 @@ import {
   PASSWORD,
   RELEASES,
   RETURNED_UNIT,
+  SEED_HOSTS,
   TLS,
 } from './paths.ts';
 import { pluginComments, plugins } from './plugins.ts';
@@ -119,7 +122,7 @@ const password = (given: Params): readonly Declared[] => {
 
 /** A change to these files needs no restart. */
 const supportFiles = (host: Host, peers: readonly Host[], given: Params): readonly Declared[] => [
-  file(`${CONFIG}/unicast_hosts.txt`, { content: seedHosts(peers, given) }),
+  file(SEED_HOSTS, { content: seedHosts(peers, given) }),
   ...keepPreviousPassword(given),
   file(CLIENT, { content: clientConfig(given), group: ACCOUNT, mode: 0o640 }),
   ...password(given),
@@ -238,9 +241,16 @@ export function resources(shared: Context): readonly Declared[] {
     ownData(params),
     allowFirstStart(context),
     stopPrevious(host, decided),
-    service('elasticsearch', { enabled: true, running: true, restartOn: [...installed, ...conf, ...s3, daemon] }),
+    service('elasticsearch', {
+      enabled: true,
+      running: true,
+      restartOn: [...installed, ...conf, ...s3, daemon],
+      undoFailedRestart: undoPolicy(params),
+    }),
+    ...awaitRestart(host, decided),
     settle(decided),
     labelData(),
     ...quorum(params, decided),
+    ...(decided.recovering === undefined ? [settingsInEffect(params)] : []),
   ];
 }

@@ -16,6 +16,7 @@ import {
 import { isWhole, readMembers, readNode, readOrigin } from './answers.ts';
 import { securityOf, task, urlOf } from './config.ts';
 import { data } from './data.ts';
+import { askIndexes, indexWarnings } from './existing-indexes.ts';
 import { askFound } from './found.ts';
 import { checkHeap } from './heap.ts';
 import { askJavaVersion, checkJava } from './java.ts';
@@ -25,7 +26,7 @@ import { order } from './order.ts';
 import { readOverview, restartWarning } from './overview.ts';
 import { type Params, params } from './params.ts';
 import { passwordChecks } from './password.ts';
-import { ACCOUNT, DATA, DATA_LABEL, FOUNDING, LONGEST_MS, MEMBER_OF, MEMBER_SETTINGS } from './paths.ts';
+import { ACCOUNT, DATA, DATA_LABEL, FOUNDING, LONGEST_MS, MEMBER_OF, MEMBER_SETTINGS, SEED_HOSTS } from './paths.ts';
 import { newPlugins } from './plugins.ts';
 import { askReadiness, readinessWarnings } from './readiness.ts';
 import { decommission, move, replace } from './recipes.ts';
@@ -37,6 +38,7 @@ import { backup, drill, restore } from './snapshots/recipes.ts';
 import { checkRepositories, repositoryChecks } from './snapshots/resources.ts';
 import { ADOPTED_UNITS, previousServers, takeOver } from './take-over.ts';
 import { type Decision, decide, expectedNodeCount } from './topology.ts';
+import { checkTransportPort } from './transport-port.ts';
 import { upgrade } from './upgrade.ts';
 import { checkProduct, maintenanceWarnings, readDataVersion } from './version.ts';
 
@@ -93,9 +95,11 @@ export const elasticsearch = defineRole({
     origin: () => ask.file(MEMBER_OF, { parse: readOrigin }),
     dataOrigin: ({ host, params }) => ask.file(`${paramsOn(host, params).data}/${DATA_LABEL}`, { parse: readOrigin }),
     members: () => ask.file(MEMBER_SETTINGS, { parse: readMembers }),
+    seeds: () => ask.file(SEED_HOSTS, { parse: ({ content }) => content }),
     java: ({ params }) => askJavaVersion(params),
     overview: () => ask.command(evidence('overview'), { ...AS_CLIENT, timeoutMs: LOOK_MS, parse: readOverview }),
     readiness: ({ params }) => askReadiness(params),
+    indexes: ({ params }) => askIndexes(params),
     dataVersion: ({ host, params }) =>
       ask.command(['sh', '-c', DATA_VERSION, 'data-version', paramsOn(host, params).data], {
         reads: 'everything',
@@ -114,6 +118,8 @@ export const elasticsearch = defineRole({
     for (const host of peers) checkSettings(paramsOn(host, params));
     for (const host of peers) checkHeap([host], paramsOn(host, params));
     checkRepositories(peers, params);
+    const members = valuesByHost(answers.origin).map(([host]) => host);
+    checkTransportPort(answers.seeds, members, params.ports.transport);
     const unused = checkNodes(peers, params);
     const ineligible = peers.filter((host) => !isMasterEligible(host, params)).map(({ name }) => name);
     const { previous, warnings: leftovers } = previousServers(answers.found);
@@ -133,6 +139,7 @@ export const elasticsearch = defineRole({
       ...leftovers,
       ...reinstallWarnings(reinstalled),
       ...readinessWarnings(params, answers.readiness),
+      ...(decision.master === null ? [] : indexWarnings(params, answers.indexes)),
     ];
     const warning = peers.length > 1 && decision.master !== null ? restartWarning(answers) : undefined;
     const lacksManifests = decision.nodes.some((name) => answers.dataProgram?.[name]?.is === 'absent');
