@@ -27,6 +27,7 @@ import { certificates } from './encryption.ts';
 import { guardOf, memberData } from './guard.ts';
 import * as install from './installation.ts';
 import { jobs } from './jobs.ts';
+import { settingsInEffect } from './live-settings.ts';
 import { exporter } from './metrics.ts';
 import { type Params, params } from './params.ts';
 import * as at from './paths.ts';
@@ -39,6 +40,7 @@ import { rhelResources } from './rhel.ts';
 import { repairSlot } from './slots.ts';
 import { readExisting, readExistingRing, readHostState } from './survey.ts';
 import { type Decision, decide, isClusterHealthy, isUp, joinMode, order } from './topology.ts';
+import { askConfigured } from './unsafe-changes.ts';
 import { upgrade } from './upgrade.ts';
 import { refuseUnpreparedUpgrade } from './upgrade-path.ts';
 import { seriesOf } from './versions.ts';
@@ -49,6 +51,21 @@ const DAY_MS = 24 * HOUR_MS;
 /** Maximum command timeout. The join command detects stalls itself. */
 const MAX_TIMEOUT_MS = 7 * DAY_MS;
 
+/**
+ * Earlier settings may not read the data that the failed start wrote, or may grant access that the site revokes. The
+ * unit's scripts would keep using the new Java and ports.
+ */
+function undoPolicy({ release, java, ports, authorizer, clientsOn, user, settings }: Params) {
+  const critical = Object.entries(settings)
+    .filter(([name]) =>
+      /^(storage_compatibility_mode|sstable)$|(_encryption_options|authorizer|authenticator)$/.test(name),
+    )
+    .map((setting) => JSON.stringify(setting, (key, value) => (/password|parameters/.test(key) ? undefined : value)));
+  return {
+    unlessChanged: [release.version, java.home, JSON.stringify(ports), authorizer, clientsOn, user, ...critical],
+  };
+}
+
 /** Joins the ring if the host has no data, runs the service, and reloads certificates and seeds without a restart. */
 function running(host: Host, given: Params, decided: Decision, restartOn: readonly Declared[]): readonly Declared[] {
   return [
@@ -58,7 +75,12 @@ function running(host: Host, given: Params, decided: Decision, restartOn: readon
       timeoutMs: given.startWithin + 5 * MINUTE_MS,
       onInterrupted: 'rerun',
     }),
-    service('cassandra', { enabled: true, running: true, restartOn: [...restartOn] }),
+    service('cassandra', {
+      enabled: true,
+      running: true,
+      restartOn: [...restartOn],
+      undoFailedRestart: undoPolicy(given),
+    }),
     command('restart Cassandra if it has withdrawn from the ring', {
       argv: task('revive'),
       unless: task('gossiping'),
@@ -156,6 +178,7 @@ function resources(member: install.Member): readonly Declared[] {
     ...guardOf(member),
     ...install.storageMode(member),
     ...running(host, given, decided, [server, ...conf, daemon, ...unreloadable]),
+    ...settingsInEffect(member),
     ...timers(host, peers, given),
   ];
 }
@@ -183,6 +206,7 @@ export const cassandra = defineRole({
     ring: () => ask.command(inspect('ring'), { timeoutMs: NODETOOL_MS, parse: readRing }),
     origin: () => ask.file(at.MEMBER, { parse: readOrigin }),
     version: () => ask.file(at.VERSION, { parse: ({ content }) => content.trim() }),
+    configured: askConfigured,
     other: () =>
       ask.command(['sh', '-c', text.LOOK_PROGRAM], {
         reads: 'everything',

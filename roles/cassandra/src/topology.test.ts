@@ -98,7 +98,12 @@ describe('bootstrap and membership', () => {
 
   test.each<[string, Observed, Partial<Params>, RegExp]>([
     ['another name', live(names), { cluster: 'two' }, /cannot change cluster of db-1 from one to two/],
-    ['a different number of tokens', live(names), { tokens: 32 }, /tokens of db-1 from 16/],
+    [
+      'a different number of tokens',
+      live(names),
+      { tokens: 32 },
+      /tokens of db-1 from 16.*Restore the previous value.*second cluster/,
+    ],
     ['a member that is not in the site', live(['db-1'], [...all, ringMember(9)]), {}, /10\.0\.0\.9 is a member/],
     [
       'replacing a member that is up',

@@ -6,6 +6,7 @@ import { partsNeeded } from './parts.ts';
 import { acrossRacks, checkRacks, rackOf } from './racks.ts';
 import type { HostState } from './survey.ts';
 import { type Candidate, candidates, type Found } from './take-over.ts';
+import { refuseUnsafeChanges } from './unsafe-changes.ts';
 import { checkRelease, checkStorageMode, type MajorUpgrade, majorUpgrade } from './upgrade-path.ts';
 
 export interface Decision {
@@ -44,6 +45,7 @@ export interface Observed extends Found {
   readonly origin: Answers<Origin>;
   /** The version that last ran on each member's data. */
   readonly version: Answers<string>;
+  readonly configured?: Answers<string>;
   readonly state?: Answers<HostState>;
   readonly concerns?: Answers<readonly string[]>;
   readonly singleCopy?: Answers<readonly string[]>;
@@ -78,8 +80,16 @@ export function validateTopologyParams(peers: readonly Host[], params: Params): 
   }
 }
 
+const NEW_CLUSTER = 'Restore the previous value. To use another, create a second cluster and copy the data to it';
+
+/** A replacement inherits its predecessor's tokens, so it cannot change any of these settings. */
+const adviceFor = (key: string, instance: string): string =>
+  key === 'rack'
+    ? `Restore the previous label. To use another rack, then run controller move ${instance} NEW_HOST with a host in that rack`
+    : NEW_CLUSTER;
+
 /** Rejects changes to the settings that are fixed once a member has joined. */
-function checkOrigins(origins: Answers<Origin>, { peers, params }: Pick<View, 'peers' | 'params'>): void {
+function checkOrigins(origins: Answers<Origin>, { use = 'cassandra', peers, params }: View): void {
   for (const [host, was] of valuesByHost(origins)) {
     const peer = peers.find(({ name }) => name === host);
     if (peer === undefined) continue;
@@ -92,13 +102,13 @@ function checkOrigins(origins: Answers<Origin>, { peers, params }: Pick<View, 'p
     for (const key of ['cluster', 'datacenter', 'rack', 'tokens'] as const) {
       if (was[key] === is[key]) continue;
       refuse(
-        `cannot change ${key} of ${host} from ${was[key]} to ${is[key]} after it has joined: replace the member instead`,
+        `cannot change ${key} of ${host} from ${was[key]} to ${is[key]} after it has joined. ${adviceFor(key, `${use}@${host}`)}`,
       );
     }
     for (const [key, desired] of Object.entries(layoutOf(params))) {
       const before = was.layout?.[key] ?? DEFAULT_LAYOUT[key];
       if (before === desired) continue;
-      refuse(`cannot change ${key} of ${host} from ${before} to ${desired}: move the data to a new cluster instead`);
+      refuse(`cannot change ${key} of ${host} from ${before} to ${desired}. ${NEW_CLUSTER}`);
     }
   }
 }
@@ -179,7 +189,8 @@ export function decide(view: View & { readonly answers: Observed }): Decision {
   const withData = valuesByHost(answers.origin).map(([host]) => host);
   const found = candidates(answers, withData, peers, params);
   validateTopologyParams(peers, params);
-  checkOrigins(answers.origin, { peers, params });
+  checkOrigins(answers.origin, view);
+  refuseUnsafeChanges(answers.configured, withData, params);
   const past = history(view, answers, found);
   const rings = [...valuesByHost(answers.ring), ...found.map(({ host, ring }) => [host, ring] as const)];
   const ring = mergeRings(rings);
