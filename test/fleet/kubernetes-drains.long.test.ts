@@ -116,7 +116,8 @@ test('a rollback restores labels and taints', async () => {
 test('a worker whose kubelet does not start stays cordoned, until a rollback brings it back', async () => {
   const settings = '/etc/kubernetes/kubelet.conf.d/50-rolecall.conf';
   const before = await fleet.host(FIRST).readFile(settings);
-  const outcome = await apply('settings: { ...node.settings, maxPods: -1 },');
+  // The agent does not undo a restart that also changed who has access.
+  const outcome = await apply('settings: { ...node.settings, maxPods: -1, readOnlyPort: 0 },');
   expect(outcome).toEqual(failed('must not be a negative number'));
   expect(await cordoned()).toEqual([`node/${FIRST}`]);
   await succeed(fleet, ['rollback', /^run (\S+) failed/m.exec(outcome.output)?.[1] ?? outcome.output, '-y'], LONG);

@@ -1,4 +1,4 @@
-import { type Answers, type ClusterRecord, type Host, type RawAnswers, refuse } from '@rolecall/roles';
+import { type Answers, type ClusterRecord, type Host, type RawAnswers, refuse, valuesByHost } from '@rolecall/roles';
 import { DATA } from './paths.ts';
 
 /** A host's existing Kubernetes state. */
@@ -14,6 +14,8 @@ export interface Found {
   readonly withoutManifests?: true;
   /** Checksum of the CA certificate, which identifies the cluster. */
   readonly authority?: string;
+  /** Whether the API server uses a `local` or an `external` etcd. */
+  readonly etcd?: string;
   /** Version of the host's control plane. */
   readonly version?: string;
   /** The immutable settings of the host's cluster. */
@@ -34,6 +36,7 @@ export function readFound({ stdout }: RawAnswers['command']): Found {
   const authority = /^authority (\w+)$/m.exec(stdout)?.[1];
   const is = has('control-plane') ? 'control plane' : has('node') ? 'node' : 'nothing';
   const version = /^version (\S+)$/m.exec(stdout)?.[1];
+  const etcd = /^etcd (\w+)$/m.exec(stdout)?.[1];
   const fixed = Object.fromEntries(
     [...stdout.matchAll(/^(endpoint|pods|services) (\S+)$/gm)].map(([, key, value]) => [key, value]),
   );
@@ -44,6 +47,7 @@ export function readFound({ stdout }: RawAnswers['command']): Found {
     ...(has('no-manifests') ? { withoutManifests: true } : {}),
     ...(has('keys') ? { hasKeys: true } : {}),
     ...(authority === undefined ? {} : { authority }),
+    ...(etcd === undefined ? {} : { etcd }),
     ...(version === undefined ? {} : { version }),
     ...(Object.keys(fixed).length === 0 ? {} : { fixed }),
   };
@@ -96,6 +100,15 @@ function checkImmutableSettings(
         `the cluster on ${name} was created with ${key} ${value}, which cannot be changed to ${requested}: set ${key}: '${value}' in the site`,
       );
     }
+  }
+}
+
+/** Rejects a switch of etcd. The data would stay where it is, but without its start guard and backups. */
+export function checkEtcdPlacement(found: Answers<Found>, desired: 'local' | 'external'): void {
+  for (const [name, { is, etcd = desired }] of valuesByHost(found)) {
+    if (is !== 'control plane' || etcd === desired) continue;
+    const advice = etcd === 'local' ? 'remove `etcd` from the site' : 'set `etcd` to the one that it uses';
+    refuse(`the etcd of ${name} is ${etcd}, and the role cannot move its data: ${advice}`);
   }
 }
 

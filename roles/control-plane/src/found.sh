@@ -16,6 +16,11 @@ if [ -e new-keys ] || { [ -s pki/ca.key ] && [ -s pki/sa.key ]; }; then
   echo keys
 fi
 sed -n 's/.*image: .*kube-apiserver:v\([0-9.]*\)$/version \1/p' manifests/kube-apiserver.yaml 2>/dev/null || :
+servers=$(sed -n 's/.*--etcd-servers=//p' manifests/kube-apiserver.yaml 2>/dev/null) || :
+case $servers in
+  https://127.0.0.1:2379 | 'https://[::1]:2379') [ ! -e manifests/etcd.yaml ] || echo 'etcd local' ;;
+  ?*) [ -e manifests/etcd.yaml ] || echo 'etcd external' ;;
+esac
 # The cluster's immutable settings.
 [ ! -e manifests/kube-apiserver.yaml ] || [ -e founding ] || {
   sed -n 's|^ *server: https://|endpoint |p' admin.conf

@@ -52,6 +52,19 @@ describe('a control plane', () => {
     expect(joinModes(false)).toEqual(['join', 'join', 'join']);
   });
 
+  test('checks the parameters that only apply to a new cluster, as Kubernetes spells them', () => {
+    const more = {
+      names: ['kube.example.org'],
+      proxy: { mode: 'ipvs', ipvs: { syncPeriod: '90s', minSyncPeriod: '0.5s' } },
+    };
+    expect(found(resources('control-1', more), 'liveSettings:control plane')).toHaveProperty('expected', {
+      'names: kube.example.org': 'certified',
+      'proxy.mode': 'ipvs',
+      'proxy.ipvs.syncPeriod': '1m30s',
+      'proxy.ipvs.minSyncPeriod': '500ms',
+    });
+  });
+
   test('has a stable endpoint, with or without a load balancer', () => {
     const config = (more: object) => found(resources('control-1', more), 'file:/etc/kubernetes/kubeadm.yaml')?.content;
     expect(config({})).toContain('"controlPlaneEndpoint": "control-plane.internal:6443"');

@@ -34,8 +34,9 @@ import {
   NODE_RBAC_MANIFESTS,
   settingsText,
 } from './config.ts';
-import { type Decision, decide, readFound } from './decide.ts';
+import { checkEtcdPlacement, type Decision, decide, readFound } from './decide.ts';
 import { etcdData, etcdGuard, reusesData } from './guard.ts';
+import { settingsInEffect } from './live-settings.ts';
 import { API_PORT, ETCD_PORTS, JOIN_PORT, KUBELET_PORT } from './network.ts';
 import { type Params, params, type Restoring } from './params.ts';
 import { ACCESS, CERTIFICATES, CONFIG, ETCD, ETCD_TLS, PROGRAM, SETTINGS, TLS } from './paths.ts';
@@ -144,6 +145,7 @@ export const controlPlane = defineRole({
     const { pods, services, release } = params;
     refuseTaken(peers, { pods, services });
     const desired = { endpoint: endpointOf(params, use), pods, services, version: release.version };
+    checkEtcdPlacement(answers.found, params.etcd === undefined ? 'local' : 'external');
     return decide(peers, record, answers.found, desired, use);
   },
   // The bootstrap node goes first, because the others join it.
@@ -192,10 +194,11 @@ export const controlPlane = defineRole({
       }),
       // Upgrade the API server before restarting kubelet, which must not be newer.
       ...(decided.founds ? [] : [upgrade(params)]),
-      ...running(params, own),
+      ...running(host, params, own),
       ...tokens(host, params),
       ...certificates(),
       ...inService(),
+      settingsInEffect(host, params),
       ...emptyDirWarning(params),
     ];
   },

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { DRAIN_PROGRAM, NODE_PROGRAM, TEST_POD_PROGRAM } from './programs.ts';
+import { DRAIN_PROGRAM, NODE_PROGRAM, POD_TRAFFIC_PROGRAM, TEST_POD_PROGRAM } from './programs.ts';
 
 /** These tests run the real node scripts in a temporary directory, with stubs for kubectl, ctr, curl and the clock. */
 let root = '';
@@ -27,6 +27,7 @@ case "$*" in
   *" patch "*) echo "$last" >>patches ;;
   *daemonset\\ kube-proxy*) head -n 1 proxy; sed -i 1d proxy ;;
   *items*conditions*) cat all-ready ;;
+  *InternalIP*) echo 10.0.0.1 ;;
   *managedFields*) cat cordon ;;
   *" nodes "*) cat workers ;;
   *allocatable*) echo 2 ;;
@@ -36,7 +37,12 @@ esac`;
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'rolecall-drain-'));
-  const programs = { node: NODE_PROGRAM, drain: DRAIN_PROGRAM, 'test-pod': TEST_POD_PROGRAM };
+  const programs = {
+    node: NODE_PROGRAM,
+    drain: DRAIN_PROGRAM,
+    'test-pod': TEST_POD_PROGRAM,
+    'pod-traffic': POD_TRAFFIC_PROGRAM,
+  };
   for (const [name, text] of Object.entries(programs)) {
     write(`/lib/kubernetes-${name}`, text.replaceAll(/(?<![\w.}])\/(etc|var|run|opt)\//g, `${root}/$1/`));
   }
@@ -48,7 +54,8 @@ beforeEach(() => {
   fake(KUBECTL, FAKE_KUBECTL);
   fake('/bin/ctr', 'cat manifests/*.yaml >started; echo "$([ "$3" = tasks ] && echo "c1 7 RUNNING" || echo c1)"');
   fake('/bin/date', 'echo $(($(cat clock) + 20)) >later; mv later clock; cat clock');
-  for (const name of ['curl', 'sleep', 'journalctl']) fake(`/bin/${name}`, '');
+  for (const name of ['curl', 'sleep', 'journalctl', 'systemctl', 'nsenter', 'iptables-save', 'nft'])
+    fake(`/bin/${name}`, '');
   const files = {
     clock: '0',
     cordon: '||',
@@ -112,13 +119,18 @@ describe('a drain', () => {
     expect([drain(['drained']), lines('proxy').length > 90]).toEqual([passes, true]);
   });
 
-  test('of a control plane is skipped if its pods have nowhere to go, or the API is down', () => {
+  test('of a control plane is skipped if its pods have nowhere to go, and refused while the API is down', () => {
     write('/etc/kubernetes/node.conf', "name='control-1'\npart='control-plane'\n");
     write('/etc/kubernetes/admin.conf', 'x');
     write('replies', 'drained\n');
     write('workers', 'control-1 <none> True\nworker-1 true True\nworker-2 <none> Unknown\n');
     expect(node('drain-if-possible', '600')).toEqual(passes);
     rmSync(inside('workers'));
+    expect(node('drain-if-possible', '600')).toEqual(fails('pass --allow-downtime'));
+    const env = { PATH: `${inside('/bin')}:${process.env.PATH}`, ROLECALL_ALLOW_DOWNTIME: '1' };
+    expect(spawnSync(inside('/lib/kubernetes-node'), ['drain-if-possible', '600'], { env }).status).toBe(0);
+    // A stopped kubelet could not evict anything.
+    fake('/bin/systemctl', 'exit 3');
     expect([node('drain-if-possible', '600').status, lines('patches')]).toEqual([0, []]);
     fake('/bin/curl', 'printf ok');
     expect(node('drain-if-possible', '600')).toEqual(fails('the API server is ready'));
@@ -210,6 +222,16 @@ describe('the test pod', () => {
     expect([node('undrain'), lines('patches')]).toEqual([fails('stays cordoned'), []]);
     write('/etc/containerd/config.toml', '  sandbox_image = "pause:2"\n');
     expect(node('ready')).toEqual(passes);
+  });
+
+  test('is due again behind a new firewall, and fails until that lets its traffic through', () => {
+    expect(run('test-pod', 'run')).toEqual(passes);
+    fake('/bin/iptables-save', 'echo ":FORWARD DROP [0:0]"');
+    fake('/bin/nsenter', 'exit 28');
+    expect(run('test-pod', 'passed').status).toBe(1);
+    expect(run('test-pod', 'run')).toEqual(fails('ufw route allow from 10.244.0.0/16'));
+    fake('/bin/nsenter', '[ "$3" = 7 ]');
+    expect([run('test-pod', 'run'), run('test-pod', 'passed')]).toEqual([passes, passes]);
   });
 
   test('is postponed on a full node, where it would evict another pod', () => {

@@ -108,7 +108,15 @@ drain() {
   fi
 }
 
-# A control plane must stay changeable while it is the only node, and while the API is down, which the change may repair.
+# The change may be what repairs the API, but only the operator can accept that it disrupts a node that still runs pods.
+skip_without_api() {
+  if [ "${ROLECALL_ALLOW_DOWNTIME:-}" != 1 ] && systemctl is-active --quiet kubelet; then
+    die "Could not drain node $name, because the API server is not responding. Apply again once it is back, or pass --allow-downtime to change the node with its pods on it."
+  fi
+  echo "Node $name was not drained, because the API server is not responding."
+}
+
+# A control plane must stay changeable while it is the only node.
 drain_if_possible() {
   # In a cluster that is being adopted, nodes are not yet allowed to drain themselves.
   [ ! -s /etc/kubernetes/admin.conf ] || kubeconfig=/etc/kubernetes/admin.conf
@@ -117,7 +125,7 @@ drain_if_possible() {
     [ "$(date +%s)" -lt "$end" ] || {
       [ "$(curl -sk --noproxy '*' --max-time 5 "https://$endpoint/readyz")" != ok ] ||
         die "Could not drain node $name: the API server is ready, but listing nodes with $kubeconfig failed. Check that file with: kubeadm certs check-expiration"
-      echo "Node $name was not drained, because the API server is not responding."
+      skip_without_api
       return
     }
     sleep 2

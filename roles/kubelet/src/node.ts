@@ -14,7 +14,6 @@ import {
   link,
   pkg,
   scriptsContext,
-  service,
   servicesAuthority,
   swap,
   sysctl,
@@ -27,16 +26,30 @@ import { containerd, containerdPackages, pinningWarning } from './containerd.ts'
 import { labelsAndTaints } from './labels.ts';
 import { endpointAddresses, hostNetwork, routes } from './network.ts';
 import type { Join, NodeParams } from './params.ts';
-import { DRAIN, IMAGES, JOIN_TLS, KUBELET_SETTINGS, NODE, PROGRAMS, RELEASE, SETTINGS, TEST_POD } from './paths.ts';
+import {
+  DRAIN,
+  IMAGES,
+  JOIN_TLS,
+  KUBELET_SETTINGS,
+  NODE,
+  POD_TRAFFIC,
+  PROGRAMS,
+  RELEASE,
+  SETTINGS,
+  TEST_POD,
+} from './paths.ts';
 import {
   DRAIN_PROGRAM,
   IS_UPGRADED_PROGRAM,
   MAY_BECOME_PROGRAM,
+  MAY_TAKE_OVER_PROGRAM,
   NODE_PROGRAM,
+  POD_TRAFFIC_PROGRAM,
   SUPPORTED_PROGRAM,
   TEST_POD_PROGRAM,
 } from './programs.ts';
 import { rhelResources, supportedOnRhel } from './rhel.ts';
+import { checkpointReset, kubeletService } from './service.ts';
 
 function toolsOn(host: Host): readonly string[] {
   const { iptables, conntrack } = distributionOf(host).packages;
@@ -123,6 +136,10 @@ export const brought = ({ host, params, cluster, part }: Becoming): readonly Dec
     hint: 'If it belongs to another cluster, first remove it from that cluster (kubectl drain, kubectl delete node) and reset it (kubeadm reset).',
   }),
   supported(host, params),
+  assert('the configuration of containerd and kubelet can be replaced', {
+    command: ['sh', '-c', MAY_TAKE_OVER_PROGRAM],
+    hint: 'Change the host as described, and apply again.',
+  }),
   ...toolsOn(host).map((name) => pkg(name)),
   ...containerdPackages(params),
   ...(distributionOf(host).family === 'rhel' ? rhelResources(host, params) : []),
@@ -140,6 +157,7 @@ export const brought = ({ host, params, cluster, part }: Becoming): readonly Dec
     }),
   }),
   file(DRAIN, { content: DRAIN_PROGRAM, mode: 0o755 }),
+  file(POD_TRAFFIC, { content: POD_TRAFFIC_PROGRAM, mode: 0o755 }),
   file(TEST_POD, { content: TEST_POD_PROGRAM, mode: 0o755 }),
   file(NODE, { content: NODE_PROGRAM, mode: 0o755 }),
   ...(params.images === undefined ? [] : [...pinningWarning(host, params), ...images('nodes', params.images)]),
@@ -178,6 +196,7 @@ export const prepared = (setup: Becoming): readonly Declared[] => [
   file(KUBELET_SETTINGS, { content: kubeletSettings(setup.params) }),
   unit('kubelet.service', { content: KUBELET_UNIT }),
   unit('kubelet.service', { dropIn: 'rolecall', content: kubeletCommand(setup.host) }),
+  ...checkpointReset(),
 ];
 
 /** kubeadm itself waits up to four minutes for a node's first start. */
@@ -201,21 +220,8 @@ export const upgrade = ({ name }: Host, { release: { version } }: NodeParams): D
   });
 
 /** Declares everything that is needed after the host has joined. */
-export function running(params: NodeParams, { network }: Pick<Cluster, 'network'>): readonly Declared[] {
-  return [
-    service('kubelet', {
-      enabled: true,
-      running: true,
-      restartOn: [
-        `artifact:${RELEASE}`,
-        `file:${KUBELET_SETTINGS}`,
-        'unit:kubelet.service',
-        'unit:kubelet.service.d/rolecall.conf',
-      ],
-    }),
-    ...(network === 'routes' ? routes() : []),
-    ...labelsAndTaints(params),
-  ];
+export function running(host: Host, params: NodeParams, { network }: Pick<Cluster, 'network'>): readonly Declared[] {
+  return [...kubeletService(host, params), ...(network === 'routes' ? routes() : []), ...labelsAndTaints(params)];
 }
 
 /** Declare these last. They fail the apply on a node that cannot run pods, and keep failing until it can. */

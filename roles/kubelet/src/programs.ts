@@ -16,3 +16,11 @@ export const SUPPORTED_PROGRAM = programText(new URL('./supported.sh', import.me
 export const IS_UPGRADED_PROGRAM = programText(new URL('./is-upgraded.sh', import.meta.url));
 /** Keeps the control planes' addresses current in the pods' copies of /etc/hosts. */
 export const POD_HOSTS_PROGRAM = programText(new URL('./pod-hosts.sh', import.meta.url));
+/** Detects a firewall that drops the traffic of pods. */
+export const POD_TRAFFIC_PROGRAM = programText(new URL('./pod-traffic.sh', import.meta.url));
+/** Lets kubelet start after a change of its CPU or memory policy. */
+export const RESET_CHECKPOINTS_PROGRAM = programText(new URL('./reset-checkpoints.sh', import.meta.url));
+/** Finds settings that kubelet ignores. */
+export const LIVE_SETTINGS_PROGRAM = programText(new URL('./live-settings.sh', import.meta.url));
+/** Refuses to replace a configuration whose data directory or flags would be lost. */
+export const MAY_TAKE_OVER_PROGRAM = programText(new URL('./may-take-over.sh', import.meta.url));

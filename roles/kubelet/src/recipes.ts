@@ -27,7 +27,7 @@ const drainWith =
 /** Cordons the node and evicts its pods. If that fails, the node is uncordoned again. */
 export const drain = drainWith('drain', 'move the pods to other nodes');
 
-/** Like `drain`, for a control plane. Its pods stay if no other node can take them, or if the API is down. */
+/** Like `drain`, for a control plane. Its pods stay if no other node can take them. */
 export const drainIfPossible = drainWith('drain-if-possible', 'move the pods to other nodes if possible');
 
 /** Requires current scripts. Older ones ignore `emptyDirs`, and leave the node cordoned if its drain is blocked. */

@@ -39,7 +39,7 @@ export const kubelet = defineRole({
       ...prepared(nodeSetup({ host, params })),
       join(params),
       upgrade(host, params),
-      ...running(params, params.join),
+      ...running(host, params, params.join),
       ...inService(),
       ...emptyDirWarning(params),
     ];

@@ -1,6 +1,6 @@
 #!/bin/sh
 # usage: kubernetes-test-pod TASK
-# Verifies that this node can start a pod. A node is "Ready" even if it cannot.
+# Verifies that this node can start a pod that reaches other nodes. A node is "Ready" even if it cannot.
 #   run              starts and removes a static pod, which needs no scheduler and also runs on a cordoned node
 #   passed, failed   succeed if that was the last result with the current configuration
 #   forget           clears all results
@@ -12,6 +12,7 @@ programs=/opt/kubernetes/current
 containerd=/etc/containerd/config.toml
 settings=/etc/kubernetes/kubelet.conf.d/50-rolecall.conf
 result=/var/lib/kubelet/rolecall-test-pod
+traffic=${0%/*}/kubernetes-pod-traffic
 # Leaves time to pull the image.
 limit=120
 
@@ -88,12 +89,13 @@ END
     fi
     sleep 2
   done
+  "$traffic" test "$(ctr --namespace k8s.io tasks ls | awk -v id="$id" '$1 == id { print $2 }')"
   save passed
 }
 
 case ${1:-} in
   run) run ;;
-  passed) result_is passed || { result_is skipped && obstacle >/dev/null; } ;;
+  passed) { result_is passed && "$traffic" is-tested; } || { result_is skipped && obstacle >/dev/null; } ;;
   failed) result_is failed ;;
   forget) rm -f "$result" ;;
   *) die 'usage: kubernetes-test-pod TASK' ;;

@@ -1,13 +1,24 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { hostNetwork } from './network.ts';
 import {
   IS_UPGRADED_PROGRAM,
+  MAY_TAKE_OVER_PROGRAM,
   NODE_PROGRAM,
   POD_HOSTS_PROGRAM,
   POD_NETWORK_PROGRAM,
+  RESET_CHECKPOINTS_PROGRAM,
   SUPPORTED_PROGRAM,
 } from './programs.ts';
 
@@ -174,4 +185,41 @@ test('the standard plugins create their directory without declaring it, so it ma
       params: { argv: ['install', '-D', `/usr/lib/cni/${name}`, `/opt/cni/bin/${name}`] },
     })),
   );
+});
+
+test.each([
+  ['none', {}, true],
+  ['none', { cpuManagerPolicy: 'static' }, false],
+  ['static', { cpuManagerPolicy: 'static', cpuManagerPolicyOptions: {} }, true],
+  ['static', {}, false],
+])('a checkpoint of the CPU policy %s is kept with the settings %j: %s', (policyName, settings, isKept) => {
+  write('/var/lib/kubelet/config.yaml', '');
+  write('/var/lib/kubelet/cpu_manager_state', JSON.stringify({ policyName }));
+  write('/etc/kubernetes/kubelet.conf.d/50-rolecall.conf', JSON.stringify(settings, null, 2));
+  expect(run(RESET_CHECKPOINTS_PROGRAM)).toEqual(passes);
+  expect(existsSync(inside('/var/lib/kubelet/cpu_manager_state'))).toBe(isKept);
+});
+
+test('a checkpoint is deleted if the reserved resources change, but not for another setting', () => {
+  write('/var/lib/kubelet/memory_manager_state', '{"policyName":"Static"}');
+  const isKeptWith = (memory: string, maxPods?: number) => {
+    const settings = { memoryManagerPolicy: 'Static', systemReserved: { memory }, maxPods };
+    write('/etc/kubernetes/kubelet.conf.d/50-rolecall.conf', JSON.stringify(settings, null, 2));
+    run(RESET_CHECKPOINTS_PROGRAM);
+    return existsSync(inside('/var/lib/kubelet/memory_manager_state'));
+  };
+  expect([isKeptWith('1Gi'), isKeptWith('1Gi', 50), isKeptWith('2Gi', 50)]).toEqual([true, true, false]);
+});
+
+test("a take-over is refused if it would abandon containerd's data or drop kubelet's flags", () => {
+  fake('/bin/containerd', 'exit 1');
+  fake('/bin/systemctl', 'echo 7');
+  write('/var/lib/elsewhere/image', '');
+  write('/etc/containerd/config.toml', `root = "${inside('/var/lib/elsewhere')}"\n`);
+  expect(run(MAY_TAKE_OVER_PROGRAM)).toEqual(fails('would abandon'));
+  symlinkSync('elsewhere', inside('/var/lib/containerd'));
+  write('/etc/default/kubelet', 'KUBELET_EXTRA_ARGS=--node-ip=10.0.0.2\n');
+  expect(run(MAY_TAKE_OVER_PROGRAM)).toEqual(passes);
+  write('/etc/default/kubelet', 'KUBELET_EXTRA_ARGS="--node-ip=10.0.0.2 --root-dir=/srv/kubelet"\n');
+  expect(run(MAY_TAKE_OVER_PROGRAM)).toEqual(fails('would lose the flags --root-dir,'));
 });

@@ -1,0 +1,41 @@
+#!/bin/sh
+# usage: live-settings NAME…
+# Prints whether the running kubelet uses each of these settings, for `liveSettings`. It silently ignores unknown names,
+# and prefers its flags and later files. The values are only available from /configz, which a node may not read.
+set -eu
+export LC_ALL=C
+directory=/etc/kubernetes/kubelet.conf.d
+process=$(systemctl show --property=MainPID --value kubelet)
+if [ "$process" = 0 ]; then
+  echo 'kubelet is not running' >&2
+  exit 1
+fi
+# The program contains the JSON name of every field that it can decode.
+fields=$(grep -aoE 'json:"[A-Za-z0-9]+' "/proc/$process/exe")
+# Most flags have the name of their setting. Feature gates are merged instead of replaced.
+flags=$(tr '\0' '\n' <"/proc/$process/cmdline" | sed -n 's/^--\([^=]*\).*/\1/p' | sed -E '
+  /^feature-gates$/d
+  s/^reserved-cpus$/reservedSystemCPUs/
+  s/^pod-max-pids$/podPidsLimit/
+  s/^pod-manifest-path$/staticPodPath/
+  s/^registry-qps$/registryPullQPS/
+  s/^event-qps$/eventRecordQPS/
+  s/^image-gc-.*-threshold$/&Percent/
+  s/-//g')
+
+later_file_with() {
+  printf '%s\n' "$directory"/*.conf | sed '0,/50-rolecall.conf$/d' | xargs -rd '\n' grep -lE "^[^#]*\\b$1\"?:" | tail -n 1
+}
+
+for setting; do
+  file=$(later_file_with "$setting")
+  if ! echo "$fields" | grep -qixF "json:\"$setting"; then
+    printf '%s\tignored\ta name that this version of kubelet knows\n' "$setting"
+  elif echo "$flags" | grep -qixF -e "$setting"; then
+    printf '%s\toverridden\n' "$setting"
+  elif [ -n "$file" ]; then
+    printf '%s\toverridden\tyou to remove it from %s and restart kubelet\n' "$setting" "$file"
+  else
+    printf '%s\tused\n' "$setting"
+  fi
+done

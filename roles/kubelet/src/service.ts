@@ -1,0 +1,38 @@
+import { type Declared, file, type Host, liveSettings, service, unit, wait } from '@rolecall/roles';
+import type { NodeParams } from './params.ts';
+import { KUBELET_SETTINGS, RELEASE, RESET_CHECKPOINTS } from './paths.ts';
+import { LIVE_SETTINGS_PROGRAM, RESET_CHECKPOINTS_PROGRAM } from './programs.ts';
+
+/** Part of the unit, so that it also covers a rollback. Adding it causes no restart. */
+export const checkpointReset = (): readonly Declared[] => [
+  file(RESET_CHECKPOINTS, { content: RESET_CHECKPOINTS_PROGRAM, mode: 0o755 }),
+  unit('kubelet.service', {
+    dropIn: 'rolecall-checkpoints',
+    content: `[Service]\nExecStartPre=-${RESET_CHECKPOINTS}\n`,
+  }),
+];
+
+/** Runs kubelet, and returns to its previous settings if it rejects the new ones. */
+export function kubeletService({ address }: Host, { release, cgroups, settings }: NodeParams): readonly Declared[] {
+  const access = JSON.stringify([settings.authentication, settings.authorization, settings.readOnlyPort]);
+  const names = Object.keys({ systemReserved: true, ...settings });
+  return [
+    service('kubelet', {
+      enabled: true,
+      running: true,
+      restartOn: [
+        `artifact:${RELEASE}`,
+        `file:${KUBELET_SETTINGS}`,
+        'unit:kubelet.service',
+        'unit:kubelet.service.d/rolecall.conf',
+      ],
+      undoFailedRestart: { unlessChanged: [release.version, cgroups, access] },
+    }),
+    wait('kubelet responds', { host: address, port: 10_250, timeoutMs: 120_000 }),
+    liveSettings('kubelet', {
+      expected: Object.fromEntries(names.map((name) => [name, 'used'])),
+      command: ['sh', '-c', LIVE_SETTINGS_PROGRAM, 'live-settings', ...names],
+      waitingFor: 'you to remove its flag from /var/lib/kubelet/kubeadm-flags.env and restart kubelet',
+    }),
+  ];
+}
