@@ -23,8 +23,8 @@ cdc_raw_directory: ${DATA}/cdc_raw
 seed_provider: [{class_name: org.apache.cassandra.locator.SimpleSeedProvider, parameters: [{seeds: "${address}"}]}]
 `;
 
-const UNIT = `[Service]
-User=rows
+const unitText = (user: string): string => `[Service]
+User=${user}
 Environment=CASSANDRA_CONF=${HOME}/conf MAX_HEAP_SIZE=320M
 Environment="JVM_EXTRA_OPTS=-Dcassandra.ring_delay_ms=1000 -Dcassandra.skip_wait_for_gossip_to_settle=0 -XX:TieredStopAtLevel=1"
 ExecStart=${HOME}/bin/cassandra
@@ -37,15 +37,15 @@ WantedBy=multi-user.target
  * Installs and starts Cassandra as an admin might have done manually: from an archive, with a custom user, unit and
  * directories.
  */
-export async function cassandraByHand(host: LabHost): Promise<void> {
+export async function cassandraByHand(host: LabHost, name = 'rows', moreSettings = ''): Promise<void> {
   await host.copyTo((await artifact('cassandra-5.0')).path, '/root/cassandra.tar.gz');
   await host.exec(['apt-get', 'install', '-qy', 'openjdk-17-jre-headless'], { timeoutMs: 300_000 });
   await out(host, 'tar', '-C', '/opt', '-xf', '/root/cassandra.tar.gz');
-  await out(host, 'useradd', '--system', '--home-dir', DATA, '--create-home', 'rows');
-  await host.writeFile(`${HOME}/conf/cassandra.yaml`, settings(host.address));
-  await out(host, 'chown', '-R', 'rows:', HOME);
-  await host.writeFile('/etc/systemd/system/rows.service', UNIT);
-  await out(host, 'systemctl', 'enable', '--now', 'rows');
+  await out(host, 'useradd', '--system', '--home-dir', DATA, '--create-home', name);
+  await host.writeFile(`${HOME}/conf/cassandra.yaml`, settings(host.address) + moreSettings);
+  await out(host, 'chown', '-R', `${name}:`, HOME);
+  await host.writeFile(`/etc/systemd/system/${name}.service`, unitText(name));
+  await out(host, 'systemctl', 'enable', '--now', name);
   await until(
     'it has data',
     async () => (await host.exec(['test', '-d', `${DATA}/data/system_auth`])).exitCode === 0,

@@ -45,8 +45,13 @@ interface Frame {
 }
 
 /** Connects and logs in. `timeoutMs` applies to the connection attempt and to each request. */
-export async function cqlConnection(host: string, login: Login, timeoutMs: number): Promise<CqlConnection> {
-  const socket = connect({ host, port: 9042 });
+export async function cqlConnection(
+  host: string,
+  login: Login,
+  timeoutMs: number,
+  port = 9042,
+): Promise<CqlConnection> {
+  const socket = connect({ host, port });
   const limit = AbortSignal.timeout(timeoutMs);
   try {
     await once(socket, 'connect', { signal: limit });
@@ -58,7 +63,12 @@ export async function cqlConnection(host: string, login: Login, timeoutMs: numbe
   socket.on('error', () => undefined);
   const send = requester(socket, host, timeoutMs);
   const started = await send(STARTUP, Buffer.concat([short(1), shortText('CQL_VERSION'), shortText('3.0.0')]));
-  if (started.is === IS_AUTHENTICATE) await send(AUTH_RESPONSE, longText(`\0${login.user}\0${login.password}`));
+  if (started.is === IS_AUTHENTICATE) {
+    await send(AUTH_RESPONSE, longText(`\0${login.user}\0${login.password}`)).catch((error) => {
+      socket.destroy();
+      throw error;
+    });
+  }
   return {
     query: async (statement, values, consistency) => {
       const boundValues = [short(values.length), ...values.map(longText)];
