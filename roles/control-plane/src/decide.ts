@@ -103,11 +103,11 @@ function checkImmutableSettings(
   }
 }
 
-/** Rejects a switch of etcd. The data would stay where it is, but without its start guard and backups. */
+/** Rejects a switch of etcd. The data would not move, and would lose its start guard and backups. */
 export function checkEtcdPlacement(found: Answers<Found>, desired: 'local' | 'external'): void {
   for (const [name, { is, etcd = desired }] of valuesByHost(found)) {
     if (is !== 'control plane' || etcd === desired) continue;
-    const advice = etcd === 'local' ? 'remove `etcd` from the site' : 'set `etcd` to the one that it uses';
+    const advice = etcd === 'local' ? 'remove `etcd` from the site' : 'list its current servers in `etcd.endpoints`';
     refuse(`the etcd of ${name} is ${etcd}, and the role cannot move its data: ${advice}`);
   }
 }
