@@ -25,7 +25,7 @@ const dataDirectory = absolutePath('the data directory must be an absolute path 
 const heapSize = bytes.pipe(
   z
     .int()
-    .min(128 * 2 ** 20)
+    .min(128 * 2 ** 20, 'must be at least 128 MiB')
     .max(MAX_HEAP_BYTES, 'must be at most 31 GiB'),
 );
 

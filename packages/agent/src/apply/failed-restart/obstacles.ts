@@ -27,7 +27,7 @@ const DATA_PATHS = [
   /^\s*(dir\s+\S|StateDirectory=|- ["']?\/)/,
 ];
 const CREDENTIALS = [
-  /((?<!(proxy|cgi|sgi|grpc)_)pass(word|wd|phrase)?|secret|token|masterauth|(api|access|secret)[_-]?key)["']?[\s=:]+\S/i,
+  /((?<!(proxy|cgi|sgi|grpc)_)pass(word|wd|phrase)?|secret[\w-]*|token|masterauth|(api|access|private|signing|encryption)[_-]?key)["']?[\s=:]+\S/i,
   // A URL with a password, a Redis ACL, and a password hash.
   /:\/\/[^\s/]*:[^\s/]*@|^user \S+ on |:\$\w+\$/,
 ];

@@ -1,3 +1,4 @@
+import type { Catalog } from '@rolecall/protocol';
 import { resourceId } from '@rolecall/protocol/id-parts';
 import type { Host } from '@rolecall/resources';
 import { unitName } from '@rolecall/resources/unit-name';
@@ -8,12 +9,16 @@ import type { SnapshotRecord } from '../snapshots/record.ts';
 
 const RESET_TIMEOUT_MS = 30_000;
 
-/** Selects the snapshots of a service's own unit, and of the files that restart or reload it. */
+/** Selects the snapshots of a service's own unit, and of the files that restart or reload it, now or in `previous`. */
 export function filesOf(
   { resource: service, provider, params }: BoundResource,
   snapshots: readonly SnapshotRecord[],
+  previous?: Pick<Catalog, 'resources'>,
 ): readonly SnapshotRecord[] {
-  const triggers = new Set(provider.listensTo?.(params).map(({ because }) => because));
+  const earlier = previous?.resources.find(({ kind, key }) => kind === 'service' && key === service.key)?.params;
+  const triggers = new Set(
+    [params, earlier ?? params].flatMap((own) => provider.listensTo?.(own) ?? []).map(({ because }) => because),
+  );
   return snapshots.filter(({ resource: { kind, key, params: own } }) =>
     kind === 'unit'
       ? own.name === unitName(service.key) || triggers.has(resourceId(kind, key))

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Fault, ResourceId } from '@rolecall/protocol';
+import type { Catalog, Fault, ResourceId } from '@rolecall/protocol';
 import { partsOfAssignment, resourceId } from '@rolecall/protocol/id-parts';
 import type { Host } from '@rolecall/resources';
 import { crashOf } from '@rolecall/resources/service-watch';
@@ -108,11 +108,17 @@ async function watchStart(
   return crashes;
 }
 
+async function previousCatalog({ task, parts }: WrittenWork): Promise<Catalog | undefined> {
+  const applied = parts.journal.state.ledger.instances[task.catalog.instance]?.catalogs.at(-1);
+  return applied && parts.catalogs.get(applied);
+}
+
 async function obstacleFor(service: BoundResource, context: WrittenWork): Promise<string | undefined> {
-  const { work, task, effects, host, hide, parts } = context;
+  const { work, task, effects, host, hide } = context;
   if (work.message.checks?.noUndo !== undefined) return work.message.checks.noUndo;
   const snapshots = await context.snapshots();
-  const files = filesOf(service, snapshots);
+  const previous = await previousCatalog(context);
+  const files = filesOf(service, snapshots, previous);
   const setting = service.resource.params.undoFailedRestart;
   const neighbour = context.written.find(
     (other) =>
@@ -121,14 +127,13 @@ async function obstacleFor(service: BoundResource, context: WrittenWork): Promis
       filesOf(other, files).length > 0,
   );
   if (neighbour !== undefined) return `${neighbour.resource.key} already uses the same files`;
-  const applied = parts.journal.state.ledger.instances[task.catalog.instance]?.catalogs.at(-1);
   return whyNotUndo({
     service: service.resource,
     baseline: effects,
     written: [...snapshots, ...context.written].map(({ resource }) => resource),
     files: await Promise.all(files.map(async (file) => ({ ...file, ...(await changedLines(host, file)) }))),
     catalog: task.catalog,
-    previous: applied && (await parts.catalogs.get(applied)),
+    previous,
     secrets: hide,
   });
 }
@@ -159,7 +164,8 @@ async function undo({ services: indexes, fault }: Undoing, context: WrittenWork)
   const undone: ResourceId[] = [];
   try {
     const snapshots = await context.snapshots();
-    const files = [...new Set(services.flatMap((service) => filesOf(service, snapshots)))];
+    const previous = await previousCatalog(context);
+    const files = [...new Set(services.flatMap((service) => filesOf(service, snapshots, previous)))];
     const restorers = await bindUndo(files, pastOf(task, parts), { by: parts.binding, work: assignment, hide });
     await withOwnCommands(assignment, hide, parts, async (host) => {
       await restoreFiles(host, restorers, resources, parts.owed);

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import type { Activity, RunningContainer, RunningService } from '../../state/activity.ts';
-import { type Run, readProperties, UNSTABLE_MS } from './sampling.ts';
+import { RECOVERED_MS, type Run, readProperties, UNSTABLE_MS } from './sampling.ts';
 
 type Engine = RunningContainer['engine'];
 
@@ -8,6 +8,7 @@ interface Inspected extends RunningContainer {
   readonly exitCode: number;
   /** Whether it has just crashed, or belongs to Kubernetes or Swarm, which replace their containers at any time. */
   readonly isUnsteady: boolean;
+  readonly isCrashing: boolean;
 }
 
 const DOCKER_UNITS: readonly string[] = ['docker.service', 'snap.docker.dockerd.service'];
@@ -41,6 +42,7 @@ function parseContainer(engine: Engine, line: string): Inspected {
     number,
     string,
   ];
+  const sinceRestartMs = restarts > 0 ? Date.now() - Date.parse(startedAt) : Infinity;
   return {
     engine,
     name: name.replace(/^\//, ''),
@@ -48,8 +50,9 @@ function parseContainer(engine: Engine, line: string): Inspected {
     exitCode,
     owner: labels?.['com.docker.compose.project'] ?? labels?.PODMAN_SYSTEMD_UNIT,
     isPermanent: policy === 'always' || policy === 'unless-stopped',
+    isCrashing: sinceRestartMs < RECOVERED_MS,
     isUnsteady:
-      (restarts > 0 && Date.now() - Date.parse(startedAt) < UNSTABLE_MS) ||
+      sinceRestartMs < UNSTABLE_MS ||
       (labels?.['io.kubernetes.pod.name'] ?? labels?.['com.docker.swarm.task.id']) !== undefined,
   };
 }
@@ -89,8 +92,8 @@ async function lostAmong(
     ended.map(({ name }) => name),
   );
   return ended.filter(({ name, isPermanent }) => {
-    const { pid = 0, exitCode = 0 } = now.find((other) => other.name === name) ?? {};
-    return pid === 0 && (isPermanent || KILLED.includes(exitCode) || wasStopped(name));
+    const { pid = 0, exitCode = 0, isCrashing } = now.find((other) => other.name === name) ?? {};
+    return (pid === 0 || isCrashing) && (isPermanent || KILLED.includes(exitCode) || wasStopped(name));
   });
 }
 

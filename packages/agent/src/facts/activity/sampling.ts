@@ -20,6 +20,8 @@ const TRANSIENT = /^(rolecall-(?!controller|relay)|run-|user@|(serial-|container
 
 /** A service or container that restarted automatically this recently was not stable before a change. */
 export const UNSTABLE_MS = 60_000;
+/** How long it must have run after a crash to count as back. */
+export const RECOVERED_MS = 5_000;
 
 export const runnerUntil =
   (deadline: number): Run =>

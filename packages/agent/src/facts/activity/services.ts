@@ -1,7 +1,15 @@
 import { existsSync } from 'node:fs';
 import { readlink } from 'node:fs/promises';
 import type { Activity, RunningService } from '../../state/activity.ts';
-import { hasRestarted, type Run, readProperties, runningServices, UNSTABLE_MS, type UnitProperty } from './sampling.ts';
+import {
+  hasRestarted,
+  RECOVERED_MS,
+  type Run,
+  readProperties,
+  runningServices,
+  UNSTABLE_MS,
+  type UnitProperty,
+} from './sampling.ts';
 
 export interface LostService extends RunningService {
   /** systemd's `ActiveState`, or `crashing`. */
@@ -16,8 +24,6 @@ const AFTER = 'ActiveState,SubState,Result,UnitFileState,InvocationID,NRestarts,
 const STOPPING = 'de5b426a63be47a7b6ac3eaac82e2f6f';
 /** The journal's message that a unit's process has failed. */
 const FAILED = 'd9b373ed55a64feb8242e02dbe79a49c';
-/** How long a service must have run after a crash to count as back. */
-const RECOVERED_MS = 5_000;
 const STARTS_AT_BOOT = /^(enabled|generated)/;
 const DELETED = / \(deleted\)$/;
 

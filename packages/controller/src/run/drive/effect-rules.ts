@@ -41,6 +41,10 @@ const hasUpgraded = ({ wrote, planned }: InstanceState): boolean =>
         transactionsOf(change).some(({ steps }) => steps.some(({ action }) => action !== 'install'))),
   );
 
+/** Any command may be a migration. */
+const hasRunCommand = ({ wrote, planned }: InstanceState): boolean =>
+  wrote && (planned?.changes ?? []).some(({ kind, action }) => kind === 'command' && action === 'run');
+
 /** Decides which stops an assignment may cause, and whether a failed restart may be undone. */
 export class EffectRules {
   readonly #deps: EffectRulesDeps;
@@ -81,8 +85,11 @@ export class EffectRules {
   async #whyNoUndo({ use, host, step }: InstanceState): Promise<string | undefined> {
     const { services, log } = this.#deps;
     if (step !== undefined) return 'it is a step of a recipe';
-    const upgraded = log.state.instances.onHost(host).find(hasUpgraded);
+    const onHost = log.state.instances.onHost(host);
+    const upgraded = onHost.find(hasUpgraded);
     if (upgraded !== undefined) return `${upgraded.instance} upgraded software in this run`;
+    const earlier = onHost.find((other) => other.use !== use && hasRunCommand(other));
+    if (earlier !== undefined) return `${earlier.instance} ran a command in this run`;
     const migration = this.#migrations.get(use) ?? whyBehindMigration(services.database, log.state, use);
     this.#migrations.set(use, migration);
     return migration;

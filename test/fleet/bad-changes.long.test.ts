@@ -4,7 +4,7 @@ import { siteText } from './faults/subject.ts';
 import type { Fleet } from './harness/fleet.ts';
 import { failureOf, LONG_MS, longTest, outputOf } from './harness/one-role.ts';
 import { PODMAN } from './harness/podman.ts';
-import { shell, startShopHost, writeSite } from './side-effects/shop-host.ts';
+import { shell, shopResources, startShopHost, writeSite } from './side-effects/shop-host.ts';
 
 const EXAMPLE_ROLE = join(import.meta.dirname, '../../packages/cli/templates/site/nginx.ts');
 
@@ -30,6 +30,15 @@ longTest('names a Podman container that stops cleanly, and a port that moves to 
   expect(await failureOf(fleet, 'apply', site, '-y')).toContain(
     'stopped container/worker, tcp/8090 (now only on loopback), which',
   );
+});
+
+longTest('an undo restores a renamed file, but not after a command of another role', async () => {
+  await outputOf(fleet, 'apply', writeSite(fleet, '', shopResources('shop', 'port=8081\n')), '-y');
+  const renamed = shopResources('shop', 'workers=lots\ndelay=3\n').replace(/(etc\/|bin\/shop )shop/g, '$1store');
+  expect(await failureOf(fleet, 'apply', writeSite(fleet, '', renamed), '-y')).toContain('shop is running again');
+  expect(await shell(fleet, 'curl -s 127.0.0.1:8081/shop.conf')).toBe('port=8081\n');
+  const migrating = writeSite(fleet, "sdk.command('migrate', { argv: ['true'] })", renamed);
+  expect(await failureOf(fleet, 'apply', migrating, '-y')).toContain('not undone, because role0@h1 ran a command');
 });
 
 longTest('the role that init writes keeps serving after a bad configuration', async () => {
