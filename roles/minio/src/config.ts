@@ -73,9 +73,9 @@ const serverCommand = (memory: Params['memory']): string =>
  * MinIO caches the addresses of its peers for ten minutes, which is longer than a replacement at a new address waits for
  * them. This is a drop-in because a change to the unit would restart running members.
  */
-export const dnsCacheText = ({ memory }: Params): string => `[Service]
+export const dnsCacheText = ({ memory, settings }: Pick<Params, 'memory' | 'settings'>): string => `[Service]
 ExecStart=
-ExecStart=${serverCommand(memory)} --dns-cache-ttl 15s
+ExecStart=${serverCommand(memory)}${'MINIO_DNS_CACHE_TTL' in settings ? '' : ' --dns-cache-ttl 15s'}
 `;
 
 /**

@@ -105,11 +105,12 @@ grant() {
   info=$(mc --json admin user info here "$1") || die "Could not read the policies of $1: $info"
   has=$(printf '%s\n' "$info" | sed -n 's/.*"policyName":"\([^"]*\)".*/\1/p' | tr , ' ')
   wants=$(echo "$2" | tr , ' ')
-  for policy in $has; do
-    case " $wants " in *" $policy "*) ;; *) mc admin policy detach here "$policy" --user "$1" ;; esac
-  done
+  # Attach first, so that the user never loses its access, even if a policy does not exist.
   for policy in $wants; do
     case " $has " in *" $policy "*) ;; *) mc admin policy attach here "$policy" --user "$1" ;; esac
+  done
+  for policy in $has; do
+    case " $wants " in *" $policy "*) ;; *) mc admin policy detach here "$policy" --user "$1" ;; esac
   done
 }
 

@@ -12,6 +12,8 @@ export const PEERS = `${CONFIG_FOLDER}/peers`;
 export const ERASURE_SETS = `${CONFIG_FOLDER}/erasure-sets`;
 /** The environment that all members share. */
 export const SHARED = `${CONFIG_FOLDER}/shared.env`;
+/** Lists the users, policies and buckets of the last apply. */
+export const DECLARED = `${CONFIG_FOLDER}/declared`;
 export const ROOT_USER = `${CONFIG_FOLDER}/root-user`;
 export const ROOT_PASSWORD = `${CONFIG_FOLDER}/root-password`;
 /** MinIO dictates the file names in this directory. */

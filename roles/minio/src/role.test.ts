@@ -61,12 +61,21 @@ describe('minio role', () => {
     expect(() => paramsOf({ settings: { MINIO_A: 'a\nb' } })).toThrow('a setting must be a single line');
   });
 
+  test('turns the update check off', () => {
+    expect(found(resources('m-1'), 'file:/etc/minio/shared.env')?.content).toContain('MINIO_UPDATE="off"');
+  });
+
   test('checks the drives first, and configures everything before the server starts', () => {
     const ids = resources('m-2').map(({ kind, key }) => `${kind}:${key}`);
     const at = (id: string) => ids.indexOf(id);
     expect(at('assert:the data on the drives matches this MinIO deployment mode')).toBe(1);
     expect(at('assert:each MinIO drive is a separate file system')).toBe(2);
-    expect(ids.slice(-2)).toEqual(['service:minio', 'command:record minio in its start guard']);
+    expect(ids.slice(-4)).toEqual([
+      'service:minio',
+      'command:record minio in its start guard',
+      'file:/etc/minio/declared',
+      'liveSettings:minio',
+    ]);
     for (const id of ['hostsEntry:m-3', 'certificate:/etc/minio/certs/public.crt', 'file:/etc/minio/pools.yaml'])
       expect(at(id)).toBeGreaterThan(1);
   });
@@ -97,6 +106,7 @@ describe('minio role', () => {
     expect(differing.map(({ kind, key }) => `${kind}:${key}`)).toEqual([
       'unit:minio.service',
       'unit:minio.service.d/00-dns-cache.conf',
+      'liveSettings:minio',
     ]);
     expect(found(changed, 'unit:minio.service')?.content).toContain('--memlimit 2147483648\n');
   });
@@ -143,9 +153,10 @@ describe('minio role', () => {
       ['artifact:/opt/mc', false],
       ['user:minio', undefined],
       ['command:check the release and settings with a trial server', undefined],
+      ["command:check that the root account's access keys keep working", undefined],
     ]);
     const params = paramsOf({ trialStart: false });
-    expect(call({ call: 'stage', ...cluster, params, host: 'm-1' })).toHaveLength(2);
+    expect(call({ call: 'stage', ...cluster, params, host: 'm-1' })).toHaveLength(3);
   });
 
   test('checks the quorum before stopping a member of a formed cluster', () => {

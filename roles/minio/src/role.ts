@@ -1,10 +1,7 @@
 import {
-  act,
   artifact,
   ask,
-  type ClusterContext,
   certificate,
-  check,
   type Declared,
   defineRole,
   directory,
@@ -12,14 +9,12 @@ import {
   type Host,
   hostPort,
   hostsEntry,
-  type Job,
   link,
   prerequisites,
   programText,
   scriptsContext,
   service,
   servicesAuthority,
-  timer,
   unit,
   user,
   withSelinux,
@@ -32,6 +27,9 @@ import { askDeployments, chownAdoptedDrives, drives, formatOn, guards } from './
 import { parseDrivePosition, readFound } from './found.ts';
 import { data, driveChecks } from './guard/guard.ts';
 import { askConditions, decideRefills, permitRefill } from './guard/refill.ts';
+import { drainCommands, hasOthers, healedCheck, healTimer } from './healing.ts';
+import { askDeclared, leftoverWarnings, recordDeclared } from './leftovers.ts';
+import { serverSettings } from './live-settings.ts';
 import { MEMBER_PROGRAM } from './member-program.ts';
 import { type Params, params } from './params.ts';
 import {
@@ -52,8 +50,10 @@ import {
   STARTED_POOLS,
   TLS,
 } from './paths.ts';
-import { effectiveParity, endpointsOf, lowestParity, parityOf, poolsOf, toleratesTwoHosts } from './pools.ts';
-import { askHealed, askWhole, cannot, heal, healAll, replace } from './recipes.ts';
+import { endpointsOf, lowestParity, parityOf, poolOf, poolsOf } from './pools.ts';
+import { askWhole, cannot, replace } from './recipes.ts';
+import { protectRootKeys } from './root-keys.ts';
+import { askSettingNames, closedConsolePorts, decideSettings, withUpdatesOff } from './settings.ts';
 import { reinstallWarning, takeOver } from './take-over.ts';
 import { type Decision, decide } from './topology.ts';
 import { trialStart } from './trial.ts';
@@ -64,11 +64,7 @@ const SERVER_READABLE = { owner: 'root', group: ACCOUNT, mode: 0o640 } as const;
 const SERVER_READABLE_DIR = { group: ACCOUNT, mode: 0o750 } as const;
 /** Finds servers that this role does not manage. */
 const FIND = programText(new URL('./find.sh', import.meta.url));
-/** Longer than the `may-stop` task's own timeout. */
-const DRAIN_MS = 120_000;
 const FIND_MS = 20_000;
-/** Timeout for a scan, the same as during an apply. */
-const SCAN_TIMEOUT_MS = 7 * 86_400_000;
 
 const account = (): Declared => user(ACCOUNT, { system: true, home: '/var/lib/minio' });
 
@@ -104,47 +100,14 @@ function client(given: Params): readonly Declared[] {
   ];
 }
 
-/** Returns true for a formed cluster with more than one member. */
-const hasOthers = ({ peers, record }: Pick<ClusterContext<Params>, 'peers' | 'record'>): boolean =>
-  record?.formed === true && peers.length > 1;
-
 /**
- * Returns the drain commands. Objects written while another member was offline may be on too few drives to lose this
- * member too, so they are healed first unless the parity covers both.
+ * Only a single server undoes a failed restart, because a member that went back alone could not join the others. It
+ * must not return to an earlier identity provider or key server.
  */
-const drainCommands = ({
-  params,
-  peers,
-}: Pick<ClusterContext<Params>, 'params' | 'peers'>): readonly Declared<'command'>[] => {
-  const pools = poolsOf(params, peers);
-  return [
-    ...(toleratesTwoHosts(pools, effectiveParity(params, pools))
-      ? []
-      : [healAll('heal objects that other members missed before stopping this one')]),
-    act.command([MEMBER, 'may-stop'], {
-      name: 'wait until this member can be stopped safely',
-      timeoutMs: DRAIN_MS,
-    }),
-  ];
-};
-
-/** MinIO itself only heals a missed object when it is read, or after weeks. */
-const healedCheck = (): Job<string> =>
-  check('healed', {
-    after: [],
-    done: askHealed(),
-    run: [heal('heal objects that a member missed while it was offline')],
-  });
-
-/**
- * Heals after restarts that happen outside an apply, such as boots and crashes. A scan covers all objects, so only one
- * member runs the timer, which checks each time whether a scan is due. MinIO keeps scans from different members
- * separate, so an apply may start another one meanwhile.
- */
-const healTimer = (host: Host, peers: readonly Host[]): readonly Declared[] =>
-  peers.length > 1 && host.name === peers[0]?.name
-    ? [timer('minio-heal', { argv: [MEMBER, 'heal-missed'], calendar: '*:0/5', timeoutMs: SCAN_TIMEOUT_MS })]
-    : [];
+function undoPolicy({ settings }: Params, members: number) {
+  const access = Object.entries(settings).filter(([name]) => /^MINIO_(IDENTITY|POLICY|KMS|ETCD|API_ROOT)_/.test(name));
+  return members === 1 && { unlessChanged: access.flat() };
+}
 
 /** Runs MinIO, an S3-compatible object store that spreads objects over the drives of several hosts. */
 export const minio = defineRole({
@@ -179,6 +142,8 @@ export const minio = defineRole({
     conditions: askConditions,
     startedPools: () => ask.file(STARTED_POOLS, { parse: ({ content }) => Number(content) || undefined }),
     release: askRelease,
+    settings: askSettingNames,
+    declared: askDeclared,
     place: (context) => ask.file(formatOn(context), { parse: parseDrivePosition }),
     // Also checked on a host that joins a running cluster, because it may have its own data.
     found: () => ask.command(['sh', '-c', FIND, 'find'], { timeoutMs: FIND_MS, parse: readFound }),
@@ -194,11 +159,18 @@ export const minio = defineRole({
     const isFormed = record?.formed === true;
     const refills = decideRefills(answers, pools, { parity, isFormed, allowDataLoss: params.allowDataLoss });
     refuseDowngrade(params, answers.release);
+    const settings = decideSettings(params, answers.settings);
+    const warnings = [
+      ...(isFormed ? adopts.map(reinstallWarning) : []),
+      ...settings.warnings,
+      ...leftoverWarnings(params, answers.declared),
+    ];
     return {
       ...decision,
       ...(adopts.length === 0 ? {} : { adopts }),
       ...(Object.keys(refills).length === 0 ? {} : { refills }),
-      ...(isFormed && adopts.length > 0 ? { warnings: adopts.map(reinstallWarning) } : {}),
+      ...(settings.checksForUpdates && { checksForUpdates: true }),
+      ...(warnings.length > 0 && { warnings }),
     };
   },
   // Stored in the site's record, so that they are enforced even if no member can be queried.
@@ -213,8 +185,13 @@ export const minio = defineRole({
   stage: ({ params, host, peers, decided }) => [
     ...programs(params, false),
     ...(params.trialStart
-      ? [...prerequisites(host, 'diffutils'), account(), trialStart(host, poolsOf(params, peers), params)]
+      ? [
+          ...prerequisites(host, 'diffutils'),
+          account(),
+          trialStart(host, poolsOf(params, peers), withUpdatesOff(params, decided)),
+        ]
       : []),
+    protectRootKeys(params, poolOf(poolsOf(params, peers), host).drives),
     ...permitRefill(host, params, decided),
   ],
   drain: (cluster) => (hasOthers(cluster) ? drainCommands(cluster) : []),
@@ -225,7 +202,7 @@ export const minio = defineRole({
     const [authority, ...certificates] = tls(host, params);
     // The server opens this file with O_NOATIME, which open(2) only allows for its owner.
     const poolsFile = file(POOLS, { content: poolsText(pools, params), owner: ACCOUNT, mode: 0o440 });
-    const shared = file(SHARED, { content: sharedText(params, pools) });
+    const shared = file(SHARED, { content: sharedText(withUpdatesOff(params, decided), pools) });
     const rootUser = file(ROOT_USER, { content: `${params.root.user}\n`, ...SERVER_READABLE });
     const rootPassword = file(ROOT_PASSWORD, { content: `${params.root.password}\n`, ...SERVER_READABLE });
     const daemon = unit('minio.service', { content: unitText(host, pools, params) });
@@ -259,6 +236,8 @@ export const minio = defineRole({
         enabled: true,
         running: true,
         restartOn,
+        undoFailedRestart: undoPolicy(params, peers.length),
+        mayStop: closedConsolePorts(params.settings),
         // MinIO does not notice a file that is replaced by a rename, which is how certificates are renewed.
         reloadOn: certificates,
         reloadCommand: ['systemctl', 'kill', '--kill-who=main', '--signal=HUP', 'minio.service'],
@@ -266,6 +245,8 @@ export const minio = defineRole({
       // Comes after the service, which is ready only once every pool is formatted.
       ...(pools.length > 1 ? [file(STARTED_POOLS, { content: `${pools.length}\n` })] : []),
       ...healTimer(host, peers),
+      recordDeclared(params),
+      serverSettings(params),
     ];
   },
   probe: () => askClient(['ping', '--count', '1', ROOT_ALIAS], isAlive),

@@ -9,6 +9,8 @@ export interface Decision {
   readonly adopts?: readonly string[];
   /** Hosts that may start with blank, stale or healing drives, each with the conditions of all its drives. */
   readonly refills?: Readonly<Record<string, readonly string[]>>;
+  /** Set if the members run without `MINIO_UPDATE`, and the site does not set it either. */
+  readonly checksForUpdates?: boolean;
   /** Shown by the plan. */
   readonly warnings?: readonly string[];
 }

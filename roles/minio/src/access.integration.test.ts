@@ -1,0 +1,45 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { MEMBER_PROGRAM } from './member-program.ts';
+import { CLIENT, CONFIG_FOLDER } from './paths.ts';
+import { ROOT_KEYS_PROGRAM } from './root-keys.ts';
+
+let directory: string;
+
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), 'minio-access-'));
+  writeFileSync(join(directory, 'root-user'), 'old\n');
+});
+afterEach(() => rmSync(directory, { recursive: true }));
+
+/** Runs a program with the script `mc` in place of the client. */
+function run(program: string, mc: string, args: readonly string[], rootUser = 'new') {
+  writeFileSync(join(directory, 'mc'), `#!/bin/sh\n${mc}`, { mode: 0o755 });
+  const text = program.replaceAll(`${CLIENT}/current`, directory).replaceAll(CONFIG_FOLDER, directory);
+  const env = { PATH: process.env.PATH, ROOT_USER: rootUser };
+  return spawnSync('sh', ['-c', text, 'sh', ...args], { env, encoding: 'utf8' });
+}
+
+test('refuses to rename a root account that has access keys', () => {
+  const listsKey = `echo '{"status":"success","accessKey":"backup"}'`;
+  expect(run(ROOT_KEYS_PROGRAM, listsKey, [])).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('keys: backup.'),
+  });
+  expect(run(ROOT_KEYS_PROGRAM, listsKey, [], 'old').status).toBe(0);
+  expect(run(ROOT_KEYS_PROGRAM, '', []).status).toBe(0);
+});
+
+test('warns if the drives of a stopped server have access keys', () => {
+  const check = () => run(ROOT_KEYS_PROGRAM, 'exit 1', [directory]);
+  expect(check()).toMatchObject({ status: 0, stdout: '' });
+  mkdirSync(join(directory, '.minio.sys/config/iam/service-accounts/backup'), { recursive: true });
+  expect(check()).toMatchObject({ status: 0, stdout: expect.stringMatching(/^warning: /) });
+});
+
+test('a user keeps its policies if a new one cannot be attached', () => {
+  const mc = `case "$*" in *' info '*) echo '{"policyName":"readonly"}' ;; *' attach '*) exit 1 ;; *) echo "$*" ;; esac`;
+  expect(run(MEMBER_PROGRAM, mc, ['grant', 'app', 'misspelt'])).toMatchObject({ status: 1, stdout: '' });
+});

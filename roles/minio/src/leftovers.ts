@@ -1,0 +1,46 @@
+import { type Answers, ask, type Declared, file, valuesByHost } from '@rolecall/roles';
+import type { Params } from './params.ts';
+import { DECLARED, ROOT_ALIAS } from './paths.ts';
+
+type Access = Pick<Params, 'buckets' | 'policies' | 'users'>;
+
+const WARNINGS: Readonly<Record<string, (name: string) => string>> = {
+  user: (name) =>
+    `The user ${name} is no longer declared, but can still log in. To remove it: mc admin user rm ${ROOT_ALIAS} ${name}`,
+  anonymous: (name) => `The bucket ${name} stays open to anonymous clients. To close it, set anonymous: 'none'`,
+  versioning: (name) => `The bucket ${name} stays versioned. To suspend that, set versioning: false`,
+  policy: (name) =>
+    `The policy ${name} is no longer declared, but is kept. To remove it: mc admin policy rm ${ROOT_ALIAS} ${name}`,
+  bucket: (name) => `The bucket ${name} is no longer declared, but is kept with its objects`,
+};
+
+/** Lists what the site creates or turns on inside MinIO, as `KIND NAME`. */
+const enabledIn = ({ buckets, policies, users }: Access): readonly string[] => [
+  ...users.map(({ name }) => `user ${name}`),
+  ...buckets.flatMap(({ name, anonymous = 'none' }) => (anonymous === 'none' ? [] : `anonymous ${name}`)),
+  ...buckets.flatMap(({ name, versioning }) => (versioning ? `versioning ${name}` : [])),
+  ...Object.keys(policies).map((name) => `policy ${name}`),
+  ...buckets.map(({ name }) => `bucket ${name}`),
+];
+
+const disabledIn = ({ buckets }: Access): readonly string[] =>
+  buckets.flatMap(({ name, anonymous, versioning }) => [
+    ...(anonymous === 'none' ? [`anonymous ${name}`] : []),
+    ...(versioning === false ? [`versioning ${name}`] : []),
+  ]);
+
+/** Records that list on a member, because MinIO cannot tell the site's users and buckets from hand-made ones. */
+export const recordDeclared = (params: Access): Declared =>
+  file(DECLARED, { content: [...enabledIn(params), ''].join('\n') });
+
+export const askDeclared = () => ask.file(DECLARED, { parse: ({ content }) => content.trim().split('\n') });
+
+/** Warns about everything that stays in effect although the site has stopped declaring it. */
+export function leftoverWarnings(params: Access, recorded: Answers<readonly string[]>): readonly string[] {
+  const managed = new Set([...enabledIn(params), ...disabledIn(params)]);
+  const before = new Set(valuesByHost(recorded).flatMap(([, entries]) => entries));
+  return [...before]
+    .filter((entry) => !managed.has(entry))
+    .map((entry) => entry.split(' '))
+    .flatMap(([kind = '', name = '']) => WARNINGS[kind]?.(name) ?? []);
+}

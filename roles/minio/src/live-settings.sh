@@ -1,0 +1,27 @@
+#!/bin/sh
+# usage: live-settings VARIABLE…
+# Prints the running server's limit on open files, and these variables of its environment.
+set -eu
+process=/proc/$(systemctl show --property MainPID --value minio)
+if [ ! -r "$process/exe" ]; then
+  echo 'MinIO is not running' >&2
+  exit 1
+fi
+environment=$(tr '\0' '\n' <"$process/environ")
+
+# MinIO silently ignores most unknown variables. Its binary spells out all others, except the variables of named targets.
+is_known() {
+  case ${1#MINIO_} in
+    NOTIFY_* | AUDIT_* | LOGGER_* | LAMBDA_* | IDENTITY_* | POLICY_*) return 0 ;;
+  esac
+  LC_ALL=C grep -qaF "$1" "$process/exe"
+}
+
+awk '/^Max open files/ { print "openFiles\t" $5 }' "$process/limits"
+for name in "$@"; do
+  if is_known "$name"; then
+    printf '%s\t%s\n' "$name" "$(printf '%s\n' "$environment" | sed -n "s/^$name=//p")"
+  else
+    printf '%s\tignored\ta release that knows this name (check its spelling)\n' "$name"
+  fi
+done

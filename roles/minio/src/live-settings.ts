@@ -1,0 +1,16 @@
+import { containsSecret, type Declared, liveSettings, programText } from '@rolecall/roles';
+import type { Params } from './params.ts';
+
+const PROGRAM = programText(new URL('./live-settings.sh', import.meta.url));
+/** A hand-made drop-in may give these a value that must not be displayed. */
+const SENSITIVE = /PASSW|SECRET|TOKEN|KEY|_STRING/;
+
+/** Reads the settings back. The environment takes precedence over the configuration that MinIO stores itself. */
+export function serverSettings({ settings, openFiles }: Params): Declared {
+  const visible = Object.entries(settings).filter(([name, value]) => !SENSITIVE.test(name) && !containsSecret(value));
+  return liveSettings('minio', {
+    expected: { openFiles: `${openFiles}`, ...Object.fromEntries(visible) },
+    command: ['sh', '-c', PROGRAM, 'live-settings', ...visible.map(([name]) => name)],
+    waitingFor: 'a restart of minio, unless a drop-in (systemctl cat minio) or a limit of the host overrides it',
+  });
+}
