@@ -44,3 +44,9 @@ test('restundConfig sets the listen addresses, relay addresses and secret', () =
     /udp_listen \[fd00::5\]:3478\n.*turn_relay_addr6 fd00::5\n/s,
   );
 });
+
+test("a setting replaces restund's default, but adds to its modules", () => {
+  const text = restundConfig({ ...params, settings: { turn_max_lifetime: 600, module: 'status.so' } }, own);
+  expect(text.match(/^turn_max_lifetime .*/gm)).toEqual(['turn_max_lifetime 600']);
+  expect(text.match(/^module .*/gm)).toEqual(expect.arrayContaining(['module auth.so', 'module status.so']));
+});

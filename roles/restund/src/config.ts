@@ -6,6 +6,9 @@ import { PEM } from './places.ts';
 /** Maximum lifetime of an allocation, in seconds. Clients refresh it before it expires. */
 const LIFETIME = 3600;
 
+/** restund reads every line of these settings, but only the first line of any other. */
+const REPEATABLE = /^(module|\w+_listen)$/;
+
 const customSettings = ({ settings }: Params, separator: string): readonly string[] =>
   Object.entries(settings).map(([name, value]) => (value === true ? name : `${name}${separator}${value}`));
 
@@ -64,5 +67,6 @@ export function restundConfig(params: Params, { own, public: publicAddress }: En
     ...(publicAddress === own ? [] : [['turn_public_addr', publicAddress] as const]),
     ['zrest_secret', `${secret}`],
   ];
-  return text([...settings.map(([name, value]) => `${name} ${value}`), ...customSettings(params, ' ')]);
+  const defaults = settings.filter(([name]) => REPEATABLE.test(name) || !(name in params.settings));
+  return text([...defaults.map(([name, value]) => `${name} ${value}`), ...customSettings(params, ' ')]);
 }

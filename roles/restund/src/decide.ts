@@ -1,16 +1,20 @@
 import { type Answers, type Host, type RawAnswers, RoleError, refuseUnknownHosts, valuesByHost } from '@rolecall/roles';
 import type { Params } from './params.ts';
 import { USUAL_UID } from './places.ts';
+import { outdatedPorts, type Ports } from './running.ts';
 
-/** The UID of a host's existing account, and the container engine that runs its relay. */
+/** The UID of a host's existing account, and the container engine and ports of its relay. */
 export interface Observed {
   readonly uid: number;
   readonly engine: Params['engine'];
+  readonly ports: Ports;
 }
 
 export interface Decision {
   /** UIDs by host, for hosts that do not use the default. */
   readonly uids: Readonly<Record<string, number>>;
+  readonly outdated: Ports;
+  readonly warnings: readonly string[];
 }
 
 export const readUid = ({ exitCode, stdout }: RawAnswers['command']): number | undefined =>
@@ -31,6 +35,21 @@ function refuseEngineChange(engines: Answers<Observed['engine']>, { engine }: Pa
   );
 }
 
+const PARAMETER_FOR_SETTING = {
+  'listening-port': 'port',
+  'tls-listening-port': 'tls.port',
+  'min-port': 'relay.first',
+  'max-port': 'relay.last',
+};
+
+const portWarnings = ({ settings }: Params): readonly string[] =>
+  Object.entries(PARAMETER_FOR_SETTING)
+    .filter(([name]) => name in settings)
+    .map(
+      ([name, parameter]) =>
+        `The firewall and drains do not follow settings.${name}, so calls may fail. Use \`${parameter}\` instead`,
+    );
+
 export function decide({
   params,
   peers,
@@ -42,5 +61,9 @@ export function decide({
 }): Decision {
   refuseUnknownHosts(params.addresses, peers, 'addresses');
   refuseEngineChange(answers.engine, params);
-  return { uids: Object.fromEntries(valuesByHost(answers.uid).filter(([, uid]) => uid !== USUAL_UID)) };
+  return {
+    uids: Object.fromEntries(valuesByHost(answers.uid).filter(([, uid]) => uid !== USUAL_UID)),
+    outdated: outdatedPorts(answers.ports, params),
+    warnings: portWarnings(params),
+  };
 }

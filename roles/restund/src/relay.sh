@@ -8,7 +8,8 @@
 #   figures      write Prometheus metrics
 set -euo pipefail
 
-settings=/etc/restund/relay.settings
+declared=/etc/restund/relay.settings
+settings=$declared
 # While a restart is postponed, the relay still uses the ports that it was started with.
 running=/run/restund-relay.settings
 [ ! -r "$running" ] || settings=$running
@@ -22,10 +23,19 @@ fail() {
   exit 1
 }
 
+# Prints a filter for ss that matches the relay ports in a settings file.
+port_filter() (
+  # shellcheck source=/dev/null
+  . "$1"
+  echo "( sport >= :$first and sport <= :$last )"
+)
+
 # Counts the relay's allocated ports. A port is closed when its client releases it or the allocation expires.
 relayed() {
-  local sockets
-  sockets=$(ss --no-header --udp --all --numeric --extended "sport >= :$first and sport <= :$last") ||
+  local sockets next
+  # restund gets its ports from the kernel, which uses a new range at once.
+  next=$(port_filter "$declared")
+  sockets=$(ss --no-header --udp --all --numeric --extended "( $(port_filter "$settings") or $next ) and sport != :$port") ||
     fail 'could not list the ports in use with ss'
   grep -cw "uid:$uid" <<<"$sockets" || true
 }

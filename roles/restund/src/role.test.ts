@@ -45,7 +45,7 @@ const decide = (answers: object, more: object = {}) => {
     ...cluster,
     params: params(more),
     decided: {},
-    answers: { uid: all, engine: all, ...answers },
+    answers: { uid: all, engine: all, ports: all, ...answers },
   } as never);
 };
 
@@ -68,6 +68,25 @@ describe('restund', () => {
       ['drop', '0.0.0.0/8'],
     ]);
     expect(egress[0]?.peers).toEqual(['self', '10.0.0.1', '10.0.0.2']);
+  });
+
+  test('keeps the ports of a running relay open, and announces the ports that its restart closes', () => {
+    const content = 'port=3478\ntls_port=5349\nfirst=40000\nlast=41000\n';
+    const decided = decide({ ports: { 'relay-2': { is: 'value', value: { size: 1, mode: 0o644, content } } } });
+    const all = resources({}, decided as Record<string, unknown>);
+    expect(found(all, 'firewall')?.egress).toMatchObject([
+      { ports: ['49152-65535'] },
+      { ports: ['40000-41000'] },
+      { action: 'drop' },
+      { action: 'drop' },
+    ]);
+    expect(found(all, 'service')?.mayStop).toEqual(['tcp/5349']);
+  });
+
+  test('warns about ports in settings', () => {
+    expect(decide({}, { settings: { 'min-port': 40_000 } })).toMatchObject({
+      warnings: [expect.stringContaining('`relay.first`')],
+    });
   });
 
   test('reuses the UID of an existing account', () => {

@@ -9,16 +9,19 @@ import {
   file,
   type Host,
   pkg,
+  programText,
   service,
   sysctl,
   timer,
   unit,
   user,
+  wait,
 } from '@rolecall/roles';
 import { coturnConfig, restundConfig } from './config.ts';
 import { type Decision, decide, readEngine, readUid } from './decide.ts';
 import { egress } from './egress.ts';
 import { endsOf } from './ends.ts';
+import { relaySettings } from './live-settings.ts';
 import { type Params, params } from './params.ts';
 import {
   ACCOUNT,
@@ -33,6 +36,9 @@ import {
 } from './places.ts';
 import { cannot, drain, recipes } from './recipes.ts';
 import { RELAY_PROGRAM } from './relay-program.ts';
+import { readPorts } from './running.ts';
+
+const CHECK_PEM = ['sh', '-c', programText(new URL('./check-pem.sh', import.meta.url)), 'check-pem', '{}'];
 
 interface Context {
   readonly params: Params;
@@ -104,6 +110,12 @@ const renewal = ({ server: program, tls }: Params): readonly Declared[] =>
     ? [command("reload the relay's certificate", { argv: [RELAY, 'renew'], unless: [RELAY, 'renewed'] })]
     : [];
 
+/** An undo must not give revoked access back. */
+const accessRules = ({ settings }: Params): readonly string[] =>
+  Object.entries(settings)
+    .filter(([name]) => /peer|auth|secret|password|^user(db)?$/.test(name))
+    .map(([name, value]) => `${name}=${value}`);
+
 /** Runs TURN relays for calls between clients that cannot connect directly. */
 export const restund = defineRole({
   name: 'restund',
@@ -122,16 +134,17 @@ export const restund = defineRole({
   observe: {
     uid: () => ask.command(['id', '-u', ACCOUNT], { parse: readUid }),
     engine: () => ask.file('/etc/systemd/system/restund.service', { parse: readEngine }),
+    ports: () => ask.file(RUNNING_SETTINGS, { parse: readPorts }),
   },
   decide,
   drain: ({ params }) => drain(params),
   undrain: () => [act.command([RELAY, 'undrain'], { name: 'accept new clients again' })],
   resources: (context) => {
-    const { params, peers } = context;
+    const { params, peers, decided }: Context = context;
     const uid = uidOn(context);
     const { tls, relay } = params;
     const { config, run } = server(context);
-    const pem = tls && file(PEM, { content: `${tls.certificate}\n${tls.key}\n`, ...SECRET_FILE });
+    const pem = tls && file(PEM, { content: `${tls.certificate}\n${tls.key}\n`, validate: CHECK_PEM, ...SECRET_FILE });
     const readAtStart = [config, ...(pem !== undefined && params.server === 'restund' ? [pem] : [])];
     return [
       ...(tls === undefined ? [] : [pkg('openssl')]),
@@ -146,7 +159,7 @@ export const restund = defineRole({
       file(RELAY_SETTINGS, { content: settings(context) }),
       directory('/usr/local/lib/rolecall'),
       file(RELAY, { content: RELAY_PROGRAM, mode: 0o755 }),
-      egress(uid, peers, params),
+      egress(uid, peers, params, decided.outdated?.ranges),
       ...(params.server === 'restund'
         ? [sysctl('net.ipv4.ip_local_port_range', { value: `${relay.first} ${relay.last}` })]
         : []),
@@ -156,9 +169,19 @@ export const restund = defineRole({
         dropIn: 'rolecall',
         content: `[Service]\nExecStartPre=${COPY_SETTINGS.join(' ')}\nExecStopPost=-${RELAY} undrain\n`,
       }),
-      service('restund', { enabled: true, running: true, restartOn: [run, ...readAtStart], restart: 'later' }),
+      service('restund', {
+        enabled: true,
+        running: true,
+        restartOn: [run, ...readAtStart],
+        restart: 'later',
+        undoFailedRestart: { unlessChanged: accessRules(params) },
+        mayStop: decided.outdated?.listeners ?? [],
+      }),
+      // The unit counts as started long before the container runs.
+      wait('the relay responds', { command: [RELAY, 'answers'] }),
       ...renewal(params),
       timer('restund-figures', { argv: [RELAY, 'figures'], calendar: 'minutely', timeoutMs: 30_000 }),
+      relaySettings(uid, params),
     ];
   },
   probe: () => ask.command([RELAY, 'answers']),
