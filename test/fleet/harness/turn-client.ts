@@ -6,6 +6,8 @@ import { once } from 'node:events';
  * A call participant that holds an allocation on a TURN relay until it leaves. Messages follow RFC 8489 and RFC 8656.
  */
 export interface TurnClient {
+  /** The IPv4 address at which peers reach this participant. */
+  readonly relayedAddress: string;
   /** Refreshes the allocation, as real clients do periodically. Returns the message type of the reply. */
   refresh(): Promise<number>;
   /** Releases the allocation and closes the socket. */
@@ -22,6 +24,7 @@ const INTEGRITY = 0x0008;
 const LIFETIME = 0x000d;
 const REALM = 0x0014;
 const NONCE = 0x0015;
+const RELAYED_ADDRESS = 0x0016;
 const TRANSPORT = 0x0019;
 const HEADER = 20;
 const REPLY_MS = 3_000;
@@ -84,11 +87,14 @@ export async function joinCall(address: string, port: number, secret: string): P
       [REALM, realm],
       [NONCE, challenge.get(NONCE) ?? Buffer.alloc(0)],
     ];
-    const type = (await exchange(message(ALLOCATE, [transport, ...credentials], key))).readUInt16BE(0);
+    const reply = await exchange(message(ALLOCATE, [transport, ...credentials], key));
+    const type = reply.readUInt16BE(0);
     if (type !== ALLOCATED) throw new Error(`the relay refused the client: 0x${type.toString(16)}`);
     const setLifetime = async (seconds: number) =>
       (await exchange(message(REFRESH, [[LIFETIME, number32(seconds)], ...credentials], key))).readUInt16BE(0);
+    const masked = attributesOf(reply).get(RELAYED_ADDRESS)?.readUInt32BE(4) ?? COOKIE;
     return {
+      relayedAddress: number32((masked ^ COOKIE) >>> 0).join('.'),
       refresh: () => setLifetime(600),
       leave: async () => {
         await setLifetime(0);

@@ -62,7 +62,7 @@ export class Installation implements Server, AsyncDisposable {
 
   async apply(choice: Choice): Promise<string> {
     await this.edit(choice);
-    return this.controller('apply', this.site, '-y');
+    return this.#subject.apply?.(this) ?? this.controller('apply', this.site, '-y');
   }
 
   /** Replaces the lab's addresses, so that installations can be compared. */

@@ -1,4 +1,4 @@
-import type { Subject } from './subject.ts';
+import type { Subject, Transition } from './subject.ts';
 
 export type Variant = 'a' | 'b' | 'omitted';
 
@@ -11,6 +11,11 @@ const CODE = '$code:';
 
 /** A value that is given as TypeScript, such as `secret('db/password')`. */
 export const code = (source: string): string => CODE + source;
+
+/** Returns a shorthand for the transitions of one batch. */
+export const inBatch =
+  (batch: string) =>
+  (a: unknown, b: unknown, ...shows: readonly string[]): Transition => ({ a, b, shows, batch });
 
 export const choose = (paths: readonly string[], variant: Variant): Choice =>
   Object.fromEntries(paths.map((path) => [path, variant]));

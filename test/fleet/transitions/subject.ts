@@ -58,6 +58,8 @@ export interface Subject {
   installByHand(server: Server): Promise<unknown>;
   /** Takes over that installation. Default: applies the site. */
   takeOver?(server: Server): Promise<unknown>;
+  /** Applies the site, and returns the output. For a role that needs more than a plain apply. */
+  apply?(server: Server): Promise<string>;
   /** Asks the running service. The host's address may appear in the values. */
   observe(server: Server): Promise<Observation>;
   /** Stores one item as a client would. It may reject while the service restarts. */
