@@ -1,5 +1,5 @@
 import { dnsCacheText } from './config.ts';
-import { leftoverWarnings } from './leftovers.ts';
+import { findLeftovers, leftoverWarnings } from './leftovers.ts';
 import type { Params } from './params.ts';
 import { closedConsolePorts, decideSettings, withUpdatesOff } from './settings.ts';
 
@@ -18,10 +18,16 @@ test.each([
   expect(decided.warnings).toEqual(containing(...warnings));
 });
 
-test('warns about a removed key server, and about settings that a parameter overrides', () => {
-  const settings = { MINIO_ADDRESS: ':9001', MINIO_MEMLIMIT: '2GiB' };
-  const { warnings } = decideSettings({ settings }, on('MINIO_UPDATE', 'MINIO_KMS_SECRET_KEY_FILE'));
-  expect(warnings).toEqual(containing('cannot read its encrypted data', 'MINIO_ADDRESS has no effect'));
+test('refuses to remove the key server', () => {
+  const decide = (allowDataLoss: boolean) => () =>
+    decideSettings({ settings: {}, allowDataLoss } as Params, on('MINIO_KMS_SECRET_KEY_FILE'));
+  expect(decide(false)).toThrow('cannot read its encrypted data');
+  expect(decide(true)).not.toThrow();
+});
+
+test('warns about settings that a parameter overrides', () => {
+  const settings: Params['settings'] = { MINIO_ADDRESS: ':9001', MINIO_MEMLIMIT: '2GiB' };
+  expect(decideSettings({ settings } as Params, {}).warnings).toEqual(containing('MINIO_ADDRESS has no effect'));
 });
 
 test("does not override the site's DNS cache time", () => {
@@ -32,7 +38,7 @@ test("does not override the site's DNS cache time", () => {
 test('warns about access that outlives its declaration, unless the site turns it off', () => {
   const recorded = on('user app', 'anonymous open', 'anonymous closed', 'bucket open', 'bucket closed');
   const buckets: Params['buckets'] = [{ name: 'open' }, { name: 'closed', anonymous: 'none' }];
-  expect(leftoverWarnings({ buckets, policies: {}, users: [] }, recorded)).toEqual(
+  expect(leftoverWarnings(findLeftovers({ buckets, policies: {}, users: [] }, recorded))).toEqual(
     containing('app is no longer declared, but can still log in', 'open stays open'),
   );
 });

@@ -1,8 +1,10 @@
-import { type Answers, ask, type Declared, file, valuesByHost } from '@rolecall/roles';
+import { type Answers, ask, type Declared, file, programText, valuesByHost } from '@rolecall/roles';
 import type { Params } from './params.ts';
-import { DECLARED, ROOT_ALIAS } from './paths.ts';
+import { ACCOUNT, DECLARED, ROOT_ALIAS } from './paths.ts';
 
 type Access = Pick<Params, 'buckets' | 'policies' | 'users'>;
+
+const PROGRAM = programText(new URL('./leftovers.sh', import.meta.url));
 
 const WARNINGS: Readonly<Record<string, (name: string) => string>> = {
   user: (name) =>
@@ -29,18 +31,28 @@ const disabledIn = ({ buckets }: Access): readonly string[] =>
     ...(versioning === false ? [`versioning ${name}`] : []),
   ]);
 
-/** Records that list on a member, because MinIO cannot tell the site's users and buckets from hand-made ones. */
-export const recordDeclared = (params: Access): Declared =>
-  file(DECLARED, { content: [...enabledIn(params), ''].join('\n') });
+/**
+ * Records the site's entries on a member, because MinIO cannot tell them from hand-made ones. Leftovers that grant access
+ * stay in the record until they are gone.
+ */
+export function recordDeclared(params: Access, leftovers: readonly string[] = []): Declared {
+  const open = leftovers.filter((entry) => /^(user|anonymous) /.test(entry)).map((entry) => `${entry} leftover`);
+  return file(DECLARED, { content: [...enabledIn(params), ...open, ''].join('\n') });
+}
 
-export const askDeclared = () => ask.file(DECLARED, { parse: ({ content }) => content.trim().split('\n') });
+export const askDeclared = () =>
+  ask.command(['sh', '-c', PROGRAM, 'leftovers'], {
+    group: ACCOUNT,
+    timeoutMs: 30_000,
+    parse: ({ exitCode, stdout }) => (exitCode === 0 ? stdout.split('\n').filter(Boolean) : undefined),
+  });
 
-/** Warns about everything that stays in effect although the site has stopped declaring it. */
-export function leftoverWarnings(params: Access, recorded: Answers<readonly string[]>): readonly string[] {
+/** Returns everything that stays in effect although the site has stopped declaring it. */
+export function findLeftovers(params: Access, recorded: Answers<readonly string[]>): readonly string[] {
   const managed = new Set([...enabledIn(params), ...disabledIn(params)]);
   const before = new Set(valuesByHost(recorded).flatMap(([, entries]) => entries));
-  return [...before]
-    .filter((entry) => !managed.has(entry))
-    .map((entry) => entry.split(' '))
-    .flatMap(([kind = '', name = '']) => WARNINGS[kind]?.(name) ?? []);
+  return [...before].filter((entry) => !managed.has(entry));
 }
+
+export const leftoverWarnings = (leftovers: readonly string[]): readonly string[] =>
+  leftovers.map((entry) => entry.split(' ')).flatMap(([kind = '', name = '']) => WARNINGS[kind]?.(name) ?? []);

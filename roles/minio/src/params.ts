@@ -104,7 +104,7 @@ export const params = z.object({
   allowDowngrade: z.boolean().default(false),
   /**
    * Starts members although an erasure set has more blank or outdated drives than its parity covers. MinIO
-   * deletes that set's objects.
+   * deletes that set's objects. Also allows removing the `MINIO_KMS_…` settings.
    * @default false
    */
   allowDataLoss: z.boolean().default(false),

@@ -28,7 +28,7 @@ import { parseDrivePosition, readFound } from './found.ts';
 import { data, driveChecks } from './guard/guard.ts';
 import { askConditions, decideRefills, permitRefill } from './guard/refill.ts';
 import { drainCommands, hasOthers, healedCheck, healTimer } from './healing.ts';
-import { askDeclared, leftoverWarnings, recordDeclared } from './leftovers.ts';
+import { askDeclared, findLeftovers, leftoverWarnings, recordDeclared } from './leftovers.ts';
 import { serverSettings } from './live-settings.ts';
 import { MEMBER_PROGRAM } from './member-program.ts';
 import { type Params, params } from './params.ts';
@@ -160,16 +160,18 @@ export const minio = defineRole({
     const refills = decideRefills(answers, pools, { parity, isFormed, allowDataLoss: params.allowDataLoss });
     refuseDowngrade(params, answers.release);
     const settings = decideSettings(params, answers.settings);
+    const leftovers = findLeftovers(params, answers.declared);
     const warnings = [
       ...(isFormed ? adopts.map(reinstallWarning) : []),
       ...settings.warnings,
-      ...leftoverWarnings(params, answers.declared),
+      ...leftoverWarnings(leftovers),
     ];
     return {
       ...decision,
       ...(adopts.length === 0 ? {} : { adopts }),
       ...(Object.keys(refills).length === 0 ? {} : { refills }),
       ...(settings.checksForUpdates && { checksForUpdates: true }),
+      ...(leftovers.length > 0 && { leftovers }),
       ...(warnings.length > 0 && { warnings }),
     };
   },
@@ -245,7 +247,7 @@ export const minio = defineRole({
       // Comes after the service, which is ready only once every pool is formatted.
       ...(pools.length > 1 ? [file(STARTED_POOLS, { content: `${pools.length}\n` })] : []),
       ...healTimer(host, peers),
-      recordDeclared(params),
+      recordDeclared(params, decided.leftovers),
       serverSettings(params),
     ];
   },

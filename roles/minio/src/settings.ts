@@ -1,4 +1,4 @@
-import { type Answers, ask, valuesByHost } from '@rolecall/roles';
+import { type Answers, ask, refuse, valuesByHost } from '@rolecall/roles';
 import type { Params } from './params.ts';
 import { SHARED } from './paths.ts';
 import type { Decision } from './topology.ts';
@@ -16,12 +16,13 @@ const OVERRIDDEN: Readonly<Record<string, string>> = {
 
 const UPDATE_WARNING =
   "MinIO asks dl.min.io for new releases at each start. Set settings.MINIO_UPDATE to 'off', which restarts all members";
-const KMS_WARNING =
-  'The site no longer sets MINIO_KMS_…, so MinIO cannot read its encrypted data until you put that back';
+const KMS_REMOVED =
+  'The site no longer sets MINIO_KMS_…, so MinIO cannot read its encrypted data. Put the settings back, or set allowDataLoss: true';
 
 /** Queries a host for the names of its current settings. */
 export const askSettingNames = () =>
   ask.command(['cut', '-d=', '-f1', SHARED], {
+    reads: 'everything',
     parse: ({ exitCode, stdout }) => (exitCode === 0 ? stdout.trim().split('\n') : undefined),
   });
 
@@ -35,16 +36,13 @@ function overriddenSettings({ settings, memory }: Pick<Params, 'settings' | 'mem
  * Compares the site's settings with those on the members. A cluster that checks for updates keeps doing so, because all
  * members must restart together for a new variable.
  */
-export function decideSettings(params: Pick<Params, 'settings' | 'memory'>, answers: Answers<readonly string[]>) {
+export function decideSettings(params: Params, answers: Answers<readonly string[]>) {
   const current = valuesByHost(answers).flatMap(([, names]) => names);
   const declared = Object.keys(params.settings);
   const checksForUpdates = current.length > 0 && ![...current, ...declared].includes('MINIO_UPDATE');
   const hasKms = (names: readonly string[]) => names.some((name) => name.startsWith('MINIO_KMS_'));
-  const warnings = [
-    ...(hasKms(current) && !hasKms(declared) ? [KMS_WARNING] : []),
-    ...(checksForUpdates ? [UPDATE_WARNING] : []),
-    ...overriddenSettings(params),
-  ];
+  if (hasKms(current) && !hasKms(declared) && !params.allowDataLoss) refuse(KMS_REMOVED);
+  const warnings = [...(checksForUpdates ? [UPDATE_WARNING] : []), ...overriddenSettings(params)];
   return { checksForUpdates, warnings };
 }
 

@@ -11,6 +11,8 @@ export interface Decision {
   readonly refills?: Readonly<Record<string, readonly string[]>>;
   /** Set if the members run without `MINIO_UPDATE`, and the site does not set it either. */
   readonly checksForUpdates?: boolean;
+  /** Users, policies and buckets that the site no longer declares, as `KIND NAME`. */
+  readonly leftovers?: readonly string[];
   /** Shown by the plan. */
   readonly warnings?: readonly string[];
 }
