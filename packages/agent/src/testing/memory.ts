@@ -81,7 +81,11 @@ export class MemoryHost implements PendingRestartLedger {
   };
 
   /** `store`: a setting that holds data. */
-  readonly store: Provider<SettingParams, { value: string }> = { ...this.setting, holdsData: true };
+  readonly store: Provider<SettingParams, { value: string }> = {
+    ...this.setting,
+    holdsData: true,
+    keptIfOmitted: ['owner'],
+  };
 
   /** `disk`: a store that undo keeps once it has been created. */
   readonly disk: Provider<SettingParams, { value: string }> = {

@@ -107,6 +107,8 @@ export interface Provider<Params, State extends object> {
   readonly holdsData?: true | ((params: Params) => boolean);
   /** Set for a property of the host, such as its name. Once undeclared, its value is kept and reported. */
   readonly alwaysExists?: true;
+  /** Parameters that are not reset when a site stops declaring them. The plan warns about that. */
+  readonly keptIfOmitted?: readonly string[];
   /** Set for kinds that leave no state on the host, such as `wait`. There is nothing to remove or restore. */
   readonly leavesNothing?: true;
   /**

@@ -35,6 +35,7 @@ async function write(host: Host, params: MysqlDatabaseParams): Promise<void> {
 /** Manages databases with the command-line client. */
 export const mysqlDatabaseProvider: Provider<MysqlDatabaseParams, OnServer<Database>> = {
   holdsData: true,
+  keptIfOmitted: ['characterSet', 'collation'],
   want: ({ characterSet, collation }) => ({
     connection: 'ok',
     ...(characterSet && { characterSet }),

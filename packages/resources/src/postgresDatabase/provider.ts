@@ -93,6 +93,7 @@ async function write(host: Host, params: PostgresDatabaseParams): Promise<void> 
 /** Manages databases with psql. */
 export const postgresDatabaseProvider: Provider<PostgresDatabaseParams, OnServer<Database>> = {
   holdsData: true,
+  keptIfOmitted: ['owner', 'encoding', 'locale'],
   want: ({ owner, encoding, locale }) => ({
     connection: 'ok',
     ...(owner && { owner }),

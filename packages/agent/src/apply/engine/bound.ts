@@ -24,6 +24,8 @@ export interface BoundResource {
   readonly instead?: UndeclaredAction | undefined;
   /** A change to its removal action. Nothing is written for this, but the host has to record it. */
   readonly fate?: Difference | undefined;
+  /** Parameters that the last apply declared, and that stay in effect without being declared. */
+  readonly omitted?: readonly string[] | undefined;
   /** Its declaration's location, if that isn't `index` in the catalog being applied. */
   readonly place?: DeclarationRef | undefined;
 }

@@ -103,13 +103,15 @@ async function planOne(
 }
 
 function warningsOf(bound: BoundResource, found: Observed<object>, followsWrites: boolean): readonly Warning[] {
-  const { provider, params, resource, instead } = bound;
+  const { provider, params, resource, instead, omitted = [] } = bound;
   if (instead !== undefined) return [];
   const { kind, key } = resource;
   const state = found.is === 'present' ? found.state : undefined;
-  return [...(provider.warnings?.(params, state) ?? []), ...(followsWrites ? [] : findingsOf(bound, found))].map(
-    (sentence) => ({ kind, key, sentence: sentence.slice(0, 500) }),
-  );
+  return [
+    ...omitted.map((name) => `\`${name}\` is no longer declared, which does not reset it`),
+    ...(provider.warnings?.(params, state) ?? []),
+    ...(followsWrites ? [] : findingsOf(bound, found)),
+  ].map((sentence) => ({ kind, key, sentence: sentence.slice(0, 500) }));
 }
 
 function warningsAfterChanges({ provider, params, resource, instead }: BoundResource): readonly Warning[] {

@@ -1,6 +1,7 @@
 import type { Catalog, Removal, ToAgentOf } from '@rolecall/protocol';
 import type { Host } from '@rolecall/resources';
 import type { HostFor } from '../../host/contract.ts';
+import type { InstanceHistory } from '../../state/ledger/instance-history.ts';
 import type { BoundCatalog } from '../catalog/bind.ts';
 import { type BoundResource, idOf } from '../engine/bound.ts';
 import { type UnapprovedCatalog, withoutNewPrograms } from '../guards/unapproved.ts';
@@ -34,7 +35,10 @@ export async function bindPlan(message: ToAgentOf<'plan'>, declared: Catalog, gi
   const past = pastOf(task, parts);
   const bound = await bindWork(task, { past, leftovers: await past.leftovers(), isWhole: true }, parts);
   const bounds = unapproved === undefined ? bound.resources : bound.resources.map(unapproved.restrict);
-  const resources = catalog.undo === null ? withRemovalChanges(bounds, catalog, await past.removals()) : bounds;
+  const resources =
+    catalog.undo === null
+      ? withRemovalChanges(await withOmissions(bounds, past), catalog, await past.removals())
+      : bounds;
   const host = parts.binding.hostFor({ id: task.work, hide: bound.hide, onOutput: binding.onOutput });
   return { resources, hide: bound.hide, host, unapproved, writeAccess };
 }
@@ -46,6 +50,19 @@ function sharedHost(hostFor: HostFor): HostFor {
     host ??= hostFor(work);
     return host;
   };
+}
+
+async function withOmissions(
+  bounds: readonly BoundResource[],
+  past: InstanceHistory,
+): Promise<readonly BoundResource[]> {
+  const earlier = await past.lastDeclared(new Set(bounds.filter(({ provider }) => provider.keptIfOmitted).map(idOf)));
+  return bounds.map((bound) => {
+    const before = earlier.get(idOf(bound))?.params;
+    if (before === undefined) return bound;
+    const omitted = bound.provider.keptIfOmitted?.filter((name) => name in before && !(name in bound.params));
+    return { ...bound, omitted };
+  });
 }
 
 /** Flags declared resources whose `remove` setting has changed since the last apply. */

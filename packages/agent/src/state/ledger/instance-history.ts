@@ -120,6 +120,17 @@ export class InstanceHistory {
     return this.#isSettled ? new Map() : (await this.#ownEntries()).removals;
   }
 
+  /** Returns the last applied declarations of these resources, by ID. Empty if the catalog is unchanged. */
+  async lastDeclared(ids: ReadonlySet<string>): Promise<ReadonlyMap<string, CatalogResource>> {
+    const found = new Map<string, CatalogResource>();
+    if (ids.size === 0 || this.#isSettled) return found;
+    for (const catalog of this.#names.flatMap((name) => this.#ledger.instances[name]?.catalogs ?? [])) {
+      const chosen = await this.#fromCatalog(catalog, (resource) => (ids.has(idOf(resource)) ? resource : undefined));
+      for (const resource of chosen) found.set(idOf(resource), resource);
+    }
+    return found;
+  }
+
   /** Returns the resources that move from this instance to another one that doesn't have them yet. */
   async passedOn(): Promise<readonly TransferredResource[]> {
     const { elsewhere = [] } = this.#catalog;

@@ -36,19 +36,26 @@ async function apply(resources: readonly CatalogResource[], { stage = 'converge'
   return { run, finished, said };
 }
 
-async function plan(resources: readonly CatalogResource[], of: CatalogOptions = {}) {
+async function fullPlan(resources: readonly CatalogResource[], of: CatalogOptions = {}) {
   const { instance = 'redis@db-1' as InstanceId } = of;
   const id = `p${++runs}`;
   const catalog = site.put(resources, { ...of, instance });
   site.controller.send({ type: 'plan', id, instance, catalog, sealed: [], simulate: false });
-  const planned = await site.controller.until(() =>
-    site.controller.messages('planned').find((message) => message.id === id),
-  );
-  return planned.changes.map(line);
+  return site.controller.until(() => site.controller.messages('planned').find((message) => message.id === id));
 }
+
+const plan = async (...args: Parameters<typeof fullPlan>) => (await fullPlan(...args)).changes.map(line);
 
 const line = ({ action, key, reason }: Change): string =>
   `${action} ${key}${reason === undefined ? '' : ` (${reason.split(';')[0]})`}`;
+
+test('a plan warns about an omitted parameter that keeps its value, until that is applied', async () => {
+  await apply([resource('store', 'shop', { value: 'on', owner: 'alice' })]);
+  const omitted = [resource('store', 'shop', { value: 'on' })];
+  expect((await fullPlan(omitted)).warnings).toMatchObject([{ sentence: expect.stringContaining('`owner`') }]);
+  await apply(omitted);
+  expect((await fullPlan(omitted)).warnings ?? []).toEqual([]);
+});
 
 describe('a resource that is no longer declared', () => {
   test('is removed once, in reverse order and after the declared resources, as planned', async () => {
