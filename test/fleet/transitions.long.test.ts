@@ -79,6 +79,13 @@ describe.each(subjects)('%s', (name, subject) => {
       await expectLikeFresh(installation, client, current, NO_WRITES);
     }
 
+    async function applyWith(values: Readonly<Record<string, unknown>>) {
+      await installation.edit(current, values);
+      const outcome = await installation.attempt('apply', installation.site, '-y');
+      const run = outcome.output.match(RUN_ID)?.at(-1) ?? '';
+      return { ...outcome, rollBack: () => installation.attempt('rollback', run, '-y') };
+    }
+
     beforeAll(async () => {
       await references.of('b');
       await references.of('omitted');
@@ -118,6 +125,14 @@ describe.each(subjects)('%s', (name, subject) => {
     });
 
     for (const pair of subject.pairs) step(`changes ${pair.join(' and ')} together`, () => change(choose(pair, 'a')));
+
+    for (const [title, scenario] of Object.entries(subject.scenarios ?? {})) {
+      step(title, async () => {
+        await scenario({ ...installation, applyWith });
+        await installation.edit(current);
+        await expectLikeFresh(installation, client, current);
+      });
+    }
   });
 
   test(

@@ -2,7 +2,7 @@ import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LabHost } from '../../lab/lab.ts';
 import { type Fleet, startFleet } from '../harness/fleet.ts';
-import { type Choice, paramsOf, sourceOf } from './params.ts';
+import { type Choice, paramsOf, sourceOf, withValues } from './params.ts';
 import type { Observation, Server, Subject } from './subject.ts';
 
 /** Inside the repository, so that the site's imports resolve. */
@@ -56,8 +56,9 @@ export class Installation implements Server, AsyncDisposable {
     return output;
   };
 
-  async edit(choice: Choice): Promise<void> {
-    writeFileSync(this.site, await this.#subject.site(sourceOf(paramsOf(this.#subject, choice)), this.fleet));
+  async edit(choice: Choice, values = {}): Promise<void> {
+    const params = withValues(paramsOf(this.#subject, choice), values);
+    writeFileSync(this.site, await this.#subject.site(sourceOf(params), this.fleet));
   }
 
   async apply(choice: Choice): Promise<string> {

@@ -41,10 +41,15 @@ export function paramsOf({ required, transitions, refusals }: Subject, choice: C
   return params;
 }
 
+export const withValues = (params: Table, values: Table): Table =>
+  Object.entries(values).reduce((table, [path, value]) => withValue(table, path.split('/'), value), params);
+
 export function sourceOf(value: unknown): string {
   if (typeof value === 'string' && value.startsWith(CODE)) return value.slice(CODE.length);
   if (Array.isArray(value)) return `[${value.map(sourceOf).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  const properties = Object.entries(value).map(([key, inner]) => `${JSON.stringify(key)}: ${sourceOf(inner)}`);
+  const properties = Object.entries(value)
+    .filter(([, inner]) => inner !== undefined)
+    .map(([key, inner]) => `${JSON.stringify(key)}: ${sourceOf(inner)}`);
   return `{ ${properties.join(', ')} }`;
 }

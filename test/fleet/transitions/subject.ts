@@ -30,6 +30,17 @@ export interface Refusal {
   readonly message: RegExp;
 }
 
+interface Outcome {
+  readonly exitCode: number;
+  readonly output: string;
+}
+
+/** What a subject's own step can do. */
+export interface Scenario extends Server {
+  /** Applies the current parameters with these values, by path. `undefined` omits one. */
+  applyWith(values: Readonly<Record<string, unknown>>): Promise<Outcome & { rollBack(): Promise<Outcome> }>;
+}
+
 /**
  * Describes one role to the transition tests. Each file in the subjects directory exports one as `subject`.
  * Parameters are named by their path, such as `settings/maxmemory`.
@@ -49,6 +60,8 @@ export interface Subject {
   readonly suite?: FleetOptions['suite'];
   /** Five pairs of parameters that change together, apart from their batches. No parameter may be in two. */
   readonly pairs: readonly (readonly [string, string])[];
+  /** Steps that cannot be generated, by title. Each must end with the parameters that it found. */
+  readonly scenarios?: Readonly<Record<string, (scenario: Scenario) => Promise<unknown>>>;
   readonly cachedPackages?: readonly string[];
   /** Runs on each new fleet, to add artifacts, secrets and whatever else the host h1 needs. */
   prepare?(fleet: Fleet): Promise<unknown>;

@@ -78,7 +78,7 @@ export const subject: Subject = {
   refusals: {
     data: { a: '/var/lib/mysql', b: '/srv/mysql', message: /has the data directory \/var\/lib\/mysql/ },
     port: { a: 3306, b: 3307, message: /has the port 3306/ },
-    'settings/lower_case_table_names': { a: undefined, b: 1, message: /would hide shop\.Items/ },
+    'settings/lower_case_table_names': { a: undefined, b: 1, message: /would hide Legacy/ },
     'settings/innodb_data_home_dir': { a: undefined, b: '/srv/innodb', message: /move them to \/srv\/innodb/ },
   },
   reasons: RECIPE_REASONS,
@@ -90,6 +90,23 @@ export const subject: Subject = {
     ['settings/sql_mode', 'databases/archive/password'],
     ['metrics', 'backups'],
   ],
+  scenarios: {
+    async 'says that an omitted collation stays'({ applyWith }) {
+      const { output } = await applyWith({ 'databases/texts': {} });
+      expect(output).toContain('`characterSet` is no longer declared');
+      expect(output).toContain('`collation` is no longer declared');
+    },
+    async 'refuses a rollback that would hide tables'(scenario) {
+      const { applyWith } = scenario;
+      await sql(scenario, 'DROP DATABASE Legacy');
+      const lowered = await applyWith({ 'settings/lower_case_table_names': 1 });
+      expect(await lowered.rollBack()).toEqual({ exitCode: 1, output: expect.stringContaining('Keep the setting') });
+      const raised = await applyWith({ 'settings/lower_case_table_names': 0 });
+      await sql(scenario, 'CREATE DATABASE Legacy');
+      expect(await raised.rollBack()).toEqual({ exitCode: 1, output: expect.stringContaining('would hide Legacy') });
+      await applyWith({});
+    },
+  },
   cachedPackages: ['mariadb-server', 'mariadb-backup', 'zstd', 'prometheus-mysqld-exporter'],
   prepare: setPasswords,
   site: (source) => siteText(['h1'], "import { mariadb } from '@rolecall/mariadb';", `mariadb.on(members, ${source});`),
@@ -117,14 +134,11 @@ export const subject: Subject = {
       metrics: await metricOf(server, 9104, 'mysql_up'),
     };
   },
-  write: ({ host }, item) =>
-    out(
-      host,
-      ...client(
-        'shop',
-        'first',
-        `CREATE TABLE IF NOT EXISTS shop.Items (id int); INSERT INTO shop.Items VALUES (${item})`,
-      ),
-    ),
-  read: async (server) => (await sql(server, 'SELECT id FROM shop.Items')).trim().split('\n').map(Number),
+  async write(server, item) {
+    // Its capital letter must keep lower_case_table_names off.
+    if (item === 1) await sql(server, 'CREATE DATABASE Legacy');
+    const insert = `CREATE TABLE IF NOT EXISTS shop.items (id int); INSERT INTO shop.items VALUES (${item})`;
+    await out(server.host, ...client('shop', 'first', insert));
+  },
+  read: async (server) => (await sql(server, 'SELECT id FROM shop.items')).trim().split('\n').map(Number),
 };

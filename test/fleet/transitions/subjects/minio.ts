@@ -8,7 +8,12 @@ import { addSelfSigned } from '../../harness/self-signed.ts';
 import { code, inBatch } from '../params.ts';
 import type { Observation, Server, Subject } from '../subject.ts';
 
-const SECRETS = { admin: 'name-of-the-admin', one: 'the-first-password', two: 'the-second-password' };
+const SECRETS = {
+  admin: 'name-of-the-admin',
+  renamed: 'name-of-the-boss',
+  one: 'the-first-password',
+  two: 'the-second-password',
+};
 const secret = (name: string) => code(`secret('${name}')`);
 const DRIVES = [1, 2, 3, 4].map((number) => `/var/lib/minio/${number}`);
 
@@ -32,6 +37,10 @@ const MC =
   'config=/etc/minio/mc; [ -d $config ] || config=/root/.mc; exec timeout 20 /root/mc --config-dir $config "$@"';
 const mc = (host: LabHost, ...args: readonly string[]) => out(host, 'sh', '-c', MC, 'mc', ...args);
 const query = async (host: LabHost, ...args: readonly string[]) => JSON.parse(await mc(host, '--json', ...args));
+
+const addKey = (host: LabHost, user: string) =>
+  mc(host, 'admin', 'user', 'svcacct', 'add', '--access-key=backup', `--secret-key=${SECRETS.one}`, 'here', user);
+const removeKey = (host: LabHost) => mc(host, 'admin', 'user', 'svcacct', 'rm', 'here', 'backup');
 
 const BY_HAND = `chmod 755 /usr/local/bin/minio
 useradd --system minio-user
@@ -80,7 +89,7 @@ async function observe({ host }: Server): Promise<Observation> {
 async function write({ host }: Server, item: number): Promise<void> {
   if (item === 1) {
     await mc(host, 'mb', 'here/items');
-    await mc(host, 'admin', 'user', 'svcacct', 'add', 'here', SECRETS.admin);
+    await addKey(host, SECRETS.admin);
   }
   await mc(host, 'cp', '/etc/passwd', `here/items/${item}.txt`);
 }
@@ -149,7 +158,7 @@ export const subject: Subject = {
     },
   },
   refusals: {
-    'root/user': { a: secret('admin'), b: secret('two'), message: /would disable its access keys/ },
+    'root/user': { a: secret('admin'), b: secret('renamed'), message: /would disable its access keys/ },
     drives: { a: DRIVES, b: DRIVES.slice(0, 2), message: /pool 1 cannot be changed/ },
     setSize: { a: 4, b: 2, message: /pool 1 cannot be changed/ },
     parity: { a: 2, b: 1, message: /cannot change parity/ },
@@ -178,6 +187,26 @@ export const subject: Subject = {
     ['release/version', 'settings/MINIO_COMPRESSION_ENABLE'],
     ['policies', 'settings/MINIO_BROWSER'],
   ],
+  scenarios: {
+    async 'runs without the update check'(scenario) {
+      expect(await observe(scenario)).toMatchObject({ MINIO_UPDATE: 'off' });
+    },
+    async 'refuses to rename root while the server is stopped'({ host, applyWith }) {
+      await out(host, 'systemctl', 'stop', 'minio');
+      const renamed = await applyWith({ 'root/user': secret('renamed') });
+      await out(host, 'systemctl', 'start', 'minio');
+      expect(renamed).toMatchObject({ exitCode: 1, output: expect.stringContaining('did not list the access keys') });
+    },
+    async 'rolls a new name of root back only if it has no access keys'({ host, applyWith }) {
+      await removeKey(host);
+      const { rollBack } = await applyWith({ 'root/user': secret('renamed') });
+      await addKey(host, SECRETS.renamed);
+      expect(await rollBack()).toEqual({ exitCode: 1, output: expect.stringContaining('access keys: backup') });
+      expect(await out(host, 'cat', '/etc/minio/root-user')).toContain(SECRETS.renamed);
+      await removeKey(host);
+      expect(await rollBack()).toMatchObject({ exitCode: 0 });
+    },
+  },
   async prepare(fleet) {
     const client = (await artifact('mc')).path;
     await addArtifacts(fleet, (await artifact('minio')).path, client);
@@ -197,7 +226,6 @@ const clientChecksum = '${(await artifact('mc')).sha256}';`;
     await out(host, 'sh', '-ec', BY_HAND);
   },
   async takeOver({ host, site, controller }) {
-    await mc(host, 'admin', 'user', 'svcacct', 'add', 'here', SECRETS.admin);
     await out(host, 'systemctl', 'stop', 'minio');
     expect(await controller('apply', site, '-y')).toContain('MinIO has access keys');
   },

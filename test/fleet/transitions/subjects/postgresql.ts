@@ -157,6 +157,11 @@ export const subject: Subject = {
     ['users/reports', 'databases/texts'],
     ['metrics', 'settings/shared_preload_libraries'],
   ],
+  scenarios: {
+    async 'says that an omitted owner stays'({ applyWith }) {
+      expect((await applyWith({ 'databases/texts': {} })).output).toContain('`owner` is no longer declared');
+    },
+  },
   cachedPackages: ['postgresql', 'pgbackrest', 'prometheus-postgres-exporter'],
   prepare: setPasswords,
   site: (source) =>

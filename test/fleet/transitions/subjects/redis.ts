@@ -99,12 +99,6 @@ export const subject: Subject = {
     tls: { a: false, b: true, message: /cannot change tls/ },
     password: { a: secret('password'), b: secret('two'), message: /WRONGPASS/ },
     'settings/databases': { a: '32', b: '20', message: /set it to at least 32/ },
-    // The trial server does not use the log file, so the real restart fails and is undone.
-    'settings/logfile': {
-      a: '/var/log/redis/redis-server.log',
-      b: '/missing/redis.log',
-      message: /Can't open the log file/,
-    },
   },
   reasons: {
     minReplicas: 'A single server allows only 0.',
@@ -118,6 +112,22 @@ export const subject: Subject = {
     ['maxClients', 'metrics'],
     ['sentinel/downAfterMs', 'settings/replica-priority'],
   ],
+  scenarios: {
+    async 'shows a value from CONFIG SET in the next plan'({ host, site, controller }) {
+      const { hz = '' } = await table(host.address, SERVER, 'CONFIG', 'GET', 'hz');
+      await ask(host.address, SERVER, 'CONFIG', 'SET', 'hz', '33');
+      const plan = await controller('plan', site);
+      await ask(host.address, SERVER, 'CONFIG', 'SET', 'hz', hz);
+      expect(plan).toMatch(/hz.*is not in effect.*33/);
+    },
+    async 'undoes a setting that stops the server from starting'({ host, applyWith }) {
+      // The trial server does not use the log file, so only the real restart fails.
+      const { exitCode, output } = await applyWith({ 'settings/logfile': '/missing/redis.log' });
+      expect(output).toContain("Can't open the log file");
+      expect(exitCode).toBe(1);
+      expect(await ask(host.address, SERVER, 'CONFIG', 'GET', 'logfile')).toContain('/var/log/redis/');
+    },
+  },
   cachedPackages: ['redis-server', 'redis-sentinel', 'prometheus-redis-exporter'],
   async prepare(fleet) {
     for (const [name, input] of Object.entries(PASSWORDS))
