@@ -24,16 +24,23 @@ function run(program: string, mc: string, args: readonly string[], rootUser = 'n
 
 test('refuses to rename a root account that has access keys', () => {
   const listsKey = `echo '{"status":"success","accessKey":"backup"}'`;
-  expect(run(ROOT_KEYS_PROGRAM, listsKey, [])).toMatchObject({
+  expect(run(ROOT_KEYS_PROGRAM, listsKey, ['rename'])).toMatchObject({
     status: 1,
     stderr: expect.stringContaining('keys: backup.'),
   });
-  expect(run(ROOT_KEYS_PROGRAM, listsKey, [], 'old').status).toBe(0);
-  expect(run(ROOT_KEYS_PROGRAM, '', []).status).toBe(0);
+  expect(run(ROOT_KEYS_PROGRAM, listsKey, ['rename'], 'old').status).toBe(0);
+  expect(run(ROOT_KEYS_PROGRAM, '', ['rename']).status).toBe(0);
+});
+
+test('a server that does not respond can only return to the name that it last started with', () => {
+  const check = () => run(ROOT_KEYS_PROGRAM, 'exit 1', ['rename']);
+  expect(check()).toMatchObject({ status: 1, stderr: expect.stringContaining('did not list the access keys') });
+  writeFileSync(join(directory, 'started-root'), 'name=new\n');
+  expect(check().status).toBe(0);
 });
 
 test('warns if the drives of a stopped server have access keys', () => {
-  const check = () => run(ROOT_KEYS_PROGRAM, 'exit 1', [directory]);
+  const check = () => run(ROOT_KEYS_PROGRAM, 'exit 1', ['adopt', directory]);
   expect(check()).toMatchObject({ status: 0, stdout: '' });
   mkdirSync(join(directory, '.minio.sys/config/iam/service-accounts/backup'), { recursive: true });
   expect(check()).toMatchObject({ status: 0, stdout: expect.stringMatching(/^warning: /) });

@@ -15,6 +15,8 @@ export const SHARED = `${CONFIG_FOLDER}/shared.env`;
 /** Lists the users, policies and buckets of the last apply. */
 export const DECLARED = `${CONFIG_FOLDER}/declared`;
 export const ROOT_USER = `${CONFIG_FOLDER}/root-user`;
+/** The name of the root account with which the server last started. */
+export const STARTED_ROOT = `${CONFIG_FOLDER}/started-root`;
 export const ROOT_PASSWORD = `${CONFIG_FOLDER}/root-password`;
 /** MinIO dictates the file names in this directory. */
 export const CERTIFICATES = `${CONFIG_FOLDER}/certs`;

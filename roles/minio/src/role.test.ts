@@ -70,10 +70,11 @@ describe('minio role', () => {
     const at = (id: string) => ids.indexOf(id);
     expect(at('assert:the data on the drives matches this MinIO deployment mode')).toBe(1);
     expect(at('assert:each MinIO drive is a separate file system')).toBe(2);
-    expect(ids.slice(-4)).toEqual([
+    expect(ids.slice(-5)).toEqual([
       'service:minio',
       'command:record minio in its start guard',
       'file:/etc/minio/declared',
+      'file:/etc/minio/started-root',
       'liveSettings:minio',
     ]);
     for (const id of ['hostsEntry:m-3', 'certificate:/etc/minio/certs/public.crt', 'file:/etc/minio/pools.yaml'])
@@ -206,6 +207,7 @@ describe('minio role', () => {
       '/etc/minio/mc/config.json',
       '/etc/minio/root-password',
       '/etc/minio/root-user',
+      '/etc/minio/started-root',
     ]);
     for (const { params } of holding) expect(params).toMatchObject({ owner: 'root', group: 'minio', mode: 0o640 });
     const jobs = call({ call: 'jobs', ...cluster, host: 'm-1' }) as unknown as readonly {

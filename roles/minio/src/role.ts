@@ -52,7 +52,7 @@ import {
 } from './paths.ts';
 import { endpointsOf, lowestParity, parityOf, poolOf, poolsOf } from './pools.ts';
 import { askWhole, cannot, replace } from './recipes.ts';
-import { protectRootKeys } from './root-keys.ts';
+import { protectRootKeys, recordStartedRoot } from './root-keys.ts';
 import { askSettingNames, closedConsolePorts, decideSettings, withUpdatesOff } from './settings.ts';
 import { reinstallWarning, takeOver } from './take-over.ts';
 import { type Decision, decide } from './topology.ts';
@@ -184,7 +184,7 @@ export const minio = defineRole({
     ]);
     return { ...Object.fromEntries(poolSettings), parity: parityOf(params, pools) };
   },
-  stage: ({ params, host, peers, decided }) => [
+  stage: ({ params, host, peers, record, decided }) => [
     ...programs(params, false),
     ...(params.trialStart
       ? [
@@ -193,7 +193,11 @@ export const minio = defineRole({
           trialStart(host, poolsOf(params, peers), withUpdatesOff(params, decided)),
         ]
       : []),
-    protectRootKeys(params, poolOf(poolsOf(params, peers), host).drives),
+    protectRootKeys(
+      params,
+      poolOf(poolsOf(params, peers), host).drives,
+      record?.formed === true && !decided.adopts?.includes(host.name),
+    ),
     ...permitRefill(host, params, decided),
   ],
   drain: (cluster) => (hasOthers(cluster) ? drainCommands(cluster) : []),
@@ -248,6 +252,7 @@ export const minio = defineRole({
       ...(pools.length > 1 ? [file(STARTED_POOLS, { content: `${pools.length}\n` })] : []),
       ...healTimer(host, peers),
       recordDeclared(params, decided.leftovers),
+      recordStartedRoot(params),
       serverSettings(params),
     ];
   },
