@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { INSPECT_PROGRAM } from './inspect-settings.ts';
 import { MEMBER_PROGRAM } from './member-program.ts';
 import { CLIENT, CONFIG_FOLDER } from './paths.ts';
 import { ROOT_KEYS_PROGRAM } from './root-keys.ts';
@@ -44,6 +45,18 @@ test('warns if the drives of a stopped server have access keys', () => {
   expect(check()).toMatchObject({ status: 0, stdout: '' });
   mkdirSync(join(directory, '.minio.sys/config/iam/service-accounts/backup'), { recursive: true });
   expect(check()).toMatchObject({ status: 0, stdout: expect.stringMatching(/^warning: /) });
+});
+
+test('recognises a KMS key that moves into an environment file', () => {
+  writeFileSync(join(directory, 'key'), 'main:abc=\n');
+  writeFileSync(join(directory, 'shared.env'), `MINIO_KMS_SECRET_KEY_FILE="${directory}/key"\n`);
+  const inspect = (line: string) => {
+    writeFileSync(join(directory, 'more.env'), line);
+    return run(INSPECT_PROGRAM, '', [`MINIO_CONFIG_ENV_FILE=${directory}/more.env`]).stdout;
+  };
+  expect(inspect("export MINIO_KMS_SECRET_KEY='main:abc='")).toMatch(/^(\w{64})\n\1\nMINIO_KMS_SECRET_KEY_FILE\n$/);
+  expect(inspect('MINIO_KMS_SECRET_KEY=main:def=')).toMatch(/^(\w{64})\n(?!\1)\w{64}\n/);
+  expect(inspect('MINIO_KMS_AUTO_ENCRYPTION=off')).toMatch(/^\w{64}\nnone\n/);
 });
 
 test('a user keeps its policies if a new one cannot be attached', () => {

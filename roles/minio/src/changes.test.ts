@@ -1,16 +1,18 @@
 import { dnsCacheText } from './config.ts';
 import { findLeftovers, leftoverWarnings } from './leftovers.ts';
 import type { Params } from './params.ts';
-import { closedConsolePorts, decideSettings, withUpdatesOff } from './settings.ts';
+import { closedConsolePorts, decideSettings, requireSettings, withUpdatesOff } from './settings.ts';
 
 const on = (...value: readonly string[]) => ({ 'm-1': { is: 'value', value } }) as const;
+const member = (name: string, currentKey = 'none', declaredKey = 'none') =>
+  ({ 'm-1': { is: 'value', value: { names: [name], currentKey, declaredKey } } }) as const;
 const containing = (...texts: readonly string[]) => texts.map((text) => expect.stringContaining(text));
 
 test.each([
   ['is off in a new cluster', {}, {}, 'off', []],
-  ['stays off', on('MINIO_UPDATE'), {}, 'off', []],
-  ['follows the site', on('MINIO_BROWSER'), { MINIO_UPDATE: 'on' }, 'on', []],
-  ['does not restart a cluster that has it on', on('MINIO_BROWSER'), {}, undefined, ['dl.min.io']],
+  ['stays off', member('MINIO_UPDATE'), {}, 'off', []],
+  ['follows the site', member('MINIO_BROWSER'), { MINIO_UPDATE: 'on' }, 'on', []],
+  ['does not restart a cluster that has it on', member('MINIO_BROWSER'), {}, undefined, ['dl.min.io']],
 ])('the update check %s', (_, current, settings, value, warnings) => {
   const params = { settings } as Params;
   const decided = { deployment: null, ...decideSettings(params, current) };
@@ -18,11 +20,16 @@ test.each([
   expect(decided.warnings).toEqual(containing(...warnings));
 });
 
-test('refuses to remove the key server', () => {
-  const decide = (allowDataLoss: boolean) => () =>
-    decideSettings({ settings: {}, allowDataLoss } as Params, on('MINIO_KMS_SECRET_KEY_FILE'));
-  expect(decide(false)).toThrow('cannot read its encrypted data');
-  expect(decide(true)).not.toThrow();
+test.each(['none', 'server', 'another hash'])('refuses to replace the KMS key with %s', (declared) => {
+  const decide = (allowKeyChange: boolean, current: string) => () =>
+    decideSettings({ settings: {}, allowKeyChange } as Params, member('MINIO_CONFIG_ENV_FILE', current, declared));
+  expect(decide(false, 'a hash')).toThrow('could not read its encrypted data');
+  expect(decide(true, 'a hash')).not.toThrow();
+  expect(decide(false, declared)).not.toThrow();
+});
+
+test('does not treat a member whose settings are unknown as new', () => {
+  expect(() => requireSettings({}, on('a pool'))).toThrow("Cannot read MinIO's settings on m-1");
 });
 
 test('warns about settings that a parameter overrides', () => {

@@ -19,8 +19,10 @@ is_known() {
 
 awk '/^Max open files/ { print "openFiles\t" $5 }' "$process/limits"
 for name in "$@"; do
-  if is_known "$name"; then
-    printf '%s\t%s\n' "$name" "$(printf '%s\n' "$environment" | sed -n "s/^$name=//p")"
+  if [ "$name" = MINIO_DNS_CACHE_TTL ] && grep -qa -e --dns-cache-ttl "$process/cmdline"; then
+    printf '%s\toverridden\ta restart of minio without --dns-cache-ttl\n' "$name"
+  elif is_known "$name"; then
+    printf '%s\t%s\n' "$name" "$(effective "$environment" "$name")"
   else
     printf '%s\tignored\ta release that knows this name (check its spelling)\n' "$name"
   fi

@@ -1,7 +1,8 @@
 import { containsSecret, type Declared, liveSettings, programText } from '@rolecall/roles';
+import { ENVIRONMENT_FUNCTIONS } from './inspect-settings.ts';
 import type { Params } from './params.ts';
 
-const PROGRAM = programText(new URL('./live-settings.sh', import.meta.url));
+const PROGRAM = `${ENVIRONMENT_FUNCTIONS}\n${programText(new URL('./live-settings.sh', import.meta.url))}`;
 /** A hand-made drop-in may give these a value that must not be displayed. */
 const SENSITIVE = /PASSW|SECRET|TOKEN|KEY|_STRING/;
 
@@ -11,6 +12,7 @@ export function serverSettings({ settings, openFiles }: Params): Declared {
   return liveSettings('minio', {
     expected: { openFiles: `${openFiles}`, ...Object.fromEntries(visible) },
     command: ['sh', '-c', PROGRAM, 'live-settings', ...visible.map(([name]) => name)],
-    waitingFor: 'a restart of minio, unless a drop-in (systemctl cat minio) or a limit of the host overrides it',
+    waitingFor:
+      'a restart of minio, unless a drop-in (systemctl cat minio), its environment file or a limit of the host overrides it',
   });
 }

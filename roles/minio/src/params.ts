@@ -104,10 +104,15 @@ export const params = z.object({
   allowDowngrade: z.boolean().default(false),
   /**
    * Starts members although an erasure set has more blank or outdated drives than its parity covers. MinIO
-   * deletes that set's objects. Also allows removing the `MINIO_KMS_…` settings.
+   * deletes that set's objects.
    * @default false
    */
   allowDataLoss: z.boolean().default(false),
+  /**
+   * Allows settings that remove or replace the KMS key. Data that was encrypted with it becomes unreadable.
+   * @default false
+   */
+  allowKeyChange: z.boolean().default(false),
   /** Memory limit for each server. Defaults to MinIO's own choice. */
   memory: bytes.optional(),
   openFiles: z.int().min(1024).default(65_536),

@@ -28,6 +28,7 @@ import { parseDrivePosition, readFound } from './found.ts';
 import { data, driveChecks } from './guard/guard.ts';
 import { askConditions, decideRefills, permitRefill } from './guard/refill.ts';
 import { drainCommands, hasOthers, healedCheck, healTimer } from './healing.ts';
+import { askSettings } from './inspect-settings.ts';
 import { askDeclared, findLeftovers, leftoverWarnings, recordDeclared } from './leftovers.ts';
 import { serverSettings } from './live-settings.ts';
 import { MEMBER_PROGRAM } from './member-program.ts';
@@ -53,7 +54,7 @@ import {
 import { endpointsOf, lowestParity, parityOf, poolOf, poolsOf } from './pools.ts';
 import { askWhole, cannot, replace } from './recipes.ts';
 import { protectRootKeys, recordStartedRoot } from './root-keys.ts';
-import { askSettingNames, closedConsolePorts, decideSettings, withUpdatesOff } from './settings.ts';
+import { closedConsolePorts, decideSettings, requireSettings, withUpdatesOff } from './settings.ts';
 import { reinstallWarning, takeOver } from './take-over.ts';
 import { type Decision, decide } from './topology.ts';
 import { trialStart } from './trial.ts';
@@ -102,11 +103,13 @@ function client(given: Params): readonly Declared[] {
 
 /**
  * Only a single server undoes a failed restart, because a member that went back alone could not join the others. It
- * must not return to an earlier identity provider or key server.
+ * must not return to an earlier identity provider or key server, or to a port that mc no longer uses.
  */
-function undoPolicy({ settings }: Params, members: number) {
-  const access = Object.entries(settings).filter(([name]) => /^MINIO_(IDENTITY|POLICY|KMS|ETCD|API_ROOT)_/.test(name));
-  return members === 1 && { unlessChanged: access.flat() };
+function undoPolicy({ settings, port }: Params, members: number) {
+  const access = Object.entries(settings).filter(([name]) =>
+    /^MINIO_(IDENTITY|POLICY|KMS|ETCD|API_ROOT|CONFIG_ENV)_/.test(name),
+  );
+  return members === 1 && { unlessChanged: [`port ${port}`, ...access.flat()] };
 }
 
 /** Runs MinIO, an S3-compatible object store that spreads objects over the drives of several hosts. */
@@ -142,7 +145,7 @@ export const minio = defineRole({
     conditions: askConditions,
     startedPools: () => ask.file(STARTED_POOLS, { parse: ({ content }) => Number(content) || undefined }),
     release: askRelease,
-    settings: askSettingNames,
+    settings: askSettings,
     declared: askDeclared,
     place: (context) => ask.file(formatOn(context), { parse: parseDrivePosition }),
     // Also checked on a host that joins a running cluster, because it may have its own data.
@@ -159,6 +162,7 @@ export const minio = defineRole({
     const isFormed = record?.formed === true;
     const refills = decideRefills(answers, pools, { parity, isFormed, allowDataLoss: params.allowDataLoss });
     refuseDowngrade(params, answers.release);
+    if (isFormed) requireSettings(answers.settings, answers.pools);
     const settings = decideSettings(params, answers.settings);
     const leftovers = findLeftovers(params, answers.declared);
     const warnings = [

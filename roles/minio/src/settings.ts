@@ -1,4 +1,5 @@
-import { type Answers, ask, refuse, valuesByHost } from '@rolecall/roles';
+import { type Answers, refuse, valuesByHost } from '@rolecall/roles';
+import { type Inspected, keepsKey } from './inspect-settings.ts';
 import type { Params } from './params.ts';
 import { SHARED } from './paths.ts';
 import type { Decision } from './topology.ts';
@@ -16,15 +17,22 @@ const OVERRIDDEN: Readonly<Record<string, string>> = {
 
 const UPDATE_WARNING =
   "MinIO asks dl.min.io for new releases at each start. Set settings.MINIO_UPDATE to 'off', which restarts all members";
-const KMS_REMOVED =
-  'The site no longer sets MINIO_KMS_…, so MinIO cannot read its encrypted data. Put the settings back, or set allowDataLoss: true';
 
-/** Queries a host for the names of its current settings. */
-export const askSettingNames = () =>
-  ask.command(['cut', '-d=', '-f1', SHARED], {
-    reads: 'everything',
-    parse: ({ exitCode, stdout }) => (exitCode === 0 ? stdout.trim().split('\n') : undefined),
-  });
+/** The trial server has no encrypted data, so it starts with any key. */
+function refuseKeyChange(params: Params, answers: Answers<Inspected>): void {
+  const [host] = valuesByHost(answers).find(([, member]) => !keepsKey(member, params)) ?? [];
+  if (host === undefined || params.allowKeyChange) return;
+  refuse(
+    `The settings remove or replace the KMS key on ${host}, so MinIO could not read its encrypted data. Put the key back, or set allowKeyChange: true`,
+  );
+}
+
+/** Without this, a cluster that cannot be inspected would count as new. `members` are those that answered another query. */
+export function requireSettings(answers: Answers<Inspected>, members: Answers<unknown>): void {
+  const [host] = valuesByHost(members)[0] ?? [];
+  if (host !== undefined && valuesByHost(answers).length === 0)
+    refuse(`Cannot read MinIO's settings on ${host}. Check ${SHARED} and the files that it names, and try again`);
+}
 
 function overriddenSettings({ settings, memory }: Pick<Params, 'settings' | 'memory'>): readonly string[] {
   return Object.entries({ ...OVERRIDDEN, ...(memory !== undefined && { MINIO_MEMLIMIT: 'memory' }) })
@@ -36,12 +44,11 @@ function overriddenSettings({ settings, memory }: Pick<Params, 'settings' | 'mem
  * Compares the site's settings with those on the members. A cluster that checks for updates keeps doing so, because all
  * members must restart together for a new variable.
  */
-export function decideSettings(params: Params, answers: Answers<readonly string[]>) {
-  const current = valuesByHost(answers).flatMap(([, names]) => names);
+export function decideSettings(params: Params, answers: Answers<Inspected>) {
+  refuseKeyChange(params, answers);
+  const current = valuesByHost(answers).flatMap(([, { names }]) => names);
   const declared = Object.keys(params.settings);
   const checksForUpdates = current.length > 0 && ![...current, ...declared].includes('MINIO_UPDATE');
-  const hasKms = (names: readonly string[]) => names.some((name) => name.startsWith('MINIO_KMS_'));
-  if (hasKms(current) && !hasKms(declared) && !params.allowDataLoss) refuse(KMS_REMOVED);
   const warnings = [...(checksForUpdates ? [UPDATE_WARNING] : []), ...overriddenSettings(params)];
   return { checksForUpdates, warnings };
 }

@@ -61,15 +61,20 @@ async function observe({ host }: Server): Promise<Observation> {
   const shell = (script: string) => out(host, 'sh', '-c', `cd /proc/$(systemctl show -P MainPID minio) && ${script}`);
   const [{ endpoint, minio_env_vars: variables }] = (await query(host, 'admin', 'info', 'here')).info.servers;
   const address = `127.0.0.1:${endpoint.split(':').at(-1)}`;
+  const request = (options: string, path = '') => shell(`curl -sk -o /dev/null ${options} https://${address}/${path}`);
   const status = (user: string, password: string) =>
-    shell(
-      `curl -sk -o /dev/null -w '%{http_code}' --aws-sigv4 aws:amz:us-east-1:s3 -H x-amz-content-sha256:UNSIGNED-PAYLOAD -u ${user}:${password} https://${address}/`,
+    request(
+      `-w %{http_code} --aws-sigv4 aws:amz:us-east-1:s3 -H x-amz-content-sha256:UNSIGNED-PAYLOAD -u ${user}:${password}`,
     );
   const logins = async (user: string) => `${await status(user, SECRETS.one)} ${await status(user, SECRETS.two)}`;
   const describe = (...args: readonly string[]) => query(host, ...args).catch(() => ({}));
   const bucket = await describe('stat', 'here/assets');
   return {
     ...variables,
+    // These settings are observed by their effect.
+    MINIO_PROMETHEUS_AUTH_TYPE: await request('-w %{http_code}', 'minio/v2/metrics/node'),
+    MINIO_BROWSER: await request('-w %{http_code} -A Mozilla -H Accept:text/html'),
+    MINIO_API_CORS_ALLOW_ORIGIN: await request('-w %header{access-control-allow-origin} -H Origin:https://b.example'),
     address,
     issuer: await shell(
       `openssl s_client -connect ${address} </dev/null 2>/dev/null | grep -c '^issuer=.*own-ca' || :`,
@@ -176,6 +181,7 @@ export const subject: Subject = {
     'client/url': DOWNLOAD,
     beside: NO_STATE,
     trialStart: NO_STATE,
+    allowKeyChange: NO_STATE,
     allowDowngrade: NO_STATE,
     allowDataLoss: 'It has an effect only after drives are lost.',
   },
@@ -195,13 +201,13 @@ export const subject: Subject = {
       await out(host, 'systemctl', 'stop', 'minio');
       const renamed = await applyWith({ 'root/user': secret('renamed') });
       await out(host, 'systemctl', 'start', 'minio');
-      expect(renamed).toMatchObject({ exitCode: 1, output: expect.stringContaining('did not list the access keys') });
+      expect(renamed).toMatchObject({ exitCode: 4, output: expect.stringContaining('did not list the access keys') });
     },
     async 'rolls a new name of root back only if it has no access keys'({ host, applyWith }) {
       await removeKey(host);
       const { rollBack } = await applyWith({ 'root/user': secret('renamed') });
       await addKey(host, SECRETS.renamed);
-      expect(await rollBack()).toEqual({ exitCode: 1, output: expect.stringContaining('access keys: backup') });
+      expect(await rollBack()).toEqual({ exitCode: 4, output: expect.stringContaining('access keys: backup') });
       expect(await out(host, 'cat', '/etc/minio/root-user')).toContain(SECRETS.renamed);
       await removeKey(host);
       expect(await rollBack()).toMatchObject({ exitCode: 0 });
