@@ -50,6 +50,11 @@ const portWarnings = ({ settings }: Params): readonly string[] =>
         `The firewall and drains do not follow settings.${name}, so calls may fail. Use \`${parameter}\` instead`,
     );
 
+const overrideWarnings = ({ server, settings }: Params): readonly string[] =>
+  Object.entries(server === 'restund' ? { realm: 'realm', zrest_secret: 'secret' } : {})
+    .filter(([name]) => name in settings)
+    .map(([name, parameter]) => `settings.${name} overrides \`${parameter}\`, which may lock clients out. Remove it`);
+
 export function decide({
   params,
   peers,
@@ -64,6 +69,6 @@ export function decide({
   return {
     uids: Object.fromEntries(valuesByHost(answers.uid).filter(([, uid]) => uid !== USUAL_UID)),
     outdated: outdatedPorts(answers.ports, params),
-    warnings: portWarnings(params),
+    warnings: [...portWarnings(params), ...overrideWarnings(params)],
   };
 }

@@ -174,7 +174,8 @@ export const restund = defineRole({
         running: true,
         restartOn: [run, ...readAtStart],
         restart: 'later',
-        undoFailedRestart: { unlessChanged: accessRules(params) },
+        // An undo would not restore the script's settings, so drains would watch the wrong ports.
+        undoFailedRestart: { unlessChanged: [...settings(context).trim().split('\n'), ...accessRules(params)] },
         mayStop: decided.outdated?.listeners ?? [],
       }),
       // The unit counts as started long before the container runs.

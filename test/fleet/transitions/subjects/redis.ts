@@ -124,7 +124,7 @@ export const subject: Subject = {
       // The trial server does not use the log file, so only the real restart fails.
       const { exitCode, output } = await applyWith({ 'settings/logfile': '/missing/redis.log' });
       expect(output).toContain("Can't open the log file");
-      expect(exitCode).toBe(1);
+      expect(exitCode).toBe(4);
       expect(await ask(host.address, SERVER, 'CONFIG', 'GET', 'logfile')).toContain('/var/log/redis/');
     },
   },
