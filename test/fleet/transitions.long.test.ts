@@ -7,7 +7,7 @@ import { loadSubject, type Observation, SUBJECT_NAMES } from './transitions/subj
 
 // See transitions/README.md.
 const STEP_MS = 1_800_000;
-const RUN_ID = /\b\d{8}-\d{6}-[a-z0-9]{5}\b/g;
+const RUN_ID = /(?<=^run )\d{8}-\d{6}-[a-z0-9]{5}\b/gm;
 const NO_CHANGES = /^Plan: nothing to change/m;
 /** A rollback may keep a resource, such as a checkout. The next apply only stops managing it. */
 const NO_WRITES = /^Plan: (nothing to change|\d+ kept \(no longer declared\), \d+ unchanged)/m;
@@ -64,12 +64,13 @@ describe.each(subjects)('%s', (name, subject) => {
       for (const message of paths.flatMap((path) => transitions[path]?.kept ?? [])) expect(output).toMatch(message);
       const reset = paths.filter((path) => transitions[path]?.kept === undefined);
       await expectLikeFresh(installation, client, { ...current, ...choose(reset, 'omitted') });
-      return output.match(RUN_ID)?.at(-1) ?? '';
+      return output.match(RUN_ID) ?? [];
     }
 
-    async function rollBack(run: string, paths: readonly string[]) {
+    async function rollBack([run = '', ...laterRuns]: readonly string[], paths: readonly string[]) {
       const messages = paths.flatMap((path) => transitions[path]?.notRolledBack ?? []);
       await installation.edit(current);
+      for (const later of laterRuns.toReversed()) await installation.controller('rollback', later, '-y');
       if (messages.length === 0) await installation.controller('rollback', run, '-y');
       else {
         const { output } = await installation.attempt('rollback', run, '-y');

@@ -76,7 +76,7 @@ async function apply({ host, site, controller }: Server): Promise<string> {
   const range = async () => (await host.exec(['grep', '-E', '^(first|last)=', '/run/restund-relay.settings'])).stdout;
   const before = await range();
   const output = await controller('apply', site, '-y', '--restart', 'restund');
-  return before === '' || before === (await range()) ? output : controller('apply', site, '-y');
+  return before === '' || before === (await range()) ? output : output + (await controller('apply', site, '-y'));
 }
 
 const ONE_IMAGE = "The tests have one image, because restund's cannot be built from public sources.";
