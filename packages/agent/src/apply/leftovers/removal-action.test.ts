@@ -9,6 +9,11 @@ const fate = (name: string, remove?: 'always' | 'made'): string => {
   return removalActionOf(remove === undefined ? declared : { ...declared, remove }, true, provider).is;
 };
 
+test('forgets a command that changes nothing', () => {
+  const check: AnyProvider = { ...setting, action: 'run', changesNothing: () => true };
+  expect(removalActionOf(resource('command', 'check'), true, check).is).toBe('forgotten');
+});
+
 test('keeps only the resources that hold data, unless their removal setting overrides that', () => {
   expect([fate('disk'), fate('note')]).toEqual(['kept', 'removed']);
   expect([fate('disk', 'always'), fate('disk', 'made')]).toEqual(['removed', 'removed']);

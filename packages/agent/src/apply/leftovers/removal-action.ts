@@ -17,7 +17,7 @@ export function removalActionOf(
   made: boolean,
   provider: AnyProvider | undefined,
 ): RemovalAction {
-  if (provider?.leavesNothing === true) return { is: 'forgotten' };
+  if (provider?.leavesNothing === true || provider?.changesNothing?.(params)) return { is: 'forgotten' };
   if (remove === 'keep') return kept("it was declared with `remove: 'keep'`");
   if (provider === undefined)
     return kept(
