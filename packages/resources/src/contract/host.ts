@@ -153,6 +153,8 @@ export interface Owed {
   readonly action: 'restart' | 'reload' | 'run';
   /** The resource that triggered it, as `KIND:KEY`. */
   readonly because: string;
+  /** Set in a plan, which has not made the change. */
+  readonly isPlanned?: true;
 }
 
 /** The agent's connection to the controller, for resources that might break it. */

@@ -41,13 +41,16 @@ export const formatPending = (owed: readonly Owed[]): readonly string[] =>
 
 async function observe(host: Host, params: ServiceParams, units: Units): Promise<Observed<ServiceState>> {
   const unit = units.get(unitName(params.name));
-  const owed = formatPending(await host.owed(keyOf(params.name)));
+  const pending = await host.owed(keyOf(params.name));
+  const owed = formatPending(pending);
   if (unit === undefined || !exists(unit)) {
     const absenceIsFine = params.enabled !== true && params.running !== true && !params.masked && owed.length === 0;
     const state = { enabled: false, running: false, masked: false, owed };
     return absenceIsFine ? { is: 'present', state } : { is: 'absent' };
   }
-  const reason = unreachableStateReason(params, unit);
+  // A plan still sees the old unit, whose faults the new one may not have.
+  const isReplaced = pending.some(({ because, isPlanned }) => isPlanned && /^(unit|container):/.test(because));
+  const reason = isReplaced && !isMasked(unit) ? undefined : unreachableStateReason(params, unit);
   if (reason !== undefined) return { is: 'unknown', reason };
   // A unit that is about to start is neither running nor stopped.
   const running = params.running === false ? !isDown(unit) : isRunning(unit);

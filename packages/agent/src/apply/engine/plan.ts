@@ -73,7 +73,7 @@ export async function planCatalog(
       );
     }
     for (const { service, action } of listeners.get(idOf(bound)) ?? []) {
-      wouldOwe.set(service, [...(wouldOwe.get(service) ?? []), { action, because: idOf(bound) }]);
+      wouldOwe.set(service, [...(wouldOwe.get(service) ?? []), { action, because: idOf(bound), isPlanned: true }]);
     }
   }
   return { okCount, warnings: limitWarnings([...(await pathChecks.warnings()), ...affected, ...warnings]), fault };
