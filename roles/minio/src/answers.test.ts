@@ -126,6 +126,7 @@ describe('buckets, policies and users', () => {
     expect(bucketIs({ name: 'b', versioning: false }, found)).toBe('versioning is enabled');
     expect(bucketIs({ name: 'b', anonymous: 'none' }, found)).toBe('its anonymous access is readonly');
     expect(bucketIs({ name: 'b' }, result({ status: 'error' }, 1))).toBe('bucket b does not exist');
+    expect(bucketIs({ name: 'b' }, result({ error: 'dial tcp' }, 1))).toBe('MinIO could not be queried');
   });
 
   test('compares policies regardless of formatting', () => {

@@ -16,6 +16,10 @@ function read(answer: CommandOutput): Readonly<Record<string, unknown>> | undefi
 
 const readGood = (answer: CommandOutput) => (answer.exitCode === 0 ? read(answer) : undefined);
 
+/** Returns `reason`, unless mc did not reach the server, which says nothing about what it has. */
+const unlessUnreachable = ({ stdout, stderr }: CommandOutput, reason: string): string =>
+  /dial tcp|connection re|x509:|NotInitialized/.test(stdout + stderr) ? 'MinIO could not be queried' : reason;
+
 /** A pool as described in a member's configuration: its drive endpoints and erasure set size. */
 export interface ConfiguredPool {
   readonly endpoints: readonly string[];
@@ -126,7 +130,7 @@ export function bucketIs({ name, versioning, anonymous }: Bucket, answer: Comman
   const found = readGood(answer) as
     | { readonly Versioning?: { readonly status?: string }; readonly Policy?: { readonly type?: string } }
     | undefined;
-  if (found === undefined) return `bucket ${name} does not exist`;
+  if (found === undefined) return unlessUnreachable(answer, `bucket ${name} does not exist`);
   const isVersioned = found.Versioning?.status === 'Enabled';
   if (versioning !== undefined && versioning !== isVersioned)
     return `versioning is ${isVersioned ? 'enabled' : 'not enabled'}`;
@@ -155,7 +159,7 @@ function canonical(value: unknown): unknown {
 /** Checks from the output of `mc admin policy info` that a policy exists with the desired content. */
 export function policyIs(name: string, desired: Policy, answer: CommandOutput): Judged {
   const info = readGood(answer)?.policyInfo as { readonly Policy?: unknown } | undefined;
-  if (info?.Policy === undefined) return `policy ${name} does not exist`;
+  if (info?.Policy === undefined) return unlessUnreachable(answer, `policy ${name} does not exist`);
   const [actual, expected] = [info.Policy, desired].map((policy) => JSON.stringify(canonical(policy)));
   return actual === expected || 'the policy differs from the one in the site';
 }
@@ -164,13 +168,13 @@ export function policyIs(name: string, desired: Policy, answer: CommandOutput): 
 export function logsIn(name: string, answer: CommandOutput): Judged {
   if (answer.exitCode === 0 || /"(?:Code|code)":"AccessDenied"|Access Denied/.test(answer.stdout + answer.stderr))
     return true;
-  return `${name} cannot log in with its password`;
+  return unlessUnreachable(answer, `${name} cannot log in with its password`);
 }
 
 /** Checks from the output of `mc admin user info` that a user has exactly these policies. */
 export function isGranted(desired: readonly string[], answer: CommandOutput): Judged {
   const found = readGood(answer);
-  if (found === undefined) return 'the user does not exist';
+  if (found === undefined) return unlessUnreachable(answer, 'the user does not exist');
   const has = `${found.policyName ?? ''}`.split(',').filter((name) => name !== '');
   const same = [...has].sort().join() === [...new Set(desired)].sort().join();
   return same || `it has ${has.length === 0 ? 'no policies' : has.join(', ')}`;

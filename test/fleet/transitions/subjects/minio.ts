@@ -202,6 +202,7 @@ export const subject: Subject = {
       const renamed = await applyWith({ 'root/user': secret('renamed') });
       await out(host, 'systemctl', 'start', 'minio');
       expect(renamed).toMatchObject({ exitCode: 4, output: expect.stringContaining('did not list the access keys') });
+      expect(renamed.output).not.toContain('does not exist');
     },
     async 'rolls a new name of root back only if it has no access keys'({ host, applyWith }) {
       await removeKey(host);
