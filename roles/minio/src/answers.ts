@@ -16,7 +16,7 @@ function read(answer: CommandOutput): Readonly<Record<string, unknown>> | undefi
 
 const readGood = (answer: CommandOutput) => (answer.exitCode === 0 ? read(answer) : undefined);
 
-/** Returns `reason`, unless mc did not reach the server, which says nothing about what it has. */
+/** Returns `reason`, unless mc did not reach the server. */
 const unlessUnreachable = ({ stdout, stderr }: CommandOutput, reason: string): string =>
   /dial tcp|connection re|x509:|NotInitialized/.test(stdout + stderr) ? 'MinIO could not be queried' : reason;
 

@@ -2,7 +2,7 @@
 # usage: root-keys rename           checks ROOT_USER as the name of a formed cluster's root account
 #        root-keys restore FILE     checks the name in FILE, which is about to replace started-root
 #        root-keys adopt DRIVE…     warns if the drives of a stopped server have access keys
-# MinIO ties access keys to the account's name, so those of a renamed root account lose all rights.
+# MinIO ties access keys to the account's name, so they lose all rights when it is renamed.
 set -eu
 
 die() {

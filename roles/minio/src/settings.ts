@@ -27,7 +27,7 @@ function refuseKeyChange(params: Params, answers: Answers<Inspected>): void {
   );
 }
 
-/** Without this, a cluster that cannot be inspected would count as new. `members` are those that answered another query. */
+/** Without this, a cluster that cannot be inspected would count as new. `members` has the answers to another query. */
 export function requireSettings(answers: Answers<Inspected>, members: Answers<unknown>): void {
   const [host] = valuesByHost(members)[0] ?? [];
   if (host !== undefined && valuesByHost(answers).length === 0)

@@ -35,7 +35,7 @@ interface Outcome {
   readonly output: string;
 }
 
-/** What a subject's own step can do. */
+/** The running installation, for a subject's own steps. */
 export interface Scenario extends Server {
   /** Applies the current parameters with these values, by path. `undefined` omits one. */
   applyWith(values: Readonly<Record<string, unknown>>): Promise<Outcome & { rollBack(): Promise<Outcome> }>;

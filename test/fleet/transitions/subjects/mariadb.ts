@@ -91,7 +91,7 @@ export const subject: Subject = {
     ['metrics', 'backups'],
   ],
   scenarios: {
-    async 'says that an omitted collation stays'({ applyWith }) {
+    async 'warns that an omitted collation stays'({ applyWith }) {
       const { output } = await applyWith({ 'databases/texts': {} });
       expect(output).toContain('`characterSet` is no longer declared');
       expect(output).toContain('`collation` is no longer declared');

@@ -158,7 +158,7 @@ export const subject: Subject = {
     ['metrics', 'settings/shared_preload_libraries'],
   ],
   scenarios: {
-    async 'says that an omitted owner stays'({ applyWith }) {
+    async 'warns that an omitted owner stays'({ applyWith }) {
       expect((await applyWith({ 'databases/texts': {} })).output).toContain('`owner` is no longer declared');
     },
   },
