@@ -6,10 +6,11 @@ import { RELAY_SETTINGS, RUNNING_SETTINGS } from './places.ts';
 import { RELAY_PROGRAM } from './relay-program.ts';
 
 /**
- * Fakes for `ss`, which prints the file `sockets`, and `nft`, which keeps the file `refuses` while new clients are
+ * Fakes for `ss`, which prints the relay ports in `sockets`, and `nft`, which keeps the file `refuses` while new clients are
  * refused.
  */
 const SS = `#!/bin/sh
+case "$*" in *"sport = "*) exit ;; esac
 cat "$(dirname "$0")/../sockets"
 `;
 const NFT = `#!/bin/sh

@@ -76,6 +76,9 @@ answers() {
 drain() {
   local before='' now
   trap 'accept; exit 1' HUP INT TERM
+  if [ -n "$(ss --no-header --udp --all --numeric --extended "sport = :$port" | sed "/ uid:$uid /d")" ]; then
+    echo "warning: the relay does not run as uid $uid, so its calls cannot be counted, and the restart ends them"
+  fi
   refuse
   while now=$(relayed) || { accept; exit 1; }; [ "$now" -gt 0 ]; do
     [ "$now" = "$before" ] || printf 'refusing new clients; %s relay ports are still in use\n' "$now"

@@ -126,6 +126,6 @@ describe('restund', () => {
 
   test('uses the configured drain timeout', () => {
     const drain = call({ call: 'drain', ...cluster, params: params({ drain: '2h' }), decided: {}, host: 'relay-1' });
-    expect(drain).toMatchObject([{ params: { timeoutMs: 7_200_000 } }]);
+    expect(drain).toMatchObject([{ key: 'check that the relay can be drained' }, { params: { timeoutMs: 7_200_000 } }]);
   });
 });

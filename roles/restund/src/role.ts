@@ -110,6 +110,15 @@ const renewal = ({ server: program, tls }: Params): readonly Declared[] =>
     ? [command("reload the relay's certificate", { argv: [RELAY, 'renew'], unless: [RELAY, 'renewed'] })]
     : [];
 
+const NOT_TAKEN_OVER = 'This relay cannot be drained until it has been taken over. Apply once without --restart.';
+
+/** A drain comes before the resources, so a hand-made relay does not have the script yet. */
+const requireTakenOver = () =>
+  act.command(['sh', '-c', 'echo "$0" >&2; exit 1', NOT_TAKEN_OVER], {
+    name: 'check that the relay can be drained',
+    unless: ['test', '-x', RELAY],
+  });
+
 /** An undo must not give revoked access back. */
 const accessRules = ({ settings }: Params): readonly string[] =>
   Object.entries(settings)
@@ -137,7 +146,7 @@ export const restund = defineRole({
     ports: () => ask.file(RUNNING_SETTINGS, { parse: readPorts }),
   },
   decide,
-  drain: ({ params }) => drain(params),
+  drain: ({ params }) => [requireTakenOver(), ...drain(params)],
   undrain: () => [act.command([RELAY, 'undrain'], { name: 'accept new clients again' })],
   resources: (context) => {
     const { params, peers, decided }: Context = context;

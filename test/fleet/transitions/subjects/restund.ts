@@ -143,6 +143,11 @@ export const subject: Subject = {
     await host.copyTo((await coturn()).path, '/root/coturn.tar');
     await out(host, 'sh', '-ec', BY_HAND, 'by-hand', host.address);
   },
+  async takeOver(server) {
+    await expect(apply(server)).rejects.toThrow('Apply once without --restart');
+    await server.controller('apply', server.site, '-y');
+    expect(await apply(server)).toContain('its calls cannot be counted');
+  },
   apply,
   observe,
   write: ({ host }) => call(host),
