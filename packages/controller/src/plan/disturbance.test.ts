@@ -17,6 +17,11 @@ describe('disturbanceOf', () => {
     ['a reboot', change('reboot', 'run'), 'stops'],
     ['a service that is changed', change('service', 'update'), 'stops'],
     ['a service that is only started', change('service', 'update', started), 'may stop'],
+    [
+      'a service that is only enabled',
+      change('service', 'update', [{ property: 'enabled', how: 'value', from: false, to: true }]),
+      'may stop',
+    ],
     ['a service that is only reloaded', change('service', 'update', [owed('reload: certificate:/x.crt')]), 'may stop'],
     [
       'a service that is reloaded and restarted',

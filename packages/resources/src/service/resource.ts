@@ -19,6 +19,9 @@ const isReload = ([owed, ...rest]: readonly Difference[]): boolean =>
   owed.from.length > 0 &&
   owed.from.every((pending) => String(pending).startsWith('reload: '));
 
+const onlyAffectsBoot = (differences: readonly Difference[]): boolean =>
+  differences.length === 1 && differences[0]?.property === 'enabled';
+
 export const service = defineKind({
   kind: 'service',
   summary: 'Whether a systemd unit is enabled and running, and what restarts it.',
@@ -89,7 +92,10 @@ export const service = defineKind({
   alongside: () => ({}),
   example: `service('redis-server', { enabled: true, running: true, restartOn: [conf] })`,
   disturbs: ({ action, differences }) =>
-    (action === 'update' || action === 'restore') && !differences.some(isStart) && !isReload(differences)
+    (action === 'update' || action === 'restore') &&
+    !differences.some(isStart) &&
+    !isReload(differences) &&
+    !onlyAffectsBoot(differences)
       ? 'stops'
       : 'may stop',
   holdsData: false,
