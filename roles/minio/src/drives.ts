@@ -53,19 +53,21 @@ export function drives(host: Host, pools: readonly Pool[], { onSystemDisk }: Par
  * swap.
  */
 export function chownAdoptedDrives(host: Host, pools: readonly Pool[], { adopts = [] }: Decision): readonly Declared[] {
-  if (!adopts.includes(host.name)) return [];
+  // The commands stay declared, or the plan after a take-over would list them as no longer managed.
+  const ifAdopted: typeof command = (name, options) =>
+    command(name, adopts.includes(host.name) ? options : { argv: ['true'], creates: '/etc' });
   const own = poolOf(pools, host).drives;
   const parents = [...new Map(own.map((drive) => [parentOf(drive), drive]))].filter(([path]) => path !== '');
   return [
     ...parents.map(([path, drive]) =>
-      command(`make root the owner of ${path}`, {
+      ifAdopted(`make root the owner of ${path}`, {
         argv: ['chown', 'root:root', path],
         unless: drivesCommand('have-apart', path, drive),
         onInterrupted: 'rerun',
       }),
     ),
     ...own.map((drive) =>
-      command(`make ${ACCOUNT} the owner of the data in ${drive}`, {
+      ifAdopted(`make ${ACCOUNT} the owner of the data in ${drive}`, {
         argv: drivesCommand('give-to', ACCOUNT, drive),
         unless: drivesCommand('are-owned-by', ACCOUNT, drive),
         timeoutMs: CHOWN_TIMEOUT_MS,

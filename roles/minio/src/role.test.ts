@@ -144,7 +144,8 @@ describe('minio role', () => {
     ];
     const all = ids({ deployment: 'one', adopts: ['m-1'] });
     expect(all.slice(all.indexOf(given[0] ?? ''), all.indexOf('directory:/var/lib/minio/1'))).toEqual(given);
-    expect(ids({ deployment: 'one', adopts: ['m-2'] }).filter((id) => id.startsWith('command:give'))).toEqual([]);
+    const others = resources('m-1', { decided: { deployment: 'one', adopts: ['m-2'] } });
+    for (const id of given) expect(found(others, id)?.argv).toEqual(['true']);
   });
 
   test('stages the binaries on every host without activating them', () => {
