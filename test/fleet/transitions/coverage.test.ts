@@ -27,6 +27,11 @@ function valuesAt(value: unknown, [key, ...rest]: readonly string[]): readonly u
 
 const isWithin = (path: string, parent: string) => `${path}/`.startsWith(`${parent}/`);
 
+test('the twelve main roles have subjects', () => {
+  const roles = 'app base cassandra docker elasticsearch kubelet mariadb minio nginx postgresql redis restund';
+  expect(SUBJECT_NAMES).toEqual(expect.arrayContaining(roles.split(' ')));
+});
+
 describe.each(SUBJECT_NAMES)('%s', (name) => {
   let subject: Subject;
   let unchanged: readonly string[];
