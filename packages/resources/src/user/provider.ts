@@ -7,6 +7,7 @@ import { ACCOUNT_TIMEOUT_MS, type Account, type GroupEntry, readAccounts, readGr
 import { runChecked, runInTurn } from '../host/checked.ts';
 import { requireRootOwnedPath } from '../host/own-path.ts';
 import { readTogether } from '../host/read-each.ts';
+import { createMissingHome, isHomeMissing, requiredHome } from './home.ts';
 import { expiredUsers, expiryFor, lockedUsers, sessionsAfterLock } from './lock.ts';
 import { isNoLoginShell, loginsOf } from './logins.ts';
 import { comparePasswordHash, passwordsOf, setPasswords } from './passwords.ts';
@@ -19,6 +20,8 @@ export interface UserState {
   readonly group: string;
   readonly groups: readonly string[];
   readonly home: string;
+  /** Read only if the home directory must exist. */
+  readonly homeExists?: boolean;
   readonly shell: string;
   /** Omitted if empty. */
   readonly comment?: string;
@@ -57,7 +60,8 @@ async function read(host: Host, wanted: readonly UserSpec[]): Promise<readonly O
   const hashes = wanted.some(({ password }) => password !== undefined) ? await passwordsOf(host) : new Map();
   const locked = wanted.some((params) => params.locked !== undefined) ? await lockedUsers(host) : new Set();
   const expired = wanted.some((params) => params.locked === false) ? await expiredUsers(host) : undefined;
-  return wanted.map((params) => {
+  const missingHomes = await Promise.all(wanted.map((params) => isHomeMissing(host, params)));
+  return wanted.map((params, index) => {
     const found = stateOf(byName.get(params.name), groups);
     const { password, append, groups: named = [], leaves = [], onlyLeaves } = params;
     if (found.is === 'absent' && onlyLeaves) return { is: 'present', state: placeholderUser(params.name) };
@@ -70,14 +74,20 @@ async function read(host: Host, wanted: readonly UserSpec[]): Promise<readonly O
     const lock = params.locked === undefined ? {} : { locked: locked.has(params.name) };
     const day = params.locked === false ? expired?.get(params.name) : undefined;
     const expiry = day === undefined ? {} : { expired: day };
-    return { is: 'present', state: { ...found.state, ...managedGroups, ...passwordState, ...lock, ...expiry } };
+    const home = requiredHome(params) === undefined ? {} : { homeExists: !missingHomes[index] };
+    return {
+      is: 'present',
+      state: { ...found.state, ...managedGroups, ...passwordState, ...lock, ...expiry, ...home },
+    };
   });
 }
 
-function want({ name, uid, group, groups, home, shell, comment, password, locked }: UserParams): Partial<UserState> {
+function want(params: UserParams): Partial<UserState> {
+  const { name, uid, group, groups, home, shell, comment, password, locked } = params;
   const wanted = {
     ...{ name, uid, group, groups: groups && [...new Set(groups)].sort(), home, shell, comment, locked },
     password: password === undefined ? undefined : 'as declared',
+    homeExists: requiredHome(params) === undefined ? undefined : true,
   };
   return Object.fromEntries(Object.entries(wanted).filter(([, value]) => value !== undefined));
 }
@@ -154,6 +164,7 @@ async function write(host: Host, changes: readonly Write<UserParams, UserState>[
     parts.filter(({ argv }) => !changesNothing(argv)),
     ACCOUNT_TIMEOUT_MS,
   );
+  for (const { params, found } of changes) if (found.is === 'present') await createMissingHome(host, params);
   const needPassword = changes.filter(({ found }) => found.is === 'absent' || found.state.password !== 'as declared');
   await setPasswords(
     host,
@@ -179,7 +190,7 @@ async function capture(host: Host, params: UserParams): Promise<Prior> {
   const [found] = await read(host, [baseParams(params)]);
   if (found?.is !== 'present') return { state: { user: null } };
   const gid = (await readAccounts(host)).find(({ name }) => name === params.name)?.gid ?? null;
-  const { expired: _, ...user } = found.state;
+  const { expired: _, homeExists: __, ...user } = found.state;
   return { state: { user, gid } };
 }
 

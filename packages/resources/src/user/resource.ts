@@ -70,7 +70,9 @@ export const user = defineKind({
       createHome: z
         .boolean()
         .optional()
-        .describe('Whether to create the home directory of a new user. Default: yes for people, no for system users.'),
+        .describe(
+          'Whether to create the home directory of a new user, and a declared `home` that is missing. Default: yes for people, no for system users.',
+        ),
     })
     .refine(({ append, groups }) => !append || groups !== undefined, {
       path: ['append'],
