@@ -73,13 +73,14 @@ export function refuseUnknown(
   revision: number | undefined,
   { kind, key, params, onlyIf, source }: Declared,
 ): void {
-  if (revision === undefined || revision >= REVISION_OF_SOURCES) return;
+  if (revision === undefined || revision >= REVISION_OF_SIDE_EFFECTS) return;
   const sinceMasks = NEW_KINDS.includes(kind) ? kind : onlyIf === undefined ? UNSUPPORTED[kind]?.(params) : 'onlyIf';
   const name =
     (revision < REVISION_OF_MASKS ? sinceMasks : undefined) ??
     (revision < REVISION_OF_GUARDS ? UNSUPPORTED_BEFORE_GUARDS[kind]?.(params) : undefined) ??
     (revision < REVISION_OF_DISCOVERY ? UNSUPPORTED_BEFORE_DISCOVERY[kind]?.(params) : undefined) ??
-    (kind === 'packageUpdates' ? firstSet('packages')(params) : undefined);
+    (revision < REVISION_OF_SOURCES && kind === 'packageUpdates' ? firstSet('packages')(params) : undefined) ??
+    (kind === 'mysqlGrant' ? firstSet('table')(params) : undefined);
   if (name === undefined) return;
   throw new ControllerError('older_agent', `${kind} ${key}: the agent on ${host} is too old to support \`${name}\``, {
     at: source,

@@ -1,3 +1,4 @@
+import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import type { OnServer } from '../host/on-server.ts';
@@ -7,27 +8,35 @@ import type { MysqlGrantParams } from './resource.ts';
 
 interface Grant {
   readonly privileges: readonly string[];
-  /** The database as GRANT names it. Never compared. */
+  /** The database and table as GRANT names them. Never compared. */
   readonly target: string;
 }
 
 const sorted = (privileges: readonly string[]): readonly string[] => [...new Set(privileges)].sort();
 
 /** Parses the output of SHOW GRANTS, which on MariaDB also lists the grants of roles. */
-function grantIn(rows: Rows, { user, from, database }: MysqlGrantParams): Grant {
+function grantIn(rows: Rows, { user, from, database, table }: MysqlGrantParams): Grant {
   const grantee = `${identifier(user)}@${identifier(from)}`;
   const privilegesOn = (target: string): readonly string[] =>
     rows.flatMap(([line = '']) => {
-      const end = line.indexOf(` ON ${target}.* TO ${grantee}`);
+      const end = line.indexOf(` ON ${target} TO ${grantee}`);
       const names = line.startsWith('GRANT ') && end > 0 ? line.slice('GRANT '.length, end).split(/, ?/) : [];
       return names.flatMap((name) => (name === 'USAGE' ? [] : name.replace('ALL PRIVILEGES', 'ALL')));
     });
   // With partial revokes, MySQL has no wildcards, and would take the backslashes literally.
   const hasWildcards = !rows.some(([name, value]) => name === 'partial_revokes' && value === 'ON');
   const escaped = identifier(hasWildcards ? database.replace(/[_%\\]/g, '\\$&') : database);
-  const targets = database === '*' ? ['*'] : [escaped, identifier(database)];
+  const wholeDatabase = database === '*' ? ['*.*'] : [`${escaped}.*`, `${identifier(database)}.*`];
+  const targets = table === undefined ? wholeDatabase : [`${identifier(database)}.${identifier(table)}`];
   const target = targets.find((name) => privilegesOn(name).length > 0) ?? targets[0] ?? '';
-  return { privileges: sorted(privilegesOn(target)), target };
+  const privileges = sorted(privilegesOn(target));
+  // Revoking a privilege on a table also revokes it on the columns, which a rollback could not restore.
+  if (privileges.some((name) => name.includes('('))) {
+    throw new ResourceError('in_the_way', `${user}@${from} has privileges on single columns of ${target}.`, {
+      hint: 'Revoke them, or do not declare this table.',
+    });
+  }
+  return { privileges, target };
 }
 
 const readGrant = (host: Host, params: MysqlGrantParams): Promise<Observed<OnServer<Grant>>> =>
@@ -48,8 +57,8 @@ async function setPrivileges(host: Host, params: MysqlGrantParams, desired: read
   const grantee = account(params.user, params.from);
   const extra = desired.includes('ALL') ? [] : privileges.filter((name) => !desired.includes(name));
   const missing = desired.filter((name) => !privileges.includes(name));
-  const revoke = extra.length === 0 ? '' : `REVOKE ${extra.join(', ')} ON ${target}.* FROM ${grantee};`;
-  const grant = missing.length === 0 ? '' : `GRANT ${missing.join(', ')} ON ${target}.* TO ${grantee};`;
+  const revoke = extra.length === 0 ? '' : `REVOKE ${extra.join(', ')} ON ${target} FROM ${grantee};`;
+  const grant = missing.length === 0 ? '' : `GRANT ${missing.join(', ')} ON ${target} TO ${grantee};`;
   // Granting first changes nothing if a privilege is misspelt. Revoking ALL would take the new ones away again.
   const sql = `${grant}${revoke}${extra.includes('ALL') ? grant : ''}`;
   if (sql !== '') await runSql(host, `Failed to change the privileges of ${params.user}@${params.from}`, params, sql);

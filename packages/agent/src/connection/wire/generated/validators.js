@@ -14300,7 +14300,7 @@ return errors === 0;
 export const params_mysqlGrant = validate57;
 const schema67 = {};
 const pattern179 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
-const pattern181 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
+const pattern182 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
 
 function validate57(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14316,7 +14316,7 @@ return refuse(validate57, instancePath, lacking(missing0));
 }
 else {
 for(const key0 in data){
-if(!(((((key0 === "user") || (key0 === "from")) || (key0 === "database")) || (key0 === "privileges")) || (key0 === "server"))){
+if(!((((((key0 === "user") || (key0 === "from")) || (key0 === "database")) || (key0 === "table")) || (key0 === "privileges")) || (key0 === "server"))){
 return refuse(validate57, instancePath, 0);
 break;
 }
@@ -14386,29 +14386,55 @@ return refuse(validate57, instancePath+path275, 1);
 else {
 }
 if(true){
-if(data.privileges !== undefined){
-let data3 = data.privileges;
+if(data.table !== undefined){
+let data3 = data.table;
 if(true){
-if(isArray(data3)){
-if(data3.length > 100){
-return refuse(validate57, instancePath+path276, 85);
+if(isString(data3)){
+if(!pattern174.test(data3)){
+return refuse(validate57, instancePath+path276, 162);
+}
+else {
+if(isLonger(data3, 64)){
+return refuse(validate57, instancePath+path276, 20);
 }
 else {
 if(data3.length < 1){
-return refuse(validate57, instancePath+path276, 41);
+return refuse(validate57, instancePath+path276, 21);
+}
+}
+}
 }
 else {
-const len0 = data3.length;
-for(let i0=0; i0<len0; i0++){
-let data4 = data3[i0];
+return refuse(validate57, instancePath+path276, 1);
+}
+}
+}
+else {
+}
 if(true){
-if(isString(data4)){
-if(!pattern181.test(data4)){
-return refuse(validate57, instancePath+path277 + i0, 166);
+if(data.privileges !== undefined){
+let data4 = data.privileges;
+if(true){
+if(isArray(data4)){
+if(data4.length > 100){
+return refuse(validate57, instancePath+path277, 85);
+}
+else {
+if(data4.length < 1){
+return refuse(validate57, instancePath+path277, 41);
+}
+else {
+const len0 = data4.length;
+for(let i0=0; i0<len0; i0++){
+let data5 = data4[i0];
+if(true){
+if(isString(data5)){
+if(!pattern182.test(data5)){
+return refuse(validate57, instancePath+path278 + i0, 166);
 }
 }
 else {
-return refuse(validate57, instancePath+path277 + i0, 1);
+return refuse(validate57, instancePath+path278 + i0, 1);
 }
 }
 if(!true){
@@ -14419,7 +14445,7 @@ break;
 }
 }
 else {
-return refuse(validate57, instancePath+path276, 14);
+return refuse(validate57, instancePath+path277, 14);
 }
 }
 }
@@ -14427,25 +14453,25 @@ else {
 }
 if(true){
 if(data.server !== undefined){
-let data5 = data.server;
+let data6 = data.server;
 if(true){
-if(isTable(data5)){
-for(const key1 in data5){
+if(isTable(data6)){
+for(const key1 in data6){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
 return refuse(validate57, instancePath+path202, 0);
 break;
 }
 }
 if(true){
-if(data5.host !== undefined){
-let data6 = data5.host;
+if(data6.host !== undefined){
+let data7 = data6.host;
 if(true){
-if(isString(data6)){
-if(isLonger(data6, 255)){
+if(isString(data7)){
+if(isLonger(data7, 255)){
 return refuse(validate57, instancePath+path272, 42);
 }
 else {
-if(data6.length < 1){
+if(data7.length < 1){
 return refuse(validate57, instancePath+path272, 21);
 }
 }
@@ -14458,18 +14484,18 @@ return refuse(validate57, instancePath+path272, 1);
 else {
 }
 if(true){
-if(data5.port !== undefined){
-let data7 = data5.port;
-if(!(isInteger(data7))){
+if(data6.port !== undefined){
+let data8 = data6.port;
+if(!(isInteger(data8))){
 return refuse(validate57, instancePath+path273, 3);
 }
 if(true){
-if(isNumber(data7)){
-if(data7 > 65535 || isNaN(data7)){
+if(isNumber(data8)){
+if(data8 > 65535 || isNaN(data8)){
 return refuse(validate57, instancePath+path273, 43);
 }
 else {
-if(data7 < 1 || isNaN(data7)){
+if(data8 < 1 || isNaN(data8)){
 return refuse(validate57, instancePath+path273, 5);
 }
 }
@@ -14479,15 +14505,15 @@ return refuse(validate57, instancePath+path273, 5);
 else {
 }
 if(true){
-if(data5.optionFile !== undefined){
-let data8 = data5.optionFile;
+if(data6.optionFile !== undefined){
+let data9 = data6.optionFile;
 if(true){
-if(isString(data8)){
-if(!pattern40.test(data8)){
+if(isString(data9)){
+if(!pattern40.test(data9)){
 return refuse(validate57, instancePath+path274, 69);
 }
 else {
-if(isLonger(data8, 4096)){
+if(isLonger(data9, 4096)){
 return refuse(validate57, instancePath+path274, 33);
 }
 }
@@ -14509,6 +14535,7 @@ return refuse(validate57, instancePath+path202, 18);
 }
 }
 else {
+}
 }
 }
 }
@@ -14610,10 +14637,10 @@ if(true){
 if(data.socket !== undefined){
 let data3 = data.socket;
 if(typeof data3 !== "boolean"){
-return refuse(validate58, instancePath+path278, 28);
+return refuse(validate58, instancePath+path279, 28);
 }
 if(true !== data3){
-return refuse(validate58, instancePath+path278, 2);
+return refuse(validate58, instancePath+path279, 2);
 }
 }
 else {
@@ -14720,8 +14747,8 @@ return errors === 0;
 
 export const params_package = validate59;
 const schema69 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
-const pattern186 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
-const pattern187 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
+const pattern187 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
+const pattern188 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
 
 function validate59(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14747,7 +14774,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern186.test(data0)){
+if(!pattern187.test(data0)){
 return refuse(validate59, instancePath+path22, 167);
 }
 else {
@@ -14768,7 +14795,7 @@ if(data.version !== undefined){
 let data1 = data.version;
 if(true){
 if(isString(data1)){
-if(!pattern187.test(data1)){
+if(!pattern188.test(data1)){
 return refuse(validate59, instancePath+path23, 168);
 }
 else {
@@ -14789,7 +14816,7 @@ if(data.atLeast !== undefined){
 let data2 = data.atLeast;
 if(true){
 if(isString(data2)){
-if(!pattern187.test(data2)){
+if(!pattern188.test(data2)){
 return refuse(validate59, instancePath+path147, 168);
 }
 else {
@@ -14827,7 +14854,7 @@ let data5 = data.replaces;
 if(true){
 if(isArray(data5)){
 if(data5.length > 100){
-return refuse(validate59, instancePath+path279, 85);
+return refuse(validate59, instancePath+path280, 85);
 }
 else {
 const len0 = data5.length;
@@ -14835,17 +14862,17 @@ for(let i0=0; i0<len0; i0++){
 let data6 = data5[i0];
 if(true){
 if(isString(data6)){
-if(!pattern186.test(data6)){
-return refuse(validate59, instancePath+path280 + i0, 167);
+if(!pattern187.test(data6)){
+return refuse(validate59, instancePath+path281 + i0, 167);
 }
 else {
 if(isLonger(data6, 200)){
-return refuse(validate59, instancePath+path280 + i0, 25);
+return refuse(validate59, instancePath+path281 + i0, 25);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+path280 + i0, 1);
+return refuse(validate59, instancePath+path281 + i0, 1);
 }
 }
 if(!true){
@@ -14855,7 +14882,7 @@ break;
 }
 }
 else {
-return refuse(validate59, instancePath+path279, 14);
+return refuse(validate59, instancePath+path280, 14);
 }
 }
 }
@@ -14902,8 +14929,8 @@ return errors === 0;
 
 export const params_packageUpdates = validate60;
 const schema70 = {};
-const pattern190 = new RegExp("^[A-Za-z0-9][\\w+.-]{0,199}$", "u");
-const pattern191 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
+const pattern191 = new RegExp("^[A-Za-z0-9][\\w+.-]{0,199}$", "u");
+const pattern192 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
 
 function validate60(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14925,10 +14952,10 @@ break;
 if(true){
 let data0 = data.only;
 if(!isString(data0)){
-return refuse(validate60, instancePath+path281, 1);
+return refuse(validate60, instancePath+path282, 1);
 }
 if(!((data0 === "all") || (data0 === "security"))){
-return refuse(validate60, instancePath+path281, 49);
+return refuse(validate60, instancePath+path282, 49);
 }
 if(true){
 if(data.packages !== undefined){
@@ -14944,7 +14971,7 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern190.test(data2)){
+if(!pattern191.test(data2)){
 return refuse(validate60, instancePath+path48 + i0, 169);
 }
 }
@@ -14978,7 +15005,7 @@ for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
 if(true){
 if(isString(data4)){
-if(!pattern191.test(data4)){
+if(!pattern192.test(data4)){
 return refuse(validate60, instancePath+path204 + i1, 170);
 }
 else {
@@ -15015,7 +15042,7 @@ return errors === 0;
 
 export const params_postgresDatabase = validate61;
 const schema71 = {};
-const pattern194 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
+const pattern195 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
 
 function validate61(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15098,7 +15125,7 @@ if(data.encoding !== undefined){
 let data3 = data.encoding;
 if(true){
 if(isString(data3)){
-if(!pattern194.test(data3)){
+if(!pattern195.test(data3)){
 return refuse(validate61, instancePath+path205, 172);
 }
 }
@@ -15115,21 +15142,21 @@ let data4 = data.locale;
 if(true){
 if(isString(data4)){
 if(!pattern83.test(data4)){
-return refuse(validate61, instancePath+path282, 105);
+return refuse(validate61, instancePath+path283, 105);
 }
 else {
 if(isLonger(data4, 63)){
-return refuse(validate61, instancePath+path282, 171);
+return refuse(validate61, instancePath+path283, 171);
 }
 else {
 if(data4.length < 1){
-return refuse(validate61, instancePath+path282, 21);
+return refuse(validate61, instancePath+path283, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path282, 1);
+return refuse(validate61, instancePath+path283, 1);
 }
 }
 }
@@ -15194,37 +15221,16 @@ let data8 = data5.user;
 if(true){
 if(isString(data8)){
 if(!pattern83.test(data8)){
-return refuse(validate61, instancePath+path283, 105);
+return refuse(validate61, instancePath+path284, 105);
 }
 else {
 if(isLonger(data8, 63)){
-return refuse(validate61, instancePath+path283, 171);
+return refuse(validate61, instancePath+path284, 171);
 }
 else {
 if(data8.length < 1){
-return refuse(validate61, instancePath+path283, 21);
+return refuse(validate61, instancePath+path284, 21);
 }
-}
-}
-}
-else {
-return refuse(validate61, instancePath+path283, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data5.passwordFile !== undefined){
-let data9 = data5.passwordFile;
-if(true){
-if(isString(data9)){
-if(!pattern40.test(data9)){
-return refuse(validate61, instancePath+path284, 69);
-}
-else {
-if(isLonger(data9, 4096)){
-return refuse(validate61, instancePath+path284, 33);
 }
 }
 }
@@ -15236,13 +15242,34 @@ return refuse(validate61, instancePath+path284, 1);
 else {
 }
 if(true){
+if(data5.passwordFile !== undefined){
+let data9 = data5.passwordFile;
+if(true){
+if(isString(data9)){
+if(!pattern40.test(data9)){
+return refuse(validate61, instancePath+path285, 69);
+}
+else {
+if(isLonger(data9, 4096)){
+return refuse(validate61, instancePath+path285, 33);
+}
+}
+}
+else {
+return refuse(validate61, instancePath+path285, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data5.sslMode !== undefined){
 let data10 = data5.sslMode;
 if(!isString(data10)){
-return refuse(validate61, instancePath+path285, 1);
+return refuse(validate61, instancePath+path286, 1);
 }
 if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
-return refuse(validate61, instancePath+path285, 49);
+return refuse(validate61, instancePath+path286, 49);
 }
 }
 else {
@@ -15253,16 +15280,16 @@ let data11 = data5.authority;
 if(true){
 if(isString(data11)){
 if(!pattern40.test(data11)){
-return refuse(validate61, instancePath+path286, 69);
+return refuse(validate61, instancePath+path287, 69);
 }
 else {
 if(isLonger(data11, 4096)){
-return refuse(validate61, instancePath+path286, 33);
+return refuse(validate61, instancePath+path287, 33);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path286, 1);
+return refuse(validate61, instancePath+path287, 1);
 }
 }
 }
@@ -15274,21 +15301,21 @@ let data12 = data5.service;
 if(true){
 if(isString(data12)){
 if(!pattern83.test(data12)){
-return refuse(validate61, instancePath+path287, 105);
+return refuse(validate61, instancePath+path288, 105);
 }
 else {
 if(isLonger(data12, 63)){
-return refuse(validate61, instancePath+path287, 171);
+return refuse(validate61, instancePath+path288, 171);
 }
 else {
 if(data12.length < 1){
-return refuse(validate61, instancePath+path287, 21);
+return refuse(validate61, instancePath+path288, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path287, 1);
+return refuse(validate61, instancePath+path288, 1);
 }
 }
 }
@@ -15481,37 +15508,16 @@ let data6 = data3.user;
 if(true){
 if(isString(data6)){
 if(!pattern83.test(data6)){
-return refuse(validate62, instancePath+path283, 105);
+return refuse(validate62, instancePath+path284, 105);
 }
 else {
 if(isLonger(data6, 63)){
-return refuse(validate62, instancePath+path283, 171);
+return refuse(validate62, instancePath+path284, 171);
 }
 else {
 if(data6.length < 1){
-return refuse(validate62, instancePath+path283, 21);
+return refuse(validate62, instancePath+path284, 21);
 }
-}
-}
-}
-else {
-return refuse(validate62, instancePath+path283, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data3.passwordFile !== undefined){
-let data7 = data3.passwordFile;
-if(true){
-if(isString(data7)){
-if(!pattern40.test(data7)){
-return refuse(validate62, instancePath+path284, 69);
-}
-else {
-if(isLonger(data7, 4096)){
-return refuse(validate62, instancePath+path284, 33);
 }
 }
 }
@@ -15523,13 +15529,34 @@ return refuse(validate62, instancePath+path284, 1);
 else {
 }
 if(true){
+if(data3.passwordFile !== undefined){
+let data7 = data3.passwordFile;
+if(true){
+if(isString(data7)){
+if(!pattern40.test(data7)){
+return refuse(validate62, instancePath+path285, 69);
+}
+else {
+if(isLonger(data7, 4096)){
+return refuse(validate62, instancePath+path285, 33);
+}
+}
+}
+else {
+return refuse(validate62, instancePath+path285, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data3.sslMode !== undefined){
 let data8 = data3.sslMode;
 if(!isString(data8)){
-return refuse(validate62, instancePath+path285, 1);
+return refuse(validate62, instancePath+path286, 1);
 }
 if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
-return refuse(validate62, instancePath+path285, 49);
+return refuse(validate62, instancePath+path286, 49);
 }
 }
 else {
@@ -15540,16 +15567,16 @@ let data9 = data3.authority;
 if(true){
 if(isString(data9)){
 if(!pattern40.test(data9)){
-return refuse(validate62, instancePath+path286, 69);
+return refuse(validate62, instancePath+path287, 69);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate62, instancePath+path286, 33);
+return refuse(validate62, instancePath+path287, 33);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path286, 1);
+return refuse(validate62, instancePath+path287, 1);
 }
 }
 }
@@ -15561,21 +15588,21 @@ let data10 = data3.service;
 if(true){
 if(isString(data10)){
 if(!pattern83.test(data10)){
-return refuse(validate62, instancePath+path287, 105);
+return refuse(validate62, instancePath+path288, 105);
 }
 else {
 if(isLonger(data10, 63)){
-return refuse(validate62, instancePath+path287, 171);
+return refuse(validate62, instancePath+path288, 171);
 }
 else {
 if(data10.length < 1){
-return refuse(validate62, instancePath+path287, 21);
+return refuse(validate62, instancePath+path288, 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path287, 1);
+return refuse(validate62, instancePath+path288, 1);
 }
 }
 }
@@ -15662,10 +15689,10 @@ if(true){
 if(data.privilege !== undefined){
 let data1 = data.privilege;
 if(!isString(data1)){
-return refuse(validate63, instancePath+path288, 1);
+return refuse(validate63, instancePath+path289, 1);
 }
 if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
-return refuse(validate63, instancePath+path288, 49);
+return refuse(validate63, instancePath+path289, 49);
 }
 }
 else {
@@ -15674,10 +15701,10 @@ if(true){
 if(data.on !== undefined){
 let data2 = data.on;
 if(!isString(data2)){
-return refuse(validate63, instancePath+path289, 1);
+return refuse(validate63, instancePath+path290, 1);
 }
 if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
-return refuse(validate63, instancePath+path289, 49);
+return refuse(validate63, instancePath+path290, 49);
 }
 }
 else {
@@ -15736,21 +15763,21 @@ let data5 = data.role;
 if(true){
 if(isString(data5)){
 if(!pattern83.test(data5)){
-return refuse(validate63, instancePath+path290, 105);
+return refuse(validate63, instancePath+path291, 105);
 }
 else {
 if(isLonger(data5, 63)){
-return refuse(validate63, instancePath+path290, 171);
+return refuse(validate63, instancePath+path291, 171);
 }
 else {
 if(data5.length < 1){
-return refuse(validate63, instancePath+path290, 21);
+return refuse(validate63, instancePath+path291, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path290, 1);
+return refuse(validate63, instancePath+path291, 1);
 }
 }
 }
@@ -15815,37 +15842,16 @@ let data9 = data6.user;
 if(true){
 if(isString(data9)){
 if(!pattern83.test(data9)){
-return refuse(validate63, instancePath+path283, 105);
+return refuse(validate63, instancePath+path284, 105);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate63, instancePath+path283, 171);
+return refuse(validate63, instancePath+path284, 171);
 }
 else {
 if(data9.length < 1){
-return refuse(validate63, instancePath+path283, 21);
+return refuse(validate63, instancePath+path284, 21);
 }
-}
-}
-}
-else {
-return refuse(validate63, instancePath+path283, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data6.passwordFile !== undefined){
-let data10 = data6.passwordFile;
-if(true){
-if(isString(data10)){
-if(!pattern40.test(data10)){
-return refuse(validate63, instancePath+path284, 69);
-}
-else {
-if(isLonger(data10, 4096)){
-return refuse(validate63, instancePath+path284, 33);
 }
 }
 }
@@ -15857,13 +15863,34 @@ return refuse(validate63, instancePath+path284, 1);
 else {
 }
 if(true){
+if(data6.passwordFile !== undefined){
+let data10 = data6.passwordFile;
+if(true){
+if(isString(data10)){
+if(!pattern40.test(data10)){
+return refuse(validate63, instancePath+path285, 69);
+}
+else {
+if(isLonger(data10, 4096)){
+return refuse(validate63, instancePath+path285, 33);
+}
+}
+}
+else {
+return refuse(validate63, instancePath+path285, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
 if(!isString(data11)){
-return refuse(validate63, instancePath+path285, 1);
+return refuse(validate63, instancePath+path286, 1);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate63, instancePath+path285, 49);
+return refuse(validate63, instancePath+path286, 49);
 }
 }
 else {
@@ -15874,16 +15901,16 @@ let data12 = data6.authority;
 if(true){
 if(isString(data12)){
 if(!pattern40.test(data12)){
-return refuse(validate63, instancePath+path286, 69);
+return refuse(validate63, instancePath+path287, 69);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate63, instancePath+path286, 33);
+return refuse(validate63, instancePath+path287, 33);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path286, 1);
+return refuse(validate63, instancePath+path287, 1);
 }
 }
 }
@@ -15895,21 +15922,21 @@ let data13 = data6.service;
 if(true){
 if(isString(data13)){
 if(!pattern83.test(data13)){
-return refuse(validate63, instancePath+path287, 105);
+return refuse(validate63, instancePath+path288, 105);
 }
 else {
 if(isLonger(data13, 63)){
-return refuse(validate63, instancePath+path287, 171);
+return refuse(validate63, instancePath+path288, 171);
 }
 else {
 if(data13.length < 1){
-return refuse(validate63, instancePath+path287, 21);
+return refuse(validate63, instancePath+path288, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path287, 1);
+return refuse(validate63, instancePath+path288, 1);
 }
 }
 }
@@ -16103,37 +16130,16 @@ let data9 = data6.user;
 if(true){
 if(isString(data9)){
 if(!pattern83.test(data9)){
-return refuse(validate64, instancePath+path283, 105);
+return refuse(validate64, instancePath+path284, 105);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate64, instancePath+path283, 171);
+return refuse(validate64, instancePath+path284, 171);
 }
 else {
 if(data9.length < 1){
-return refuse(validate64, instancePath+path283, 21);
+return refuse(validate64, instancePath+path284, 21);
 }
-}
-}
-}
-else {
-return refuse(validate64, instancePath+path283, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data6.passwordFile !== undefined){
-let data10 = data6.passwordFile;
-if(true){
-if(isString(data10)){
-if(!pattern40.test(data10)){
-return refuse(validate64, instancePath+path284, 69);
-}
-else {
-if(isLonger(data10, 4096)){
-return refuse(validate64, instancePath+path284, 33);
 }
 }
 }
@@ -16145,13 +16151,34 @@ return refuse(validate64, instancePath+path284, 1);
 else {
 }
 if(true){
+if(data6.passwordFile !== undefined){
+let data10 = data6.passwordFile;
+if(true){
+if(isString(data10)){
+if(!pattern40.test(data10)){
+return refuse(validate64, instancePath+path285, 69);
+}
+else {
+if(isLonger(data10, 4096)){
+return refuse(validate64, instancePath+path285, 33);
+}
+}
+}
+else {
+return refuse(validate64, instancePath+path285, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
 if(!isString(data11)){
-return refuse(validate64, instancePath+path285, 1);
+return refuse(validate64, instancePath+path286, 1);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate64, instancePath+path285, 49);
+return refuse(validate64, instancePath+path286, 49);
 }
 }
 else {
@@ -16162,16 +16189,16 @@ let data12 = data6.authority;
 if(true){
 if(isString(data12)){
 if(!pattern40.test(data12)){
-return refuse(validate64, instancePath+path286, 69);
+return refuse(validate64, instancePath+path287, 69);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate64, instancePath+path286, 33);
+return refuse(validate64, instancePath+path287, 33);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path286, 1);
+return refuse(validate64, instancePath+path287, 1);
 }
 }
 }
@@ -16183,21 +16210,21 @@ let data13 = data6.service;
 if(true){
 if(isString(data13)){
 if(!pattern83.test(data13)){
-return refuse(validate64, instancePath+path287, 105);
+return refuse(validate64, instancePath+path288, 105);
 }
 else {
 if(isLonger(data13, 63)){
-return refuse(validate64, instancePath+path287, 171);
+return refuse(validate64, instancePath+path288, 171);
 }
 else {
 if(data13.length < 1){
-return refuse(validate64, instancePath+path287, 21);
+return refuse(validate64, instancePath+path288, 21);
 }
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path287, 1);
+return refuse(validate64, instancePath+path288, 1);
 }
 }
 }
@@ -16333,16 +16360,16 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern40.test(data3)){
-return refuse(validate65, instancePath+path291, 69);
+return refuse(validate65, instancePath+path292, 69);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate65, instancePath+path291, 33);
+return refuse(validate65, instancePath+path292, 33);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path291, 1);
+return refuse(validate65, instancePath+path292, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -16356,16 +16383,16 @@ const _errs10 = errors;
 if(true){
 if(isString(data4)){
 if(!pattern40.test(data4)){
-return refuse(validate65, instancePath+path292, 69);
+return refuse(validate65, instancePath+path293, 69);
 }
 else {
 if(isLonger(data4, 4096)){
-return refuse(validate65, instancePath+path292, 33);
+return refuse(validate65, instancePath+path293, 33);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path292, 1);
+return refuse(validate65, instancePath+path293, 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -16465,7 +16492,7 @@ return errors === 0;
 
 export const params_reboot = validate66;
 const schema76 = {};
-const pattern226 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
+const pattern227 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
 
 function validate66(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16494,7 +16521,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern226.test(data0)){
+if(!pattern227.test(data0)){
 return refuse(validate66, instancePath+path22, 173);
 }
 else {
@@ -16513,10 +16540,10 @@ else {
 if(true){
 let data1 = data.when;
 if(!isString(data1)){
-return refuse(validate66, instancePath+path293, 1);
+return refuse(validate66, instancePath+path294, 1);
 }
 if(!((data1 === "required") || (data1 === "once"))){
-return refuse(validate66, instancePath+path293, 49);
+return refuse(validate66, instancePath+path294, 49);
 }
 if(true){
 if(data.path !== undefined){
@@ -16582,16 +16609,16 @@ else {
 if(true){
 let data5 = data.quietWithinMs;
 if(!(isInteger(data5))){
-return refuse(validate66, instancePath+path294, 3);
+return refuse(validate66, instancePath+path295, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate66, instancePath+path294, 57);
+return refuse(validate66, instancePath+path295, 57);
 }
 else {
 if(data5 < 0 || isNaN(data5)){
-return refuse(validate66, instancePath+path294, 7);
+return refuse(validate66, instancePath+path295, 7);
 }
 }
 }
@@ -16613,7 +16640,7 @@ return errors === 0;
 
 export const params_selinuxBoolean = validate67;
 const schema77 = {};
-const pattern228 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
+const pattern229 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
 
 function validate67(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16639,7 +16666,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern228.test(data0)){
+if(!pattern229.test(data0)){
 return refuse(validate67, instancePath+path22, 174);
 }
 }
@@ -16652,7 +16679,7 @@ else {
 }
 if(true){
 if(typeof data.on !== "boolean"){
-return refuse(validate67, instancePath+path289, 28);
+return refuse(validate67, instancePath+path290, 28);
 }
 }
 }
@@ -16668,7 +16695,7 @@ return errors === 0;
 
 export const params_selinuxFileContext = validate68;
 const schema78 = {};
-const pattern229 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
+const pattern230 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
 
 function validate68(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16691,7 +16718,7 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern229.test(data0)){
+if(!pattern230.test(data0)){
 return refuse(validate68, instancePath+path62, 175);
 }
 else {
@@ -16712,7 +16739,7 @@ if(data.type !== undefined){
 let data1 = data.type;
 if(true){
 if(isString(data1)){
-if(!pattern228.test(data1)){
+if(!pattern229.test(data1)){
 return refuse(validate68, instancePath+path0, 174);
 }
 }
@@ -16737,7 +16764,7 @@ return errors === 0;
 
 export const params_selinuxPort = validate69;
 const schema79 = {};
-const pattern231 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
+const pattern232 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
 
 function validate69(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16760,7 +16787,7 @@ if(data.port !== undefined){
 let data0 = data.port;
 if(true){
 if(isString(data0)){
-if(!pattern231.test(data0)){
+if(!pattern232.test(data0)){
 return refuse(validate69, instancePath+path57, 176);
 }
 }
@@ -16776,7 +16803,7 @@ if(data.type !== undefined){
 let data1 = data.type;
 if(true){
 if(isString(data1)){
-if(!pattern228.test(data1)){
+if(!pattern229.test(data1)){
 return refuse(validate69, instancePath+path0, 174);
 }
 }
@@ -16890,16 +16917,16 @@ const _errs12 = errors;
 if(true){
 if(isString(data5)){
 if(!pattern70.test(data5)){
-return refuse(validate70, instancePath+path295 + i0, 99);
+return refuse(validate70, instancePath+path296 + i0, 99);
 }
 else {
 if(isLonger(data5, 4200)){
-return refuse(validate70, instancePath+path295 + i0, 67);
+return refuse(validate70, instancePath+path296 + i0, 67);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path295 + i0, 1);
+return refuse(validate70, instancePath+path296 + i0, 1);
 }
 }
 var valid1 = _errs12 === errors;
@@ -16931,16 +16958,16 @@ const _errs16 = errors;
 if(true){
 if(isString(data7)){
 if(!pattern70.test(data7)){
-return refuse(validate70, instancePath+path296 + i1, 99);
+return refuse(validate70, instancePath+path297 + i1, 99);
 }
 else {
 if(isLonger(data7, 4200)){
-return refuse(validate70, instancePath+path296 + i1, 67);
+return refuse(validate70, instancePath+path297 + i1, 67);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path296 + i1, 1);
+return refuse(validate70, instancePath+path297 + i1, 1);
 }
 }
 var valid2 = _errs16 === errors;
@@ -16965,11 +16992,11 @@ const _errs18 = errors;
 if(true){
 if(isArray(data8)){
 if(data8.length > 64){
-return refuse(validate70, instancePath+path297, 40);
+return refuse(validate70, instancePath+path298, 40);
 }
 else {
 if(data8.length < 1){
-return refuse(validate70, instancePath+path297, 41);
+return refuse(validate70, instancePath+path298, 41);
 }
 else {
 var valid3 = true;
@@ -16980,16 +17007,16 @@ const _errs20 = errors;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 4096)){
-return refuse(validate70, instancePath+path298 + i2, 33);
+return refuse(validate70, instancePath+path299 + i2, 33);
 }
 else {
 if(data9.length < 1){
-return refuse(validate70, instancePath+path298 + i2, 21);
+return refuse(validate70, instancePath+path299 + i2, 21);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path298 + i2, 1);
+return refuse(validate70, instancePath+path299 + i2, 1);
 }
 }
 var valid3 = _errs20 === errors;
@@ -17001,7 +17028,7 @@ break;
 }
 }
 else {
-return refuse(validate70, instancePath+path297, 14);
+return refuse(validate70, instancePath+path298, 14);
 }
 }
 var valid0 = _errs18 === errors;
@@ -17014,10 +17041,10 @@ if(data.restart !== undefined){
 let data10 = data.restart;
 const _errs22 = errors;
 if(!isString(data10)){
-return refuse(validate70, instancePath+path299, 1);
+return refuse(validate70, instancePath+path300, 1);
 }
 if(!((data10 === "now") || (data10 === "later"))){
-return refuse(validate70, instancePath+path299, 49);
+return refuse(validate70, instancePath+path300, 49);
 }
 var valid0 = _errs22 === errors;
 }
@@ -17032,7 +17059,7 @@ const _errs25 = errors;
 let valid4 = false;
 const _errs26 = errors;
 if(typeof data11 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path300, 28);
+vErrors = noted(vErrors, instancePath+path301, 28);
 errors++;
 }
 var _valid0 = _errs26 === errors;
@@ -17042,14 +17069,14 @@ if(true){
 if(isTable(data11)){
 let missing1;
 if((data11.unlessChanged === undefined) && (missing1 = "unlessChanged")){
-vErrors = noted(vErrors, instancePath+path300, lacking(missing1));
+vErrors = noted(vErrors, instancePath+path301, lacking(missing1));
 errors++;
 }
 else {
 const _errs30 = errors;
 for(const key1 in data11){
 if(!(key1 === "unlessChanged")){
-vErrors = noted(vErrors, instancePath+path300, 0);
+vErrors = noted(vErrors, instancePath+path301, 0);
 errors++;
 break;
 }
@@ -17061,7 +17088,7 @@ const _errs31 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 1000){
-vErrors = noted(vErrors, instancePath+path301, 29);
+vErrors = noted(vErrors, instancePath+path302, 29);
 errors++;
 }
 else {
@@ -17073,12 +17100,12 @@ const _errs33 = errors;
 if(true){
 if(isString(data13)){
 if(isLonger(data13, 4096)){
-vErrors = noted(vErrors, instancePath+path302 + i3, 33);
+vErrors = noted(vErrors, instancePath+path303 + i3, 33);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path302 + i3, 1);
+vErrors = noted(vErrors, instancePath+path303 + i3, 1);
 errors++;
 }
 }
@@ -17090,7 +17117,7 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path301, 14);
+vErrors = noted(vErrors, instancePath+path302, 14);
 errors++;
 }
 }
@@ -17099,14 +17126,14 @@ errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path300, 18);
+vErrors = noted(vErrors, instancePath+path301, 18);
 errors++;
 }
 }
 var _valid0 = _errs28 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path300, 10);
+vErrors = noted(vErrors, instancePath+path301, 10);
 errors++;
 validate70.errors = vErrors;
 return false;
@@ -17347,7 +17374,7 @@ var valid0 = true;
 if(valid0){
 const _errs8 = errors;
 if(typeof data.on !== "boolean"){
-return refuse(validate72, instancePath+path289, 28);
+return refuse(validate72, instancePath+path290, 28);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
@@ -17355,16 +17382,16 @@ if(data.sizeMiB !== undefined){
 let data2 = data.sizeMiB;
 const _errs10 = errors;
 if(!(isInteger(data2))){
-return refuse(validate72, instancePath+path303, 3);
+return refuse(validate72, instancePath+path304, 3);
 }
 if(errors === _errs10){
 if(isNumber(data2)){
 if(data2 > 1048576 || isNaN(data2)){
-return refuse(validate72, instancePath+path303, 177);
+return refuse(validate72, instancePath+path304, 177);
 }
 else {
 if(data2 < 1 || isNaN(data2)){
-return refuse(validate72, instancePath+path303, 5);
+return refuse(validate72, instancePath+path304, 5);
 }
 }
 }
@@ -17414,8 +17441,8 @@ return errors === 0;
 
 export const params_sysctl = validate73;
 const schema83 = {};
-const pattern239 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
-const pattern240 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+const pattern240 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
+const pattern241 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
 
 function validate73(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17438,7 +17465,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern239.test(data0)){
+if(!pattern240.test(data0)){
 return refuse(validate73, instancePath+path22, 179);
 }
 else {
@@ -17459,22 +17486,22 @@ if(data.value !== undefined){
 let data1 = data.value;
 if(true){
 if(isString(data1)){
-if(!pattern240.test(data1)){
-return refuse(validate73, instancePath+path304, 180);
+if(!pattern241.test(data1)){
+return refuse(validate73, instancePath+path305, 180);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate73, instancePath+path304, 33);
+return refuse(validate73, instancePath+path305, 33);
 }
 else {
 if(data1.length < 1){
-return refuse(validate73, instancePath+path304, 21);
+return refuse(validate73, instancePath+path305, 21);
 }
 }
 }
 }
 else {
-return refuse(validate73, instancePath+path304, 1);
+return refuse(validate73, instancePath+path305, 1);
 }
 }
 }
@@ -17494,8 +17521,8 @@ return errors === 0;
 
 export const params_timer = validate74;
 const schema84 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
-const pattern241 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
-const pattern242 = new RegExp("^[^\\n\\r%]+$", "u");
+const pattern242 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
+const pattern243 = new RegExp("^[^\\n\\r%]+$", "u");
 
 function validate74(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17530,7 +17557,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern241.test(data0)){
+if(!pattern242.test(data0)){
 return refuse(validate74, instancePath+path22, 181);
 }
 }
@@ -17586,22 +17613,22 @@ if(data.calendar !== undefined){
 let data3 = data.calendar;
 if(true){
 if(isString(data3)){
-if(!pattern242.test(data3)){
-return refuse(validate74, instancePath+path305, 182);
+if(!pattern243.test(data3)){
+return refuse(validate74, instancePath+path306, 182);
 }
 else {
 if(isLonger(data3, 200)){
-return refuse(validate74, instancePath+path305, 25);
+return refuse(validate74, instancePath+path306, 25);
 }
 else {
 if(data3.length < 1){
-return refuse(validate74, instancePath+path305, 21);
+return refuse(validate74, instancePath+path306, 21);
 }
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path305, 1);
+return refuse(validate74, instancePath+path306, 1);
 }
 }
 }
@@ -17671,16 +17698,16 @@ let data8 = data.environmentFile;
 if(true){
 if(isString(data8)){
 if(!pattern40.test(data8)){
-return refuse(validate74, instancePath+path306, 69);
+return refuse(validate74, instancePath+path307, 69);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate74, instancePath+path306, 33);
+return refuse(validate74, instancePath+path307, 33);
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path306, 1);
+return refuse(validate74, instancePath+path307, 1);
 }
 }
 }
@@ -17708,12 +17735,12 @@ if(data.mutex !== undefined){
 let data10 = data.mutex;
 if(true){
 if(isString(data10)){
-if(!pattern241.test(data10)){
-return refuse(validate74, instancePath+path307, 181);
+if(!pattern242.test(data10)){
+return refuse(validate74, instancePath+path308, 181);
 }
 }
 else {
-return refuse(validate74, instancePath+path307, 1);
+return refuse(validate74, instancePath+path308, 1);
 }
 }
 }
@@ -17722,16 +17749,16 @@ else {
 if(true){
 let data11 = data.mutexWaitMs;
 if(!(isInteger(data11))){
-return refuse(validate74, instancePath+path308, 3);
+return refuse(validate74, instancePath+path309, 3);
 }
 if(true){
 if(isNumber(data11)){
 if(data11 > 2678400000 || isNaN(data11)){
-return refuse(validate74, instancePath+path308, 183);
+return refuse(validate74, instancePath+path309, 183);
 }
 else {
 if(data11 < 0 || isNaN(data11)){
-return refuse(validate74, instancePath+path308, 7);
+return refuse(validate74, instancePath+path309, 7);
 }
 }
 }
@@ -17759,7 +17786,7 @@ return errors === 0;
 
 export const params_timezone = validate75;
 const schema85 = {};
-const pattern247 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
+const pattern248 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
 
 function validate75(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17782,17 +17809,17 @@ if(data.zone !== undefined){
 let data0 = data.zone;
 if(true){
 if(isString(data0)){
-if(!pattern247.test(data0)){
-return refuse(validate75, instancePath+path309, 184);
+if(!pattern248.test(data0)){
+return refuse(validate75, instancePath+path310, 184);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate75, instancePath+path309, 71);
+return refuse(validate75, instancePath+path310, 71);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+path309, 1);
+return refuse(validate75, instancePath+path310, 1);
 }
 }
 }
@@ -17809,8 +17836,8 @@ return errors === 0;
 
 export const params_unit = validate76;
 const schema86 = {};
-const pattern248 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
-const pattern249 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
+const pattern249 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
+const pattern250 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
 
 function validate76(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17833,7 +17860,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern248.test(data0)){
+if(!pattern249.test(data0)){
 return refuse(validate76, instancePath+path22, 185);
 }
 else {
@@ -17854,17 +17881,17 @@ if(data.dropIn !== undefined){
 let data1 = data.dropIn;
 if(true){
 if(isString(data1)){
-if(!pattern249.test(data1)){
-return refuse(validate76, instancePath+path310, 186);
+if(!pattern250.test(data1)){
+return refuse(validate76, instancePath+path311, 186);
 }
 else {
 if(isLonger(data1, 200)){
-return refuse(validate76, instancePath+path310, 25);
+return refuse(validate76, instancePath+path311, 25);
 }
 }
 }
 else {
-return refuse(validate76, instancePath+path310, 1);
+return refuse(validate76, instancePath+path311, 1);
 }
 }
 }
@@ -17901,7 +17928,7 @@ return errors === 0;
 
 export const params_unmanaged = validate77;
 const schema87 = {};
-const pattern250 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
+const pattern251 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
 
 function validate77(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17924,17 +17951,17 @@ if(data.finding !== undefined){
 let data0 = data.finding;
 if(true){
 if(isString(data0)){
-if(!pattern250.test(data0)){
-return refuse(validate77, instancePath+path311, 187);
+if(!pattern251.test(data0)){
+return refuse(validate77, instancePath+path312, 187);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate77, instancePath+path311, 33);
+return refuse(validate77, instancePath+path312, 33);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+path311, 1);
+return refuse(validate77, instancePath+path312, 1);
 }
 }
 }
@@ -17946,16 +17973,16 @@ let data1 = data.reason;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1000)){
-return refuse(validate77, instancePath+path312, 114);
+return refuse(validate77, instancePath+path313, 114);
 }
 else {
 if(data1.length < 1){
-return refuse(validate77, instancePath+path312, 21);
+return refuse(validate77, instancePath+path313, 21);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+path312, 1);
+return refuse(validate77, instancePath+path313, 1);
 }
 }
 }
@@ -17975,7 +18002,7 @@ return errors === 0;
 
 export const params_user = validate78;
 const schema88 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
-const pattern254 = new RegExp("^[^:\\n\\r]*$", "u");
+const pattern255 = new RegExp("^[^:\\n\\r]*$", "u");
 
 function validate78(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18021,16 +18048,16 @@ if(true){
 if(data.uid !== undefined){
 let data1 = data.uid;
 if(!(isInteger(data1))){
-return refuse(validate78, instancePath+path313, 3);
+return refuse(validate78, instancePath+path314, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate78, instancePath+path313, 142);
+return refuse(validate78, instancePath+path314, 142);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate78, instancePath+path313, 7);
+return refuse(validate78, instancePath+path314, 7);
 }
 }
 }
@@ -18065,7 +18092,7 @@ let data3 = data.groups;
 if(true){
 if(isArray(data3)){
 if(data3.length > 100){
-return refuse(validate78, instancePath+path314, 85);
+return refuse(validate78, instancePath+path315, 85);
 }
 else {
 const len0 = data3.length;
@@ -18074,16 +18101,16 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(!pattern142.test(data4)){
-return refuse(validate78, instancePath+path315 + i0, 140);
+return refuse(validate78, instancePath+path316 + i0, 140);
 }
 else {
 if(isLonger(data4, 32)){
-return refuse(validate78, instancePath+path315 + i0, 141);
+return refuse(validate78, instancePath+path316 + i0, 141);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path315 + i0, 1);
+return refuse(validate78, instancePath+path316 + i0, 1);
 }
 }
 if(!true){
@@ -18093,7 +18120,7 @@ break;
 }
 }
 else {
-return refuse(validate78, instancePath+path314, 14);
+return refuse(validate78, instancePath+path315, 14);
 }
 }
 }
@@ -18136,7 +18163,7 @@ if(data.comment !== undefined){
 let data8 = data.comment;
 if(true){
 if(isString(data8)){
-if(!pattern254.test(data8)){
+if(!pattern255.test(data8)){
 return refuse(validate78, instancePath+path218, 189);
 }
 else {
@@ -18163,16 +18190,16 @@ let data9 = data.home;
 if(true){
 if(isString(data9)){
 if(!pattern40.test(data9)){
-return refuse(validate78, instancePath+path316, 69);
+return refuse(validate78, instancePath+path317, 69);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate78, instancePath+path316, 33);
+return refuse(validate78, instancePath+path317, 33);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path316, 1);
+return refuse(validate78, instancePath+path317, 1);
 }
 }
 }
@@ -18184,16 +18211,16 @@ let data10 = data.shell;
 if(true){
 if(isString(data10)){
 if(!pattern40.test(data10)){
-return refuse(validate78, instancePath+path317, 69);
+return refuse(validate78, instancePath+path318, 69);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate78, instancePath+path317, 33);
+return refuse(validate78, instancePath+path318, 33);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path317, 1);
+return refuse(validate78, instancePath+path318, 1);
 }
 }
 }
@@ -18235,8 +18262,8 @@ return errors === 0;
 
 export const params_wait = validate79;
 const schema89 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
-const pattern257 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
-const pattern258 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
+const pattern258 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
+const pattern259 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
 
 function validate79(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18312,7 +18339,7 @@ if(true){
 let data2 = data.host;
 if(true){
 if(isString(data2)){
-if(!pattern257.test(data2)){
+if(!pattern258.test(data2)){
 return refuse(validate79, instancePath+path2, 190);
 }
 }
@@ -18325,7 +18352,7 @@ if(data.url !== undefined){
 let data3 = data.url;
 if(true){
 if(isString(data3)){
-if(!pattern258.test(data3)){
+if(!pattern259.test(data3)){
 return refuse(validate79, instancePath+path59, 191);
 }
 else {
@@ -18346,27 +18373,27 @@ let data4 = data.status;
 if(true){
 if(isArray(data4)){
 if(data4.length > 20){
-return refuse(validate79, instancePath+path318, 73);
+return refuse(validate79, instancePath+path319, 73);
 }
 else {
 if(data4.length < 1){
-return refuse(validate79, instancePath+path318, 41);
+return refuse(validate79, instancePath+path319, 41);
 }
 else {
 const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(!(isInteger(data5))){
-return refuse(validate79, instancePath+path319 + i0, 3);
+return refuse(validate79, instancePath+path320 + i0, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 599 || isNaN(data5)){
-return refuse(validate79, instancePath+path319 + i0, 192);
+return refuse(validate79, instancePath+path320 + i0, 192);
 }
 else {
 if(data5 < 100 || isNaN(data5)){
-return refuse(validate79, instancePath+path319 + i0, 45);
+return refuse(validate79, instancePath+path320 + i0, 45);
 }
 }
 }
@@ -18379,7 +18406,7 @@ break;
 }
 }
 else {
-return refuse(validate79, instancePath+path318, 14);
+return refuse(validate79, instancePath+path319, 14);
 }
 }
 if(true){
@@ -18463,16 +18490,16 @@ return refuse(validate79, instancePath+path58, 16);
 if(true){
 let data10 = data.everyMs;
 if(!(isInteger(data10))){
-return refuse(validate79, instancePath+path320, 3);
+return refuse(validate79, instancePath+path321, 3);
 }
 if(true){
 if(isNumber(data10)){
 if(data10 > 600000 || isNaN(data10)){
-return refuse(validate79, instancePath+path320, 15);
+return refuse(validate79, instancePath+path321, 15);
 }
 else {
 if(data10 < 100 || isNaN(data10)){
-return refuse(validate79, instancePath+path320, 45);
+return refuse(validate79, instancePath+path321, 45);
 }
 }
 }
@@ -18994,51 +19021,52 @@ const path272 = "/server/host";
 const path273 = "/server/port";
 const path274 = "/server/optionFile";
 const path275 = "/database";
-const path276 = "/privileges";
-const path277 = "/privileges/";
-const path278 = "/socket";
-const path279 = "/replaces";
-const path280 = "/replaces/";
-const path281 = "/only";
-const path282 = "/locale";
-const path283 = "/server/user";
-const path284 = "/server/passwordFile";
-const path285 = "/server/sslMode";
-const path286 = "/server/authority";
-const path287 = "/server/service";
-const path288 = "/privilege";
-const path289 = "/on";
-const path290 = "/role";
-const path291 = "/requirements";
-const path292 = "/python";
-const path293 = "/when";
-const path294 = "/quietWithinMs";
-const path295 = "/restartOn/";
-const path296 = "/reloadOn/";
-const path297 = "/reloadCommand";
-const path298 = "/reloadCommand/";
-const path299 = "/restart";
-const path300 = "/undoFailedRestart";
-const path301 = "/undoFailedRestart/unlessChanged";
-const path302 = "/undoFailedRestart/unlessChanged/";
-const path303 = "/sizeMiB";
-const path304 = "/value";
-const path305 = "/calendar";
-const path306 = "/environmentFile";
-const path307 = "/mutex";
-const path308 = "/mutexWaitMs";
-const path309 = "/zone";
-const path310 = "/dropIn";
-const path311 = "/finding";
-const path312 = "/reason";
-const path313 = "/uid";
-const path314 = "/groups";
-const path315 = "/groups/";
-const path316 = "/home";
-const path317 = "/shell";
-const path318 = "/status";
-const path319 = "/status/";
-const path320 = "/everyMs";
+const path276 = "/table";
+const path277 = "/privileges";
+const path278 = "/privileges/";
+const path279 = "/socket";
+const path280 = "/replaces";
+const path281 = "/replaces/";
+const path282 = "/only";
+const path283 = "/locale";
+const path284 = "/server/user";
+const path285 = "/server/passwordFile";
+const path286 = "/server/sslMode";
+const path287 = "/server/authority";
+const path288 = "/server/service";
+const path289 = "/privilege";
+const path290 = "/on";
+const path291 = "/role";
+const path292 = "/requirements";
+const path293 = "/python";
+const path294 = "/when";
+const path295 = "/quietWithinMs";
+const path296 = "/restartOn/";
+const path297 = "/reloadOn/";
+const path298 = "/reloadCommand";
+const path299 = "/reloadCommand/";
+const path300 = "/restart";
+const path301 = "/undoFailedRestart";
+const path302 = "/undoFailedRestart/unlessChanged";
+const path303 = "/undoFailedRestart/unlessChanged/";
+const path304 = "/sizeMiB";
+const path305 = "/value";
+const path306 = "/calendar";
+const path307 = "/environmentFile";
+const path308 = "/mutex";
+const path309 = "/mutexWaitMs";
+const path310 = "/zone";
+const path311 = "/dropIn";
+const path312 = "/finding";
+const path313 = "/reason";
+const path314 = "/uid";
+const path315 = "/groups";
+const path316 = "/groups/";
+const path317 = "/home";
+const path318 = "/shell";
+const path319 = "/status";
+const path320 = "/status/";
+const path321 = "/everyMs";
 
 export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","outputRead","type","resize","hangUp","gather","outputHeld","certificate","packs","addresses","restart","goAway"];
 export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, compose: params_compose, container: params_container, cron: params_cron, directory: params_directory, dnfModule: params_dnfModule, dnfRepository: params_dnfRepository, dnsRecord: params_dnsRecord, exclusive: params_exclusive, file: params_file, filesystem: params_filesystem, firewall: params_firewall, git: params_git, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, liveSettings: params_liveSettings, locale: params_locale, logRotate: params_logRotate, mount: params_mount, mysqlDatabase: params_mysqlDatabase, mysqlGrant: params_mysqlGrant, mysqlUser: params_mysqlUser, package: params_package, packageUpdates: params_packageUpdates, postgresDatabase: params_postgresDatabase, postgresExtension: params_postgresExtension, postgresGrant: params_postgresGrant, postgresUser: params_postgresUser, pythonEnv: params_pythonEnv, reboot: params_reboot, selinuxBoolean: params_selinuxBoolean, selinuxFileContext: params_selinuxFileContext, selinuxPort: params_selinuxPort, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, unmanaged: params_unmanaged, user: params_user, wait: params_wait };
