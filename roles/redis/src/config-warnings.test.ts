@@ -36,3 +36,10 @@ test.each([
   const peers = [{ name: 'db-1', address: '10.0.0.1' }];
   expect(bindWarnings(peers as never, { installation, server: on({}) } as never)).toEqual(expected);
 });
+
+test('warns that a take-over shuts out clients without a password', () => {
+  const installation = on(readInstallation({ exitCode: 0, stdout: 'open=yes\n', stderr: '' }));
+  expect(configWarnings({} as never, { installation, server: on({}) } as never)).toEqual([
+    expect.stringContaining('will reject clients that send no password'),
+  ]);
+});

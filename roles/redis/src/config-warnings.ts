@@ -19,7 +19,12 @@ export function configWarnings({ maxMemoryPolicy }: Params, { server, installati
       ? []
       : `${host} renames ${needed.join(', ').toUpperCase()}, so backups or failovers may fail. Remove its rename-command lines, and restrict clients with \`users\``;
   });
-  return [...evicting, ...restricted];
+  const open = valuesByHost(installation).flatMap(([host, { isOpen }]) =>
+    isOpen && server[host]?.is === 'value'
+      ? `${host} has no requirepass, and will reject clients that send no password. Give them the site's password`
+      : [],
+  );
+  return [...evicting, ...restricted, ...open];
 }
 
 /** Warns about addresses on which a hand-made server listens, and a member does not. */

@@ -32,6 +32,7 @@ scan "$conf" 0
 if [ -e "$conf" ] && [ ! -s "/etc/$engine/users.acl" ]; then
   bind=$(values bind "$conf" | tail -n 1)
   echo "bind=${bind:-*}"
+  values requirepass "$conf" | grep -q "[^\"']" || echo open=yes
 fi
 # The new names serve as passwords, so leave them out.
 awk 'tolower($1) == "rename-command" { print "renamed=" tolower($2) }' "$conf" 2>/dev/null

@@ -22,6 +22,8 @@ export interface Installation {
   readonly renamed?: readonly string[];
   /** The addresses that its configuration listens on, unless it is a member. */
   readonly bound?: readonly string[];
+  /** Set if it is not a member, and its configuration has no `requirepass`. */
+  readonly isOpen?: true;
   readonly databases: number;
   /** Whether the host is a member of a cluster of the other engine, or has data files of it. */
   readonly other: 'member' | 'data' | null;
@@ -57,6 +59,7 @@ export function readInstallation({ exitCode, stdout }: RawAnswers['command']): I
     ...(missing.length > 0 && { missing }),
     ...(renamed !== null && { renamed }),
     ...(bound !== null && { bound }),
+    ...(values('open').length > 0 && { isOpen: true }),
     databases: Number(values('databases').at(-1)) || DEFAULT_DATABASES,
     other: other === 'member' || other === 'data' ? other : null,
   };
