@@ -35,7 +35,7 @@ longTest('names a Podman container that stops cleanly, and a port that moves to 
 longTest('an undo restores a renamed file, but not after a command of another role', async () => {
   await outputOf(fleet, 'apply', writeSite(fleet, '', shopResources('shop', 'port=8081\n')), '-y');
   const renamed = shopResources('shop', 'workers=lots\ndelay=3\n').replace(/(etc\/|bin\/shop )shop/g, '$1store');
-  expect(await failureOf(fleet, 'apply', writeSite(fleet, '', renamed), '-y')).toContain('shop is running again');
+  expect(await failureOf(fleet, 'apply', writeSite(fleet, '', renamed), '-y')).toContain('. shop is running again');
   expect(await shell(fleet, 'curl -s 127.0.0.1:8081/shop.conf')).toBe('port=8081\n');
   const migrating = writeSite(fleet, "sdk.command('migrate', { argv: ['true'] })", renamed);
   expect(await failureOf(fleet, 'apply', migrating, '-y')).toContain('not undone, because role0@h1 ran a command');

@@ -35,3 +35,17 @@ longTest('names a container that a restart of Docker stops, because live-restore
   const output = await failureOf(fleet, 'apply', writeSite(fleet, ...rolesIn(9), docker), '-y');
   expect(output).toMatch(/stopped .*container\/worker/);
 });
+
+longTest('names a container that keeps crashing after a restart', async () => {
+  await shell(
+    fleet,
+    `docker run -d --name looper --restart always --stop-signal KILL --network none --volume /opt:/opt idle:1 \\
+      /busybox sh -c '[ -e /opt/bad ] || exec /busybox sleep 1d; /busybox sleep 2; exit 1'`,
+  );
+  const site = writeSite(
+    fleet,
+    ...rolesIn(9),
+    "sdk.command('break', { argv: ['sh', '-c', 'touch /opt/bad; docker restart looper'] })",
+  );
+  expect(await failureOf(fleet, 'apply', site, '-y')).toContain('stopped container/looper');
+});

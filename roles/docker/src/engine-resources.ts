@@ -37,7 +37,9 @@ function configFile({ settings, declaredKeys, removedKeys }: Engine): readonly D
   if (declaredKeys === null && Object.keys(settings).length === 0) return [];
   const keys = settings as Readonly<Record<string, never>>;
   const removal = removedKeys.length > 0 && { absentKeys: [...removedKeys] };
-  return [file('/etc/docker/daemon.json', { format: 'json', keys, ...removal, validate: VALIDATE, ...KEPT })];
+  // The engine rejects an empty file.
+  const seed = Object.keys(keys).length === 0 && { seed: '{}\n' };
+  return [file('/etc/docker/daemon.json', { format: 'json', keys, ...seed, ...removal, validate: VALIDATE, ...KEPT })];
 }
 
 /** The agent never releases the keys of a kept file, so the role records its own. */

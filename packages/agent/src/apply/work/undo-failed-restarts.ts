@@ -143,7 +143,10 @@ async function decide(context: WrittenWork, failure: Fault | undefined): Promise
   const services = context.written.filter(undoesFailedRestart);
   const watched = services.filter((service) => runningBefore(context.effects, service));
   const crashes = await watchStart(watched, context, failure === undefined ? START_MS : 0);
-  const down = services.filter((service) => crashes.has(service) || hasFailedStep(service, context));
+  // A service is written a second time after the removal of one of its files.
+  const down = services
+    .filter((service) => crashes.has(service) || hasFailedStep(service, context))
+    .filter(({ resource }, at, all) => all.findIndex((other) => other.resource.key === resource.key) === at);
   const [crash] = crashes.values();
   let fault = failure && crash ? withCrash(failure, crash) : (failure ?? crash);
   if (fault === undefined || down.length === 0) return undefined;

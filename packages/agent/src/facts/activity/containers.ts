@@ -8,7 +8,8 @@ interface Inspected extends RunningContainer {
   readonly exitCode: number;
   /** Whether it has just crashed, or belongs to Kubernetes or Swarm, which replace their containers at any time. */
   readonly isUnsteady: boolean;
-  readonly isCrashing: boolean;
+  /** Whether it started too recently to rule out a crash loop. */
+  readonly isNew: boolean;
 }
 
 const DOCKER_UNITS: readonly string[] = ['docker.service', 'snap.docker.dockerd.service'];
@@ -42,7 +43,7 @@ function parseContainer(engine: Engine, line: string): Inspected {
     number,
     string,
   ];
-  const sinceRestartMs = restarts > 0 ? Date.now() - Date.parse(startedAt) : Infinity;
+  const uptimeMs = Date.now() - Date.parse(startedAt);
   return {
     engine,
     name: name.replace(/^\//, ''),
@@ -50,9 +51,9 @@ function parseContainer(engine: Engine, line: string): Inspected {
     exitCode,
     owner: labels?.['com.docker.compose.project'] ?? labels?.PODMAN_SYSTEMD_UNIT,
     isPermanent: policy === 'always' || policy === 'unless-stopped',
-    isCrashing: sinceRestartMs < RECOVERED_MS,
+    isNew: uptimeMs < RECOVERED_MS,
     isUnsteady:
-      sinceRestartMs < UNSTABLE_MS ||
+      (restarts > 0 && uptimeMs < UNSTABLE_MS) ||
       (labels?.['io.kubernetes.pod.name'] ?? labels?.['com.docker.swarm.task.id']) !== undefined,
   };
 }
@@ -92,8 +93,8 @@ async function lostAmong(
     ended.map(({ name }) => name),
   );
   return ended.filter(({ name, isPermanent }) => {
-    const { pid = 0, exitCode = 0, isCrashing } = now.find((other) => other.name === name) ?? {};
-    return (pid === 0 || isCrashing) && (isPermanent || KILLED.includes(exitCode) || wasStopped(name));
+    const { pid = 0, exitCode = 0, isNew } = now.find((other) => other.name === name) ?? {};
+    return (pid === 0 || isNew) && (isPermanent || KILLED.includes(exitCode) || wasStopped(name));
   });
 }
 

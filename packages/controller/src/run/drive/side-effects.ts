@@ -82,7 +82,7 @@ export async function failForSideEffects(log: RunLog, node: InstanceState, lastR
   const fault: Fault = {
     code: 'side_effect',
     message: `${instance} was changed, but ${why}`.slice(0, 4_096),
-    hint: 'Start it again, or roll the run back. If the change is meant to stop it, list it in `rollout.mayStop`.',
+    hint: 'Remove the cause and start it again, which a rollback does not do. If the change is meant to stop it, list it in `rollout.mayStop`.',
   };
   await log.appendAll([warningAbout(node, why), { event: 'judged', instance, verdict: 'unhealthy', fault }]);
 }

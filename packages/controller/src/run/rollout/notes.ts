@@ -95,12 +95,12 @@ export function calendarNotes(
 /** Warns if a role that has no batches and is not a cluster restarts a service on every one of its `total` hosts. */
 export function allAtOnceWarning(members: readonly InstanceState[], total: number): readonly string[] {
   if (total < 2 || members.some(isClusterMember)) return [];
-  const stops = members.flatMap(({ planned, gone }) =>
-    gone
-      ? []
-      : (planned?.changes ?? []).filter((change) => change.kind === 'service' && disturbanceOf(change) === 'stops'),
-  );
-  const everywhere = [...Map.groupBy(stops, ({ key }) => key)].filter(([, changes]) => changes.length >= total);
+  const stops = members.flatMap(({ planned, gone }) => {
+    const changes = gone ? [] : (planned?.changes ?? []);
+    const stopped = changes.filter((change) => change.kind === 'service' && disturbanceOf(change) === 'stops');
+    return [...new Set(stopped.map(({ key }) => key))];
+  });
+  const everywhere = [...Map.groupBy(stops, (key) => key)].filter(([, hosts]) => hosts.length >= total);
   if (everywhere.length === 0) return [];
   const services = listReasons(everywhere.map(([key]) => key));
   return [
