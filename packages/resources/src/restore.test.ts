@@ -590,3 +590,12 @@ test.each<[string, KnownKind, object, Given, Given]>([
   await expect(providers[kind].restore?.(host, params, prior)).rejects.toMatchObject({ code: 'no_prior' });
   expect(host.writes).toEqual([]);
 });
+
+test('an artifact that was removed is unpacked again', async () => {
+  const sha256 = 'a'.repeat(64);
+  const params = kinds.artifact.params.parse({ path: '/opt/app', version: '1', sha256, format: 'tar' });
+  const prior = { state: { folder: true, current: '1', currentSha256: sha256, versionSha256: sha256 } };
+  const host = new FakeHost({ files: { '/opt/other': '' } });
+  await providers.artifact.restore?.(host, params, prior);
+  expect(await providers.artifact.capture?.(host, params)).toEqual(prior);
+});

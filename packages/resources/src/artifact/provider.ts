@@ -138,13 +138,16 @@ async function checkUnpacking(host: Host, change: Write<ArtifactParams, Artifact
 const hasOtherLayout = ({ params, found }: Write<ArtifactParams, ArtifactState>): boolean =>
   found.is === 'present' && found.state.content === params.sha256 && found.state.layout !== desiredLayout(params);
 
+async function makeRoot(host: Host, { path }: ArtifactParams): Promise<void> {
+  if ((await host.stat(path)) !== undefined) return;
+  await needFolder(host, path);
+  await host.makeDirectory(path, DIRECTORY);
+}
+
 async function write(host: Host, change: Write<ArtifactParams, ArtifactState>): Promise<void> {
   const { params, found } = change;
   const state = found.is === 'present' ? found.state : undefined;
-  if ((await host.stat(params.path)) === undefined) {
-    await needFolder(host, params.path);
-    await host.makeDirectory(params.path, DIRECTORY);
-  }
+  await makeRoot(host, params);
   await checkUnpacking(host, change);
   if (state?.content !== params.sha256 || hasOtherLayout(change)) await host.unpack(unpackingOf(params));
   if (params.link && state?.current !== params.version) await host.makeLink(linkOf(params), params.version);
@@ -236,13 +239,16 @@ async function mayHoldData(host: Host, params: ArtifactParams, versions: readonl
 
 async function restore(host: Host, params: ArtifactParams, { state = {} }: Prior): Promise<void> {
   const versions = await versionsIn(host, params.path);
-  const installed = versions.map(({ name, record }) => `${name} ${record.sha256}`);
+  const available = versions.map(({ name, record }) => `${name} ${record.sha256}`);
   const { current, currentSha256, versionSha256 } = state;
   const needed = [
     ...(typeof currentSha256 === 'string' ? [`${current} ${currentSha256}`] : []),
     ...(typeof versionSha256 === 'string' ? [`${params.version} ${versionSha256}`] : []),
   ];
-  const lost = needed.find((version) => !installed.includes(version));
+  // Only the declared version has a known source.
+  const wasRemoved = versionSha256 === params.sha256 && (await host.stat(folderOf(params))) === undefined;
+  if (wasRemoved) available.push(`${params.version} ${params.sha256}`);
+  const lost = needed.find((version) => !available.includes(version));
   if (lost !== undefined) {
     throw new ResourceError(
       'no_prior',
@@ -251,6 +257,10 @@ async function restore(host: Host, params: ArtifactParams, { state = {} }: Prior
         hint: 'Apply a site that declares that version, with its checksum.',
       },
     );
+  }
+  if (wasRemoved) {
+    await makeRoot(host, params);
+    await host.unpack(unpackingOf(params));
   }
   const link = await host.stat(linkOf(params));
   if (typeof current === 'string') await host.makeLink(linkOf(params), current);
