@@ -72,7 +72,7 @@ export function configText(host: Host, params: Params): string {
 /**
  * JDK internals that Cassandra needs on Java 11 and 17. From upstream's jvm11-server.options and jvm17-server.options.
  */
-const MODULES = [
+export const MODULES = [
   '-Djdk.attach.allowAttachSelf=true',
   ...['java.base/jdk.internal.misc', 'java.base/jdk.internal.ref', 'java.base/sun.nio.ch', 'java.base/java.lang.ref']
     .concat(['java.management.rmi/com.sun.jmx.remote.internal.rmi', 'java.rmi/sun.rmi.registry'])

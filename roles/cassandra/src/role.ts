@@ -216,7 +216,7 @@ export const cassandra = defineRole({
     existing: () =>
       ask.command(survey('settings'), { reads: 'everything', timeoutMs: NODETOOL_MS, parse: readExisting }),
     existingRing: ({ params: { java } }: { readonly params: Params }) =>
-      ask.command(survey('ring', `${java.home}/bin/java`), {
+      ask.command(survey('ring', `${java.home}/bin/java`, config.MODULES.join(' ')), {
         group: at.ACCOUNT,
         timeoutMs: NODETOOL_MS,
         parse: readExistingRing,

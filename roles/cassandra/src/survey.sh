@@ -2,7 +2,8 @@
 # usage: survey TASK
 # Read-only queries that are sent with each plan. Each line of output starts with a keyword.
 #   settings     the unit, JVM options and configuration of a Cassandra that can be taken over, without passwords
-#   ring JAVA    its version and nodetool status. This runs that installation's code, so it must not get privileges.
+#   ring JAVA MODULE_OPTIONS
+#                its version and nodetool status. This runs that installation's code, so it must not get privileges.
 set -u
 
 # Sets `process` and `words` if the user cassandra runs a server that is not a member yet.
@@ -48,6 +49,8 @@ tool() {
     -Dcom.sun.jndi.rmiURLParsing=legacy -cp "$(class_path)" org.apache.cassandra.tools.NodeTool -h 127.0.0.1 -p "${port:-7199}" "$1"
 }
 ring() {
+  # Java 17 needs these options. Java 8 would reject them, but ignores this variable.
+  export JDK_JAVA_OPTIONS="$2"
   java=$(printf '%s\n' "$words" | head -n 1)
   command -v "$java" >/dev/null || java=$1
   port=$(property 'cassandra\.jmx\.[a-z]*\.port')
@@ -60,6 +63,6 @@ ring() {
 
 case "${1:-}" in
   settings) ! find_server || settings ;;
-  ring) ! find_server || ring "$2" ;;
+  ring) ! find_server || ring "$2" "${3:-}" ;;
   *) exit 2 ;;
 esac
