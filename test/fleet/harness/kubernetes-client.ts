@@ -29,7 +29,10 @@ function send(agent: Agent, host: string, method: string, path: string, body = '
  * Creates a client that stores each key as a ConfigMap, using the credentials on `admin`. It fails over between
  * addresses.
  */
-export async function kubernetesClient(admin: LabHost, addresses: () => readonly string[]): Promise<Store> {
+export async function kubernetesClient(
+  admin: LabHost,
+  addresses: () => readonly string[],
+): Promise<Store & Disposable> {
   const config = await admin.readFile('/etc/kubernetes/admin.conf');
   const field = (name: string) => Buffer.from(new RegExp(`${name}-data: (\\S+)`).exec(config)?.[1] ?? '', 'base64');
   const credentials = {
