@@ -1,8 +1,9 @@
 import { decide } from './decide.ts';
 import { params } from './params.ts';
 
+const facts = { net: { interfaces: [{ addresses: ['10.0.0.1/24'] }] } };
 const decision = (given: object, wasApplied: boolean, ...lines: readonly string[]) =>
-  decide(params.parse(given), { name: 'db-1', address: '10.0.0.1' } as never, wasApplied, {
+  decide(params.parse(given), { name: 'db-1', address: '10.0.0.1', facts } as never, wasApplied, {
     is: 'value',
     value: lines.map((line) => line.split(' ')),
   });
@@ -78,4 +79,10 @@ describe('settings of a server with data', () => {
     expect(decision({ databases }, true, ...HAND_MADE, 'no-network', 'own skip_networking').port).toBe(3307);
     expect(() => decision({ databases, settings: { skip_networking: true } }, false)).toThrow('cannot reach it');
   });
+});
+
+test('warns about a bind_address that the host does not have', () => {
+  expect(decision({ settings: { bind_address: '127.0.0.1,10.0.0.1,10.0.0.9' } }, false).warnings).toEqual([
+    expect.stringContaining('does not have the bind_address 10.0.0.9'),
+  ]);
 });

@@ -42,6 +42,22 @@ export const hasRemoteClients = ({ databases, users }: Params): boolean =>
     clients.some((client) => client !== 'localhost'),
   );
 
+/** The server also binds to an address that the host lacks, such as a floating one. */
+function addressWarnings({ settings }: Params, host: Host): readonly string[] {
+  const declared = `${declaredValue(settings, 'bind_address') ?? ''}`.split(',');
+  return declared
+    .filter((address) => /^(?!127\.|0\.)[\d.]+$/.test(address))
+    .flatMap((address) => {
+      const { net } = host.facts;
+      if (net === undefined || 'unknown' in net)
+        return `could not check whether ${host.name} has the bind_address ${address}`;
+      const own = net.interfaces.flatMap(({ addresses }) => addresses.map((cidr) => cidr.split('/')[0]));
+      return own.includes(address)
+        ? []
+        : `${host.name} does not have the bind_address ${address}, so clients cannot connect to it`;
+    });
+}
+
 /** Finds the server's data directory and port, and refuses an unsafe take-over. */
 export function decide(params: Params, host: Host, wasApplied: boolean, answer: Answered<Found> | undefined): Decision {
   if (answer?.is !== 'value')
@@ -88,6 +104,9 @@ export function decide(params: Params, host: Host, wasApplied: boolean, answer: 
       data,
       answer.value.map((words) => words.join(' ')),
     ),
-    warnings: keepsData ? checkSettingChanges(params.settings, { where, data, fact }) : [],
+    warnings: [
+      ...(keepsData ? checkSettingChanges(params.settings, { where, data, fact }) : []),
+      ...addressWarnings(params, host),
+    ],
   };
 }

@@ -57,7 +57,7 @@ const withSentence = (fault: Fault, sentence: string): Fault => ({
 
 /** A later step only notices that the service is down. The service's own error has the cause. */
 const withCrash = (failure: Fault, { code, message, lastLines }: Fault): Fault =>
-  failure.code === code ? failure : { ...withSentence(failure, message), lastLines };
+  failure.code === code ? failure : { ...withSentence(failure, message), code, lastLines };
 
 /** Whether the step that failed is the service, or the wait directly after it. */
 const hasFailedStep = ({ index }: BoundResource, { effects: { failedAt }, resources }: WrittenWork): boolean =>

@@ -79,9 +79,9 @@ const inSimulation = (simulation: Simulation): Simulation => ({
 });
 
 function inFault(fault: Fault): Fault {
-  // A failed health check quotes the journal.
+  // A failed health check or restart quotes the journal.
   const { lastLines: _, ...withoutJournal } = fault;
-  if (fault.code === 'not_up' || fault.code === 'unhealthy') return withoutJournal;
+  if (['not_up', 'unhealthy', 'service_failed'].includes(fault.code)) return withoutJournal;
   // After a colon, this error quotes the value that was read back. Its wording depends on the agent's release.
   return fault.code === 'not_as_wanted' ? { ...fault, message: fault.message.replace(/: .*/s, '') } : fault;
 }
