@@ -14,22 +14,28 @@ beforeAll(async () => {
 }, LONG_MS);
 afterAll(() => fleet?.remove(), 120_000);
 
-longTest('names a Podman container that stops cleanly, and a port that moves to loopback', async () => {
+const tidySite = () => writeSite(fleet, "sdk.command('tidy', { argv: ['sh', '/opt/tidy'] })");
+
+longTest('warns about a Podman container that ends cleanly', async () => {
   await shell(
     fleet,
     `${PODMAN}
     tar -C /bin -c busybox | podman import - idle
-    start() { podman run -d --rm --network=none --cgroups=disabled --ulimit=nofile=1000 --ulimit=nproc=1000 "$@"; }
-    start --name worker idle /busybox sh -c 'trap "exit 0" TERM; /busybox sleep 1d & wait'
-    start --name batch --volume /opt:/opt idle /busybox sh -c 'until [ -e /opt/done ]; do /busybox sleep 0.2; done'
-    echo 8090 >/opt/address
+    podman run -d --rm --name worker --network=none --cgroups=disabled --ulimit=nofile=1000 --ulimit=nproc=1000 \\
+      idle /busybox sh -c 'trap "exit 0" TERM; while :; do /busybox sleep 1; done'
+    echo podman stop worker >/opt/tidy`,
+  );
+  expect(await outputOf(fleet, 'apply', tidySite(), '-y')).toContain('podman has no record of why worker ended');
+});
+
+longTest('names a port that moves to loopback', async () => {
+  await shell(
+    fleet,
+    `echo 8090 >/opt/address
     systemd-run --unit=api sh -c 'exec busybox httpd -f -p $(cat /opt/address)'
-    echo 'touch /opt/done; podman stop worker; echo 127.0.0.1:8090 >/opt/address; systemctl restart api' >/opt/tidy`,
+    echo 'echo 127.0.0.1:8090 >/opt/address; systemctl restart api' >/opt/tidy`,
   );
-  const site = writeSite(fleet, "sdk.command('tidy', { argv: ['sh', '/opt/tidy'] })");
-  expect(await failureOf(fleet, 'apply', site, '-y')).toContain(
-    'stopped container/worker, tcp/8090 (now only on loopback), which',
-  );
+  expect(await failureOf(fleet, 'apply', tidySite(), '-y')).toContain('stopped tcp/8090 (now only on loopback)');
 });
 
 longTest('an undo restores a renamed file, but not after a command of another role', async () => {

@@ -39,8 +39,10 @@ export const observationIn = (rows: string): Observation =>
 
 /** Returns a metric of the host's exporter, or '' if none runs. */
 export async function metricOf({ host }: Server, port: number, name: string): Promise<string> {
-  const { stdout } = await host.exec(['curl', '-s', `127.0.0.1:${port}/metrics`]);
-  return stdout.split('\n').find((line) => line.startsWith(`${name} `)) ?? '';
+  // The first scrape after a restart of the server may use a closed connection.
+  const url = `127.0.0.1:${port}/metrics`;
+  const { stdout } = await host.exec(['curl', '-s', url, url]);
+  return stdout.split('\n').findLast((line) => line.startsWith(`${name} `)) ?? '';
 }
 
 /** Returns the calendars of the active timers that match a pattern. */

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { messageOf } from '../../error.ts';
 import { openBoot } from '../../host/boot.ts';
 import type { Activity, RunningContainer } from '../../state/activity.ts';
-import { findLostContainers, readContainers } from './containers.ts';
+import { lostByDocker, lostByPodman, readContainers } from './containers.ts';
 import { type ClosedPort, findClosedPorts, readPorts } from './ports.ts';
 import { type Run, runnerUntil } from './sampling.ts';
 import { findLostServices, type LostService, readServices } from './services.ts';
@@ -51,7 +51,10 @@ async function lostSince(before: Activity): Promise<Losses | 'rebooted'> {
   return {
     services: await attempt('services', unchecked, (run) => findLostServices(run, before)),
     ports: await attempt('ports', unchecked, () => findClosedPorts(before)),
-    containers: await attempt('containers', unchecked, (run) => findLostContainers(run, before)),
+    containers: [
+      ...(await attempt('containers', unchecked, (run) => lostByDocker(run, before))),
+      ...(await attempt('containers', unchecked, (run) => lostByPodman(run, before))),
+    ],
     unchecked,
   };
 }

@@ -98,7 +98,16 @@ async function lostAmong(
   });
 }
 
-async function lostByDocker(run: Run, { containers, services, at }: Activity): Promise<readonly RunningContainer[]> {
+/** Throws if some of these containers are still down, because the engine cannot show whether they ended normally. */
+async function requireBack(run: Run, engine: Engine, ended: readonly RunningContainer[]): Promise<void> {
+  const names = (await lostAmong(run, engine, ended, () => true)).map(({ name }) => name);
+  if (names.length > 0) throw new Error(`${engine} has no record of why ${names.toSorted().join(', ')} ended`);
+}
+
+export async function lostByDocker(
+  run: Run,
+  { containers, services, at }: Activity,
+): Promise<readonly RunningContainer[]> {
   const own = containers.filter(({ engine }) => engine === 'docker');
   const ended = own.filter((container) => !isAlive(container));
   const daemon = dockerIn(services);
@@ -111,20 +120,17 @@ async function lostByDocker(run: Run, { containers, services, at }: Activity): P
   const format = '--format={{json .Action}} {{.Actor.Attributes.name}}';
   const events = linesOf((await run(['docker', 'events', ...period, format])).text);
   const lost = await lostAmong(run, 'docker', ended, (name) => events.includes(`"kill" ${name}`));
-  if (lost.length > 0 || events.length < MAX_DOCKER_EVENTS) return lost;
-  const unexplained = (await lostAmong(run, 'docker', ended, () => true)).map(({ name }) => name);
-  if (unexplained.length === 0) return [];
-  throw new Error(`Docker has dropped the events that show why ${unexplained.join(', ')} ended`);
+  if (lost.length === 0 && events.length >= MAX_DOCKER_EVENTS) await requireBack(run, 'docker', ended);
+  return lost;
 }
 
-async function lostByPodman(run: Run, { containers, at }: Activity): Promise<readonly RunningContainer[]> {
+/** Podman does not log every stop. A container that a unit runs is covered by that unit. */
+export async function lostByPodman(run: Run, { containers, services }: Activity): Promise<readonly RunningContainer[]> {
   const ended = containers.filter((container) => container.engine === 'podman' && !isAlive(container));
-  if (ended.length === 0) return [];
-  const filters = [`--since=${new Date(at).toISOString()}`, '--filter=event=stop', '--filter=event=kill'];
-  const { text } = await run(['podman', 'events', '--stream=false', ...filters, '--format={{.Name}}']);
-  return lostAmong(run, 'podman', ended, (name) => linesOf(text).includes(name));
-}
-
-export async function findLostContainers(run: Run, before: Activity): Promise<readonly RunningContainer[]> {
-  return [...(await lostByDocker(run, before)), ...(await lostByPodman(run, before))];
+  const lost = await lostAmong(run, 'podman', ended, () => false);
+  const standalone = ended.filter(
+    ({ name, owner }) => owner === undefined && !services.some((unit) => unit.name === `${name}.service`),
+  );
+  if (lost.length === 0) await requireBack(run, 'podman', standalone);
+  return lost;
 }
