@@ -81,6 +81,7 @@ test('a host reports both versions, settings in nested includes, and missing mod
     version: REDIS_7,
     candidate: REDIS_8,
     installed: true,
+    isOpen: true,
     member: false,
     modules: ['/opt/a.so 5'],
     included: ['/etc/redis/nested', '/etc/systemd/system/redis-server.service.d/a.conf'],

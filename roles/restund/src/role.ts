@@ -110,11 +110,11 @@ const renewal = ({ server: program, tls }: Params): readonly Declared[] =>
     ? [command("reload the relay's certificate", { argv: [RELAY, 'renew'], unless: [RELAY, 'renewed'] })]
     : [];
 
-const NOT_TAKEN_OVER = 'This relay cannot be drained until it has been taken over. Apply once without --restart.';
+const REFUSE_DRAIN = programText(new URL('./refuse-drain.sh', import.meta.url));
 
 /** A drain comes before the resources, so a hand-made relay does not have the script yet. */
 const requireTakenOver = () =>
-  act.command(['sh', '-c', 'echo "$0" >&2; exit 1', NOT_TAKEN_OVER], {
+  act.command(['sh', '-c', REFUSE_DRAIN], {
     name: 'check that the relay can be drained',
     unless: ['test', '-x', RELAY],
   });
