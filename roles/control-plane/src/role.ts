@@ -194,7 +194,7 @@ export const controlPlane = defineRole({
       }),
       // Upgrade the API server before restarting kubelet, which must not be newer.
       ...(decided.founds ? [] : [upgrade(params)]),
-      ...running(host, params, own),
+      ...running(params, own, host),
       ...tokens(host, params),
       ...certificates(),
       ...inService(),

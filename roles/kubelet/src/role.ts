@@ -39,7 +39,7 @@ export const kubelet = defineRole({
       ...prepared(nodeSetup({ host, params })),
       join(params),
       upgrade(host, params),
-      ...running(host, params, params.join),
+      ...running(params, params.join, host),
       ...inService(),
       ...emptyDirWarning(params),
     ];

@@ -13,7 +13,7 @@ export const checkpointReset = (): readonly Declared[] => [
 ];
 
 /** Runs kubelet, and returns to its previous settings if it rejects the new ones. */
-export function kubeletService({ address }: Host, { release, cgroups, settings }: NodeParams): readonly Declared[] {
+export function kubeletService({ release, cgroups, settings }: NodeParams, host?: Host): readonly Declared[] {
   const access = JSON.stringify([settings.authentication, settings.authorization, settings.readOnlyPort]);
   const names = Object.keys({ systemReserved: true, ...settings });
   return [
@@ -28,7 +28,7 @@ export function kubeletService({ address }: Host, { release, cgroups, settings }
       ],
       undoFailedRestart: { unlessChanged: [release.version, cgroups, access] },
     }),
-    wait('kubelet responds', { host: address, port: 10_250, timeoutMs: 120_000 }),
+    ...(host === undefined ? [] : [wait('kubelet responds', { host: host.address, port: 10_250, timeoutMs: 120_000 })]),
     liveSettings('kubelet', {
       expected: Object.fromEntries(names.map((name) => [name, 'used'])),
       command: ['sh', '-c', LIVE_SETTINGS_PROGRAM, 'live-settings', ...names],

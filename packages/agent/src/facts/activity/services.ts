@@ -20,7 +20,7 @@ export interface LostService extends RunningService {
 const BEFORE =
   'Names,PartOf,TriggeredBy,StopWhenUnneeded,InvocationID,FragmentPath,MainPID,NRestarts,ExecMainStartTimestampMonotonic';
 const AFTER = 'ActiveState,SubState,Result,UnitFileState,InvocationID,NRestarts,ExecMainStartTimestampMonotonic';
-/** The journal's message that systemd has begun to stop a unit. A normal exit does not log it. */
+/** The journal's message that systemd is stopping a unit. A normal exit does not log it. */
 const STOPPING = 'de5b426a63be47a7b6ac3eaac82e2f6f';
 /** The journal's message that a unit's process has failed. */
 const FAILED = 'd9b373ed55a64feb8242e02dbe79a49c';
