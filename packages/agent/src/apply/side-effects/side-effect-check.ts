@@ -22,7 +22,9 @@ export interface SideEffectCheckOptions {
 /** How long a service or a container gets to come back. The controller waits for ports, after the role's probes. */
 const RETURN_MS = 15_000;
 const POLL_MS = 500;
-const RUNS_CONTAINERS = /\b(docker|podman)(-compose)? (.* )?(run|start|up)\b/;
+/** Matches the engine as a program, but not as part of another name, such as `rolecall-guard-docker`. */
+export const RUNS_CONTAINERS =
+  /^\s*ExecStart\w*=(.*[\s/='"]|[-+@!]*)(docker|podman)(-compose)? (.* )?(run|start|up)\b/m;
 
 export interface Comparison extends SideEffects {
   /** All ports that are closed, announced or not. Undefined if the host has rebooted. */
