@@ -11,11 +11,13 @@ import type { Subject } from '../subject.ts';
 /** Stores items, and reports its version and the last health check that it received. */
 const server = (version: string) => `#!/opt/rolecall/current/node
 const fs = require('node:fs');
-let checked = 'never';
+// No health check follows an undo, so the record is kept for each port.
+const record = '/var/lib/app/checked-' + process.env.PORT;
+const checked = () => (fs.existsSync(record) ? fs.readFileSync(record) : 'never');
 require('node:http').createServer(({ url, headers }, response) => {
   if (url.startsWith('/add/')) fs.appendFileSync('/var/lib/app/items', url.slice(5) + '\\n');
-  if (headers['user-agent'] === 'rolecall') checked = [url, headers.host, headers['x-forwarded-proto']].join();
-  response.end(url === '/items' ? fs.readFileSync('/var/lib/app/items') : url === '/checked' ? checked : '${version}');
+  if (headers['user-agent'] === 'rolecall') fs.writeFileSync(record, [url, headers.host, headers['x-forwarded-proto']].join());
+  response.end(url === '/items' ? fs.readFileSync('/var/lib/app/items') : url === '/checked' ? checked() : '${version}');
 }).listen(process.env.LISTEN_FDS ? { fd: 3 } : process.env.PORT);
 `;
 
