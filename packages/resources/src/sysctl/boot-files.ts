@@ -35,12 +35,13 @@ const assignmentsIn = ({ lines }: ConfigFile): readonly { key: string; value: st
     return { key: keyOf(name), value: value === undefined ? undefined : normalize(value) };
   });
 
+const LEGACY_FILE = '/etc/sysctl.conf';
 const FUTURE_LINK = '99-sysctl.rolecall';
 
 /** Includes /etc/sysctl.conf even if nothing links to it yet, because an imported task may link it in the same apply. */
 export async function bootFiles(host: Host): Promise<readonly ConfigFile[]> {
   const files = await readConfigDirectory(host, 'sysctl.d');
-  const legacy = { name: FUTURE_LINK, ...(await readLines(host, '/etc/sysctl.conf')) };
+  const legacy = { name: FUTURE_LINK, ...(await readLines(host, LEGACY_FILE)) };
   if (files.some(({ path }) => path === legacy.path)) return files;
   // Until then it overrides no other file, so it must not hide their values.
   return [legacy, ...files];
@@ -64,4 +65,13 @@ export function overridingFile(files: readonly ConfigFile[], params: SysctlParam
     .findLast((assignment) => assignment.key === key && assignment.value !== undefined);
   if (last?.value === undefined || isSameValue(params.name, normalize(params.value), last.value)) return undefined;
   return last.path;
+}
+
+/** Returns a warning if /etc/sysctl.conf has another value. Unlike a boot, procps applies that file after all others. */
+export function legacyConflict(files: readonly ConfigFile[], params: SysctlParams): string | undefined {
+  const legacy = files.filter(({ path }) => path === LEGACY_FILE).map((file) => ({ ...file, name: FUTURE_LINK }));
+  return (
+    overridingFile(legacy, params) &&
+    `${LEGACY_FILE} has another value, which "sysctl -p" and "sysctl --system" would restore: remove ${params.name} from that file`
+  );
 }

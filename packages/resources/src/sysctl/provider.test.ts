@@ -1,6 +1,6 @@
 import { FakeHost, type Given } from '../fake-host.ts';
 import { textOf } from '../host/regular-file.ts';
-import { apply, commandsOf } from '../testing/provider-steps.ts';
+import { apply, commandsOf, warningsOf } from '../testing/provider-steps.ts';
 import { sysctlProvider } from './provider.ts';
 
 const hostWith = ({ files, commands = [] }: Given): FakeHost =>
@@ -110,4 +110,14 @@ test('overrides a later file that would undo the value at boot', async () => {
   expect(host.writes).toEqual(['write /etc/sysctl.d/zz-rolecall-vm.swappiness.conf']);
   await sysctlProvider.restore?.(host, params, snapshot ?? {});
   expect(await host.stat('/etc/sysctl.d/zz-rolecall-vm.swappiness.conf')).toBeUndefined();
+});
+
+test.each([
+  ['vm.swappiness=1\n  vm.swappiness = 60\n', [expect.stringContaining('"sysctl --system" would restore')]],
+  ['vm.swappiness=60\nvm.swappiness=1\n', []],
+])('keeps warning while the last value in sysctl.conf differs: %j', async (content, warnings) => {
+  const host = hostWith({ files: { '/proc/sys/vm/swappiness': '1\n', '/etc/sysctl.conf': content } });
+  const params = { name: 'vm.swappiness', value: 1 };
+  await apply(host, 'sysctl', params);
+  expect(await warningsOf(host, 'sysctl', params)).toEqual(warnings);
 });

@@ -8,6 +8,7 @@ import { lookAtFile, textOf } from '../host/regular-file.ts';
 import { dropFile, putText } from '../host/system-file.ts';
 import {
   bootFiles,
+  legacyConflict,
   modulePath,
   moduleText,
   overridePath,
@@ -32,6 +33,8 @@ export interface SysctlState {
   readonly overriddenBy: string | null;
   /** Per-interface keys that the setting covers and that have another value. */
   readonly differingInterfaces: readonly string[] | null;
+  /** Never compared. */
+  readonly warning?: string;
 }
 
 async function liveValue(host: Host, { name, value }: SysctlParams): Promise<string | null> {
@@ -43,7 +46,9 @@ async function read(host: Host, params: SysctlParams, files: readonly ConfigFile
   const found = await lookAtFile(host, settingPath(params));
   if (found.is !== 'file') return found;
   const interfaces = await differingInterfaces(host, params, files);
+  const warning = legacyConflict(files, params);
   const state = {
+    ...(warning === undefined ? {} : { warning }),
     file: new TextDecoder().decode(found.bytes),
     live: await liveValue(host, params),
     ...(moduleText(params) === undefined ? {} : { module: (await textOf(host, modulePath(params))) ?? '' }),
@@ -88,10 +93,12 @@ async function affects(host: Host, { params, state, going, back }: Coming<Sysctl
   if (back !== undefined)
     return interfaceGlob(name, value) ? ['redirects stay off on existing interfaces until the next boot'] : [];
   if (going) return [`the kernel keeps ${name} = ${live} until the next boot`];
-  const overriding = state === undefined ? overridingFile(await bootFiles(host), params) : undefined;
+  const files = state === undefined ? await bootFiles(host) : [];
+  const overriding = overridingFile(files, params);
   const isLocked = isFinal(name, live) && live !== value;
   return [
-    ...(overriding === undefined ? [] : [`overrides the value of ${name} in ${overriding}`]),
+    ...(overriding === undefined ? [] : [`overrides the value of ${name} in ${overriding} at boot`]),
+    ...[legacyConflict(files, params) ?? []].flat(),
     ...(isLocked ? [`${name} = ${live} is locked: the apply saves the new value, then fails until a reboot`] : []),
     ...(isFinal(name, value) && live !== value
       ? [`${name} = ${value} cannot be changed back without a reboot, not even by a rollback`]
@@ -121,6 +128,7 @@ export const sysctlProvider: Provider<SysctlParams, SysctlState> = {
     for (const path of [overridePath(params), modulePath(params), settingPath(params)]) await dropFile(host, path);
   },
   affects,
+  warnings: (_params, state) => (state?.warning === undefined ? [] : [state.warning]),
   async capture(host, params) {
     // A locked value cannot be rolled back live. It reverts on the next boot.
     const live = isFinal(params.name, normalize(params.value)) ? undefined : await kernelValue(host, params.name);

@@ -33,7 +33,7 @@ export const sysctl = defineKind({
   notes: [
     'In a container, where /proc/sys is read-only, only the file in /etc/sysctl.d is managed, because the kernel belongs to the container host.',
     'The value is saved only after the kernel has accepted it.',
-    'If a later file in /etc/sysctl.d, or /etc/sysctl.conf, sets another value, a second file (`zz-rolecall-…`) overrides it at boot. `sysctl --system` and `sysctl -p` still apply /etc/sysctl.conf last.',
+    'If a later file in /etc/sysctl.d, or /etc/sysctl.conf, sets another value, a second file (`zz-rolecall-…`) overrides it at boot. `sysctl --system` and `sysctl -p` apply /etc/sysctl.conf last, so every plan warns until you remove the key there.',
     'For the settings of `nf_conntrack`, `br_netfilter`, `ip_vs` and other common modules, the module is loaded now and early at boot. For any other module, declare its `kernelModule` first.',
     'Setting `accept_redirects`, `send_redirects` or `secure_redirects` to 0 for `all` also sets it on each interface, unless the interface has its own line in /etc/sysctl.d. The kernel would otherwise keep handling redirects there.',
     'A few values are locked until the next boot, such as `kernel.modules_disabled = 1`. A rollback restores the file, and the plan warns about this first.',
