@@ -27,5 +27,5 @@ for _ in {1..100}; do
   sleep 0.1
 done
 grep -sF '[emerg]' /var/log/nginx/error.log | tail -n 3 >&2 || true
-echo 'nginx is still running with its previous configuration. Some changes, such as the key of a shared zone, need "systemctl restart nginx".' >&2
+echo 'nginx is still running with its previous configuration. Some changes, such as another address for a port or the key of a shared zone, need "systemctl restart nginx".' >&2
 exit 1

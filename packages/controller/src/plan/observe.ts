@@ -63,7 +63,10 @@ async function askMember(
   return reasons.map((reason) => (reason === undefined ? answers.shift() : { is: 'absent', reason }));
 }
 
+const CHANGED_PASSWORD =
+  'if you have changed the secret, set it back to the password that the server has. Then change it with `controller secrets rotate NAME`, or with `alsoAccept`';
+
 const notObserved = (use: string, observation: string, host: string, reason: string): ControllerError =>
   new ControllerError('not_observed', `query "${observation}" of ${use} failed on ${host}: ${reason}`, {
-    hint: 'fix the cause, or limit the run to other hosts',
+    hint: reason.includes('WRONGPASS') ? CHANGED_PASSWORD : 'fix the cause, or limit the run to other hosts',
   });

@@ -1,6 +1,6 @@
-import type { ResourceError } from '../contract/error.ts';
+import { ResourceError } from '../contract/error.ts';
 import type { Completed, Host } from '../contract/host.ts';
-import { commandFailed, succeeded } from '../host/checked.ts';
+import { commandFailed, lastLines, succeeded } from '../host/checked.ts';
 import { unitName } from '../host/unit-name.ts';
 import type { ServiceParams } from './resource.ts';
 import { serviceFailed } from './watch.ts';
@@ -62,6 +62,15 @@ async function errorFor(host: Host, failed: ServiceCommand, completed: Completed
   if (brings === 'masked') {
     const hint = `systemd cannot mask a unit whose file is in /etc/systemd/system. Remove that file, or leave ${params.name} stopped and disabled.`;
     return commandFailed(`${params.name} could not be masked`, argv, completed, hint, [params]);
+  }
+  // The unit's journal does not have the output of a custom reload command.
+  if (argv === params.reloadCommand && argv[0] !== 'systemctl' && lastLines(completed).length > 0) {
+    return new ResourceError('service_failed', `${argv.join(' ')} failed.`, {
+      command: argv.join(' '),
+      lastLines: lastLines(completed),
+      concerns: [params],
+      hint: `See also "journalctl -u ${params.name}" on the host. The reload stays pending.`,
+    });
   }
   const enableFailed = brings === 'enabled' || (brings === 'enabled and up' && !(await canBeEnabled(host, failed)));
   if (!enableFailed) return serviceFailed(host, `${argv.join(' ')} failed.`, failed);
