@@ -50,6 +50,7 @@ export { defineFact, type FactInput, fact } from './fact.ts';
 export { fileNames, fileText, template } from './files.ts';
 export { forHost, refuseUnknownHosts } from './for-host.ts';
 export { hostInUrl, hostPort } from './host-port.ts';
+export { type HostProgram, hostProgram } from './host-program.ts';
 export { type CheckInput, check, type Job, type JobInput, job, type Lock } from './job.ts';
 export { type KindFunction, kindFunction, type Written } from './kind-function.ts';
 export {
@@ -126,6 +127,7 @@ export { type RotatingLogin, type RotationInput, rotatingLogin, rotationOf, type
 export { defineRunbook, type RunbookContext, type RunbookInput } from './runbook.ts';
 export { containsSecret, Secret, secretParam } from './secret.ts';
 export { servicesAuthority } from './services-authority.ts';
+export { shellScript } from './shell-script.ts';
 export { defineSite, type HostInput, type Site, type SiteInput } from './site.ts';
 export { bytes, type Duration, duration, type Size, spanText } from './size.ts';
 export { statelessRecipes } from './stateless-recipes.ts';

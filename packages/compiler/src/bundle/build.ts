@@ -6,6 +6,7 @@ import type { Archive } from './archive.ts';
 import { confineImports } from './confine.ts';
 import { readsEnvironment } from './empty-environment.ts';
 import { encodeArchive } from './encode-archive.ts';
+import { bundleHostProgram } from './host-program.ts';
 import { BUNDLED_PACKAGES, ownFolder } from './installation.ts';
 import { archivedLibrary, LIBRARY, type Library, ownLibrary } from './library.ts';
 import { type Found, type LocalFile, localFiles } from './local-files.ts';
@@ -62,7 +63,7 @@ export async function buildSite(path: string, from: string, given: GivenParamete
         fromOwnInstallation(library),
         limitImports(found.size),
         octalModes,
-        localFiles(found, providerAt),
+        localFiles(found, { provider: providerAt, program: (program) => programAt(program, found.size) }),
       ],
     });
     const output = (end: string) => result.outputFiles.find((file) => file.path.endsWith(end))?.text ?? '';
@@ -117,9 +118,11 @@ function archived(code: string, files: readonly LocalFile[]): Record<string, str
   return Object.fromEntries([[ENTRY, base64(code)], ...files.map(({ name, content }) => [name, base64(content)])]);
 }
 
-/** A pack is self-contained, so it does not use the shared library. */
-const providerAt = (path: string) =>
-  bundleProvider(path, [confineImports, fromOwnInstallation({ byModule: {}, files: [], inputs: [] })]);
+/** Packs and host programs are self-contained, so they do not use the shared library. */
+const NO_LIBRARY: Library = { byModule: {}, files: [], inputs: [] };
+const providerAt = (path: string) => bundleProvider(path, [confineImports, fromOwnInstallation(NO_LIBRARY)]);
+const programAt = (path: string, size: SiteSize) =>
+  bundleHostProgram(path, [limitImports(size), fromOwnInstallation(NO_LIBRARY)]);
 
 /**
  * Resolves our packages from the CLI's installation if the site does not have its own copy. Modules in the shared

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
+import { PROGRAM_SOURCE } from '@rolecall/protocol/host-programs';
 import { readAtMost } from '@rolecall/protocol/saved-text';
 import type { BuildFailure, Plugin } from 'esbuild';
 import { checkConfined } from './confine.ts';
@@ -47,6 +48,8 @@ const KEYWORDS = ['import.meta.url', 'fromTerraform', ...READERS];
 /** Converts a referenced file into an archive entry. Throws an `Error` with the reason if it cannot. */
 type EntryFactory = (path: string, literal: string) => LocalFile | Promise<LocalFile>;
 
+type Bundlers = Readonly<Record<'provider' | 'program', (path: string) => Promise<LocalFile>>>;
+
 interface Mistake {
   readonly text: string;
   readonly location: { file: string; line: number; column: number; lineText: string };
@@ -54,14 +57,16 @@ interface Mistake {
 
 /**
  * An esbuild plugin that collects the files referenced by modules, and rewrites the references to point into the
- * archive. A kind's `provider` is first bundled into one module by `bundle`. A Terraform state is reduced to its
+ * archive. A kind's `provider` and a host program are first bundled. A Terraform state is reduced to its
  * machines.
  */
-export function localFiles(found: Found, bundle: (path: string) => Promise<LocalFile>): Plugin {
-  const asProvider: EntryFactory = (path, literal) =>
-    bundle(path).catch((cause: unknown) => {
-      throw new Error(`cannot bundle provider ${literal}: ${firstError(cause)}`);
-    });
+export function localFiles(found: Found, bundlers: Bundlers): Plugin {
+  const bundled =
+    (type: keyof Bundlers): EntryFactory =>
+    (path, literal) =>
+      bundlers[type](path).catch((cause: unknown) => {
+        throw new Error(`cannot bundle ${type} ${literal}: ${firstError(cause)}`);
+      });
   const asFile: EntryFactory = (path, literal) => {
     // A Terraform state is rejected because it holds secrets, which matters more than its size.
     if (!STATE.test(path)) found.size.add(path);
@@ -83,8 +88,9 @@ export function localFiles(found: Found, bundle: (path: string) => Promise<Local
         let offset = 0;
         for (const match of text.matchAll(FILE_REFERENCE)) {
           const [whole, provider, machines, , url, terraform, , file] = match;
-          const make = provider ? asProvider : (machines ?? terraform) ? asMachines : asFile;
           const literal = file ?? decodeURIComponent(url ?? '');
+          const plain = PROGRAM_SOURCE.test(literal) && text.includes('hostProgram') ? bundled('program') : asFile;
+          const make = provider ? bundled('provider') : (machines ?? terraform) ? asMachines : plain;
           const named = await referencedFile(path, text, match.index, literal, make, errors);
           if (named === undefined) continue;
           found.files.set(named.name, named);

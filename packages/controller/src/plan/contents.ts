@@ -1,5 +1,6 @@
 import type { CatalogResource, HostName, InstanceId, Sha256, SiteContents } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { isHostProgram } from '@rolecall/protocol/host-programs';
 import type { Kinds, ParamsOf } from '@rolecall/resources';
 import type { Services } from '../contract/services.ts';
 import { factsOf } from '../store/facts.ts';
@@ -57,6 +58,8 @@ class Found {
   async take(catalog: Uint8Array | undefined): Promise<void> {
     const { resources } = JSON.parse(Buffer.from(catalog ?? []).toString('utf8')) as { resources: CatalogResource[] };
     for (const { kind, key, params } of resources) {
+      // Host programs are part of the site's bundle.
+      if (isHostProgram({ kind, key })) continue;
       if (EXTERNAL.has(kind)) this.#external.add(`the ${EXTERNAL.get(kind)} of ${kind} ${key}`);
       await this.#addResource(kind, params);
     }

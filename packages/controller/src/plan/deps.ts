@@ -5,6 +5,7 @@ import type { Services } from '../contract/services.ts';
 import { openEvaluations } from '../store/evaluations.ts';
 import { type Evaluator, openEvaluator } from './evaluator/evaluator.ts';
 import { type LazyEvaluator, lazyEvaluator } from './evaluator/lazy-evaluator.ts';
+import { storeHostPrograms } from './host-programs.ts';
 
 /** Maximum number of open evaluators. The least recently used one is closed first. */
 const MAX_OPEN = 8;
@@ -22,18 +23,26 @@ export function openPlanDeps(services: Services): PlanDeps & { close(): Promise<
   const open = new Map<Sha256, LazyEvaluator>();
   const evaluations = openEvaluations(services.database);
   const openBundle = services.seams?.openEvaluator ?? openEvaluator;
+  const evaluatorFor = (bundle: Sha256): LazyEvaluator => {
+    let programs: readonly Sha256[] = [];
+    return lazyEvaluator(bundle, {
+      async check() {
+        if (!(await services.blobs.has(bundle))) throw noBundle(bundle);
+        // A program that no catalog uses yet may have been collected.
+        const present = await Promise.all(programs.map((program) => services.blobs.has(program)));
+        if (present.includes(false)) await storeHostPrograms(services.blobs, await contentOf(services, bundle));
+      },
+      async open() {
+        const content = await contentOf(services, bundle);
+        programs = await storeHostPrograms(services.blobs, content);
+        return openBundle(content, { root: join(services.data, 'bundles'), evaluations });
+      },
+    });
+  };
   return {
     services,
     evaluatorOf(bundle) {
-      const known =
-        open.get(bundle) ??
-        lazyEvaluator(bundle, {
-          check: async () => {
-            if (!(await services.blobs.has(bundle))) throw noBundle(bundle);
-          },
-          open: async () =>
-            openBundle(await contentOf(services, bundle), { root: join(services.data, 'bundles'), evaluations }),
-        });
+      const known = open.get(bundle) ?? evaluatorFor(bundle);
       // An open evaluator can outlive its blob. Looking up the blob also protects it from garbage collection.
       known.recheck();
       open.delete(bundle);

@@ -15,6 +15,7 @@ import { inheritDirectoryOwners } from '../inherit-owner.ts';
 import { type Located, locate } from '../networks.ts';
 import { Groups } from '../parallel.ts';
 import { plain, plainObject, revive } from '../plain.ts';
+import { withoutRepeats } from '../repeatable.ts';
 import type { BuiltSite } from '../site.ts';
 import { definitionOf, forCluster, forHost, run } from './context.ts';
 import { jobOutput, jobs, judgeJob } from './jobs.ts';
@@ -71,7 +72,7 @@ function declared(site: BuiltSite, call: Listing): readonly Declared[] {
   const [definition, context] = [definitionOf(site, call.use), forHost(call)];
   const own = declaredList(run(definition[call.call], context, call.call), call.call);
   const data = call.call === 'resources' && definition.data ? run(definition.data, context, 'data') : null;
-  const listed = withGroups(addGuards(own, data), call.call);
+  const listed = withGroups(addGuards(withoutRepeats(own), data), call.call);
   const list = inheritDirectoryOwners(listed.map(({ resource }) => resource)).map((resource, index) => {
     const parallel = listed[index]?.parallel;
     return { ...resource, ...(parallel === undefined ? {} : { parallel }) };

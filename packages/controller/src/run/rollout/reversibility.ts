@@ -1,5 +1,6 @@
 import type { RoleDocument, Sha256, UseName } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
+import { isHostProgram } from '@rolecall/protocol/host-programs';
 import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
 import { findAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
@@ -93,6 +94,7 @@ export const lastingChanges = (members: readonly InstanceState[]): readonly stri
     members
       .flatMap(({ planned }) => planned?.changes ?? [])
       .filter(({ kind }) => kind === 'command' || kind === 'reboot' || kind === 'packageUpdates')
+      .filter((change) => !isHostProgram(change))
       .map(({ kind, key }) => `${kind} ${key}`),
   ),
 ];

@@ -1,0 +1,5 @@
+# shellcheck shell=sh
+die() {
+  printf '%s\n' "$*" >&2
+  exit 1
+}

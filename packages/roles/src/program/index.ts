@@ -1,0 +1,6 @@
+// Everything here is bundled into host programs, so it must not import zod or the rest of the SDK.
+export type { Clock, Completed, Files, ProgramContext, RunOptions } from './context.ts';
+export { defineProgram, type Program, type Task } from './define.ts';
+export { ConnectionError, messageOf, ProgramError } from './errors.ts';
+export { runProgram, systemContext } from './main.ts';
+export type { RetryOptions, WaitOptions } from './wait.ts';
