@@ -25,6 +25,8 @@ export interface FleetOptions {
   readonly vm?: boolean;
   /** More hosts, which are containers even with `vm`. */
   readonly containers?: readonly string[];
+  /** The `controller` program of another source tree. */
+  readonly bin?: string;
 }
 
 /** Boots hosts, starts a controller, and enrolls the hosts. */
@@ -35,13 +37,14 @@ export async function startFleet({
   ubuntu = [],
   vm = false,
   containers = [],
+  bin,
 }: FleetOptions): Promise<Fleet> {
   if (vm) await ensurePackages(FOR_VMS);
   const lab = await startLab({ hosts, cachedPackages, vm, ...(suite && { suite }) });
   try {
     if (ubuntu.length > 0) await lab.addHosts(ubuntu, { suite: 'noble', cachedPackages });
     if (containers.length > 0) await lab.addHosts(containers, { cachedPackages, vm: false });
-    const controller = await startControllerProcess(lab.gateway);
+    const controller = await startControllerProcess(lab.gateway, undefined, undefined, bin);
     const remove = async () => {
       await controller.remove();
       await lab.remove();

@@ -1,0 +1,39 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { checkOut } from '../../../bench/compare/checkout.ts';
+import { run } from '../../lab/machine/command.ts';
+import { BIN } from './controller-process.ts';
+import { type Fleet, type FleetOptions, startFleet, until } from './fleet.ts';
+
+/** A fleet whose controller, command line and agents are those of 0.2.0. */
+export interface ReleasedFleet extends Fleet {
+  /** Writes a site that imports the roles of 0.2.0, and returns its path. */
+  writeReleasedSite(text: string): string;
+  /** Switches the controller and `cli` to this source tree. The agents stay as they are. */
+  upgradeController(): Promise<void>;
+}
+
+export async function startReleasedFleet(options: FleetOptions): Promise<ReleasedFleet> {
+  const tree = await checkOut('efc4cbca');
+  let bin = join(tree, 'packages/controller/bin/controller.js');
+  const fleet = await startFleet({ ...options, bin });
+  const cli: Fleet['cli'] = (args, more) =>
+    run([process.execPath, bin, '--data', fleet.controller.data, ...args], { timeoutMs: 300_000, ...more });
+  fleet.controller.cli = cli;
+  return {
+    ...fleet,
+    cli,
+    writeReleasedSite(text) {
+      const path = join(tree, `site-${fleet.lab.number}.ts`);
+      writeFileSync(path, text);
+      return path;
+    },
+    async upgradeController() {
+      await fleet.controller.stop();
+      bin = BIN;
+      await fleet.controller.start([], BIN);
+      for (const { name } of fleet.lab.hosts)
+        await until(`${name} is connected`, async () => (await cli(['run', name, '--', 'true'])).exitCode === 0);
+    },
+  };
+}
