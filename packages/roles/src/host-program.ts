@@ -74,7 +74,7 @@ function runtime(): readonly Declared[] {
   const task = (name: string) => ['sh', '-c', INSTALL_NODE, 'install-node', name, AGENT_NODE, RUNTIME];
   return [
     directory(LAUNCHERS),
-    directory(PROGRAMS_DIRECTORY),
+    directory(PROGRAMS_DIRECTORY, { remove: 'made' }),
     directory(RUNTIME, { remove: 'always' }),
     command(INSTALL_NODE_COMMAND, { argv: task('install'), unless: task('check') }),
   ];
