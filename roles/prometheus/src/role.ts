@@ -8,8 +8,8 @@ import {
   directory,
   file,
   type Host,
+  hostProgram,
   pkg,
-  programText,
   reclaimData,
   service,
   unit,
@@ -18,16 +18,14 @@ import { configuration, targetsOf } from './config.ts';
 import { checkHistory, samplesIn } from './data.ts';
 import { type Decision, decide, readStart, type Settled } from './decide.ts';
 import { dataOf, settingsFor, type Web, webOf } from './flags.ts';
+import type Status from './host/status.program.ts';
 import { type Params, params } from './params.ts';
 import { CONFIG, DEFAULTS, OWN_UNIT, RULES } from './paths.ts';
 import { isReady } from './ready.ts';
 import { checkTargetsScraped } from './up.ts';
 
-const ASK_PROGRAM = programText(new URL('./ask.sh', import.meta.url));
-const queryCommand = (task: 'ready' | 'targets', { address, port, prefix }: Web): readonly string[] => [
-  ...['bash', '-c', ASK_PROGRAM, 'bash'],
-  ...[task, address, `${port}`, prefix],
-];
+const status = hostProgram<typeof Status>('prometheus-status', new URL('./host/status.program.ts', import.meta.url));
+const endpointOf = ({ address, port, prefix }: Web): readonly string[] => [address, `${port}`, prefix];
 
 /** The cluster probe is skipped if the scrape interval is longer than this. */
 const MAX_WAIT_MS = 60_000;
@@ -90,6 +88,8 @@ export const prometheus = defineRole({
   },
   decide,
   data: (context) => (context.params.ephemeral ? null : samplesIn(dataOf(argsFor(context)))),
+  // The servers are probed before the first of them is restarted.
+  stage: () => status.install(),
   resources: (context) => {
     const { params } = context;
     const settings = file(DEFAULTS, { content: decisionFor(context)?.settings ?? '' });
@@ -106,6 +106,7 @@ export const prometheus = defineRole({
       ...checkHistory(data, params),
       pkg('prometheus', { start: false }),
       reclaimData('prometheus.service', 'prometheus', [data, `${data}/wal`]),
+      ...status.install(),
       settings,
       ...rules,
       conf,
@@ -123,13 +124,15 @@ export const prometheus = defineRole({
   },
   probe: (context) => {
     const web = webFor(context);
-    return web.guarded ? ask.unit('prometheus.service') : ask.command(queryCommand('ready', web), { until: isReady });
+    return web.guarded
+      ? ask.unit('prometheus.service')
+      : status.ask('ready', { args: endpointOf(web), until: isReady });
   },
   clusterProbe: (context) => {
     const web = webFor(context);
     if (web.guarded || context.params.interval > MAX_WAIT_MS) return null;
     const targets = targetsOf(context.params, web);
-    return ask.command(queryCommand('targets', web), { until: (answer) => checkTargetsScraped(answer, targets) });
+    return status.ask('targets', { args: endpointOf(web), until: (answer) => checkTargetsScraped(answer, targets) });
   },
   outputs: (context) => ({ address: context.host.address, port: webFor(context).port }),
 });

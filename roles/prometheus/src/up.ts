@@ -1,13 +1,15 @@
 import { passWithWarning, type RawAnswers, type Warning } from '@rolecall/roles';
-
-/** Maximum number of down targets that ask.sh lists. */
-const MAX_LISTED = 20;
+import { MAX_LISTED } from './host/limits.ts';
 
 /**
  * Checks that at least `targets` targets have been scraped. A target that is down only causes a warning, because
  * detecting that is Prometheus's job.
  */
-export function checkTargetsScraped({ stdout }: RawAnswers['command'], targets: number): true | string | Warning {
+export function checkTargetsScraped(
+  { exitCode, stdout, stderr }: RawAnswers['command'],
+  targets: number,
+): true | string | Warning {
+  if (exitCode !== 0) return `its targets could not be listed: ${stderr.trim().slice(0, 300)}`;
   if (stdout.startsWith('former')) return 'it has not reloaded its configuration yet';
   const tried = Number(/^tried (\d+)$/m.exec(stdout)?.[1] ?? 0);
   if (tried < targets) return `${tried} of ${targets} targets have been scraped`;
