@@ -31,7 +31,7 @@ export async function prepareHosts(): Promise<Result> {
   return exitCode === 0 ? NOTHING : failure('building the base image of the test hosts');
 }
 
-/** Checks formatting, lint, types and shell scripts. Each tool counts as one test. */
+/** Checks formatting, lint, types, Python and shell scripts. Each tool counts as one test. */
 async function checks(): Promise<Result> {
   const check = async (name: string, argv: readonly string[] | undefined): Promise<Result> => {
     if (argv === undefined) return notRun([name], `install ${name}`);
@@ -39,6 +39,7 @@ async function checks(): Promise<Result> {
   };
   const results = await Promise.all([
     check('biome', [join(BIN, 'biome'), 'check', '--error-on-warnings', '.']),
+    check('ruff', [process.execPath, 'test/ruff.ts']),
     check('tsc', [join(BIN, 'tsc'), '-b']),
     shellcheckCommand().then((argv) => check('shellcheck', argv)),
   ]);

@@ -1,7 +1,21 @@
 # usage: python -I - PATH CACHE [--requirement FILE] [REQUIREMENT...]
 # Creates a virtual environment in the empty directory PATH. If pip resolves the requirements to the same wheels as for
 # a copy in CACHE, that copy is used instead of installing them. Must run on Python 3.6.
-import contextlib, fcntl, hashlib, importlib.util, json, os, re, shutil, subprocess, sys, sysconfig, tempfile, venv, zipfile, zlib
+import contextlib
+import fcntl
+import hashlib
+import importlib.util
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import sysconfig
+import tempfile
+import venv
+import zipfile
+import zlib
 from pathlib import Path
 
 MAX_COPIES = 3

@@ -301,13 +301,13 @@ def answer(request):
             skipped = load(base, request, directory)
             return dict(actions[request["action"]](base, request), skipped=skipped)
     except dnf.exceptions.LockError as error:
-        raise Failure("locked", error)
+        raise Failure("locked", error) from None
     except dnf.exceptions.RepoError as error:
-        raise Failure("no_metadata", error)
+        raise Failure("no_metadata", error) from None
     except dnf.exceptions.DownloadError as error:
-        raise Failure("download", error)
+        raise Failure("download", error) from None
     except dnf.exceptions.Error as error:
-        raise Failure("failed", error)
+        raise Failure("failed", error) from None
 
 
 os.umask(0o022)
