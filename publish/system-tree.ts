@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { SERVICE, unitText } from '../packages/cli/src/install/unit.ts';
-import { ROOT_DATA } from '../packages/controller/src/store/data-directory.ts';
+import { ROOT_DATA } from '../packages/controller/src/store/disk/data-directory.ts';
 import { ROOT } from './packages.ts';
 import { PROGRAM } from './program.ts';
 

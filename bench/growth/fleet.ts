@@ -4,11 +4,11 @@ import type { Catalog, Change, Facts, HostId, HostName, RunId } from '@rolecall/
 import { makeSealingKeys } from '@rolecall/protocol/sealed-box';
 import type { Blobs } from '../../packages/controller/src/content/blobs/blobs.ts';
 import { createDriftCheck } from '../../packages/controller/src/run/applied/drift-check.ts';
-import { commit } from '../../packages/controller/src/store/commit.ts';
-import { putFacts } from '../../packages/controller/src/store/facts.ts';
-import { enrolHost, recordHostAddress } from '../../packages/controller/src/store/hosts.ts';
-import { setRetention } from '../../packages/controller/src/store/retention.ts';
-import { findRun } from '../../packages/controller/src/store/runs.ts';
+import { commit } from '../../packages/controller/src/store/core/commit.ts';
+import { putFacts } from '../../packages/controller/src/store/facts/facts.ts';
+import { enrolHost, recordHostAddress } from '../../packages/controller/src/store/hosts/hosts.ts';
+import { setRetention } from '../../packages/controller/src/store/retention/retention.ts';
+import { findRun } from '../../packages/controller/src/store/runs/runs.ts';
 import { openSqlite } from '../../packages/controller/src/store/sqlite/engine.ts';
 import { openController, type TestController, type World } from '../../packages/controller/src/testing/controller.ts';
 import { FakeAgent } from '../../packages/controller/src/testing/fake-agent.ts';

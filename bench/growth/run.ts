@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { HostName } from '@rolecall/protocol';
 import { DAY_MS } from '../../packages/controller/src/content/maintenance/pass.ts';
-import { listRuns } from '../../packages/controller/src/store/runs.ts';
+import { listRuns } from '../../packages/controller/src/store/runs/runs.ts';
 import { FastClock, pruneOnce } from '../../packages/controller/src/testing/pruning.ts';
 import { optionsOf } from '../options.ts';
 import { SimulatedFleet } from './fleet.ts';

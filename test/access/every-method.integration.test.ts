@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { api, type RunId, type Sha256, type ToAgent, type Verb } from '@rolecall/protocol';
-import { addArtifact } from '../../packages/controller/src/store/artifacts.ts';
-import { commit } from '../../packages/controller/src/store/commit.ts';
+import { addArtifact } from '../../packages/controller/src/store/content/artifacts.ts';
+import { commit } from '../../packages/controller/src/store/core/commit.ts';
 import { Environments, type HostName } from './environments.ts';
 import { RULES, type Rule, type Targets } from './rules.ts';
 import { KINDS, type Kind, TOKEN_KINDS, type TokenKind } from './token-kinds.ts';

@@ -1,7 +1,7 @@
 import type { Facts, HostId, HostName, Sha256 } from '@rolecall/protocol';
-import { commit } from '../../packages/controller/src/store/commit.ts';
-import { putFacts } from '../../packages/controller/src/store/facts.ts';
-import { enrolHost, recordHostConnection } from '../../packages/controller/src/store/hosts.ts';
+import { commit } from '../../packages/controller/src/store/core/commit.ts';
+import { putFacts } from '../../packages/controller/src/store/facts/facts.ts';
+import { enrolHost, recordHostConnection } from '../../packages/controller/src/store/hosts/hosts.ts';
 import type { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
 import { factsOf } from './ordinary-host/facts.ts';
 

@@ -1,6 +1,6 @@
 import type { RunId, RunRow, StoredEvent } from '@rolecall/protocol';
 import type { Browser, Page } from 'playwright-core';
-import { eventsOf } from '../../packages/controller/src/store/runs.ts';
+import { eventsOf } from '../../packages/controller/src/store/runs/runs.ts';
 import { eventText } from '../../packages/web/src/pages/run/event-text.ts';
 import { launch, signedIn } from './chromium.ts';
 import { FlakyProxy } from './flaky-proxy.ts';

@@ -1,6 +1,6 @@
-import { commit } from '../../packages/controller/src/store/commit.ts';
-import { defineStatement } from '../../packages/controller/src/store/statements.ts';
-import type { Transaction } from '../../packages/controller/src/store/transaction.ts';
+import { commit } from '../../packages/controller/src/store/core/commit.ts';
+import { defineStatement } from '../../packages/controller/src/store/core/statements.ts';
+import type { Transaction } from '../../packages/controller/src/store/core/transaction.ts';
 import { until } from '../fleet/harness/fleet.ts';
 import type { LiveFleet } from './live-fleet.ts';
 import { call, deploy, failOn, finished, planVersion, succeed } from './sample-fleet.ts';

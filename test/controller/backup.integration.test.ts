@@ -9,9 +9,9 @@ import { discardPart, readBackup } from '../../packages/controller/src/content/b
 import { restoreBackup } from '../../packages/controller/src/content/backup/restore.ts';
 import { decryptIfSealed, sealingFor } from '../../packages/controller/src/content/backup/sealed.ts';
 import { paddingOf, TAR_END, tarHeader } from '../../packages/controller/src/content/tar/header.ts';
-import { commit } from '../../packages/controller/src/store/commit.ts';
-import type { Database } from '../../packages/controller/src/store/database.ts';
-import { createRun, findRun } from '../../packages/controller/src/store/runs.ts';
+import { commit } from '../../packages/controller/src/store/core/commit.ts';
+import type { Database } from '../../packages/controller/src/store/core/database.ts';
+import { createRun, findRun } from '../../packages/controller/src/store/runs/runs.ts';
 import { openSqlite } from '../../packages/controller/src/store/sqlite/engine.ts';
 import { takeLease } from '../../packages/controller/src/store/testing/take-lease.ts';
 import { enrolled, HELLO, RawAgentConnection } from '../../packages/controller/src/testing/live-agent.ts';

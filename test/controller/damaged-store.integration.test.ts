@@ -13,9 +13,9 @@ import { verifyBackup } from '../../packages/controller/src/content/backup/verif
 import { streamBackup } from '../../packages/controller/src/content/backup/write.ts';
 import { paddingOf, TAR_END, tarHeader } from '../../packages/controller/src/content/tar/header.ts';
 import { startController } from '../../packages/controller/src/server/start.ts';
-import { commit } from '../../packages/controller/src/store/commit.ts';
+import { commit } from '../../packages/controller/src/store/core/commit.ts';
 import { lastBackup } from '../../packages/controller/src/store/last-backup.ts';
-import { createRun } from '../../packages/controller/src/store/runs.ts';
+import { createRun } from '../../packages/controller/src/store/runs/runs.ts';
 import { enrolled } from '../../packages/controller/src/testing/live-agent.ts';
 import { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
 

@@ -13,8 +13,14 @@ import { filterAsync } from '../../packages/controller/src/async-arrays.ts';
 import { restoreBackup } from '../../packages/controller/src/content/backup/restore.ts';
 import { Blobs } from '../../packages/controller/src/content/blobs/blobs.ts';
 import { Maintenance } from '../../packages/controller/src/content/maintenance/maintenance.ts';
-import { commit } from '../../packages/controller/src/store/commit.ts';
-import { appendEvents, createdOf, createRun, eventsOf, listRuns } from '../../packages/controller/src/store/runs.ts';
+import { commit } from '../../packages/controller/src/store/core/commit.ts';
+import {
+  appendEvents,
+  createdOf,
+  createRun,
+  eventsOf,
+  listRuns,
+} from '../../packages/controller/src/store/runs/runs.ts';
 import { openSqlite } from '../../packages/controller/src/store/sqlite/engine.ts';
 import { runScript, withoutSyncs } from '../../packages/controller/src/store/testing/for-tests.ts';
 import { LiveController } from '../../packages/controller/src/testing/live-controller.ts';

@@ -1,7 +1,7 @@
 import { hashOf } from '@rolecall/compiler/hash';
 import type { RunEventOf, RunId } from '@rolecall/protocol';
-import { commit } from '../../packages/controller/src/store/commit.ts';
-import { setRetention } from '../../packages/controller/src/store/retention.ts';
+import { commit } from '../../packages/controller/src/store/core/commit.ts';
+import { setRetention } from '../../packages/controller/src/store/retention/retention.ts';
 import { planRequest } from '../access/environments.ts';
 import type { Step, Trouble } from './steps.ts';
 import { until, type World } from './world.ts';

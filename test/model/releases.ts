@@ -8,7 +8,7 @@ import { hashOf } from '@rolecall/compiler/hash';
 import type { Json, Sha256, SiteDocument } from '@rolecall/protocol';
 import { type Evaluator, openEvaluator } from '../../packages/controller/src/plan/evaluator/evaluator.ts';
 import { codeOf, withPinnedHosts } from '../../packages/controller/src/plan/evaluator/pinned-hosts.ts';
-import type { Evaluations } from '../../packages/controller/src/store/evaluations.ts';
+import type { Evaluations } from '../../packages/controller/src/store/content/evaluations.ts';
 import { RELEASES, type Release, schemaOf } from './steps.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { openRuns } from '../../packages/controller/src/store/runs.ts';
+import { openRuns } from '../../packages/controller/src/store/runs/runs.ts';
 import { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
 import { LiveHost } from '../browser/live-host.ts';
 import { type Receiver, startReceiver } from '../workflow/receiver.ts';

@@ -2,10 +2,10 @@ import { writeSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HostId, HostName } from '@rolecall/protocol';
 import { Blobs } from '../../packages/controller/src/content/blobs/blobs.ts';
-import { recordDeed } from '../../packages/controller/src/store/audit.ts';
-import { commit } from '../../packages/controller/src/store/commit.ts';
-import { enrolHost } from '../../packages/controller/src/store/hosts.ts';
-import { setMark } from '../../packages/controller/src/store/report-marks.ts';
+import { recordDeed } from '../../packages/controller/src/store/access/audit.ts';
+import { commit } from '../../packages/controller/src/store/core/commit.ts';
+import { enrolHost } from '../../packages/controller/src/store/hosts/hosts.ts';
+import { setMark } from '../../packages/controller/src/store/hosts/report-marks.ts';
 import { openSqlite } from '../../packages/controller/src/store/sqlite/engine.ts';
 
 /**

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { HostName } from '@rolecall/protocol';
 import { Journal } from '../../packages/agent/src/state/journal/journal.ts';
 import { Audit } from '../../packages/controller/src/store/audit-log/audit.ts';
-import { markOf } from '../../packages/controller/src/store/report-marks.ts';
+import { markOf } from '../../packages/controller/src/store/hosts/report-marks.ts';
 import { openSqlite } from '../../packages/controller/src/store/sqlite/engine.ts';
 
 /** A program that acknowledges its writes, and a check that a copy of its files contains all of them. */

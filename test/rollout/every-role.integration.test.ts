@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HostName, Input, RoleDocument, RunId, Tag } from '@rolecall/protocol';
-import { appliedOf } from '../../packages/controller/src/store/applied.ts';
+import { appliedOf } from '../../packages/controller/src/store/applied/applied.ts';
 import { Bed } from '../../packages/controller/src/testing/bed.ts';
 import { bundleCall, bundleFile } from '../../packages/controller/src/testing/bundle-call.ts';
 import { all, PACE } from '../../packages/controller/src/testing/controller.ts';

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { hashOf } from '@rolecall/compiler/hash';
 import type { RunId } from '@rolecall/protocol';
 import { repeat } from '../../packages/controller/src/repeat.ts';
-import { rolesOfHosts } from '../../packages/controller/src/store/host-roles.ts';
+import { rolesOfHosts } from '../../packages/controller/src/store/hosts/host-roles.ts';
 import { bundleCall } from '../../packages/controller/src/testing/bundle-call.ts';
 import { Environments } from '../access/environments.ts';
 import type { GateSite } from './gate-site.ts';

@@ -1,8 +1,8 @@
 import type { Endpoint } from '../../packages/controller/src/contract/integrations.ts';
 import { destinationOf } from '../../packages/controller/src/run/notify/endpoints.ts';
 import { type Destination, Outbox } from '../../packages/controller/src/run/notify/outbox.ts';
-import { commit } from '../../packages/controller/src/store/commit.ts';
-import type { Database } from '../../packages/controller/src/store/database.ts';
+import { commit } from '../../packages/controller/src/store/core/commit.ts';
+import type { Database } from '../../packages/controller/src/store/core/database.ts';
 import { openSqlite } from '../../packages/controller/src/store/sqlite/engine.ts';
 import { type Receiver, startReceiver } from './receiver.ts';
 

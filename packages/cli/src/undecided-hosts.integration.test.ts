@@ -1,9 +1,9 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import type { Details, Facts, HostName, Sha256 } from '@rolecall/protocol';
-import { commit } from '../../controller/src/store/commit.ts';
-import { putDetails } from '../../controller/src/store/details.ts';
-import { putFacts } from '../../controller/src/store/facts.ts';
+import { commit } from '../../controller/src/store/core/commit.ts';
+import { putDetails } from '../../controller/src/store/facts/details.ts';
+import { putFacts } from '../../controller/src/store/facts/facts.ts';
 import { enrolled } from '../../controller/src/testing/live-agent.ts';
 import { LiveController } from '../../controller/src/testing/live-controller.ts';
 

@@ -9,8 +9,8 @@ import {
   hostsOfChange,
   latestChangeId,
   type Wanted,
-} from '../store/changes.ts';
-import { findHost, listHosts } from '../store/hosts.ts';
+} from '../store/changes/changes.ts';
+import { findHost, listHosts } from '../store/hosts/hosts.ts';
 import { nextTurn } from '../time-slicing.ts';
 import type { Parts } from './parts.ts';
 

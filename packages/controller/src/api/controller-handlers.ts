@@ -1,8 +1,8 @@
 import type { Sha256 } from '@rolecall/protocol';
 import { filterAsync } from '../async-arrays.ts';
 import type { Handlers } from '../contract/handler.ts';
-import { diskStateOf } from '../store/disk-state.ts';
-import { listHosts } from '../store/hosts.ts';
+import { diskStateOf } from '../store/disk/disk-state.ts';
+import { listHosts } from '../store/hosts/hosts.ts';
 import type { Parts } from './parts.ts';
 
 /** API methods for the controller's status, blobs and audit log. */

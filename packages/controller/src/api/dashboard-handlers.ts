@@ -1,7 +1,7 @@
 import type { Handlers } from '../contract/handler.ts';
 import { checkPath } from '../query/check-paths.ts';
 import { classifyHosts, loadPaths, viewHosts } from '../query/select.ts';
-import { readHealth } from '../store/host-health.ts';
+import { readHealth } from '../store/hosts/host-health.ts';
 import { mapHosts } from './hosts/map.ts';
 import type { Parts } from './parts.ts';
 

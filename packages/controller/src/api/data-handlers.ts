@@ -1,12 +1,12 @@
 import type { Output } from '@rolecall/protocol';
 import type { Maintenance } from '../content/maintenance/maintenance.ts';
 import type { Handlers } from '../contract/handler.ts';
-import { recordDeed } from '../store/audit.ts';
-import { requiredFiles } from '../store/blobs.ts';
-import { commit } from '../store/commit.ts';
+import { recordDeed } from '../store/access/audit.ts';
+import { requiredFiles } from '../store/content/blobs.ts';
+import { commit } from '../store/core/commit.ts';
 import { lastBackup, recordBackup } from '../store/last-backup.ts';
-import { storeSize } from '../store/pruning.ts';
-import { retentionOf, setRetention } from '../store/retention.ts';
+import { storeSize } from '../store/retention/pruning.ts';
+import { retentionOf, setRetention } from '../store/retention/retention.ts';
 import type { Parts } from './parts.ts';
 
 /** API methods for the controller's data directory. */

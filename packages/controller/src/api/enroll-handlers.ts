@@ -3,12 +3,12 @@ import { exportProxy, joinLine, joinScript } from '../agents/enroll/script.ts';
 import { makeToken, openToken } from '../agents/enroll/tokens.ts';
 import { enrollmentEndpoint } from '../agents/relays/credentials.ts';
 import type { Handlers } from '../contract/handler.ts';
-import { recordDeed } from '../store/audit.ts';
-import { findIdentity } from '../store/certificates.ts';
-import { commit } from '../store/commit.ts';
-import { formerHostOfIdentity, hostOfIdentity } from '../store/hosts.ts';
-import { bindTokenToRelay } from '../store/relays.ts';
-import { openTokens, revokeToken } from '../store/tokens.ts';
+import { recordDeed } from '../store/access/audit.ts';
+import { openTokens, revokeToken } from '../store/access/tokens.ts';
+import { commit } from '../store/core/commit.ts';
+import { findIdentity } from '../store/hosts/certificates.ts';
+import { formerHostOfIdentity, hostOfIdentity } from '../store/hosts/hosts.ts';
+import { bindTokenToRelay } from '../store/hosts/relays.ts';
 import type { Parts } from './parts.ts';
 
 /** API methods for enrollment tokens. */

@@ -4,9 +4,9 @@ import type { Handlers } from '../contract/handler.ts';
 import { checkPath } from '../query/check-paths.ts';
 import { checkHistory } from '../query/named-paths.ts';
 import { selectAt, selectChanged } from '../query/past.ts';
-import { changesOf, firstReportedAt, historyCompleteSince, type StoredChange } from '../store/fact-history.ts';
 import { concerns, isRealChange } from '../store/fact-values/difference.ts';
-import { findHost } from '../store/hosts.ts';
+import { changesOf, firstReportedAt, historyCompleteSince, type StoredChange } from '../store/facts/fact-history.ts';
+import { findHost } from '../store/hosts/hosts.ts';
 import type { Parts } from './parts.ts';
 
 /** API methods for the history of facts. */

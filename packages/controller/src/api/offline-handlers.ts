@@ -2,9 +2,9 @@ import { statSync } from 'node:fs';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { findAsync } from '../async-arrays.ts';
 import type { Handlers } from '../contract/handler.ts';
-import { recordDeed } from '../store/audit.ts';
-import { commit, type StoreWrite } from '../store/commit.ts';
-import { setImportedAgent, setPackages } from '../store/offline.ts';
+import { recordDeed } from '../store/access/audit.ts';
+import { setImportedAgent, setPackages } from '../store/content/offline.ts';
+import { commit, type StoreWrite } from '../store/core/commit.ts';
 import type { Parts } from './parts.ts';
 
 /** API methods for offline transfers from one controller to another. */

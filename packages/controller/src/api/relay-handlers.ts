@@ -7,9 +7,9 @@ import { relayNamed } from '../agents/relays/credentials.ts';
 import { JOIN_PREFIX, type JoinToken } from '../agents/relays/messages.ts';
 import type { Handlers } from '../contract/handler.ts';
 import { hostnameOf } from '../pki/ca/issue.ts';
-import { recordDeed } from '../store/audit.ts';
-import { commit } from '../store/commit.ts';
-import { countRelayHosts, listRelays, putRelay, revokeRelay, type StoredRelay } from '../store/relays.ts';
+import { recordDeed } from '../store/access/audit.ts';
+import { commit } from '../store/core/commit.ts';
+import { countRelayHosts, listRelays, putRelay, revokeRelay, type StoredRelay } from '../store/hosts/relays.ts';
 import type { Parts } from './parts.ts';
 
 const TOKEN_TTL_MS = 86_400_000;

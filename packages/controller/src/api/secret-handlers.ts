@@ -3,10 +3,10 @@ import { encodingOf, type SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { refuseManagedSecret } from '../auth/secrets/refuse-managed.ts';
 import type { Handlers } from '../contract/handler.ts';
-import { recordDeed } from '../store/audit.ts';
-import { commit } from '../store/commit.ts';
+import { recordDeed } from '../store/access/audit.ts';
+import { currentSecrets, makeWriteOnly, writeOnlySince } from '../store/access/secrets.ts';
+import { commit } from '../store/core/commit.ts';
 import { importedSecrets } from '../store/records.ts';
-import { currentSecrets, makeWriteOnly, writeOnlySince } from '../store/secrets.ts';
 import type { Parts } from './parts.ts';
 
 type SecretVerb = 'secrets.set' | 'secrets.list' | 'secrets.show' | 'secrets.writeOnly' | 'secrets.remove';

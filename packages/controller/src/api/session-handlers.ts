@@ -1,5 +1,5 @@
 import type { Handlers } from '../contract/handler.ts';
-import { recordDeed } from '../store/audit.ts';
+import { recordDeed } from '../store/access/audit.ts';
 import type { Parts } from './parts.ts';
 
 /** API methods for browser sessions and OIDC groups. */

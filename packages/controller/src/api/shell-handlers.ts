@@ -3,9 +3,9 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { follow } from '../agents/shells/follow.ts';
 import type { Shells } from '../agents/shells/shells.ts';
 import type { Caller, Handlers } from '../contract/handler.ts';
-import { recordDeed } from '../store/audit.ts';
-import { commit } from '../store/commit.ts';
-import { listShells, type StoredShell, shellOf } from '../store/shells.ts';
+import { recordDeed } from '../store/access/audit.ts';
+import { listShells, type StoredShell, shellOf } from '../store/commands/shells.ts';
+import { commit } from '../store/core/commit.ts';
 import type { Parts } from './parts.ts';
 
 /** API methods for remote shells on hosts. */

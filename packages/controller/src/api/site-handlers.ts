@@ -1,9 +1,9 @@
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { allScopes } from '../auth/operators/rights.ts';
 import type { Handlers } from '../contract/handler.ts';
-import { hostsOfSite } from '../store/host-roles.ts';
+import { hostsOfSite } from '../store/hosts/host-roles.ts';
 import { heldWork } from '../store/records.ts';
-import { createdOf } from '../store/runs.ts';
+import { createdOf } from '../store/runs/runs.ts';
 import type { Parts } from './parts.ts';
 import type { Plans } from './sites/plans.ts';
 import type { Sites } from './sites/site-page.ts';

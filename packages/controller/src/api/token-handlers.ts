@@ -4,8 +4,8 @@ import { grantsText } from '@rolecall/protocol/grant-text';
 import { checkGrant, checkMethodPattern } from '../auth/operators/check-grant.ts';
 import { countWithin } from '../auth/operators/reach.ts';
 import type { Handlers } from '../contract/handler.ts';
-import { recordDeed } from '../store/audit.ts';
-import { listOperators } from '../store/operators.ts';
+import { recordDeed } from '../store/access/audit.ts';
+import { listOperators } from '../store/access/operators.ts';
 import type { Parts } from './parts.ts';
 
 /** API methods for operator tokens. */

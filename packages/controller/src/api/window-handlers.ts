@@ -3,11 +3,11 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../contract/handler.ts';
 import { Mutex } from '../mutex.ts';
 import { hasEnded, isFrozen, isOpen, isTimeZone, refuseAmbiguousZone } from '../run/rollout/calendar.ts';
-import { sitesOnHosts } from '../store/applied-state.ts';
-import { recordDeed } from '../store/audit.ts';
-import { commit } from '../store/commit.ts';
-import type { Database } from '../store/database.ts';
-import { hostsOfSite } from '../store/host-roles.ts';
+import { recordDeed } from '../store/access/audit.ts';
+import { sitesOnHosts } from '../store/applied/applied-state.ts';
+import { commit } from '../store/core/commit.ts';
+import type { Database } from '../store/core/database.ts';
+import { hostsOfSite } from '../store/hosts/host-roles.ts';
 import { periods } from '../store/records.ts';
 import { declaredPeriods, type SiteOf } from './sites/declared-periods.ts';
 

@@ -1,6 +1,6 @@
 import type { Access, Api, Input, Output, RunEventOf, RunId, RunScope, Verb } from '@rolecall/protocol';
 import type { Reach } from '../query/reach.ts';
-import type { StoreWrite } from '../store/commit.ts';
+import type { StoreWrite } from '../store/core/commit.ts';
 
 /** Describes work that the controller starts automatically. Its apply has to pass the gate in `run/unattended`. */
 export interface Unattended {

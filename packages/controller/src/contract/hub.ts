@@ -17,7 +17,7 @@ import type {
 } from '@rolecall/protocol';
 import type { ExclusiveRules } from '@rolecall/protocol/exclusive-rules';
 import type { PackageRules } from '@rolecall/protocol/package-rules';
-import type { StoreWrite } from '../store/commit.ts';
+import type { StoreWrite } from '../store/core/commit.ts';
 
 /** The result of comparing a host with one catalog. */
 export interface Planned {
@@ -40,7 +40,7 @@ export interface HubListener {
    */
   report(host: HostName, report: Report): readonly StoreWrite[];
   /**
-   * Called for new output of an assignment or an ad hoc command. The output is already stored (see `store/output.ts`),
+   * Called for new output of an assignment or an ad hoc command. The output is already stored (see `store/commands/output.ts`),
    * so only listeners that stream it live need this.
    */
   output(host: HostName, chunk: OutputChunk): void;

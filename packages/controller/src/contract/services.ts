@@ -3,7 +3,7 @@ import type { Logger } from 'pino';
 import type { Reach } from '../query/reach.ts';
 import type { Labelling } from '../query/select.ts';
 import type { Audit } from '../store/audit-log/audit.ts';
-import type { Database } from '../store/database.ts';
+import type { Database } from '../store/core/database.ts';
 import type { Caller, Handlers, RunVerb } from './handler.ts';
 import type { BlobGrants, Hub, SecretSealer } from './hub.ts';
 import type { SiteScope } from './site-scope.ts';

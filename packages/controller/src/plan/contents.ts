@@ -3,7 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { isHostProgram } from '@rolecall/protocol/host-programs';
 import type { Kinds, ParamsOf } from '@rolecall/resources';
 import type { Services } from '../contract/services.ts';
-import { factsOf } from '../store/facts.ts';
+import { factsOf } from '../store/facts/facts.ts';
 import type { PlanDeps } from './deps.ts';
 import { mapWithConcurrency } from './map-with-concurrency.ts';
 import { prepare } from './prepare.ts';

@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import type { Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Services } from '../contract/services.ts';
-import { openEvaluations } from '../store/evaluations.ts';
+import { openEvaluations } from '../store/content/evaluations.ts';
+import { storeHostPrograms } from './catalog/host-programs.ts';
 import { type Evaluator, openEvaluator } from './evaluator/evaluator.ts';
 import { type LazyEvaluator, lazyEvaluator } from './evaluator/lazy-evaluator.ts';
-import { storeHostPrograms } from './host-programs.ts';
 
 /** Maximum number of open evaluators. The least recently used one is closed first. */
 const MAX_OPEN = 8;

@@ -1,8 +1,8 @@
 import type { Sha256 } from '@rolecall/protocol';
 import type { PlanDeps } from './deps.ts';
 import { emptyGraph } from './graph/graph.ts';
+import { formerInstances } from './history/previous-instances.ts';
 import type { Prepared } from './prepared.ts';
-import { formerInstances } from './previous-instances.ts';
 
 /** Prepares a destroy by treating the site as empty, so that everything applied from it is removed. */
 export async function prepareDestroy(deps: PlanDeps, bundle: Sha256, limit: string | null): Promise<Prepared> {

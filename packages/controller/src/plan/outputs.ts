@@ -11,12 +11,12 @@ import {
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { instanceId } from '@rolecall/protocol/id-parts';
 import { areWithheld, WITHHELD, WITHHELD_ADDRESS, withheldMessage } from '@rolecall/protocol/withheld';
-import { appliedOutput } from '../store/applied.ts';
-import type { Database } from '../store/database.ts';
+import { appliedOutput } from '../store/applied/applied.ts';
+import type { Database } from '../store/core/database.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
 import { asReference, type Reference } from './graph/references.ts';
 import { selectHosts } from './graph/select-hosts.ts';
-import { jobOutputsOf } from './jobs.ts';
+import { jobOutputsOf } from './jobs/jobs.ts';
 import type { PreparedUse, UseContext } from './prepared.ts';
 
 /** Evaluates the outputs of one instance. */

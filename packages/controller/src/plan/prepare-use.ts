@@ -1,18 +1,18 @@
 import type { Fault, HostName, JsonObject, RunEventOf, SiteDocument, UseName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { WITHHELD } from '@rolecall/protocol/withheld';
-import { decide, isCluster } from './decide.ts';
+import { decide, isCluster } from './decisions/decide.ts';
 import type { PlanDeps } from './deps.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
 import { formsCluster } from './graph/forms-cluster.ts';
 import type { Graph } from './graph/graph.ts';
-import { jobsOf } from './jobs.ts';
+import { jobsOf } from './jobs/jobs.ts';
 import { mapWithConcurrency } from './map-with-concurrency.ts';
-import { labelsFor, memberOf } from './members.ts';
 import { fillOutputs, type LastGiven, NotKnownYet } from './outputs.ts';
 import type { PreparedUse, UseContext } from './prepared.ts';
-import { rotationParams } from './rotation.ts';
-import { UNAPPROVED } from './withheld.ts';
+import { UNAPPROVED } from './scope/withheld.ts';
+import { rotationParams } from './secrets/rotation.ts';
+import { labelsFor, memberOf } from './selection/members.ts';
 
 export interface UseInputs {
   readonly site: SiteDocument;

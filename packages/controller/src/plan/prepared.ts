@@ -21,11 +21,11 @@ import type {
   UseName,
 } from '@rolecall/protocol';
 import type { DeclaredPackage } from '@rolecall/protocol/package-rules';
-import type { InstanceBefore } from '../store/deployments.ts';
-import type { SiteHost } from '../store/host-roles.ts';
+import type { SiteHost } from '../store/hosts/host-roles.ts';
+import type { InstanceBefore } from '../store/versions/deployments.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
 import type { Graph } from './graph/graph.ts';
-import type { SourceApply } from './site-version.ts';
+import type { SourceApply } from './history/site-version.ts';
 
 /** The arguments passed to a role's functions for one use. */
 export interface UseContext {

@@ -2,11 +2,11 @@ import type { Facts, HostId, HostName, Sha256 } from '@rolecall/protocol';
 import type { AffectedPackage } from '@rolecall/protocol/api/vulnerabilities';
 import { FOREIGN_SOURCES } from '@rolecall/protocol/source-markers';
 import type { SourcePackage } from '@rolecall/protocol/source-packages';
-import { putAdvisories, recordFeed } from '../store/advisories.ts';
-import { commit } from '../store/commit.ts';
-import { putFacts } from '../store/facts.ts';
-import { enrolHost } from '../store/hosts.ts';
-import { putSources } from '../store/source-packages.ts';
+import { commit } from '../store/core/commit.ts';
+import { putAdvisories, recordFeed } from '../store/facts/advisories.ts';
+import { putFacts } from '../store/facts/facts.ts';
+import { putSources } from '../store/facts/source-packages.ts';
+import { enrolHost } from '../store/hosts/hosts.ts';
 import { openSqlite } from '../store/sqlite/engine.ts';
 import { findVulnerabilities } from './vulnerabilities.ts';
 

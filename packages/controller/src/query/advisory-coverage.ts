@@ -1,7 +1,7 @@
 import { FOREIGN_SOURCES, UNPACKAGED_KERNEL, UNSCANNED_PROCESSES } from '@rolecall/protocol/source-markers';
 import type { SourcePackage } from '@rolecall/protocol/source-packages';
-import { isSourceCovered } from '../store/advisories.ts';
-import { sourceNamesIn } from '../store/source-packages.ts';
+import { isSourceCovered } from '../store/facts/advisories.ts';
+import { sourceNamesIn } from '../store/facts/source-packages.ts';
 import { isInLineWithFix, usesRpm } from './advisory-match.ts';
 import { type Filter, installedIn, type Scope } from './advisory-scope.ts';
 import { isFallback, isKernelName } from './kernel-series.ts';

@@ -1,7 +1,7 @@
 import type { AffectedPackage, Vulnerability } from '@rolecall/protocol/api/vulnerabilities';
 import type { SourcePackage } from '@rolecall/protocol/source-packages';
-import { advisoriesFor, affectedSources, linuxSourcesOf } from '../store/advisories.ts';
-import { sourceIn, sourceNamesIn } from '../store/source-packages.ts';
+import { advisoriesFor, affectedSources, linuxSourcesOf } from '../store/facts/advisories.ts';
+import { sourceIn, sourceNamesIn } from '../store/facts/source-packages.ts';
 import { nextTurn } from '../time-slicing.ts';
 import { matchPackage } from './advisory-match.ts';
 import type { Scope } from './advisory-scope.ts';

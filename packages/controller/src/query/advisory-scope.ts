@@ -1,8 +1,8 @@
 import type { AffectedPackage } from '@rolecall/protocol/api/vulnerabilities';
 import type { SourcePackage } from '@rolecall/protocol/source-packages';
-import { advisoriesNamed, entriesOf } from '../store/advisories.ts';
-import type { Reader } from '../store/reader.ts';
-import { linuxSourcesIn, sourceIn } from '../store/source-packages.ts';
+import type { Reader } from '../store/core/reader.ts';
+import { advisoriesNamed, entriesOf } from '../store/facts/advisories.ts';
+import { linuxSourcesIn, sourceIn } from '../store/facts/source-packages.ts';
 import { flavoursOf } from './kernel-series.ts';
 
 /** One vulnerability, the advisories that describe it, and their entries for all releases. */

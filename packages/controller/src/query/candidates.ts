@@ -1,7 +1,7 @@
-import type { Database } from '../store/database.ts';
-import { hostsInRange, hostsWithValue } from '../store/fact-index.ts';
+import type { Database } from '../store/core/database.ts';
 import { packageIn, plainPaths } from '../store/fact-values/paths.ts';
-import { versionsOf } from '../store/packages.ts';
+import { hostsInRange, hostsWithValue } from '../store/facts/fact-index.ts';
+import { versionsOf } from '../store/facts/packages.ts';
 import { compares } from './compare.ts';
 import type { Expression } from './expression.ts';
 

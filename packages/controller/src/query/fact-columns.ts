@@ -1,10 +1,10 @@
 import type { Json } from '@rolecall/protocol';
-import { factGroupOn } from '../store/fact-groups.ts';
-import { scalarsAt } from '../store/fact-index.ts';
+import type { Reader } from '../store/core/reader.ts';
 import { cveIn, packageIn, plainPaths } from '../store/fact-values/paths.ts';
 import type { Plain } from '../store/fact-values/values-at.ts';
-import { versionsOn } from '../store/packages.ts';
-import type { Reader } from '../store/reader.ts';
+import { factGroupOn } from '../store/facts/fact-groups.ts';
+import { scalarsAt } from '../store/facts/fact-index.ts';
+import { versionsOn } from '../store/facts/packages.ts';
 import { nextTurn } from '../time-slicing.ts';
 import { groupOf, isHostProperty } from './named-paths.ts';
 import { type Exposure, exposuresTo } from './vulnerabilities.ts';

@@ -1,9 +1,9 @@
 import type { Json } from '@rolecall/protocol';
-import type { Database } from '../store/database.ts';
-import { changesByHost, historyCompleteSince, lastBatches, type StoredChange } from '../store/fact-history.ts';
+import type { Database } from '../store/core/database.ts';
 import { begins, undo } from '../store/fact-values/difference.ts';
 import { packageIn } from '../store/fact-values/paths.ts';
 import { wholeAt } from '../store/fact-values/values-at.ts';
+import { changesByHost, historyCompleteSince, lastBatches, type StoredChange } from '../store/facts/fact-history.ts';
 import { groupOf, hasHistory } from './named-paths.ts';
 import { type HostView, loadPaths } from './select.ts';
 

@@ -1,14 +1,14 @@
 import type { HostName, Json } from '@rolecall/protocol';
-import type { Database } from '../store/database.ts';
+import type { Database } from '../store/core/database.ts';
+import { begins, concerns, isBeginning, isRealChange } from '../store/fact-values/difference.ts';
 import {
   changesByHost,
   changesOf,
   historyCompleteSince,
   lastBatches,
   type StoredChange,
-} from '../store/fact-history.ts';
-import { begins, concerns, isBeginning, isRealChange } from '../store/fact-values/difference.ts';
-import { listHosts } from '../store/hosts.ts';
+} from '../store/facts/fact-history.ts';
+import { listHosts } from '../store/hosts/hosts.ts';
 import { nextTurn } from '../time-slicing.ts';
 import { evaluate } from './evaluate.ts';
 import { checkHistory, hasHistory, namedPaths } from './named-paths.ts';

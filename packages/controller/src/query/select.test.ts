@@ -1,11 +1,11 @@
 import { type Details, Facts, type HostId, type HostName, type Sha256 } from '@rolecall/protocol';
-import { commit } from '../store/commit.ts';
-import type { Database } from '../store/database.ts';
-import { detailsHashOf, putDetails } from '../store/details.ts';
-import { putFacts } from '../store/facts.ts';
-import { setSiteHosts } from '../store/host-roles.ts';
-import { enrolHost, revokeHost } from '../store/hosts.ts';
-import { putPackages } from '../store/packages.ts';
+import { commit } from '../store/core/commit.ts';
+import type { Database } from '../store/core/database.ts';
+import { detailsHashOf, putDetails } from '../store/facts/details.ts';
+import { putFacts } from '../store/facts/facts.ts';
+import { putPackages } from '../store/facts/packages.ts';
+import { setSiteHosts } from '../store/hosts/host-roles.ts';
+import { enrolHost, revokeHost } from '../store/hosts/hosts.ts';
 import { openSqlite } from '../store/sqlite/engine.ts';
 import { loadPaths, selected, selectHosts } from './select.ts';
 

@@ -1,11 +1,11 @@
 import type { HostName, Json, SiteDocument } from '@rolecall/protocol';
-import type { Database } from '../store/database.ts';
+import type { Database } from '../store/core/database.ts';
 import { withImpliedUnknowns } from '../store/fact-values/implied-unknowns.ts';
 import { cveIn, packageIn, plainPaths } from '../store/fact-values/paths.ts';
 import type { Plain } from '../store/fact-values/values-at.ts';
 import { valuesAt, wholeAt } from '../store/fact-values/values-at.ts';
-import { labelsFromSites, rolesOfHosts } from '../store/host-roles.ts';
-import { listHosts, type StoredHost } from '../store/hosts.ts';
+import { labelsFromSites, rolesOfHosts } from '../store/hosts/host-roles.ts';
+import { listHosts, type StoredHost } from '../store/hosts/hosts.ts';
 import { candidates } from './candidates.ts';
 import { checkLists } from './check-lists.ts';
 import { checkPaths } from './check-paths.ts';

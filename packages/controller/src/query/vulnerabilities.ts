@@ -6,10 +6,10 @@ import {
   type VulnerabilityReport,
 } from '@rolecall/protocol/api/vulnerabilities';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { feedTimes } from '../store/advisories.ts';
-import { scalarsAt } from '../store/fact-index.ts';
-import type { Reader } from '../store/reader.ts';
-import { sourceSetsOf } from '../store/source-packages.ts';
+import type { Reader } from '../store/core/reader.ts';
+import { feedTimes } from '../store/facts/advisories.ts';
+import { scalarsAt } from '../store/facts/fact-index.ts';
+import { sourceSetsOf } from '../store/facts/source-packages.ts';
 import { coverageGaps, kernelWarnings, originWarnings, whyNoData } from './advisory-coverage.ts';
 import { findingsIn } from './advisory-findings.ts';
 import { filterFor, kernelsIn, type Scope } from './advisory-scope.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { z } from 'zod';
 import { ControllerUrls, JoinResponse, Pem } from '../agents/relays/messages.ts';
-import { writeDurably } from '../store/write-file.ts';
+import { writeDurably } from '../store/disk/write-file.ts';
 
 /** The persistent state of a relay, apart from its cache. */
 const RelaySettings = JoinResponse.extend({

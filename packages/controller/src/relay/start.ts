@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pino } from 'pino';
 import { MAX_RELAY_CONNECTIONS } from '../agents/relays/multiplexer.ts';
 import { listenSecure } from '../server/listen.ts';
-import { lockData } from '../store/data-lock.ts';
+import { lockData } from '../store/disk/data-lock.ts';
 import { RelayedAgents } from './agents.ts';
 import { BlobCache } from './blob-cache.ts';
 import { loadOrJoin } from './join.ts';

@@ -1,5 +1,5 @@
 import type { HostName, RunEvent, RunId } from '@rolecall/protocol';
-import { heldLocks } from '../store/locks.ts';
+import { heldLocks } from '../store/runs/locks.ts';
 import {
   all,
   contentOf,

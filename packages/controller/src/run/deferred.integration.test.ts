@@ -1,7 +1,7 @@
 import type { Facts, HostName, RunEvent, Sha256 } from '@rolecall/protocol';
-import { clusterRecord } from '../store/cluster-records.ts';
-import { commit } from '../store/commit.ts';
-import { putFacts } from '../store/facts.ts';
+import { clusterRecord } from '../store/applied/cluster-records.ts';
+import { commit } from '../store/core/commit.ts';
+import { putFacts } from '../store/facts/facts.ts';
 import { bedForEach } from '../testing/bed.ts';
 import { all, outcomes } from '../testing/controller.ts';
 

@@ -1,10 +1,10 @@
 import type { Catalog, HostName, Input, RunEvent, RunId } from '@rolecall/protocol';
-import { appliedOf, sitesWith } from '../store/applied.ts';
-import { clusterRecord } from '../store/cluster-records.ts';
-import { lastDrillOf } from '../store/drills.ts';
-import { jobRecord } from '../store/jobs.ts';
-import { heldLocks } from '../store/locks.ts';
-import { eventsOf, listRuns } from '../store/runs.ts';
+import { appliedOf, sitesWith } from '../store/applied/applied.ts';
+import { clusterRecord } from '../store/applied/cluster-records.ts';
+import { jobRecord } from '../store/applied/jobs.ts';
+import { lastDrillOf } from '../store/content/drills.ts';
+import { heldLocks } from '../store/runs/locks.ts';
+import { eventsOf, listRuns } from '../store/runs/runs.ts';
 import {
   all,
   contentOf,

@@ -1,6 +1,6 @@
-import { commit } from '../store/commit.ts';
-import { revokeHost } from '../store/hosts.ts';
-import { eventsOf } from '../store/runs.ts';
+import { commit } from '../store/core/commit.ts';
+import { revokeHost } from '../store/hosts/hosts.ts';
+import { eventsOf } from '../store/runs/runs.ts';
 import { bedForEach } from '../testing/bed.ts';
 import { all } from '../testing/controller.ts';
 import { Elastic, WEB } from '../testing/elastic.ts';

@@ -1,6 +1,6 @@
 import type { AssignmentId, RunId } from '@rolecall/protocol';
 import { runHandlers } from '../api/runs/handlers.ts';
-import { eventsOf } from '../store/runs.ts';
+import { eventsOf } from '../store/runs/runs.ts';
 import { bedForEach } from '../testing/bed.ts';
 import { all, outcomes, PACE, until } from '../testing/controller.ts';
 

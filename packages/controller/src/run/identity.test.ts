@@ -6,11 +6,11 @@ import type { Answer, Ask, InstanceId, RunId, Sha256, SiteDocument } from '@role
 import { identityHandlers } from '../api/runs/identity-handlers.ts';
 import { Secrets } from '../auth/secrets/secrets.ts';
 import type { Services } from '../contract/services.ts';
-import { inheritedFrom, refuseCopied, refuseLost, withRestored } from '../plan/identity.ts';
-import { forgetInstance } from '../store/applied.ts';
-import { commit } from '../store/commit.ts';
-import type { Database } from '../store/database.ts';
-import { allIdentities } from '../store/identities.ts';
+import { inheritedFrom, refuseCopied, refuseLost, withRestored } from '../plan/catalog/identity.ts';
+import { forgetInstance } from '../store/applied/applied.ts';
+import { allIdentities } from '../store/applied/identities.ts';
+import { commit } from '../store/core/commit.ts';
+import type { Database } from '../store/core/database.ts';
 import { openSqlite } from '../store/sqlite/engine.ts';
 import { appliedChanges } from './drive/applied-changes.ts';
 import { backUpIdentity } from './drive/back-up-identity.ts';

@@ -1,7 +1,7 @@
 import type { HostName, Input, RunEvent, RunId } from '@rolecall/protocol';
 import { runHandlers } from '../api/runs/handlers.ts';
-import { jobRecords } from '../store/jobs.ts';
-import { heldLocks } from '../store/locks.ts';
+import { jobRecords } from '../store/applied/jobs.ts';
+import { heldLocks } from '../store/runs/locks.ts';
 import {
   all,
   contentOf,

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { HostName, Input, RunEvent, Tag } from '@rolecall/protocol';
-import { heldLocks } from '../store/locks.ts';
+import { heldLocks } from '../store/runs/locks.ts';
 import { bedForEach } from '../testing/bed.ts';
 import { bundleCall } from '../testing/bundle-call.ts';
 import { all, outcomes, PACE, until } from '../testing/controller.ts';

@@ -1,6 +1,6 @@
 import type { HostName, RunEvent, RunId } from '@rolecall/protocol';
-import { jobRecords } from '../store/jobs.ts';
-import { heldLocks } from '../store/locks.ts';
+import { jobRecords } from '../store/applied/jobs.ts';
+import { heldLocks } from '../store/runs/locks.ts';
 import {
   all,
   contentOf,

@@ -1,7 +1,7 @@
 import type { Answer, Ask, Facts, HostName, Input, PreflightCheck, RunId, Sha256 } from '@rolecall/protocol';
-import { commit } from '../store/commit.ts';
-import { putFacts } from '../store/facts.ts';
-import { eventsOf } from '../store/runs.ts';
+import { commit } from '../store/core/commit.ts';
+import { putFacts } from '../store/facts/facts.ts';
+import { eventsOf } from '../store/runs/runs.ts';
 import { updateHosts } from '../store/testing/for-tests.ts';
 import {
   all,

@@ -1,9 +1,9 @@
 import type { HostName, InstanceId, RunEvent, RunId, Sha256 } from '@rolecall/protocol';
 import { siteHandlers } from '../api/runs/site-handlers.ts';
-import { refuseOtherInstances } from '../plan/other-sites.ts';
-import { noteApplied } from '../store/applied.ts';
-import { commit } from '../store/commit.ts';
-import { ownedByOthers, recordInstanceOwner, unappliedInstances } from '../store/instance-owners.ts';
+import { refuseOtherInstances } from '../plan/conflicts/other-sites.ts';
+import { noteApplied } from '../store/applied/applied.ts';
+import { commit } from '../store/core/commit.ts';
+import { ownedByOthers, recordInstanceOwner, unappliedInstances } from '../store/instances/instance-owners.ts';
 import { openSqlite } from '../store/sqlite/engine.ts';
 import { runScript } from '../store/testing/for-tests.ts';
 import { type Bed, bedForEach } from '../testing/bed.ts';

@@ -3,7 +3,7 @@ import { jest } from '@jest/globals';
 import { bundleSite } from '@rolecall/compiler/bundle-site';
 import type { Change, Input, RunId, Tag } from '@rolecall/protocol';
 import { withTransaction } from '@rolecall/protocol/package-transaction';
-import { eventsOf } from '../store/runs.ts';
+import { eventsOf } from '../store/runs/runs.ts';
 import { bedForEach } from '../testing/bed.ts';
 import { Versions } from '../testing/versions.ts';
 import { planDigest } from './state/plan-digest.ts';

@@ -1,8 +1,8 @@
 import type { HostName, Input, RunEvent, RunId } from '@rolecall/protocol';
-import { commit } from '../store/commit.ts';
-import { revokeHost } from '../store/hosts.ts';
-import { heldLocks } from '../store/locks.ts';
-import { createdOf, eventsOf, listRuns } from '../store/runs.ts';
+import { commit } from '../store/core/commit.ts';
+import { revokeHost } from '../store/hosts/hosts.ts';
+import { heldLocks } from '../store/runs/locks.ts';
+import { createdOf, eventsOf, listRuns } from '../store/runs/runs.ts';
 import {
   all,
   contentOf,

@@ -1,7 +1,7 @@
 import type { HostName, RunEvent, RunId, Tag } from '@rolecall/protocol';
-import { appliedOf } from '../store/applied.ts';
-import { appliedStates } from '../store/applied-state.ts';
-import { clusterRecord } from '../store/cluster-records.ts';
+import { appliedOf } from '../store/applied/applied.ts';
+import { appliedStates } from '../store/applied/applied-state.ts';
+import { clusterRecord } from '../store/applied/cluster-records.ts';
 import { type Bed, bedForEach } from '../testing/bed.ts';
 import { all, outcomes } from '../testing/controller.ts';
 

@@ -1,10 +1,10 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HostName, RunEvent, RunId } from '@rolecall/protocol';
-import { appliedOf } from '../store/applied.ts';
-import { clusterRecord } from '../store/cluster-records.ts';
-import type { Database } from '../store/database.ts';
-import { openRuns } from '../store/runs.ts';
+import { appliedOf } from '../store/applied/applied.ts';
+import { clusterRecord } from '../store/applied/cluster-records.ts';
+import type { Database } from '../store/core/database.ts';
+import { openRuns } from '../store/runs/runs.ts';
 import {
   all,
   makeAgents,

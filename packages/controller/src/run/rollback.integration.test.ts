@@ -1,5 +1,5 @@
 import type { RunId } from '@rolecall/protocol';
-import { appliedOf } from '../store/applied.ts';
+import { appliedOf } from '../store/applied/applied.ts';
 import { all, outcomes } from '../testing/controller.ts';
 import { databaseBed, recipe } from '../testing/database-bed.ts';
 

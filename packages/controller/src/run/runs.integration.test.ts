@@ -1,5 +1,5 @@
 import type { HostName, RunEvent } from '@rolecall/protocol';
-import { commit, decideWrites } from '../store/commit.ts';
+import { commit, decideWrites } from '../store/core/commit.ts';
 import { bedForEach } from '../testing/bed.ts';
 import { all, contentOf, openController, outcomes, until } from '../testing/controller.ts';
 import { createApply, planFor } from './prepare/start.ts';

@@ -1,5 +1,5 @@
 import type { HostName, RunEvent, RunId, Sha256 } from '@rolecall/protocol';
-import { eventsOf } from '../store/runs.ts';
+import { eventsOf } from '../store/runs/runs.ts';
 import { bedForEach } from '../testing/bed.ts';
 import { outcomes } from '../testing/controller.ts';
 import { planDigest } from './state/plan-digest.ts';

@@ -1,6 +1,6 @@
 import type { Grant, RunId } from '@rolecall/protocol';
 import { reachOf } from '../auth/operators/reach.ts';
-import { createdOf } from '../store/runs.ts';
+import { createdOf } from '../store/runs/runs.ts';
 import { bedForEach } from '../testing/bed.ts';
 import { HOSTS, outcomes } from '../testing/controller.ts';
 

@@ -1,4 +1,4 @@
-import { unaddressedNotices } from '../store/run-results.ts';
+import { unaddressedNotices } from '../store/runs/run-results.ts';
 import { all } from '../testing/controller.ts';
 import { healthyReport, rolloutBed } from '../testing/rollout-bed.ts';
 

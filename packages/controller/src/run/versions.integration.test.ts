@@ -1,7 +1,7 @@
 import type { HostName } from '@rolecall/protocol';
 import { versionHistory } from '../api/runs/deployed-versions.ts';
 import { runHandlers } from '../api/runs/handlers.ts';
-import { rolesOfHosts } from '../store/host-roles.ts';
+import { rolesOfHosts } from '../store/hosts/host-roles.ts';
 import { all } from '../testing/controller.ts';
 import { databaseBed, recipe } from '../testing/database-bed.ts';
 import { Versions } from '../testing/versions.ts';

@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Parts } from '../api/parts.ts';
-import { appliedStates, sitesOnHosts } from '../store/applied-state.ts';
+import { appliedStates, sitesOnHosts } from '../store/applied/applied-state.ts';
 import { sendJson } from './http/respond.ts';
 import { identifyPeerHost } from './peer.ts';
 

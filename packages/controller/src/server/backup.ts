@@ -6,9 +6,9 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Parts } from '../api/parts.ts';
 import { checkAccess } from '../auth/operators/access.ts';
 import { streamBackup } from '../content/backup/write.ts';
-import { commit } from '../store/commit.ts';
+import { writeOnlySince } from '../store/access/secrets.ts';
+import { commit } from '../store/core/commit.ts';
 import { recordBackup } from '../store/last-backup.ts';
-import { writeOnlySince } from '../store/secrets.ts';
 
 /** Idle timeout for the client. It is long, because a client that forwards the backup may pause for minutes. */
 const STALLED_MS = 600_000;

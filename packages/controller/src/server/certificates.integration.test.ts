@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import type { HostId, HostName } from '@rolecall/protocol';
 import { Blobs } from '../content/blobs/blobs.ts';
 import { HostCa } from '../pki/ca/host-ca.ts';
-import { commit } from '../store/commit.ts';
-import { enrolHost } from '../store/hosts.ts';
+import { commit } from '../store/core/commit.ts';
+import { enrolHost } from '../store/hosts/hosts.ts';
 import { enrolled, pemOf, RawAgentConnection } from '../testing/live-agent.ts';
 import { type ClientCredentials, errorInResponse, LiveController } from '../testing/live-controller.ts';
 

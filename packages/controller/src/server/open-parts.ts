@@ -21,7 +21,7 @@ import { Renewals } from '../pki/renewal/renewals.ts';
 import { selectHosts } from '../query/select.ts';
 import { controllerVersion } from '../release.ts';
 import { Audit } from '../store/audit-log/audit.ts';
-import type { Database } from '../store/database.ts';
+import type { Database } from '../store/core/database.ts';
 import { awaitFormerHosts } from './cluster/transition.ts';
 import type { ControllerOptions } from './controller-options.ts';
 import type { Endpoint } from './endpoint.ts';

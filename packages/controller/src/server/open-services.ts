@@ -35,7 +35,7 @@ import { windowHandlers } from '../api/window-handlers.ts';
 import { Maintenance } from '../content/maintenance/maintenance.ts';
 import { classifyHosts } from '../query/select.ts';
 import { watchHosts } from '../run/automatic/watch.ts';
-import type { Database } from '../store/database.ts';
+import type { Database } from '../store/core/database.ts';
 import { openParts, type Setup } from './open-parts.ts';
 import { openWorkflows } from './open-workflows.ts';
 import { createRequestListener } from './routes.ts';

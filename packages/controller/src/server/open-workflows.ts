@@ -8,7 +8,7 @@ import { addressNotices } from '../run/notify/address-notices.ts';
 import { destinationOf } from '../run/notify/endpoints.ts';
 import { sendToProgram } from '../run/notify/notify.ts';
 import { Outbox } from '../run/notify/outbox.ts';
-import { backfillResults } from '../store/run-backfill.ts';
+import { backfillResults } from '../store/runs/run-backfill.ts';
 import type { WorkflowDeps } from '../workflow/deps.ts';
 import { Follower } from '../workflow/git/follower.ts';
 import { beginRecordingDeliveries, rotationHandlers } from '../workflow/rotation/rotator.ts';

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import type { Parts } from '../api/parts.ts';
 import { type Identified, identify, recordFirstUse } from '../pki/ca/identify.ts';
-import { findHost } from '../store/hosts.ts';
+import { findHost } from '../store/hosts/hosts.ts';
 import { RelayedSocket, relayOf } from './relayed-socket.ts';
 
 /** Identifies the host on a connection by its client certificate. */

@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { api, type HostName, type RunId, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Parts } from '../api/parts.ts';
-import { versionStored } from '../store/artifacts.ts';
+import { versionStored } from '../store/content/artifacts.ts';
 import { sendJson } from './http/respond.ts';
 import { identifyPeerHost } from './peer.ts';
 

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { watch } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { type HostName, renewalText } from '@rolecall/protocol';
-import { certificateExpiries } from '../store/certificates.ts';
+import { certificateExpiries } from '../store/hosts/certificates.ts';
 import { ConnectedTestAgent } from '../testing/connected-agent.ts';
 import { enrolled, newKeys, pemOf, RawAgentConnection } from '../testing/live-agent.ts';
 import { LiveController } from '../testing/live-controller.ts';

@@ -14,7 +14,7 @@ import type { AllHandlers, Parts } from '../api/parts.ts';
 import { grantsFor, mayDownloadBlobs } from '../auth/operators/access.ts';
 import { bearer } from '../auth/operators/operators.ts';
 import { faultFor } from '../fault.ts';
-import { hostOfIdentity } from '../store/hosts.ts';
+import { hostOfIdentity } from '../store/hosts/hosts.ts';
 import { appliedCatalogs } from './applied-catalogs.ts';
 import { Attempts } from './attempts.ts';
 import { backupRoute } from './backup.ts';

@@ -2,10 +2,10 @@ import type { HostName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { sessionScript } from '../agents/enroll/script.ts';
 import type { Parts } from '../api/parts.ts';
-import { appliedEdges, forgetInstance } from '../store/applied.ts';
-import { commit } from '../store/commit.ts';
-import { declareHost, findHost } from '../store/hosts.ts';
-import { ownedOn, unappliedInstances } from '../store/instance-owners.ts';
+import { appliedEdges, forgetInstance } from '../store/applied/applied.ts';
+import { commit } from '../store/core/commit.ts';
+import { declareHost, findHost } from '../store/hosts/hosts.ts';
+import { ownedOn, unappliedInstances } from '../store/instances/instance-owners.ts';
 
 /** Lets the CLI start agents for `--ssh` and `--local`. */
 export interface Standalone {

@@ -4,7 +4,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { z } from 'zod';
 import type { Parts } from '../api/parts.ts';
 import type { CiRules } from '../auth/oidc/ci.ts';
-import { recordDeed } from '../store/audit.ts';
+import { recordDeed } from '../store/access/audit.ts';
 import { followedSites } from '../store/records.ts';
 import type { Follower } from '../workflow/git/follower.ts';
 import { ANONYMOUS_BODY, readJson, sendJson } from './http/respond.ts';

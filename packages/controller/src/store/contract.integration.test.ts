@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { CLUSTER_TABLES, tableNames } from './introspection.ts';
+import { CLUSTER_TABLES, tableNames } from './core/introspection.ts';
 import { openPostgres } from './postgres/open.ts';
 import { openSqlite } from './sqlite/engine.ts';
 import { accessContract } from './testing/contract/access.ts';
@@ -29,7 +29,7 @@ afterAll(() => postgres?.close());
 /** Returns `TABLE.COLUMN TYPE` for every column in tables.ts. */
 function declaredColumns(): readonly string[] {
   const source = ['tables.ts', 'run-tables.ts', 'version-tables.ts', 'vulnerability-tables.ts']
-    .map((name) => readFileSync(new URL(name, import.meta.url), 'utf8'))
+    .map((name) => readFileSync(new URL(`tables/${name}`, import.meta.url), 'utf8'))
     .join('\n');
   return [...source.matchAll(/(\w+): \{([^{}]*)\}/g)].flatMap(([, table, columns = '']) =>
     [...columns.matchAll(/(\w+): ([^;]*)/g)].map(([, column, type = '']) =>

@@ -1,5 +1,5 @@
-import type { StoreWrite } from './commit.ts';
-import type { Database } from './database.ts';
+import type { StoreWrite } from './core/commit.ts';
+import type { Database } from './core/database.ts';
 import { positions } from './records.ts';
 
 const NAME = 'controller-backup';

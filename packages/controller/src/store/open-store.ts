@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { damagedStore, restoreHint } from './damage.ts';
-import { POSITION_FILE } from './data-directory.ts';
-import type { Database } from './database.ts';
-import { findDamage, findEmptyFile, NO_TABLES } from './integrity.ts';
+import type { Database } from './core/database.ts';
+import { damagedStore, restoreHint } from './disk/damage.ts';
+import { POSITION_FILE } from './disk/data-directory.ts';
+import { findDamage, findEmptyFile, NO_TABLES } from './disk/integrity.ts';
 import { openSqlite } from './sqlite/engine.ts';
 
 /** A controller creates these after its store, so any one of them proves that a store existed. */

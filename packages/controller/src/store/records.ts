@@ -9,14 +9,14 @@ import type {
   Schedule,
   SiteMode,
 } from '@rolecall/protocol';
-import { commit, type StoreWrite } from './commit.ts';
-import type { Database } from './database.ts';
-import type { SiteHost } from './host-roles.ts';
-import type { Reader } from './reader.ts';
-import { countChanges } from './sql.ts';
-import { defineStatement } from './statements.ts';
-import type { Transaction } from './transaction.ts';
-import { defineWrite } from './write.ts';
+import { commit, type StoreWrite } from './core/commit.ts';
+import type { Database } from './core/database.ts';
+import type { Reader } from './core/reader.ts';
+import { countChanges } from './core/sql.ts';
+import { defineStatement } from './core/statements.ts';
+import type { Transaction } from './core/transaction.ts';
+import { defineWrite } from './core/write.ts';
+import type { SiteHost } from './hosts/host-roles.ts';
 
 const MAX_ATTEMPTS = 20;
 

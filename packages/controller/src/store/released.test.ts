@@ -7,18 +7,18 @@ import { versionHistory } from '../api/runs/deployed-versions.ts';
 import { Blobs } from '../content/blobs/blobs.ts';
 import { driftOf } from '../run/drift/drift.ts';
 import { backfillVersions } from '../run/versions/backfill.ts';
-import { appliedOf } from './applied.ts';
-import { appliedStates } from './applied-state.ts';
+import { operatorNamed } from './access/operators.ts';
+import { currentSecrets } from './access/secrets.ts';
+import { openTokens } from './access/tokens.ts';
+import { appliedOf } from './applied/applied.ts';
+import { appliedStates } from './applied/applied-state.ts';
+import { clusterRecord } from './applied/cluster-records.ts';
 import { Audit } from './audit-log/audit.ts';
-import { clusterRecord } from './cluster-records.ts';
-import type { Database } from './database.ts';
-import { factsOf } from './facts.ts';
-import { listHosts } from './hosts.ts';
-import { operatorNamed } from './operators.ts';
-import { createdOf, eventsOf, listRuns } from './runs.ts';
-import { currentSecrets } from './secrets.ts';
+import type { Database } from './core/database.ts';
+import { factsOf } from './facts/facts.ts';
+import { listHosts } from './hosts/hosts.ts';
+import { createdOf, eventsOf, listRuns } from './runs/runs.ts';
 import { openSqlite } from './sqlite/engine.ts';
-import { openTokens } from './tokens.ts';
 
 /** Opens a store that an earlier release wrote, and checks that every table still has its rows. */
 async function withStore(

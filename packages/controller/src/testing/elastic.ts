@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { bundleSite } from '@rolecall/compiler/bundle-site';
 import type { HostName, Input } from '@rolecall/protocol';
-import { commit } from '../store/commit.ts';
-import { setHostPolicy } from '../store/host-policies.ts';
-import { setLabels } from '../store/hosts.ts';
+import { commit } from '../store/core/commit.ts';
+import { setHostPolicy } from '../store/hosts/host-policies.ts';
+import { setLabels } from '../store/hosts/hosts.ts';
 import type { Bed } from './bed.ts';
 import { type Actor, type Finished, Versions } from './versions.ts';
 

@@ -5,9 +5,9 @@ import { Reports } from '../agents/hub/reports.ts';
 import type { Blobs } from '../content/blobs/blobs.ts';
 import type { HostPlanRequest, Hub, HubListener, Planned } from '../contract/hub.ts';
 import { Mutex } from '../mutex.ts';
-import { afterCommit, commit } from '../store/commit.ts';
-import type { Database } from '../store/database.ts';
-import { Intake } from '../store/intake.ts';
+import { afterCommit, commit } from '../store/core/commit.ts';
+import type { Database } from '../store/core/database.ts';
+import { Intake } from '../store/core/intake.ts';
 import type { FakeAgent, Uplink } from './fake-agent.ts';
 
 type Connection = { readonly host: HostName };

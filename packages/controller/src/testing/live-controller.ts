@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { Sha256 } from '@rolecall/protocol';
 import type { AgentFiles, BuiltFile } from '../agents/enroll/agent-files.ts';
 import { type ControllerOptions, type RunningController, startController } from '../server/start.ts';
-import type { Database } from '../store/database.ts';
+import type { Database } from '../store/core/database.ts';
 import { openSqlite } from '../store/sqlite/engine.ts';
 
 /** A certificate with its key, in PEM. */

@@ -3,7 +3,7 @@ import { bundleSite } from '@rolecall/compiler/bundle-site';
 import type { Answer, Ask, HealthReport, Input, RunEvent, RunId, Sha256 } from '@rolecall/protocol';
 import { runHandlers } from '../api/runs/handlers.ts';
 import type { Caller } from '../contract/handler.ts';
-import { openRuns } from '../store/runs.ts';
+import { openRuns } from '../store/runs/runs.ts';
 import { copyTo } from '../store/testing/for-tests.ts';
 import { Bed } from './bed.ts';
 import { all, HOSTS, PACE, until } from './controller.ts';

@@ -5,8 +5,8 @@ import { reachOf } from '../auth/operators/reach.ts';
 import { createDriftCheck } from '../run/applied/drift-check.ts';
 import { driftOf } from '../run/drift/drift.ts';
 import type { Limits } from '../run/prepare/within.ts';
-import { appliedStates } from '../store/applied-state.ts';
-import { createdOf, finishOf } from '../store/runs.ts';
+import { appliedStates } from '../store/applied/applied-state.ts';
+import { createdOf, finishOf } from '../store/runs/runs.ts';
 import type { Bed } from './bed.ts';
 
 type Request = Partial<Input<'runs.start'>>;

@@ -2,12 +2,12 @@ import type { Input } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { flatMapAsync } from '../async-arrays.ts';
 import type { Caller } from '../contract/handler.ts';
-import { type SourceApply, withinOf } from '../plan/site-version.ts';
+import { type SourceApply, withinOf } from '../plan/history/site-version.ts';
 import { type FinishedRun, limitedLike, planRequest } from '../run/unattended/runs.ts';
-import { type AppliedState, appliedStates, newestFirst } from '../store/applied-state.ts';
-import { onLiveHosts } from '../store/instance-versions.ts';
-import { createdOf } from '../store/runs.ts';
-import { desiredOf } from '../store/site-versions.ts';
+import { type AppliedState, appliedStates, newestFirst } from '../store/applied/applied-state.ts';
+import { createdOf } from '../store/runs/runs.ts';
+import { onLiveHosts } from '../store/versions/instance-versions.ts';
+import { desiredOf } from '../store/versions/site-versions.ts';
 import type { WorkflowDeps } from './deps.ts';
 import { makePlan } from './runs.ts';
 

@@ -4,7 +4,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Caller } from '../contract/handler.ts';
 import { faultOf } from '../fault.ts';
 import { type FinishedRun, finished } from '../run/unattended/runs.ts';
-import { openRuns } from '../store/runs.ts';
+import { openRuns } from '../store/runs/runs.ts';
 import type { WorkflowDeps } from './deps.ts';
 
 const MAX_ERROR_LENGTH = 2_000;

@@ -3,7 +3,7 @@ import { repeat } from '../repeat.ts';
 import { checkDriftIfDue, resumeRepairs } from '../run/drift/watch.ts';
 import { addressNotices } from '../run/notify/address-notices.ts';
 import { announceCertificates } from '../run/notify/certificates.ts';
-import { listHosts } from '../store/hosts.ts';
+import { listHosts } from '../store/hosts/hosts.ts';
 import type { WorkflowDeps } from './deps.ts';
 import type { Follower } from './git/follower.ts';
 import { advanceRotation } from './rotation/rotator.ts';

@@ -10,8 +10,8 @@ import { whyOffline } from '../../contract/why-offline.ts';
 import { candidatesFor } from '../../query/names-only.ts';
 import { UNDECIDED } from '../../query/refuse-undecided.ts';
 import { classifyHosts } from '../../query/select.ts';
-import { addCommand, endCommand } from '../../store/commands.ts';
-import { afterCommit, commitBatched, type StoreWrite } from '../../store/commit.ts';
+import { addCommand, endCommand } from '../../store/commands/commands.ts';
+import { afterCommit, commitBatched, type StoreWrite } from '../../store/core/commit.ts';
 import { CommandFeed } from './command-feed.ts';
 import { CommandReader } from './command-reader.ts';
 

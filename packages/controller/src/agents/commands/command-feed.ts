@@ -1,7 +1,7 @@
 import type { CommandEvent, Fault, HostName, OutputChunk, OutputStream, ReportOf } from '@rolecall/protocol';
 import { MAX_STREAM_BYTES } from '@rolecall/protocol/limits';
-import type { Database } from '../../store/database.ts';
-import { outputAfter } from '../../store/output.ts';
+import { outputAfter } from '../../store/commands/output.ts';
+import type { Database } from '../../store/core/database.ts';
 
 /** Number of chunks to read at a time. Each is at most 64 KiB. */
 const BATCH_CHUNKS = 8;

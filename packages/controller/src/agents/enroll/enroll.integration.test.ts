@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
-import { noteApplied } from '../../store/applied.ts';
-import { commit } from '../../store/commit.ts';
+import { noteApplied } from '../../store/applied/applied.ts';
+import { commit } from '../../store/core/commit.ts';
 import { enrolled, enrolmentOf, newKeys, RawAgentConnection, sendEnrolment } from '../../testing/live-agent.ts';
 import { errorInResponse, LiveController } from '../../testing/live-controller.ts';
 import type { EnrolAnswer } from './exchange.ts';

@@ -1,6 +1,6 @@
 import type { Blobs } from '../../content/blobs/blobs.ts';
-import type { Database } from '../../store/database.ts';
-import { importedAgent } from '../../store/offline.ts';
+import { importedAgent } from '../../store/content/offline.ts';
+import type { Database } from '../../store/core/database.ts';
 import { type AgentFiles, buildAgentFiles } from './agent-files.ts';
 
 /** Returns this release's agent, falling back to an imported one if the build fails. */

@@ -3,9 +3,9 @@ import { type FromAgentOf, type HostId, renewalText } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { HostCa } from '../../pki/ca/host-ca.ts';
 import { readPublicKey } from '../../pki/ca/key.ts';
-import { addCertificate, findIdentity } from '../../store/certificates.ts';
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { addCertificate, findIdentity } from '../../store/hosts/certificates.ts';
 
 /** Renewal is refused until this fraction of the certificate's lifetime has passed. Agents renew in the last third. */
 const NOT_BEFORE = 1 / 2;

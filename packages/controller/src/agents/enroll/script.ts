@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { LAYOUT, releaseFolder, runtimeFolder } from '@rolecall/agent/layout';
 import { RHEL_IDS } from '@rolecall/protocol/os-family';
-import type { StoredToken } from '../../store/tokens.ts';
+import type { StoredToken } from '../../store/access/tokens.ts';
 import type { AgentFiles } from './agent-files.ts';
 import { hashOfToken } from './tokens.ts';
 

@@ -6,7 +6,7 @@ import { type HostName, SERVICES_AUTHORITY, serviceCertificateText } from '@role
 import { Blobs } from '../../content/blobs/blobs.ts';
 import { ServiceCa } from '../../pki/ca/service-ca.ts';
 import { Audit } from '../../store/audit-log/audit.ts';
-import type { Database } from '../../store/database.ts';
+import type { Database } from '../../store/core/database.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import { ServiceCertificates, withAuthority } from './service-certificate.ts';
 

@@ -1,11 +1,11 @@
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
 import type { HostName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { commit, type StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { type HostPolicy, NO_POLICY } from '../../store/host-policies.ts';
-import type { Reader } from '../../store/reader.ts';
-import { addToken, findToken, type StoredToken } from '../../store/tokens.ts';
+import { addToken, findToken, type StoredToken } from '../../store/access/tokens.ts';
+import { commit, type StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import type { Reader } from '../../store/core/reader.ts';
+import { type HostPolicy, NO_POLICY } from '../../store/hosts/host-policies.ts';
 
 /** Lets secret scanners recognize leaked tokens. */
 const PREFIX = 'rcj_';

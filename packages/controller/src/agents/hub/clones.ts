@@ -1,8 +1,8 @@
 import type { HostName } from '@rolecall/protocol';
 import { cloneProblem } from '@rolecall/protocol/clone-text';
-import { recordDeed } from '../../store/audit.ts';
-import { forgetClones, recordClones } from '../../store/clones.ts';
-import { commit, type StoreWrite } from '../../store/commit.ts';
+import { recordDeed } from '../../store/access/audit.ts';
+import { commit, type StoreWrite } from '../../store/core/commit.ts';
+import { forgetClones, recordClones } from '../../store/hosts/clones.ts';
 import type { HubOptions } from './options.ts';
 
 /** A rejected agent retries within a minute. If there has been no retry for this long, only one machine is left. */

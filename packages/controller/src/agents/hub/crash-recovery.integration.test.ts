@@ -1,5 +1,5 @@
-import { addCommand } from '../../store/commands.ts';
-import { commit } from '../../store/commit.ts';
+import { addCommand } from '../../store/commands/commands.ts';
+import { commit } from '../../store/core/commit.ts';
 import { runScript } from '../../store/testing/for-tests.ts';
 import { ControllerProcess } from '../../testing/controller-process.ts';
 import { enrolled, HELLO, RawAgentConnection } from '../../testing/live-agent.ts';

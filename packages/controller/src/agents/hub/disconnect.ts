@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { HostName } from '@rolecall/protocol';
-import type { StoreWrite } from '../../store/commit.ts';
-import { recordDisconnected } from '../../store/connection-events.ts';
-import { recordLastSeen } from '../../store/hosts.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
+import { recordDisconnected } from '../../store/hosts/connection-events.ts';
+import { recordLastSeen } from '../../store/hosts/hosts.ts';
 import type { Link } from './link.ts';
 
 /** Time that agents get to disconnect after `goAway`, before their sockets are terminated. */

@@ -7,18 +7,18 @@ import {
   REVISION_OF_SOURCES,
   type ToAgentOf,
 } from '@rolecall/protocol';
-import { markMismatch } from '../../store/applied-state.ts';
-import { recordDeed } from '../../store/audit.ts';
-import { afterCommit, type StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { detailsHashOf } from '../../store/details.ts';
-import { factsHashOf } from '../../store/facts.ts';
-import { enrolledAt, recordHostConnection } from '../../store/hosts.ts';
-import type { Decide } from '../../store/intake.ts';
-import { isSuccessorTerm, recordHostTerm, restoredTerm } from '../../store/leases.ts';
-import { packagesHashOf } from '../../store/packages.ts';
-import type { Mark } from '../../store/report-marks.ts';
-import { sourcesHashOf } from '../../store/source-packages.ts';
+import { recordDeed } from '../../store/access/audit.ts';
+import { markMismatch } from '../../store/applied/applied-state.ts';
+import { afterCommit, type StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import type { Decide } from '../../store/core/intake.ts';
+import { detailsHashOf } from '../../store/facts/details.ts';
+import { factsHashOf } from '../../store/facts/facts.ts';
+import { packagesHashOf } from '../../store/facts/packages.ts';
+import { sourcesHashOf } from '../../store/facts/source-packages.ts';
+import { enrolledAt, recordHostConnection } from '../../store/hosts/hosts.ts';
+import type { Mark } from '../../store/hosts/report-marks.ts';
+import { isSuccessorTerm, recordHostTerm, restoredTerm } from '../../store/runs/leases.ts';
 import { CLOSE } from './close-code.ts';
 import type { Link } from './link.ts';
 import type { Pace } from './pace.ts';

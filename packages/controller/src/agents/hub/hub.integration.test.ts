@@ -1,5 +1,5 @@
 import { type HostName, REVISION } from '@rolecall/protocol';
-import { findHost } from '../../store/hosts.ts';
+import { findHost } from '../../store/hosts/hosts.ts';
 import { enrolled, HELLO, RawAgentConnection } from '../../testing/live-agent.ts';
 import { type ClientCredentials, LiveController } from '../../testing/live-controller.ts';
 

@@ -1,7 +1,7 @@
 import type { HostName } from '@rolecall/protocol';
 import type { Logger } from 'pino';
 import type { Audit } from '../../store/audit-log/audit.ts';
-import type { Database } from '../../store/database.ts';
+import type { Database } from '../../store/core/database.ts';
 import type { SmallCatalog } from './inline-catalog.ts';
 import type { Renew } from './link.ts';
 

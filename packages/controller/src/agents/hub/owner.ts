@@ -1,6 +1,6 @@
 import { AssignmentId, type HostName, partsOfAssignment, partsOfInstance, type Report } from '@rolecall/protocol';
-import { hostOfCommand } from '../../store/commands.ts';
-import type { Database } from '../../store/database.ts';
+import { hostOfCommand } from '../../store/commands/commands.ts';
+import type { Database } from '../../store/core/database.ts';
 
 /**
  * Returns the host that was assigned the work in a report, or undefined for an unknown command. Only that host may

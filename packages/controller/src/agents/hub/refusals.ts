@@ -1,7 +1,7 @@
 import type { HostName } from '@rolecall/protocol';
 import type { Logger } from 'pino';
 import type { Audit } from '../../store/audit-log/audit.ts';
-import { isStoreClosed } from '../../store/engine.ts';
+import { isStoreClosed } from '../../store/core/engine.ts';
 import { CLOSE } from './close-code.ts';
 import type { Link } from './link.ts';
 import { Refusal } from './refusal.ts';

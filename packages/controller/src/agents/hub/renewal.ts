@@ -1,6 +1,6 @@
 import type { FromAgentOf } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { isStoreClosed } from '../../store/engine.ts';
+import { isStoreClosed } from '../../store/core/engine.ts';
 import { CLOSE } from './close-code.ts';
 import type { Link } from './link.ts';
 import { Refusal } from './refusal.ts';

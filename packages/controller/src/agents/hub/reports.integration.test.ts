@@ -1,8 +1,8 @@
 import { Readable } from 'node:stream';
 import { encodeOutput, type HostName, type OutputChunk, type RunId } from '@rolecall/protocol';
-import { addCommand } from '../../store/commands.ts';
-import { commit } from '../../store/commit.ts';
-import { readOutput } from '../../store/output.ts';
+import { addCommand } from '../../store/commands/commands.ts';
+import { readOutput } from '../../store/commands/output.ts';
+import { commit } from '../../store/core/commit.ts';
 import { takeLease } from '../../store/testing/take-lease.ts';
 import { enrolled, HELLO, RawAgentConnection } from '../../testing/live-agent.ts';
 import { type ClientCredentials, LiveController } from '../../testing/live-controller.ts';

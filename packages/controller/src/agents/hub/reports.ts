@@ -1,9 +1,9 @@
 import type { HostName, Report } from '@rolecall/protocol';
 import type { HubListener } from '../../contract/hub.ts';
-import type { StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import type { Decide } from '../../store/intake.ts';
-import { type Mark, markOf, setMark } from '../../store/report-marks.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import type { Decide } from '../../store/core/intake.ts';
+import { type Mark, markOf, setMark } from '../../store/hosts/report-marks.ts';
 import { CLOSE } from './close-code.ts';
 import type { Link } from './link.ts';
 import { ownerOfReport } from './owner.ts';

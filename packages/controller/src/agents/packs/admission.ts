@@ -11,10 +11,10 @@ import type { Logger } from 'pino';
 import type { Blobs } from '../../content/blobs/blobs.ts';
 import { Mutex } from '../../mutex.ts';
 import type { HostCa } from '../../pki/ca/host-ca.ts';
-import { recordDeed } from '../../store/audit.ts';
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { findPack, listPacks, nextListAt, recordPackList, setPackState } from '../../store/packs.ts';
+import { recordDeed } from '../../store/access/audit.ts';
+import { findPack, listPacks, nextListAt, recordPackList, setPackState } from '../../store/content/packs.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
 import type { AgentHub } from '../hub/hub.ts';
 
 interface Parts {

@@ -5,9 +5,9 @@ import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { z } from 'zod';
 import type { BlobGrants } from '../../contract/hub.ts';
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { addPack, packMadeFrom } from '../../store/packs.ts';
+import { addPack, packMadeFrom } from '../../store/content/packs.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
 
 /** A provider as bundled by the CLI. */
 const BundledProvider = z.strictObject({

@@ -1,7 +1,7 @@
 import type { KindName, PackRow, RoleDocument, Sha256, SiteDocument } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Services } from '../../contract/services.ts';
-import { findPack } from '../../store/packs.ts';
+import { findPack } from '../../store/content/packs.ts';
 import { packFor } from './compose.ts';
 
 /** The packs for the kinds that a site's roles provide, keyed by kind. */

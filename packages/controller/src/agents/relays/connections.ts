@@ -2,7 +2,7 @@ import type { X509Certificate } from 'node:crypto';
 import type { Logger } from 'pino';
 import type { WebSocket } from 'ws';
 import type { HostCa } from '../../pki/ca/host-ca.ts';
-import type { StoredRelay } from '../../store/relays.ts';
+import type { StoredRelay } from '../../store/hosts/relays.ts';
 import { currentAddresses } from '../hub/addresses.ts';
 import { CLOSE } from '../hub/close-code.ts';
 import type { HubOptions } from '../hub/options.ts';

@@ -4,10 +4,10 @@ import type { z } from 'zod';
 import type { HostCa } from '../../pki/ca/host-ca.ts';
 import { relayUri } from '../../pki/ca/issue.ts';
 import { pinOf, readPublicKey } from '../../pki/ca/key.ts';
-import { recordDeed } from '../../store/audit.ts';
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { claimRelay, listRelays, type StoredRelay } from '../../store/relays.ts';
+import { recordDeed } from '../../store/access/audit.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { claimRelay, listRelays, type StoredRelay } from '../../store/hosts/relays.ts';
 import { hashOfToken } from '../enroll/tokens.ts';
 import { JoinRequest, type JoinResponse } from './messages.ts';
 

@@ -1,8 +1,8 @@
 import type { ShellEvent, ShellHeld } from '@rolecall/protocol';
 import { advanceShellPosition } from '@rolecall/protocol/shell-held';
 import type { Hub } from '../../contract/hub.ts';
-import type { Database } from '../../store/database.ts';
-import { shellOf } from '../../store/shells.ts';
+import { shellOf } from '../../store/commands/shells.ts';
+import type { Database } from '../../store/core/database.ts';
 import type { OpenShell } from './open-shell.ts';
 import { endOf, shellEventsAfter } from './shell-events.ts';
 

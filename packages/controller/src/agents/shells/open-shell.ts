@@ -1,5 +1,5 @@
 import type { ShellHeld, TerminalSize, ToAgentOf } from '@rolecall/protocol';
-import type { StoredShell } from '../../store/shells.ts';
+import type { StoredShell } from '../../store/commands/shells.ts';
 import type { ShellInputBuffer } from './input-buffer.ts';
 
 /** How long a shell survives with no client attached. Without a terminal, only long enough for a reconnect. */

@@ -1,7 +1,7 @@
 import type { OutputStream, ShellEvent, ShellHeld } from '@rolecall/protocol';
-import type { Database } from '../../store/database.ts';
-import { outputAfter } from '../../store/output.ts';
-import { type StoredShell, type StoredSize, sizesAfter } from '../../store/shells.ts';
+import { outputAfter } from '../../store/commands/output.ts';
+import { type StoredShell, type StoredSize, sizesAfter } from '../../store/commands/shells.ts';
+import type { Database } from '../../store/core/database.ts';
 
 /** Number of output chunks read per query. */
 const PAGE_SIZE = 32;

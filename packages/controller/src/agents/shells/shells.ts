@@ -14,11 +14,11 @@ import type { Caller } from '../../contract/handler.ts';
 import type { HubListener } from '../../contract/hub.ts';
 import type { Services } from '../../contract/services.ts';
 import { whyOffline } from '../../contract/why-offline.ts';
-import { recordDeed } from '../../store/audit.ts';
-import { addCommand, endCommand } from '../../store/commands.ts';
-import { afterCommit, commit, type StoreWrite } from '../../store/commit.ts';
-import { findHost } from '../../store/hosts.ts';
-import { addShell, addShellSize, openShells, sizesAfter } from '../../store/shells.ts';
+import { recordDeed } from '../../store/access/audit.ts';
+import { addCommand, endCommand } from '../../store/commands/commands.ts';
+import { addShell, addShellSize, openShells, sizesAfter } from '../../store/commands/shells.ts';
+import { afterCommit, commit, type StoreWrite } from '../../store/core/commit.ts';
+import { findHost } from '../../store/hosts/hosts.ts';
 import { ShellInputBuffer } from './input-buffer.ts';
 import { OpenShell } from './open-shell.ts';
 

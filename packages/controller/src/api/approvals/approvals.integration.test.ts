@@ -2,7 +2,7 @@ import { jest } from '@jest/globals';
 import type { HostName, RunId, Sha256 } from '@rolecall/protocol';
 import { refuseUnapproved } from '../../auth/operators/needs-approval.ts';
 import type { Caller } from '../../contract/handler.ts';
-import { createdOf } from '../../store/runs.ts';
+import { createdOf } from '../../store/runs/runs.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { all } from '../../testing/controller.ts';
 import { Plans } from '../sites/plans.ts';

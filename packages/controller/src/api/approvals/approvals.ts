@@ -2,15 +2,15 @@ import type { Approval, Input, RunEventOf, RunId, Sha256 } from '@rolecall/proto
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Caller, Handlers } from '../../contract/handler.ts';
 import { refuseDriftCheck, titleOfApproval } from '../../run/prepare/start.ts';
-import { appliedStates } from '../../store/applied-state.ts';
-import { approvalOf, askApproval, listApprovals, settleApproval } from '../../store/approvals.ts';
-import { recordDeed } from '../../store/audit.ts';
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { instancesBefore } from '../../store/deployments.ts';
-import { lastWriters } from '../../store/partial-writes.ts';
-import { graphNodes } from '../../store/run-event-queries.ts';
-import { createdOf } from '../../store/runs.ts';
+import { approvalOf, askApproval, listApprovals, settleApproval } from '../../store/access/approvals.ts';
+import { recordDeed } from '../../store/access/audit.ts';
+import { appliedStates } from '../../store/applied/applied-state.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { lastWriters } from '../../store/instances/partial-writes.ts';
+import { graphNodes } from '../../store/runs/run-event-queries.ts';
+import { createdOf } from '../../store/runs/runs.ts';
+import { instancesBefore } from '../../store/versions/deployments.ts';
 import type { Plans } from '../sites/plans.ts';
 
 /** How long a request stays open for approval, in milliseconds. */

@@ -1,8 +1,8 @@
 import type { Facts, FollowedHosts, HostId, HostName, Sha256 } from '@rolecall/protocol';
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { putFacts } from '../../store/facts.ts';
-import { enrolHost, recordHostConnection, revokeHost } from '../../store/hosts.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { putFacts } from '../../store/facts/facts.ts';
+import { enrolHost, recordHostConnection, revokeHost } from '../../store/hosts/hosts.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import { followHosts } from './follow.ts';
 import type { HostParts } from './row.ts';

@@ -13,8 +13,8 @@ import {
   selected,
   viewHosts,
 } from '../../query/select.ts';
-import { type HostProblems, hostProblems } from '../../store/host-health.ts';
-import { hostChangeCursor, listHosts, touchedSince } from '../../store/hosts.ts';
+import { type HostProblems, hostProblems } from '../../store/hosts/host-health.ts';
+import { hostChangeCursor, listHosts, touchedSince } from '../../store/hosts/hosts.ts';
 import { nextTurn, TURN_MS } from '../../time-slicing.ts';
 import { type HostParts, ROW_PATHS, type RowBuilder, rowBuilder } from './row.ts';
 

@@ -3,8 +3,8 @@ import type { Services } from '../../contract/services.ts';
 import type { CertificateNotes } from '../../pki/renewal/notes.ts';
 import type { HostView } from '../../query/select.ts';
 import { isOtherRelease } from '../../release.ts';
-import { certificateExpiries } from '../../store/certificates.ts';
-import { readHealth } from '../../store/host-health.ts';
+import { certificateExpiries } from '../../store/hosts/certificates.ts';
+import { readHealth } from '../../store/hosts/host-health.ts';
 
 /** Dependencies for describing hosts. */
 export interface HostParts extends Pick<Services, 'database' | 'hub'> {

@@ -1,10 +1,10 @@
 import type { HostId, HostName, InstanceId, RunEvent, RunId, Sha256 } from '@rolecall/protocol';
-import { noteApplied } from '../../store/applied.ts';
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { enrolHost } from '../../store/hosts.ts';
-import { beginWrites } from '../../store/partial-writes.ts';
-import { appendEvents, createRun } from '../../store/runs.ts';
+import { noteApplied } from '../../store/applied/applied.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { enrolHost } from '../../store/hosts/hosts.ts';
+import { beginWrites } from '../../store/instances/partial-writes.ts';
+import { appendEvents, createRun } from '../../store/runs/runs.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import type { HostParts } from './row.ts';
 import { HostDetailsReader } from './show.ts';

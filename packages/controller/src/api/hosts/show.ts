@@ -2,11 +2,11 @@ import type { HostDrift, HostInstance, HostName, InstanceId, Outcome, Output, Ru
 import { flatMapAsync } from '../../async-arrays.ts';
 import { loadPaths, viewHosts } from '../../query/select.ts';
 import { siteDrift } from '../../run/drift/drift.ts';
-import { appliedOn } from '../../store/applied.ts';
-import { enrolledAt } from '../../store/hosts.ts';
-import { instanceFailures } from '../../store/instance-failures.ts';
-import { partialWrites } from '../../store/partial-writes.ts';
-import { endOf, findRun } from '../../store/runs.ts';
+import { appliedOn } from '../../store/applied/applied.ts';
+import { enrolledAt } from '../../store/hosts/hosts.ts';
+import { instanceFailures } from '../../store/instances/instance-failures.ts';
+import { partialWrites } from '../../store/instances/partial-writes.ts';
+import { endOf, findRun } from '../../store/runs/runs.ts';
 import { type HostParts, ROW_PATHS, rowBuilder } from './row.ts';
 
 /** Maximum number of instance outcomes to cache. */

@@ -1,12 +1,12 @@
 import type { Facts, HostEvent, HostId, HostName, InstanceId, RunId, Sha256 } from '@rolecall/protocol';
-import { recordAppliedChange } from '../../store/changes.ts';
-import { addCommand, endCommand } from '../../store/commands.ts';
-import { commit } from '../../store/commit.ts';
-import { recordDisconnected } from '../../store/connection-events.ts';
-import type { Database } from '../../store/database.ts';
-import { putFacts } from '../../store/facts.ts';
-import { enrolHost, recordHostConnection } from '../../store/hosts.ts';
-import { createRun } from '../../store/runs.ts';
+import { recordAppliedChange } from '../../store/changes/changes.ts';
+import { addCommand, endCommand } from '../../store/commands/commands.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { putFacts } from '../../store/facts/facts.ts';
+import { recordDisconnected } from '../../store/hosts/connection-events.ts';
+import { enrolHost, recordHostConnection } from '../../store/hosts/hosts.ts';
+import { createRun } from '../../store/runs/runs.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import { timelineOf } from './timeline.ts';
 

@@ -1,11 +1,11 @@
 import type { Access, HostEvent, HostEventKind, HostName, Input, Json, Output } from '@rolecall/protocol';
 import { flatMapAsync } from '../../async-arrays.ts';
-import { commandsOn, type StoredCommand } from '../../store/commands.ts';
-import { connectionEventsOf, type Span } from '../../store/connection-events.ts';
-import type { Database } from '../../store/database.ts';
-import { differencesOn, type StoredChange } from '../../store/fact-history.ts';
+import { changesOn } from '../../store/changes/host-changes.ts';
+import { commandsOn, type StoredCommand } from '../../store/commands/commands.ts';
+import type { Database } from '../../store/core/database.ts';
 import { isRealChange } from '../../store/fact-values/difference.ts';
-import { changesOn } from '../../store/host-changes.ts';
+import { differencesOn, type StoredChange } from '../../store/facts/fact-history.ts';
+import { connectionEventsOf, type Span } from '../../store/hosts/connection-events.ts';
 
 /** Maximum number of fact changes per event. A package upgrade can change hundreds. */
 const MAX_CHANGES = 50;

@@ -1,7 +1,7 @@
 import type { FailedRun, RunRow } from '@rolecall/protocol';
-import { unresolvedRuns, workOf } from '../../store/instance-failures.ts';
-import type { Reader } from '../../store/reader.ts';
-import { failedSince, findRun } from '../../store/runs.ts';
+import type { Reader } from '../../store/core/reader.ts';
+import { unresolvedRuns, workOf } from '../../store/instances/instance-failures.ts';
+import { failedSince, findRun } from '../../store/runs/runs.ts';
 
 const DAY_MS = 86_400_000;
 

@@ -4,7 +4,7 @@ import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { filterAsync } from '../../async-arrays.ts';
 import { uploadingHost } from '../../auth/operators/backups.ts';
 import type { Limited } from '../../auth/operators/visibility.ts';
-import { type Artifact, artifactOf, uploadOf } from '../../store/artifacts.ts';
+import { type Artifact, artifactOf, uploadOf } from '../../store/content/artifacts.ts';
 
 /** Files added by operators are visible to all operators. Backups belong to the host that created them. */
 function isVisible(artifact: Pick<Artifact, 'operator'> | undefined, { reach }: Limited): boolean {

@@ -5,7 +5,7 @@ import type { Operator } from '../../auth/operators/operators.ts';
 import { reachOf } from '../../auth/operators/reach.ts';
 import { Rights, scopesFor } from '../../auth/operators/rights.ts';
 import type { Caller } from '../../contract/handler.ts';
-import type { Database } from '../../store/database.ts';
+import type { Database } from '../../store/core/database.ts';
 import { formatInputError } from '../input-errors.ts';
 import type { AllHandlers } from '../parts.ts';
 import { filterOutput } from './filter-output.ts';

@@ -1,7 +1,7 @@
 import { api, type Grant, type HostName } from '@rolecall/protocol';
 import fc from 'fast-check';
-import { addCommand } from '../../store/commands.ts';
-import { commit } from '../../store/commit.ts';
+import { addCommand } from '../../store/commands/commands.ts';
+import { commit } from '../../store/core/commit.ts';
 import { enrolled } from '../../testing/live-agent.ts';
 import { errorInResponse, LiveController } from '../../testing/live-controller.ts';
 import { HOST_LIMITS } from './host-limits.ts';

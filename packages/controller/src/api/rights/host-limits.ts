@@ -8,7 +8,7 @@ import { reachOf } from '../../auth/operators/reach.ts';
 import { checkRun, hostsOfSite, type Limited, seesRun, siteSeenBy } from '../../auth/operators/visibility.ts';
 import type { Handler } from '../../contract/handler.ts';
 import { targetsOf } from '../../run/drift/targets.ts';
-import { findHost } from '../../store/hosts.ts';
+import { findHost } from '../../store/hosts/hosts.ts';
 import { nextTurn, TURN_MS } from '../../time-slicing.ts';
 import { checkNotForeignBackup, visibleArtifactList, visibleArtifacts } from './artifact-limits.ts';
 import { onPlan, onRun, onShell } from './record-limits.ts';

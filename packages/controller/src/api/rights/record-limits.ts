@@ -1,6 +1,6 @@
 import type { RunId } from '@rolecall/protocol';
 import { checkRun, type Limited } from '../../auth/operators/visibility.ts';
-import { shellOf } from '../../store/shells.ts';
+import { shellOf } from '../../store/commands/shells.ts';
 
 /** Requires access to all hosts of the run. */
 export const onRun = async <I extends { readonly run: RunId }, A>(

@@ -1,7 +1,7 @@
 import type { Grant, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import type { Database } from '../../store/database.ts';
-import { createdOf } from '../../store/runs.ts';
+import type { Database } from '../../store/core/database.ts';
+import { createdOf } from '../../store/runs/runs.ts';
 
 interface Subject {
   readonly name?: string;

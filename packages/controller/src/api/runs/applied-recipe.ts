@@ -4,7 +4,7 @@ import type { PlanDeps } from '../../plan/deps.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
 import { appliedSiteForRecipe } from '../../run/prepare/recipe-site.ts';
 import { PLAN_DEFAULTS } from '../../run/unattended/runs.ts';
-import { appliedStates, sitesOnHosts } from '../../store/applied-state.ts';
+import { appliedStates, sitesOnHosts } from '../../store/applied/applied-state.ts';
 
 /** Returns the request that plans a runbook, backup or drill from the applied version of its site. */
 export async function appliedRecipe(

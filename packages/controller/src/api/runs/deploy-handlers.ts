@@ -7,13 +7,13 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { allScopes } from '../../auth/operators/rights.ts';
 import type { Caller, Handler, Handlers } from '../../contract/handler.ts';
 import { contentOf, type PlanDeps } from '../../plan/deps.ts';
-import { type SourceApply, withinOf } from '../../plan/site-version.ts';
+import { type SourceApply, withinOf } from '../../plan/history/site-version.ts';
 import { settingsOf } from '../../run/rollout/settings.ts';
 import { PLAN_DEFAULTS } from '../../run/unattended/runs.ts';
 import { renamesRevertedBy } from '../../run/versions/reverted-renames.ts';
-import type { Database } from '../../store/database.ts';
+import type { Database } from '../../store/core/database.ts';
 import { followedSites } from '../../store/records.ts';
-import { createdOf } from '../../store/runs.ts';
+import { createdOf } from '../../store/runs/runs.ts';
 import { deployedVersions, versionHistory, visibleVersions } from './deployed-versions.ts';
 
 async function versionOf(database: Database, run: RunId): Promise<SourceApply> {

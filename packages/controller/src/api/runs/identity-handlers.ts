@@ -2,10 +2,15 @@ import type { Input } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
-import { recordDeed } from '../../store/audit.ts';
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { allIdentities, forgetIdentity, type Identity, markIdentityForRestore } from '../../store/identities.ts';
+import { recordDeed } from '../../store/access/audit.ts';
+import {
+  allIdentities,
+  forgetIdentity,
+  type Identity,
+  markIdentityForRestore,
+} from '../../store/applied/identities.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
 
 /** API handlers for members' identity files. */
 export const identityHandlers = ({ database, secrets }: Services): Handlers<'identity.list' | 'identity.settle'> => ({

@@ -3,12 +3,12 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { jobId } from '@rolecall/protocol/id-parts';
 import type { Handlers } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
-import { recordDeed } from '../../store/audit.ts';
-import { commit, decideWrites } from '../../store/commit.ts';
-import { type JobRecord, jobRecords, recordJobEnd } from '../../store/jobs.ts';
-import { breakLock, dropKept, type HeldLock, heldLocks } from '../../store/locks.ts';
-import type { Reader } from '../../store/reader.ts';
-import { findRun } from '../../store/runs.ts';
+import { recordDeed } from '../../store/access/audit.ts';
+import { type JobRecord, jobRecords, recordJobEnd } from '../../store/applied/jobs.ts';
+import { commit, decideWrites } from '../../store/core/commit.ts';
+import type { Reader } from '../../store/core/reader.ts';
+import { breakLock, dropKept, type HeldLock, heldLocks } from '../../store/runs/locks.ts';
+import { findRun } from '../../store/runs/runs.ts';
 
 /** API handlers for jobs and locks. */
 export const jobHandlers = ({

@@ -3,7 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { PlanDeps } from '../../plan/deps.ts';
 import type { Reach } from '../../query/reach.ts';
-import { appliedStates, newestFirst, sitesOnHosts } from '../../store/applied-state.ts';
+import { appliedStates, newestFirst, sitesOnHosts } from '../../store/applied/applied-state.ts';
 import { summariseHosts } from '../sites/host-summary.ts';
 
 const MAX_CACHED_BUNDLES = 1_000;

@@ -4,8 +4,8 @@ import type { Handler, Handlers } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
 import { existing, hostsOf } from '../../run/prepare/start.ts';
 import type { Runs } from '../../run/runs.ts';
-import { recordDeed } from '../../store/audit.ts';
-import { createdOf } from '../../store/runs.ts';
+import { recordDeed } from '../../store/access/audit.ts';
+import { createdOf } from '../../store/runs/runs.ts';
 import { appliedRecipe } from './applied-recipe.ts';
 
 /** API methods for runbooks. They accept no code, so they are safe for an operator who may do nothing else. */

@@ -13,7 +13,7 @@ import {
   withScopes,
 } from '../../plan/index.ts';
 import { runPreflight } from '../../plan/preflight/index.ts';
-import { refreshSecrets } from '../../plan/refresh-secrets.ts';
+import { refreshSecrets } from '../../plan/secrets/refresh-secrets.ts';
 import { checkStoredPreflight } from '../../run/prepare/before-apply.ts';
 import { checkRollouts } from '../../run/prepare/plan-rollouts.ts';
 import { appliedSiteForRecipe } from '../../run/prepare/recipe-site.ts';

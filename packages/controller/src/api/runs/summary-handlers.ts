@@ -7,10 +7,10 @@ import { seesRun } from '../../auth/operators/visibility.ts';
 import type { Caller, Handlers } from '../../contract/handler.ts';
 import { realSiteName } from '../../plan/recipe/drill.ts';
 import { existing } from '../../run/prepare/start.ts';
-import type { Database } from '../../store/database.ts';
-import { lastBackupRuns } from '../../store/recipe-runs.ts';
-import { controlEvents, countChangesByRun, countEvents, instanceResults } from '../../store/run-summaries.ts';
-import { findRun, listRuns } from '../../store/runs.ts';
+import type { Database } from '../../store/core/database.ts';
+import { lastBackupRuns } from '../../store/runs/recipe-runs.ts';
+import { controlEvents, countChangesByRun, countEvents, instanceResults } from '../../store/runs/run-summaries.ts';
+import { findRun, listRuns } from '../../store/runs/runs.ts';
 import type { RecipeUses } from './recipe-uses.ts';
 
 const MAX_RUNS = 20_000;

@@ -1,7 +1,7 @@
 import type { RunId, Waiting } from '@rolecall/protocol';
 import { RunSnapshots } from '../../run/state/snapshots.ts';
 import { emptyState, reduce } from '../../run/state/state.ts';
-import { eventsOf } from '../../store/runs.ts';
+import { eventsOf } from '../../store/runs/runs.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { all, until } from '../../testing/controller.ts';
 import { waitsIn } from './waits.ts';

@@ -5,7 +5,7 @@ import { EMPTY_ENVIRONMENT } from '../../run/schedule/environment.ts';
 import { waitsOf } from '../../run/schedule/gates/gates.ts';
 import { RoundIndex } from '../../run/schedule/round-index.ts';
 import type { RunSnapshots } from '../../run/state/snapshots.ts';
-import { locksHeldByOthers } from '../../store/locks.ts';
+import { locksHeldByOthers } from '../../store/runs/locks.ts';
 import { mapInTimeSlices } from '../../time-slicing.ts';
 
 /** Returns a run's waiting instances, grouped by what they are waiting for. */

@@ -2,7 +2,7 @@ import type { HostName, Period, Sha256, SiteDocument, UseName } from '@rolecall/
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { checkedSites, targetsOf } from '../../run/drift/targets.ts';
 import { settingsOf } from '../../run/rollout/settings.ts';
-import type { Database } from '../../store/database.ts';
+import type { Database } from '../../store/core/database.ts';
 
 export type SiteOf = (bundle: Sha256) => Promise<SiteDocument>;
 

@@ -2,9 +2,9 @@ import type { Output, RunEventOf, RunId, RunRow } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Hub } from '../../contract/hub.ts';
-import { appliedSince } from '../../store/applied.ts';
-import type { Database } from '../../store/database.ts';
-import { applyOf, createdOf, endedRuns, findRun } from '../../store/runs.ts';
+import { appliedSince } from '../../store/applied/applied.ts';
+import type { Database } from '../../store/core/database.ts';
+import { applyOf, createdOf, endedRuns, findRun } from '../../store/runs/runs.ts';
 import { summariseHosts } from './host-summary.ts';
 import { type ReadPlan, readPlan } from './read-plan.ts';
 

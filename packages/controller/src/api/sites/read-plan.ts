@@ -2,8 +2,8 @@ import type { Fault, HostName, InstanceId, PlanPage, RunEvent, RunEventOf, RunId
 import { canonical } from '@rolecall/protocol/canonical';
 import { jobOf, partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
 import { PlanDigest } from '../../run/state/plan-digest.ts';
-import type { Database } from '../../store/database.ts';
-import { eventsOf } from '../../store/runs.ts';
+import type { Database } from '../../store/core/database.ts';
+import { eventsOf } from '../../store/runs/runs.ts';
 import { nextTurn } from '../../time-slicing.ts';
 import { FoldedChanges } from './fold-changes.ts';
 import { summariseHosts } from './host-summary.ts';

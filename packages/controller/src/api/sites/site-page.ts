@@ -13,12 +13,17 @@ import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Hub } from '../../contract/hub.ts';
 import { siteDrift } from '../../run/drift/drift.ts';
 import { checkedSites } from '../../run/drift/targets.ts';
-import { appliedEdges } from '../../store/applied.ts';
-import { countMismatches } from '../../store/applied-state.ts';
-import type { Database } from '../../store/database.ts';
-import { driftCacheKey } from '../../store/drift-results.ts';
-import { instanceFailures, isBroken, type UnresolvedRun, unresolvedRuns } from '../../store/instance-failures.ts';
-import { findRun, latestOfSites, listRuns, siteRunsCacheKey } from '../../store/runs.ts';
+import { appliedEdges } from '../../store/applied/applied.ts';
+import { countMismatches } from '../../store/applied/applied-state.ts';
+import { driftCacheKey } from '../../store/applied/drift-results.ts';
+import type { Database } from '../../store/core/database.ts';
+import {
+  instanceFailures,
+  isBroken,
+  type UnresolvedRun,
+  unresolvedRuns,
+} from '../../store/instances/instance-failures.ts';
+import { findRun, latestOfSites, listRuns, siteRunsCacheKey } from '../../store/runs/runs.ts';
 import { summariseHosts } from './host-summary.ts';
 
 /** A safety limit, well above any realistic number. */

@@ -1,8 +1,8 @@
 import assert from 'node:assert';
 import type { Change, HostName, InstanceId, RunId, Sha256 } from '@rolecall/protocol';
-import { noteApplied } from '../../store/applied.ts';
-import { commit } from '../../store/commit.ts';
-import { appendEvents, createdOf, createRun } from '../../store/runs.ts';
+import { noteApplied } from '../../store/applied/applied.ts';
+import { commit } from '../../store/core/commit.ts';
+import { appendEvents, createdOf, createRun } from '../../store/runs/runs.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { FoldedChanges } from './fold-changes.ts';
 import { summariseHosts } from './host-summary.ts';

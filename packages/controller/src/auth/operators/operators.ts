@@ -4,8 +4,6 @@ import { join } from 'node:path';
 import type { Access, Grant } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { unlessDiskFull } from '../../disk-full.ts';
-import { commit, decideWrites, type StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
 import {
   addOperator,
   operatorNamed,
@@ -14,8 +12,10 @@ import {
   revokeOperator,
   type StoredOperator,
   setGrants,
-} from '../../store/operators.ts';
-import { writeDurably } from '../../store/write-file.ts';
+} from '../../store/access/operators.ts';
+import { commit, decideWrites, type StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { writeDurably } from '../../store/disk/write-file.ts';
 import { highest } from './access.ts';
 
 /** An authenticated user of the API. */

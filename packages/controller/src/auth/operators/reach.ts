@@ -6,8 +6,8 @@ import type { Expression } from '../../query/expression.ts';
 import { pathNodesIn } from '../../query/path-nodes.ts';
 import type { Reach } from '../../query/reach.ts';
 import { checkedQuery, untypedQuery } from '../../query/select.ts';
-import type { Database } from '../../store/database.ts';
-import { listHosts } from '../../store/hosts.ts';
+import type { Database } from '../../store/core/database.ts';
+import { listHosts } from '../../store/hosts/hosts.ts';
 import { actionOf } from './actions.ts';
 
 type Labels = Readonly<Record<string, string>>;

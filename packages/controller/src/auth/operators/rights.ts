@@ -1,7 +1,7 @@
 import type { Grant, RunScope } from '@rolecall/protocol';
 import { coversEverything, coversSecret, listsMethod, readsFiles, runsCode } from '@rolecall/protocol/grant-rights';
 import type { Reach } from '../../query/reach.ts';
-import type { Database } from '../../store/database.ts';
+import type { Database } from '../../store/core/database.ts';
 import { reachOf } from './reach.ts';
 
 /** Returns the scope for sites that an operator submits, or none if nothing limits them. */

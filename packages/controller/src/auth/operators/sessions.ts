@@ -3,8 +3,6 @@ import type { SessionRow } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { unlessDiskFull } from '../../disk-full.ts';
-import { commit, type StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
 import {
   addSession,
   dropSession,
@@ -13,7 +11,9 @@ import {
   type StoredSession,
   sessionOf,
   touchSession,
-} from '../../store/sessions.ts';
+} from '../../store/access/sessions.ts';
+import { commit, type StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
 import { highest } from './access.ts';
 import { type GroupGrants, grantsOfGroups } from './groups.ts';
 import { LoginCodes } from './login-codes.ts';

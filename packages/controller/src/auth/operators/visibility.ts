@@ -2,9 +2,9 @@ import type { RunId, SiteRow } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Reach } from '../../query/reach.ts';
-import { appliedOf } from '../../store/applied.ts';
-import type { Database } from '../../store/database.ts';
-import { createdOf, findRun, hostsOfRun } from '../../store/runs.ts';
+import { appliedOf } from '../../store/applied/applied.ts';
+import type { Database } from '../../store/core/database.ts';
+import { createdOf, findRun, hostsOfRun } from '../../store/runs/runs.ts';
 
 /** An operator whose view is limited to some hosts. */
 export interface Limited {

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { generateX25519Identity } from 'age-encryption';
-import { writeDurably } from '../../store/write-file.ts';
+import { writeDurably } from '../../store/disk/write-file.ts';
 
 /**
  * Returns the age identity that decrypts this controller's secrets. It is created on first use, readable only by its

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { HostId, HostName } from '@rolecall/protocol';
 import { makeSealingKeys, openSealed } from '@rolecall/protocol/sealed-box';
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { enrolHost } from '../../store/hosts.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { enrolHost } from '../../store/hosts/hosts.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import { Secrets } from './secrets.ts';
 

@@ -4,12 +4,12 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { seal } from '@rolecall/protocol/sealed-box';
 import { Decrypter, Encrypter, identityToRecipient } from 'age-encryption';
 import type { SecretSealer } from '../../contract/hub.ts';
-import { commit, commitBatched, type StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { sealingKeyOf } from '../../store/hosts.ts';
+import { recordDelivery } from '../../store/access/secret-deliveries.ts';
+import { addVersion, ciphertextOf, currentSecrets, dropValues, lastVersion } from '../../store/access/secrets.ts';
+import { commit, commitBatched, type StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { sealingKeyOf } from '../../store/hosts/hosts.ts';
 import { importedSecrets } from '../../store/records.ts';
-import { recordDelivery } from '../../store/secret-deliveries.ts';
-import { addVersion, ciphertextOf, currentSecrets, dropValues, lastVersion } from '../../store/secrets.ts';
 import { ageIdentity } from './key-file.ts';
 
 /** Small enough that several sealed values fit in one message. */

@@ -1,10 +1,10 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { DRAFT, writeDurably } from '../../store/disk/write-file.ts';
 import { type KeyFiles, replaceKeyFiles } from '../../store/postgres/key-files.ts';
-import { DRAFT, writeDurably } from '../../store/write-file.ts';
 import { readIdentity } from './key-file.ts';
 
 // With PostgreSQL, the database holds the key files, and each controller keeps a copy in its data directory.

@@ -2,7 +2,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { SecretStore } from '../../contract/integrations.ts';
 import type { ExternalSecrets } from '../../contract/services.ts';
 import { Mutex } from '../../mutex.ts';
-import { recordDeed } from '../../store/audit.ts';
+import { recordDeed } from '../../store/access/audit.ts';
 import { readerOf } from './read-store.ts';
 import type { Secrets } from './secrets.ts';
 

@@ -3,6 +3,7 @@ import { artifactTitle } from '@rolecall/protocol/artifact-title';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { someAsync } from '../../async-arrays.ts';
 import { Mutex } from '../../mutex.ts';
+import { recordDeed } from '../../store/access/audit.ts';
 import {
   addArtifact,
   artifactOf,
@@ -17,10 +18,9 @@ import {
   unusedArtifacts,
   uploadOf,
   versionStored,
-} from '../../store/artifacts.ts';
-import { recordDeed } from '../../store/audit.ts';
-import { commit, decideWrites, type StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
+} from '../../store/content/artifacts.ts';
+import { commit, decideWrites, type StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
 import type { Blobs } from '../blobs/blobs.ts';
 import { heldBackups } from './held-backups.ts';
 import { PartialFiles } from './partial-files.ts';

@@ -6,8 +6,8 @@ import { Secrets } from '../../auth/secrets/secrets.ts';
 import { REQUIRED_KEYS } from '../../auth/secrets/shared-keys.ts';
 import { hasMatchingKey } from '../../pki/ca/key.ts';
 import { ServiceCa } from '../../pki/ca/service-ca.ts';
-import { requiredFiles } from '../../store/blobs.ts';
-import type { Database } from '../../store/database.ts';
+import { requiredFiles } from '../../store/content/blobs.ts';
+import type { Database } from '../../store/core/database.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import { isRestorable } from './manifest.ts';
 

@@ -1,5 +1,5 @@
-import type { StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
 import { followedSites, rotationRequests, rotations, schedules } from '../../store/records.ts';
 
 /**

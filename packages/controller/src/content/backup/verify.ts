@@ -1,7 +1,7 @@
 import { mkdtemp, open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { findDamage } from '../../store/integrity.ts';
+import { findDamage } from '../../store/disk/integrity.ts';
 import { largeTmpdir } from './large-tmpdir.ts';
 import type { BackupManifest } from './manifest.ts';
 import { discardPart, readBackup } from './read.ts';

@@ -4,8 +4,8 @@ import { open, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import type { StoreWrite } from '../../store/commit.ts';
-import { DRAFT, syncDirectory } from '../../store/write-file.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
+import { DRAFT, syncDirectory } from '../../store/disk/write-file.ts';
 
 type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import type { HostName, Sha256 } from '@rolecall/protocol';
-import type { Database } from '../../store/database.ts';
+import type { Database } from '../../store/core/database.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import { Blobs } from './blobs.ts';
 

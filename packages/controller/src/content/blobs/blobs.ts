@@ -4,7 +4,7 @@ import { type HostName, MAX_BLOB_BYTES, MAX_INLINE_CATALOG_BYTES, type Sha256 } 
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { filterAsync } from '../../async-arrays.ts';
 import type { BlobGrants, Needs } from '../../contract/hub.ts';
-import { recordCatalogArtifacts } from '../../store/artifacts.ts';
+import { recordCatalogArtifacts } from '../../store/content/artifacts.ts';
 import {
   blobRow,
   blobRowSize,
@@ -14,10 +14,10 @@ import {
   putBlobRow,
   unmarkBlob,
   unusedSince,
-} from '../../store/blobs.ts';
-import { commit, commitBatched, decideWrites, type StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import type { Reader } from '../../store/reader.ts';
+} from '../../store/content/blobs.ts';
+import { commit, commitBatched, decideWrites, type StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import type { Reader } from '../../store/core/reader.ts';
 import { BlobFiles } from './blob-files.ts';
 import { SharedBlobFiles } from './shared-blob-files.ts';
 

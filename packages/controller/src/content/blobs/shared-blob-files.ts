@@ -1,6 +1,6 @@
 import type { Sha256 } from '@rolecall/protocol';
-import { commit, type StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
+import { commit, type StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
 import {
   chunkedBlobs,
   dropChunks,

@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunId } from '@rolecall/protocol';
-import { appliedOf } from '../../store/applied.ts';
-import { findRun } from '../../store/runs.ts';
+import { appliedOf } from '../../store/applied/applied.ts';
+import { findRun } from '../../store/runs/runs.ts';
 import { all } from '../../testing/controller.ts';
 import { databaseBed, recipe } from '../../testing/database-bed.ts';
 import { FastClock, pruneFully } from '../../testing/pruning.ts';

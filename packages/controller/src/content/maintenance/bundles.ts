@@ -3,9 +3,9 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Sha256 } from '@rolecall/protocol';
 import { someAsync } from '../../async-arrays.ts';
-import { isArtifact } from '../../store/artifacts.ts';
-import { runSummariesAfter } from '../../store/references.ts';
-import { createdOf, openRuns } from '../../store/runs.ts';
+import { isArtifact } from '../../store/content/artifacts.ts';
+import { runSummariesAfter } from '../../store/retention/references.ts';
+import { createdOf, openRuns } from '../../store/runs/runs.ts';
 import { BATCH_ROWS, DAY_MS, type Pass, pause } from './pass.ts';
 
 const TRASH = '.trash';

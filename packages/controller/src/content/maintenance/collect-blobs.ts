@@ -1,7 +1,13 @@
 import type { Sha256 } from '@rolecall/protocol';
-import { blobHashesAfter, isGrantedOrNamed, markBlobUnused, unmarkBlob, unusedSince } from '../../store/blobs.ts';
-import { commit, type StoreWrite } from '../../store/commit.ts';
-import { eventTextsAfter } from '../../store/references.ts';
+import {
+  blobHashesAfter,
+  isGrantedOrNamed,
+  markBlobUnused,
+  unmarkBlob,
+  unusedSince,
+} from '../../store/content/blobs.ts';
+import { commit, type StoreWrite } from '../../store/core/commit.ts';
+import { eventTextsAfter } from '../../store/retention/references.ts';
 import { BATCH_ROWS, DAY_MS, type Pass, pause, removeMentioned, removeMentionedInState } from './pass.ts';
 
 const HASH = /[0-9a-f]{64}/g;

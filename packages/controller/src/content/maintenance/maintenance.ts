@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Output, Sha256 } from '@rolecall/protocol';
 import type { Logger } from 'pino';
-import { damagedStore } from '../../store/damage.ts';
+import { damagedStore } from '../../store/disk/damage.ts';
 import type { Pass } from './pass.ts';
 import { prune } from './prune.ts';
 import { StoreMonitor } from './store-monitor.ts';

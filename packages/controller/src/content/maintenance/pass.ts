@@ -1,5 +1,5 @@
-import type { Database } from '../../store/database.ts';
-import { stateTables, textsOf } from '../../store/references.ts';
+import type { Database } from '../../store/core/database.ts';
+import { stateTables, textsOf } from '../../store/retention/references.ts';
 import { nextTurn } from '../../time-slicing.ts';
 import type { Blobs } from '../blobs/blobs.ts';
 

@@ -1,11 +1,11 @@
 import type { RunId } from '@rolecall/protocol';
-import { appliedOf } from '../../store/applied.ts';
-import { approvalOf } from '../../store/approvals.ts';
-import { commit, decideWrites } from '../../store/commit.ts';
-import { dropRun } from '../../store/pruning.ts';
-import type { Reader } from '../../store/reader.ts';
-import { artifactVersions, type RunSummary, runSummariesAfter, runsInUse } from '../../store/references.ts';
-import { raiseRollbackLimit } from '../../store/retention.ts';
+import { approvalOf } from '../../store/access/approvals.ts';
+import { appliedOf } from '../../store/applied/applied.ts';
+import { commit, decideWrites } from '../../store/core/commit.ts';
+import type { Reader } from '../../store/core/reader.ts';
+import { dropRun } from '../../store/retention/pruning.ts';
+import { artifactVersions, type RunSummary, runSummariesAfter, runsInUse } from '../../store/retention/references.ts';
+import { raiseRollbackLimit } from '../../store/retention/retention.ts';
 import { TURN_MS } from '../../time-slicing.ts';
 import { BATCH_ROWS, DAY_MS, type Pass, pause, removeMentionedInState } from './pass.ts';
 import { findRollbackHistory } from './rollback-history.ts';

@@ -1,9 +1,10 @@
 import type { Output, Sha256 } from '@rolecall/protocol';
-import { dropGrants } from '../../store/blobs.ts';
-import { commit } from '../../store/commit.ts';
-import { dropUnusedBases } from '../../store/deltas.ts';
-import { dropEvaluations } from '../../store/evaluations.ts';
-import { dropOldChanges } from '../../store/fact-history.ts';
+import { dropGrants } from '../../store/content/blobs.ts';
+import { dropUnusedBases } from '../../store/content/deltas.ts';
+import { dropEvaluations } from '../../store/content/evaluations.ts';
+import { commit } from '../../store/core/commit.ts';
+import { dropOldChanges } from '../../store/facts/fact-history.ts';
+import { dropRevokedSources } from '../../store/facts/source-packages.ts';
 import {
   dropCommands,
   dropDrills,
@@ -11,10 +12,9 @@ import {
   dropStream,
   releasePages,
   streamsAfter,
-} from '../../store/pruning.ts';
-import { retentionOf } from '../../store/retention.ts';
-import { openRuns } from '../../store/runs.ts';
-import { dropRevokedSources } from '../../store/source-packages.ts';
+} from '../../store/retention/pruning.ts';
+import { retentionOf } from '../../store/retention/retention.ts';
+import { openRuns } from '../../store/runs/runs.ts';
 import { compactBundles, dropUnpackedBundles } from './bundles.ts';
 import { collectBlobs } from './collect-blobs.ts';
 import { BATCH_ROWS, DAY_MS, drain, type Pass, pause } from './pass.ts';

@@ -1,7 +1,7 @@
 import type { RunId } from '@rolecall/protocol';
-import { appliedOf } from '../../store/applied.ts';
-import { deploymentsBefore, deploymentsOf } from '../../store/deployments.ts';
-import { desiredOf, siteVersions } from '../../store/site-versions.ts';
+import { appliedOf } from '../../store/applied/applied.ts';
+import { deploymentsBefore, deploymentsOf } from '../../store/versions/deployments.ts';
+import { desiredOf, siteVersions } from '../../store/versions/site-versions.ts';
 import { type Pass, pause } from './pass.ts';
 
 /** This many of a site's latest applies can always be rolled back, regardless of age. */

@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs';
-import { findDamageInWorker } from '../../store/damage.ts';
+import { findDamageInWorker } from '../../store/disk/damage.ts';
 
 /** A store up to this size is checked in about a second, so every status request gets a new result. */
 const SMALL_STORE_BYTES = 256 * 1024 ** 2;

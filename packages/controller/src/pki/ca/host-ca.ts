@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import type { HostId } from '@rolecall/protocol';
-import { writeDurably } from '../../store/write-file.ts';
+import { writeDurably } from '../../store/disk/write-file.ts';
 import {
   HOST_DAYS,
   type Issued,

@@ -1,9 +1,9 @@
 import type { X509Certificate } from 'node:crypto';
 import type { HostId, HostName } from '@rolecall/protocol';
-import { recordDeed } from '../../store/audit.ts';
-import { findIdentity, generationOf, recordCertificateUse } from '../../store/certificates.ts';
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
+import { recordDeed } from '../../store/access/audit.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { findIdentity, generationOf, recordCertificateUse } from '../../store/hosts/certificates.ts';
 import type { HostCa } from './host-ca.ts';
 import { hostUri } from './issue.ts';
 

@@ -8,7 +8,7 @@ import {
   X509Certificate,
 } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { writeDurably } from '../../store/write-file.ts';
+import { writeDurably } from '../../store/disk/write-file.ts';
 
 /** ECDSA on P-256 is universally supported, and its TLS 1.3 handshake is about 25% cheaper than RSA's. */
 export const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;

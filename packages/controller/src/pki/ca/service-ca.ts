@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { writeDurably } from '../../store/write-file.ts';
+import { writeDurably } from '../../store/disk/write-file.ts';
 import { type Issued, issueCa, issueService, type ServiceSubject } from './issue.ts';
 import { hasMatchingKey, type KeyPair, loadOrCreateKey } from './key.ts';
 

@@ -1,8 +1,8 @@
 import { Catalog, type InstanceId } from '@rolecall/protocol';
 import { z } from 'zod';
 import type { BlobGrants } from '../../contract/hub.ts';
-import { declaredCatalogs } from '../../store/applied.ts';
-import type { Database } from '../../store/database.ts';
+import { declaredCatalogs } from '../../store/applied/applied.ts';
+import type { Database } from '../../store/core/database.ts';
 
 /** Catalog parameters of a generated certificate. A user-supplied key pair does not match this schema. */
 const Declared = z.object({

@@ -12,11 +12,11 @@ import {
 } from '@rolecall/protocol';
 import { Secrets } from '../../auth/secrets/secrets.ts';
 import { Blobs } from '../../content/blobs/blobs.ts';
-import { forgetApplied, noteApplied } from '../../store/applied.ts';
+import { forgetApplied, noteApplied } from '../../store/applied/applied.ts';
 import { Audit } from '../../store/audit-log/audit.ts';
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { setSiteHosts } from '../../store/host-roles.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { setSiteHosts } from '../../store/hosts/host-roles.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import { ServiceCa } from '../ca/service-ca.ts';
 import { Renewals } from './renewals.ts';

@@ -5,7 +5,7 @@ import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { z } from 'zod';
 import type { BlobGrants } from '../../contract/hub.ts';
 import type { Audit } from '../../store/audit-log/audit.ts';
-import type { Database } from '../../store/database.ts';
+import type { Database } from '../../store/core/database.ts';
 import type { ServiceCa } from '../ca/service-ca.ts';
 import { type AppliedCertificate, appliedCertificate } from './declared.ts';
 import { provenKey } from './proven-key.ts';

@@ -1,15 +1,15 @@
 import type { HostName, UseName } from '@rolecall/protocol';
-import { confinedTo } from '../confined.ts';
 import type { PlanDeps } from '../deps.ts';
 import type { Evaluator } from '../evaluator/evaluator.ts';
 import { buildGraph } from '../graph/build-graph.ts';
 import { neededFor } from '../graph/references.ts';
-import { factsAccessorFor, labelsFor } from '../members.ts';
+import type { PastApply } from '../history/past-applies.ts';
 import { lastGiven } from '../outputs.ts';
-import type { PastApply } from '../past-applies.ts';
 import { prepareUse } from '../prepare-use.ts';
 import type { PreparedUse } from '../prepared.ts';
 import { withMembers } from '../recipe/affected-hosts.ts';
+import { confinedTo } from '../scope/confined.ts';
+import { factsAccessorFor, labelsFor } from '../selection/members.ts';
 
 /** One version of a use, with the evaluator of the site that declares it. */
 export interface UseVersion {

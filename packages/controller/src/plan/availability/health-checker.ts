@@ -1,12 +1,12 @@
 import type { HostName, InstanceId, SiteDocument } from '@rolecall/protocol';
 import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
 import { faultOf } from '../../fault.ts';
-import { type AppliedState, appliedStates } from '../../store/applied-state.ts';
+import { type AppliedState, appliedStates } from '../../store/applied/applied-state.ts';
+import { probeOf } from '../decisions/probe.ts';
 import type { PlanDeps } from '../deps.ts';
+import { presentName } from '../history/moved-names.ts';
+import { PastApplies } from '../history/past-applies.ts';
 import { mapWithConcurrency } from '../map-with-concurrency.ts';
-import { presentName } from '../moved-names.ts';
-import { PastApplies } from '../past-applies.ts';
-import { probeOf } from '../probe.ts';
 import { appliedUse, type UseVersion } from './applied-use.ts';
 import { whyServiceIsDown } from './check-services.ts';
 

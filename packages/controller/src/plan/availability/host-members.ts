@@ -1,7 +1,7 @@
 import type { HostName, InstanceId, RoleDocument, Sha256, SiteDocument } from '@rolecall/protocol';
 import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
 import { flatMapAsync } from '../../async-arrays.ts';
-import { type AppliedState, appliedStates, sitesOnHosts } from '../../store/applied-state.ts';
+import { type AppliedState, appliedStates, sitesOnHosts } from '../../store/applied/applied-state.ts';
 import { cached } from '../cached.ts';
 import type { PlanDeps } from '../deps.ts';
 import { formsCluster } from '../graph/forms-cluster.ts';

@@ -1,8 +1,8 @@
 import type { Fault, HostName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { listReasons, tooManyDown } from '../downtime-refusal.ts';
 import { formsCluster } from '../graph/forms-cluster.ts';
 import type { Cluster, DownMember } from './health-checker.ts';
-import { listReasons, tooManyDown } from './refusal.ts';
 
 /** Drops members that the site no longer lists: a lost host that was replaced must not block its cluster forever. */
 export const stillListed = ({ use }: Pick<Cluster, 'use'>, down: readonly DownMember[]): readonly DownMember[] =>

@@ -3,7 +3,7 @@ import { canonical } from '@rolecall/protocol/canonical';
 import { commandsIn, type Stop, stopsInCommand } from '@rolecall/protocol/command-stops';
 import { isPackageKind, onlyMarksManual, transactionsOf } from '@rolecall/protocol/package-transaction';
 import { kinds } from '@rolecall/resources';
-import { disturbanceOf, hasPendingRestart } from '../disturbance.ts';
+import { disturbanceOf, hasPendingRestart } from '../changes/disturbance.ts';
 
 export type Resource = Pick<CatalogResource, 'kind' | 'key' | 'params'>;
 

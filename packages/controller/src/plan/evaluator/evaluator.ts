@@ -14,7 +14,7 @@ import { canonical } from '@rolecall/protocol/canonical';
 import { compileWhenHot } from '@rolecall/protocol/compile-when-hot';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { z } from 'zod';
-import type { Evaluations } from '../../store/evaluations.ts';
+import type { Evaluations } from '../../store/content/evaluations.ts';
 import { Batches } from './batches.ts';
 import { describeEnd, refusal } from './exit-reason.ts';
 import { LIMITS, type Limits } from './limits.ts';

@@ -1,14 +1,14 @@
 import type { Fault, HostName, RoleDocument, RunId, SiteDocument, Tag, UseName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { flatMapAsync } from '../../async-arrays.ts';
-import { type AppliedState, appliedStates, sitesOnHosts } from '../../store/applied-state.ts';
-import { createdOf } from '../../store/runs.ts';
-import { confinedTo } from '../confined.ts';
+import { type AppliedState, appliedStates, sitesOnHosts } from '../../store/applied/applied-state.ts';
+import { createdOf } from '../../store/runs/runs.ts';
 import type { PlanDeps } from '../deps.ts';
 import { formsCluster } from '../graph/forms-cluster.ts';
 import { type PrepareRequest, prepare } from '../prepare.ts';
 import type { Carried } from '../prepared.ts';
 import { isOfDrill } from '../recipe/drill.ts';
+import { confinedTo } from '../scope/confined.ts';
 
 /** The role instances running on a set of hosts. */
 export interface OnHosts {

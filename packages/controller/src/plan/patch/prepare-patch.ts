@@ -16,7 +16,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import { exposuresIn, findVulnerabilities } from '../../query/vulnerabilities.ts';
-import { storeCatalog } from '../catalog.ts';
+import { storeCatalog } from '../catalog/catalog.ts';
 import type { PlanDeps } from '../deps.ts';
 import { emptyGraph } from '../graph/graph.ts';
 import { mapWithConcurrency } from '../map-with-concurrency.ts';

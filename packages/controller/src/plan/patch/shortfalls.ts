@@ -5,7 +5,7 @@ import { NOT_CONFIGURED, NOT_INSTALLED } from '@rolecall/protocol/package-transa
 import { succeeded } from '@rolecall/protocol/run-result';
 import { flavoursOf } from '../../query/kernel-series.ts';
 import { type Exposure, exposuresTo } from '../../query/vulnerabilities.ts';
-import type { Reader } from '../../store/reader.ts';
+import type { Reader } from '../../store/core/reader.ts';
 import { NOT_REFRESHED } from './refresh-lists.ts';
 
 type Planned = RunEventOf<'planned'>;

@@ -1,9 +1,9 @@
 import type { HostName, Measured, MeasuredHost, SiteDocument } from '@rolecall/protocol';
 import type { Services } from '../../contract/services.ts';
-import { appliedOf } from '../../store/applied.ts';
-import { sharedFactsOf } from '../../store/facts.ts';
-import { findHost } from '../../store/hosts.ts';
-import { modeOf } from '../../store/site-modes.ts';
+import { appliedOf } from '../../store/applied/applied.ts';
+import { modeOf } from '../../store/applied/site-modes.ts';
+import { sharedFactsOf } from '../../store/facts/facts.ts';
+import { findHost } from '../../store/hosts/hosts.ts';
 import { mapWithConcurrency } from '../map-with-concurrency.ts';
 import { measureCertificates } from './measure-certificates.ts';
 import { measureSecrets } from './measure-secrets.ts';

@@ -1,8 +1,8 @@
 import type { Facts, HostId, HostName, MeasuredHost, Sha256 } from '@rolecall/protocol';
 import type { Services } from '../../contract/services.ts';
-import { commit } from '../../store/commit.ts';
-import { putFacts } from '../../store/facts.ts';
-import { enrolHost } from '../../store/hosts.ts';
+import { commit } from '../../store/core/commit.ts';
+import { putFacts } from '../../store/facts/facts.ts';
+import { enrolHost } from '../../store/hosts/hosts.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import { withRefreshedClocks } from './refresh-clocks.ts';
 

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { HostName, Measured } from '@rolecall/protocol';
 import type { Services } from '../../contract/services.ts';
-import { factsAt, factsOf } from '../../store/facts.ts';
+import { factsAt, factsOf } from '../../store/facts/facts.ts';
 
 const TIMEOUT_MS = 5_000;
 const POLL_MS = 100;

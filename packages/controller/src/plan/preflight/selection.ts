@@ -1,5 +1,5 @@
 import type { PreflightCheck, PreflightFinding } from '@rolecall/protocol';
-import { type Part, tagFilterFor, unselectedSecrets } from '../tag-filter.ts';
+import { type Part, tagFilterFor, unselectedSecrets } from '../selection/tag-filter.ts';
 import { withKnownSecrets } from './in-scope.ts';
 import { preflight } from './preflight.ts';
 import type { Subject } from './subject.ts';

@@ -1,8 +1,8 @@
 import { type RecipeWish, type RunEventOf, Sha256 } from '@rolecall/protocol';
 import { artifactTitle } from '@rolecall/protocol/artifact-title';
 import { sizeText } from '@rolecall/protocol/byte-size';
-import { artifactOf, artifactsOfVersion, isIncompleteBackup } from '../../store/artifacts.ts';
-import type { Database } from '../../store/database.ts';
+import { artifactOf, artifactsOfVersion, isIncompleteBackup } from '../../store/content/artifacts.ts';
+import type { Database } from '../../store/core/database.ts';
 
 /**
  * Describes the backup that a restore or drill uses, with its date and size, so that the operator can spot a wrong

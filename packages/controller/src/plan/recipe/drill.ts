@@ -10,7 +10,7 @@ import type {
 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Services } from '../../contract/services.ts';
-import { findHost } from '../../store/hosts.ts';
+import { findHost } from '../../store/hosts/hosts.ts';
 
 /** Cannot occur in a real site name, which may not contain spaces or parentheses. */
 const DRILL_MARKER = ' (drill of ';

@@ -1,6 +1,6 @@
 import { instanceId, type SiteDocument } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { departedMembers } from '../../store/departed-members.ts';
+import { departedMembers } from '../../store/applied/departed-members.ts';
 import type { PlanDeps } from '../deps.ts';
 import type { Graph } from '../graph/graph.ts';
 

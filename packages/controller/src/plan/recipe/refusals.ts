@@ -10,8 +10,8 @@ import {
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { recipeTitle, titleOfHolder } from '@rolecall/protocol/recipe-title';
 import type { Services } from '../../contract/services.ts';
-import { departedMembers } from '../../store/departed-members.ts';
-import { heldLocks } from '../../store/locks.ts';
+import { departedMembers } from '../../store/applied/departed-members.ts';
+import { heldLocks } from '../../store/runs/locks.ts';
 import { isRecipe } from './holder.ts';
 import { refuseAbsent } from './refuse-absent.ts';
 import { refuseDrill } from './refuse-drill.ts';

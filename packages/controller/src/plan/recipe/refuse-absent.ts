@@ -1,7 +1,7 @@
 import type { HostName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Services } from '../../contract/services.ts';
-import { findHost } from '../../store/hosts.ts';
+import { findHost } from '../../store/hosts/hosts.ts';
 
 /**
  * Checks that a host that a recipe adds is enrolled and connected. `part` describes its purpose in the error message.

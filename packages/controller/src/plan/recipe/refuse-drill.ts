@@ -1,8 +1,8 @@
 import { type HostName, instanceId, type RecipeWish, type SiteDocument } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Services } from '../../contract/services.ts';
-import { sitesWith } from '../../store/applied.ts';
-import { rolesOfHosts } from '../../store/host-roles.ts';
+import { sitesWith } from '../../store/applied/applied.ts';
+import { rolesOfHosts } from '../../store/hosts/host-roles.ts';
 import { isCleanupOnly, siteOfRecipe } from './drill.ts';
 import { refuseAbsent } from './refuse-absent.ts';
 

@@ -2,9 +2,9 @@ import type { HostName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { titleOf } from '@rolecall/protocol/id-parts';
 import { recipeTitle } from '@rolecall/protocol/recipe-title';
-import { askDone } from '../ask-job.ts';
-import { workOn } from '../completion-check.ts';
 import type { PlanDeps } from '../deps.ts';
+import { askDone } from '../jobs/ask-job.ts';
+import { workOn } from '../jobs/completion-check.ts';
 import type { Prepared, PreparedInstance } from '../prepared.ts';
 
 /**

@@ -16,11 +16,11 @@ import {
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Packs } from '../../agents/packs/site-packs.ts';
 import type { Services } from '../../contract/services.ts';
-import { storeCatalog } from '../catalog.ts';
-import type { Claims } from '../conflicts.ts';
+import { storeCatalog } from '../catalog/catalog.ts';
+import type { Claims } from '../conflicts/conflicts.ts';
 import type { Evaluator } from '../evaluator/evaluator.ts';
 import type { Graph } from '../graph/graph.ts';
-import { storeJob } from '../jobs.ts';
+import { storeJob } from '../jobs/jobs.ts';
 import { prepareInstance } from '../prepare.ts';
 import type { Prepared, PreparedInstance, PreparedStep, PreparedUse, UseContext } from '../prepared.ts';
 import { drillUse } from './drill.ts';

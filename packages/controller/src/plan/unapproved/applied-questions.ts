@@ -1,12 +1,12 @@
 import type { Ask, HostName, InstanceId, Sha256 } from '@rolecall/protocol';
 import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { QuestionSource } from '../../contract/unapproved.ts';
-import { type AppliedState, appliedStates } from '../../store/applied-state.ts';
+import { type AppliedState, appliedStates } from '../../store/applied/applied-state.ts';
 import { appliedUse, type UseVersion } from '../availability/applied-use.ts';
 import { cached } from '../cached.ts';
 import type { PlanDeps } from '../deps.ts';
-import { presentName } from '../moved-names.ts';
-import { PastApplies } from '../past-applies.ts';
+import { presentName } from '../history/moved-names.ts';
+import { PastApplies } from '../history/past-applies.ts';
 
 type Command = Extract<Ask, { readonly ask: 'command' }>;
 

@@ -1,6 +1,6 @@
 import type { GitOrigin, RunId } from '@rolecall/protocol';
-import type { Database } from '../../store/database.ts';
-import { createdOf } from '../../store/runs.ts';
+import type { Database } from '../../store/core/database.ts';
+import { createdOf } from '../../store/runs/runs.ts';
 
 /** Returns the commit that all of these runs have applied, or undefined if there is no single one. */
 export async function commonOrigin(

@@ -7,7 +7,7 @@ import { Plans } from '../../api/sites/plans.ts';
 import { Sites } from '../../api/sites/site-page.ts';
 import { reachOf } from '../../auth/operators/reach.ts';
 import { scopesFor } from '../../auth/operators/rights.ts';
-import { createdOf } from '../../store/runs.ts';
+import { createdOf } from '../../store/runs/runs.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { bundleCall } from '../../testing/bundle-call.ts';
 import { type Actor, Versions } from '../../testing/versions.ts';

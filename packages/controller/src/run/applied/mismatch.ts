@@ -1,7 +1,7 @@
 import type { Fault, RunEventOf } from '@rolecall/protocol';
 import { flatMapAsync } from '../../async-arrays.ts';
-import { appliedState } from '../../store/applied-state.ts';
-import type { Database } from '../../store/database.ts';
+import { appliedState } from '../../store/applied/applied-state.ts';
+import type { Database } from '../../store/core/database.ts';
 import { MISMATCH } from '../drift/targets.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';

@@ -1,11 +1,11 @@
 import type { Report, RunId } from '@rolecall/protocol';
 import { nodeOf, partsOfAssignment, resourceId } from '@rolecall/protocol/id-parts';
 import { findAsync } from '../../async-arrays.ts';
-import { appliedState } from '../../store/applied-state.ts';
-import type { StoreWrite } from '../../store/commit.ts';
-import { decideFor, decideWrites } from '../../store/commit.ts';
-import type { PartialWrite } from '../../store/partial-writes.ts';
-import { beginWrites, endWrites, recordWrite, writtenBefore } from '../../store/partial-writes.ts';
+import { appliedState } from '../../store/applied/applied-state.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
+import { decideFor, decideWrites } from '../../store/core/commit.ts';
+import type { PartialWrite } from '../../store/instances/partial-writes.ts';
+import { beginWrites, endWrites, recordWrite, writtenBefore } from '../../store/instances/partial-writes.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
 

@@ -1,9 +1,9 @@
 import { jest } from '@jest/globals';
 import type { HostName, RunId, Tag, UseName } from '@rolecall/protocol';
 import { filterAsync } from '../../async-arrays.ts';
-import { commit } from '../../store/commit.ts';
-import { rolesOfHosts } from '../../store/host-roles.ts';
-import { createdOf, createRun } from '../../store/runs.ts';
+import { commit } from '../../store/core/commit.ts';
+import { rolesOfHosts } from '../../store/hosts/host-roles.ts';
+import { createdOf, createRun } from '../../store/runs/runs.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { Versions } from '../../testing/versions.ts';
 import { appliedSiteForRecipe } from '../prepare/recipe-site.ts';

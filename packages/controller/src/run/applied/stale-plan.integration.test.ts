@@ -1,5 +1,5 @@
 import type { Tag } from '@rolecall/protocol';
-import { createdOf } from '../../store/runs.ts';
+import { createdOf } from '../../store/runs/runs.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { Versions } from '../../testing/versions.ts';
 

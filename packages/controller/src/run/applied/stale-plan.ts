@@ -2,10 +2,10 @@ import type { Fault, InstanceId, RunId } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { findAsync } from '../../async-arrays.ts';
 import { isAllUses } from '../../plan/index.ts';
-import { appliedStates } from '../../store/applied-state.ts';
-import type { Database } from '../../store/database.ts';
-import { partialWrites } from '../../store/partial-writes.ts';
-import { findRun } from '../../store/runs.ts';
+import { appliedStates } from '../../store/applied/applied-state.ts';
+import type { Database } from '../../store/core/database.ts';
+import { partialWrites } from '../../store/instances/partial-writes.ts';
+import { findRun } from '../../store/runs/runs.ts';
 import type { RunState } from '../state/state.ts';
 
 /**

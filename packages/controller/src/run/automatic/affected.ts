@@ -2,7 +2,7 @@ import type { HostName, Sha256, SiteDocument, UseName } from '@rolecall/protocol
 import type { Graph } from '../../plan/graph/graph.ts';
 import { addressLabelsIn, neededFor } from '../../plan/graph/references.ts';
 import { checkSite } from '../../plan/index.ts';
-import { isStateful } from '../../plan/stateful.ts';
+import { isStateful } from '../../plan/selection/stateful.ts';
 import type { AutomaticDeps } from './deps.ts';
 
 export interface LoadedSite {

@@ -1,9 +1,9 @@
 import type { HostName, InstanceId, Sha256, UseName } from '@rolecall/protocol';
 import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
-import { pinHosts } from '../../plan/enrolled-hosts.ts';
-import { labelsFor } from '../../plan/members.ts';
-import type { SourceApply } from '../../plan/site-version.ts';
-import { unappliedInstances } from '../../store/instance-owners.ts';
+import type { SourceApply } from '../../plan/history/site-version.ts';
+import { pinHosts } from '../../plan/selection/enrolled-hosts.ts';
+import { labelsFor } from '../../plan/selection/members.ts';
+import { unappliedInstances } from '../../store/instances/instance-owners.ts';
 import { type Affected, affectedBetween, type LoadedSite, loadBundle } from './affected.ts';
 import { type AutomaticDeps, blocked } from './deps.ts';
 import { type Hosts, membershipOf } from './membership.ts';

@@ -1,20 +1,20 @@
 import type { HostName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { mapWithConcurrency } from '../../plan/map-with-concurrency.ts';
-import { isStateful } from '../../plan/stateful.ts';
-import { forgetApplied } from '../../store/applied.ts';
-import { appliedState } from '../../store/applied-state.ts';
-import { recordDeed } from '../../store/audit.ts';
-import { commit, decideWrites } from '../../store/commit.ts';
+import { isStateful } from '../../plan/selection/stateful.ts';
+import { recordDeed } from '../../store/access/audit.ts';
+import { forgetApplied } from '../../store/applied/applied.ts';
+import { appliedState } from '../../store/applied/applied-state.ts';
+import { commit, decideWrites } from '../../store/core/commit.ts';
+import type { Reader } from '../../store/core/reader.ts';
 import {
   type EphemeralHost,
   type EphemeralInstance,
   ephemeralHosts,
   ephemeralInstances,
-} from '../../store/host-policies.ts';
-import { revokeHost } from '../../store/hosts.ts';
-import type { Reader } from '../../store/reader.ts';
-import { createdOf } from '../../store/runs.ts';
+} from '../../store/hosts/host-policies.ts';
+import { revokeHost } from '../../store/hosts/hosts.ts';
+import { createdOf } from '../../store/runs/runs.ts';
 import type { AutomaticDeps } from './deps.ts';
 
 /** This many hosts may always be offline together, so that a small group can shrink. */

@@ -1,9 +1,9 @@
 import type { HostName, Sha256 } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { filterAsync } from '../../async-arrays.ts';
-import { matcherOf, pinHosts } from '../../plan/enrolled-hosts.ts';
-import { factsHashOf } from '../../store/facts.ts';
-import { listHosts } from '../../store/hosts.ts';
+import { matcherOf, pinHosts } from '../../plan/selection/enrolled-hosts.ts';
+import { factsHashOf } from '../../store/facts/facts.ts';
+import { listHosts } from '../../store/hosts/hosts.ts';
 import { loadBundle, statefulUseOn } from './affected.ts';
 import type { AutomaticDeps } from './deps.ts';
 import type { AppliedSite, Candidate } from './versions.ts';

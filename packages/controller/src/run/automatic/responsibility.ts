@@ -1,8 +1,8 @@
 import type { HostName, Sha256 } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
-import { matcherOf } from '../../plan/enrolled-hosts.ts';
-import { newestFirst } from '../../store/applied-state.ts';
-import { listHosts } from '../../store/hosts.ts';
+import { matcherOf } from '../../plan/selection/enrolled-hosts.ts';
+import { newestFirst } from '../../store/applied/applied-state.ts';
+import { listHosts } from '../../store/hosts/hosts.ts';
 import type { AutomaticDeps } from './deps.ts';
 import type { AppliedSite, Candidate } from './versions.ts';
 

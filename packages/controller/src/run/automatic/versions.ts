@@ -2,11 +2,11 @@ import type { HostName, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { flatMapAsync } from '../../async-arrays.ts';
 import type { Services } from '../../contract/services.ts';
-import { type BundleParts, partsOfBundle } from '../../plan/enrolled-hosts.ts';
-import { type SourceApply, scopeOf } from '../../plan/site-version.ts';
-import { type AppliedState, appliedStates, newestFirst } from '../../store/applied-state.ts';
-import { createdOf } from '../../store/runs.ts';
-import { type Desired, desiredOf } from '../../store/site-versions.ts';
+import { type SourceApply, scopeOf } from '../../plan/history/site-version.ts';
+import { type BundleParts, partsOfBundle } from '../../plan/selection/enrolled-hosts.ts';
+import { type AppliedState, appliedStates, newestFirst } from '../../store/applied/applied-state.ts';
+import { createdOf } from '../../store/runs/runs.ts';
+import { type Desired, desiredOf } from '../../store/versions/site-versions.ts';
 
 /** A version that automatic changes can build on. */
 export interface Candidate {

@@ -6,10 +6,10 @@ import { filterAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { Planned } from '../../contract/hub.ts';
 import type { Services } from '../../contract/services.ts';
-import { needsOf } from '../../plan/catalog.ts';
-import { clusterRecord } from '../../store/cluster-records.ts';
-import type { DriftFinding } from '../../store/drift-results.ts';
-import { isAnyResource } from '../../store/partial-writes.ts';
+import { needsOf } from '../../plan/catalog/catalog.ts';
+import { clusterRecord } from '../../store/applied/cluster-records.ts';
+import type { DriftFinding } from '../../store/applied/drift-results.ts';
+import { isAnyResource } from '../../store/instances/partial-writes.ts';
 import { withEditedCheckouts } from './edited-checkouts.ts';
 import type { Target } from './targets.ts';
 

@@ -3,9 +3,9 @@ import { withSummary } from '@rolecall/protocol/drift-summary';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { mergeWarnings } from '@rolecall/protocol/run-result';
 import { mapWithConcurrency } from '../../plan/map-with-concurrency.ts';
-import type { Database } from '../../store/database.ts';
-import { driftResult } from '../../store/drift-results.ts';
-import { findRun } from '../../store/runs.ts';
+import { driftResult } from '../../store/applied/drift-results.ts';
+import type { Database } from '../../store/core/database.ts';
+import { findRun } from '../../store/runs/runs.ts';
 import { checkedSites, targetsOf, whyUnsettled } from './targets.ts';
 
 /** Returns the drift of every site that has anything on a managed host. */

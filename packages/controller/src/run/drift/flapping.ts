@@ -1,5 +1,5 @@
-import { commit, type StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
+import { commit, type StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
 import { Records } from '../../store/records.ts';
 import { QUIET_MS } from '../notify/repeats.ts';
 

@@ -3,7 +3,7 @@ import { jest } from '@jest/globals';
 import { bundleSite } from '@rolecall/compiler/bundle-site';
 import type { HostName } from '@rolecall/protocol';
 import { runHandlers } from '../../api/runs/handlers.ts';
-import { afterCommit } from '../../store/commit.ts';
+import { afterCommit } from '../../store/core/commit.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { until } from '../../testing/controller.ts';
 import { Versions } from '../../testing/versions.ts';

@@ -1,9 +1,9 @@
 import type { HostName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { mapWithConcurrency } from '../../plan/map-with-concurrency.ts';
-import { commit, type StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { driftResult, recordNotified } from '../../store/drift-results.ts';
+import { driftResult, recordNotified } from '../../store/applied/drift-results.ts';
+import { commit, type StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
 import type { Notice } from '../notify/notify.ts';
 import type { Outbox } from '../notify/outbox.ts';
 import { flappingAmong, forgetOldAnnouncements, recordAnnounced } from './flapping.ts';

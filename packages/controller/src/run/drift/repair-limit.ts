@@ -1,5 +1,5 @@
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
 import { recentRepairs } from '../../store/records.ts';
 
 export const MAX_REPAIRS_PER_HOUR = 3;

@@ -2,11 +2,11 @@ import type { HostName, InstanceId, RunId } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { findAsync } from '../../async-arrays.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
-import { type AppliedState, appliedState, appliedStates, sitesOnHosts } from '../../store/applied-state.ts';
-import type { Database } from '../../store/database.ts';
-import { findHost } from '../../store/hosts.ts';
-import { type PartialWrite, partialWrites } from '../../store/partial-writes.ts';
-import { findRun } from '../../store/runs.ts';
+import { type AppliedState, appliedState, appliedStates, sitesOnHosts } from '../../store/applied/applied-state.ts';
+import type { Database } from '../../store/core/database.ts';
+import { findHost } from '../../store/hosts/hosts.ts';
+import { type PartialWrite, partialWrites } from '../../store/instances/partial-writes.ts';
+import { findRun } from '../../store/runs/runs.ts';
 
 /** The state that an instance is expected to have on its host. */
 export interface Target {

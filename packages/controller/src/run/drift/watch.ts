@@ -1,10 +1,10 @@
 import type { Logger } from 'pino';
 import type { Caller, Handlers } from '../../contract/handler.ts';
 import { faultOf } from '../../fault.ts';
-import { commit } from '../../store/commit.ts';
-import { driftedHosts } from '../../store/drift-results.ts';
+import { driftedHosts } from '../../store/applied/drift-results.ts';
+import { commit } from '../../store/core/commit.ts';
 import { heldWork, positions } from '../../store/records.ts';
-import { finishOf, openRuns } from '../../store/runs.ts';
+import { finishOf, openRuns } from '../../store/runs/runs.ts';
 import type { Notify } from '../notify/notify.ts';
 import { isWaitOver } from '../unattended/calendars.ts';
 import { nameOfWork } from '../unattended/held.ts';

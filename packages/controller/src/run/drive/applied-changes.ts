@@ -1,10 +1,10 @@
 import type { InstanceId, Json, JsonObject, RunId } from '@rolecall/protocol';
-import { appliedAfter, appliedFrozen, forgetApplied, noteApplied } from '../../store/applied.ts';
-import type { StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { markIdentitiesRestored } from '../../store/identities.ts';
-import { setInstanceVersion } from '../../store/instance-versions.ts';
-import { restoreWrites } from '../../store/partial-writes.ts';
+import { appliedAfter, appliedFrozen, forgetApplied, noteApplied } from '../../store/applied/applied.ts';
+import { markIdentitiesRestored } from '../../store/applied/identities.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { restoreWrites } from '../../store/instances/partial-writes.ts';
+import { setInstanceVersion } from '../../store/versions/instance-versions.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
 import { changeUndone } from '../versions/instance-changes.ts';

@@ -1,8 +1,8 @@
 import type { RunEventOf } from '@rolecall/protocol';
-import { recordUnproven } from '../../store/applied.ts';
-import type { StoreWrite } from '../../store/commit.ts';
-import { recordInstanceOwner } from '../../store/instance-owners.ts';
-import { claimLocks, keepLocks, LocksTaken } from '../../store/locks.ts';
+import { recordUnproven } from '../../store/applied/applied.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
+import { recordInstanceOwner } from '../../store/instances/instance-owners.ts';
+import { claimLocks, keepLocks, LocksTaken } from '../../store/runs/locks.ts';
 import { writesBegun } from '../applied/partial-writes.ts';
 import { asHolder, holderOf, locksOf } from '../schedule/locks.ts';
 import type { InstanceState } from '../state/instance-state.ts';

@@ -13,8 +13,8 @@ import { askHost } from '../../agents/hub/ask-host.ts';
 import type { Services } from '../../contract/services.ts';
 import { identityPaths } from '../../plan/index.ts';
 import type { PreparedStep } from '../../plan/prepared.ts';
-import { commit } from '../../store/commit.ts';
-import { identitiesOf, recordIdentityFile } from '../../store/identities.ts';
+import { identitiesOf, recordIdentityFile } from '../../store/applied/identities.ts';
+import { commit } from '../../store/core/commit.ts';
 
 /** A host's answer to a query for a file's bytes. */
 const FileBytes = z.object({ mode: z.int(), owner: z.string(), group: z.string(), sha256: Sha256, base64: z.base64() });

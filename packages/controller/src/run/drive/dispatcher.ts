@@ -4,10 +4,10 @@ import { appliesResources, partsOfAssignment } from '@rolecall/protocol/id-parts
 import type { PackageRules } from '@rolecall/protocol/package-rules';
 import type { Preparation } from '@rolecall/protocol/preparation';
 import type { Services } from '../../contract/services.ts';
-import { sealPlannedSecrets } from '../../plan/catalog-secrets.ts';
-import { exclusiveRulesFor } from '../../plan/exclusive-rules.ts';
+import { exclusiveRulesFor } from '../../plan/conflicts/exclusive-rules.ts';
 import { DeclaredPackages, mapWithConcurrency, type Prepared, packageRulesFor } from '../../plan/index.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
+import { sealPlannedSecrets } from '../../plan/secrets/catalog-secrets.ts';
 import { neverSentEvent, offlineTimeoutEvent, VALID_MS } from '../schedule/offline-timeouts.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isWorking } from '../state/instance-status.ts';

@@ -1,10 +1,10 @@
 import { type Fault, type RecipeWish, type RunEventOf, recipeHolder } from '@rolecall/protocol';
 import { realSiteName } from '../../plan/index.ts';
 import { isCleanupOnly } from '../../plan/recipe/drill.ts';
-import { recordDeed } from '../../store/audit.ts';
-import type { StoreWrite } from '../../store/commit.ts';
-import { recordDrill } from '../../store/drills.ts';
-import { dropLocks } from '../../store/locks.ts';
+import { recordDeed } from '../../store/access/audit.ts';
+import { recordDrill } from '../../store/content/drills.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
+import { dropLocks } from '../../store/runs/locks.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isUp } from '../state/instance-status.ts';
 import type { Written } from '../state/run-log.ts';

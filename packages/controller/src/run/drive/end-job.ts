@@ -1,6 +1,6 @@
 import { jobOf } from '@rolecall/protocol/id-parts';
 import type { Services } from '../../contract/services.ts';
-import { commit } from '../../store/commit.ts';
+import { commit } from '../../store/core/commit.ts';
 import type { Move } from '../schedule/move.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunLog } from '../state/run-log.ts';

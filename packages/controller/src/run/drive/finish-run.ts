@@ -1,9 +1,9 @@
 import { type Fault, type HostName, type RunEvent, type RunId, recipeHolder, type Stage } from '@rolecall/protocol';
 import { succeeded } from '@rolecall/protocol/run-result';
 import { departingHostOf } from '../../plan/recipe/affected-hosts.ts';
-import type { StoreWrite } from '../../store/commit.ts';
-import { forgetDepartedMember, recordDepartedMember } from '../../store/departed-members.ts';
-import { dropLocks } from '../../store/locks.ts';
+import { forgetDepartedMember, recordDepartedMember } from '../../store/applied/departed-members.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
+import { dropLocks } from '../../store/runs/locks.ts';
 import { recipeRoleChanges } from '../prepare/site-changes.ts';
 import { outcomeOf } from '../schedule/next.ts';
 import type { InstanceState } from '../state/instance-state.ts';

@@ -11,8 +11,8 @@ import {
   type Work,
   workOn,
 } from '../../plan/index.ts';
-import { whyKeyGoesBack } from '../../plan/jobs.ts';
-import { type JobRecord, lastSuccessWith } from '../../store/jobs.ts';
+import { whyKeyGoesBack } from '../../plan/jobs/jobs.ts';
+import { type JobRecord, lastSuccessWith } from '../../store/applied/jobs.ts';
 import { StallTimer } from './stall-timer.ts';
 
 /** The result of checking whether a job must run. */

@@ -11,10 +11,16 @@ import {
   storeJob,
   workOn,
 } from '../../plan/index.ts';
-import { commit, type StoreWrite } from '../../store/commit.ts';
-import { type JobRecord, jobFoundDone, recordJobEnd, recordJobOutput, recordJobStart } from '../../store/jobs.ts';
-import { claimLocks, dropKept, dropLocks, keepLocks, LocksTaken } from '../../store/locks.ts';
-import { eventsOf } from '../../store/runs.ts';
+import {
+  type JobRecord,
+  jobFoundDone,
+  recordJobEnd,
+  recordJobOutput,
+  recordJobStart,
+} from '../../store/applied/jobs.ts';
+import { commit, type StoreWrite } from '../../store/core/commit.ts';
+import { claimLocks, dropKept, dropLocks, keepLocks, LocksTaken } from '../../store/runs/locks.ts';
+import { eventsOf } from '../../store/runs/runs.ts';
 import { asHolder, holderOf } from '../schedule/locks.ts';
 import type { RoundIndex } from '../schedule/round-index.ts';
 import type { InstanceState } from '../state/instance-state.ts';

@@ -1,5 +1,5 @@
 import type { Ask, HostName, InstanceId, RunEventOf } from '@rolecall/protocol';
-import { clusterRecord } from '../../store/cluster-records.ts';
+import { clusterRecord } from '../../store/applied/cluster-records.ts';
 import {
   all,
   makeAgents,

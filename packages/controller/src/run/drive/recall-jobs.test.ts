@@ -1,9 +1,9 @@
 import type { HostName, RunEvent, RunId } from '@rolecall/protocol';
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { recordJobStart } from '../../store/jobs.ts';
-import { advanceTermAfterRestore } from '../../store/leases.ts';
-import { appendEvents, createRun } from '../../store/runs.ts';
+import { recordJobStart } from '../../store/applied/jobs.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { advanceTermAfterRestore } from '../../store/runs/leases.ts';
+import { appendEvents, createRun } from '../../store/runs/runs.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import { recallJobs } from './recall-jobs.ts';
 

@@ -1,7 +1,7 @@
 import type { HostName } from '@rolecall/protocol';
 import type { Services } from '../../contract/services.ts';
-import { jobsLeftOpen } from '../../store/jobs.ts';
-import { restoredTerm } from '../../store/leases.ts';
+import { jobsLeftOpen } from '../../store/applied/jobs.ts';
+import { restoredTerm } from '../../store/runs/leases.ts';
 import { stateOf } from '../state/plan-run.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { StepNode } from '@rolecall/protocol';
-import { forgetCluster } from '../../store/cluster-records.ts';
-import type { StoreWrite } from '../../store/commit.ts';
+import { forgetCluster } from '../../store/applied/cluster-records.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
 import { isUnsettled } from '../schedule/locks.ts';
 import { founderChanges } from '../state/founder-changes.ts';
 import type { InstanceState } from '../state/instance-state.ts';

@@ -1,7 +1,7 @@
 import { loadSite, mapWithConcurrency, type PlanDeps } from '../../plan/index.ts';
-import { commit, commitBatched } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { jobFoundDone, jobRecord } from '../../store/jobs.ts';
+import { jobFoundDone, jobRecord } from '../../store/applied/jobs.ts';
+import { commit, commitBatched } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
 import { siteChanges } from '../prepare/site-changes.ts';
 import type { RunState } from '../state/state.ts';
 import { beginDeployment } from '../versions/begin.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDiskFullError } from '../../disk-full.ts';
 import { faultOf } from '../../fault.ts';
-import { isStoreClosed } from '../../store/engine.ts';
+import { isStoreClosed } from '../../store/core/engine.ts';
 import { finishedWith } from '../state/plan-run.ts';
 import type { RunLog } from '../state/run-log.ts';
 

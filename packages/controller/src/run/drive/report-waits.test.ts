@@ -1,7 +1,7 @@
 import type { InstanceId, RunId } from '@rolecall/protocol';
-import { commit } from '../../store/commit.ts';
-import { unaddressedNotices } from '../../store/run-results.ts';
-import { createRun } from '../../store/runs.ts';
+import { commit } from '../../store/core/commit.ts';
+import { unaddressedNotices } from '../../store/runs/run-results.ts';
+import { createRun } from '../../store/runs/runs.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import { EMPTY_ENVIRONMENT } from '../schedule/environment.ts';
 import { RunLog } from '../state/run-log.ts';

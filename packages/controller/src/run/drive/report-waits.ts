@@ -1,5 +1,5 @@
 import type { RunEventOf } from '@rolecall/protocol';
-import { unaddressedNotices } from '../../store/run-results.ts';
+import { unaddressedNotices } from '../../store/runs/run-results.ts';
 import { stopOf, usesAtGate } from '../rollout/progress.ts';
 import type { Environment } from '../schedule/environment.ts';
 import { batch, OFFLINE } from '../schedule/gates/batch.ts';

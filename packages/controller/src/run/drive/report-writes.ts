@@ -1,7 +1,7 @@
 import type { HostName, Report, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { nodeOf, partsOfAssignment, partsOfInstance } from '@rolecall/protocol/id-parts';
-import type { StoreWrite } from '../../store/commit.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
 import { writesReported } from '../applied/partial-writes.ts';
 import { madeChanges } from '../state/made-change.ts';
 import type { RunLog } from '../state/run-log.ts';

@@ -2,7 +2,7 @@ import type { Fault, Input, RunEvent, RunEventOf, RunId, UseName } from '@roleca
 import type { Services } from '../../contract/services.ts';
 import { isDiskFullError } from '../../disk-full.ts';
 import { faultOf } from '../../fault.ts';
-import { approvalFreeOf, reachOfVersion } from '../../plan/site-version.ts';
+import { approvalFreeOf, reachOfVersion } from '../../plan/history/site-version.ts';
 import { createApply } from '../prepare/start.ts';
 import type { Limits } from '../prepare/within.ts';
 import type { Stop } from '../rollout/progress.ts';

@@ -2,7 +2,7 @@ import type { Ask, Baseline, HealthReport, Rollout } from '@rolecall/protocol';
 import { unitName } from '@rolecall/resources/unit-name';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import { type PlanDeps, type Prepared, type PreparedInstance, probeOf, probeQueryOf } from '../../plan/index.ts';
-import { findHost } from '../../store/hosts.ts';
+import { findHost } from '../../store/hosts/hosts.ts';
 import {
   baselineOf,
   baselinePeriodMs,

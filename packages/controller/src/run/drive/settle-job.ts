@@ -1,8 +1,8 @@
 import { jobId, type Report, type ReportOf } from '@rolecall/protocol';
 import { nodeOf, partsOfAssignment } from '@rolecall/protocol/id-parts';
-import { decideWrites, type StoreWrite } from '../../store/commit.ts';
-import { type JobRecord, type JobState, jobAccepted, openJob, recordJobEnd } from '../../store/jobs.ts';
-import { dropKept } from '../../store/locks.ts';
+import { type JobRecord, type JobState, jobAccepted, openJob, recordJobEnd } from '../../store/applied/jobs.ts';
+import { decideWrites, type StoreWrite } from '../../store/core/commit.ts';
+import { dropKept } from '../../store/runs/locks.ts';
 import { isCutOff, isUntouched, type RunState } from '../state/state.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { EvaluatorAnswer, Fault, HealthReport, ReportOf, RunEventOf, Stopped } from '@rolecall/protocol';
 import type { Services } from '../../contract/services.ts';
-import { UNANNOUNCED } from '../../store/run-results.ts';
+import { UNANNOUNCED } from '../../store/runs/run-results.ts';
 import { readHealth } from '../rollout/health.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunLog } from '../state/run-log.ts';

@@ -1,6 +1,6 @@
 import type { Fault, HostName, InstanceId, Rollout, RunEventOf } from '@rolecall/protocol';
 import { faultOf } from '../../fault.ts';
-import { bootOf } from '../../store/hosts.ts';
+import { bootOf } from '../../store/hosts/hosts.ts';
 import { CONFIRM_MS, CONFIRMATIONS, decide, type Sample, unhealthyFault, unknownFault } from '../rollout/verdict.ts';
 import type { Environment } from '../schedule/environment.ts';
 import type { InstanceState } from '../state/instance-state.ts';

@@ -1,7 +1,7 @@
 import { type JobName, jobId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { fillStepOutputs, hasReservedCharacters, PLAIN_WORD } from '@rolecall/protocol/step-output';
-import type { Work } from '../../plan/completion-check.ts';
+import type { Work } from '../../plan/jobs/completion-check.ts';
 import { recipeIn } from '../state/intent.ts';
 import type { RunState } from '../state/state.ts';
 

@@ -1,7 +1,7 @@
 import type { Fault, HostName, InstanceId, SiteDocument, UseName } from '@rolecall/protocol';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { faultOf } from '../../fault.ts';
-import { listReasons } from '../../plan/availability/refusal.ts';
+import { listReasons } from '../../plan/downtime-refusal.ts';
 import type { Evaluator } from '../../plan/evaluator/evaluator.ts';
 import { decideAgain, mapWithConcurrency, type PlanDeps, type PreparedInstance, probeOf } from '../../plan/index.ts';
 import type { UseContext } from '../../plan/prepared.ts';

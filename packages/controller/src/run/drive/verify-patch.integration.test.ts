@@ -1,6 +1,6 @@
 import { NO_BUNDLE } from '@rolecall/protocol/id-parts';
 import { NOT_CONFIGURED, NOT_INSTALLED } from '@rolecall/protocol/package-transaction';
-import { finishOf } from '../../store/runs.ts';
+import { finishOf } from '../../store/runs/runs.ts';
 import { bedForEach } from '../../testing/bed.ts';
 
 const bed = bedForEach();

@@ -1,6 +1,6 @@
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { unaddressedNotices } from '../../store/run-results.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { unaddressedNotices } from '../../store/runs/run-results.ts';
 import type { Outbox } from './outbox.ts';
 
 /** Moves the notices that were queued with the events of runs to the queues of their destinations. */

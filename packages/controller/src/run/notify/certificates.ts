@@ -1,6 +1,6 @@
 import type { HostRow } from '@rolecall/protocol';
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
 import { positions } from '../../store/records.ts';
 import type { Notice } from './notify.ts';
 import type { Outbox } from './outbox.ts';

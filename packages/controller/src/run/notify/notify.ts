@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { homeDirectory } from '../../run-program.ts';
-import type { RunFailedNotice, RunWaitingNotice } from '../../store/run-results.ts';
+import type { RunFailedNotice, RunWaitingNotice } from '../../store/runs/run-results.ts';
 
 /** The notification program is killed after this long. */
 const TIMEOUT_MS = 30_000;

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import type { Logger } from 'pino';
 import { repeat } from '../../repeat.ts';
-import { commit, commitBatched, type StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
+import { commit, commitBatched, type StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
 import { positions, Records } from '../../store/records.ts';
 import type { Notice, Notify } from './notify.ts';
 import { RepeatFilter } from './repeats.ts';

@@ -1,7 +1,7 @@
 import type { RunEventOf } from '@rolecall/protocol';
 import { recipeTitle } from '../../plan/index.ts';
-import { recordDeed } from '../../store/audit.ts';
-import type { StoreWrite } from '../../store/commit.ts';
+import { recordDeed } from '../../store/access/audit.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
 
 type Created = RunEventOf<'created'>;
 

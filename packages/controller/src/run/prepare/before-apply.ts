@@ -1,7 +1,6 @@
 import type { Input, PreflightFinding, RecipeWish, SiteDocument } from '@rolecall/protocol';
 import type { ControllerError } from '@rolecall/protocol/controller-error';
 import { filterAsync } from '../../async-arrays.ts';
-import { withLimitsOf } from '../../plan/confined.ts';
 import type { Part, PlanDeps, Prepared } from '../../plan/index.ts';
 import {
   addsRepository,
@@ -11,6 +10,7 @@ import {
   runPreflight,
   sentenceOf,
 } from '../../plan/preflight/index.ts';
+import { withLimitsOf } from '../../plan/scope/confined.ts';
 import { recipeRequestOf } from '../state/intent.ts';
 import type { RunLog } from '../state/run-log.ts';
 

@@ -2,7 +2,7 @@ import type { PlanDeps, Prepared } from '../../plan/index.ts';
 import type { Reach } from '../../query/reach.ts';
 import { refuseUndecided } from '../../query/refuse-undecided.ts';
 import { classifyHosts } from '../../query/select.ts';
-import { hostsOfSite } from '../../store/host-roles.ts';
+import { hostsOfSite } from '../../store/hosts/host-roles.ts';
 
 /**
  * Refuses a limit that cannot be decided for a host that the run could change, because the run would skip that host and

@@ -4,10 +4,10 @@ import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { checkLabelsInScope } from '../../auth/operators/labels.ts';
 import { loadSite, type PlanDeps, type Prepared, tagFilterFor } from '../../plan/index.ts';
 import type { Reach } from '../../query/reach.ts';
-import { appliedOf } from '../../store/applied.ts';
-import type { Database } from '../../store/database.ts';
-import { findHost } from '../../store/hosts.ts';
-import { hostsOfRun } from '../../store/runs.ts';
+import { appliedOf } from '../../store/applied/applied.ts';
+import type { Database } from '../../store/core/database.ts';
+import { findHost } from '../../store/hosts/hosts.ts';
+import { hostsOfRun } from '../../store/runs/runs.ts';
 import { asResumed, resumedRuns } from '../state/resume.ts';
 import { hostsOf } from './start.ts';
 

@@ -7,7 +7,7 @@ import {
   type PreparedInstance,
   readInstance,
 } from '../../plan/index.ts';
-import { appliedOf, unprovenOf } from '../../store/applied.ts';
+import { appliedOf, unprovenOf } from '../../store/applied/applied.ts';
 import { openingEvents } from '../state/plan-run.ts';
 import { emptyState, type RunState, reduce } from '../state/state.ts';
 import { partialChangeError } from './partial-change.ts';

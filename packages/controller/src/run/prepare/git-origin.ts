@@ -1,8 +1,8 @@
 import type { GitOrigin, Input } from '@rolecall/protocol';
 import type { Prepared } from '../../plan/index.ts';
 import { realSiteName } from '../../plan/recipe/drill.ts';
-import { appliedStates, newestFirst } from '../../store/applied-state.ts';
-import type { Database } from '../../store/database.ts';
+import { appliedStates, newestFirst } from '../../store/applied/applied-state.ts';
+import type { Database } from '../../store/core/database.ts';
 import { commonOrigin } from '../applied/common-origin.ts';
 
 /** Returns the commit of a run. A recipe that reuses an applied bundle has the commit of that apply. */

@@ -1,6 +1,5 @@
 import type { Input } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { withLimitsOf } from '../../plan/confined.ts';
 import {
   type PlanDeps,
   type Prepared,
@@ -9,9 +8,10 @@ import {
   refuseUnmet,
   siteOfRecipe,
 } from '../../plan/index.ts';
-import { keptJobNotes } from '../../plan/kept-jobs.ts';
+import { keptJobNotes } from '../../plan/jobs/kept-jobs.ts';
+import { withLimitsOf } from '../../plan/scope/confined.ts';
 import type { Reach } from '../../query/reach.ts';
-import { appliedOf } from '../../store/applied.ts';
+import { appliedOf } from '../../store/applied/applied.ts';
 import { asResumed, resumedRuns, unfinishedInstances } from '../state/resume.ts';
 import { newRunId } from '../state/run-id.ts';
 import { checkJoiningHosts, checkStoredPreflight } from './before-apply.ts';

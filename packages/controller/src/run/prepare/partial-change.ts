@@ -1,7 +1,7 @@
 import type { Fault, UseName } from '@rolecall/protocol';
-import { listReasons } from '../../plan/availability/refusal.ts';
+import { listReasons } from '../../plan/downtime-refusal.ts';
 import { type PlanDeps, prepare } from '../../plan/index.ts';
-import { appliedOf } from '../../store/applied.ts';
+import { appliedOf } from '../../store/applied/applied.ts';
 import { RoundIndex } from '../schedule/round-index.ts';
 import { mustGoTogether } from '../schedule/together.ts';
 import { allowsDowntime } from '../state/intent.ts';

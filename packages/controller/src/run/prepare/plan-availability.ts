@@ -1,5 +1,5 @@
 import type { Fault, RunEventOf } from '@rolecall/protocol';
-import { DOWNTIME_HINT, listReasons } from '../../plan/availability/refusal.ts';
+import { DOWNTIME_HINT, listReasons } from '../../plan/downtime-refusal.ts';
 import {
   HealthChecker,
   mapWithConcurrency,

@@ -12,10 +12,10 @@ import type {
 import { flatMapAsync } from '../../async-arrays.ts';
 import type { Services } from '../../contract/services.ts';
 import type { Prepared } from '../../plan/index.ts';
-import { labelsFor } from '../../plan/members.ts';
-import { unprovenOf } from '../../store/applied.ts';
-import { findHost } from '../../store/hosts.ts';
-import { partialWrites } from '../../store/partial-writes.ts';
+import { labelsFor } from '../../plan/selection/members.ts';
+import { unprovenOf } from '../../store/applied/applied.ts';
+import { findHost } from '../../store/hosts/hosts.ts';
+import { partialWrites } from '../../store/instances/partial-writes.ts';
 import { allAtOnceWarning, calendarNotes, rolloutNotes } from '../rollout/notes.ts';
 import { type PlannedRollout, planRollout, reverseRollout } from '../rollout/plan-rollout.ts';
 import { whyBehindMigration, whyDataAtRisk } from '../rollout/reversibility.ts';

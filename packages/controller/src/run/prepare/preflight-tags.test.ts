@@ -1,6 +1,6 @@
 import type { Facts, HostName, Sha256, Tag } from '@rolecall/protocol';
-import { commit } from '../../store/commit.ts';
-import { putFacts } from '../../store/facts.ts';
+import { commit } from '../../store/core/commit.ts';
+import { putFacts } from '../../store/facts/facts.ts';
 import {
   contentOf,
   makeAgents,

@@ -7,7 +7,7 @@ import {
 } from '../../plan/index.ts';
 import { refreshLists } from '../../plan/patch/refresh-lists.ts';
 import { whyPatchIsIncomplete } from '../../plan/patch/shortfalls.ts';
-import { appliedOf, unprovenOf } from '../../store/applied.ts';
+import { appliedOf, unprovenOf } from '../../store/applied/applied.ts';
 import { driftFromPlan } from '../applied/drift-check.ts';
 import { mismatchNotes } from '../applied/mismatch.ts';
 import { restartedTogether } from '../schedule/together.ts';

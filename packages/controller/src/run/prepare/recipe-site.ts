@@ -2,21 +2,21 @@ import type { Input, Output } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
 import { filterAsync, flatMapAsync } from '../../async-arrays.ts';
-import { listReasons } from '../../plan/availability/refusal.ts';
+import { listReasons } from '../../plan/downtime-refusal.ts';
 import { neededFor } from '../../plan/graph/references.ts';
+import { type SourceApply, scopeOf } from '../../plan/history/site-version.ts';
 import { checkSite, isOfDrill, type PlanDeps } from '../../plan/index.ts';
-import { type SourceApply, scopeOf } from '../../plan/site-version.ts';
-import { hasApplied } from '../../store/applied.ts';
+import { hasApplied } from '../../store/applied/applied.ts';
 import {
   type AppliedState,
   appliedState,
   appliedStates,
   newestFirst,
   sitesOnHosts,
-} from '../../store/applied-state.ts';
-import type { Database } from '../../store/database.ts';
-import { findHost } from '../../store/hosts.ts';
-import { createdOf } from '../../store/runs.ts';
+} from '../../store/applied/applied-state.ts';
+import type { Database } from '../../store/core/database.ts';
+import { findHost } from '../../store/hosts/hosts.ts';
+import { createdOf } from '../../store/runs/runs.ts';
 
 type Request = Input<'site.applied'>;
 

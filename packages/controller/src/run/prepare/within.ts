@@ -2,6 +2,7 @@ import type { Input } from '@rolecall/protocol';
 import { refuseUnapproved } from '../../auth/operators/needs-approval.ts';
 import { allScopes } from '../../auth/operators/rights.ts';
 import type { Caller } from '../../contract/handler.ts';
+import { approvalFreeOf, reachOfVersion } from '../../plan/history/site-version.ts';
 import {
   type PlanDeps,
   withEnrolledHosts,
@@ -10,9 +11,8 @@ import {
   withoutPrivateFiles,
   withScopes,
 } from '../../plan/index.ts';
-import { withKeptJobs } from '../../plan/kept-jobs.ts';
-import { refreshSecrets } from '../../plan/refresh-secrets.ts';
-import { approvalFreeOf, reachOfVersion } from '../../plan/site-version.ts';
+import { withKeptJobs } from '../../plan/jobs/kept-jobs.ts';
+import { refreshSecrets } from '../../plan/secrets/refresh-secrets.ts';
 import type { RunState } from '../state/state.ts';
 import { checkPlanInScope, checkRequestInScope } from './check-scope.ts';
 import { makePlan, type PlanMade } from './make-plan.ts';

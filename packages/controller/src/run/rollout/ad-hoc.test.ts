@@ -1,5 +1,5 @@
 import type { Ask, CommandEvent, HostName, RolloutOptions } from '@rolecall/protocol';
-import type { Database } from '../../store/database.ts';
+import type { Database } from '../../store/core/database.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import { commandInBatches } from './ad-hoc.ts';
 

@@ -5,7 +5,7 @@ import { foldNames } from '@rolecall/protocol/fold-names';
 import type { Services } from '../../contract/services.ts';
 import { whyOffline } from '../../contract/why-offline.ts';
 import { mapWithConcurrency } from '../../plan/index.ts';
-import { bootOf } from '../../store/hosts.ts';
+import { bootOf } from '../../store/hosts/hosts.ts';
 import { batchesOf } from './batches.ts';
 import { baselineOf, baselinePeriodMs, hasRebooted, MAX_PEERS, readHealth } from './health.ts';
 import { evidenceIn } from './judge.ts';

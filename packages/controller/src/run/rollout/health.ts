@@ -9,9 +9,9 @@ import { unitName } from '@rolecall/resources/unit-name';
 import { z } from 'zod';
 import { askHost } from '../../agents/hub/ask-host.ts';
 import type { Services } from '../../contract/services.ts';
-import { lastChangeOf } from '../../store/changes.ts';
-import type { Database } from '../../store/database.ts';
-import { bootOf } from '../../store/hosts.ts';
+import { lastChangeOf } from '../../store/changes/changes.ts';
+import type { Database } from '../../store/core/database.ts';
+import { bootOf } from '../../store/hosts/hosts.ts';
 
 type Asker = Pick<Services, 'hub' | 'secrets'>;
 

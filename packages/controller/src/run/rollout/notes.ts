@@ -1,8 +1,8 @@
 import { type HostName, REVISION_OF_HEALTH, type Rollout } from '@rolecall/protocol';
 import { durationText } from '@rolecall/protocol/duration';
 import { foldNames } from '@rolecall/protocol/fold-names';
-import { listReasons } from '../../plan/availability/refusal.ts';
-import { disturbanceOf } from '../../plan/disturbance.ts';
+import { disturbanceOf } from '../../plan/changes/disturbance.ts';
+import { listReasons } from '../../plan/downtime-refusal.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isClusterMember, isDeferred } from '../state/instance-status.ts';
 import type { RunState } from '../state/state.ts';

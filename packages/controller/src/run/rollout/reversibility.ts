@@ -6,9 +6,9 @@ import { findAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { BlobGrants } from '../../contract/hub.ts';
 import { mapWithConcurrency } from '../../plan/map-with-concurrency.ts';
-import { storesData } from '../../plan/stateful.ts';
-import type { Database } from '../../store/database.ts';
-import { appliedBeforeJob } from '../../store/jobs.ts';
+import { storesData } from '../../plan/selection/stateful.ts';
+import { appliedBeforeJob } from '../../store/applied/jobs.ts';
+import type { Database } from '../../store/core/database.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
 

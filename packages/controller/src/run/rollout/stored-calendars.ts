@@ -1,6 +1,6 @@
 import type { Calendar, HostName, RunEventOf } from '@rolecall/protocol';
-import type { Database } from '../../store/database.ts';
-import { hostsOfSite } from '../../store/host-roles.ts';
+import type { Database } from '../../store/core/database.ts';
+import { hostsOfSite } from '../../store/hosts/host-roles.ts';
 import { heldWork, periods } from '../../store/records.ts';
 import type { RunState } from '../state/state.ts';
 

@@ -2,8 +2,8 @@ import type { HostName, Rollout, RunId, UseName } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { flatMapAsync } from '../../async-arrays.ts';
-import type { Database } from '../../store/database.ts';
-import { lastWriters } from '../../store/partial-writes.ts';
+import type { Database } from '../../store/core/database.ts';
+import { lastWriters } from '../../store/instances/partial-writes.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { stateOf } from '../state/plan-run.ts';
 

@@ -2,7 +2,7 @@ import type { HostName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { viewHosts } from '../../query/select.ts';
-import type { Database } from '../../store/database.ts';
+import type { Database } from '../../store/core/database.ts';
 
 /**
  * Returns each host's value for the label in `--by`, for commands that have no site.

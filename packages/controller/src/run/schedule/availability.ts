@@ -1,7 +1,7 @@
 import { ALL_AT_ONCE, type Fault } from '@rolecall/protocol';
 import { instanceId } from '@rolecall/protocol/id-parts';
 import type { DownMember } from '../../plan/availability/health-checker.ts';
-import { listReasons, MAX_NAMED, tooManyDown } from '../../plan/availability/refusal.ts';
+import { listReasons, MAX_NAMED, tooManyDown } from '../../plan/downtime-refusal.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isDown, isUnstaged, stopsService } from '../state/instance-status.ts';
 import { allowsDowntime, recipeIn } from '../state/intent.ts';

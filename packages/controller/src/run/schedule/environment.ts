@@ -1,6 +1,6 @@
 import type { Calendar, HostName, InstanceId, UseName } from '@rolecall/protocol';
 import type { DownMember } from '../../plan/availability/health-checker.ts';
-import type { HeldLock } from '../../store/locks.ts';
+import type { HeldLock } from '../../store/runs/locks.ts';
 import type { RunState } from '../state/state.ts';
 import { type OfflineSince, type OfflineTimeouts, offlineTimeoutOf } from './offline-timeouts.ts';
 

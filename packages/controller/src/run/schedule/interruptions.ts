@@ -1,7 +1,7 @@
 import type { Fault, HostName, InterruptedCluster, Interruption } from '@rolecall/protocol';
 import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { ClusterName } from '../../plan/availability/applied-clusters.ts';
-import { listReasons, tooManyDown } from '../../plan/availability/refusal.ts';
+import { listReasons, tooManyDown } from '../../plan/downtime-refusal.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { allowsDowntime } from '../state/intent.ts';
 import type { RoundIndex } from './round-index.ts';

@@ -1,6 +1,6 @@
 import { excludedBy, type RunEvent } from '@rolecall/protocol';
 import fc from 'fast-check';
-import { isSameHolder } from '../../store/locks.ts';
+import { isSameHolder } from '../../store/runs/locks.ts';
 import type { RunState } from '../state/state.ts';
 import { type Chance, type Cluster, heldBy, jobRun, playTogether } from '../testing/job-simulation.ts';
 import { numbers } from '../testing/random-site.ts';

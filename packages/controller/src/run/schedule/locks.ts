@@ -1,6 +1,6 @@
 import { type InstanceId, type LockName, type LockRequest, lockName, type RunId } from '@rolecall/protocol';
 import { barrierId } from '../../plan/graph/graph.ts';
-import type { Holder } from '../../store/locks.ts';
+import type { Holder } from '../../store/runs/locks.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isUnstaged } from '../state/instance-status.ts';
 import { awaitedInterruptions } from '../state/interruptions.ts';

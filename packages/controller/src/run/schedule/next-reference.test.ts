@@ -1,7 +1,7 @@
 import { ALL_AT_ONCE, type Fault, type InstanceId, type Outcome } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import fc from 'fast-check';
-import { DOWNTIME_HINT } from '../../plan/availability/refusal.ts';
+import { DOWNTIME_HINT } from '../../plan/downtime-refusal.ts';
 import { isBarrier, useOfBarrier } from '../../plan/graph/graph.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { holdsHost, isDown, isLost, isMissing, isUnstaged, isUp } from '../state/instance-status.ts';

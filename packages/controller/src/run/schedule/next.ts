@@ -1,6 +1,6 @@
 import type { InstanceId, Outcome, Stage, UseName } from '@rolecall/protocol';
 import { instanceId, titleOf } from '@rolecall/protocol/id-parts';
-import { MAX_NAMED } from '../../plan/availability/refusal.ts';
+import { MAX_NAMED } from '../../plan/downtime-refusal.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isDeferred, isUnstaged } from '../state/instance-status.ts';
 import { patchIn } from '../state/intent.ts';

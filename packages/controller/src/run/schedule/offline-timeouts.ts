@@ -1,5 +1,5 @@
 import type { HostName, InstanceId, RunEventOf } from '@rolecall/protocol';
-import { disturbanceOf } from '../../plan/disturbance.ts';
+import { disturbanceOf } from '../../plan/changes/disturbance.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isWorking } from '../state/instance-status.ts';
 import { patchIn } from '../state/intent.ts';

@@ -12,7 +12,7 @@ import { type ClusterName, clusterKey } from '../../plan/availability/applied-cl
 import type { DownMember } from '../../plan/availability/health-checker.ts';
 import { cached } from '../../plan/cached.ts';
 import { barrierId } from '../../plan/graph/graph.ts';
-import { conflictingLock, type HeldLock } from '../../store/locks.ts';
+import { conflictingLock, type HeldLock } from '../../store/runs/locks.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { holdsHost, isDown, isEstablished, isUnstaged, isUp } from '../state/instance-status.ts';
 import { allowsDowntime } from '../state/intent.ts';

@@ -1,4 +1,4 @@
-import { sharedReasons } from '../../plan/disturbance.ts';
+import { sharedReasons } from '../../plan/changes/disturbance.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import {
   followsOtherClusters,

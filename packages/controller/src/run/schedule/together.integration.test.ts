@@ -1,6 +1,6 @@
 import type { AssignmentId, HostName } from '@rolecall/protocol';
 import { everyAsync } from '../../async-arrays.ts';
-import { heldLocks } from '../../store/locks.ts';
+import { heldLocks } from '../../store/runs/locks.ts';
 import { all, makeAgents, makeWorld, openController, outcomes, until, type World } from '../../testing/controller.ts';
 import { stageTimeline } from '../../testing/stage-timeline.ts';
 

@@ -1,5 +1,5 @@
 import type { InstanceId, LockName, RunEvent, RunId } from '@rolecall/protocol';
-import type { HeldLock } from '../../store/locks.ts';
+import type { HeldLock } from '../../store/runs/locks.ts';
 import type { RunState } from '../state/state.ts';
 import { type Cluster, jobRun } from '../testing/job-simulation.ts';
 import { fold } from '../testing/simulation.ts';

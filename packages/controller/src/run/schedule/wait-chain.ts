@@ -1,6 +1,6 @@
 import type { InstanceId, UseName } from '@rolecall/protocol';
 import { isBarrier, useOfBarrier } from '../../plan/graph/graph.ts';
-import { conflictingLock, type HeldLock } from '../../store/locks.ts';
+import { conflictingLock, type HeldLock } from '../../store/runs/locks.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
 import { asHolder, locksOf } from './locks.ts';

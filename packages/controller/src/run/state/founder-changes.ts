@@ -1,6 +1,6 @@
 import type { RunEventOf } from '@rolecall/protocol';
-import { clusterFormed, recordClusterBootstrap } from '../../store/cluster-records.ts';
-import type { StoreWrite } from '../../store/commit.ts';
+import { clusterFormed, recordClusterBootstrap } from '../../store/applied/cluster-records.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
 
 /**
  * Records each cluster's bootstrap node, and whether it has already formed, before any member starts. An existing

@@ -1,5 +1,5 @@
 import { ALL_AT_ONCE, type RunEventOf } from '@rolecall/protocol';
-import { disturbanceOf } from '../../plan/disturbance.ts';
+import { disturbanceOf } from '../../plan/changes/disturbance.ts';
 import type { InstanceState } from './instance-state.ts';
 import { progressOf } from './interruptions.ts';
 

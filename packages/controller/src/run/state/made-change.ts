@@ -1,7 +1,7 @@
 import type { Report, ReportOf } from '@rolecall/protocol';
 import { nodeOf, partsOfAssignment } from '@rolecall/protocol/id-parts';
-import { recordAppliedChange } from '../../store/changes.ts';
-import type { StoreWrite } from '../../store/commit.ts';
+import { recordAppliedChange } from '../../store/changes/changes.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
 import type { RunState } from './state.ts';
 
 /** Outcomes that leave a resource unchanged. */

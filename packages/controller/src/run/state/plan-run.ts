@@ -1,8 +1,8 @@
 import type { Fault, InstanceId, RunEvent, RunEventOf, RunId, Sha256 } from '@rolecall/protocol';
 import type { Prepared, PreparedInstance } from '../../plan/index.ts';
-import type { Database } from '../../store/database.ts';
-import type { Reader } from '../../store/reader.ts';
-import { eventsOf, findRun } from '../../store/runs.ts';
+import type { Database } from '../../store/core/database.ts';
+import type { Reader } from '../../store/core/reader.ts';
+import { eventsOf, findRun } from '../../store/runs/runs.ts';
 import { nextTurn } from '../../time-slicing.ts';
 import type { InstanceState } from './instance-state.ts';
 import { isClusterMember } from './instance-status.ts';

@@ -1,8 +1,8 @@
 import type { Input, InstanceId, RunId, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { isAllUses, type PreparedInstance } from '../../plan/index.ts';
-import type { Database } from '../../store/database.ts';
-import { rollbackOf } from '../../store/deployments.ts';
+import type { Database } from '../../store/core/database.ts';
+import { rollbackOf } from '../../store/versions/deployments.ts';
 import { isUp } from './instance-status.ts';
 import { stateOf } from './plan-run.ts';
 import type { RunState } from './state.ts';

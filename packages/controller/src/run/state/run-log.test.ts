@@ -1,10 +1,10 @@
 import type { RunEvent, RunId } from '@rolecall/protocol';
 import fc from 'fast-check';
-import { commit } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { appendEvents, eventsOf } from '../../store/runs.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { defineWrite } from '../../store/core/write.ts';
+import { appendEvents, eventsOf } from '../../store/runs/runs.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
-import { defineWrite } from '../../store/write.ts';
 import { RunLog } from './run-log.ts';
 
 const run = '20260101-000000-aaaa' as RunId;

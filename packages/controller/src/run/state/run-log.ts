@@ -1,7 +1,7 @@
 import type { RunEvent, RunId, StoredEvent } from '@rolecall/protocol';
-import { commit, commitBatched, type StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { appendEvents, copyEvents, eventsOf } from '../../store/runs.ts';
+import { commit, commitBatched, type StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { appendEvents, copyEvents, eventsOf } from '../../store/runs/runs.ts';
 import { nextTurn } from '../../time-slicing.ts';
 import { Signal } from './signal.ts';
 import { emptyState, type RunState, reduce } from './state.ts';

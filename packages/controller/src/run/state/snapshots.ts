@@ -1,6 +1,6 @@
 import type { HostName, RunId } from '@rolecall/protocol';
-import type { Database } from '../../store/database.ts';
-import { eventsOf } from '../../store/runs.ts';
+import type { Database } from '../../store/core/database.ts';
+import { eventsOf } from '../../store/runs/runs.ts';
 import { nextTurn } from '../../time-slicing.ts';
 import { emptyState, type RunState, reduce } from './state.ts';
 

@@ -1,5 +1,5 @@
 import type { ClusterLock, InstanceId, LockName, RunEvent } from '@rolecall/protocol';
-import type { HeldLock } from '../../store/locks.ts';
+import type { HeldLock } from '../../store/runs/locks.ts';
 import { EMPTY_ENVIRONMENT } from '../schedule/environment.ts';
 import { asHolder, holdsLocks, isUnsettled, locksOf } from '../schedule/locks.ts';
 import type { Move } from '../schedule/move.ts';

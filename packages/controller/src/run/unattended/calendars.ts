@@ -1,6 +1,6 @@
 import type { Calendar, UseName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import type { Database } from '../../store/database.ts';
+import type { Database } from '../../store/core/database.ts';
 import type { CalendarWait } from '../../store/records.ts';
 import { whyClosed } from '../rollout/calendar.ts';
 import { usesNeededBy } from '../rollout/reversibility.ts';

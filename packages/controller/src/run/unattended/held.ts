@@ -1,7 +1,7 @@
 import type { HeldWork } from '@rolecall/protocol';
 import { faultOf } from '../../fault.ts';
-import { commit, type StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
+import { commit, type StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
 import { heldWork } from '../../store/records.ts';
 import { WindowClosed } from './calendars.ts';
 

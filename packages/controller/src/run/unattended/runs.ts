@@ -1,8 +1,8 @@
 import type { Input, RunId } from '@rolecall/protocol';
 import type { Caller, Handlers } from '../../contract/handler.ts';
-import { reachOfVersion, type SourceApply } from '../../plan/site-version.ts';
-import { scopesOfVersion } from '../../plan/version-scopes.ts';
-import type { Database } from '../../store/database.ts';
+import { reachOfVersion, type SourceApply } from '../../plan/history/site-version.ts';
+import { scopesOfVersion } from '../../plan/scope/version-scopes.ts';
+import type { Database } from '../../store/core/database.ts';
 import { readState } from '../state/plan-run.ts';
 import type { RunState } from '../state/state.ts';
 

@@ -1,10 +1,10 @@
 import type { RunEventOf } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import type { Database } from '../../store/database.ts';
-import { changesAfter, findDeployment } from '../../store/deployments.ts';
-import { instanceVersions } from '../../store/instance-versions.ts';
-import { partialWrites } from '../../store/partial-writes.ts';
-import { desiredOf, siteVersions } from '../../store/site-versions.ts';
+import type { Database } from '../../store/core/database.ts';
+import { partialWrites } from '../../store/instances/partial-writes.ts';
+import { changesAfter, findDeployment } from '../../store/versions/deployments.ts';
+import { instanceVersions } from '../../store/versions/instance-versions.ts';
+import { desiredOf, siteVersions } from '../../store/versions/site-versions.ts';
 import { readState } from '../state/plan-run.ts';
 import type { RunState } from '../state/state.ts';
 

@@ -1,14 +1,19 @@
 import type { SiteDocument, UseName } from '@rolecall/protocol';
 import { flatMapAsync } from '../../async-arrays.ts';
-import { hasApplied } from '../../store/applied.ts';
-import { clusterFormed, clusterRecord, forgetCluster, recordClusterBootstrap } from '../../store/cluster-records.ts';
-import type { StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import type { Deployment } from '../../store/deployments.ts';
-import { setSiteHosts } from '../../store/host-roles.ts';
-import { renameJobs } from '../../store/jobs.ts';
+import { hasApplied } from '../../store/applied/applied.ts';
+import {
+  clusterFormed,
+  clusterRecord,
+  forgetCluster,
+  recordClusterBootstrap,
+} from '../../store/applied/cluster-records.ts';
+import { renameJobs } from '../../store/applied/jobs.ts';
+import { forgetMode } from '../../store/applied/site-modes.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { setSiteHosts } from '../../store/hosts/host-roles.ts';
 import { hostsBeforeApply } from '../../store/records.ts';
-import { forgetMode } from '../../store/site-modes.ts';
+import type { Deployment } from '../../store/versions/deployments.ts';
 
 /** A site's labels, roles, mode and renames take effect when its apply begins. Returns the writes that take them back. */
 export async function undoBeginning(

@@ -1,12 +1,12 @@
 import type { RunEventOf, RunId, Sha256 } from '@rolecall/protocol';
 import { kindOf } from '@rolecall/protocol/run-kind';
 import type { Services } from '../../contract/services.ts';
-import { partsOfBundle } from '../../plan/enrolled-hosts.ts';
 import { isAllUses } from '../../plan/index.ts';
-import type { StoreWrite } from '../../store/commit.ts';
-import { addDeployment, findDeployment, saveInstancesBefore } from '../../store/deployments.ts';
-import { type InstanceVersion, instanceVersions } from '../../store/instance-versions.ts';
-import { finishOf } from '../../store/runs.ts';
+import { partsOfBundle } from '../../plan/selection/enrolled-hosts.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
+import { finishOf } from '../../store/runs/runs.ts';
+import { addDeployment, findDeployment, saveInstancesBefore } from '../../store/versions/deployments.ts';
+import { type InstanceVersion, instanceVersions } from '../../store/versions/instance-versions.ts';
 import {
   addVersion,
   type Desired,
@@ -14,8 +14,8 @@ import {
   setDesired,
   siteVersions,
   updateVersions,
-} from '../../store/site-versions.ts';
-import { versionsPresent } from '../../store/versions-present.ts';
+} from '../../store/versions/site-versions.ts';
+import { versionsPresent } from '../../store/versions/versions-present.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 
 type Created = RunEventOf<'created'>;

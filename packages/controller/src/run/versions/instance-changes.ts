@@ -1,7 +1,7 @@
 import type { InstanceId, RunEventOf, RunId } from '@rolecall/protocol';
-import type { StoreWrite } from '../../store/commit.ts';
-import { findDeployment, markChanged, markRedone, markUndone } from '../../store/deployments.ts';
-import type { Reader } from '../../store/reader.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
+import type { Reader } from '../../store/core/reader.ts';
+import { findDeployment, markChanged, markRedone, markUndone } from '../../store/versions/deployments.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 
 /**

@@ -2,7 +2,7 @@ import type { Sha256 } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { flatMapAsync } from '../../async-arrays.ts';
 import type { PlanDeps } from '../../plan/index.ts';
-import { instanceVersions } from '../../store/instance-versions.ts';
+import { instanceVersions } from '../../store/versions/instance-versions.ts';
 
 /**
  * Describes the applied renames that an older version of a site does not know. It would treat those uses as new, and run their

@@ -1,6 +1,6 @@
 import type { RunEventOf, SiteDocument } from '@rolecall/protocol';
-import { appliedStates } from '../../store/applied-state.ts';
-import type { Database } from '../../store/database.ts';
+import { appliedStates } from '../../store/applied/applied-state.ts';
+import type { Database } from '../../store/core/database.ts';
 import type { RunState } from '../state/state.ts';
 
 const NOTE = 'this runbook will be published from this version of the site';

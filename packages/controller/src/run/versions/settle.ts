@@ -1,15 +1,21 @@
 import type { RunEventOf, RunId } from '@rolecall/protocol';
 import { filterAsync } from '../../async-arrays.ts';
+import { scopeOf } from '../../plan/history/site-version.ts';
 import { isAllUses, type PlanDeps, type Prepared } from '../../plan/index.ts';
-import { scopeOf } from '../../plan/site-version.ts';
-import { decideWrites, type StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
-import { changesAfter, type Deployment, findDeployment, instancesBefore } from '../../store/deployments.ts';
-import { instanceVersions, onLiveHosts, restorePreviousVersions } from '../../store/instance-versions.ts';
-import type { Reader } from '../../store/reader.ts';
+import { decideWrites, type StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import type { Reader } from '../../store/core/reader.ts';
 import { hostsBeforeApply } from '../../store/records.ts';
-import { createdOf } from '../../store/runs.ts';
-import { type Desired, desiredOf, findVersion, setDesired, updateVersions } from '../../store/site-versions.ts';
+import { createdOf } from '../../store/runs/runs.ts';
+import { changesAfter, type Deployment, findDeployment, instancesBefore } from '../../store/versions/deployments.ts';
+import { instanceVersions, onLiveHosts, restorePreviousVersions } from '../../store/versions/instance-versions.ts';
+import {
+  type Desired,
+  desiredOf,
+  findVersion,
+  setDesired,
+  updateVersions,
+} from '../../store/versions/site-versions.ts';
 import type { RunState } from '../state/state.ts';
 import { undoBeginning } from './abandoned.ts';
 import { choosesVersion, isAutomatic } from './begin.ts';

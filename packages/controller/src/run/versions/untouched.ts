@@ -2,10 +2,10 @@ import type { InstanceId, UseName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { filterAsync } from '../../async-arrays.ts';
 import type { PlanDeps } from '../../plan/index.ts';
-import { isStateful } from '../../plan/stateful.ts';
-import { appliedOf, forgetApplied, noteApplied, replaceCatalog, sitesWith } from '../../store/applied.ts';
-import type { StoreWrite } from '../../store/commit.ts';
-import type { Database } from '../../store/database.ts';
+import { isStateful } from '../../plan/selection/stateful.ts';
+import { appliedOf, forgetApplied, noteApplied, replaceCatalog, sitesWith } from '../../store/applied/applied.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
 import {
   changesAfter,
   type Deployment,
@@ -14,8 +14,8 @@ import {
   type InstanceBefore,
   instancesBefore,
   saveInstancesBefore,
-} from '../../store/deployments.ts';
-import { instanceVersions, onLiveHosts, setInstanceVersion } from '../../store/instance-versions.ts';
+} from '../../store/versions/deployments.ts';
+import { instanceVersions, onLiveHosts, setInstanceVersion } from '../../store/versions/instance-versions.ts';
 import type { RunState } from '../state/state.ts';
 
 /**

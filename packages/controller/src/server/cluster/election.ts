@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import type { Cluster, ClusterMember } from '../../contract/cluster.ts';
 import { faultOf } from '../../fault.ts';
-import { isStoreClosed } from '../../store/engine.ts';
+import { isStoreClosed } from '../../store/core/engine.ts';
 import { PostgresEngine } from '../../store/postgres/engine.ts';
 import { type HighWaterMark, isBefore } from '../../store/postgres/high-water-mark.ts';
 import { type Candidate, type ControllerRow, Lease, type LeaseState } from '../../store/postgres/lease.ts';

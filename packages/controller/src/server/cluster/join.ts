@@ -6,7 +6,7 @@ import { ADMIN_TOKEN, readSecretsKey, writeLocalKeys } from '../../auth/secrets/
 import { settleAfterRestore } from '../../content/backup/settle-store.ts';
 import { controllerVersion } from '../../release.ts';
 import { repeat } from '../../repeat.ts';
-import type { Database } from '../../store/database.ts';
+import type { Database } from '../../store/core/database.ts';
 import type { PostgresEngine } from '../../store/postgres/engine.ts';
 import { HighWaterMark } from '../../store/postgres/high-water-mark.ts';
 import { withSession } from '../../store/postgres/installation.ts';

@@ -6,13 +6,13 @@ import { ageIdentity } from '../../auth/secrets/key-file.ts';
 import { ADMIN_TOKEN, CA_KEY, readLocalKeys, readSecretsKey, writeLocalKeys } from '../../auth/secrets/shared-keys.ts';
 import { HostCa } from '../../pki/ca/host-ca.ts';
 import { ServiceCa } from '../../pki/ca/service-ca.ts';
-import type { Execute } from '../../store/engine.ts';
+import type { Execute } from '../../store/core/engine.ts';
+import { writeDurably } from '../../store/disk/write-file.ts';
 import { refuseSqliteStore } from '../../store/open-store.ts';
 import { HighWaterMark } from '../../store/postgres/high-water-mark.ts';
 import { checkUsable, install, isInstalled, withSession } from '../../store/postgres/installation.ts';
 import { type KeyFiles, putKeyFiles, readKeyFiles } from '../../store/postgres/key-files.ts';
 import { type Position, READ_LEASE } from '../../store/postgres/lease.ts';
-import { writeDurably } from '../../store/write-file.ts';
 
 /**
  * Checks that the database and the data directory belong together, and copies the shared keys into the directory.

@@ -2,11 +2,11 @@ import type { IncomingMessage } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { paceFor } from '../../agents/hub/pace.ts';
 import type { Services } from '../../contract/services.ts';
-import { commit } from '../../store/commit.ts';
-import { recordDisconnected, wasConnected } from '../../store/connection-events.ts';
-import type { Database } from '../../store/database.ts';
-import { listHosts } from '../../store/hosts.ts';
-import { openRuns } from '../../store/runs.ts';
+import { commit } from '../../store/core/commit.ts';
+import type { Database } from '../../store/core/database.ts';
+import { recordDisconnected, wasConnected } from '../../store/hosts/connection-events.ts';
+import { listHosts } from '../../store/hosts/hosts.ts';
+import { openRuns } from '../../store/runs/runs.ts';
 
 const POLL_MS = 100;
 /** How long to wait for the next host, in addition to the time over which agents spread their attempts. */

@@ -1,10 +1,10 @@
 import { HostHealth } from '@rolecall/protocol/api/fleet';
 import type { Parts } from '../../api/parts.ts';
 import { isOtherRelease } from '../../release.ts';
-import { certificateExpiries } from '../../store/certificates.ts';
-import { readHealth } from '../../store/host-health.ts';
-import { listHosts } from '../../store/hosts.ts';
-import { openRuns } from '../../store/runs.ts';
+import { certificateExpiries } from '../../store/hosts/certificates.ts';
+import { readHealth } from '../../store/hosts/host-health.ts';
+import { listHosts } from '../../store/hosts/hosts.ts';
+import { openRuns } from '../../store/runs/runs.ts';
 import type { Metric, Sample } from './exposition.ts';
 import { runMetrics } from './runs.ts';
 

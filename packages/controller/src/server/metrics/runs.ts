@@ -1,8 +1,8 @@
 import { DEPLOYING_KINDS, type RunKind } from '@rolecall/protocol/run-kind';
-import { type UnresolvedRun, unresolvedRuns } from '../../store/instance-failures.ts';
-import type { Reader } from '../../store/reader.ts';
-import { lastDeploysUntil, lastRuns } from '../../store/runs.ts';
-import { lastOfEach } from '../../store/sql.ts';
+import type { Reader } from '../../store/core/reader.ts';
+import { lastOfEach } from '../../store/core/sql.ts';
+import { type UnresolvedRun, unresolvedRuns } from '../../store/instances/instance-failures.ts';
+import { lastDeploysUntil, lastRuns } from '../../store/runs/runs.ts';
 import type { Metric, Sample } from './exposition.ts';
 
 /** Alerts compare the outcomes within one mode, so a backup or a runbook must not count as an apply. */

@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { z } from 'zod';
 import type { Parts } from '../../api/parts.ts';
-import { recordDeed } from '../../store/audit.ts';
+import { recordDeed } from '../../store/access/audit.ts';
 import { ANONYMOUS_BODY, readJson, sendJson } from '../http/respond.ts';
 import { addressOf } from './session.ts';
 

@@ -5,7 +5,7 @@ import { isEmailKey } from '../../auth/oidc/person.ts';
 import { SIGN_IN_S } from '../../auth/oidc/provider.ts';
 import { grantsOfGroups } from '../../auth/operators/groups.ts';
 import { faultFor } from '../../fault.ts';
-import { recordDeed } from '../../store/audit.ts';
+import { recordDeed } from '../../store/access/audit.ts';
 import { sendJson } from '../http/respond.ts';
 import { cliRequestIn, exchangeCode, sendConsentPage } from './cli-sign-in.ts';
 import { cookie, cookieNamed } from './cookies.ts';

@@ -7,7 +7,7 @@ import type { AllHandlers, Parts } from '../../api/parts.ts';
 import { callVerb, routeFor } from '../../api/rights/call-verb.ts';
 import type { Operator } from '../../auth/operators/operators.ts';
 import { faultFor } from '../../fault.ts';
-import { isStoreClosed } from '../../store/engine.ts';
+import { isStoreClosed } from '../../store/core/engine.ts';
 import { operatorInBrowser } from './session.ts';
 
 /** Maximum size of a message from a tab, in bytes. Requests are small. */

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
-import { recordDeed } from '../audit.ts';
-import { commit } from '../commit.ts';
-import type { Database } from '../database.ts';
+import { recordDeed } from '../access/audit.ts';
+import { commit } from '../core/commit.ts';
+import type { Database } from '../core/database.ts';
+import { defineWrite } from '../core/write.ts';
 import { openSqlite } from '../sqlite/engine.ts';
-import { defineWrite } from '../write.ts';
 import { Audit } from './audit.ts';
 
 let database: Database;

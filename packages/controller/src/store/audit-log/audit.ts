@@ -9,9 +9,9 @@ import {
   type Deed,
   latestAuditEntries,
   recordDeed,
-} from '../audit.ts';
-import { commit } from '../commit.ts';
-import type { Database } from '../database.ts';
+} from '../access/audit.ts';
+import { commit } from '../core/commit.ts';
+import type { Database } from '../core/database.ts';
 
 /** Result of verifying the audit chain. */
 export interface Verified {

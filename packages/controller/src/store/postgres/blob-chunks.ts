@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import type { Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import type { Reader } from '../reader.ts';
-import { defineWrite } from '../write.ts';
+import type { Reader } from '../core/reader.ts';
+import { defineWrite } from '../core/write.ts';
 
 /** Each chunk has its own transaction, so a large upload delays other writes only briefly. */
 const CHUNK_BYTES = 1024 ** 2;

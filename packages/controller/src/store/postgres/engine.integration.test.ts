@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
-import { recordDeed } from '../audit.ts';
-import { commit } from '../commit.ts';
-import type { Database } from '../database.ts';
+import { recordDeed } from '../access/audit.ts';
+import { commit } from '../core/commit.ts';
+import type { Database } from '../core/database.ts';
 import { TestPostgres } from '../testing/postgres.ts';
 import { openPostgres } from './open.ts';
 

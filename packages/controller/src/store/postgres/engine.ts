@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Engine, type Execute, storeClosed } from '../engine.ts';
+import { type Engine, type Execute, storeClosed } from '../core/engine.ts';
 import { ConnectionLost, Session } from './session.ts';
 
 const READ_CONNECTIONS = 3;

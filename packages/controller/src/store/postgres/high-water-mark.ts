@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { z } from 'zod';
 import { isDiskFullError } from '../../disk-full.ts';
-import { POSITION_FILE } from '../data-directory.ts';
-import { writeDurably } from '../write-file.ts';
+import { POSITION_FILE } from '../disk/data-directory.ts';
+import { writeDurably } from '../disk/write-file.ts';
 import type { Position } from './lease.ts';
 
 const SAVE_INTERVAL_MS = 10_000;

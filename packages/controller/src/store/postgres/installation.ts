@@ -1,7 +1,7 @@
 import { addAbortListener } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import type { Execute } from '../engine.ts';
+import type { Execute } from '../core/engine.ts';
 import { pendingMigrations } from '../migrations.ts';
 import { ConnectionLost, Session } from './session.ts';
 import { describeUrl } from './url.ts';

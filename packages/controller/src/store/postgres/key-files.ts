@@ -1,7 +1,7 @@
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import type { Execute } from '../engine.ts';
-import { defineWrite } from '../write.ts';
+import type { Execute } from '../core/engine.ts';
+import { defineWrite } from '../core/write.ts';
 
 /** The contents of key files, by their path in the data directory. */
 export type KeyFiles = ReadonlyMap<string, string>;

@@ -1,5 +1,5 @@
 import pg from 'pg';
-import { defineWrite } from '../write.ts';
+import { defineWrite } from '../core/write.ts';
 import { evictWriter, type Fence } from './engine.ts';
 import { checkUsable } from './installation.ts';
 import { Session } from './session.ts';

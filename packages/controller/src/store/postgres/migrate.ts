@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Engine, Execute } from '../engine.ts';
+import type { Engine, Execute } from '../core/engine.ts';
 import { pendingMigrations } from '../migrations.ts';
 
 /** Runs pending migrations in one transaction. It is fenced like any other, so only the leader can migrate. */

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { Database } from '../database.ts';
+import { Database } from '../core/database.ts';
 import { PostgresEngine } from './engine.ts';
 import { install, withSession } from './installation.ts';
 import { Lease } from './lease.ts';

@@ -1,6 +1,6 @@
 import pg from 'pg';
 import { Mutex } from '../../mutex.ts';
-import type { Result } from '../engine.ts';
+import type { Result } from '../core/engine.ts';
 import { toParameter, types } from './values.ts';
 
 const CONNECT_TIMEOUT_MS = 3_000;

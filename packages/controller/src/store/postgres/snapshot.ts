@@ -1,5 +1,5 @@
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { Reader } from '../reader.ts';
+import { Reader } from '../core/reader.ts';
 import { checkUsable, isInstalled, withSession } from './installation.ts';
 import { type LeaseState, NOW, READ_LEASE } from './lease.ts';
 

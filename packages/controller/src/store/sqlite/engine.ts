@@ -1,6 +1,6 @@
 import { DatabaseSync, type SQLInputValue, type StatementSync } from 'node:sqlite';
-import { Database } from '../database.ts';
-import { type Engine, type Execute, type Result, storeClosed } from '../engine.ts';
+import { Database } from '../core/database.ts';
+import { type Engine, type Execute, type Result, storeClosed } from '../core/engine.ts';
 import { migrate } from './migrate.ts';
 
 /** How long a statement waits for a brief lock held by another process, such as a backup or an SQLite shell. */

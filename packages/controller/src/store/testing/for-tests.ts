@@ -1,4 +1,4 @@
-import type { Database } from '../database.ts';
+import type { Database } from '../core/database.ts';
 
 /** Disables fsync, which dominates test time. No test simulates a power failure. PostgreSQL is started without it. */
 export async function withoutSyncs(database: Database): Promise<void> {

@@ -1,7 +1,7 @@
 import type { RunId } from '@rolecall/protocol';
-import { commit } from '../commit.ts';
-import type { Database } from '../database.ts';
-import { nextLease, setLease } from '../leases.ts';
+import { commit } from '../core/commit.ts';
+import type { Database } from '../core/database.ts';
+import { nextLease, setLease } from '../runs/leases.ts';
 
 /** Takes a site's lease without creating a run, and returns its term. */
 export async function takeLease(database: Database, site: string, run: RunId): Promise<number> {

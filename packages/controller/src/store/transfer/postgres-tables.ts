@@ -1,9 +1,9 @@
 import { open } from 'node:fs/promises';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { CLUSTER_TABLES, tableNames } from '../introspection.ts';
+import { CLUSTER_TABLES, tableNames } from '../core/introspection.ts';
+import type { Reader } from '../core/reader.ts';
 import { pendingMigrations } from '../migrations.ts';
 import { runMigrations } from '../postgres/migrate.ts';
-import type { Reader } from '../reader.ts';
 import { SqliteEngine } from '../sqlite/engine.ts';
 import { columnList, copyTables, quote, type Table, type TableAccess } from './copy-tables.ts';
 import { SqliteTables } from './sqlite-tables.ts';

@@ -3,7 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { callVerb, routeFor } from '../../api/rights/call-verb.ts';
 import type { Caller, Handler } from '../../contract/handler.ts';
 import { nameOfWork, type Work } from '../../run/unattended/held.ts';
-import { afterCommit, commit, decideWrites, type StoreWrite } from '../../store/commit.ts';
+import { afterCommit, commit, decideWrites, type StoreWrite } from '../../store/core/commit.ts';
 import { followedSites, heldWork } from '../../store/records.ts';
 import type { WorkflowDeps } from '../deps.ts';
 

@@ -1,10 +1,10 @@
 import type { FollowedSite } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
-import type { Database } from '../../store/database.ts';
-import { findDeployment } from '../../store/deployments.ts';
-import { createdOf } from '../../store/runs.ts';
-import { desiredOf, findVersion } from '../../store/site-versions.ts';
-import { versionsPresent } from '../../store/versions-present.ts';
+import type { Database } from '../../store/core/database.ts';
+import { createdOf } from '../../store/runs/runs.ts';
+import { findDeployment } from '../../store/versions/deployments.ts';
+import { desiredOf, findVersion } from '../../store/versions/site-versions.ts';
+import { versionsPresent } from '../../store/versions/versions-present.ts';
 
 export type Head = NonNullable<FollowedSite['head']>;
 export type Built = NonNullable<Head['built']>;

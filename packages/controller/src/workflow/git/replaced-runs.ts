@@ -2,7 +2,7 @@ import { usesAtGate } from '../../run/rollout/progress.ts';
 import { isFromCommit } from '../../run/state/intent.ts';
 import type { RunState } from '../../run/state/state.ts';
 import { followedSites } from '../../store/records.ts';
-import { createdOf } from '../../store/runs.ts';
+import { createdOf } from '../../store/runs/runs.ts';
 import type { WorkflowDeps } from '../deps.ts';
 import { openApplies } from '../runs.ts';
 

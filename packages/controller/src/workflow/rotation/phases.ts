@@ -1,11 +1,11 @@
 import { partsOfInstance, type Rotation } from '@rolecall/protocol';
 import { companionOf } from '@rolecall/protocol/rotation';
-import { hashOfParams } from '../../plan/rotation.ts';
+import { hashOfParams } from '../../plan/secrets/rotation.ts';
 import { refuseCutShort } from '../../run/unattended/calendars.ts';
 import { admit } from '../../run/unattended/gate.ts';
 import { applyRequest, runToEnd } from '../../run/unattended/runs.ts';
-import { recordDeed } from '../../store/audit.ts';
-import { commit, type StoreWrite } from '../../store/commit.ts';
+import { recordDeed } from '../../store/access/audit.ts';
+import { commit, type StoreWrite } from '../../store/core/commit.ts';
 import { rotations } from '../../store/records.ts';
 import { planAgain } from '../applied-version.ts';
 import type { WorkflowDeps } from '../deps.ts';

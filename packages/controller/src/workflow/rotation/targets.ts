@@ -12,15 +12,15 @@ import {
   type UseName,
 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { secretsOfCatalog } from '../../plan/catalog-secrets.ts';
-import { isCluster } from '../../plan/decide.ts';
+import { isCluster } from '../../plan/decisions/decide.ts';
 import { formsCluster } from '../../plan/graph/forms-cluster.ts';
+import type { SourceApply } from '../../plan/history/site-version.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
-import { rotatableSecrets } from '../../plan/rotation.ts';
-import type { SourceApply } from '../../plan/site-version.ts';
-import { type AppliedState, sitesOnHosts } from '../../store/applied-state.ts';
-import { findHost } from '../../store/hosts.ts';
-import { partialWrites } from '../../store/partial-writes.ts';
+import { secretsOfCatalog } from '../../plan/secrets/catalog-secrets.ts';
+import { rotatableSecrets } from '../../plan/secrets/rotation.ts';
+import { type AppliedState, sitesOnHosts } from '../../store/applied/applied-state.ts';
+import { findHost } from '../../store/hosts/hosts.ts';
+import { partialWrites } from '../../store/instances/partial-writes.ts';
 import { latestVersion, liveInstances } from '../applied-version.ts';
 import type { WorkflowDeps } from '../deps.ts';
 

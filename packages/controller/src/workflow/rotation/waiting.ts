@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type HostName, partsOfInstance, type RunId, type SecretName } from '@rolecall/protocol';
 import { finished } from '../../run/unattended/runs.ts';
-import { findHost } from '../../store/hosts.ts';
-import { createdOf } from '../../store/runs.ts';
+import { findHost } from '../../store/hosts/hosts.ts';
+import { createdOf } from '../../store/runs/runs.ts';
 import type { WorkflowDeps } from '../deps.ts';
 import { openApplies } from '../runs.ts';
 import { type Target, targetsOf } from './targets.ts';

@@ -12,7 +12,7 @@ import { checkAndRepair } from '../../run/drift/watch.ts';
 import { refuseEmptyPatch } from '../../run/prepare/empty-limit.ts';
 import { cutShort } from '../../run/unattended/calendars.ts';
 import { applyRequest, finished, PLAN_DEFAULTS } from '../../run/unattended/runs.ts';
-import { decideWrites, type StoreWrite } from '../../store/commit.ts';
+import { decideWrites, type StoreWrite } from '../../store/core/commit.ts';
 import { schedules } from '../../store/records.ts';
 import { desiredVersion, latestVersion, liveInstances, planAgain } from '../applied-version.ts';
 import type { WorkflowDeps } from '../deps.ts';

@@ -1,8 +1,8 @@
 import type { RunEventOf, RunId, UseName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { flatMapAsync, groupByAsync } from '../../../async-arrays.ts';
-import { confinedTo } from '../../../plan/confined.ts';
 import { emptyGraph } from '../../../plan/graph/graph.ts';
+import { withinOf } from '../../../plan/history/site-version.ts';
 import {
   loadSite,
   PastApplies,
@@ -14,10 +14,10 @@ import {
   prepare,
   type SiteSelection,
 } from '../../../plan/index.ts';
-import { withinOf } from '../../../plan/site-version.ts';
-import type { Database } from '../../../store/database.ts';
-import { deploymentsBefore, findDeployment, instancesBefore } from '../../../store/deployments.ts';
-import { createdOf } from '../../../store/runs.ts';
+import { confinedTo } from '../../../plan/scope/confined.ts';
+import type { Database } from '../../../store/core/database.ts';
+import { createdOf } from '../../../store/runs/runs.ts';
+import { deploymentsBefore, findDeployment, instancesBefore } from '../../../store/versions/deployments.ts';
 import type { InstanceState } from '../../state/instance-state.ts';
 import type { RunState } from '../../state/state.ts';
 

@@ -1,9 +1,9 @@
 import type { InstanceId, RunEventOf } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
-import { partsOfBundle } from '../../../plan/enrolled-hosts.ts';
 import type { PlanDeps } from '../../../plan/index.ts';
-import { appliedStates } from '../../../store/applied-state.ts';
+import { partsOfBundle } from '../../../plan/selection/enrolled-hosts.ts';
+import { appliedStates } from '../../../store/applied/applied-state.ts';
 import { returnHint } from './undoable.ts';
 
 /** A host that joined after a run has its version, but nothing to go back to. */

@@ -1,12 +1,12 @@
 import type { RoleDocument, RunEventOf, Sha256, UseName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
-import { listReasons } from '../../../plan/availability/refusal.ts';
+import { listReasons } from '../../../plan/downtime-refusal.ts';
 import { formsCluster } from '../../../plan/graph/forms-cluster.ts';
 import type { PlanDeps } from '../../../plan/index.ts';
-import { appliedOf } from '../../../store/applied.ts';
-import { clusterRecord } from '../../../store/cluster-records.ts';
-import { findDeployment, instancesBefore } from '../../../store/deployments.ts';
+import { appliedOf } from '../../../store/applied/applied.ts';
+import { clusterRecord } from '../../../store/applied/cluster-records.ts';
+import { findDeployment, instancesBefore } from '../../../store/versions/deployments.ts';
 import type { InstanceState } from '../../state/instance-state.ts';
 import type { RunState } from '../../state/state.ts';
 

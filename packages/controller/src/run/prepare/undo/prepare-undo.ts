@@ -1,9 +1,9 @@
 import type { InstanceId, RunEventOf, RunId, UseName } from '@rolecall/protocol';
 import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
 import { flatMapAsync } from '../../../async-arrays.ts';
+import { withinOf } from '../../../plan/history/site-version.ts';
 import { type PlanDeps, type Prepared, type PreparedInstance, storeUndo } from '../../../plan/index.ts';
 import { mapWithConcurrency } from '../../../plan/map-with-concurrency.ts';
-import { withinOf } from '../../../plan/site-version.ts';
 import { upstreamOf } from '../../schedule/upstream.ts';
 import type { InstanceState } from '../../state/instance-state.ts';
 import type { RunState } from '../../state/state.ts';

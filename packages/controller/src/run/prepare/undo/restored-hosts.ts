@@ -1,11 +1,11 @@
 import type { HostName, RunEventOf, SiteDocument } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { withinOf } from '../../../plan/history/site-version.ts';
 import { isAllUses, type Prepared, type PreparedInstance } from '../../../plan/index.ts';
-import { withinOf } from '../../../plan/site-version.ts';
-import { appliedStates } from '../../../store/applied-state.ts';
-import type { Database } from '../../../store/database.ts';
-import type { InstanceBefore } from '../../../store/deployments.ts';
-import { type SiteHost, siteHostsOf } from '../../../store/host-roles.ts';
+import { appliedStates } from '../../../store/applied/applied-state.ts';
+import type { Database } from '../../../store/core/database.ts';
+import { type SiteHost, siteHostsOf } from '../../../store/hosts/host-roles.ts';
+import type { InstanceBefore } from '../../../store/versions/deployments.ts';
 import { declaredHosts, rolesOfUses } from '../site-changes.ts';
 import type { EarlierSite } from './earlier-sites.ts';
 

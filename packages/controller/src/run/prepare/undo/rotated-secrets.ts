@@ -2,7 +2,7 @@ import type { RunId, SecretVersion, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { rotatedSecretOf } from '@rolecall/protocol/rotation';
 import type { Services } from '../../../contract/services.ts';
-import { secretsOfCatalog } from '../../../plan/catalog-secrets.ts';
+import { secretsOfCatalog } from '../../../plan/secrets/catalog-secrets.ts';
 import { rotations } from '../../../store/records.ts';
 import { stateOf } from '../../state/plan-run.ts';
 

@@ -1,6 +1,5 @@
-import { approvalOf, askApproval, listApprovals, settleApproval } from '../../approvals.ts';
-import { recordDeed } from '../../audit.ts';
-import { Audit } from '../../audit-log/audit.ts';
+import { approvalOf, askApproval, listApprovals, settleApproval } from '../../access/approvals.ts';
+import { recordDeed } from '../../access/audit.ts';
 import {
   addOperator,
   listOperators,
@@ -9,9 +8,7 @@ import {
   recordOperatorUse,
   revokeOperator,
   setGrants,
-} from '../../operators.ts';
-import { dropEnrollTokens } from '../../pruning.ts';
-import { runsInUse } from '../../references.ts';
+} from '../../access/operators.ts';
 import {
   addVersion,
   ciphertextOf,
@@ -20,8 +17,15 @@ import {
   lastVersion,
   makeWriteOnly,
   writeOnlySince,
-} from '../../secrets.ts';
-import { addSession, dropSession, dropSessionsBefore, listSessions, sessionOf, touchSession } from '../../sessions.ts';
+} from '../../access/secrets.ts';
+import {
+  addSession,
+  dropSession,
+  dropSessionsBefore,
+  listSessions,
+  sessionOf,
+  touchSession,
+} from '../../access/sessions.ts';
 import {
   addToken,
   findToken,
@@ -30,7 +34,10 @@ import {
   revokeToken,
   spendToken,
   storedEnrollResponse,
-} from '../../tokens.ts';
+} from '../../access/tokens.ts';
+import { Audit } from '../../audit-log/audit.ts';
+import { dropEnrollTokens } from '../../retention/pruning.ts';
+import { runsInUse } from '../../retention/references.ts';
 import { database, events, h1, h2, NEVER, ODD_TEXT, r1, r2, site, textOf, write } from './fixture.ts';
 
 export function accessContract(): void {

@@ -17,13 +17,18 @@ import {
   recordUnproven,
   sitesWith,
   unprovenOf,
-} from '../../applied.ts';
-import { appliedCatalogsOn } from '../../applied-catalogs.ts';
-import { appliedState, appliedStates, countMismatches, markMismatch, sitesOnHosts } from '../../applied-state.ts';
-import { clusterFormed, clusterRecord, recordClusterBootstrap } from '../../cluster-records.ts';
-import { departedMembers, forgetDepartedMember, recordDepartedMember } from '../../departed-members.ts';
-import { driftResult, isCurrent, recordDrift, recordNotified } from '../../drift-results.ts';
-import { setSiteHosts } from '../../host-roles.ts';
+} from '../../applied/applied.ts';
+import { appliedCatalogsOn } from '../../applied/applied-catalogs.ts';
+import {
+  appliedState,
+  appliedStates,
+  countMismatches,
+  markMismatch,
+  sitesOnHosts,
+} from '../../applied/applied-state.ts';
+import { clusterFormed, clusterRecord, recordClusterBootstrap } from '../../applied/cluster-records.ts';
+import { departedMembers, forgetDepartedMember, recordDepartedMember } from '../../applied/departed-members.ts';
+import { driftResult, isCurrent, recordDrift, recordNotified } from '../../applied/drift-results.ts';
 import {
   allIdentities,
   forgetIdentity,
@@ -32,8 +37,7 @@ import {
   markIdentitiesRestored,
   markIdentityForRestore,
   recordIdentityFile,
-} from '../../identities.ts';
-import { ownedByOthers, ownedOn, recordInstanceOwner, unappliedInstances } from '../../instance-owners.ts';
+} from '../../applied/identities.ts';
 import {
   appliedBeforeJob,
   jobAccepted,
@@ -46,7 +50,10 @@ import {
   recordJobOutput,
   recordJobStart,
   renameJobs,
-} from '../../jobs.ts';
+} from '../../applied/jobs.ts';
+import { modeOf, recordSiteMode } from '../../applied/site-modes.ts';
+import { setSiteHosts } from '../../hosts/host-roles.ts';
+import { ownedByOthers, ownedOn, recordInstanceOwner, unappliedInstances } from '../../instances/instance-owners.ts';
 import {
   beginWrites,
   endWrites,
@@ -56,8 +63,7 @@ import {
   restoreWrites,
   writersBefore,
   writtenBefore,
-} from '../../partial-writes.ts';
-import { modeOf, recordSiteMode } from '../../site-modes.ts';
+} from '../../instances/partial-writes.ts';
 import {
   a,
   assignment,

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { PackRow, Sha256 } from '@rolecall/protocol';
-import { noteApplied } from '../../applied.ts';
+import { noteApplied } from '../../applied/applied.ts';
 import {
   addArtifact,
   artifactOf,
@@ -19,7 +19,7 @@ import {
   unusedArtifacts,
   uploadOf,
   versionStored,
-} from '../../artifacts.ts';
+} from '../../content/artifacts.ts';
 import {
   blobHashesAfter,
   blobRow,
@@ -34,17 +34,25 @@ import {
   requiredFiles,
   unmarkBlob,
   unusedSince,
-} from '../../blobs.ts';
-import { dropUnusedBases } from '../../deltas.ts';
-import { recordDrill } from '../../drills.ts';
-import { dropEvaluations, openEvaluations } from '../../evaluations.ts';
-import { importedAgent, packagesOf, setImportedAgent, setPackages } from '../../offline.ts';
-import { addPack, findPack, listPacks, nextListAt, packMadeFrom, recordPackList, setPackState } from '../../packs.ts';
-import { recordWrite } from '../../partial-writes.ts';
-import { dropDrills, releasePages, storeSize, vacuum } from '../../pruning.ts';
-import { artifactVersions, stateTables, textsOf } from '../../references.ts';
-import { raiseRollbackLimit, retentionOf, rollbackLimitOf, setRetention } from '../../retention.ts';
-import { setDesired } from '../../site-versions.ts';
+} from '../../content/blobs.ts';
+import { dropUnusedBases } from '../../content/deltas.ts';
+import { recordDrill } from '../../content/drills.ts';
+import { dropEvaluations, openEvaluations } from '../../content/evaluations.ts';
+import { importedAgent, packagesOf, setImportedAgent, setPackages } from '../../content/offline.ts';
+import {
+  addPack,
+  findPack,
+  listPacks,
+  nextListAt,
+  packMadeFrom,
+  recordPackList,
+  setPackState,
+} from '../../content/packs.ts';
+import { recordWrite } from '../../instances/partial-writes.ts';
+import { dropDrills, releasePages, storeSize, vacuum } from '../../retention/pruning.ts';
+import { artifactVersions, stateTables, textsOf } from '../../retention/references.ts';
+import { raiseRollbackLimit, retentionOf, rollbackLimitOf, setRetention } from '../../retention/retention.ts';
+import { setDesired } from '../../versions/site-versions.ts';
 import {
   a,
   b,

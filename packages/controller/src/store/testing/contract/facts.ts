@@ -1,6 +1,7 @@
 import type { Facts } from '@rolecall/protocol';
-import { detailsHashOf, detailsOf, putDetails } from '../../details.ts';
-import { factGroupOn } from '../../fact-groups.ts';
+import { defineWrite } from '../../core/write.ts';
+import { detailsHashOf, detailsOf, putDetails } from '../../facts/details.ts';
+import { factGroupOn } from '../../facts/fact-groups.ts';
 import {
   changesByHost,
   changesOf,
@@ -9,12 +10,11 @@ import {
   firstReportedAt,
   historyCompleteSince,
   lastBatches,
-} from '../../fact-history.ts';
-import { hostsInRange, hostsWithValue, scalarsAt } from '../../fact-index.ts';
-import { BOUNDS, trimHostHistory } from '../../fact-retention.ts';
-import { factsAt, factsHashOf, factsOf, putFacts, sharedFactsOf } from '../../facts.ts';
-import { packagesHashOf, packagesOf, putPackages, versionsOf, versionsOn } from '../../packages.ts';
-import { defineWrite } from '../../write.ts';
+} from '../../facts/fact-history.ts';
+import { hostsInRange, hostsWithValue, scalarsAt } from '../../facts/fact-index.ts';
+import { BOUNDS, trimHostHistory } from '../../facts/fact-retention.ts';
+import { factsAt, factsHashOf, factsOf, putFacts, sharedFactsOf } from '../../facts/facts.ts';
+import { packagesHashOf, packagesOf, putPackages, versionsOf, versionsOn } from '../../facts/packages.ts';
 import { ALL_TIME, a, b, database, h1, h2, h3, ODD_TEXT, write } from './fixture.ts';
 
 export function factsContract(): void {

@@ -11,11 +11,11 @@ import type {
   Sha256,
   UseName,
 } from '@rolecall/protocol';
-import { commit, type StoreWrite } from '../../commit.ts';
-import type { Database } from '../../database.ts';
-import { HostCache } from '../../host-cache.ts';
-import { enrolHost } from '../../hosts.ts';
-import { appendEvents, createRun } from '../../runs.ts';
+import { commit, type StoreWrite } from '../../core/commit.ts';
+import type { Database } from '../../core/database.ts';
+import { HostCache } from '../../core/host-cache.ts';
+import { enrolHost } from '../../hosts/hosts.ts';
+import { appendEvents, createRun } from '../../runs/runs.ts';
 
 /** The store of the current test. It starts with the hosts `a` and `b`, and the open applies `r1` and `r2` of `shop`. */
 export let database: Database;

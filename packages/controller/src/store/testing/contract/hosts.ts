@@ -1,5 +1,5 @@
 import type { HostId, HostName } from '@rolecall/protocol';
-import { isAppliedOn } from '../../applied-catalogs.ts';
+import { isAppliedOn } from '../../applied/applied-catalogs.ts';
 import {
   addCertificate,
   certificateExpiries,
@@ -7,9 +7,9 @@ import {
   findIdentity,
   generationOf,
   recordCertificateUse,
-} from '../../certificates.ts';
-import { forgetClones, listClones, recordClones } from '../../clones.ts';
-import { connectionEventsOf, recordDisconnected } from '../../connection-events.ts';
+} from '../../hosts/certificates.ts';
+import { forgetClones, listClones, recordClones } from '../../hosts/clones.ts';
+import { connectionEventsOf, recordDisconnected } from '../../hosts/connection-events.ts';
 import {
   automaticHosts,
   ephemeralHosts,
@@ -17,8 +17,15 @@ import {
   hasPolicy,
   NO_POLICY,
   setHostPolicy,
-} from '../../host-policies.ts';
-import { hostsOfSite, labelNames, labelsFromSites, rolesOfHosts, setSiteHosts, siteHostsOf } from '../../host-roles.ts';
+} from '../../hosts/host-policies.ts';
+import {
+  hostsOfSite,
+  labelNames,
+  labelsFromSites,
+  rolesOfHosts,
+  setSiteHosts,
+  siteHostsOf,
+} from '../../hosts/host-roles.ts';
 import {
   bootOf,
   countSeen,
@@ -37,9 +44,9 @@ import {
   sealingKeyOf,
   setLabels,
   touchedSince,
-} from '../../hosts.ts';
-import { recordInstanceOwner } from '../../instance-owners.ts';
-import { markOf, setMark } from '../../report-marks.ts';
+} from '../../hosts/hosts.ts';
+import { markOf, setMark } from '../../hosts/report-marks.ts';
+import { recordInstanceOwner } from '../../instances/instance-owners.ts';
 import { ALL_TIME, a, b, database, enrolled, ODD_TEXT, r1, site, webA, write } from './fixture.ts';
 
 export function hostsContract(): void {

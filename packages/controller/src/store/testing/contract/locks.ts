@@ -11,7 +11,7 @@ import {
   locksHeldByOthers,
   openHolders,
   releaseLocks,
-} from '../../locks.ts';
+} from '../../runs/locks.ts';
 import { database, finished, r1, r2, site, webA, webB, write } from './fixture.ts';
 
 export function locksContract(): void {

@@ -1,8 +1,8 @@
-import { addCommand, commandsOn, endCommand, hostOfCommand } from '../../commands.ts';
-import { revokeHost } from '../../hosts.ts';
-import { outputAfter, readOutput, type StoredChunk, storeOutput } from '../../output.ts';
-import { dropCommands, dropStream, streamsAfter } from '../../pruning.ts';
-import { addShell, addShellSize, listShells, openShells, shellOf, sizesAfter } from '../../shells.ts';
+import { addCommand, commandsOn, endCommand, hostOfCommand } from '../../commands/commands.ts';
+import { outputAfter, readOutput, type StoredChunk, storeOutput } from '../../commands/output.ts';
+import { addShell, addShellSize, listShells, openShells, shellOf, sizesAfter } from '../../commands/shells.ts';
+import { revokeHost } from '../../hosts/hosts.ts';
+import { dropCommands, dropStream, streamsAfter } from '../../retention/pruning.ts';
 import { ALL_TIME, a, b, chunk, database, NEVER, ODD_TEXT, textOf, write } from './fixture.ts';
 
 async function chunksOf(prefix: string, after?: number): Promise<readonly StoredChunk[]> {

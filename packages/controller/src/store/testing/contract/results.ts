@@ -1,16 +1,16 @@
 import type { RunId } from '@rolecall/protocol';
-import { driftCacheKey } from '../../drift-results.ts';
-import { readHealth } from '../../host-health.ts';
-import { revokeHost } from '../../hosts.ts';
-import { instanceFailures, unresolvedRuns } from '../../instance-failures.ts';
-import { beginWrites } from '../../partial-writes.ts';
+import { driftCacheKey } from '../../applied/drift-results.ts';
+import { defineWrite } from '../../core/write.ts';
+import { readHealth } from '../../hosts/host-health.ts';
+import { revokeHost } from '../../hosts/hosts.ts';
+import { instanceFailures, unresolvedRuns } from '../../instances/instance-failures.ts';
+import { beginWrites } from '../../instances/partial-writes.ts';
 import { positions } from '../../records.ts';
-import { stateTables } from '../../references.ts';
-import { backfillResults } from '../../run-backfill.ts';
-import { unaddressedNotices } from '../../run-results.ts';
-import { failedSince, findRun, finishOf, lastDeploysUntil, listRuns } from '../../runs.ts';
+import { stateTables } from '../../retention/references.ts';
+import { backfillResults } from '../../runs/run-backfill.ts';
+import { unaddressedNotices } from '../../runs/run-results.ts';
+import { failedSince, findRun, finishOf, lastDeploysUntil, listRuns } from '../../runs/runs.ts';
 import { runKindSchema } from '../../schema/run-kind.ts';
-import { defineWrite } from '../../write.ts';
 import { a, b, created, database, events, finished, h1, ODD_TEXT, r1, site, webA, webB, write } from './fixture.ts';
 
 let count = 100;

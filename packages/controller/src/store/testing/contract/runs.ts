@@ -1,5 +1,5 @@
 import type { Change, InstanceId, RunId, RunRow } from '@rolecall/protocol';
-import { recordAppliedChange } from '../../change-recording.ts';
+import { recordAppliedChange } from '../../changes/change-recording.ts';
 import {
   appliedChangeRow,
   changeGroupSummaries,
@@ -8,14 +8,21 @@ import {
   lastChangeOf,
   latestChangeId,
   type Wanted,
-} from '../../changes.ts';
-import { changesOn } from '../../host-changes.ts';
-import { advanceTermAfterRestore, isSuccessorTerm, nextLease, recordHostTerm, restoredTerm } from '../../leases.ts';
-import { dropRun } from '../../pruning.ts';
-import { lastBackupRuns } from '../../recipe-runs.ts';
-import { eventTextsAfter, runSummariesAfter } from '../../references.ts';
-import { copyEvents, createdOf, eventsOf, finishOf } from '../../run-events.ts';
-import { controlEvents, countChangesByRun, countEvents, instanceResults } from '../../run-summaries.ts';
+} from '../../changes/changes.ts';
+import { changesOn } from '../../changes/host-changes.ts';
+import { defineWrite } from '../../core/write.ts';
+import { dropRun } from '../../retention/pruning.ts';
+import { eventTextsAfter, runSummariesAfter } from '../../retention/references.ts';
+import {
+  advanceTermAfterRestore,
+  isSuccessorTerm,
+  nextLease,
+  recordHostTerm,
+  restoredTerm,
+} from '../../runs/leases.ts';
+import { lastBackupRuns } from '../../runs/recipe-runs.ts';
+import { copyEvents, createdOf, eventsOf, finishOf } from '../../runs/run-events.ts';
+import { controlEvents, countChangesByRun, countEvents, instanceResults } from '../../runs/run-summaries.ts';
 import {
   applyOf,
   endedRuns,
@@ -27,9 +34,8 @@ import {
   listRuns,
   openRuns,
   siteRunsCacheKey,
-} from '../../runs.ts';
+} from '../../runs/runs.ts';
 import { recipeRunSchema } from '../../schema/recipe-runs.ts';
-import { defineWrite } from '../../write.ts';
 import { takeLease } from '../take-lease.ts';
 import {
   ALL_TIME,

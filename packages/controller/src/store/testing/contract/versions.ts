@@ -1,6 +1,7 @@
 import type { RunId } from '@rolecall/protocol';
-import { forgetApplied, noteApplied, replaceCatalog } from '../../applied.ts';
-import { appliedState } from '../../applied-state.ts';
+import { forgetApplied, noteApplied, replaceCatalog } from '../../applied/applied.ts';
+import { appliedState } from '../../applied/applied-state.ts';
+import { dropRun } from '../../retention/pruning.ts';
 import {
   addDeployment,
   changesAfter,
@@ -13,9 +14,8 @@ import {
   markUndone,
   rollbackOf,
   saveInstancesBefore,
-} from '../../deployments.ts';
-import { instanceVersions, setInstanceVersion } from '../../instance-versions.ts';
-import { dropRun } from '../../pruning.ts';
+} from '../../versions/deployments.ts';
+import { instanceVersions, setInstanceVersion } from '../../versions/instance-versions.ts';
 import {
   addVersion,
   type Desired,
@@ -25,7 +25,7 @@ import {
   sitesWithBaselines,
   siteVersions,
   updateVersions,
-} from '../../site-versions.ts';
+} from '../../versions/site-versions.ts';
 import { database, h1, h2, r1, r2, site, webA, webB, write } from './fixture.ts';
 
 const desired: Desired = { version: 1, run: r1, term: 1, action: 'apply', baselines: [r1] };

@@ -10,8 +10,7 @@ import {
   linuxSourcesOf,
   putAdvisories,
   recordFeed,
-} from '../../advisories.ts';
-import { revokeHost } from '../../hosts.ts';
+} from '../../facts/advisories.ts';
 import {
   dropRevokedSources,
   linuxSourcesIn,
@@ -19,7 +18,8 @@ import {
   sourceIn,
   sourceNamesIn,
   sourceSetsOf,
-} from '../../source-packages.ts';
+} from '../../facts/source-packages.ts';
+import { revokeHost } from '../../hosts/hosts.ts';
 import { a, b, database, h1, write } from './fixture.ts';
 
 export function vulnerabilitiesContract(): void {

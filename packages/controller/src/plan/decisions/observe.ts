@@ -1,0 +1,72 @@
+import type { Answer, Ask, HostName } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import { askHost } from '../../agents/hub/ask-host.ts';
+import type { Services } from '../../contract/services.ts';
+import type { QuestionSource } from '../../contract/unapproved.ts';
+import type { Evaluator } from '../evaluator/evaluator.ts';
+import type { UseContext } from '../prepared.ts';
+import { isPrivateAnswer } from '../scope/private-files.ts';
+import { UNAPPROVED, whyWithheld } from '../scope/withheld.ts';
+
+export type Answers = Record<string, Record<HostName, Answer>>;
+
+/**
+ * Runs a role's `observe` queries on every connected member. Offline members are skipped, and an unknown result is an
+ * error.
+ * @throws ControllerError `not_observed`, `unapproved`
+ */
+export async function observe(services: Services, evaluator: Evaluator, context: UseContext): Promise<Answers> {
+  const answers: Answers = {};
+  await Promise.all(
+    context.peers
+      .filter(({ name }) => services.hub.isLinked(name))
+      .map(async ({ name }) => {
+        const asks = Object.entries(await evaluator.ask({ call: 'observe', ...context, host: name }));
+        const results = await askMember(
+          services,
+          { bundle: evaluator.bundle, use: context.use },
+          name,
+          asks.map(([, ask]) => ask),
+        );
+        for (const [i, [observation]] of asks.entries()) {
+          const answer = results[i];
+          if (answer === undefined) continue;
+          if (answer.is === 'unknown' && isPrivateAnswer(answer) && services.unapproved?.covers(name))
+            throw new ControllerError(UNAPPROVED, `unknown until approval: ${answer.reason.slice(0, 800)}`);
+          if (answer.is === 'unknown') throw notObserved(context.use, observation, name, answer.reason);
+          answers[observation] ??= {};
+          answers[observation][name] = answer;
+        }
+      }),
+  );
+  return answers;
+}
+
+/**
+ * Queries one member. A host that joins in an unapproved recipe is assumed to have none of the role's programs. The
+ * apply runs the real queries, and stops if the role then decides differently.
+ */
+async function askMember(
+  services: Services,
+  source: QuestionSource,
+  host: HostName,
+  asks: readonly Ask[],
+): Promise<readonly (Answer | undefined)[]> {
+  if (services.unapproved === undefined) return askHost(services, host, asks);
+  const reasons = await Promise.all(asks.map((ask) => whyWithheld(services, source, host, ask)));
+  const withheld = reasons.find((reason) => reason !== undefined);
+  if (withheld !== undefined && !(await services.unapproved.isJoining(source, host))) {
+    throw new ControllerError(UNAPPROVED, withheld);
+  }
+  const allowed = asks.filter((_, index) => reasons[index] === undefined);
+  const answers = [...(await askHost(services, host, allowed))];
+  return reasons.map((reason) => (reason === undefined ? answers.shift() : { is: 'absent', reason }));
+}
+
+const CHANGED_PASSWORD =
+  'if you have changed the secret, set it back to the password that the server has. Then change it with `controller secrets rotate NAME`, or with `alsoAccept`';
+
+const notObserved = (use: string, observation: string, host: string, reason: string): ControllerError =>
+  new ControllerError('not_observed', `query "${observation}" of ${use} failed on ${host}: ${reason}`, {
+    hint: reason.includes('WRONGPASS') ? CHANGED_PASSWORD : 'fix the cause, or limit the run to other hosts',
+  });
