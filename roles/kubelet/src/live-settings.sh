@@ -1,5 +1,5 @@
 #!/bin/sh
-# usage: live-settings NAME…
+# usage: live-settings [PATH yes|no|maybe]…    The second word specifies whether KubeletConfiguration has that path.
 # Prints whether the running kubelet uses each of these settings, for `liveSettings`. It silently ignores unknown names,
 # and prefers its flags and later files. The values are only available from /configz, which a node may not read.
 set -eu
@@ -8,6 +8,10 @@ directory=/etc/kubernetes/kubelet.conf.d
 process=$(systemctl show --property=MainPID --value kubelet)
 if [ "$process" = 0 ]; then
   echo 'kubelet is not running' >&2
+  exit 1
+fi
+if ! grep -qaF -e --config-dir "/proc/$process/cmdline"; then
+  echo "kubelet runs without --config-dir, so it ignores $directory. See systemctl cat kubelet" >&2
   exit 1
 fi
 # The program contains the JSON name of every field that it can decode.
@@ -21,21 +25,33 @@ flags=$(tr '\0' '\n' <"/proc/$process/cmdline" | sed -n 's/^--\([^=]*\).*/\1/p' 
   s/^registry-qps$/registryPullQPS/
   s/^event-qps$/eventRecordQPS/
   s/^image-gc-.*-threshold$/&Percent/
+  s/^anonymous-auth$/authentication.anonymous.enabled/
+  s/^authentication-token-webhook$/authentication.webhook.enabled/
+  s/^authentication-token-webhook-/authentication.webhook./
+  s/^client-ca-file$/authentication.x509.clientCAFile/
+  s/^authorization-webhook-/authorization.webhook./
+  s/^(authorization|logging)-/\1./
+  s/^log-flush-frequency$/logging.flushFrequency/
+  s/^v$/logging.verbosity/
   s/-//g')
 
 later_file_with() {
   printf '%s\n' "$directory"/*.conf | sed '0,/50-rolecall.conf$/d' | xargs -rd '\n' grep -lE "^[^#]*\\b$1\"?:" | tail -n 1
 }
 
-for setting; do
-  file=$(later_file_with "$setting")
-  if ! echo "$fields" | grep -qixF "json:\"$setting"; then
+while [ $# -gt 0 ]; do
+  setting=$1 is_field=$2
+  shift 2
+  top=${setting%%.*}
+  file=$(later_file_with "$top")
+  if [ "$is_field" = no ] || ! echo "$fields" | grep -qixF "json:\"${setting##*.}"; then
     printf '%s\tignored\ta name that this version of kubelet knows\n' "$setting"
-  elif echo "$flags" | grep -qixF -e "$setting"; then
+  elif echo "$flags" | grep -qixF -e "$setting" -e "$top"; then
     printf '%s\toverridden\n' "$setting"
   elif [ -n "$file" ]; then
     printf '%s\toverridden\tyou to remove it from %s and restart kubelet\n' "$setting" "$file"
-  else
+  elif [ "$is_field" = yes ]; then
+    # Without this line, the setting is reported as unchecked.
     printf '%s\tused\n' "$setting"
   fi
 done

@@ -137,7 +137,7 @@ export const brought = ({ host, params, cluster, part }: Becoming): readonly Dec
   }),
   supported(host, params),
   assert('the configuration of containerd and kubelet can be replaced', {
-    command: ['sh', '-c', MAY_TAKE_OVER_PROGRAM],
+    command: ['sh', '-c', MAY_TAKE_OVER_PROGRAM, 'sh', params.containerd.release === undefined ? 'package' : 'archive'],
     hint: 'Change the host as described, and apply again.',
   }),
   ...toolsOn(host).map((name) => pkg(name)),

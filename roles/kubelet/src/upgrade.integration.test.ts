@@ -35,7 +35,7 @@ const read = (path: string): string => readFileSync(inside(path), 'utf8');
 const fake = (path: string, script: string): void => write(path, `#!/bin/sh\ncd ${root}\n${script}\n`);
 
 function run(program: string, ...args: readonly string[]) {
-  const text = program.replaceAll(/(?<![\w.}])\/(etc|var|run|opt)\//g, `${root}/$1/`);
+  const text = program.replaceAll(/(?<![\w.}])\/(etc|var|run|opt|proc(?=\/\$process))\//g, `${root}/$1/`);
   const env = { PATH: `${inside('/bin')}:${process.env.PATH}` };
   const { status, stderr } = spawnSync('sh', ['-c', text, 'sh', ...args], { encoding: 'utf8', env });
   return { status, stderr };
@@ -222,4 +222,21 @@ test("a take-over is refused if it would abandon containerd's data or drop kubel
   expect(run(MAY_TAKE_OVER_PROGRAM)).toEqual(passes);
   write('/etc/default/kubelet', 'KUBELET_EXTRA_ARGS="--node-ip=10.0.0.2 --root-dir=/srv/kubelet"\n');
   expect(run(MAY_TAKE_OVER_PROGRAM)).toEqual(fails('would lose the flags --root-dir,'));
+});
+
+test.each([
+  ['running', '--root='],
+  ['running', '--root\0'],
+  ['stopped', '--root '],
+])('an archive may not replace the command of a %s containerd with %j', (state, flag) => {
+  const option = flag + inside('/var/lib/elsewhere');
+  fake('/bin/containerd', 'exit 1');
+  fake('/bin/systemctl', 'case "$*" in *ExecStart*) cat unit ;; *containerd) echo 7 ;; *) echo 0 ;; esac');
+  write('/var/lib/elsewhere/image', '');
+  write('/unit', `{ argv[]=/usr/bin/containerd ${state === 'stopped' ? option : '$OPTIONS'} ; pid=0 }\n`);
+  if (state === 'running') write('/proc/7/cmdline', `containerd\0${option}\0`);
+  expect(run(MAY_TAKE_OVER_PROGRAM, 'archive')).toEqual(fails('elsewhere, which the role would abandon'));
+  expect(run(MAY_TAKE_OVER_PROGRAM, 'package')).toEqual(passes);
+  symlinkSync('elsewhere', inside('/var/lib/containerd'));
+  expect(run(MAY_TAKE_OVER_PROGRAM, 'archive')).toEqual(passes);
 });

@@ -1,0 +1,57 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { classifySettings } from './live-settings.ts';
+import type { NodeParams } from './params.ts';
+import { LIVE_SETTINGS_PROGRAM } from './programs.ts';
+
+const IN_PROGRAM = ['maxPods', 'replicas', 'verbosity', 'systemReserved', 'numaNode', 'limits'];
+
+let directory: string;
+beforeAll(() => {
+  directory = mkdtempSync(join(tmpdir(), 'kubelet-settings-'));
+  writeFileSync(join(directory, 'exe'), IN_PROGRAM.map((name) => `json:"${name}"`).join());
+});
+afterAll(() => rmSync(directory, { recursive: true }));
+
+/** Returns each path and its state, or the script's error. */
+function readBack(settings: NodeParams['settings'], { version = '1.34.3', flags = ['--config-dir=conf.d'] } = {}) {
+  writeFileSync(join(directory, 'cmdline'), ['kubelet', ...flags, ''].join('\0'));
+  const script = `systemctl() { echo 7; }\n${LIVE_SETTINGS_PROGRAM.replace(/\/proc\/\$process|\/etc/g, directory)}`;
+  const args = Object.entries(classifySettings(settings, version)).flat();
+  const { stdout, stderr } = spawnSync('sh', ['-c', script, 'sh', ...args], { encoding: 'utf8' });
+  return (
+    stderr ||
+    stdout
+      .match(/^\S+\t\w+/gm)
+      ?.join(', ')
+      .replaceAll('\t', ' ')
+  );
+}
+
+test.each<[string, NodeParams['settings'], string]>([
+  ['a field of another object', { replicas: 2, maxPods: 9 }, 'replicas ignored, maxPods used'],
+  ['a nested typo', { logging: { verbosty: 2, verbosity: 2 } }, 'logging.verbosty ignored, logging.verbosity used'],
+  ['a field at the wrong level', { logging: { maxPods: 9 } }, 'logging.maxPods ignored'],
+  ['a dotted name', { 'logging.verbosity': 2 }, 'logging.verbosity ignored'],
+  [
+    'a list',
+    { reservedMemory: [{ node: 0, limits: { memory: '1Gi' } }] },
+    'reservedMemory.node ignored, reservedMemory.limits used',
+  ],
+  ['a table with free keys', { systemReserved: { cpu: '1' } }, 'systemReserved used'],
+  ['a field that this version lacks', { singleProcessOOMKill: true }, 'singleProcessOOMKill ignored'],
+])('checks %s', (_, settings, expected) => {
+  expect(readBack(settings)).toBe(expected);
+});
+
+test('gives no answer for a name that a later version may have added', () => {
+  expect(readBack({ replicas: 2, maxPods: 9 }, { version: '1.99.0' })).toBe('maxPods used');
+});
+
+test('finds values that the command line keeps from taking effect', () => {
+  const settings = { logging: { verbosity: 2 } };
+  expect(readBack(settings, { flags: ['--config-dir=conf.d', '--v=4'] })).toBe('logging.verbosity overridden');
+  expect(readBack(settings, { flags: [] })).toContain('runs without --config-dir');
+});
