@@ -11,9 +11,10 @@ export interface Inspected {
 }
 
 export const ENVIRONMENT_FUNCTIONS: string = programText(new URL('./environment.sh', import.meta.url));
-export const INSPECT_PROGRAM = `${ENVIRONMENT_FUNCTIONS}\n${programText(new URL('./inspect-settings.sh', import.meta.url))}`;
+export const KEY_FUNCTIONS = `${ENVIRONMENT_FUNCTIONS}\n${programText(new URL('./identify-key.sh', import.meta.url))}`;
+export const INSPECT_PROGRAM = `${KEY_FUNCTIONS}\n${programText(new URL('./inspect-settings.sh', import.meta.url))}`;
 
-const KEY_SOURCE = /^MINIO_(CONFIG_ENV_FILE|KMS_(SECRET_KEY_FILE|KES_ENDPOINT|SERVER))$/;
+export const KEY_SOURCE = /^MINIO_(CONFIG_ENV_FILE|KMS_(SECRET_KEY_FILE|KES_ENDPOINT|SERVER))$/;
 
 export function askSettings({ params }: { readonly params: Params }) {
   const declared = Object.entries(params.settings)
@@ -33,7 +34,7 @@ export function keepsKey({ currentKey, declaredKey, names }: Inspected, { settin
   const inline = settings.MINIO_KMS_SECRET_KEY;
   if (currentKey === 'none') return true;
   if (declaredKey !== 'none' || inline === undefined) return declaredKey === currentKey;
-  // A plan does not know the value of a secret.
+  // A plan does not know the value of a secret, so `checkSecretKey` compares it during the apply.
   if (containsSecret(inline)) return names.includes('MINIO_KMS_SECRET_KEY');
   return createHash('sha256').update(inline).digest('hex') === currentKey;
 }

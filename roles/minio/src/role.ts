@@ -29,6 +29,7 @@ import { data, driveChecks } from './guard/guard.ts';
 import { askConditions, decideRefills, permitRefill } from './guard/refill.ts';
 import { drainCommands, hasOthers, healedCheck, healTimer } from './healing.ts';
 import { askSettings } from './inspect-settings.ts';
+import { checkKeyFile, checkSecretKey, recordKeyFile } from './kms-key.ts';
 import { askDeclared, findLeftovers, leftoverWarnings, recordDeclared } from './leftovers.ts';
 import { serverSettings } from './live-settings.ts';
 import { MEMBER_PROGRAM } from './member-program.ts';
@@ -202,6 +203,7 @@ export const minio = defineRole({
       poolOf(poolsOf(params, peers), host).drives,
       record?.formed === true && !decided.adopts?.includes(host.name),
     ),
+    ...checkSecretKey(params),
     ...permitRefill(host, params, decided),
   ],
   drain: (cluster) => (hasOthers(cluster) ? drainCommands(cluster) : []),
@@ -220,6 +222,7 @@ export const minio = defineRole({
     return [
       ...withSelinux(host, [scriptsContext()]),
       ...guards(host, pools, params),
+      ...checkKeyFile(params),
       account(),
       server,
       ...others,
@@ -254,6 +257,7 @@ export const minio = defineRole({
       }),
       // Comes after the service, which is ready only once every pool is formatted.
       ...(pools.length > 1 ? [file(STARTED_POOLS, { content: `${pools.length}\n` })] : []),
+      ...recordKeyFile(params),
       ...healTimer(host, peers),
       recordDeclared(params, decided.leftovers),
       recordStartedRoot(params),

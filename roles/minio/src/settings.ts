@@ -18,15 +18,12 @@ const OVERRIDDEN: Readonly<Record<string, string>> = {
 const UPDATE_WARNING =
   "MinIO asks dl.min.io for new releases at each start. Set settings.MINIO_UPDATE to 'off', which restarts all members";
 
-const KEY_WARNING =
-  'A plan cannot detect a KMS key that changes inside its file, secret or key server. Another key makes encrypted data unreadable';
-
 /** The trial server has no encrypted data, so it starts with any key. */
 function refuseKeyChange(params: Params, answers: Answers<Inspected>): void {
   const [host] = valuesByHost(answers).find(([, member]) => !keepsKey(member, params)) ?? [];
   if (host === undefined || params.allowKeyChange) return;
   refuse(
-    `The settings remove or replace the KMS key on ${host}, so MinIO could not read its encrypted data. Put the key back, or set allowKeyChange: true`,
+    `The settings or their files remove or replace the KMS key on ${host}, so MinIO could not read its encrypted data. Put the key back, or set allowKeyChange: true`,
   );
 }
 
@@ -53,7 +50,6 @@ export function decideSettings(params: Params, answers: Answers<Inspected>) {
   const declared = Object.keys(params.settings);
   const checksForUpdates = current.length > 0 && ![...current, ...declared].includes('MINIO_UPDATE');
   const warnings = [...(checksForUpdates ? [UPDATE_WARNING] : []), ...overriddenSettings(params)];
-  if (valuesByHost(answers).some(([, { currentKey }]) => currentKey !== 'none')) warnings.push(KEY_WARNING);
   return { checksForUpdates, warnings };
 }
 
