@@ -40,6 +40,8 @@ export interface Activity {
   /** Milliseconds since the epoch. */
   readonly at: number;
   readonly services: readonly RunningService[];
+  /** Services that stay active after their command has exited, such as `wg-quick@`. Older agents did not record them. */
+  readonly oneshots?: readonly RunningService[];
   readonly ports: readonly OpenPort[];
   readonly containers: readonly RunningContainer[];
   /** The readings that failed, with their reasons. */

@@ -63,8 +63,8 @@ export function unannounced(
 
   const mayMoveToLoopback = losses.ports.length > 0 && changesAddresses({ written, lines });
 
-  const explainsService = ({ name, isUninstalled }: LostService): boolean =>
-    namesOf(name).some(isExpected) || (isUninstalled && written.some(mayUninstall));
+  const explainsService = ({ stopsWith, sockets, isUninstalled }: LostService): boolean =>
+    [...stopsWith, ...sockets].some(isExpected) || (isUninstalled && written.some(mayUninstall));
 
   function explainsPort({ name, unit, program, isOnLoopback }: ClosedPort): boolean {
     if (isOnLoopback && mayMoveToLoopback) return true;

@@ -3,6 +3,7 @@ import { messageOf } from '../../error.ts';
 import { openBoot } from '../../host/boot.ts';
 import type { Activity, RunningContainer } from '../../state/activity.ts';
 import { lostByDocker, lostByPodman, readContainers } from './containers.ts';
+import { findLostOneshots, readOneshots } from './oneshots.ts';
 import { type ClosedPort, findClosedPorts, readPorts } from './ports.ts';
 import { type Run, runnerUntil } from './sampling.ts';
 import { findLostServices, type LostService, readServices } from './services.ts';
@@ -40,16 +41,20 @@ async function read(): Promise<Activity> {
   const at = Date.now();
   const unchecked: string[] = [];
   const services = await attempt('services, their ports and their containers', unchecked, readServices);
+  const oneshots = await attempt('oneshot units', unchecked, readOneshots);
   const ports = await attempt('ports', unchecked, () => readPorts(services));
   const containers = await attempt('containers', unchecked, (run) => readContainers(run, services));
-  return { boot: openBoot().id, at, services, ports, containers, unchecked };
+  return { boot: openBoot().id, at, services, oneshots, ports, containers, unchecked };
 }
 
 async function lostSince(before: Activity): Promise<Losses | 'rebooted'> {
   if (openBoot().id !== before.boot) return 'rebooted';
   const unchecked = [...before.unchecked];
   return {
-    services: await attempt('services', unchecked, (run) => findLostServices(run, before)),
+    services: [
+      ...(await attempt('services', unchecked, (run) => findLostServices(run, before))),
+      ...(await attempt('oneshot units', unchecked, (run) => findLostOneshots(run, before.oneshots))),
+    ],
     ports: await attempt('ports', unchecked, () => findClosedPorts(before)),
     containers: [
       ...(await attempt('containers', unchecked, (run) => lostByDocker(run, before))),

@@ -16,7 +16,7 @@ export type UnitProperty = (name: string) => string;
 const FIRST_EPHEMERAL_PORT = 32_768;
 const MAX_OUTPUT_BYTES = 2 * 1024 * 1024;
 /** Services that come and go with sessions, or with the agent's own work. */
-const TRANSIENT = /^(rolecall-(?!controller|relay)|run-|user@|(serial-|container-|console-)?getty)/;
+const TRANSIENT = /^(rolecall-(?!controller|relay)|run-|user(-runtime-dir)?@|(serial-|container-|console-)?getty)/;
 
 /** A service or container that restarted automatically this recently was not stable before a change. */
 export const UNSTABLE_MS = 60_000;
@@ -39,12 +39,12 @@ export const runnerUntil =
     return { text: stdout.toString(), isCut };
   };
 
-export async function runningServices(run: Run): Promise<readonly string[]> {
+export async function runningServices(run: Run, state: 'running' | 'exited' = 'running'): Promise<readonly string[]> {
   const { text } = await run([
     'systemctl',
     'list-units',
     '--type=service',
-    '--state=running',
+    `--state=${state}`,
     '--plain',
     '--no-legend',
   ]);

@@ -25,12 +25,13 @@ const STOPPING = 'de5b426a63be47a7b6ac3eaac82e2f6f';
 /** The journal's message that a unit's process has failed. */
 const FAILED = 'd9b373ed55a64feb8242e02dbe79a49c';
 const STARTS_AT_BOOT = /^(enabled|generated)/;
+export const ACTIVE = /^(active|reloading|refreshing)$/;
 const DELETED = / \(deleted\)$/;
 
-const words = (text: string): readonly string[] => text.split(' ').filter((word) => word !== '');
+export const words = (text: string): readonly string[] => text.split(' ').filter((word) => word !== '');
 
 /** The jobs of timers and paths, and the handlers of single connections, end whenever they are done. */
-function isShortLived(name: string, get: UnitProperty): boolean {
+export function isShortLived(name: string, get: UnitProperty): boolean {
   const triggers = get('TriggeredBy');
   return (
     /\.(timer|path)( |$)/.test(triggers) || (triggers !== '' && /@\d+-/.test(name)) || get('StopWhenUnneeded') === 'yes'
@@ -81,7 +82,7 @@ async function lostState(
   get: UnitProperty,
   since: number,
 ): Promise<string | undefined> {
-  if (/^(active|reloading|refreshing)$/.test(get('ActiveState'))) {
+  if (ACTIVE.test(get('ActiveState'))) {
     if (get('InvocationID') === service.invocation || !hasRestarted(get, RECOVERED_MS)) return undefined;
     return (await hasLogged(run, service, FAILED, `--since=@${Math.floor(since / 1_000)}`)) ? 'crashing' : undefined;
   }
