@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { LabHost } from '../lab/lab.ts';
 import { type Fleet, out, startFleet, until } from './harness/fleet.ts';
-import { failureOf, outputOf, runIn } from './harness/one-role.ts';
+import { CHANGED, failureOf, outputOf, runIn } from './harness/one-role.ts';
 import { InlineSite } from './rhel/inline-site.ts';
 import { advisoryFor, buildRepository, KEY_FILE, offerRpms, streamsOf, type TinyRpm } from './rhel/rpms.ts';
 
@@ -24,6 +24,9 @@ const PACKAGES: readonly TinyRpm[] = [
   ...versionsOf('tiny-renamed', ['2'], 'Obsoletes: tiny-old < 2'),
   ...versionsOf('kmod-tiny', ['1', '2', '3', '4'], 'Provides: installonlypkg(kernel-module)'),
   ...['tiny-excluded', 'kernel-tiny', 'kernel-tiny-core'].flatMap((name) => versionsOf(name, ['1', '2'])),
+  ...versionsOf('mail-lib', ['1', '2']),
+  ...versionsOf('mail-server', ['1'], 'Provides: mail-daemon, mail-sender'),
+  ...versionsOf('mail-relay', ['1'], 'Provides: mail-sender'),
   { name: 'tiny-broken', version: '1', post: 'echo no luck; exit 1' },
 ];
 const WITH_FILES = `Name: tiny-db\nVersion: 1\nRelease: 1.el9\nSummary: -\nLicense: MIT\nBuildArch: noarch\n%description
@@ -186,6 +189,19 @@ test('downloads a package ahead of its turn, and later installs it from the cach
   await out(host, 'rm', '/srv/rpm/tiny/noarch/tiny-early-1-1.el9.noarch.rpm');
   await apply("sdk.pkg('tiny-early')");
   expect(await installed('tiny-early')).toBe('tiny-early-1');
+});
+
+test('a virtual name installs its only provider, and an autoremove keeps declared packages', async () => {
+  await apply('');
+  expect(await failingApply("sdk.pkg('mail-sender')")).toContain('mail-relay, mail-server');
+  await apply("sdk.pkg('mail-daemon')");
+  await out(host, 'dnf', '-y', 'install', 'mail-lib-1');
+  await out(host, 'dnf', 'mark', 'remove', 'mail-lib', 'mail-server');
+  const declared = "sdk.pkg('mail-daemon'), sdk.pkg('mail-sender'), sdk.pkg('mail-lib')";
+  expect(await apply(declared)).toMatch(CHANGED);
+  await out(host, 'dnf', '-y', 'autoremove');
+  expect(await installed('mail-*')).toBe('mail-lib-1 mail-server-1');
+  expect(await apply(declared)).not.toMatch(CHANGED);
 });
 
 test('the agent can be removed', async () => {

@@ -20,8 +20,8 @@ export interface Inventory {
   readonly isRpm?: true;
   /** Returns every installed architecture of a package, or only the one that the name specifies. */
   find(name: string): readonly InstalledPackage[];
-  /** Returns the packages that provide another name. Omitted if virtual packages are not supported. */
-  providing?(name: string): readonly InstalledPackage[];
+  /** Returns the packages that provide another name. */
+  providing(name: string): Promise<readonly InstalledPackage[]>;
   /** Returns every package. */
   all(): readonly InstalledPackage[];
   /** Returns the packages whose installation or removal was interrupted, or has failed. */

@@ -51,8 +51,6 @@ export async function automaticAmong(
   inventory: Inventory,
   packages: readonly PackageParams[],
 ): Promise<readonly string[]> {
-  // Reading dnf's marks means starting dnf, which is too slow for every plan.
-  if (inventory.isRpm) return [];
   const entries = await Promise.all(
     packages.filter(({ absent }) => !absent).map((params) => entryFor(manager, inventory, params)),
   );

@@ -91,7 +91,7 @@ export const packageKind = defineKind({
     'Modified configuration files are kept.',
     'If another program holds the dpkg or apt lock, the step waits for up to 10 minutes. The error then names that program.',
     'The package lists are refreshed only if they lack a package or version, or if a download fails. An interrupted dpkg run is completed first (`dpkg --configure -a`), and half-installed packages are reinstalled.',
-    'A declared package is marked as manually installed, so that `apt-get autoremove` keeps it. That change restarts nothing, and a rollback keeps the mark.',
+    'A declared package is marked as manually installed, so that an autoremove by apt or dnf keeps it. That change restarts nothing, and a rollback keeps the mark.',
     'A timeout never interrupts dpkg. needrestart does not restart services; only declared restarts happen.',
     'Several roles may declare one package, each with its own `atLeast` and `replaces`. Any other difference is an error.',
     'Recommended packages are not installed unless `recommends` is set.',

@@ -14,7 +14,9 @@ export async function installedProvider(
   name: string,
 ): Promise<InstalledPackage | undefined> {
   if (inventory.find(name).length > 0) return undefined;
-  const provider = inventory.providing?.(name).find(({ status }) => status === 'installed');
+  const provider = (await inventory.providing(name)).find(({ status }) => status === 'installed');
+  // Without metadata, dnf reports an unknown candidate for every name.
+  if (provider && inventory.isRpm) return (await manager.candidates([name])).has(name) ? undefined : provider;
   // Without lists, every package that is not installed looks virtual.
   if (provider === undefined || !(await manager.hasLists())) return undefined;
   const versions = (await manager.available([name])).get(name) ?? [];
@@ -41,7 +43,7 @@ export async function refuseLastProvider(
   const names = new Set(removed.map(({ name }) => inventory.canonical(name)));
   for (const { name } of declared.filter(({ state }) => state === 'present')) {
     const provider = await installedProvider(manager, inventory, name);
-    if (provider === undefined || inventory.providing?.(name).some((other) => !names.has(other.name))) continue;
+    if (provider === undefined || (await inventory.providing(name)).some((other) => !names.has(other.name))) continue;
     throw new ResourceError(
       'package_needed',
       `Cannot remove ${provider.name}: it provides the declared package ${name}.`,

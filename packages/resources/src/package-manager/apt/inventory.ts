@@ -43,7 +43,7 @@ export async function readInventory(host: Host): Promise<Inventory> {
         wanted === undefined || architecture === wanted || architecture === 'all';
       return installedAmong((packages.get(base) ?? []).filter(matches));
     },
-    providing: (name) => installedAmong(entries().filter((entry) => providedBy(entry).includes(name))),
+    providing: async (name) => installedAmong(entries().filter((entry) => providedBy(entry).includes(name))),
     all: () => installedAmong(entries()),
     unfinished: () => installedAmong(entries().filter(({ status }) => UNFINISHED.has(status))),
   };

@@ -133,6 +133,13 @@ def request_install(base, name, version, is_upgrade):
             base.package_install(package, strict=True)
 
 
+def request_provider(base, name):
+    query = base.sack.query().filter(provides=name, arch=own_architectures(base))
+    names = {it.name for it in query}
+    if not query.installed():
+        request_install(base, names.pop() if len(names) == 1 else name, None, False)
+
+
 def side_by_side(base):
     """Returns the names of packages, such as kernels, that may be installed in several versions."""
     return {package.name for package in base.sack.query().installed().filter(provides=base.conf.installonlypkgs)}
@@ -176,7 +183,10 @@ def simulate(base, request):
         for package in named(base, name).installed():
             base.package_remove(package)
     for spec in sorted(request["install"], key=lambda spec: "version" not in spec):
-        request_install(base, spec["name"], spec.get("version"), is_upgrade)
+        if spec["name"] in request.get("mayBeVirtual", []) and not named(base, spec["name"]):
+            request_provider(base, spec["name"])
+        else:
+            request_install(base, spec["name"], spec.get("version"), is_upgrade)
     if request.get("upgrade") == "all":
         base.upgrade_all()
     try:

@@ -42,10 +42,13 @@ export async function readInventory(host: Host): Promise<Inventory> {
     }),
   );
   const byName = Map.groupBy(packages, ({ name }) => name);
+  const find = (name: string) => byName.get(canonicalRpmName(name)) ?? [];
   return {
     isRpm: true,
     canonical: canonicalRpmName,
-    find: (name) => byName.get(canonicalRpmName(name)) ?? [],
+    find,
+    providing: async (name) =>
+      (await queryRpm(host, '--queryformat', '%{NAME}\\n', '--whatprovides', name)).flatMap(find),
     all: () => packages,
     // rpm has no half-configured state. Simulations report duplicates.
     unfinished: () => [],
@@ -57,7 +60,7 @@ export async function queryRpm(host: Host, ...args: readonly string[]): Promise<
   const argv = ['rpm', '--query', ...args];
   const completed = await host.query(argv);
   if (succeeded(completed)) return completed.stdout.trimEnd().split('\n');
-  if (/is not (installed|owned by any package)/.test(completed.stdout)) return [];
+  if (/is not (installed|owned by any package)|no package provides/.test(completed.stdout)) return [];
   throw commandFailed('Querying the package database failed', argv, completed);
 }
 

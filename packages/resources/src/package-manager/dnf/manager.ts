@@ -8,7 +8,7 @@ import { dnfError } from './errors.ts';
 import { installedRpms, queryRpm, readInventory } from './inventory.ts';
 import { lockOf, readLocks, withoutHolds, writeLocks } from './locks.ts';
 import { canonicalRpmName } from './rpm-database.ts';
-import { commit, download, simulate } from './transactions.ts';
+import { commit, download, mark, simulate } from './transactions.ts';
 
 /** Differs from every installed version and meets no minimum, so the apply fetches the metadata and then decides. */
 const UNKNOWN_VERSION = 'unknown until the metadata is fetched';
@@ -65,8 +65,7 @@ export const dnfManager = (host: Host): PackageManager => ({
   candidates: async (names) => new Map((await offersOf(host, names)).map(({ name, candidate }) => [name, candidate])),
   available: async (names) => new Map((await offersOf(host, names)).map(({ name, versions }) => [name, versions])),
   automatic: (names) => automaticAmong(host, names),
-  // The package kind does not manage dnf's marks.
-  markManual: async () => {},
+  markManual: (names) => mark(host, `Marking ${names.join(', ')} as manually installed failed`, 'install', names),
   isAtLeast: async (version, minimum) => version !== UNKNOWN_VERSION && compareRpmVersions(version, minimum) >= 0,
   upgradable: async () => (await updatesOf(host)).updates,
   phased: async () => new Set(),

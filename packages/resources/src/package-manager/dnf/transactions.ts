@@ -20,7 +20,7 @@ const SLOW_AFTER_MS = 1_800_000;
 const DOWNLOAD_TIMEOUT_MS = 3_600_000;
 
 async function bridgeRequest(host: Host, request: PackageRequest): Promise<object> {
-  const { install, remove, upgrade, recommends, released = [] } = request;
+  const { install, remove, upgrade, recommends, mayBeVirtual, released = [] } = request;
   const locks = await readLocks(host);
   // A lock hides other versions. Without it, the rules report the hold instead of a missing version.
   const unlocked = [...released, ...(upgrade === undefined ? install.map(({ name }) => name) : [])];
@@ -29,6 +29,7 @@ async function bridgeRequest(host: Host, request: PackageRequest): Promise<objec
     remove: remove.map(canonicalRpmName),
     upgrade,
     recommends,
+    mayBeVirtual,
     installedOnly: install.length === 0 && upgrade === undefined,
     ...(locks.length > 0 && { locks: withoutHolds(locks, await installedRpms(host, unlocked)) }),
   };
@@ -78,8 +79,23 @@ async function tidyUp(host: Host, what: string, { request, steps }: Transaction,
   const remaining = withoutHolds(locks, replaced);
   if (remaining.length < locks.length) await writeLocks(host, remaining);
   const restored = steps.filter(({ name, from }) => from === null && request.automatic?.includes(name));
-  if (restored.length === 0) return;
-  const argv = ['dnf', '--cacheonly', 'mark', 'remove', ...restored.map(({ name }) => name.replace(':', '.'))];
+  await mark(
+    host,
+    what,
+    'remove',
+    restored.map(({ name }) => name),
+  );
+}
+
+/** `install` exempts packages from an autoremove, and `remove` marks them as dependencies. */
+export async function mark(
+  host: Host,
+  what: string,
+  as: 'install' | 'remove',
+  names: readonly string[],
+): Promise<void> {
+  if (names.length === 0) return;
+  const argv = ['dnf', '--cacheonly', 'mark', as, ...names.map((name) => name.replace(':', '.'))];
   await runChecked(host, what, { argv, timeoutMs: SLOW_AFTER_MS });
 }
 
