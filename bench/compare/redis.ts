@@ -5,10 +5,10 @@ import { startControllerProcess } from '../../test/fleet/harness/controller-proc
 import { enrol, out } from '../../test/fleet/harness/fleet.ts';
 import { HOSTS, PACKAGES } from '../../test/fleet/harness/redis-fleet.ts';
 import { type LabHost, startLab } from '../../test/lab/lab.ts';
+import { checkOut, ROOT } from '../../test/released/checkout.ts';
 import { alternating, Comparison, secondsOf } from '../comparison.ts';
 import { optionsOf, positiveInteger } from '../options.ts';
 import { samplesOf } from '../samples.ts';
-import { checkOut, ROOT } from './checkout.ts';
 
 const USAGE = `npm run bench:redis -- [--commit COMMIT] [--runs N] [--idle SECONDS]
 

@@ -5,11 +5,11 @@ import { startControllerProcess } from '../../test/fleet/harness/controller-proc
 import { enrol } from '../../test/fleet/harness/fleet.ts';
 import { type Lab, startLab } from '../../test/lab/lab.ts';
 import { requireLab } from '../../test/lab/requirements.ts';
+import { checkOut, ROOT } from '../../test/released/checkout.ts';
 import { alternating } from '../comparison.ts';
 import { optionsOf, positiveInteger } from '../options.ts';
 import { writeSite } from '../peers/rolecall.ts';
 import { samplesOf, showMs } from '../samples.ts';
-import { checkOut, ROOT } from './checkout.ts';
 
 const FIRST_RELEASE = '959e3e63';
 /** Unmeasured no-op applies that fill the caches of the CLI, the controller and the agent. */

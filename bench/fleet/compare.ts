@@ -1,6 +1,6 @@
 import { cpSync, existsSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { checkOut, ROOT } from '../compare/checkout.ts';
+import { checkOut, ROOT } from '../../test/released/checkout.ts';
 import { samplesOf } from '../samples.ts';
 import { Agents } from './agents.ts';
 import { Controller } from './controller.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { migrateToPostgres } from '../../packages/controller/src/content/backup/migrate.ts';
 import { DatabaseProxy } from '../../packages/controller/src/store/testing/database-proxy.ts';
 import { TestPostgres } from '../../packages/controller/src/store/testing/postgres.ts';
-import { checkOut, ROOT } from '../compare/checkout.ts';
+import { checkOut, ROOT } from '../../test/released/checkout.ts';
 import { optionsOf } from '../options.ts';
 import { Agents } from './agents.ts';
 import { Controller, type ControllerSetup } from './controller.ts';

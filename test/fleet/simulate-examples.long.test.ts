@@ -21,6 +21,9 @@ const WRITTEN_BY_SERVICES = /^\S+ \/(var\/lib\/(redis|prometheus|rolecall-guard)
 /** Services are not simulated, and no package enables this one. */
 const GUARD_LINK = 'created /etc/systemd/system/multi-user.target.wants/rolecall-guard-redis.service';
 
+/** The code and the runtime of host programs come from an artifact and a command, which the plan lists as unknown. */
+const HOST_PROGRAMS = /^created \/usr\/local\/lib\/rolecall\/(node\/|programs\/[a-z-]+(\/|$))/;
+
 let fleet: Fleet;
 
 beforeAll(async () => {
@@ -39,7 +42,9 @@ test('a simulated plan of the Redis and Prometheus example lists every file and 
   expect(await out(host, 'sh', '-c', 'dpkg -l | grep -c redis || true')).toBe('0\n');
   expect(effects(before, await tree(host))).toEqual([]);
   await applySite(fleet, REDIS);
-  const real = effects(before, await tree(host));
+  const real = effects(before, await tree(host)).filter((effect) => !HOST_PROGRAMS.test(effect));
+  expect(plan.unknown).toContain('command:install Node for host programs was not simulated');
+  expect(plan.unknown).toContain('artifact:/usr/local/lib/rolecall/programs/redis-member was not simulated');
   const withoutServiceFiles = (all: readonly string[]) => all.filter((effect) => !WRITTEN_BY_SERVICES.test(effect));
   expect(plan.unknown.filter((sentence) => sentence.startsWith('the simulation stopped early'))).toEqual([]);
   expect(withoutServiceFiles([...asEffects(plan), GUARD_LINK].sort())).toEqual(withoutServiceFiles(real));

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkOut } from '../../../bench/compare/checkout.ts';
 import { run } from '../../lab/machine/command.ts';
+import { checkOut } from '../../released/checkout.ts';
 import { BIN } from './controller-process.ts';
 import { type Fleet, type FleetOptions, startFleet, until } from './fleet.ts';
 
