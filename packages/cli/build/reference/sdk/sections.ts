@@ -59,7 +59,7 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
     title: 'Files and formatting',
     introduction: 'Helpers that read the files next to a role, and that format values for configuration files.',
     names: names(
-      'fileText template fileNames programText',
+      'fileText template fileNames programText shellScript hostProgram HostProgram',
       'environmentFile execWords hostPort hostInUrl spanText argsIn withArgs flagIn withFlag',
     ),
   },
