@@ -14,6 +14,11 @@ export const programEntry = (sha256: string): string => `programs/${sha256}/main
 export const programChecksum = (path: string): string | undefined =>
   /(?:^|\/)programs\/([0-9a-f]{64})\/main\.cjs$/.exec(path)?.[1];
 
-/** Whether a resource installs a host program or its runtime, as opposed to a service's own software. */
-export const isHostProgram = ({ kind, key }: { readonly kind: string; readonly key: string }): boolean =>
-  kind === 'artifact' ? key.startsWith(`${PROGRAMS_DIRECTORY}/`) : kind === 'command' && key === INSTALL_NODE_COMMAND;
+type Named = { readonly kind: string; readonly key: string };
+
+/** Whether a resource installs the programs' runtime. Every agent upgrade to a newer Node leaves it pending. */
+export const isProgramRuntime = ({ kind, key }: Named): boolean => kind === 'command' && key === INSTALL_NODE_COMMAND;
+
+/** Whether a resource is a host program's code, settings, secret or runtime. */
+export const isHostProgram = (resource: Named): boolean =>
+  resource.key.startsWith(`${PROGRAMS_DIRECTORY}/`) || isProgramRuntime(resource);

@@ -1,5 +1,5 @@
 import { testRole } from './evaluator/test-role.ts';
-import { type Declared, defineRole, directory, hostProgram, Secret } from './index.ts';
+import { type Declared, defineRole, directory, hostProgram, Secret, service } from './index.ts';
 
 const program = (name: string) => hostProgram(name, new URL('file:///site/shop.program.ts'));
 const declared = (...list: readonly Declared[]) =>
@@ -30,4 +30,11 @@ test('a task that the installed version lacks never satisfies a probe', () => {
 
 test('a source file with another name is refused', () => {
   expect(() => hostProgram('one', new URL('file:///site/shop.ts'))).toThrow('ends in .program.ts');
+});
+
+test('a service cannot restart on a program that is staged', () => {
+  const code = program('one').install();
+  const resources = () => [...code, service('one', { running: true, restartOn: code })];
+  const role = testRole((hosts) => defineRole({ name: 'shop', stage: () => code, resources }).on(hosts));
+  expect(() => role.resources()).toThrow('because `stage` applies them first');
 });

@@ -19,6 +19,8 @@ export default defineProgram({ actions: {
   hang: () => new Promise(() => {}),
   flood: async ({ print }) => { setInterval(() => {}, 1000); print('x'.repeat(900_000)); },
   slow: async ({ run }) => { await run(['sh', '-c', 'sleep 20 & wait'], { timeout: '1s', check: false }); },
+  stray: async ({ secret }) => { const text = await secret('password'); for (const _ of [1, 2]) Promise.reject(text); },
+  orphan: async ({ run, args }) => { await run(['sh', '-c', 'flock "$0" sleep 600 &', ...args], { timeout: '1s' }); },
 } });`;
 
 async function bundle(directory: string, library = "module.exports = 'hello';") {
@@ -68,9 +70,16 @@ test('a program exits despite open handles, once all its output is written', () 
 test.each([
   ['deny', 1, ''],
   ['leak', 1, 'wrong password [secret]\n'],
+  ['stray', 1, expect.not.stringContaining('example-password')],
   ['hang', 1, 'the task stopped without finishing\n'],
   ['slow', 1, 'sh -c sleep 20 & wait timed out after 1s\n'],
-  ['toString', 64, 'shop has no task "toString". Its tasks are: greet, deny, leak, hang, flood, slow\n'],
+  ['toString', 64, 'shop has no task "toString". Its tasks are: greet, deny, leak, hang, flood, slow, stray, orphan\n'],
 ])('the task %s exits with %i', (task, status, stderr) => {
   expect(run(task)).toMatchObject({ status, stderr });
+});
+
+test("a timeout fails the task, and also ends the command's children", () => {
+  const lock = join(root, 'lock');
+  expect(run('orphan', lock)).toMatchObject({ status: 1, stderr: expect.stringContaining('timed out') });
+  expect(spawnSync('flock', ['--wait', '120', lock, 'true']).status).toBe(0);
 });

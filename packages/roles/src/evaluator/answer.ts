@@ -19,7 +19,7 @@ import { withoutRepeats } from '../repeatable.ts';
 import type { BuiltSite } from '../site.ts';
 import { definitionOf, forCluster, forHost, run } from './context.ts';
 import { jobOutput, jobs, judgeJob } from './jobs.ts';
-import { validateTogetherOn, validateTriggers } from './names.ts';
+import { refuseStagedTriggers, validateTogetherOn, validateTriggers } from './names.ts';
 import { decide, judge, observe, probe } from './questions.ts';
 import { judgeStep, recipe } from './recipes.ts';
 
@@ -92,6 +92,7 @@ function declared(site: BuiltSite, call: Listing): readonly Declared[] {
 function resources(site: BuiltSite, call: EvaluatorCallOf<'resources'>): unknown {
   const list = declared(site, call);
   validateTogetherOn(site, call, list);
+  refuseStagedTriggers(site, call, list, () => declared(site, { ...call, call: 'stage' }));
   return list;
 }
 

@@ -1,4 +1,5 @@
 import { nearestFirst, resourceId } from '@rolecall/protocol';
+import { isHostProgram } from '@rolecall/protocol/host-programs';
 import { actsOn } from '../acts-on.ts';
 import type { Declared } from '../declared.ts';
 import { RoleError } from '../error.ts';
@@ -49,6 +50,28 @@ export function validateTriggers(site: BuiltSite, instance: Instance, resources:
       throwListedLater(name, naming);
     }
     before.add(id);
+  }
+}
+
+/**
+ * Staging would install a host program's new version, so that the apply finds no change and never fires the trigger.
+ * @throws RoleError `bad_role`
+ */
+export function refuseStagedTriggers(
+  site: BuiltSite,
+  instance: Instance,
+  resources: readonly Named[],
+  staged: () => readonly Named[],
+): void {
+  const { kinds, stage } = definitionOf(site, instance.use);
+  if (stage === undefined) return;
+  const programs = new Set(resources.filter(isHostProgram).map(idOf));
+  for (const resource of resources) {
+    for (const { name, as } of actsOn(resource, kinds)) {
+      if (!programs.has(name) || !staged().map(idOf).includes(name)) continue;
+      const message = `${idOf(resource)} would miss changes of ${name} in \`${as}\`, because \`stage\` applies them first. Use a separate program in \`stage\``;
+      throw new RoleError('bad_role', message, { at: resource.source });
+    }
   }
 }
 

@@ -6,7 +6,7 @@ import { toMilliseconds } from './duration.ts';
 import { messageOf, ProgramError, UNKNOWN_TASK } from './errors.ts';
 import { systemFiles } from './files.ts';
 import { secretFile, settingsFile } from './layout.ts';
-import { runCommand } from './run.ts';
+import { runCommand, stopCommands } from './run.ts';
 import { waitingOn } from './wait.ts';
 
 const clock: Clock = {
@@ -66,9 +66,21 @@ async function runTask({ queries, actions }: Program, [home = '', name = '', ...
   return task({ ...systemContext(settings, args), secret });
 }
 
+let exitCode = 0;
+
 /** Exits even if a client still has a connection open, but not before a slow reader has all the output. */
 function exit(code: number): void {
-  process.stdout.write('', (error) => process.stderr.write('', () => process.exit(error ? code || 1 : code)));
+  exitCode ||= code;
+  // Node reports an unhandled rejection only at the end of this turn.
+  setImmediate(() =>
+    process.stdout.write('', (error) => process.stderr.write('', () => process.exit(exitCode || (error ? 1 : 0)))),
+  );
+}
+
+/** Dies from the signal, unless a task handles it. */
+function forwardSignal(signal: NodeJS.Signals): void {
+  stopCommands();
+  if (process.listenerCount(signal) === 0) process.kill(process.pid, signal);
 }
 
 function fail(error: unknown): void {
@@ -82,6 +94,8 @@ export function runProgram(program: Program): void {
   // Node would exit with 0 if a task waited for a promise that nothing can settle.
   process.exitCode = 1;
   process.once('beforeExit', () => printError('the task stopped without finishing'));
-  process.once('uncaughtException', fail);
+  process.on('uncaughtException', fail);
+  process.once('exit', stopCommands);
+  for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM'] as const) process.once(signal, forwardSignal);
   runTask(program, process.argv.slice(2)).then((result) => exit(result === false ? 1 : 0), fail);
 }

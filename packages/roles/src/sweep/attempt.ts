@@ -116,7 +116,8 @@ export class Attempt {
       redact: () => undefined,
       run: async (argv, options = {}) => {
         if (commands === undefined) throw new TypeError(`the task runs ${argv[0]}: pass \`commands\` to context()`);
-        const result = await this.#callLocally(argv[0] ?? '', argv.slice(1).join(' '), () => commands(argv, options));
+        const effect = () => commands(argv, options);
+        const result = await this.#callLocally(argv[0] ?? '', argv.slice(1).join(' '), effect, options.timeout);
         return checkExit(argv, { exitCode: 0, stdout: '', stderr: '', ...result }, options);
       },
       print: (line) => void this.output.push(line),
@@ -133,9 +134,10 @@ export class Attempt {
     };
   }
 
-  /** Real files and commands never throw a `ConnectionError`, and a stall only delays them. */
-  #callLocally<T>(target: string, request: string, effect: () => T): Promise<T> {
-    return this.call(target, request, effect, this.#options.stallMs + 1).catch((error: unknown) => {
+  /** Real files and commands never throw a `ConnectionError`. */
+  #callLocally<T>(target: string, request: string, effect: () => T, timeout: Duration = '5m'): Promise<T> {
+    const timeoutMs = Math.min(toMilliseconds(timeout), this.#options.stallMs + 1);
+    return this.call(target, request, effect, timeoutMs).catch((error: unknown) => {
       throw error instanceof ConnectionError ? new ProgramError(error.message) : error;
     });
   }

@@ -40,3 +40,10 @@ test('requires identical parameters for all other kinds', () => {
     'three and one have conflicting declarations of link /x on a',
   );
 });
+
+test('lets two releases install the runtime of host programs with different scripts', () => {
+  const claims = new Claims();
+  const install = (script: string) => declared('command', 'install Node for host programs', { argv: [script] });
+  add(claims, 'one', install('old'));
+  expect(() => add(claims, 'two', install('new'))).not.toThrow();
+});

@@ -1,6 +1,7 @@
 import { type CatalogResource, type Declared, type HostName, showSource, type UseName } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { isProgramRuntime } from '@rolecall/protocol/host-programs';
 import { type KnownKind, kinds } from '@rolecall/resources';
 
 interface Claim {
@@ -46,6 +47,8 @@ type Clash = (one: object, other: object) => string | undefined;
 /** Describes the conflict between two declarations of a resource, or returns undefined if they are compatible. */
 export function clashOf(resource: DesiredResource, other: DesiredResource): string | undefined {
   if (canonical(resource.params) === canonical(other.params)) return undefined;
+  // Sites of different releases can share a host, and either one's script installs the same runtime.
+  if (isProgramRuntime(resource)) return undefined;
   const what = `${resource.kind} ${resource.key}`;
   const clash = (kinds[resource.kind as string as KnownKind] as { readonly clash?: Clash } | undefined)?.clash;
   if (clash === undefined) return what;

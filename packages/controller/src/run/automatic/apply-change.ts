@@ -2,6 +2,7 @@ import type { HostName, Sha256, Tag } from '@rolecall/protocol';
 import { instanceId } from '@rolecall/protocol/id-parts';
 import type { Caller } from '../../contract/handler.ts';
 import { siteDrift } from '../drift/drift.ts';
+import { isUpToDate } from '../state/instance-status.ts';
 import type { RunState } from '../state/state.ts';
 import { refuseCutShort } from '../unattended/calendars.ts';
 import { applyRequest, type FinishedRun, limitedLike, planRequest, runToEnd, waitForRun } from '../unattended/runs.ts';
@@ -35,7 +36,7 @@ function refusePendingChanges(plan: FinishedRun, { baseline }: Change): void {
   const pending = plan.instances
     .values()
     .find(({ instance, job, planned }) =>
-      job === null ? baseline.instances.has(instance) && planned?.outcome !== 'ok' : planned?.outcome === 'changed',
+      job === null ? baseline.instances.has(instance) && !isUpToDate(planned) : planned?.outcome === 'changed',
     );
   if (plan.finished?.fault != null) throw blocked(`plan ${plan.run} failed: ${plan.finished.fault.message}`);
   if (pending === undefined) return;

@@ -1,5 +1,6 @@
 import type { Catalog, Change, RunEventOf, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { isProgramRuntime } from '@rolecall/protocol/host-programs';
 import { partsOfInstance, resourceId } from '@rolecall/protocol/id-parts';
 import { limitWarnings } from '@rolecall/protocol/limit-warnings';
 import { filterAsync } from '../../async-arrays.ts';
@@ -86,6 +87,7 @@ export async function driftIn(
   return changes.filter((change) => {
     const params = declared.get(idOf(change))?.params;
     if (params === undefined || change.action !== 'run') return params !== undefined;
+    if (isProgramRuntime(change)) return false;
     return change.kind === 'command' && !isCluster && (params.unless ?? params.creates) !== undefined;
   });
 }

@@ -6,6 +6,7 @@ import {
   type RolloutSettings,
   type UseName,
 } from '@rolecall/protocol';
+import { isHostProgram } from '@rolecall/protocol/host-programs';
 import { partsOfAssignment, partsOfInstance } from '@rolecall/protocol/id-parts';
 import { isPackageKind, transactionsOf } from '@rolecall/protocol/package-transaction';
 import type { Services } from '../../contract/services.ts';
@@ -36,14 +37,17 @@ const hasUpgraded = ({ wrote, planned }: InstanceState): boolean =>
   wrote &&
   (planned?.changes ?? []).some(
     (change) =>
-      (change.kind === 'artifact' && change.action === 'update') ||
+      (change.kind === 'artifact' && change.action === 'update' && !isHostProgram(change)) ||
       (isPackageKind(change.kind) &&
         transactionsOf(change).some(({ steps }) => steps.some(({ action }) => action !== 'install'))),
   );
 
 /** Any command may be a migration. */
 const hasRunCommand = ({ wrote, planned }: InstanceState): boolean =>
-  wrote && (planned?.changes ?? []).some(({ kind, action }) => kind === 'command' && action === 'run');
+  wrote &&
+  (planned?.changes ?? []).some(
+    (change) => change.kind === 'command' && change.action === 'run' && !isHostProgram(change),
+  );
 
 /** Decides which stops an assignment may cause, and whether a failed restart may be undone. */
 export class EffectRules {

@@ -1,4 +1,5 @@
 import { ALL_AT_ONCE, type RunEventOf } from '@rolecall/protocol';
+import { isProgramRuntime } from '@rolecall/protocol/host-programs';
 import { disturbanceOf } from '../../plan/changes/disturbance.ts';
 import type { InstanceState } from './instance-state.ts';
 import { progressOf } from './interruptions.ts';
@@ -93,3 +94,8 @@ export function isDown(member: InstanceState): boolean {
 export const isLost = (node: InstanceState): boolean =>
   node.phase === 'ended' &&
   ((node.outcome === 'failed' && !isUnstaged(node)) || (isEstablished(node) && node.outcome === 'unreachable'));
+
+/** Whether a plan has nothing to change, apart from the Node runtime that follows the agent's. */
+export const isUpToDate = (planned: InstanceState['planned']): boolean =>
+  planned?.outcome === 'ok' ||
+  (planned?.outcome === 'changed' && planned.changes.length > 0 && planned.changes.every(isProgramRuntime));
