@@ -52,6 +52,7 @@ test("the program survives a change of the agent's runtime, and the next apply a
     systemctl restart rolecall-agent`);
   expect(await shell('/usr/local/lib/rolecall/tickets last')).toBe('13\n');
   await until('the agent is back', async () => (await fleet.cli(['run', 'h1', '--', 'true'])).exitCode === 0);
+  await outputOf(fleet, 'drift', '--check');
   await apply();
   await shell('test /usr/local/lib/rolecall/node/node -ef /opt/rolecall/runtime/next/node');
 });
