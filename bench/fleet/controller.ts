@@ -4,7 +4,7 @@ import { closeSync, existsSync, mkdirSync, openSync, readFileSync } from 'node:f
 import { request } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Input, Output, Verb } from '@rolecall/protocol';
+import type { ApiMethod, Input, Output } from '@rolecall/protocol';
 import { readProcessMetrics } from '../process-metrics.ts';
 import { queryBenchProcess } from './ask-process.ts';
 import { processorTimeOf } from './processor-time.ts';
@@ -115,14 +115,14 @@ export class Controller {
   }
 
   /** Calls an API method over the local socket, as the CLI does. */
-  call<V extends Verb>(verb: V, input: Input<V>, timeoutMs = 120_000): Promise<Output<V>> {
+  call<V extends ApiMethod>(method: V, input: Input<V>, timeoutMs = 120_000): Promise<Output<V>> {
     const file = join(this.#data, 'operator.token');
     const authorization = `Bearer ${existsSync(file) ? readFileSync(file, 'utf8').trim() : ''}`;
     const body = JSON.stringify(input);
     return new Promise((resolve, reject) => {
       const headers = { authorization, 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) };
       const socketPath = join(this.#data, 'control.sock');
-      const options = { socketPath, method: 'POST', path: `/api/${verb}`, headers, timeout: timeoutMs, agent: false };
+      const options = { socketPath, method: 'POST', path: `/api/${method}`, headers, timeout: timeoutMs, agent: false };
       const outgoing = request(options, (response) => {
         const chunks: Buffer[] = [];
         response.on('data', (chunk: Buffer) => chunks.push(chunk));
@@ -130,10 +130,10 @@ export class Controller {
         response.on('end', () => {
           const text = Buffer.concat(chunks).toString('utf8');
           if (response.statusCode === 200) resolve(JSON.parse(text) as Output<V>);
-          else reject(new Error(`${verb} returned ${response.statusCode}: ${text}`));
+          else reject(new Error(`${method} returned ${response.statusCode}: ${text}`));
         });
       });
-      outgoing.on('timeout', () => outgoing.destroy(new Error(`${verb} timed out after ${timeoutMs} ms`)));
+      outgoing.on('timeout', () => outgoing.destroy(new Error(`${method} timed out after ${timeoutMs} ms`)));
       outgoing.on('error', reject);
       outgoing.end(body);
     });

@@ -11,7 +11,7 @@ import type {
   Sha256,
   StoredEvent,
   ToAgent,
-  Verb,
+  ApiMethod,
 } from '@rolecall/protocol';
 import { enrolled } from '../../packages/controller/src/testing/live-agent.ts';
 import { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
@@ -59,7 +59,7 @@ export class Environments {
   }
 
   /** Calls a method, as the owner by default. The endless stream of `hosts.follow` is cut after its first full list. */
-  send(method: Verb, input: unknown, token = this.controller.operator): Promise<Response> {
+  send(method: ApiMethod, input: unknown, token = this.controller.operator): Promise<Response> {
     const options = { method: 'POST', agent: this.#connections, headers: { authorization: `Bearer ${token}` } };
     return new Promise((resolve, reject) => {
       const sent = request(`${this.controller.url}/api/${method}`, options, (response) => {
@@ -80,7 +80,7 @@ export class Environments {
   }
 
   /** Calls a method that returns one document. Rejects with the error's message and hint. */
-  async call<V extends Verb>(method: V, input: unknown, token?: string): Promise<Output<V>> {
+  async call<V extends ApiMethod>(method: V, input: unknown, token?: string): Promise<Output<V>> {
     const { text, error } = await this.send(method, input, token);
     if (error !== undefined) throw new Error(`${error.message} (${error.hint})`);
     return JSON.parse(text) as Output<V>;

@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
-import { api, type RunId, type Sha256, type ToAgent, type Verb } from '@rolecall/protocol';
+import { type ApiMethod, api, type RunId, type Sha256, type ToAgent } from '@rolecall/protocol';
 import { addArtifact } from '../../packages/controller/src/store/content/artifacts.ts';
 import { commit } from '../../packages/controller/src/store/core/commit.ts';
 import { Environments, type HostName } from './environments.ts';
 import { RULES, type Rule, type Targets } from './rules.ts';
 import { KINDS, type Kind, TOKEN_KINDS, type TokenKind } from './token-kinds.ts';
 
-const METHODS = Object.keys(api) as Verb[];
+const METHODS = Object.keys(api) as ApiMethod[];
 const HOSTS: readonly HostName[] = ['staging-1', 'prod-1'];
 const PRIVATE_TEXT = { 'staging-1': 'private text of staging', 'prod-1': 'private text of production' };
 
@@ -75,7 +75,7 @@ test.each(METHODS)(
 
 test('a token for one runbook is refused every other call', async () => {
   const token = await fleet.token('runbook-only', { access: 'admin', runbooks: ['migrate'] });
-  const accepted: Verb[] = [];
+  const accepted: ApiMethod[] = [];
   for (const method of METHODS) {
     for (const rule of [RULES[method] ?? []].flat())
       if ((await fleet.send(method, rule.input(targets), token)).error?.code !== 'not_allowed') accepted.push(method);
@@ -86,7 +86,7 @@ test('a token for one runbook is refused every other call', async () => {
     expect([403, 404]).toContain((await fleet.controller.ask('GET', path, { headers })).status);
 });
 
-async function problemsOf(method: Verb, rule: Rule, kind: Kind): Promise<readonly string[]> {
+async function problemsOf(method: ApiMethod, rule: Rule, kind: Kind): Promise<readonly string[]> {
   const isAllowed = rule.allowed.includes(kind);
   const input = api[method].input.parse((isAllowed && rule.harmless) || rule.input(targets));
   const { text, error } = await fleet.send(method, input, tokens.get(kind));

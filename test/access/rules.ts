@@ -1,4 +1,4 @@
-import type { RunId, Sha256, Verb } from '@rolecall/protocol';
+import type { ApiMethod, RunId, Sha256 } from '@rolecall/protocol';
 import { planRequest } from './environments.ts';
 import { KINDS, type Kind } from './token-kinds.ts';
 
@@ -52,7 +52,7 @@ const patch = { is: 'patch', only: 'all', reboot: 'never', atOnce: 1, maxFailed:
  * The access rules of every API method. Inputs target production or all hosts. A method that is missing here fails the
  * test.
  */
-export const RULES: { readonly [Method in Verb]?: Rule | readonly Rule[] } = {
+export const RULES: { readonly [Method in ApiMethod]?: Rule | readonly Rule[] } = {
   status: rule(ANYONE),
   overview: rule(ANYONE),
   'web.ticket': rule(ANYONE),

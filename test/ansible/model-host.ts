@@ -10,7 +10,7 @@ const COMPLETED = { exitCode: 0, signal: null, timedOut: false, stdout: '', stde
 /** Applies resources in order, and tracks the changes that trigger later ones, as an agent does. */
 export abstract class TestAgent {
   /** The changes that each resource has not yet acted on. */
-  readonly #owed = new Map<string, string[]>();
+  readonly #pendingRestarts = new Map<string, string[]>();
   protected abstract readonly host: Partial<Host>;
 
   /** Applies a resource of a built-in kind. Returns true if it had something to do. */
@@ -21,18 +21,20 @@ export abstract class TestAgent {
       if (!(await this.#applyOne(resource)) || resource.params.changesNothing) continue;
       const id = `${resource.kind}:${resource.key}`;
       for (const { kind, key } of resources.filter(({ params }) => (params.follows ?? params.runOn)?.includes(id)))
-        this.#owed.set(`${kind}:${key}`, [...(this.#owed.get(`${kind}:${key}`) ?? []), id]);
+        this.#pendingRestarts.set(`${kind}:${key}`, [...(this.#pendingRestarts.get(`${kind}:${key}`) ?? []), id]);
     }
   }
 
   async #applyOne(resource: Resource): Promise<boolean> {
     const { kind, key, params } = resource;
     if (kind !== 'ansible.task')
-      return (params.runOn === undefined || this.#owed.delete(`${kind}:${key}`)) && this.applyBuiltIn(resource);
+      return (
+        (params.runOn === undefined || this.#pendingRestarts.delete(`${kind}:${key}`)) && this.applyBuiltIn(resource)
+      );
     const host = {
       ...this.host,
-      owed: async (id) => (this.#owed.get(id) ?? []).map((because) => ({ action: 'run', because })),
-      settle: async (id) => void this.#owed.delete(id),
+      owed: async (id) => (this.#pendingRestarts.get(id) ?? []).map((because) => ({ action: 'run', because })),
+      settle: async (id) => void this.#pendingRestarts.delete(id),
     } satisfies Partial<Host> as Partial<Host> as Host;
     const [found] = await provider.read(host, [params]);
     if (found?.is !== 'absent') return false;

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
-import type { Input, Output, RunEventOf, Verb } from '@rolecall/protocol';
+import type { ApiMethod, Input, Output, RunEventOf } from '@rolecall/protocol';
 import { until } from '../fleet/harness/fleet.ts';
 import { LiveFleet } from './live-fleet.ts';
 
 export const SITE = join(import.meta.dirname, 'sites/shop.ts');
 
-export const call = <V extends Verb>({ live }: LiveFleet, verb: V, input: object, token?: string) =>
-  live.call<Output<V>>(verb, input, token);
+export const call = <V extends ApiMethod>({ live }: LiveFleet, method: V, input: object, token?: string) =>
+  live.call<Output<V>>(method, input, token);
 
 export async function succeed(fleet: LiveFleet, ...args: readonly string[]): Promise<string> {
   const { code, stdout, stderr } = await fleet.run(...args);

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { Agent, request } from 'node:https';
 import { text } from 'node:stream/consumers';
-import type { Output, RunEvent, RunId, StoredEvent, Verb } from '@rolecall/protocol';
+import type { ApiMethod, Output, RunEvent, RunId, StoredEvent } from '@rolecall/protocol';
 import type { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
 
 /** Calls a controller's API as its owner. It reuses its connection, because a handshake costs more than most calls. */
@@ -28,7 +28,7 @@ export class Client {
     return content;
   }
 
-  async call<V extends Verb>(method: V, input: object = {}): Promise<Output<V>> {
+  async call<V extends ApiMethod>(method: V, input: object = {}): Promise<Output<V>> {
     return JSON.parse(await this.send('POST', `/api/${method}`, JSON.stringify(input)));
   }
 

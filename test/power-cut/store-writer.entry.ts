@@ -2,7 +2,7 @@ import { writeSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HostId, HostName } from '@rolecall/protocol';
 import { Blobs } from '../../packages/controller/src/content/blobs/blobs.ts';
-import { recordDeed } from '../../packages/controller/src/store/access/audit.ts';
+import { recordAuditEntry } from '../../packages/controller/src/store/access/audit.ts';
 import { commit } from '../../packages/controller/src/store/core/commit.ts';
 import { enrolHost } from '../../packages/controller/src/store/hosts/hosts.ts';
 import { setMark } from '../../packages/controller/src/store/hosts/report-marks.ts';
@@ -23,7 +23,7 @@ for (let seq = 1; ; seq++) {
   await commit(
     database,
     setMark(host, { epoch: 'epoch', seq }),
-    recordDeed({ operator: 'host a', verb: 'report', subject: `${seq} ${'x'.repeat(seq % 512)}` }),
+    recordAuditEntry({ operator: 'host a', verb: 'report', subject: `${seq} ${'x'.repeat(seq % 512)}` }),
   );
   writeSync(1, `${seq}\n`);
 }

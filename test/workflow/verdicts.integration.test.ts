@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Output, RunId, Verb, Warning } from '@rolecall/protocol';
+import type { ApiMethod, Output, RunId, Warning } from '@rolecall/protocol';
 import { NO_BUNDLE } from '@rolecall/protocol/id-parts';
 import { NOT_INSTALLED } from '@rolecall/protocol/package-transaction';
 import { planRequest } from '../access/environments.ts';
@@ -30,7 +30,7 @@ let host: LiveHost;
 let receiver: Receiver;
 let now = Date.parse('2027-01-01T12:00Z');
 
-const call = <V extends Verb>(method: V, input: object = {}, token?: string) =>
+const call = <V extends ApiMethod>(method: V, input: object = {}, token?: string) =>
   fleet.live.call<Output<V>>(method, input, token);
 const noticesOf = (run: RunId) =>
   receiver.bodies.map((body) => JSON.parse(body)).filter((notice) => notice.run === run);

@@ -45,7 +45,7 @@ import { workOf } from './state/work.ts';
 export interface AgentOptions {
   readonly settings: Settings;
   readonly commands: Commands;
-  readonly owed: PendingRestartLedger;
+  readonly restartLedger: PendingRestartLedger;
   readonly hostFor: HostFor;
   readonly providers: Readonly<Record<string, AnyProvider>>;
   /** `address` is the source address of the route to the controller, once connected. */
@@ -215,7 +215,7 @@ export function startAgent(options: AgentOptions): Agent {
       ...(options.checkParams === undefined ? {} : { checkParams: options.checkParams }),
     },
     commands: options.commands,
-    owed: options.owed,
+    restartLedger: options.restartLedger,
     activity: options.activity,
     deaths: detectCrashLoop(settings, journal.state.active[0]),
     clock,

@@ -18,7 +18,7 @@ export interface Handler<Play> {
   readonly run: (t: Play, vars: Vars) => void;
 }
 
-const VERBS: Readonly<Record<string, readonly [verb: string, owed: 'restartOn' | 'reloadOn']>> = {
+const VERBS: Readonly<Record<string, readonly [verb: string, trigger: 'restartOn' | 'reloadOn']>> = {
   restarted: ['restart', 'restartOn'],
   reloaded: ['reload', 'reloadOn'],
 };

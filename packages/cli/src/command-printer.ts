@@ -27,15 +27,15 @@ export class CommandPrinter {
   /** Prints an event and returns the bits that it contributes to the exit status. */
   async print(event: CommandEvent): Promise<number> {
     if (this.#format === 'jsonl') await this.#write('stdout', `${JSON.stringify(event)}\n`);
-    if (event.is === 'started') return EXIT.fine;
+    if (event.is === 'started') return EXIT.success;
     if (event.is !== 'output') return this.#end(event);
-    if (this.#format === 'jsonl') return EXIT.fine;
+    if (this.#format === 'jsonl') return EXIT.success;
     const target = event.stream === 'stderr' ? 'stderr' : 'stdout';
     const bytes = Buffer.from(event.bytes, 'base64');
     // Never let a host send escape sequences to the operator's terminal.
     const isRaw = this.#format === 'raw' && !this.#context[target].isTTY;
     await this.#write(target, isRaw ? bytes : this.#lines[target].add(event.host, bytes));
-    return EXIT.fine;
+    return EXIT.success;
   }
 
   async #end(event: LastEvent): Promise<number> {
@@ -51,7 +51,7 @@ export class CommandPrinter {
       await this.#write('stderr', problems.map((problem) => `${event.host} | ${problem}\n`).join(''));
     }
     if (event.is === 'unreachable') return EXIT.hostUnreachable;
-    return problems.length > 0 ? EXIT.hostFailed : EXIT.fine;
+    return problems.length > 0 ? EXIT.hostFailed : EXIT.success;
   }
 
   async #write(target: 'stdout' | 'stderr', data: string | Uint8Array): Promise<void> {

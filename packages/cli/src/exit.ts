@@ -3,7 +3,7 @@ import type { RunView } from '@rolecall/protocol/run-view';
 
 /** CLI exit codes. With `--detailed-exitcode`, 2 is added if anything changed or would change. */
 export const EXIT = {
-  fine: 0,
+  success: 0,
   /** A usage error, an invalid site, or an internal error. */
   refused: 1,
   changed: 2,

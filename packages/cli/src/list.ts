@@ -44,6 +44,6 @@ export const listing = <Answer, Options extends object = object>(
       if (options.watch === true) await watch(render, screen(context, options.json !== true));
       const result = await ask(client, options, command.args);
       context.stdout.write(show(result));
-      const code = (exitCode?.(result) ?? EXIT.fine) | (isUndecided ? EXIT.hostUnreachable : 0);
-      if (code !== EXIT.fine) process.exitCode = code;
+      const code = (exitCode?.(result) ?? EXIT.success) | (isUndecided ? EXIT.hostUnreachable : 0);
+      if (code !== EXIT.success) process.exitCode = code;
     });

@@ -33,7 +33,7 @@ export async function main(rawArgv: readonly string[]): Promise<void> {
     await program.parseAsync(isMistyped ? [arg] : [...argv], { from: 'user' });
   } catch (error) {
     if (error instanceof CommanderError) {
-      process.exitCode = error.exitCode === 0 ? EXIT.fine : EXIT.refused;
+      process.exitCode = error.exitCode === 0 ? EXIT.success : EXIT.refused;
       if (!error.message.startsWith('error:')) return;
       const { usageText } = await import('./usage-error.ts');
       process.stderr.write(usageText(error, program, findCommandName(argv)));

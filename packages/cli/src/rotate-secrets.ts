@@ -87,7 +87,9 @@ async function rotate(
   );
   for (const stopped of results.filter(({ phase }) => phase !== 'done' && phase !== 'prepare'))
     context.stderr.write(`Fix the cause, then run: controller secrets rotate ${stopped.name}\n`);
-  return results.every(({ phase, aborted }) => phase === 'done' && (abort || !aborted)) ? EXIT.fine : EXIT.hostFailed;
+  return results.every(({ phase, aborted }) => phase === 'done' && (abort || !aborted))
+    ? EXIT.success
+    : EXIT.hostFailed;
 }
 
 async function printHolders(client: Client, { stdout }: Context, of: Input<'rotations.preview'>['of']): Promise<void> {

@@ -5,7 +5,7 @@ import { FormField } from './form-field.ts';
 import { HostName, JobName, UseName } from './ids.ts';
 import { JobDocument } from './job.ts';
 import { Json, JsonObject } from './json.ts';
-import { RecipeDocument, RecipeWish } from './recipe.ts';
+import { RecipeDocument, RecipeRequest } from './recipe.ts';
 import { Member, SiteDocument } from './site-document.ts';
 import { Source } from './source.ts';
 
@@ -42,7 +42,8 @@ export const APPLIED_ON = '$appliedOn';
 export const ASSUME_BLANK = '$assumeBlank';
 
 const onHost = RoleContext.extend({ host: HostName });
-const aboutRecipe = RoleContext.extend({ wish: RecipeWish });
+// Stored bundles read the request from the field `wish`.
+const aboutRecipe = RoleContext.extend({ wish: RecipeRequest });
 
 /** A request from the controller to the site evaluator, sent as a line of JSON on its stdin. */
 export const EvaluatorCall = z.discriminatedUnion('call', [

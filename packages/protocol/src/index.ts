@@ -1,4 +1,4 @@
-export { type Api, ApiError, api, type Input, type Output, type Verb } from './api/api.ts';
+export { type Api, ApiError, type ApiMethod, api, type Input, type Output } from './api/api.ts';
 export { Approval } from './api/approvals.ts';
 export type { ArtifactRow, ArtifactUse, UploadRow } from './api/artifacts.ts';
 export { ChangedHost, ChangeFilter, MadeChange } from './api/changes.ts';
@@ -144,7 +144,7 @@ export {
   Given,
   RecipeDocument,
   RecipeName,
-  RecipeWish,
+  RecipeRequest,
   recipeHolder,
   SINGLE_MEMBER_RECIPES,
   StepDocument,

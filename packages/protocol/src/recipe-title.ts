@@ -1,8 +1,8 @@
-import type { InstanceId, RecipeWish } from '@rolecall/protocol';
+import type { InstanceId, RecipeRequest } from '@rolecall/protocol';
 import { quoteIfNeeded, shellQuote } from './shell-quote.ts';
 
 /** Returns a recipe's display title, e.g. `replace etcd@kv-2 by kv-4` or `backup etcd`. */
-export function recipeTitle({ recipe, use, host, to, on }: RecipeWish): string {
+export function recipeTitle({ recipe, use, host, to, on }: RecipeRequest): string {
   const what = host === null ? use : `${use}@${host}`;
   if (on !== undefined) return `${recipe} ${what} on ${on.join(', ')}`;
   if (to === null) return `${recipe} ${what}`;
@@ -16,7 +16,7 @@ export function titleOfHolder(holder: InstanceId): string {
 }
 
 /** Returns the command-line arguments that request this recipe. */
-export function commandOf({ recipe, use, host, to, given, on }: RecipeWish): string {
+export function commandOf({ recipe, use, host, to, given, on }: RecipeRequest): string {
   if (recipe === 'runbook')
     return ['runbook', use, ...Object.entries(given).map(([name, value]) => `--set ${name}=${shellQuote(value)}`)].join(
       ' ',

@@ -37,7 +37,7 @@ export const Given = z.record(
 export type Given = z.infer<typeof Given>;
 
 /** A request to run a recipe. */
-export const RecipeWish = z.strictObject({
+export const RecipeRequest = z.strictObject({
   recipe: RecipeName,
   use: UseName,
   /** The target member, or null for the whole cluster. */
@@ -52,10 +52,10 @@ export const RecipeWish = z.strictObject({
   /** How far the resumed run got. Past the point of no return, preconditions aren't checked again. */
   former: z.enum(['none', 'begun', 'passed']),
 });
-export type RecipeWish = z.infer<typeof RecipeWish>;
+export type RecipeRequest = z.infer<typeof RecipeRequest>;
 
 /** Returns the ID under which a recipe holds its locks: `USE.RECIPE@HOST`, or `USE.RECIPE@-` for a whole cluster. */
-export const recipeHolder = ({ use, recipe, host }: Pick<RecipeWish, 'use' | 'recipe' | 'host'>): InstanceId =>
+export const recipeHolder = ({ use, recipe, host }: Pick<RecipeRequest, 'use' | 'recipe' | 'host'>): InstanceId =>
   `${use}.${recipe}@${host ?? '-'}` as InstanceId;
 
 /** A sentence that describes a step, without a full stop. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { RunId, UseName } from './ids.ts';
-import { RecipeWish } from './recipe.ts';
+import { RecipeRequest } from './recipe.ts';
 
 /** Options for patching hosts. */
 export const PatchOptions = z.strictObject({
@@ -29,7 +29,7 @@ export const RunIntent = z.discriminatedUnion('is', [
   z.strictObject({ is: z.literal('destroy') }),
   /** With `uses`, the run's other uses are left as they are. */
   z.strictObject({ is: z.literal('undo'), run: RunId, uses: z.array(UseName).min(1).max(1_000).optional() }),
-  RecipeWish.extend({ is: z.literal('recipe') }),
+  RecipeRequest.extend({ is: z.literal('recipe') }),
   PatchOptions.extend({ is: z.literal('patch') }),
   /** Started only by `drift.check` and `sites.check`, and never applied. */
   z.strictObject({ is: z.literal('check') }),

@@ -9,7 +9,7 @@ import type {
   FileWrite,
   Host,
   HostLink,
-  Owed,
+  PendingRestart,
   Unpacking,
 } from './contract/host.ts';
 import { lastLines, succeeded } from './host/checked.ts';
@@ -32,7 +32,7 @@ export class FakeHost implements Host {
   readonly askers: Asker[] = [];
   readonly #files = new MemoryFiles();
   readonly #programs: FakeCommands;
-  readonly #owed: Map<string, readonly Owed[]>;
+  readonly #pendingRestarts: Map<string, readonly PendingRestart[]>;
   readonly #facts: unknown;
   readonly link: HostLink | undefined;
 
@@ -40,7 +40,7 @@ export class FakeHost implements Host {
     for (const [path, entry] of Object.entries(given.files ?? {})) this.#files.place(path, entry);
     this.#facts = given.facts;
     this.link = given.link && this.#linkTo(given.link);
-    this.#owed = new Map(Object.entries(given.owed ?? {}));
+    this.#pendingRestarts = new Map(Object.entries(given.pendingRestarts ?? given.owed ?? {}));
     this.#programs = new FakeCommands(given.commands ?? [], given.marks ?? {}, (path, entry) =>
       this.#files.place(path, entry),
     );
@@ -53,8 +53,13 @@ export class FakeHost implements Host {
   }
 
   /** Adds a pending action for a service, as the engine does before a write. */
-  owe(service: string, owed: Owed): void {
-    this.#owed.set(service, [...(this.#owed.get(service) ?? []), owed]);
+  addPendingRestart(service: string, restart: PendingRestart): void {
+    this.#pendingRestarts.set(service, [...(this.#pendingRestarts.get(service) ?? []), restart]);
+  }
+
+  /** @deprecated Use `addPendingRestart`. */
+  owe(service: string, restart: PendingRestart): void {
+    this.addPendingRestart(service, restart);
   }
 
   async stat(path: string): Promise<Entry | undefined> {
@@ -135,12 +140,12 @@ export class FakeHost implements Host {
     this.writes.push(`unpack ${folder}`);
   }
 
-  async owed(service: string): Promise<readonly Owed[]> {
-    return this.#owed.get(service) ?? [];
+  async owed(service: string): Promise<readonly PendingRestart[]> {
+    return this.#pendingRestarts.get(service) ?? [];
   }
 
   async settle(service: string): Promise<void> {
-    this.#owed.delete(service);
+    this.#pendingRestarts.delete(service);
   }
 
   async facts(): Promise<unknown> {

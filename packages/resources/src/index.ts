@@ -15,7 +15,7 @@ export type {
   Host,
   HostLink,
   Looked,
-  Owed,
+  PendingRestart,
   PlacedDirectory,
   PlacedFile,
   PortQuestion,
@@ -33,6 +33,6 @@ export {
 export type { Listener, Network, Outgoing } from './contract/network.ts';
 export type { PackageDeclaration, PackageScope, RecordedStep } from './contract/package-scope.ts';
 export type { FileContent, PathPrior, Prior } from './contract/prior.ts';
-export type { AnyProvider, Coming, DeclaredFolder, Observed, Provider, Write } from './contract/provider.ts';
+export type { AnyProvider, DeclaredFolder, Observed, PlannedWrite, Provider, Write } from './contract/provider.ts';
 export type { FormerParts, Letting, Shared } from './contract/shared.ts';
 export { type Kinds, type KnownKind, kinds } from './kinds.ts';

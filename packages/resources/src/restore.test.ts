@@ -442,7 +442,7 @@ test.each<[string, KnownKind, Back]>([
       params: { name: 'app', running: true, restartOn: ['file:/x'] },
       before: { commands: [{ argv: ['systemctl', 'show', '…'], stdout: unitProperties('active', 'enabled') }] },
       after: {
-        owed: { app: [{ action: 'restart', because: 'file:/x' }] },
+        pendingRestarts: { app: [{ action: 'restart', because: 'file:/x' }] },
         commands: [
           { argv: ['systemctl', 'show', '…'], stdout: unitProperties('active', 'enabled') },
           { argv: ['systemctl', 'restart', 'app.service'] },

@@ -116,7 +116,7 @@ export type { DiskInput, NeedsInput, PortInput, ReachInput } from './needs.ts';
 export { parallel } from './parallel.ts';
 export type { AtBackend, Passing } from './passing.ts';
 export { programText } from './program-text.ts';
-export type { Cannot, Exchange, Leaving, Members, Recipe, RecipeContext, Recipes } from './recipe.ts';
+export type { Cannot, Exchange, Leaving, Members, Recipe, RecipeContext, Recipes, Replacement } from './recipe.ts';
 export { reclaimData } from './reclaim-data.ts';
 export { releaseParam } from './release.ts';
 export { requireFact } from './require-fact.ts';

@@ -7,8 +7,10 @@ export type {
   FileWrite,
   Host,
   Observed,
-  Owed,
   ParamsOf,
+  PendingRestart,
+  /** @deprecated Use `PendingRestart`. */
+  PendingRestart as Owed,
   Prior,
   Provider,
   Write,
@@ -16,5 +18,6 @@ export type {
 export { runChecked, succeeded } from '@rolecall/resources/checked';
 export { ResourceError } from '@rolecall/resources/error';
 export { capturePaths, filePriors, restorePaths } from '@rolecall/resources/path-prior';
+export { pendingRestarts } from '@rolecall/resources/pending-restarts';
 export { readEach, readTogether } from '@rolecall/resources/read-each';
 export { lookAtFile, parsedFile, putFile } from '@rolecall/resources/regular-file';

@@ -21,8 +21,14 @@ export interface Leaving<H extends Host = Host> {
 }
 
 /** Context for replacing a member with another host. */
-export interface Exchange<H extends Host = Host> extends Leaving<H> {
+export interface Replacement<H extends Host = Host> extends Leaving<H> {
   /** The replacement. It is the same host if that was rebuilt under its old name. */
+  readonly joining: H;
+}
+
+/** @deprecated Use `Replacement`. */
+export interface Exchange<H extends Host = Host> extends Leaving<H> {
+  /** @deprecated Use `joining`. */
   readonly coming: H;
 }
 
@@ -34,9 +40,9 @@ export interface Members<H extends Host = Host> {
 /** Additional context for each recipe. */
 interface Subject {
   /** Moves a healthy member to another host. */
-  readonly move: Exchange<NetworkedHost>;
+  readonly move: Replacement<NetworkedHost> & Exchange<NetworkedHost>;
   /** Rebuilds a lost member. */
-  readonly replace: Exchange<NetworkedHost>;
+  readonly replace: Replacement<NetworkedHost> & Exchange<NetworkedHost>;
   readonly decommission: Leaving<NetworkedHost>;
   readonly upgrade: Members<NetworkedHost>;
   readonly backup: Members<NetworkedHost>;

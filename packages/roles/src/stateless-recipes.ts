@@ -32,9 +32,10 @@ export function statelessRecipes<Params>({ what, drain, tell }: Service<Params>)
   const withNote = (...steps: readonly Step[]): Recipe => ({ steps, notes: [tell] });
   return {
     recipes: {
+      // Callers written for 0.2.0 pass only `coming`.
       move: (context) => withNote(bringUp(context.coming), ...retire(context, context.leaving)),
-      replace: ({ leaving, coming }) =>
-        withNote(bringUp(coming), ...(coming.name === leaving.name ? [] : [remove(leaving)])),
+      replace: ({ leaving, coming: joining }) =>
+        withNote(bringUp(joining), ...(joining.name === leaving.name ? [] : [remove(leaving)])),
       decommission: (context) => {
         const { leaving, staying, use } = context;
         if (staying.length > 0) return withNote(...retire(context, leaving));

@@ -13,9 +13,9 @@ function recipe(make: (members: readonly Host[]) => Recipe) {
     recipes: { backup: ({ members }) => make(members) },
   });
   const call = evaluate(defineSite({ name: 's', hosts: { a: {}, b: {} }, use: () => void role.on(['a', 'b']) }));
-  const wish = { recipe: 'backup', use: 'db', host: null, to: null, given: {}, ticket: null, former: 'none' };
+  const request = { recipe: 'backup', use: 'db', host: null, to: null, given: {}, ticket: null, former: 'none' };
   const context = { use: 'db', params: {}, peers: [host('a'), host('b')], record: null, decided: {} };
-  return call({ call: 'recipe', ...context, wish } as never);
+  return call({ call: 'recipe', ...context, wish: request } as never);
 }
 
 test('serialises a recipe as plain data and prefixes its step names', () => {
@@ -65,7 +65,7 @@ test('requires a drill to end with a verification step', () => {
     });
   const drill = (last: boolean) => {
     const call = evaluate(defineSite({ name: 's', hosts: { a: {} }, use: () => void role(last).on(['a']) }));
-    const wish = {
+    const request = {
       recipe: 'drill',
       use: 'db',
       host: null,
@@ -76,7 +76,7 @@ test('requires a drill to end with a verification step', () => {
       former: 'none',
     };
     const context = { use: 'db', params: {}, peers: [host('b')], record: null, decided: {} };
-    return call({ call: 'recipe', ...context, wish } as never);
+    return call({ call: 'recipe', ...context, wish: request } as never);
   };
   expect(drill(true)).toMatchObject({ locks: [{ of: 'cluster', cluster: 'db', lock: 'topology' }] });
   expect(() => drill(false)).toThrow('must end with a step.run() that verifies');

@@ -16,7 +16,7 @@ const context = {
   begun: false,
 };
 const replacedBy = (replacement: typeof first): Recipe =>
-  replace({ ...context, leaving: second, coming: replacement, staying: [first, third] });
+  replace({ ...context, leaving: second, joining: replacement, staying: [first, third] });
 const stepOf = ({ steps }: Recipe, name: string) => steps.find((step) => 'name' in step && step.name === name);
 
 test('an in-place replacement removes the etcd member only once, then resets the host', () => {
@@ -41,7 +41,7 @@ test.each([
 });
 
 test('the only control plane cannot be moved', () => {
-  expect(() => move({ ...context, leaving: first, coming: spare, staying: [] })).toThrow('add two more first');
+  expect(() => move({ ...context, leaving: first, joining: spare, staying: [] })).toThrow('add two more first');
 });
 
 test('a backup is only taken on a member with data', () => {

@@ -2,13 +2,13 @@ import { drain, emptyDirNotes, task as nodeTask, requireCurrentPrograms } from '
 import {
   act,
   ask,
-  type Exchange,
   type Host,
   hostInUrl,
   hostPort,
   type Leaving,
   type Recipe,
   type RecipeContext,
+  type Replacement,
   RoleError,
   type Step,
   step,
@@ -150,18 +150,18 @@ const clearMember = (host: Host): Step =>
   });
 
 /** The lost member is removed first, because it counts against the majority while it is in the list. */
-export function replace(context: Context & Exchange): Recipe {
-  const { leaving, coming, staying } = context;
+export function replace(context: Context & Replacement): Recipe {
+  const { leaving, joining, staying } = context;
   const others = requireOthers(staying, 'replaced');
-  const inPlace = coming.name === leaving.name;
+  const inPlace = joining.name === leaving.name;
   return {
     steps: [
       step.require('lost', `${leaving.name} is no longer responding`, { on: others, ask: isLost(leaving) }),
       ...requireQuorumWithout(context, leaving, others),
       ...removeEtcdMember(context, leaving, others, inPlace),
-      ...(inPlace ? [clearMember(coming)] : []),
+      ...(inPlace ? [clearMember(joining)] : []),
       forget(leaving, others),
-      step.apply(`add ${coming.name} to the cluster`, coming, { params: { replacing: true } }),
+      step.apply(`add ${joining.name} to the cluster`, joining, { params: { replacing: true } }),
       ...settle(context, others, others.length + 1),
       ...(inPlace ? [] : [removeRole(leaving)]),
     ],
@@ -169,14 +169,14 @@ export function replace(context: Context & Exchange): Recipe {
 }
 
 /** The new member becomes a voter before the old one leaves. */
-export function move(context: Context & Exchange): Recipe {
-  const { leaving, coming, staying } = context;
-  const members = [...requireOthers(staying, 'moved'), coming];
+export function move(context: Context & Replacement): Recipe {
+  const { leaving, joining, staying } = context;
+  const members = [...requireOthers(staying, 'moved'), joining];
   return {
     steps: [
       requireCurrentPrograms(leaving),
       ...requireQuorumWithout(context, leaving, staying),
-      step.apply(`add ${coming.name} to the cluster`, coming),
+      step.apply(`add ${joining.name} to the cluster`, joining),
       ...retire(context, leaving, members),
       ...settle(context, staying, members.length),
       removeRole(leaving),

@@ -40,8 +40,8 @@ interface Step {
   readonly noReturn?: string | null;
   readonly params?: object;
 }
-const recipe = (names: readonly string[], wish: RecipeRequest) =>
-  call({ call: 'recipe', ...context(names, wish) } as never) as unknown as {
+const recipe = (names: readonly string[], request: RecipeRequest) =>
+  call({ call: 'recipe', ...context(names, request) } as never) as unknown as {
     readonly steps: readonly Step[];
     readonly finally: readonly Step[];
     readonly locks: readonly object[];
@@ -154,11 +154,11 @@ describe('etcd recipes', () => {
   });
 
   test('do not treat a responding member as lost', () => {
-    const wish = { recipe: 'replace', host: 'kv-2', to: 'kv-4' };
+    const request = { recipe: 'replace', host: 'kv-2', to: 'kv-4' };
     const judge = (exitCode: number) =>
       call({
         call: 'judgeStep',
-        ...context(four, wish),
+        ...context(four, request),
         step: 'replace-lost',
         answer: answered('', exitCode),
       } as never);

@@ -1,11 +1,11 @@
 import {
   act,
   ask,
-  type Exchange,
   type Host,
   type Leaving,
   type Members,
   type Recipe,
+  type Replacement,
   RoleError,
   type Step,
   step,
@@ -90,8 +90,8 @@ const retire = (leaving: Host): readonly Step[] => [
 const removeRole = (leaving: Host): Step => step.remove(`remove etcd from ${leaving.name}, keeping its data`, leaving);
 
 /** Replaces a lost member. It is removed first, because it counts against the quorum while it is in the member list. */
-export function replace(context: Context & Exchange): Recipe {
-  const { params, leaving, coming, staying } = context;
+export function replace(context: Context & Replacement): Recipe {
+  const { params, leaving, joining, staying } = context;
   const others = requireOthers(staying, 'replaced');
   const lost = step.require('lost', `${leaving.name} is no longer responding`, {
     on: others,
@@ -102,10 +102,10 @@ export function replace(context: Context & Exchange): Recipe {
       until: ({ exitCode }) => exitCode !== 0 || 'it is still responding: move it instead, or stop etcd there first',
     }),
   });
-  const members = [...others, coming];
-  if (coming.name === leaving.name) {
-    const options = { params: { rejoins: true }, noReturn: `the previous data on ${coming.name} is no longer used` };
-    const rejoin = step.apply(`rejoin ${coming.name} as an empty member`, coming, options);
+  const members = [...others, joining];
+  if (joining.name === leaving.name) {
+    const options = { params: { rejoins: true }, noReturn: `the previous data on ${joining.name} is no longer used` };
+    const rejoin = step.apply(`rejoin ${joining.name} as an empty member`, joining, options);
     return { steps: [lost, majorityStays(context, others), rejoin, ...settle(context, others, members)] };
   }
   return {
@@ -113,7 +113,7 @@ export function replace(context: Context & Exchange): Recipe {
       lost,
       majorityStays(context, others),
       removeMember(context, context, 'lost'),
-      step.apply(`add ${coming.name} to the cluster`, coming),
+      step.apply(`add ${joining.name} to the cluster`, joining),
       ...settle(context, others, members),
       removeRole(leaving),
     ],
@@ -123,19 +123,19 @@ export function replace(context: Context & Exchange): Recipe {
 /**
  * Moves a working member. It leaves only after the new one has all data, since a learner does not affect the quorum.
  */
-export function move(context: Context & Exchange): Recipe {
-  const { leaving, coming, staying, begun } = context;
-  const members = [...staying, coming];
+export function move(context: Context & Replacement): Recipe {
+  const { leaving, joining, staying, begun } = context;
+  const members = [...staying, joining];
   const formerMembers = staying.length === 0 ? [{ name: leaving.name, address: leaving.address }] : [];
   return {
     steps: [
       // Skip the health check when resuming, because there may be an extra member or the old one may be gone.
       ...(begun ? [] : [requireHealthy(context, [leaving, ...staying])]),
-      step.apply(`add ${coming.name} to the cluster`, coming, { params: { formerMembers } }),
+      step.apply(`add ${joining.name} to the cluster`, joining, { params: { formerMembers } }),
       transferLeadership(leaving),
       removeMember(context, { leaving, staying: members }, 'working'),
       ...(staying.length === 0
-        ? [forgetOthers(coming), waitUntilHealthy(context, members)]
+        ? [forgetOthers(joining), waitUntilHealthy(context, members)]
         : settle(context, staying, members)),
       ...retire(leaving),
     ],

@@ -2,11 +2,11 @@ import {
   act,
   ask,
   type Cannot,
-  type Exchange,
   type Host,
   type RawAnswers,
   type Recipe,
   type RecipeContext,
+  type Replacement,
   RoleError,
   step,
   type Until,
@@ -63,10 +63,10 @@ export function replace({
   params,
   peers,
   leaving,
-  coming,
+  joining,
   staying,
   begun,
-}: RecipeContext<Params, Decision> & Exchange): Recipe {
+}: RecipeContext<Params, Decision> & Replacement): Recipe {
   if (staying.length === 0) {
     throw new RoleError('bad_params', 'cannot replace the only MinIO host: there is no other copy of its data');
   }
@@ -87,9 +87,9 @@ export function replace({
             }),
           ]),
       step.apply(`update the address of ${name} on the remaining members`, staying),
-      step.apply(`start ${name} and let MinIO rebuild its drives from the other members`, coming),
+      step.apply(`start ${name} and let MinIO rebuild its drives from the other members`, joining),
       step.wait('filled', 'all drives have finished healing', {
-        on: [coming, ...staying],
+        on: [joining, ...staying],
         ask: askFilled(params, peers),
         deadline: HEAL_DEADLINE,
       }),

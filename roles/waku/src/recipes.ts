@@ -2,13 +2,13 @@ import {
   act,
   ask,
   type Cannot,
-  type Exchange,
   type Host,
   hostPort,
   type Leaving,
   type Members,
   type Recipe,
   type RecipeContext,
+  type Replacement,
   type Step,
   step,
 } from '@rolecall/roles';
@@ -35,7 +35,7 @@ const removeNode = (leaving: Host): Step =>
  * Moves a node without ever running two with the same key. The old node is disabled before the new one gets the key,
  * and its copy is deleted once the new one is healthy.
  */
-export function move({ params, use, leaving, coming, staying }: Context & Exchange): Recipe {
+export function move({ params, use, leaving, joining, staying }: Context & Replacement): Recipe {
   const messages = `${use}-moving.tar.gz`;
   const hasStore = params.store !== undefined;
   const stop = step.run('stop', `stop the node on ${leaving.name}`, {
@@ -55,8 +55,8 @@ export function move({ params, use, leaving, coming, staying }: Context & Exchan
     ],
     keeps: messages,
   });
-  const take = step.run('take', `download the messages to ${coming.name}`, {
-    on: coming,
+  const take = step.run('take', `download the messages to ${joining.name}`, {
+    on: joining,
     run: [act.take(messages, BROUGHT)],
     keeps: messages,
   });
@@ -64,10 +64,10 @@ export function move({ params, use, leaving, coming, staying }: Context & Exchan
     steps: [
       stop,
       ...(hasStore ? [give, take] : []),
-      step.apply(`start the node on ${coming.name}, with its key${hasStore ? ' and its messages' : ''}`, coming, {
+      step.apply(`start the node on ${joining.name}, with its key${hasStore ? ' and its messages' : ''}`, joining, {
         becomes: leaving,
         params: hasStore ? { brought: BROUGHT } : {},
-        noReturn: `the node moves to ${coming.name}, and must not be started on ${leaving.name} again`,
+        noReturn: `the node moves to ${joining.name}, and must not be started on ${leaving.name} again`,
       }),
       step.run('forget', `delete the key from ${leaving.name}`, {
         on: leaving,
@@ -79,37 +79,37 @@ export function move({ params, use, leaving, coming, staying }: Context & Exchan
     ...(hasStore
       ? {
           finally: [
-            step.run('tidy', `remove the message archive from ${coming.name}`, {
-              on: coming,
+            step.run('tidy', `remove the message archive from ${joining.name}`, {
+              on: joining,
               run: [act.command(['rm', '-f', BROUGHT, `${BROUGHT}.part`])],
             }),
           ],
         }
       : {}),
-    notes: [`the node is unreachable from when it stops until it starts on ${coming.name}`],
+    notes: [`the node is unreachable from when it stops until it starts on ${joining.name}`],
   };
 }
 
 /** Replaces a lost node. The controller has its key, but its stored messages are lost. */
-export function replace({ params, leaving, coming, staying }: Context & Exchange): Recipe {
+export function replace({ params, leaving, joining, staying }: Context & Replacement): Recipe {
   const lost = step.require('lost', `the node on ${leaving.name} is no longer responding`, {
-    on: staying.length === 0 ? coming : staying,
+    on: staying.length === 0 ? joining : staying,
     // A dead host does not refuse connections, so check for zero connections instead of a specific error.
     ask: ask.command([...CONNECTIONS, `http://${hostPort(leaving.address, params.ports.p2p)}/`], {
       timeoutMs: 10_000,
       until: ({ stdout }) => stdout.trim() === '0' || 'it is still responding: move it instead',
     }),
   });
-  const isSameHost = coming.name === leaving.name;
+  const isSameHost = joining.name === leaving.name;
   const duplicateKeyNote = `if ${leaving.name} ever comes back, stop waku there before it reaches the network, because it has the same key`;
   return {
     steps: [
       lost,
-      step.apply(`start the node on ${coming.name}, with its key`, coming, {
+      step.apply(`start the node on ${joining.name}, with its key`, joining, {
         becomes: leaving,
         noReturn: isSameHost
-          ? `the previous data on ${coming.name} is no longer used`
-          : `the node moves to ${coming.name}`,
+          ? `the previous data on ${joining.name} is no longer used`
+          : `the node moves to ${joining.name}`,
       }),
       ...(isSameHost ? [] : [removeNode(leaving)]),
       ...updateRemaining(staying),

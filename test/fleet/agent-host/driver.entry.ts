@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { OutputStream } from '@rolecall/protocol/output-frame';
 import type { Command } from '@rolecall/resources';
+import { pendingRestarts } from '@rolecall/resources/pending-restarts';
 import { codeOf, messageOf } from '../../../packages/agent/src/error.ts';
 import type { OnOutput } from '../../../packages/agent/src/host/contract.ts';
 import { type HostSystem, openHost } from '../../../packages/agent/src/host/index.ts';
@@ -24,7 +25,7 @@ export type Question =
       readonly times?: number;
     }
   | { readonly do: 'attributes'; readonly path: string; readonly owner: string; readonly times?: number }
-  | { readonly do: 'expect' | 'confirm' | 'owed' | 'settle-service'; readonly service: string };
+  | { readonly do: 'expect' | 'confirm' | 'list-restarts' | 'settle-service'; readonly service: string };
 
 /** One line of the driver's JSON output. */
 export type Line =
@@ -51,7 +52,7 @@ async function main([first = '', second = '']: readonly string[]): Promise<void>
   await writeLine({ answer: (await answer(system, question)) ?? null });
 }
 
-async function answer({ commands, owed, hostFor }: HostSystem, question: Question): Promise<unknown> {
+async function answer({ commands, restartLedger, hostFor }: HostSystem, question: Question): Promise<unknown> {
   const host = hostFor({ id: 'test', hide: [], onOutput: forwardOutput });
   switch (question.do) {
     case 'run':
@@ -80,11 +81,11 @@ async function answer({ commands, owed, hostFor }: HostSystem, question: Questio
       return repeat(question.times, () => host.setAttributes(question.path, attributes));
     }
     case 'expect':
-      return owed.expect(question.service, 'restart', 'file:/etc/test');
+      return restartLedger.expect(question.service, 'restart', 'file:/etc/test');
     case 'confirm':
-      return owed.confirm(question.service, 'file:/etc/test');
-    case 'owed':
-      return host.owed(question.service);
+      return restartLedger.confirm(question.service, 'file:/etc/test');
+    case 'list-restarts':
+      return pendingRestarts(host, question.service);
     case 'settle-service':
       return host.settle(question.service);
   }

@@ -111,7 +111,7 @@ function hostsOf({ programs = 'in units' }: Question, system: HostSystem): HostF
   const accounts = new Accounts();
   const agent = [process.execPath, process.argv[1] ?? ''] as const;
   const commands = new DirectCommands(accounts, programs === 'directly' ? [] : SKIPPED_PROGRAMS);
-  return createHost({ accounts, commands, owed: system.owed, agent });
+  return createHost({ accounts, commands, restartLedger: system.restartLedger, agent });
 }
 
 const hostOf = (work: string, { hide }: BoundCatalog, system: HostSystem) =>
@@ -124,7 +124,7 @@ async function apply(work: string, bound: BoundCatalog, system: HostSystem): Pro
   const settled: Settled[] = [];
   const from = { next: 0, changed: 0, begun: new Map() } as const;
   const applied = await applyCatalog(
-    { resources: bound.resources, host: hostOf(work, bound, system), owed: system.owed, ...from },
+    { resources: bound.resources, host: hostOf(work, bound, system), restartLedger: system.restartLedger, ...from },
     {
       beforeWrite: async () => undefined,
       settled: (change, outcome, _, fault) => void settled.push({ change, outcome, fault }),

@@ -1,6 +1,6 @@
 import type { TerminalSize } from '@rolecall/protocol';
 import type { OutputStream } from '@rolecall/protocol/output-frame';
-import type { Command, Completed, Host, Owed } from '@rolecall/resources';
+import type { Command, Completed, Host, PendingRestart } from '@rolecall/resources';
 
 /** Identifies a command: `ASSIGNMENT#INDEX.N` for a resource's Nth command, or an ad-hoc command's id. */
 export type CommandId = string;
@@ -78,7 +78,7 @@ export interface PendingRestartLedger {
   /**
    * Durably records a pending action before the triggering resource is written. It stays pending even after a crash.
    */
-  expect(service: string, action: Owed['action'], because: string): Promise<void>;
+  expect(service: string, action: PendingRestart['action'], because: string): Promise<void>;
   /** Records that the resource was written. A service that starts after this point has seen the change. */
   confirm(service: string, because: string): Promise<void>;
   /** Cancels the pending action because the resource was not written after all. */

@@ -21,7 +21,7 @@ import { type AgentArgv, unpack } from './unpack.ts';
 export interface HostOptions {
   readonly accounts: Accounts;
   readonly commands: Commands;
-  readonly owed: PendingRestarts;
+  readonly restartLedger: PendingRestarts;
   /** Caches that persist between reads. */
   readonly digests?: Digests;
   readonly parsed?: ParsedFiles;
@@ -57,7 +57,14 @@ export function effectsWith(accounts: Accounts, run: Host['run']): Effects {
 
 /** Creates the real host. Its commands are named `WORK.N`, in start order. */
 export const createHost =
-  ({ accounts, commands, owed, agent, digests = new Digests(), parsed = new ParsedFiles() }: HostOptions): HostFor =>
+  ({
+    accounts,
+    commands,
+    restartLedger,
+    agent,
+    digests = new Digests(),
+    parsed = new ParsedFiles(),
+  }: HostOptions): HostFor =>
   ({ id, hide, onOutput }) => {
     const next = numbering(id, commands);
     const run = async (command: Command): Promise<Completed> => commands.run(await next(), command, hide, onOutput);
@@ -69,8 +76,8 @@ export const createHost =
       units: queryUnits,
       network,
       unpack: (artifact) => unpack(artifact, agent, run),
-      owed: (service) => owed.owed(service),
-      settle: (service) => owed.settle(service),
+      owed: (service) => restartLedger.list(service),
+      settle: (service) => restartLedger.settle(service),
     } satisfies Host;
   };
 

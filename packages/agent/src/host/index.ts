@@ -6,4 +6,4 @@ export type { RunnerArgv } from './commands/unit.ts';
 export type { CommandId, Commands, HostFor, OnOutput, PendingRestartLedger, Settled } from './contract.ts';
 export { createHost, type HostOptions } from './host.ts';
 export { type HostSystem, type HostSystemOptions, openHost } from './open.ts';
-export { type OwedOptions, openPendingRestarts, type PendingRestarts } from './pending-restarts.ts';
+export { openPendingRestarts, type PendingRestarts, type PendingRestartsOptions } from './pending-restarts.ts';

@@ -19,7 +19,7 @@ export interface HostSystemOptions {
 export interface HostSystem {
   readonly hostFor: HostFor;
   readonly commands: Commands;
-  readonly owed: PendingRestarts;
+  readonly restartLedger: PendingRestarts;
 }
 
 /** Opens the local host and recovers a previous agent's state. Must run as root. */
@@ -29,6 +29,6 @@ export async function openHost({ folders, runner, agent }: HostSystemOptions): P
   if (process.env.ROLECALL_UNPRIVILEGED === undefined) installPolicy(POLICY_RC_D);
   const [accounts, boot] = [new Accounts(), openBoot()];
   const commands = await openCommands({ folders, runner, accounts, boot });
-  const owed = openPendingRestarts({ folder: folders.state, boot });
-  return { hostFor: createHost({ accounts, commands, owed, agent }), commands, owed };
+  const restartLedger = openPendingRestarts({ folder: folders.state, boot });
+  return { hostFor: createHost({ accounts, commands, restartLedger, agent }), commands, restartLedger };
 }

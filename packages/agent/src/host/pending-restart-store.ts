@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Owed } from '@rolecall/resources';
+import type { PendingRestart } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
 import { writeDurably } from '../durable.ts';
 import { codeOf } from '../error.ts';
@@ -17,7 +17,7 @@ export interface Moment {
 export interface PendingAction {
   /** The unit name including its suffix, such as `redis-server.service`. */
   readonly service: string;
-  readonly action: Owed['action'];
+  readonly action: PendingRestart['action'];
   readonly because: string;
   /** True while the resource's write may be in progress. */
   readonly isExpected: boolean;

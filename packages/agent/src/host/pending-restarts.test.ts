@@ -14,7 +14,7 @@ describe('pending restarts', () => {
   let boot: Boot;
   let start: ServiceStart;
   beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), 'owed-'));
+    folder = mkdtempSync(join(tmpdir(), 'restarts-'));
     now = 1_000;
     boot = { id: 'first', now: () => now };
     start = { is: 'started', at: 500 };
@@ -27,27 +27,27 @@ describe('pending restarts', () => {
     const book = open();
     await book.expect('redis-server', 'restart', FILE);
     await book.confirm('redis-server', FILE);
-    expect(await open().owed('redis-server.service')).toEqual([{ action: 'restart', because: FILE }]);
+    expect(await open().list('redis-server.service')).toEqual([{ action: 'restart', because: FILE }]);
     await open().settle('redis-server');
-    expect(await open().owed('redis-server')).toEqual([]);
+    expect(await open().list('redis-server')).toEqual([]);
   });
 
   it('keeps a restart if the agent died during the write', async () => {
     await open().expect('redis-server', 'restart', FILE);
     start = { is: 'started', at: 2_000 };
-    expect(await open().owed('redis-server')).toHaveLength(1);
+    expect(await open().list('redis-server')).toHaveLength(1);
   });
 
   it('withdraws a restart for an aborted write, but keeps an earlier one', async () => {
     const book = open();
     await book.expect('redis-server', 'restart', FILE);
     await book.withdraw('redis-server', FILE);
-    expect(await book.owed('redis-server')).toEqual([]);
+    expect(await book.list('redis-server')).toEqual([]);
     await book.expect('redis-server', 'restart', FILE);
     await book.confirm('redis-server', FILE);
     await book.expect('redis-server', 'restart', FILE);
     await book.withdraw('redis-server', FILE);
-    expect(await book.owed('redis-server')).toHaveLength(1);
+    expect(await book.list('redis-server')).toHaveLength(1);
   });
 
   it.each<[string, ServiceStart, number]>([
@@ -60,7 +60,7 @@ describe('pending restarts', () => {
     await book.expect('redis-server', 'restart', FILE);
     await book.confirm('redis-server', FILE);
     start = serviceStart;
-    expect(await book.owed('redis-server')).toHaveLength(count);
+    expect(await book.list('redis-server')).toHaveLength(count);
   });
 
   it('drops a restart after a reboot', async () => {
@@ -69,7 +69,7 @@ describe('pending restarts', () => {
     await book.confirm('redis-server', FILE);
     boot = { id: 'second', now: () => 10 };
     start = { is: 'started', at: 20 };
-    expect(await open().owed('redis-server')).toEqual([]);
+    expect(await open().list('redis-server')).toEqual([]);
   });
 
   it('tracks each service, cause and action separately', async () => {
@@ -81,17 +81,17 @@ describe('pending restarts', () => {
     await book.expect('redis-server', 'reload', FILE);
     await book.confirm('redis-server', FILE);
     await book.expect('nginx', 'reload', FILE);
-    expect(await book.owed('redis-server')).toEqual([
+    expect(await book.list('redis-server')).toEqual([
       { action: 'restart', because: FILE },
       { action: 'restart', because: UNIT },
       { action: 'reload', because: FILE },
     ]);
-    expect(await book.owed('nginx')).toEqual([{ action: 'reload', because: FILE }]);
+    expect(await book.list('nginx')).toEqual([{ action: 'reload', because: FILE }]);
   });
 
   it("doesn't query systemd if nothing is pending", async () => {
     const book = openPendingRestarts({ folder, boot, startOf: () => Promise.reject(new Error('asked')) });
-    expect(await book.owed('redis-server')).toEqual([]);
+    expect(await book.list('redis-server')).toEqual([]);
   });
 
   it('throws if the ledger is unreadable', () => {

@@ -1,4 +1,4 @@
-import type { Owed } from '@rolecall/resources';
+import type { PendingRestart } from '@rolecall/resources';
 import { unitName } from '@rolecall/resources/unit-name';
 import type { Boot } from './boot.ts';
 import type { PendingRestartLedger } from './contract.ts';
@@ -8,12 +8,12 @@ import { queryServiceStart, type ServiceStart } from './service-start.ts';
 /** Pending service restarts. The engine records them, and providers read and settle them through `Host`. */
 export interface PendingRestarts extends PendingRestartLedger {
   /** Returns the actions that are currently pending. */
-  owed(service: string): Promise<readonly Owed[]>;
+  list(service: string): Promise<readonly PendingRestart[]>;
   /** Marks all of a service's pending actions as done. */
   settle(service: string): Promise<void>;
 }
 
-export interface OwedOptions {
+export interface PendingRestartsOptions {
   /** The agent's state directory. */
   readonly folder: string;
   readonly boot: Boot;
@@ -25,7 +25,7 @@ export function openPendingRestarts({
   folder,
   boot,
   startOf: queryStart = queryServiceStart,
-}: OwedOptions): PendingRestarts {
+}: PendingRestartsOptions): PendingRestarts {
   const store = new PendingRestartStore(folder);
   const change = (
     service: string,
@@ -44,12 +44,12 @@ export function openPendingRestarts({
     },
     withdraw: async (service, because) =>
       change(service, because, (debt) => (debt.written === undefined ? undefined : { ...debt, isExpected: false })),
-    owed: async (service) => {
+    list: async (service) => {
       const debts = store.debts.filter((debt) => debt.service === unitName(service));
       // A command stays pending until it runs. Only a service picks up a change by starting.
-      if (debts.every(({ action }) => action === 'run')) return debts.map(asOwed);
+      if (debts.every(({ action }) => action === 'run')) return debts.map(asPendingRestart);
       const start = await queryStart(unitName(service));
-      return debts.filter((debt) => isOwed(debt, start, boot)).map(asOwed);
+      return debts.filter((debt) => isStillPending(debt, start, boot)).map(asPendingRestart);
     },
     settle: async (service) => {
       const remaining = store.debts.filter((debt) => debt.service !== unitName(service));
@@ -58,7 +58,7 @@ export function openPendingRestarts({
   };
 }
 
-const asOwed = ({ action, because }: PendingAction): Owed => ({ action, because });
+const asPendingRestart = ({ action, because }: PendingAction): PendingRestart => ({ action, because });
 
 function expecting(
   debts: readonly PendingAction[],
@@ -77,7 +77,7 @@ function expecting(
  * starts. A running one has seen the writes that completed before its start, but not one that may be unfinished. A
  * start also covers a reload.
  */
-function isOwed({ isExpected, written }: PendingAction, start: ServiceStart, boot: Boot): boolean {
+function isStillPending({ isExpected, written }: PendingAction, start: ServiceStart, boot: Boot): boolean {
   if (start.is === 'inactive') return false;
   if (isExpected || written === undefined) return true;
   return written.bootId === boot.id && start.at <= written.at;

@@ -29,7 +29,16 @@ export class AgentLifetime {
       writing.map(({ change }) => [change.index, { at: 'accepted', interrupted: change } as const]),
     );
     const bound = bindTo(this.memory, resources).map((entry) => ({ ...entry, host: agent.on(this.memory.host) }));
-    const input = { resources: bound, host: this.memory.host, owed: this.memory, next, changed, failed, fault, begun };
+    const input = {
+      resources: bound,
+      host: this.memory.host,
+      restartLedger: this.memory,
+      next,
+      changed,
+      failed,
+      fault,
+      begun,
+    };
     return Promise.race([applyCatalog(input, this.#hooks(agent)).catch(undefinedIfKilled), agent.death]);
   }
 

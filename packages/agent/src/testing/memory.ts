@@ -1,6 +1,7 @@
 import type { CatalogResource, JsonObject, KindName } from '@rolecall/protocol';
-import type { AnyProvider, Host, Observed, Owed, Provider } from '@rolecall/resources';
+import type { AnyProvider, Host, Observed, PendingRestart, Provider } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
+import { pendingRestarts } from '@rolecall/resources/pending-restarts';
 import type { BoundResource } from '../apply/engine/bound.ts';
 import type { PendingRestartLedger } from '../host/contract.ts';
 
@@ -16,7 +17,7 @@ interface ServiceParams {
 /** An in-memory host for engine tests: a table of settings and a log of operations. */
 export class MemoryHost implements PendingRestartLedger {
   readonly settings = new Map<string, string>();
-  readonly owedTo = new Map<string, Owed[]>();
+  readonly restartsByService = new Map<string, PendingRestart[]>();
   readonly log: string[] = [];
   /** Settings whose write fails before or after taking effect, or is silently ignored. */
   readonly failing = new Map<string, 'before' | 'after' | 'ignored'>();
@@ -34,23 +35,23 @@ export class MemoryHost implements PendingRestartLedger {
     query: async () => ({ exitCode: 0, signal: null, timedOut: false, stdout: '', stderr: '' }),
     run: async () => ({ exitCode: 0, signal: null, timedOut: false, stdout: '', stderr: '' }),
     unpack: async () => {},
-    owed: async (service) => this.owedTo.get(service) ?? [],
-    settle: async (service) => void this.owedTo.delete(service),
+    owed: async (service) => this.restartsByService.get(service) ?? [],
+    settle: async (service) => void this.restartsByService.delete(service),
   };
 
   async expect(service: string, action: 'restart' | 'reload', because: string): Promise<void> {
     this.log.push(`expect ${service} ${because}`);
-    const others = (this.owedTo.get(service) ?? []).filter((owed) => owed.because !== because);
-    this.owedTo.set(service, [...others, { action, because }]);
+    const others = (this.restartsByService.get(service) ?? []).filter((pending) => pending.because !== because);
+    this.restartsByService.set(service, [...others, { action, because }]);
   }
   async confirm(service: string, because: string): Promise<void> {
     this.log.push(`confirm ${service} ${because}`);
   }
   async withdraw(service: string, because: string): Promise<void> {
     this.log.push(`withdraw ${service} ${because}`);
-    this.owedTo.set(
+    this.restartsByService.set(
       service,
-      (this.owedTo.get(service) ?? []).filter((owed) => owed.because !== because),
+      (this.restartsByService.get(service) ?? []).filter((pending) => pending.because !== because),
     );
   }
 
@@ -106,8 +107,8 @@ export class MemoryHost implements PendingRestartLedger {
     read: async (host, resources) =>
       Promise.all(
         resources.map(async ({ name }): Promise<Observed<{ upToDate: boolean }>> => {
-          const owed = await host.owed(name);
-          return { is: 'present', state: { upToDate: owed.length === 0 } };
+          const pending = await pendingRestarts(host, name);
+          return { is: 'present', state: { upToDate: pending.length === 0 } };
         }),
       ),
     write: async (host, changes) => {

@@ -74,13 +74,13 @@ export async function applyPackages(
   const catalog = scoped(host, resources, rules, { ...options, saveSteps });
   const changes: Change[] = [];
   const restarts: string[] = [];
-  const owed = {
+  const restartLedger = {
     expect: async (service: string) => void restarts.push(service),
     confirm: async () => {},
     withdraw: async () => {},
   };
   const { outcome, fault } = await applyCatalog(
-    { ...catalog, owed, next: 0, changed: 0, begun: new Map() },
+    { ...catalog, restartLedger, next: 0, changed: 0, begun: new Map() },
     {
       async beforeWrite(intended) {
         for (const { bound } of intended)

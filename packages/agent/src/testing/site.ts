@@ -65,7 +65,7 @@ export class TestSite {
     this.agent = startAgent({
       settings: this.settings,
       commands: this.commands,
-      owed: this.memory,
+      restartLedger: this.memory,
       hostFor: this.hostFor,
       providers: this.memory.providers,
       gatherFacts: () => Promise.reject(new Error('no facts in this test')),

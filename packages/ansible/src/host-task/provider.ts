@@ -1,5 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Host, type ParamsOf, type Provider, ResourceError, readEach } from '@rolecall/roles/provider';
+import {
+  type Host,
+  type ParamsOf,
+  type Provider,
+  pendingRestarts,
+  ResourceError,
+  readEach,
+} from '@rolecall/roles/provider';
 import { JinjaError } from '../jinja/error.ts';
 import { type Dict, isDict, isList, representation } from '../jinja/values.ts';
 import { dateTimeFact } from './date-time.ts';
@@ -14,7 +21,7 @@ type Params = ParamsOf<typeof ansibleTask>;
 const idOf = ({ name }: Params): string => `ansible.task:${name}`;
 
 const changesOf = async (host: Host, params: Params): Promise<readonly string[]> =>
-  params.follows === undefined ? [] : (await host.owed(idOf(params))).map(({ because }) => because);
+  params.follows === undefined ? [] : (await pendingRestarts(host, idOf(params))).map(({ because }) => because);
 
 async function startPlay(host: Host, { directory, play }: Params, start: NonNullable<Params['start']>): Promise<void> {
   const store = new Store(host, directory, play);

@@ -1,4 +1,4 @@
-import { api, FromAgent, Report, RunEvent, ToAgent, type Verb } from '@rolecall/protocol';
+import { type ApiMethod, api, FromAgent, Report, RunEvent, ToAgent } from '@rolecall/protocol';
 import type { z } from 'zod';
 import { properties } from './schema-text.ts';
 
@@ -16,7 +16,7 @@ export const messagePage = (): string =>
     section('Controller to agent', ToAgent, 'type'),
     section('Reports (stored on the host until acknowledged)', Report, 'report'),
     section('Run events', RunEvent, 'event'),
-    verbs(),
+    methods(),
   ].join('\n');
 
 interface Union {
@@ -37,10 +37,10 @@ function fields(schema: z.ZodType, without = ''): string {
   return `${rows.map(({ name, type }) => `- \`${name}\`: \`${type}\``).join('\n')}\n`;
 }
 
-function verbs(): string {
-  const parts = Object.entries(api).map(([verb, { access, streams, input }]) => {
+function methods(): string {
+  const parts = Object.entries(api).map(([method, { access, streams, input }]) => {
     const how = streams ? 'streams JSON lines' : 'returns one JSON document';
-    return `### \`${verb as Verb}\`\n\n\`POST /api/${verb}\`; requires ${access} access; ${how}.\n\n${fields(input)}`;
+    return `### \`${method as ApiMethod}\`\n\n\`POST /api/${method}\`; requires ${access} access; ${how}.\n\n${fields(input)}`;
   });
   return `## API methods\n\n${parts.join('\n')}`;
 }

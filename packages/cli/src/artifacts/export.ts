@@ -45,7 +45,7 @@ export async function exportSite(context: Context, site: string | undefined, opt
   const { artifacts, packages } = manifest;
   const counts = `${artifacts.length} artifacts, ${packages?.count ?? 0} packages, the agent for ${architectures(manifest)}`;
   context.stdout.write(`${options.out}: ${counts}; ${sizeText(written.size)}\n${written.sha256}\n`);
-  return EXIT.fine;
+  return EXIT.success;
 }
 
 const architectures = ({ agent }: Manifest): string =>

@@ -1,4 +1,4 @@
-import type { ApiError, Fault, Input, Output, Sha256, Verb } from '@rolecall/protocol';
+import type { ApiError, ApiMethod, Fault, Input, Output, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { type Address, describeAddress } from './address.ts';
 import { Leader } from './leader.ts';
@@ -26,9 +26,9 @@ export class RefusedError extends Error {
 
 /** A typed client for the controller's API. */
 export interface Client {
-  call<V extends Verb>(verb: V, input: Input<V>, signal?: AbortSignal): Promise<Output<V>>;
+  call<V extends ApiMethod>(method: V, input: Input<V>, signal?: AbortSignal): Promise<Output<V>>;
   /** Calls a streaming method and yields its results. Breaking out of the loop cancels the call. */
-  stream<V extends Verb>(verb: V, input: Input<V>, signal?: AbortSignal): AsyncIterable<Output<V>>;
+  stream<V extends ApiMethod>(method: V, input: Input<V>, signal?: AbortSignal): AsyncIterable<Output<V>>;
   /** Uploads a blob. */
   putBlob(hash: Sha256, content: Uint8Array, signal?: AbortSignal): Promise<void>;
   /** Streams a blob. The caller is responsible for verifying its hash. */
@@ -45,12 +45,12 @@ type Warn = (warning: string) => void;
 export function connect(address: Address, timeoutMs = DEFAULT_TIMEOUT_MS, warn?: Warn): Client {
   const exchange = exchangeWith(address, timeoutMs, warn);
   return {
-    async call(verb, input, signal) {
-      const response = await exchange('POST', `/api/${verb}`, JSON.stringify(input), signal);
+    async call(method, input, signal) {
+      const response = await exchange('POST', `/api/${method}`, JSON.stringify(input), signal);
       return JSON.parse(await text(response));
     },
-    async *stream(verb, input, signal) {
-      const response = await exchange('POST', `/api/${verb}`, JSON.stringify(input), signal);
+    async *stream(method, input, signal) {
+      const response = await exchange('POST', `/api/${method}`, JSON.stringify(input), signal);
       for await (const line of linesOf(response)) yield JSON.parse(line);
     },
     async putBlob(hash, content, signal) {

@@ -67,7 +67,7 @@ async function apply(client: Client, context: Context, site: string | undefined,
     ...(options.reviewed && { reviewed: false }),
   });
   const changed = [...(second.view?.instances.values() ?? [])].filter(({ outcome }) => outcome === 'changed');
-  if (changed.length === 0) return second.code === EXIT.fine ? first.code : second.code;
+  if (changed.length === 0) return second.code === EXIT.success ? first.code : second.code;
   context.stderr.write(
     `not idempotent: the second apply changed ${changed.map(({ instance }) => instance).join(', ')}\n`,
   );

@@ -136,7 +136,7 @@ async function prune(context: Context, { olderThan, release = [], yes }: PruneOp
   const unused = withoutHeld(context, await fetchUnused(client, olderThanMs), release);
   if (unused.length === 0) {
     context.stdout.write('no unused artifacts\n');
-    return EXIT.fine;
+    return EXIT.success;
   }
   const rows = unused.map(({ name, version, size, added, sha256 }) => {
     return [name, version ?? '', sizeText(size), `${since(added)} ago`, sha256];
@@ -150,5 +150,5 @@ async function prune(context: Context, { olderThan, release = [], yes }: PruneOp
     ...(release.length > 0 && { includeHeld: true }),
   });
   context.stdout.write(`removed ${removed.length}, freed ${sizeText(freed)}\n`);
-  return EXIT.fine;
+  return EXIT.success;
 }

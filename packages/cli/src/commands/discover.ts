@@ -74,6 +74,6 @@ async function discover(context: Context, where: string, options: Options): Prom
       `Review the files for secrets before you commit them. Next: controller plan ${join(target.directory, 'site.ts')}\n`,
     );
   }
-  const code: number = options.check && open.length > 0 ? EXIT.changed : EXIT.fine;
+  const code: number = options.check && open.length > 0 ? EXIT.changed : EXIT.success;
   return gaps.reduce((sum, { offline }) => sum | (offline ? EXIT.hostUnreachable : EXIT.hostFailed), code);
 }

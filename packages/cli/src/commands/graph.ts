@@ -35,7 +35,7 @@ async function draw(context: Context, site: string | undefined, options: Options
   printFindings(findings, context);
   if (findings.length > 0) return EXIT.refused;
   context.stdout.write(render(nodes, options));
-  return EXIT.fine;
+  return EXIT.success;
 }
 
 function render(nodes: readonly GraphNode[], options: Options): string {

@@ -84,7 +84,7 @@ interface UpgradeOptions {
 /** Upgrades agents, printing each host's result as it finishes. The exit code is nonzero if any host failed. */
 async function upgrade(context: Context, where: string, options: UpgradeOptions): Promise<number> {
   const wave = wholeNumber('--wave', options.wave, 1_000);
-  let exit: number = EXIT.fine;
+  let exit: number = EXIT.success;
   for await (const event of openClient(context).stream('hosts.upgrade', { where, wave })) {
     if (options.json === true) context.stdout.write(`${JSON.stringify(event)}\n`);
     else context.stdout.write(`${upgradeLine(event)}\n`);

@@ -69,7 +69,7 @@ async function login(context: Context, url: URL, options: Options): Promise<numb
   stdout.write(`logged in; the current context is ${name}\n`);
   const override = ['ROLECALL_CONTEXT', 'ROLECALL_CONTROLLER', 'ROLECALL_DATA'].find((key) => key in environment);
   if (override !== undefined) stderr.write(`warning: ${override} is set, and takes precedence over it\n`);
-  return EXIT.fine;
+  return EXIT.success;
 }
 
 async function obtainToken(

@@ -56,7 +56,7 @@ async function preflight(
     if (findings.length > 0) context.stdout.write(preflightTable(findings, styleFor(context.stdout)));
     context.stdout.write(`${preflightCount(site.name, hosts, findings)}\n`);
   }
-  return findings.some(({ severity }) => severity === 'error') ? EXIT.refused : EXIT.fine;
+  return findings.some(({ severity }) => severity === 'error') ? EXIT.refused : EXIT.success;
 }
 
 /**

@@ -28,7 +28,7 @@ export const define: Define = (command, context) => {
         for await (const line of lines) context.stdout.write(String(line));
       });
       if (empty.length > 0) throw new ControllerError('usage', `no tests found in ${empty.join(', ')}`);
-      process.exitCode = hasFailed ? EXIT.refused : EXIT.fine;
+      process.exitCode = hasFailed ? EXIT.refused : EXIT.success;
     });
 };
 

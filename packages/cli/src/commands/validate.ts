@@ -48,7 +48,7 @@ async function validate(
     );
   for (const warning of warnings) context.stderr.write(`warning: ${printable(warning)}\n`);
   if (alone) context.stderr.write(NO_CONTROLLER_NOTE);
-  return EXIT.fine;
+  return EXIT.success;
 }
 
 const NO_CONTROLLER_NOTE =

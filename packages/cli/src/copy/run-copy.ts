@@ -30,7 +30,7 @@ export async function runCopy(
 ): Promise<number> {
   const errors = new Map<string, string>();
   const started = new Set<string>();
-  let code: number = EXIT.fine;
+  let code: number = EXIT.success;
   for await (const event of client.stream('command.run', { where, tty: false, timeoutMs, ...command })) {
     const { host } = event;
     const stderr = errors.get(host) ?? '';

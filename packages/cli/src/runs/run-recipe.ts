@@ -1,4 +1,4 @@
-import type { HostName, RecipeName, RecipeWish, UseName } from '@rolecall/protocol';
+import type { HostName, RecipeName, RecipeRequest, UseName } from '@rolecall/protocol';
 import { backupParts } from '@rolecall/protocol/backup-parts';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { recipeTitle } from '@rolecall/protocol/recipe-title';
@@ -65,7 +65,7 @@ export async function withBackup(
   return { ...options, from, with: { ...parts, ...options.with } };
 }
 
-function buildRequest(recipe: RecipeName, { what, to, more = [] }: Positionals, options: RecipeOptions): RecipeWish {
+function buildRequest(recipe: RecipeName, { what, to, more = [] }: Positionals, options: RecipeOptions): RecipeRequest {
   const [use = '', host] = what.split('@');
   if (more.length > 0) {
     const message = `${recipe} changes one member at a time, because ${use} could otherwise lose quorum`;
@@ -91,7 +91,7 @@ function buildRequest(recipe: RecipeName, { what, to, more = [] }: Positionals, 
   };
 }
 
-async function executeRecipe(context: Context, spec: RecipeWish, options: RecipeOptions): Promise<number> {
+async function executeRecipe(context: Context, spec: RecipeRequest, options: RecipeOptions): Promise<number> {
   const client = openClient(context);
   const bundle = await bundleFor(client, context, spec, options);
   if (bundle === undefined) return EXIT.refused;
@@ -109,7 +109,7 @@ async function executeRecipe(context: Context, spec: RecipeWish, options: Recipe
 async function bundleFor(
   client: Client,
   context: Context,
-  { use, host, to, on = [] }: RecipeWish,
+  { use, host, to, on = [] }: RecipeRequest,
   options: RecipeOptions,
 ) {
   const { site } = options;

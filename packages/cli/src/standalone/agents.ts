@@ -17,7 +17,7 @@ const REJECTED = /wrong sudo password|SSH login failed|SSH host key/;
 /** The agents of one command. Each is restarted if its connection ends, for example because the host reboots. */
 export class Agents implements AsyncDisposable {
   /** The exit code for hosts that could not be cleaned up. */
-  cleanupCode: number = EXIT.fine;
+  cleanupCode: number = EXIT.success;
   readonly #context: Context;
   readonly #options: SessionOptions;
   readonly #sessions = new Map<string, Session>();
@@ -35,7 +35,7 @@ export class Agents implements AsyncDisposable {
 
   /** Prints a line for each host that fails, and returns the exit code for them. */
   async start(machines: readonly Machine[]): Promise<number> {
-    let code: number = EXIT.fine;
+    let code: number = EXIT.success;
     const queue = machines.values();
     const worker = async (): Promise<void> => {
       for (const machine of queue) {

@@ -35,14 +35,14 @@ export async function runStandalone(
   const mode = options.image ? 'image' : applies ? 'keep' : 'visit';
   const agents = opened.use(new Agents(context, { controller, client, mode, replace: options.replace ?? [] }));
   const problems = await agents.start(machines);
-  if (agents.count === 0 && problems !== EXIT.fine) return problems;
+  if (agents.count === 0 && problems !== EXIT.success) return problems;
   for (const run of interrupted) if (!(await awaitInterrupted(client, context, run))) return EXIT.interrupted;
   const code = await action(context);
   await agents.stop();
   if (!isThrowaway) printStateHint(context, options);
   if (code === EXIT.refused || code === EXIT.interrupted) return code;
   // With --limit, the run itself reports the hosts that matter.
-  return code | agents.cleanupCode | (options.limit === undefined ? problems : EXIT.fine);
+  return code | agents.cleanupCode | (options.limit === undefined ? problems : EXIT.success);
 }
 
 function printStateHint({ options: { data }, stderr }: Context, { local }: StandaloneOptions): void {

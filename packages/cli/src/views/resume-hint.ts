@@ -1,4 +1,4 @@
-import type { RecipeWish } from '@rolecall/protocol';
+import type { RecipeRequest } from '@rolecall/protocol';
 import { commandOf } from '@rolecall/protocol/recipe-title';
 import type { RunView } from '@rolecall/protocol/run-view';
 import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
@@ -29,7 +29,7 @@ export function resumeHint({ created }: RunView, id: string, site: string | unde
 }
 
 /** Without `--site`, a recipe uses the last applied site, so an upgrade could succeed with the old version. */
-function recipeHint(spec: RecipeWish, site: string | undefined, parameters: GivenParameters = {}): string {
+function recipeHint(spec: RecipeRequest, site: string | undefined, parameters: GivenParameters = {}): string {
   const line = `Fix the cause, then run: controller ${printable(commandOf(spec))}`;
   if (site === undefined) return `${line}\nIf the failed command had --site, pass it again with the same parameters.`;
   const settings = Object.entries(parameters).map(([name, value]) => `--set ${quote(`${name}=${value}`)}`);

@@ -1,7 +1,7 @@
 import type { Output } from '@rolecall/protocol';
 import type { Maintenance } from '../content/maintenance/maintenance.ts';
 import type { Handlers } from '../contract/handler.ts';
-import { recordDeed } from '../store/access/audit.ts';
+import { recordAuditEntry } from '../store/access/audit.ts';
 import { requiredFiles } from '../store/content/blobs.ts';
 import { commit } from '../store/core/commit.ts';
 import { lastBackup, recordBackup } from '../store/last-backup.ts';
@@ -20,13 +20,13 @@ export const dataHandlers = (
     return { folder: parts.data, check, lastPass: maintenance.lastPass, store };
   },
   'data.confirm': async (_, { operator }) => {
-    const entry = recordDeed({ operator, verb: 'data.backup.stored', subject: 'confirmed by the client' });
+    const entry = recordAuditEntry({ operator, verb: 'data.backup.stored', subject: 'confirmed by the client' });
     await commit(parts.database, recordBackup(Date.now()), entry);
     return {};
   },
   'data.retain': async ({ keepMs }, { operator }) => {
     const subject = keepMs === null ? 'forever' : `${keepMs / 86_400_000} days`;
-    await commit(parts.database, setRetention(keepMs), recordDeed({ operator, verb: 'data.retain', subject }));
+    await commit(parts.database, setRetention(keepMs), recordAuditEntry({ operator, verb: 'data.retain', subject }));
     return {};
   },
   'data.prune': async (_, { operator }) => {

@@ -3,7 +3,7 @@ import { exportProxy, joinLine, joinScript } from '../agents/enroll/script.ts';
 import { makeToken, openToken } from '../agents/enroll/tokens.ts';
 import { enrollmentEndpoint } from '../agents/relays/credentials.ts';
 import type { Handlers } from '../contract/handler.ts';
-import { recordDeed } from '../store/access/audit.ts';
+import { recordAuditEntry } from '../store/access/audit.ts';
 import { openTokens, revokeToken } from '../store/access/tokens.ts';
 import { commit } from '../store/core/commit.ts';
 import { findIdentity } from '../store/hosts/certificates.ts';
@@ -27,7 +27,7 @@ export const enrollHandlers = ({
       database,
       { host: host ?? null, labels, ttlMs, uses, policy },
       (made) => [
-        recordDeed({ operator, verb: 'enroll.create', subject: `token ${made} for ${host ?? 'any host'}` }),
+        recordAuditEntry({ operator, verb: 'enroll.create', subject: `token ${made} for ${host ?? 'any host'}` }),
         ...(relay === null ? [] : [bindTokenToRelay(made, relay)]),
       ],
     );
@@ -60,7 +60,7 @@ export const enrollHandlers = ({
     })),
   'enroll.revoke': async ({ id }, { operator }) => {
     const auditEntry = { operator, verb: 'enroll.revoke', subject: `token ${id}` };
-    const [, revoked] = await commit(database, recordDeed(auditEntry), revokeToken(id));
+    const [, revoked] = await commit(database, recordAuditEntry(auditEntry), revokeToken(id));
     return { revoked };
   },
 });

@@ -7,7 +7,7 @@ import { Mutex } from '../mutex.ts';
 import { checkPath } from '../query/check-paths.ts';
 import { classifyHosts, isIncomplete, loadPaths, selected, selectHosts, viewHosts } from '../query/select.ts';
 import { commandInBatches } from '../run/rollout/ad-hoc.ts';
-import { recordDeed } from '../store/access/audit.ts';
+import { recordAuditEntry } from '../store/access/audit.ts';
 import { commit } from '../store/core/commit.ts';
 import { detailsOf } from '../store/facts/details.ts';
 import { factsOf } from '../store/facts/facts.ts';
@@ -58,7 +58,7 @@ export const fleetHandlers = (
         const kept = Object.entries({ ...known.labels, ...set }).filter(([key]) => !remove.includes(key));
         const labels = Object.fromEntries(kept);
         const subject = `${host} ${[...Object.keys(set), ...remove].join(' ')}`;
-        await commit(database, recordDeed({ operator, verb: 'hosts.label', subject }), setLabels(host, labels));
+        await commit(database, recordAuditEntry({ operator, verb: 'hosts.label', subject }), setLabels(host, labels));
         return { labels };
       }),
     'hosts.upgrade': (input, caller) => upgrades.run(input, caller),
@@ -96,7 +96,7 @@ export const fleetHandlers = (
 /** Revokes and disconnects a host, auditing it under `verb`. Returns false if the host was already revoked. */
 async function revoke({ database, hub }: Parts, host: HostName, verb: string, operator: string): Promise<boolean> {
   if (findHost(database, host) === undefined) throw noHost(host);
-  const [, revoked] = await commit(database, recordDeed({ operator, verb, subject: host }), revokeHost(host));
+  const [, revoked] = await commit(database, recordAuditEntry({ operator, verb, subject: host }), revokeHost(host));
   hub.drop(host, 'the host was revoked');
   return revoked;
 }

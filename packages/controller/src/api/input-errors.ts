@@ -6,15 +6,15 @@ type Issue = z.core.$ZodIssue;
  * Formats a validation error for an API method's input. Invalid names are quoted as typed. Other values are omitted
  * because they may be secret.
  */
-export function formatInputError(verb: string, input: unknown, issue: Issue | undefined): string {
-  if (issue === undefined) return `${verb}: invalid input`;
+export function formatInputError(method: string, input: unknown, issue: Issue | undefined): string {
+  if (issue === undefined) return `${method}: invalid input`;
   if (issue.code === 'invalid_key')
-    return formatInputError(verb, input, { ...issue.issues[0], path: issue.path } as Issue);
+    return formatInputError(method, input, { ...issue.issues[0], path: issue.path } as Issue);
   const path = issue.path.filter((step) => typeof step !== 'number').join('.');
   const named = issue.code === 'invalid_format' && issue.format === 'regex' ? valueAt(input, issue.path) : undefined;
   if (typeof named === 'string')
     return `${path} ${JSON.stringify(named.slice(0, MAX_QUOTED_LENGTH))}: ${issue.message}`;
-  return `${verb}: ${path} ${describeLimit(issue) ?? issue.message}`;
+  return `${method}: ${path} ${describeLimit(issue) ?? issue.message}`;
 }
 
 /** Quoted names are truncated to this length. */

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { findAsync } from '../async-arrays.ts';
 import type { Handlers } from '../contract/handler.ts';
-import { recordDeed } from '../store/access/audit.ts';
+import { recordAuditEntry } from '../store/access/audit.ts';
 import { setImportedAgent, setPackages } from '../store/content/offline.ts';
 import { commit, type StoreWrite } from '../store/core/commit.ts';
 import type { Parts } from './parts.ts';
@@ -34,7 +34,7 @@ export const offlineHandlers = ({
       ...(agent === null ? [] : [setImportedAgent(agent)]),
     ];
     const auditEntry = { operator, verb: 'offline.take', subject: `${site}, packages ${packages ?? 'none'}` };
-    await commit(database, ...changes, recordDeed(auditEntry));
+    await commit(database, ...changes, recordAuditEntry(auditEntry));
     return {};
   },
 });

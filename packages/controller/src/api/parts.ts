@@ -1,4 +1,4 @@
-import type { Sha256, Verb } from '@rolecall/protocol';
+import type { ApiMethod, Sha256 } from '@rolecall/protocol';
 import type { AgentFiles } from '../agents/enroll/agent-files.ts';
 import type { AgentHub } from '../agents/hub/hub.ts';
 import type { Admission } from '../agents/packs/admission.ts';
@@ -53,4 +53,4 @@ export interface Parts extends Omit<Services, 'hub' | 'blobs' | 'secrets' | 'ser
   readonly published: () => Promise<ReadonlySet<Sha256>>;
 }
 
-export type AllHandlers = Handlers<Verb>;
+export type AllHandlers = Handlers<ApiMethod>;

@@ -7,7 +7,7 @@ import { relayNamed } from '../agents/relays/credentials.ts';
 import { JOIN_PREFIX, type JoinToken } from '../agents/relays/messages.ts';
 import type { Handlers } from '../contract/handler.ts';
 import { hostnameOf } from '../pki/ca/issue.ts';
-import { recordDeed } from '../store/access/audit.ts';
+import { recordAuditEntry } from '../store/access/audit.ts';
 import { commit } from '../store/core/commit.ts';
 import { countRelayHosts, listRelays, putRelay, revokeRelay, type StoredRelay } from '../store/hosts/relays.ts';
 import type { Parts } from './parts.ts';
@@ -29,7 +29,11 @@ export const relayHandlers = (parts: Parts): Handlers<'relays.add' | 'relays.lis
   },
   'relays.revoke': async ({ name }, { operator }) => {
     const relay = await relayNamed(parts.database, name);
-    await commit(parts.database, revokeRelay(name), recordDeed({ operator, verb: 'relays.revoke', subject: name }));
+    await commit(
+      parts.database,
+      revokeRelay(name),
+      recordAuditEntry({ operator, verb: 'relays.revoke', subject: name }),
+    );
     parts.relays.drop(relay, 'the relay was revoked');
     return {};
   },
@@ -62,7 +66,7 @@ async function addRelay(
     database,
     revokeRelay(name),
     putRelay({ name, url, tokenHash: hashOfToken(secret), tokenExpires: expires }),
-    recordDeed({ operator, verb: 'relays.add', subject: `${name} at ${url}` }),
+    recordAuditEntry({ operator, verb: 'relays.add', subject: `${name} at ${url}` }),
   );
   if (previous !== undefined) relays.drop(previous, 'the relay was replaced');
   const controllers = relays.addresses.length > 0 ? [...relays.addresses] : [parts.url];

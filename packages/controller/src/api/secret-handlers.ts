@@ -3,16 +3,16 @@ import { encodingOf, type SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { refuseManagedSecret } from '../auth/secrets/refuse-managed.ts';
 import type { Handlers } from '../contract/handler.ts';
-import { recordDeed } from '../store/access/audit.ts';
+import { recordAuditEntry } from '../store/access/audit.ts';
 import { currentSecrets, makeWriteOnly, writeOnlySince } from '../store/access/secrets.ts';
 import { commit } from '../store/core/commit.ts';
 import { importedSecrets } from '../store/records.ts';
 import type { Parts } from './parts.ts';
 
-type SecretVerb = 'secrets.set' | 'secrets.list' | 'secrets.show' | 'secrets.writeOnly' | 'secrets.remove';
+type SecretMethod = 'secrets.set' | 'secrets.list' | 'secrets.show' | 'secrets.writeOnly' | 'secrets.remove';
 
 /** API methods for secrets. */
-export const secretHandlers = ({ database, secrets, audit, externalSecrets }: Parts): Handlers<SecretVerb> => ({
+export const secretHandlers = ({ database, secrets, audit, externalSecrets }: Parts): Handlers<SecretMethod> => ({
   'secrets.set': async ({ name, value }, { operator }) => {
     await refuseManagedSecret({ database, externalSecrets }, name, 'set');
     const bytes = Buffer.from(value, 'base64');
@@ -33,7 +33,7 @@ export const secretHandlers = ({ database, secrets, audit, externalSecrets }: Pa
     return {
       version: await secrets.set(name, bytes.toString('utf8'), (version) => [
         importedSecrets.drop(name),
-        recordDeed(auditEntry(version)),
+        recordAuditEntry(auditEntry(version)),
       ]),
     };
   },
@@ -55,7 +55,8 @@ export const secretHandlers = ({ database, secrets, audit, externalSecrets }: Pa
   },
   'secrets.writeOnly': async (_, { operator }) => {
     const auditEntry = { operator, verb: 'secrets.writeOnly', subject: 'nobody is shown a value any more' };
-    if ((await writeOnlySince(database)) === undefined) await commit(database, makeWriteOnly(), recordDeed(auditEntry));
+    if ((await writeOnlySince(database)) === undefined)
+      await commit(database, makeWriteOnly(), recordAuditEntry(auditEntry));
     return { since: (await writeOnlySince(database)) ?? Date.now() };
   },
   'secrets.remove': async ({ name }, { operator }) => {

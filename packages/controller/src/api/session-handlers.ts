@@ -1,5 +1,5 @@
 import type { Handlers } from '../contract/handler.ts';
-import { recordDeed } from '../store/access/audit.ts';
+import { recordAuditEntry } from '../store/access/audit.ts';
 import type { Parts } from './parts.ts';
 
 /** API methods for browser sessions and OIDC groups. */
@@ -11,7 +11,7 @@ export const sessionHandlers = ({
   'sessions.end': async ({ id }, { operator }) => {
     const owner = (await sessions.list()).find((session) => session.id === id)?.operator ?? 'nobody';
     const auditEntry = { operator, verb: 'sessions.end', subject: `${id} of ${owner}` };
-    return { ended: await sessions.end(id, recordDeed(auditEntry)) };
+    return { ended: await sessions.end(id, recordAuditEntry(auditEntry)) };
   },
   'groups.list': () => [...groups()].map(([group, grants]) => ({ group, grants: [...grants] })),
 });

@@ -3,7 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { follow } from '../agents/shells/follow.ts';
 import type { Shells } from '../agents/shells/shells.ts';
 import type { Caller, Handlers } from '../contract/handler.ts';
-import { recordDeed } from '../store/access/audit.ts';
+import { recordAuditEntry } from '../store/access/audit.ts';
 import { listShells, type StoredShell, shellOf } from '../store/commands/shells.ts';
 import { commit } from '../store/core/commit.ts';
 import type { Parts } from './parts.ts';
@@ -56,7 +56,7 @@ export const shellHandlers = (
     'shell.replay': async function* ({ id, held }, caller) {
       const { host, operator } = await getVisibleShell(id, { ...caller, access: 'admin' });
       const subject = `${host} ${id} of ${operator}`;
-      await commit(database, recordDeed({ operator: caller.operator, verb: 'shell.replay', subject }));
+      await commit(database, recordAuditEntry({ operator: caller.operator, verb: 'shell.replay', subject }));
       yield* follow({ database, hub, id, held, signal: caller.signal });
     },
   };

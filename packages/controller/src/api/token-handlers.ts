@@ -4,7 +4,7 @@ import { grantsText } from '@rolecall/protocol/grant-text';
 import { checkGrant, checkMethodPattern } from '../auth/operators/check-grant.ts';
 import { countWithin } from '../auth/operators/reach.ts';
 import type { Handlers } from '../contract/handler.ts';
-import { recordDeed } from '../store/access/audit.ts';
+import { recordAuditEntry } from '../store/access/audit.ts';
 import { listOperators } from '../store/access/operators.ts';
 import type { Parts } from './parts.ts';
 
@@ -19,12 +19,12 @@ export const tokenHandlers = ({
     const expires = ttlMs === null ? null : Date.now() + ttlMs;
     const auditEntry = { operator, verb: 'tokens.create', subject: `${name} may ${grantsText(grants)}` };
     const hosts = countWithin(database, grants);
-    const token = await operators.create(name, grants, expires, recordDeed(auditEntry));
+    const token = await operators.create(name, grants, expires, recordAuditEntry(auditEntry));
     return { token, expires, ...(hosts === undefined ? {} : { hosts }) };
   },
   'tokens.update': async ({ name, grants }, { operator }) => {
     const entry = { operator, verb: 'tokens.update', subject: `${name} may ${grantsText(grants)}` };
-    await operators.update(name, checkedGrants(undefined, grants), recordDeed(entry));
+    await operators.update(name, checkedGrants(undefined, grants), recordAuditEntry(entry));
     return {};
   },
   'tokens.list': async () => (await listOperators(database)).map((token) => ({ ...token, grants: [...token.grants] })),

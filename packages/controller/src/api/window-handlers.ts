@@ -3,7 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../contract/handler.ts';
 import { Mutex } from '../mutex.ts';
 import { hasEnded, isFrozen, isOpen, isTimeZone, refuseAmbiguousZone } from '../run/rollout/calendar.ts';
-import { recordDeed } from '../store/access/audit.ts';
+import { recordAuditEntry } from '../store/access/audit.ts';
 import { sitesOnHosts } from '../store/applied/applied-state.ts';
 import { commit } from '../store/core/commit.ts';
 import type { Database } from '../store/core/database.ts';
@@ -53,7 +53,7 @@ export const windowHandlers = (
   'windows.set': ({ period }, { operator }) =>
     lock.run(async () => {
       await check(database, period);
-      const entry = recordDeed({ operator, verb: 'windows.set', subject: JSON.stringify(period) });
+      const entry = recordAuditEntry({ operator, verb: 'windows.set', subject: JSON.stringify(period) });
       await commit(database, periods.put(period), entry);
       return { active: isActive(period) };
     }),
@@ -64,7 +64,7 @@ export const windowHandlers = (
         `No window or freeze is named ${name}. List them with: controller windows`,
         { hint: 'to remove a period that a site declares, edit the site and apply it' },
       );
-    await commit(database, periods.drop(name), recordDeed({ operator, verb: 'windows.remove', subject: name }));
+    await commit(database, periods.drop(name), recordAuditEntry({ operator, verb: 'windows.remove', subject: name }));
     return {};
   },
 });

@@ -1,4 +1,4 @@
-import type { Access, Api, Input, Output, RunEventOf, RunId, RunScope, Verb } from '@rolecall/protocol';
+import type { Access, Api, ApiMethod, Input, Output, RunEventOf, RunId, RunScope } from '@rolecall/protocol';
 import type { Reach } from '../query/reach.ts';
 import type { StoreWrite } from '../store/core/commit.ts';
 
@@ -45,17 +45,17 @@ export interface Caller {
  * Handles one API method. The input has already been validated and the caller authorized. Throws `ControllerError` to
  * reject the call. A streaming handler is asked for its next item only after the previous one has been sent.
  */
-export type Handler<V extends Verb> = (
+export type Handler<V extends ApiMethod> = (
   input: Input<V>,
   caller: Caller,
 ) => Api[V]['streams'] extends true ? AsyncIterable<Output<V>> : Output<V> | Promise<Output<V>>;
 
 /** A handler for each of the given methods. Omitting one is a compile error. */
-export type Handlers<V extends Verb> = { readonly [K in V]: Handler<K> };
+export type Handlers<V extends ApiMethod> = { readonly [K in V]: Handler<K> };
 
 /** The API methods for sites, runs, jobs, locks and member identities. */
-export type RunVerb = Extract<
-  Verb,
+export type RunMethod = Extract<
+  ApiMethod,
   | `site.${string}`
   | `runs.${string}`
   | `runbooks.${string}`

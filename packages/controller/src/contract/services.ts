@@ -4,7 +4,7 @@ import type { Reach } from '../query/reach.ts';
 import type { Labelling } from '../query/select.ts';
 import type { Audit } from '../store/audit-log/audit.ts';
 import type { Database } from '../store/core/database.ts';
-import type { Caller, Handlers, RunVerb } from './handler.ts';
+import type { Caller, Handlers, RunMethod } from './handler.ts';
 import type { BlobGrants, Hub, SecretSealer } from './hub.ts';
 import type { SiteScope } from './site-scope.ts';
 import type { TestSeams } from './test-seams.ts';
@@ -51,7 +51,7 @@ export interface Services {
 
 /** The run engine. Closing it leaves runs in a state from which the next start can resume. */
 export interface RunService {
-  readonly handlers: Handlers<RunVerb>;
+  readonly handlers: Handlers<RunMethod>;
   /** Returns the catalog of an unfinished assignment. */
   catalogOf(assignment: AssignmentId): Sha256 | undefined;
   /**

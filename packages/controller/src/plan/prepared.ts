@@ -8,7 +8,7 @@ import type {
   JsonObject,
   LockRequest,
   Member,
-  RecipeWish,
+  RecipeRequest,
   RoleDocument,
   RolePart,
   RunEventOf,
@@ -55,7 +55,7 @@ export interface PreparedUse {
 export interface PreparedStep {
   readonly node: StepNode;
   readonly document: StepDocument;
-  readonly wish: RecipeWish;
+  readonly request: RecipeRequest;
 }
 
 /** An instance with its host's desired state, or a job with the work for one of its hosts. */

@@ -8,7 +8,7 @@ import { drillUse } from './recipe/drill.ts';
  */
 export function scopeLocks(site: SiteDocument, instances: readonly PreparedInstance[]): readonly PreparedInstance[] {
   const own = new Set(site.uses.flatMap(({ use }) => [use, drillUse(use)]));
-  const scoped = (wish: LockRequest): LockRequest =>
-    wish.of === 'cluster' && own.has(wish.cluster) ? { ...wish, site: site.name } : wish;
+  const scoped = (lock: LockRequest): LockRequest =>
+    lock.of === 'cluster' && own.has(lock.cluster) ? { ...lock, site: site.name } : lock;
   return instances.map((node) => (node.locks.length === 0 ? node : { ...node, locks: node.locks.map(scoped) }));
 }

@@ -81,8 +81,8 @@ describe.each([
   });
 
   test('decommissions the member that is down, but not a healthy one', async () => {
-    const wish = { is: 'recipe', recipe: 'decommission', use: 'relay', to: null, given: {}, ticket: null };
-    const intent = (host: string) => ({ ...wish, host, former: 'none' }) as Input<'runs.start'>['intent'];
+    const request = { is: 'recipe', recipe: 'decommission', use: 'relay', to: null, given: {}, ticket: null };
+    const intent = (host: string) => ({ ...request, host, former: 'none' }) as Input<'runs.start'>['intent'];
     const [refused] = all(await planEvents({ bundle: first, intent: intent('a') }), 'finished');
     expect(refused).toMatchObject({ outcome: 'failed', fault: { message: expect.stringContaining(reason) } });
 

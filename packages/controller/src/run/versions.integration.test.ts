@@ -44,7 +44,7 @@ test('a drift repair does not block the rollback of its release, and cannot be u
   const { database, runs } = bed.controller;
   const siteOf = (bundle: never) => runs.planning.evaluatorOf(bundle).ask({ call: 'site' });
   await repairHost(
-    { database, verbs: handlers(), siteOf } as never,
+    { database, methods: handlers(), siteOf } as never,
     (await versions.drift()) as never,
     'b' as HostName,
     ADMIN,

@@ -4,7 +4,7 @@ import type { Output } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { WARNINGS_HEADER } from '@rolecall/protocol/query-warnings';
 import type { AllHandlers, Parts } from '../api/parts.ts';
-import { callVerb, routeFor } from '../api/rights/call-verb.ts';
+import { callMethod, routeFor } from '../api/rights/call-method.ts';
 import type { Operator } from '../auth/operators/operators.ts';
 import { cveWarningsHeader } from './cve-warnings.ts';
 import { OPERATORS_BODY, readJson, sendJson } from './http/respond.ts';
@@ -19,7 +19,7 @@ export async function dispatch(
   handlers: AllHandlers,
   request: IncomingMessage,
   response: ServerResponse,
-  verb: string,
+  method: string,
 ): Promise<void> {
   const { endCount } = parts.operators;
   let operator = await callerOf(parts, request);
@@ -31,19 +31,19 @@ export async function dispatch(
     unsubscribe();
     disconnect.abort();
   });
-  const route = routeFor(operator, verb);
+  const route = routeFor(operator, method);
   const given = await readJson(request, OPERATORS_BODY);
-  if (!NEEDS_NO_HOSTS.test(verb)) await parts.reconnected;
+  if (!NEEDS_NO_HOSTS.test(method)) await parts.reconnected;
   const { signal } = disconnect;
-  const call = (verb: string, given: unknown): unknown =>
-    callVerb(parts.database, handlers, operator, { verb, route: routeFor(operator, verb), given, signal });
+  const call = (method: string, given: unknown): unknown =>
+    callMethod(parts.database, handlers, operator, { method, route: routeFor(operator, method), given, signal });
   const warnings = await cveWarningsHeader(
     given,
     async (id) => call('vulnerabilities.list', { where: '*', id }) as Promise<Output<'vulnerabilities.list'>>,
   );
   if (warnings !== undefined) response.setHeader(WARNINGS_HEADER, warnings);
   if (signal.aborted) return;
-  const result = call(verb, given);
+  const result = call(method, given);
   if (route.streams) await sendLines(response, result as AsyncIterable<unknown>, signal);
   else sendJson(response, 200, await result);
 }

@@ -72,7 +72,7 @@ export async function openServices(
     ...approvalHandlers(parts, plans, runs.handlers['runs.start']),
   };
   const workflows = openWorkflows(parts, runs, { ...options, integrations, ci });
-  const hostWatch = watchHosts({ ...runs, verbs: runs.handlers }, workflows.notify);
+  const hostWatch = watchHosts({ ...runs, methods: runs.handlers }, workflows.notify);
   opened.defer(hostWatch.stop);
   const fleetMethods = fleetHandlers(parts, commands, new AgentUpgrades(parts, commands));
   const handlers = {
@@ -105,7 +105,7 @@ export async function openServices(
       ...parts,
       undecidedHosts: async (query, reach) => (await classifyHosts(database, hub.isLinked, query, reach)).unknown,
     }),
-    ...overviewHandlers({ ...parts, verbs: runMethods, progressOf: runs.progressOf }),
+    ...overviewHandlers({ ...parts, methods: runMethods, progressOf: runs.progressOf }),
     ...webHandlers(parts),
     ...shellHandlers(parts, shells),
   };

@@ -43,7 +43,7 @@ export function openWorkflows(
       send: ({ notice }, signal) => sendToProgram(program, notice, signal),
     });
   const outbox = new Outbox(parts.database, destinations, parts.log);
-  const verbs = {} as AllHandlers;
+  const methods = {} as AllHandlers;
   const deps: WorkflowDeps = {
     ...parts,
     planning,
@@ -52,7 +52,7 @@ export function openWorkflows(
     integrations,
     outbox,
     notify: outbox.notify,
-    verbs,
+    methods,
   };
   const follower = new Follower(deps);
   return {
@@ -67,7 +67,7 @@ export function openWorkflows(
       },
     routes: workflowRoutes(follower, ci),
     async start(handlers: AllHandlers, opened: AsyncDisposableStack): Promise<void> {
-      Object.assign(verbs, handlers);
+      Object.assign(methods, handlers);
       await beginRecordingDeliveries(deps).catch(ignoreFullDisk);
       await backfillResults(parts.database).catch(ignoreFullDisk);
       // There are no destinations, so this discards the notices of earlier commands.

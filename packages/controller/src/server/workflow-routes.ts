@@ -4,7 +4,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { z } from 'zod';
 import type { Parts } from '../api/parts.ts';
 import type { CiRules } from '../auth/oidc/ci.ts';
-import { recordDeed } from '../store/access/audit.ts';
+import { recordAuditEntry } from '../store/access/audit.ts';
 import { followedSites } from '../store/records.ts';
 import type { Follower } from '../workflow/git/follower.ts';
 import { ANONYMOUS_BODY, readJson, sendJson } from './http/respond.ts';
@@ -59,7 +59,7 @@ export const workflowRoutes = (follower: Follower, ci: CiRules) => ({
       const token = await sessions.openForCli(
         { name, groups: [name] },
         addressOf(request),
-        recordDeed({ operator: name, verb: 'sign-in', subject }),
+        recordAuditEntry({ operator: name, verb: 'sign-in', subject }),
       );
       sendJson(response, 200, { token, name });
     },

@@ -46,7 +46,7 @@ export class ConnectedTestAgent {
         cancel: unsupported,
         forget: unsupported,
       },
-      owed: unsupportedRestarts as unknown as Parameters<typeof startAgent>[0]['owed'],
+      restartLedger: unsupportedRestarts as unknown as Parameters<typeof startAgent>[0]['restartLedger'],
       hostFor: () => {
         throw new Error('this agent is given no work');
       },

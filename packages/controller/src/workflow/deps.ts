@@ -22,7 +22,7 @@ export interface WorkflowDeps
       | 'seams'
     >,
     Pick<WatchDeps, 'siteOf' | 'notify'> {
-  readonly verbs: AllHandlers;
+  readonly methods: AllHandlers;
   /** Returns a run's state. That of an open run is kept in memory. */
   readonly stateOf: (run: RunId) => Promise<RunState>;
   readonly planning: PlanDeps;

@@ -42,7 +42,7 @@ export const makePlan = async (
   deps: WorkflowDeps,
   request: Input<'runs.start'>,
   caller: Caller,
-): Promise<FinishedRun> => usablePlan(deps, (await deps.verbs['runs.start'](request, caller)).run, caller.signal);
+): Promise<FinishedRun> => usablePlan(deps, (await deps.methods['runs.start'](request, caller)).run, caller.signal);
 
 export const openApplies = async ({ database }: WorkflowDeps) =>
   (await openRuns(database)).filter(({ mode }) => mode === 'apply');

@@ -42,7 +42,7 @@ export function startWorkflows(
   const tick = async (signal: AbortSignal): Promise<void> => {
     if (!hasWaited) await (deps.reconnected ?? awaitReconnects(deps, signal));
     hasWaited = true;
-    const hosts = async () => deps.verbs['hosts.list']({}, { operator: 'schedule', access: 'view', signal });
+    const hosts = async () => deps.methods['hosts.list']({}, { operator: 'schedule', access: 'view', signal });
     if (notifies) tasks.start('certificates', signal, () => announceCertificates(database, hosts, outbox));
     if (driftEveryMs !== undefined)
       tasks.start('drift', signal, () => checkDriftIfDue(deps, driftEveryMs, now(), signal));

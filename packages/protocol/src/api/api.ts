@@ -57,9 +57,9 @@ export const api = {
   ...windowRoutes,
 } as const;
 export type Api = typeof api;
-export type Verb = keyof Api;
-export type Input<V extends Verb> = z.infer<Api[V]['input']>;
-export type Output<V extends Verb> = z.infer<Api[V]['output']>;
+export type ApiMethod = keyof Api;
+export type Input<V extends ApiMethod> = z.infer<Api[V]['input']>;
+export type Output<V extends ApiMethod> = z.infer<Api[V]['output']>;
 
 /** The response body of a failed call, sent with a matching HTTP status. */
 export const ApiError = z.strictObject({ error: Fault });

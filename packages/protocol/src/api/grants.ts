@@ -3,7 +3,7 @@ import { Expression } from './fleet.ts';
 import { Access } from './route.ts';
 
 /** An API method, or a wildcard such as `runs.*`. */
-export const VerbPattern = z
+export const MethodPattern = z
   .string()
   .max(64)
   .regex(
@@ -29,7 +29,7 @@ export const Grant = z.strictObject({
   /** Limits the grant to hosts that match this expression over `host` and `label`. Default: all hosts. */
   where: Expression.min(1).optional(),
   /** Limits the grant to these methods. Default: all that `access` allows. */
-  verbs: z.array(VerbPattern).min(1).max(200).optional(),
+  verbs: z.array(MethodPattern).min(1).max(200).optional(),
   /** Plans need another operator's approval before they are applied. */
   approval: z.literal(true).optional(),
   /** The secrets that it covers. Default: all without `where`, none with it. */

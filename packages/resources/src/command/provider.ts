@@ -1,6 +1,7 @@
 import type { Asker, Guard, Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { commandFailed, runChecked } from '../host/checked.ts';
+import { pendingRestarts } from '../host/pending-restarts.ts';
 import { readEach } from '../host/read-each.ts';
 import { runGuard } from '../host/run-guard.ts';
 import type { CommandParams } from './resource.ts';
@@ -33,7 +34,7 @@ async function guardPasses(host: Host, params: CommandParams): Promise<boolean> 
 const idOf = ({ name }: CommandParams): string => `command:${name}`;
 
 async function read(host: Host, params: CommandParams): Promise<Observed<CommandState>> {
-  if (params.runOn !== undefined && (await host.owed(idOf(params))).length === 0)
+  if (params.runOn !== undefined && (await pendingRestarts(host, idOf(params))).length === 0)
     return { is: 'present', state: { done: true } };
   return (await guardPasses(host, params)) ? { is: 'present', state: { done: true } } : { is: 'absent' };
 }

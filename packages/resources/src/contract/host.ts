@@ -149,7 +149,7 @@ export interface Unpacking {
 }
 
 /** A pending action, such as a service restart or a command that a changed file has triggered. */
-export interface Owed {
+export interface PendingRestart {
   readonly action: 'restart' | 'reload' | 'run';
   /** The resource that triggered it, as `KIND:KEY`. */
   readonly because: string;
@@ -236,11 +236,8 @@ export interface Host {
   run(command: Command): Promise<Completed>;
   /** Downloads and unpacks an artifact in a unit that outlives the agent. The directory appears atomically. */
   unpack(artifact: Unpacking): Promise<void>;
-  /**
-   * Returns the pending actions for a service, or for a command as `command:NAME`. They stay on disk until they are
-   * done.
-   */
-  owed(service: string): Promise<readonly Owed[]>;
+  /** Call `pendingRestarts(host, service)` instead. This name stays, because packs also run on older agents. */
+  owed(service: string): Promise<readonly PendingRestart[]>;
   /** Marks a service's pending actions as done. */
   settle(service: string): Promise<void>;
   /**

@@ -1,5 +1,5 @@
 import type { Footprint } from './footprint.ts';
-import type { Guard, Host, Owed } from './host.ts';
+import type { Guard, Host, PendingRestart } from './host.ts';
 import type { Prior } from './prior.ts';
 import type { Shared } from './shared.ts';
 import type { Observed, Write } from './write.ts';
@@ -14,7 +14,7 @@ export interface DeclaredFolder {
 }
 
 /** An upcoming change to a resource. */
-export interface Coming<Params, State> {
+export interface PlannedWrite<Params, State> {
   readonly params: Params;
   /** The current state, if the resource exists. */
   readonly state: State | undefined;
@@ -141,7 +141,7 @@ export interface Provider<Params, State extends object> {
    * Returns the actions that changes to other resources trigger. The engine records them on disk before it writes those
    * resources, so that none is lost to a failure or a power cut.
    */
-  listensTo?(params: Params): readonly Owed[];
+  listensTo?(params: Params): readonly PendingRestart[];
   /**
    * Returns warnings for every plan to show even if nothing differs, such as a key that expires soon. They must not
    * contain secrets or numbers that vary between plans. `state` is the observed state, if any.
@@ -161,7 +161,7 @@ export interface Provider<Params, State extends object> {
    * Describes a change's current impact for the plan, such as connections that a restart would drop or a port that
    * would be blocked. Only called if the resource differs. Must not change anything.
    */
-  affects?(host: Host, coming: Coming<Params, State>): Promise<readonly string[]>;
+  affects?(host: Host, planned: PlannedWrite<Params, State>): Promise<readonly string[]>;
   /**
    * Properties to show as a text diff instead of old and new values. A table, such as a file's keys, is shown per key.
    */

@@ -266,9 +266,9 @@ export const fileProvider: Provider<FileParams, FileState> = {
   together: true,
   canOverlap: () => true,
   write,
-  affects: async (host, coming) => [
-    ...(await durabilityWarnings(host, coming)),
-    ...(await cloudInitWarnings(host, coming)),
+  affects: async (host, planned) => [
+    ...(await durabilityWarnings(host, planned)),
+    ...(await cloudInitWarnings(host, planned)),
   ],
   footprint: ({ path }) => ({ paths: [path] }),
   async foresee(host, change, folders) {

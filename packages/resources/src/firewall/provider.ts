@@ -1,6 +1,6 @@
 import type { Host } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
-import type { Coming, Observed, Provider } from '../contract/provider.ts';
+import type { Observed, PlannedWrite, Provider } from '../contract/provider.ts';
 import { runChecked } from '../host/checked.ts';
 import { changeGuarded } from '../host/guard.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
@@ -149,8 +149,8 @@ function rulesIn(name: string, { paths = {}, state }: Prior): string | undefined
   return Buffer.from(rules.content.base64, 'base64').toString();
 }
 
-async function affects(host: Host, coming: Coming<FirewallParams, FirewallState>): Promise<readonly string[]> {
-  const { params, state, going, back } = coming;
+async function affects(host: Host, planned: PlannedWrite<FirewallParams, FirewallState>): Promise<readonly string[]> {
+  const { params, state, going, back } = planned;
   if (going || host.network === undefined) return [];
   const next =
     back === undefined

@@ -1,5 +1,5 @@
 import type { Host } from '../contract/host.ts';
-import type { Coming } from '../contract/provider.ts';
+import type { PlannedWrite } from '../contract/provider.ts';
 import { succeeded } from './checked.ts';
 import { isRhel } from './family.ts';
 
@@ -26,7 +26,7 @@ async function packageOf(host: Host, path: string): Promise<string | undefined> 
 /** Returns a warning if a reboot or a package upgrade would undo a change to a path. Use it as a provider's `affects`. */
 export async function durabilityWarnings(
   host: Host,
-  { params: { path }, going, back }: Coming<{ readonly path: string }, unknown>,
+  { params: { path }, going, back }: PlannedWrite<{ readonly path: string }, unknown>,
 ): Promise<readonly string[]> {
   if (going || back !== undefined) return [];
   if (VOLATILE.test(path)) return ['This path is in memory, so the change is lost at the next boot'];

@@ -1,5 +1,5 @@
 import type { Host } from '../contract/host.ts';
-import type { Coming } from '../contract/provider.ts';
+import type { PlannedWrite } from '../contract/provider.ts';
 import { textAt } from '../host/text-at.ts';
 
 /**
@@ -39,7 +39,7 @@ export function editableHostsTemplate(
 /** Returns a warning for a `file` that changes /etc/hosts on a host where cloud-init regenerates it. */
 export async function cloudInitWarnings(
   host: Host,
-  { params: { path }, going }: Coming<{ readonly path: string }, unknown>,
+  { params: { path }, going }: PlannedWrite<{ readonly path: string }, unknown>,
 ): Promise<readonly string[]> {
   if (going || path !== '/etc/hosts' || !isManagedByCloudInit((await textAt(host, path)) ?? '')) return [];
   return ['cloud-init rewrites this file at each boot. Unless the role restores it, use hostsEntry'];

@@ -1,6 +1,6 @@
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
-import type { Coming, Observed, Provider } from '../contract/provider.ts';
+import type { Observed, PlannedWrite, Provider } from '../contract/provider.ts';
 import { REFRESH_INITRAMFS } from '../generated/programs.ts';
 import { runChecked } from '../host/checked.ts';
 import { ownsKernel } from '../host/kernel.ts';
@@ -121,7 +121,10 @@ async function write(host: Host, params: KernelModuleParams): Promise<void> {
   await setFile(host, loadPath(params), loadText(params));
 }
 
-async function affects(host: Host, { params, state, going, back }: Coming<KernelModuleParams, KernelModuleState>) {
+async function affects(
+  host: Host,
+  { params, state, going, back }: PlannedWrite<KernelModuleParams, KernelModuleState>,
+) {
   if (back !== undefined || !(await ownsKernel(host))) return [];
   if (!going) return state === undefined ? moduleWarnings(host, params, Object.keys(params.options)) : [];
   const staysLoaded = !params.blacklist && (await moduleStatus(host, params.name)) === 'loaded';

@@ -1,7 +1,7 @@
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
-import type { Coming, Provider } from '../contract/provider.ts';
+import type { PlannedWrite, Provider } from '../contract/provider.ts';
 import { clientsOfUnits } from '../host/clients.ts';
 import { readTogether } from '../host/read-each.ts';
 import { packageManagerOf } from '../package-manager/index.ts';
@@ -84,7 +84,7 @@ const UNIT_OF_PACKAGE = /^(?:\/usr)?\/lib\/systemd\/system\/([^/]+\.service)$/;
 /** Reports the connections at risk. Removing a package stops its services, and changing it usually restarts them. */
 async function affects(
   host: Host,
-  { params, state, going, back }: Coming<PackageParams, PackageState>,
+  { params, state, going, back }: PlannedWrite<PackageParams, PackageState>,
 ): Promise<readonly string[]> {
   const version = back === undefined ? params.version : back.state?.version;
   const isRemoved = going || version === null || (back === undefined && params.absent === true);

@@ -2,10 +2,10 @@ import { FakeHost } from '../fake-host.ts';
 import { serviceProvider } from './provider.ts';
 
 const params = { name: 'app', running: true };
-const stateOf = (running: boolean, ...owed: string[]) => ({ enabled: true, running, owed });
-const changeFrom = (running: boolean, ...owed: string[]) => ({
+const stateOf = (running: boolean, ...pending: string[]) => ({ enabled: true, running, owed: pending });
+const changeFrom = (running: boolean, ...pending: string[]) => ({
   params,
-  found: { is: 'present' as const, state: stateOf(running, ...owed) },
+  found: { is: 'present' as const, state: stateOf(running, ...pending) },
 });
 
 /** A host whose service crashes a second after any systemctl command. */
@@ -13,7 +13,7 @@ function crashingHost(initially: string) {
   const checks: Promise<unknown>[] = [];
   const host = new FakeHost({
     marks: { state: initially },
-    owed: { app: [{ action: 'restart', because: 'file:/etc/app' }] },
+    pendingRestarts: { app: [{ action: 'restart', because: 'file:/etc/app' }] },
     commands: [
       ...['inactive', 'active', 'failed'].map((state) => ({
         argv: ['systemctl', 'show', '…'],

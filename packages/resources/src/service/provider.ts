@@ -1,10 +1,11 @@
 import { ResourceError } from '../contract/error.ts';
-import type { Host, Owed } from '../contract/host.ts';
+import type { Host, PendingRestart } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
-import type { Coming, Observed, Provider, Write } from '../contract/provider.ts';
+import type { Observed, PlannedWrite, Provider, Write } from '../contract/provider.ts';
 import { runChecked } from '../host/checked.ts';
 import { clientsOfUnit } from '../host/clients.ts';
 import { errorOf } from '../host/error-of.ts';
+import { pendingRestarts } from '../host/pending-restarts.ts';
 import { readTogether } from '../host/read-each.ts';
 import { showUnits, type UnitProperties } from '../host/systemctl.ts';
 import { unitName } from '../host/unit-name.ts';
@@ -33,12 +34,12 @@ type Change = Write<ServiceParams, ServiceState>;
 function actionFor(
   { running, restart }: ServiceParams,
   unit: UnitProperties,
-  owed: readonly Owed[],
+  pending: readonly PendingRestart[],
 ): string | undefined {
   if (running === false) return isDown(unit) ? undefined : 'stop';
   if (!isRunning(unit)) return running === true ? (isDown(unit) ? 'start' : 'restart') : undefined;
-  if (owed.length === 0 || restart === 'later') return undefined;
-  return owed.some(({ action }) => action === 'restart') ? 'restart' : 'reload';
+  if (pending.length === 0 || restart === 'later') return undefined;
+  return pending.some(({ action }) => action === 'restart') ? 'restart' : 'reload';
 }
 
 /** Returns the commands that one service needs, in order. */
@@ -63,7 +64,7 @@ async function commandsFor(host: Host, { params, found }: Change, units: Units):
   const id = unit.get('Id') ?? name;
   const enable =
     params.enabled === undefined || enabledMatches ? [] : [act(params.enabled ? 'enable' : 'disable', id, 'enabled')];
-  const action = actionFor(params, unit, await host.owed(keyOf(params.name)));
+  const action = actionFor(params, unit, await pendingRestarts(host, keyOf(params.name)));
   const clear =
     action === 'start' && unit.get('ActiveState') === 'failed' ? [act('reset-failed', name, 'nothing')] : [];
   const isUnmasked = !isMasked(unit);
@@ -159,11 +160,11 @@ const isGone = ({ enabled, running, isForbidden }: ServiceState): boolean => !en
 async function restore(host: Host, params: ServiceParams, { state = {} }: Prior): Promise<void> {
   const before = { enabled: state.enabled === true, running: state.running === true, masked: state.masked === true };
   const now = await currentState(host, params);
-  const owed = await host.owed(keyOf(params.name));
+  const pending = await pendingRestarts(host, keyOf(params.name));
   const isRestored =
     now.enabled === before.enabled && now.running === before.running && (now.masked ?? false) === before.masked;
-  if (isRestored && (owed.length === 0 || !before.running)) return host.settle(keyOf(params.name));
-  const found = { is: 'present', state: { masked: false, ...now, owed: formatPending(owed) } } as const;
+  if (isRestored && (pending.length === 0 || !before.running)) return host.settle(keyOf(params.name));
+  const found = { is: 'present', state: { masked: false, ...now, owed: formatPending(pending) } } as const;
   // The rollback may have removed the program that reloads it.
   const [program = ''] = params.reloadCommand ?? [];
   const isRemoved = program.startsWith('/') && (await host.stat(program)) === undefined;
@@ -172,16 +173,16 @@ async function restore(host: Host, params: ServiceParams, { state = {} }: Prior)
 }
 
 /** Reports the connections that a stop or restart would close. */
-async function affects(host: Host, change: Coming<ServiceParams, ServiceState>): Promise<readonly string[]> {
+async function affects(host: Host, change: PlannedWrite<ServiceParams, ServiceState>): Promise<readonly string[]> {
   const { params, state, going, back } = change;
   const stops = going || (back === undefined ? params.running : back.state?.running) === false;
-  const isRestarted = params.restart !== 'later' && state?.owed?.some((owed) => owed.startsWith('restart')) === true;
+  const isRestarted = params.restart !== 'later' && state?.owed?.some((entry) => entry.startsWith('restart')) === true;
   if (!stops && !(state?.running === true && isRestarted)) return [];
   const clients = await clientsOfUnit(host, unitName(params.name));
   return clients === '' ? [] : [`${stops ? 'stopping' : 'restarting'} it closes ${clients}`];
 }
 
-const listensFor = (action: Owed['action'], ids: readonly string[] = []): readonly Owed[] =>
+const listensFor = (action: PendingRestart['action'], ids: readonly string[] = []): readonly PendingRestart[] =>
   ids.map((because) => ({ action, because }));
 
 /** Manages services. All of them are read with a single systemd query. */

@@ -1,5 +1,6 @@
-import type { Host, Owed } from '../contract/host.ts';
+import type { Host, PendingRestart } from '../contract/host.ts';
 import type { Observed } from '../contract/provider.ts';
+import { pendingRestarts } from '../host/pending-restarts.ts';
 import { unitName } from '../host/unit-name.ts';
 import { isGenerated } from './generated-links.ts';
 import type { ServiceParams } from './resource.ts';
@@ -26,7 +27,7 @@ export interface ServiceState {
   readonly isNative?: boolean;
   /** Other units that start it although it should be disabled. This is never compared. */
   readonly startedBy?: readonly string[];
-  /** Pending restarts and reloads, e.g. `restart: file:/etc/motd`. */
+  /** Pending restarts and reloads, e.g. `restart: file:/etc/motd`. Plans store this name. */
   readonly owed: readonly string[];
 }
 
@@ -36,16 +37,16 @@ export const SETTLE_READ = 10_000;
 /** Returns the resource key, under which the host records pending restarts. */
 export const keyOf = (name: string): string => name.replace(/\.service$/, '');
 
-export const formatPending = (owed: readonly Owed[]): readonly string[] =>
-  [...new Set(owed.map(({ action, because }) => `${action}: ${because}`))].sort();
+export const formatPending = (restarts: readonly PendingRestart[]): readonly string[] =>
+  [...new Set(restarts.map(({ action, because }) => `${action}: ${because}`))].sort();
 
 async function observe(host: Host, params: ServiceParams, units: Units): Promise<Observed<ServiceState>> {
   const unit = units.get(unitName(params.name));
-  const pending = await host.owed(keyOf(params.name));
-  const owed = formatPending(pending);
+  const pending = await pendingRestarts(host, keyOf(params.name));
+  const restarts = formatPending(pending);
   if (unit === undefined || !exists(unit)) {
-    const absenceIsFine = params.enabled !== true && params.running !== true && !params.masked && owed.length === 0;
-    const state = { enabled: false, running: false, masked: false, owed };
+    const absenceIsFine = params.enabled !== true && params.running !== true && !params.masked && restarts.length === 0;
+    const state = { enabled: false, running: false, masked: false, owed: restarts };
     return absenceIsFine ? { is: 'present', state } : { is: 'absent' };
   }
   // A plan still sees the old unit, whose faults the new one may not have.
@@ -60,7 +61,7 @@ async function observe(host: Host, params: ServiceParams, units: Units): Promise
       enabled: isEnabled(unit) || (params.enabled === true && (await isGenerated(host, unitName(params.name), unit))),
       running,
       masked: isMasked(unit) && !(params.masked === true && isMaskedUntilReboot(unit)),
-      owed,
+      owed: restarts,
       isForbidden: isMasked(unit) && params.masked === true,
       isNative: !unit.has(GENERATED_UNIT),
       ...(params.enabled === false && !params.masked && { startedBy: await startedBy(host, params, unit) }),
@@ -83,7 +84,7 @@ const deferredRestartWarnings = ({ restart }: ServiceParams, state: ServiceState
   restart !== 'later' || state?.running !== true
     ? []
     : state.owed.map(
-        (owed) => `it is not using the new configuration yet: ${owed} was deferred (apply with --restart)`,
+        (restart) => `it is not using the new configuration yet: ${restart} was deferred (apply with --restart)`,
       );
 
 export const serviceWarnings = (params: ServiceParams, state: ServiceState | undefined): readonly string[] => [

@@ -11,13 +11,13 @@ const isStart = (difference: Difference): boolean =>
   difference.property === 'running' && difference.how === 'value' && difference.from === false;
 
 /** Returns true if the only change is a reload. That stops nothing, so no drain is needed. */
-const isReload = ([owed, ...rest]: readonly Difference[]): boolean =>
-  owed?.property === 'owed' &&
-  owed.how === 'value' &&
+const isReload = ([first, ...rest]: readonly Difference[]): boolean =>
+  first?.property === 'owed' &&
+  first.how === 'value' &&
   rest.length === 0 &&
-  Array.isArray(owed.from) &&
-  owed.from.length > 0 &&
-  owed.from.every((pending) => String(pending).startsWith('reload: '));
+  Array.isArray(first.from) &&
+  first.from.length > 0 &&
+  first.from.every((pending) => String(pending).startsWith('reload: '));
 
 const onlyAffectsBoot = (differences: readonly Difference[]): boolean =>
   differences.length === 1 && differences[0]?.property === 'enabled';

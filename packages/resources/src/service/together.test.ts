@@ -1,4 +1,5 @@
 import { FakeHost, type Given } from '../fake-host.ts';
+import { pendingRestarts } from '../host/pending-restarts.ts';
 import { serviceProvider } from './provider.ts';
 import { monotonicNow, remainingStabilityWindow } from './watch.ts';
 
@@ -19,7 +20,7 @@ const unit = (name: string, state: string, invocation: number): string =>
 
 /** Two services with a pending restart. The second crashes shortly after restarting. */
 const given: Given = {
-  owed: {
+  pendingRestarts: {
     good: [{ action: 'restart', because: 'file:/etc/good.conf' }],
     bad: [{ action: 'restart', because: 'file:/etc/bad.conf' }],
   },
@@ -46,8 +47,8 @@ test('watches restarted services together, and keeps the restart pending only fo
   const [good, bad] = [changeOf('good'), changeOf('bad')];
   const error = await serviceProvider.write(host, [good, bad]).catch((thrown: unknown) => thrown);
   expect(error).toMatchObject({ code: 'service_failed', concerns: [bad.params], lastLines: ['no such file'] });
-  expect(await host.owed('good')).toEqual([]);
-  expect(await host.owed('bad')).toHaveLength(1);
+  expect(await pendingRestarts(host, 'good')).toEqual([]);
+  expect(await pendingRestarts(host, 'bad')).toHaveLength(1);
 });
 
 test('skips the remaining services after one fails to start', async () => {
@@ -56,7 +57,7 @@ test('skips the remaining services after one fails to start', async () => {
   const [good, bad] = [changeOf('good'), changeOf('bad')];
   await expect(serviceProvider.write(host, [bad, good])).rejects.toMatchObject({ concerns: [bad.params] });
   expect(host.commands.map(({ argv }) => argv.join(' '))).toEqual(['systemctl restart bad.service']);
-  expect(await host.owed('good')).toHaveLength(1);
+  expect(await pendingRestarts(host, 'good')).toHaveLength(1);
 });
 
 /** Two services that are disabled and stopped. Both report as running after the first systemctl call. */
@@ -130,7 +131,7 @@ test('watches a service only for the remainder of the stability window', () => {
 });
 
 describe('a deferred restart', () => {
-  const owed = [{ action: 'restart', because: 'file:/etc/good.conf' }] as const;
+  const pending = [{ action: 'restart', because: 'file:/etc/good.conf' }] as const;
   const later = { name: 'good', enabled: true, running: true, restart: 'later' } as const;
   const found = (enabled: boolean, running: boolean) => ({
     is: 'present' as const,
@@ -141,10 +142,10 @@ describe('a deferred restart', () => {
 
   test('stays pending during other changes and produces a warning', async () => {
     const running = unit('good', 'active', 1).replace('=enabled', '=disabled');
-    const host = new FakeHost({ owed: { good: owed }, commands: [shown(running), systemctl] });
+    const host = new FakeHost({ pendingRestarts: { good: pending }, commands: [shown(running), systemctl] });
     await serviceProvider.write(host, [{ params: later, found: found(false, true) }]);
     expect(host.commands.map(({ argv }) => argv.join(' '))).toEqual([expect.stringMatching(/^systemctl .*enable/)]);
-    expect(await host.owed('good')).toEqual(owed);
+    expect(await pendingRestarts(host, 'good')).toEqual(pending);
     expect(serviceProvider.warnings?.(later, found(true, true).state)).toEqual([
       'it is not using the new configuration yet: restart: file:/etc/good.conf was deferred (apply with --restart)',
     ]);
@@ -152,7 +153,7 @@ describe('a deferred restart', () => {
 
   test('is cleared by a start', async () => {
     const host = new FakeHost({
-      owed: { good: owed },
+      pendingRestarts: { good: pending },
       commands: [
         shown(unit('good', 'active', 1), { when: { up: '1' } }),
         shown(unit('good', 'inactive', 0)),
@@ -160,7 +161,7 @@ describe('a deferred restart', () => {
       ],
     });
     await serviceProvider.write(host, [{ params: later, found: found(true, false) }]);
-    expect(await host.owed('good')).toEqual([]);
+    expect(await pendingRestarts(host, 'good')).toEqual([]);
     expect(serviceProvider.warnings?.(later, found(true, false).state)).toEqual([]);
   });
 });

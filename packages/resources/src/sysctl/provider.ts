@@ -1,6 +1,6 @@
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
-import type { Coming, Observed, Provider } from '../contract/provider.ts';
+import type { Observed, PlannedWrite, Provider } from '../contract/provider.ts';
 import type { ConfigFile } from '../host/config-directory.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { readEach, readTogether } from '../host/read-each.ts';
@@ -85,7 +85,7 @@ async function persist(host: Host, params: SysctlParams, files: readonly ConfigF
   else await putText(host, overridePath(params), settingText(params));
 }
 
-async function affects(host: Host, { params, state, going, back }: Coming<SysctlParams, SysctlState>) {
+async function affects(host: Host, { params, state, going, back }: PlannedWrite<SysctlParams, SysctlState>) {
   const { name } = params;
   const value = normalize(params.value);
   const live = await kernelValue(host, name);

@@ -45,9 +45,11 @@ export interface Given {
   /** Address of the controller, and whether reconnecting succeeds. */
   readonly link?: { readonly host: string; readonly port: number; readonly isReached: boolean };
   /** Pending restarts and reloads, by service key. */
-  readonly owed?: Readonly<
+  readonly pendingRestarts?: Readonly<
     Record<string, readonly { readonly action: 'restart' | 'reload'; readonly because: string }[]>
   >;
+  /** @deprecated Use `pendingRestarts`. */
+  readonly owed?: Given['pendingRestarts'];
 }
 
 /** Joins an array of lines, which is easier to read in JSON than a string with `\n`. */

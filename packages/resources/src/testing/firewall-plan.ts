@@ -1,5 +1,5 @@
 import type { Listener } from '../contract/network.ts';
-import type { Coming } from '../contract/provider.ts';
+import type { PlannedWrite } from '../contract/provider.ts';
 import { type CommandRule, FakeHost } from '../fake-host.ts';
 import { type FirewallState, firewallProvider } from '../firewall/provider.ts';
 import { type FirewallParams, firewall } from '../firewall/resource.ts';
@@ -27,7 +27,7 @@ export async function plan(
   rules: readonly CommandRule[],
   given: object,
   ports: readonly number[] = [],
-  change: Partial<Coming<FirewallParams, FirewallState>> = {},
+  change: Partial<PlannedWrite<FirewallParams, FirewallState>> = {},
 ) {
   const missing = ['iptables', 'ip6tables'].flatMap((program) => [`${program}-legacy-save`, `${program}-nft-save`]);
   const commands = [

@@ -12,9 +12,9 @@ const echo = (...values: readonly unknown[]) => ({
 function notesOf(write: Write, given: Given, recipe = 'backup', former = 'none'): readonly string[] {
   const role = defineRole({ name: 'db', params: z.object({}), resources: () => [], recipes: { [recipe]: write } });
   const call = evaluate(defineSite({ name: 's', hosts: { a: {} }, use: () => void role.on(['a']) }));
-  const wish = { recipe, use: 'db', host: null, to: null, given, ticket: null, former };
+  const request = { recipe, use: 'db', host: null, to: null, given, ticket: null, former };
   const context = { use: 'db', params: {}, peers: [on], record: null, decided: {} };
-  return (call({ call: 'recipe', ...context, wish } as never) as unknown as RecipeDocument).notes;
+  return (call({ call: 'recipe', ...context, wish: request } as never) as unknown as RecipeDocument).notes;
 }
 
 const ignoreAll: Write = () => echo();

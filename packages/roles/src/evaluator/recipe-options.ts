@@ -1,4 +1,4 @@
-import type { Given, RecipeWish } from '@rolecall/protocol';
+import type { Given, RecipeRequest } from '@rolecall/protocol';
 import { RoleError } from '../error.ts';
 
 /** Roles do not declare their options, but recipes are pure, so evaluating one again shows which options matter. */
@@ -61,7 +61,7 @@ const isKnown = (trial: RecipeTrial, given: Given, name: string): boolean =>
   attempt(trial, { ...given, [NONSENSE]: NONSENSE }, false).result === undefined;
 
 /** Returns a warning for an option that the recipe did not use, or throws if the operator must leave it out. */
-function reportUnused(trial: RecipeTrial, { recipe, use, given, former }: RecipeWish, name: string): string {
+function reportUnused(trial: RecipeTrial, { recipe, use, given, former }: RecipeRequest, name: string): string {
   const subject = `the ${recipe} of ${use}`;
   if (recipe === 'backup' && name === 'to')
     throw new RoleError('unused_option', `${subject} has no other destination: omit --to (or --with to)`);
@@ -78,7 +78,7 @@ function reportUnused(trial: RecipeTrial, { recipe, use, given, former }: Recipe
  * Checks that a recipe uses the operator's options, and returns warnings for any that it reads conditionally.
  * @throws RoleError `unused_option`
  */
-export function checkOptions(trial: RecipeTrial, request: RecipeWish): readonly string[] {
+export function checkOptions(trial: RecipeTrial, request: RecipeRequest): readonly string[] {
   const { recipe, given, former } = request;
   // A runbook has a schema for its parameters.
   if (recipe === 'runbook') return [];

@@ -13,18 +13,19 @@ import { checkOptions, type RecipeTrial } from './recipe-options.ts';
 type Call = EvaluatorCallOf<'recipe' | 'judgeStep'>;
 
 /** Returns the recipe-specific context: the departing, joining and remaining hosts. */
-function subjectOf({ wish, peers }: Call): object {
-  const { host, to } = wish;
+function subjectOf({ wish: request, peers }: Call): object {
+  const { host, to } = request;
   const found = (name: string): Host => {
     const peer = peers.find((member) => member.name === name);
-    if (peer === undefined) throw new RoleError('unknown_host', `${name} is not a member of ${wish.use}`);
+    if (peer === undefined) throw new RoleError('unknown_host', `${name} is not a member of ${request.use}`);
     return peer as Host;
   };
   if (host === null) return { members: [...peers] };
-  const coming = to === null || wish.recipe === 'decommission' ? {} : { coming: found(to) };
   const staying = peers.filter(({ name }) => name !== host && name !== to);
-  const again = to === null && wish.recipe !== 'decommission' ? { coming: found(host) } : {};
-  return { leaving: found(host), staying, ...coming, ...again };
+  if (request.recipe === 'decommission') return { leaving: found(host), staying };
+  const joining = found(to ?? host);
+  // Roles written for 0.2.0 read `coming`.
+  return { leaving: found(host), staying, joining, coming: joining };
 }
 
 /** Evaluates and validates the recipe for one call. */
@@ -152,8 +153,9 @@ function trialOf(site: BuiltSite, call: Call, { steps, finally: last = [] }: Rec
 }
 
 /** A resumed restore may name another backup, which the skipped requirements have never checked. */
-function skippedRequirements({ wish }: Call, { steps }: Recipe): readonly string[] {
-  if (wish.recipe !== 'restore' || wish.former !== 'passed' || !steps.some(({ does }) => does === 'require')) return [];
+function skippedRequirements({ wish: request }: Call, { steps }: Recipe): readonly string[] {
+  if (request.recipe !== 'restore' || request.former !== 'passed' || !steps.some(({ does }) => does === 'require'))
+    return [];
   return [
     'warning: this restore is past its point of no return, so its earlier requirements are not checked again, even for another backup',
   ];

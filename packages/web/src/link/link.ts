@@ -1,4 +1,4 @@
-import type { Fault, FromTab, Input, Output, ToTab, Verb } from '@rolecall/protocol';
+import type { ApiMethod, Fault, FromTab, Input, Output, ToTab } from '@rolecall/protocol';
 
 /**
  * State of the connection to the controller. `heard` is the local time of its last message, in milliseconds since the
@@ -28,7 +28,7 @@ interface Listener<T> {
 }
 
 interface Call {
-  readonly verb: Verb;
+  readonly method: ApiMethod;
   /** Evaluated again after each reconnect, so that a stream can resume after its last chunk. */
   readonly input: () => unknown;
   /** Whether the call is safe to resend. Mutating calls are not. */
@@ -75,10 +75,10 @@ export class Link {
    * Makes a call with a single result. It fails if the connection is lost first, unless `repeats` is set.
    * @throws CallError
    */
-  call<V extends Verb>(verb: V, input: Input<V>, { repeats = false } = {}): Promise<Output<V>> {
+  call<V extends ApiMethod>(method: V, input: Input<V>, { repeats = false } = {}): Promise<Output<V>> {
     return new Promise((resolve, reject) => {
       const fault = (reason: Fault) => reject(new CallError(reason));
-      this.#startCall({ verb, input: () => input, repeats, listener: { piece: resolve, fault } as Listener<never> });
+      this.#startCall({ method, input: () => input, repeats, listener: { piece: resolve, fault } as Listener<never> });
     });
   }
 
@@ -86,8 +86,8 @@ export class Link {
    * Starts a streaming call. `input` is evaluated again after a reconnect, so that the stream can resume. Returns a
    * function that cancels it.
    */
-  stream<V extends Verb>(verb: V, input: () => Input<V>, listener: Listener<Output<V>>): () => void {
-    const id = this.#startCall({ verb, input, repeats: true, listener: listener as Listener<never> });
+  stream<V extends ApiMethod>(method: V, input: () => Input<V>, listener: Listener<Output<V>>): () => void {
+    const id = this.#startCall({ method, input, repeats: true, listener: listener as Listener<never> });
     return () => {
       if (this.#calls.delete(id)) this.#send({ end: id });
     };
@@ -101,8 +101,8 @@ export class Link {
     return id;
   }
 
-  #sendCall(id: number, { verb, input }: Call): void {
-    this.#send({ call: id, verb, input: input() as never });
+  #sendCall(id: number, { method, input }: Call): void {
+    this.#send({ call: id, verb: method, input: input() as never });
   }
 
   #send(message: FromTab): void {

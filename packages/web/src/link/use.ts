@@ -1,4 +1,4 @@
-import type { Fault, Input, Output, Verb } from '@rolecall/protocol';
+import type { ApiMethod, Fault, Input, Output } from '@rolecall/protocol';
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type LinkState, link } from './link.ts';
 
@@ -22,11 +22,15 @@ export function useLink(): LinkState {
  * Calls a read-only API method. Refetches when the input changes, after a reconnect, and every `everyMs` while the tab
  * is visible. Without an input, it makes no call.
  */
-export function useApiQuery<V extends Verb>(verb: V, input: Input<V> | undefined, everyMs?: number): Answer<Output<V>> {
+export function useApiQuery<V extends ApiMethod>(
+  method: V,
+  input: Input<V> | undefined,
+  everyMs?: number,
+): Answer<Output<V>> {
   const [answer, setAnswer] = useState<Omit<Answer<Output<V>>, 'again'>>({});
   const [refreshCount, setRefreshCount] = useState(0);
   const { is } = useLink();
-  const key = JSON.stringify([verb, input]);
+  const key = JSON.stringify([method, input]);
   const currentKey = useRef(key);
   const isNew = currentKey.current !== key;
   if (isNew) {
@@ -40,7 +44,7 @@ export function useApiQuery<V extends Verb>(verb: V, input: Input<V> | undefined
     let timer: ReturnType<typeof setTimeout> | undefined;
     const fetchData = async (): Promise<void> => {
       try {
-        const data = await link.call(verb, input, { repeats: true });
+        const data = await link.call(method, input, { repeats: true });
         if (!abort.signal.aborted) setAnswer({ data, at: Date.now() });
       } catch (error) {
         const { fault } = error as { readonly fault: Fault };
@@ -72,8 +76,8 @@ export interface Followed<S> {
  * Subscribes to a stream and folds its chunks into a state, which may be mutated in place. Renders at most once per
  * frame. `inputAfter` returns the input for resuming, so that a reconnect neither loses nor repeats chunks.
  */
-export function useStream<V extends Verb, S>(
-  verb: V,
+export function useStream<V extends ApiMethod, S>(
+  method: V,
   key: string,
   start: () => S,
   inputAfter: (state: S) => Input<V>,
@@ -93,7 +97,7 @@ export function useStream<V extends Verb, S>(
       });
     };
     const currentState = (): S => stream.current?.followed.state as S;
-    const stop = link.stream(verb, () => inputAfter(currentState()), {
+    const stop = link.stream(method, () => inputAfter(currentState()), {
       piece: (chunk) => update({ state: fold(currentState(), chunk) }),
       done: () => update({ isOver: true }),
       fault: (fault) => update({ fault, isOver: true }),
@@ -102,6 +106,6 @@ export function useStream<V extends Verb, S>(
       stop();
       cancelAnimationFrame(frame);
     };
-  }, [verb, key]);
+  }, [method, key]);
   return stream.current.followed;
 }

@@ -1,4 +1,4 @@
-import type { Fault, Input, Output, Verb } from '@rolecall/protocol';
+import type { ApiMethod, Fault, Input, Output } from '@rolecall/protocol';
 import { useState } from 'preact/hooks';
 import { type CallError, link } from '../link/link.ts';
 
@@ -7,15 +7,15 @@ export interface Act {
   readonly isBusy: boolean;
   readonly fault?: Fault | undefined;
   /** Calls an API method. Resolves to undefined if it fails. */
-  readonly call: <V extends Verb>(verb: V, input: Input<V>) => Promise<Output<V> | undefined>;
+  readonly call: <V extends ApiMethod>(method: V, input: Input<V>) => Promise<Output<V> | undefined>;
 }
 
 export function useApiAction(): Act {
   const [state, setState] = useState<Omit<Act, 'call'>>({ isBusy: false });
-  const call: Act['call'] = async (verb, input) => {
+  const call: Act['call'] = async (method, input) => {
     setState({ isBusy: true });
     try {
-      const result = await link.call(verb, input);
+      const result = await link.call(method, input);
       setState({ isBusy: false });
       return result;
     } catch (error) {

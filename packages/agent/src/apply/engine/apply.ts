@@ -15,7 +15,7 @@ export interface ApplyWork {
   readonly resources: readonly BoundResource[];
   /** The host used for batched reads. */
   readonly host: Host;
-  readonly owed: PendingRestartLedger;
+  readonly restartLedger: PendingRestartLedger;
   /** Index of the first unfinished resource. `changed` counts the changes before it. */
   readonly next: number;
   readonly changed: number;
@@ -53,7 +53,7 @@ interface Tally {
  * first failure.
  */
 export async function applyCatalog(work: ApplyWork, hooks: ApplyHooks): Promise<Applied> {
-  const { resources, host, owed, next } = work;
+  const { resources, host, restartLedger, next } = work;
   const tally: Tally = { reached: next, changed: work.changed, failed: work.failed ?? 0, fault: work.fault };
   const checks = new DeferredChecks((change, outcome, durationMs, fault) => {
     if (outcome !== 'ok') tally[outcome]++;
@@ -63,7 +63,7 @@ export async function applyCatalog(work: ApplyWork, hooks: ApplyHooks): Promise<
   const context: ApplyContext = {
     reader: new BatchReader(resources, host, work.seen),
     listeners: listenersOf(resources),
-    owed,
+    restartLedger,
     hooks: { ...hooks, settled: checks.report },
   };
   const initialPhase = (bound: BoundResource): Phase => work.begun.get(bound.index) ?? { at: 'accepted' };

@@ -32,7 +32,7 @@ export class BatchWrite {
   static async of(intended: readonly PendingWrite[], context: ApplyContext): Promise<BatchWrite> {
     const started = performance.now();
     const restarts = new Map(
-      intended.map((item) => [item, new WriteRestarts(item.bound, context.listeners, context.owed)] as const),
+      intended.map((item) => [item, new WriteRestarts(item.bound, context.listeners, context.restartLedger)] as const),
     );
     for (const [{ change }, restart] of restarts) await restart.expect(change);
     const refusal = await context.hooks.beforeWrite(intended);

@@ -73,7 +73,7 @@ test('only written resources cause a pending restart', async () => {
   const life = new AgentLifetime();
   life.memory.failing.set('b', 'after').set('c', 'ignored');
   await life.apply([pack('a'), pack('b'), pack('c'), service('db', 'pack:a', 'pack:b', 'pack:c')]);
-  expect(life.memory.owedTo.get('db')?.map(({ because }) => because)).toEqual(['pack:a', 'pack:b']);
+  expect(life.memory.restartsByService.get('db')?.map(({ because }) => because)).toEqual(['pack:a', 'pack:b']);
 });
 
 const names = ['a', 'b', 'c', 'd', 'e', 'f'];
@@ -102,7 +102,7 @@ test('converges, reports each resource once and loses no restart, wherever the a
         const outdated = names.filter((name) => !upToDate.includes(name));
         const expected = [...outdated, ...(outdated.length > 0 ? ['db'] : [])].map((name) => `changed ${name}`);
         expect(life.reported).toEqual(expected);
-        expect(life.memory.owedTo.get('db') ?? []).toEqual([]);
+        expect(life.memory.restartsByService.get('db') ?? []).toEqual([]);
         if (applied !== undefined) {
           const { ok, changed } = applied.counts;
           expect([ok, changed]).toEqual([resources.length - expected.length, expected.length]);
@@ -135,8 +135,8 @@ test('after any failure, reports are accurate and every written resource has a p
         expect(changes.map(({ key }) => key)).toEqual([...names, 'db']);
         for (const name of changed) if (name !== 'db') expect(life.memory.settings.get(name)).toBe('on');
         if (applied?.outcome !== 'failed') return;
-        const owed = life.memory.owedTo.get('db')?.map(({ because }) => because.split(':')[1]) ?? [];
-        for (const name of life.memory.settings.keys()) expect(owed).toContain(name);
+        const pending = life.memory.restartsByService.get('db')?.map(({ because }) => because.split(':')[1]) ?? [];
+        for (const name of life.memory.settings.keys()) expect(pending).toContain(name);
       },
     ),
     { numRuns: 300 },

@@ -76,10 +76,11 @@ async function readBatch(
 async function finish(
   { bound, end }: { readonly bound: BoundResource; readonly end: FinalPhase },
   before: readonly FinalPhase[],
-  { listeners, owed, hooks }: ApplyContext,
+  { listeners, restartLedger, hooks }: ApplyContext,
 ): Promise<FinalPhase | undefined> {
   if (before.some(({ at }) => at === 'failed')) return undefined;
-  if (end.at === 'done' && end.outcome === 'changed') await new WriteRestarts(bound, listeners, owed).confirm();
+  if (end.at === 'done' && end.outcome === 'changed')
+    await new WriteRestarts(bound, listeners, restartLedger).confirm();
   report(end, 0, hooks);
   return end;
 }

@@ -1,5 +1,6 @@
 import type { CatalogResource, Change } from '@rolecall/protocol';
 import type { Host } from '@rolecall/resources';
+import { pendingRestarts } from '@rolecall/resources/pending-restarts';
 import fc from 'fast-check';
 import { bindTo, MemoryHost, resource } from '../../testing/memory.ts';
 import { planned } from '../../testing/planned.ts';
@@ -27,7 +28,7 @@ async function apply(
     {
       resources: bindTo(memory, resources, from.hide),
       host: memory.host,
-      owed: memory,
+      restartLedger: memory,
       next,
       changed,
       begun: phases,
@@ -194,7 +195,7 @@ test('a failure before the write leaves no pending restart', async () => {
   const memory = new MemoryHost();
   memory.failing.set('conf', 'before');
   await apply(memory, [setting('conf'), service('db', 'setting:conf')]);
-  expect(await memory.host.owed('db')).toEqual([]);
+  expect(await pendingRestarts(memory.host, 'db')).toEqual([]);
 });
 
 test('a write that has no effect fails with the actual and desired values', async () => {

@@ -53,7 +53,7 @@ test('writes at most four resources concurrently and reports them in catalog ord
     },
   }));
   await applyCatalog(
-    { resources: bounds, host: memory.host, owed: memory, next: 0, changed: 0, begun: new Map() },
+    { resources: bounds, host: memory.host, restartLedger: memory, next: 0, changed: 0, begun: new Map() },
     { beforeWrite: async () => undefined, settled: ({ key }) => void reported.push(key), isCancelled: () => false },
   );
   expect(peak).toBe(4);
@@ -72,7 +72,7 @@ test("a failure doesn't stop the rest of its group, only the resources after it"
   expect(applied).toMatchObject({ outcome: 'failed', counts: { ok: 0, changed: 2, failed: 2, skipped: 2 } });
   expect(applied?.fault?.message).toBe('a is broken');
   // The first was never written, so only the second has a pending restart.
-  expect(life.memory.owedTo.get('db')?.map(({ because }) => because)).toEqual(['pack:b']);
+  expect(life.memory.restartsByService.get('db')?.map(({ because }) => because)).toEqual(['pack:b']);
 });
 
 test('fails the whole group if the write is refused', async () => {
@@ -83,7 +83,7 @@ test('fails the whole group if the write is refused', async () => {
     {
       resources: bindTo(memory, group(setting('a'), setting('b'))),
       host: memory.host,
-      owed: memory,
+      restartLedger: memory,
       next: 0,
       changed: 0,
       begun: new Map(),

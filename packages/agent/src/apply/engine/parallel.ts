@@ -34,12 +34,12 @@ export async function settleGroup(
   initialPhase: (bound: BoundResource) => Phase,
   context: ApplyContext,
 ): Promise<readonly FinalPhase[]> {
-  const { reader, listeners, owed, hooks } = context;
+  const { reader, listeners, restartLedger, hooks } = context;
   await reader.prepare(group);
   const read = new Map<BoundResource, FinalPhase | Member>();
   for (const bound of group) {
     const found = await readMember(bound, initialPhase(bound), context);
-    const around = new WriteRestarts(bound, listeners, owed);
+    const around = new WriteRestarts(bound, listeners, restartLedger);
     read.set(bound, found.at === 'writing' ? { bound, ...found, begun: wasBegun(initialPhase(bound)), around } : found);
   }
   const members = [...read.values()].filter((entry) => 'around' in entry);
@@ -99,10 +99,10 @@ async function finishMember(
   bound: BoundResource,
   read: FinalPhase | Member | undefined,
   written: Written | undefined,
-  { listeners, owed, hooks }: ApplyContext,
+  { listeners, restartLedger, hooks }: ApplyContext,
 ): Promise<FinalPhase> {
   const { end, tookMs } = written ?? { end: read as FinalPhase, tookMs: 0 };
-  const around = new WriteRestarts(bound, listeners, owed);
+  const around = new WriteRestarts(bound, listeners, restartLedger);
   if (end.at === 'done') {
     if (end.outcome === 'changed') await around.confirm();
   } else if (read !== undefined && 'around' in read && (await isUntouched(read))) {

@@ -1,7 +1,7 @@
 import type { Change, Fault, Warning } from '@rolecall/protocol';
 import { limitWarnings, MAX_WARNINGS } from '@rolecall/protocol/limit-warnings';
 import { onlyMarksManual } from '@rolecall/protocol/package-transaction';
-import type { DeclaredFolder, Host, Observed, Owed } from '@rolecall/resources';
+import type { DeclaredFolder, Host, Observed, PendingRestart } from '@rolecall/resources';
 import { advance, isRoutine, isVerifiable, type Phase, readOne } from './advance.ts';
 import { affectedBy } from './affected.ts';
 import { BatchReader } from './batch-reader.ts';
@@ -33,8 +33,8 @@ export async function planCatalog(
   host: Host,
   onChange: OnPlannedChange,
 ): Promise<Planned> {
-  const wouldOwe = new Map<string, Owed[]>();
-  const planHost = readOnlyHost(host, (service) => wouldOwe.get(service) ?? []);
+  const plannedRestarts = new Map<string, PendingRestart[]>();
+  const planHost = readOnlyHost(host, (service) => plannedRestarts.get(service) ?? []);
   const bounds = resources.map((bound) => ({ ...bound, host: planHost }));
   const listeners = listenersOf(bounds);
   const reader = new BatchReader(
@@ -73,7 +73,10 @@ export async function planCatalog(
       );
     }
     for (const { service, action } of listeners.get(idOf(bound)) ?? []) {
-      wouldOwe.set(service, [...(wouldOwe.get(service) ?? []), { action, because: idOf(bound), isPlanned: true }]);
+      plannedRestarts.set(service, [
+        ...(plannedRestarts.get(service) ?? []),
+        { action, because: idOf(bound), isPlanned: true },
+      ]);
     }
   }
   return { okCount, warnings: limitWarnings([...(await pathChecks.warnings()), ...affected, ...warnings]), fault };

@@ -1,4 +1,5 @@
-import type { Host, Owed } from '@rolecall/resources';
+import type { Host, PendingRestart } from '@rolecall/resources';
+import { pendingRestarts } from '@rolecall/resources/pending-restarts';
 
 /** Memoizes a query so that it runs at most once per plan. */
 function once<T>(query: () => Promise<T>): () => Promise<T> {
@@ -10,10 +11,10 @@ function once<T>(query: () => Promise<T>): () => Promise<T> {
 }
 
 /**
- * Returns a read-only view of a host, for planning. `wouldOwe` adds simulated pending restarts to a service's real
+ * Returns a read-only view of a host, for planning. `plannedRestarts` adds simulated pending restarts to a service's real
  * ones.
  */
-export function readOnlyHost(host: Host, wouldOwe: (service: string) => readonly Owed[]): Host {
+export function readOnlyHost(host: Host, plannedRestarts: (service: string) => readonly PendingRestart[]): Host {
   return {
     stat: (path) => host.stat(path),
     list: (path) => host.list(path),
@@ -28,7 +29,7 @@ export function readOnlyHost(host: Host, wouldOwe: (service: string) => readonly
     ...(host.presented === undefined ? {} : { presented: host.presented }),
     ...(host.link === undefined ? {} : { link: { ...host.link, reconnect: refuse } }),
     packageScope: host.packageScope,
-    owed: async (service) => [...(await host.owed(service)), ...wouldOwe(service)],
+    owed: async (service) => [...(await pendingRestarts(host, service)), ...plannedRestarts(service)],
     writeFile: refuse,
     writeFiles: refuse,
     makeDirectory: refuse,

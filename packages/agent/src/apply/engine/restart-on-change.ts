@@ -1,13 +1,13 @@
 import type { Change } from '@rolecall/protocol';
 import { onlyMarksManual } from '@rolecall/protocol/package-transaction';
-import type { Owed } from '@rolecall/resources';
+import type { PendingRestart } from '@rolecall/resources';
 import type { PendingRestartLedger } from '../../host/contract.ts';
 import { type BoundResource, idOf } from './bound.ts';
 
 /** A service or command that is triggered when a resource changes. */
 export interface Listener {
   readonly service: string;
-  readonly action: Owed['action'];
+  readonly action: PendingRestart['action'];
 }
 
 /** Listeners, keyed by the id of the resource they watch. */

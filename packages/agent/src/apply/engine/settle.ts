@@ -31,13 +31,13 @@ export interface ApplyHooks {
 export interface ApplyContext {
   readonly reader: BatchReader;
   readonly listeners: Listeners;
-  readonly owed: PendingRestartLedger;
+  readonly restartLedger: PendingRestartLedger;
   readonly hooks: ApplyHooks;
 }
 
 /** Advances one resource to a terminal phase. */
 export async function settle(bound: BoundResource, initialPhase: Phase, context: ApplyContext): Promise<FinalPhase> {
-  const restarts = new WriteRestarts(bound, context.listeners, context.owed);
+  const restarts = new WriteRestarts(bound, context.listeners, context.restartLedger);
   const started = performance.now();
   let phase = initialPhase;
   let intended: PendingWrite | undefined;

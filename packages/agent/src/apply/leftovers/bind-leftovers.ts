@@ -1,6 +1,6 @@
 import type { CatalogResource, Sha256 } from '@rolecall/protocol';
 import { resourceId } from '@rolecall/protocol/id-parts';
-import type { AnyProvider, Owed } from '@rolecall/resources';
+import type { AnyProvider, PendingRestart } from '@rolecall/resources';
 import type { FromCatalog, Leftover } from '../../state/ledger/instance-history.ts';
 import type { DeclarationRef } from '../../state/ledger/ledger.ts';
 import { workId } from '../../state/work.ts';
@@ -167,7 +167,7 @@ const isSame =
   ({ kind, key }: CatalogResource): boolean =>
     resourceId(kind, key) === idOf(bound);
 
-const listeningTo = (provider: AnyProvider, owed: readonly Owed[]): AnyProvider => ({
+const listeningTo = (provider: AnyProvider, pending: readonly PendingRestart[]): AnyProvider => ({
   ...provider,
-  listensTo: () => owed,
+  listensTo: () => pending,
 });

@@ -1,4 +1,5 @@
 import { kinds } from '@rolecall/resources';
+import { pendingRestarts } from '@rolecall/resources/pending-restarts';
 import { AptSandbox } from '../../testing/apt-sandbox.ts';
 import {
   applyPackages,
@@ -109,7 +110,7 @@ test('a declared dependency is marked as manually installed, without a restart o
     {
       ...pkg('lib').provider,
       want: () => ({ owed: [] }),
-      read: async (host) => [{ is: 'present', state: { owed: await host.owed('app') } }],
+      read: async (host) => [{ is: 'present', state: { owed: await pendingRestarts(host, 'app') } }],
       listensTo: () => [{ action: 'restart', because: 'package:lib' }],
     },
   );

@@ -50,10 +50,10 @@ function hostWith(certificate = signed(shared, key, undefined)) {
     host,
     certifiedBy: (certify) => Object.assign(host, { certify }),
     providers: { ...providers, service: service as never },
-    owed: {
+    restartLedger: {
       expect: async (name, action, because) => {
         log.push(`expect ${name} ${action}`);
-        host.owe(name, { action, because });
+        host.addPendingRestart(name, { action, because });
       },
       confirm: async (name) => void log.push(`confirm ${name}`),
       withdraw: async () => {},

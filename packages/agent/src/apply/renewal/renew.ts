@@ -10,6 +10,7 @@ import {
   type WrongPort,
   wrongPorts,
 } from '@rolecall/resources/certificate';
+import { pendingRestarts } from '@rolecall/resources/pending-restarts';
 import type { PendingRestartLedger } from '../../host/contract.ts';
 import { blankedParams } from '../leftovers/bind-without-secrets.ts';
 import type { DeclaredCertificate } from './declared.ts';
@@ -22,7 +23,7 @@ export interface RenewalContext {
   /** Returns the same host with a different `certify` function. */
   readonly certifiedBy: (certify: NonNullable<Host['certify']>) => Host;
   readonly providers: Readonly<Record<string, AnyProvider>>;
-  readonly owed: PendingRestartLedger;
+  readonly restartLedger: PendingRestartLedger;
   /** Requests a certificate for a key. Returns undefined if the certificate is self-signed. */
   readonly ask: (
     of: { readonly instance: string; readonly path: string },
@@ -57,17 +58,17 @@ export const isDue = (params: CertificateParams, { certificate }: Pair, share: n
 
 /** Renews a certificate, reloads the services that support it, and leaves a restart pending for the others. */
 export async function renew(declared: DeclaredCertificate, pair: Pair, context: RenewalContext): Promise<void> {
-  const { owed, providers, ask } = context;
+  const { restartLedger, providers, ask } = context;
   const params = paramsOf(declared);
   const because = resourceId(declared.resource.kind, declared.resource.key);
   const signed = await ask({ instance: declared.instance, path: params.path }, pair.key);
-  for (const { service, action } of declared.listeners) await owed.expect(service.key, action, because);
+  for (const { service, action } of declared.listeners) await restartLedger.expect(service.key, action, because);
   // The signer is already decided: write either the certificate we received or a self-signed one.
   const host = context.certifiedBy(async () => signed ?? '');
   const { authority: _, ...rest } = params;
   const desired = signed === undefined ? rest : { ...rest, from: 'controller' };
   await providers.certificate?.write(host, [{ params: desired, found: { is: 'absent' } }]);
-  for (const { service } of declared.listeners) await owed.confirm(service.key, because);
+  for (const { service } of declared.listeners) await restartLedger.confirm(service.key, because);
   await reload(declared, context);
 }
 
@@ -75,8 +76,9 @@ export async function renew(declared: DeclaredCertificate, pair: Pair, context: 
 async function reload({ listeners }: DeclaredCertificate, { host, providers }: RenewalContext): Promise<void> {
   const provider = providers.service;
   for (const { action, service } of listeners) {
-    const owed = await host.owed(service.key);
-    if (provider === undefined || action !== 'reload' || owed.some((pending) => pending.action === 'restart')) continue;
+    const restarts = await pendingRestarts(host, service.key);
+    if (provider === undefined || action !== 'reload' || restarts.some((pending) => pending.action === 'restart'))
+      continue;
     const { enabled: _, running: __, ...params } = blankedParams(service) as JsonObject;
     const [found] = await provider.read(host, [params]);
     if (found?.is === 'present' && found.state.running === true) await provider.write(host, [{ params, found }]);

@@ -22,7 +22,7 @@ interface Note {
 }
 
 export interface RenewalsOptions {
-  readonly parts: Pick<WorkDeps, 'journal' | 'catalogs' | 'commands' | 'owed' | 'log'>;
+  readonly parts: Pick<WorkDeps, 'journal' | 'catalogs' | 'commands' | 'restartLedger' | 'log'>;
   readonly providers: RenewalContext['providers'];
   readonly hostFor: HostFor;
   readonly asking: ControllerEndpoint;
@@ -125,7 +125,7 @@ export class Renewals {
           host,
           certifiedBy: (certify) => ({ ...host, certify }),
           providers,
-          owed: parts.owed,
+          restartLedger: parts.restartLedger,
           ask: (of, key) => requestCertificateRenewal(asking, of, key),
         });
         this.#log('info', 'renewed a certificate', { path });

@@ -1,4 +1,4 @@
-import type { Command, Completed, Host, Owed } from '@rolecall/resources';
+import type { Command, Completed, Host, PendingRestart } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
 import type { Accounts } from '../../host/accounts.ts';
 import { effectsWith } from '../../host/host.ts';
@@ -33,7 +33,7 @@ export function directHost(accounts: Accounts): Host {
     query: async (argv, as) => (isSystemctl(argv) ? DONE : effects.query(argv, as)),
     unpack: () =>
       Promise.reject(new ResourceError('not_on_a_copy', 'artifacts are not downloaded during a simulation')),
-    owed: async (): Promise<readonly Owed[]> => [],
+    owed: async (): Promise<readonly PendingRestart[]> => [],
     settle: async () => {},
   };
 }

@@ -30,7 +30,7 @@ export async function tryCatalog({ resources, removed, hide, packs }: Simulation
   const work = {
     resources: scoped.resources,
     host: scoped.host,
-    owed: NO_PENDING_RESTARTS,
+    restartLedger: NO_PENDING_RESTARTS,
     next: 0,
     changed: 0,
     begun: new Map(),

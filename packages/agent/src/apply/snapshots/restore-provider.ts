@@ -1,5 +1,6 @@
 import type { AnyProvider, Host, Observed, Prior } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
+import { pendingRestarts } from '@rolecall/resources/pending-restarts';
 import { snapshotProperties } from './snapshot-properties.ts';
 
 /** A provider that supports undo. */
@@ -15,7 +16,7 @@ export const isUndoable = (provider: AnyProvider | undefined): provider is Undoa
  */
 export function restoreProvider(provider: Undoable, prior: Prior, key: string): AnyProvider {
   const { properties, texts } = snapshotProperties(prior);
-  const owed = provider.listensTo === undefined ? {} : { owed: [] };
+  const settled = provider.listensTo === undefined ? {} : { owed: [] };
   const observe = async (host: Host, params: unknown): Promise<Observed<object>> => {
     const problem = await provider.checkRestore?.(host, params, prior);
     if (problem !== undefined) {
@@ -28,7 +29,7 @@ export function restoreProvider(provider: Undoable, prior: Prior, key: string): 
     return { is: 'present', state: { ...now.properties, ...due, there: await exists(provider, host, params) } };
   };
   return {
-    want: () => ({ ...properties, ...owed }),
+    want: () => ({ ...properties, ...settled }),
     read: (host, desired) => Promise.all(desired.map((params) => observe(host, params))),
     async write(host, changes) {
       for (const { params } of changes) await provider.restore(host, params, prior);
@@ -64,4 +65,4 @@ async function exists(provider: AnyProvider, host: Host, params: unknown): Promi
 }
 
 const pendingFor = async (host: Host, key: string): Promise<readonly string[]> =>
-  (await host.owed(key)).map(({ action, because }) => `${action}: ${because}`).sort();
+  (await pendingRestarts(host, key)).map(({ action, because }) => `${action}: ${because}`).sort();

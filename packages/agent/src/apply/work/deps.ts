@@ -31,7 +31,7 @@ export interface WorkDeps {
   readonly activity?: ActivityReader | undefined;
   readonly binding: Binding;
   readonly commands: Commands;
-  readonly owed: PendingRestartLedger;
+  readonly restartLedger: PendingRestartLedger;
   /** The commands that ran for each resource, for inclusion in its report. */
   readonly ran?: Pick<RanCommands, 'take'> | undefined;
   /** Applies a catalog to a copy of this host. */

@@ -1,5 +1,6 @@
 import type { Fault, ReportOf } from '@rolecall/protocol';
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
+import { pendingRestarts } from '@rolecall/resources/pending-restarts';
 import type { ActivityReader } from '../../facts/activity/activity.ts';
 import type { PendingRestartLedger } from '../../host/contract.ts';
 import { activeOf } from '../../state/snapshot.ts';
@@ -12,7 +13,7 @@ export type Effects = Pick<ReportOf<'finished'>, 'fault' | 'sideEffects' | 'undo
 
 export interface EffectWatch {
   /** These two sample the host before their first call, so the sample precedes every write and pending restart. */
-  readonly owed: PendingRestartLedger;
+  readonly restartLedger: PendingRestartLedger;
   readonly beforeWrite: ApplyHooks['beforeWrite'];
   /** Undoes failed restarts, and then looks for side effects. A `fault` in the result replaces `failure`. */
   finish(failure: Fault | undefined): Promise<Effects>;
@@ -21,10 +22,10 @@ export interface EffectWatch {
 type Assignment = Pick<WrittenWork, 'work' | 'task' | 'resources' | 'host' | 'hide' | 'parts'>;
 
 async function recordBaseline({ work, resources, host, parts }: Assignment, reader: ActivityReader): Promise<void> {
-  const pendingRestarts: string[] = [];
+  const awaitingRestart: string[] = [];
   for (const { resource } of resources.filter(undoesFailedRestart))
-    if ((await host.owed(resource.key)).length > 0) pendingRestarts.push(resource.key);
-  const baseline = { activity: await reader.read(), pendingRestarts };
+    if ((await pendingRestarts(host, resource.key)).length > 0) awaitingRestart.push(resource.key);
+  const baseline = { activity: await reader.read(), pendingRestarts: awaitingRestart };
   parts.journal.append({ is: 'sampled', assignment: work.message.assignment, baseline });
   await parts.journal.sync();
 }
@@ -33,9 +34,9 @@ async function recordBaseline({ work, resources, host, parts }: Assignment, read
 export function watchEffects(assigned: Assignment, hooks: ApplyHooks): EffectWatch {
   const { work, resources, host, parts } = assigned;
   const { assignment, checks } = work.message;
-  const { journal, activity: reader, priors, owed } = parts;
+  const { journal, activity: reader, priors, restartLedger } = parts;
   if (checks === undefined || reader === undefined)
-    return { owed, beforeWrite: hooks.beforeWrite, finish: async () => ({}) };
+    return { restartLedger, beforeWrite: hooks.beforeWrite, finish: async () => ({}) };
   let sampled = work.effects && Promise.resolve();
   const sample = (): Promise<void> => {
     // A full disk refuses the write, and the journal's reserve is needed for that report.
@@ -44,10 +45,10 @@ export function watchEffects(assigned: Assignment, hooks: ApplyHooks): EffectWat
     return sampled;
   };
   return {
-    owed: {
-      expect: (...restart) => sample().then(() => owed.expect(...restart)),
-      confirm: (...restart) => owed.confirm(...restart),
-      withdraw: (...restart) => owed.withdraw(...restart),
+    restartLedger: {
+      expect: (...restart) => sample().then(() => restartLedger.expect(...restart)),
+      confirm: (...restart) => restartLedger.confirm(...restart),
+      withdraw: (...restart) => restartLedger.withdraw(...restart),
     },
     beforeWrite: (intended) => sample().then(() => hooks.beforeWrite(intended)),
     async finish(failure) {

@@ -63,7 +63,7 @@ export async function runAssignment(work: ActiveWork, given: WorkDeps, isStopped
   const isNew = createdByNewInstance(work, parts.journal.state.ledger);
   // Pass on `fault`, in case a previous agent hit a failure but stopped before it could send the final report.
   const applied = await applyCatalog(
-    { resources, host, owed: watch.owed, next, changed, failed, fault, begun, seen, isNew },
+    { resources, host, restartLedger: watch.restartLedger, next, changed, failed, fault, begun, seen, isNew },
     {
       ...hooks,
       beforeWrite: watch.beforeWrite,

@@ -171,7 +171,7 @@ async function undo({ services: indexes, fault }: Undoing, context: WrittenWork)
     const files = [...new Set(services.flatMap((service) => filesOf(service, snapshots, previous)))];
     const restorers = await bindUndo(files, pastOf(task, parts), { by: parts.binding, work: assignment, hide });
     await withOwnCommands(assignment, hide, parts, async (host) => {
-      await restoreFiles(host, restorers, resources, parts.owed);
+      await restoreFiles(host, restorers, resources, parts.restartLedger);
       undone.push(...files.map(({ resource: { kind, key } }) => resourceId(kind, key)));
       for (const service of services) await startAgain(host, service);
     });

@@ -95,7 +95,7 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
     title: 'Recipes',
     introduction: `Recipes are the procedures behind commands such as \`controller replace\`. See
 [Move and replace](../how-to/move-and-replace.md).`,
-    names: names('Recipes Recipe RecipeContext Leaving Exchange Members Cannot step Step statelessRecipes'),
+    names: names('Recipes Recipe RecipeContext Leaving Replacement Members Cannot step Step statelessRecipes'),
   },
   {
     title: 'Runbooks',

@@ -4,7 +4,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { Mutex } from '../../mutex.ts';
 import type { HostCa } from '../../pki/ca/host-ca.ts';
 import { describeRoute } from '../../pki/ca/identify.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { recordEnrollResponse, spendToken, storedEnrollResponse } from '../../store/access/tokens.ts';
 import { appliedOn } from '../../store/applied/applied.ts';
 import type { Audit } from '../../store/audit-log/audit.ts';
@@ -94,7 +94,7 @@ async function record(
     ...(relay === null ? [] : [bindHostToRelay(hostId, relay)]),
     setHostPolicy(host, token.policy),
     recordEnrollResponse(token.id, keyHash(request), JSON.stringify(response)),
-    recordDeed({ operator: `host ${host}`, verb: 'enrol', subject: `token ${token.id}, id ${hostId}` }),
+    recordAuditEntry({ operator: `host ${host}`, verb: 'enrol', subject: `token ${token.id}, id ${hostId}` }),
   );
   return response;
 }

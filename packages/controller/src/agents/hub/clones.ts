@@ -1,6 +1,6 @@
 import type { HostName } from '@rolecall/protocol';
 import { cloneProblem } from '@rolecall/protocol/clone-text';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { commit, type StoreWrite } from '../../store/core/commit.ts';
 import { forgetClones, recordClones } from '../../store/hosts/clones.ts';
 import type { HubOptions } from './options.ts';
@@ -44,7 +44,7 @@ export class Clones {
     this.#options.log.warn({ host, addresses }, cloneProblem(host, addresses));
     if (addresses.length === known?.length || addresses.length > MAX_ADDRESSES) return;
     const entry = { operator: `host ${host}`, verb: 'link.cloned', subject: addresses.join(', ') };
-    this.#store(recordClones(host, addresses), recordDeed(entry));
+    this.#store(recordClones(host, addresses), recordAuditEntry(entry));
   }
 
   forget(host: HostName): void {

@@ -7,7 +7,7 @@ import {
   REVISION_OF_SOURCES,
   type ToAgentOf,
 } from '@rolecall/protocol';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { markMismatch } from '../../store/applied/applied-state.ts';
 import { afterCommit, type StoreWrite } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
@@ -98,7 +98,7 @@ function resumeFrom(
   const from = (known?.epoch === hello.epoch ? known.seq : 0) + 1;
   const subject = `${hello.epoch} ${from} to ${settled}`;
   const lost: readonly StoreWrite[] =
-    settled > 0 ? [recordDeed({ operator: `host ${link.host}`, verb: 'reports.lost', subject })] : [];
+    settled > 0 ? [recordAuditEntry({ operator: `host ${link.host}`, verb: 'reports.lost', subject })] : [];
   return { mark, lost };
 }
 

@@ -11,7 +11,7 @@ import type { Logger } from 'pino';
 import type { Blobs } from '../../content/blobs/blobs.ts';
 import { Mutex } from '../../mutex.ts';
 import type { HostCa } from '../../pki/ca/host-ca.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { findPack, listPacks, nextListAt, recordPackList, setPackState } from '../../store/content/packs.ts';
 import { commit } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
@@ -100,7 +100,7 @@ export class Admission {
     await commit(
       database,
       setPackState(pack, state, operator),
-      recordDeed({ operator, verb, subject: `${kind} ${pack}` }),
+      recordAuditEntry({ operator, verb, subject: `${kind} ${pack}` }),
     );
     await this.#republish();
     return this.#row(pack);

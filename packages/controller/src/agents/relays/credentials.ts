@@ -4,7 +4,7 @@ import type { z } from 'zod';
 import type { HostCa } from '../../pki/ca/host-ca.ts';
 import { relayUri } from '../../pki/ca/issue.ts';
 import { pinOf, readPublicKey } from '../../pki/ca/key.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { commit } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
 import { claimRelay, listRelays, type StoredRelay } from '../../store/hosts/relays.ts';
@@ -28,7 +28,10 @@ export async function joinRelay({ database, hostCa }: Parts, body: unknown): Pro
   const [isClaimed] = await commit(database, claimRelay(hash, pinOf(key)));
   if (!isClaimed) throw new ControllerError('used_token', 'this token was already used or revoked');
   const { name, url } = relay;
-  await commit(database, recordDeed({ operator: `relay ${name}`, verb: 'relays.join', subject: `key ${pinOf(key)}` }));
+  await commit(
+    database,
+    recordAuditEntry({ operator: `relay ${name}`, verb: 'relays.join', subject: `key ${pinOf(key)}` }),
+  );
   return { name, url, certificate: (await hostCa.issueForRelay(relay, key)).pem };
 }
 

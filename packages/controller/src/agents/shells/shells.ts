@@ -14,7 +14,7 @@ import type { Caller } from '../../contract/handler.ts';
 import type { HubListener } from '../../contract/hub.ts';
 import type { Services } from '../../contract/services.ts';
 import { whyOffline } from '../../contract/why-offline.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { addCommand, endCommand } from '../../store/commands/commands.ts';
 import { addShell, addShellSize, openShells, sizesAfter } from '../../store/commands/shells.ts';
 import { afterCommit, commit, type StoreWrite } from '../../store/core/commit.ts';
@@ -76,7 +76,7 @@ export class Shells implements HubListener {
     const tty = size !== undefined;
     await commit(
       database,
-      recordDeed({ operator, verb: 'shell.open', subject }),
+      recordAuditEntry({ operator, verb: 'shell.open', subject }),
       addCommand({ id, host, operator, argv: redacted }),
       addShell(id, tty),
       ...(tty ? [addShellSize(id, 1, size)] : []),

@@ -3,7 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Caller, Handlers } from '../../contract/handler.ts';
 import { refuseDriftCheck, titleOfApproval } from '../../run/prepare/start.ts';
 import { approvalOf, askApproval, listApprovals, settleApproval } from '../../store/access/approvals.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { appliedStates } from '../../store/applied/applied-state.ts';
 import { commit } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
@@ -52,7 +52,7 @@ export class Approvals {
         ...{ plan, digest, site: created.site, hosts: hosts.count },
         ...{ operator, why: why ?? null, asked, ends: asked + REQUEST_TTL_MS },
       }),
-      recordDeed({ operator, verb: 'approvals.ask', subject: why === undefined ? title : `${title}: ${why}` }),
+      recordAuditEntry({ operator, verb: 'approvals.ask', subject: why === undefined ? title : `${title}: ${why}` }),
     );
     return this.#getApproval(plan);
   }
@@ -120,7 +120,7 @@ export class Approvals {
     await commit(
       this.#deps.database,
       settleApproval(plan, decision),
-      recordDeed({ operator: decision.settledBy, verb, subject }),
+      recordAuditEntry({ operator: decision.settledBy, verb, subject }),
     );
     return this.#getApproval(plan);
   }

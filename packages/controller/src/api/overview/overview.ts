@@ -29,7 +29,7 @@ interface Needs extends Pick<Services, 'seams'> {
   readonly database: Database;
   readonly hub: Pick<Hub, 'isLinked' | 'isDiskFull'>;
   readonly notes: Pick<CertificateNotes, 'of'>;
-  readonly verbs: Handlers<'sites.list' | 'approvals.list' | 'runs.waits'>;
+  readonly methods: Handlers<'sites.list' | 'approvals.list' | 'runs.waits'>;
   readonly progressOf: RunService['progressOf'];
 }
 
@@ -58,13 +58,13 @@ export class OverviewBuilder {
   }
 
   async #build(caller: Caller): Promise<Overview> {
-    const { database, hub, verbs } = this.#deps;
+    const { database, hub, methods } = this.#deps;
     const by = limitedBy(database, caller);
     const sees = async ({ run }: { readonly run: RunId }): Promise<boolean> =>
       by === undefined || (await seesRun(by, run));
     const hosts = hostsSeen(database).filter(({ host }) => by?.reach.has(host) ?? true);
     const away = hosts.filter(({ host }) => !hub.isLinked(host)).sort((a, b) => (b.since ?? 0) - (a.since ?? 0));
-    const all = await verbs['sites.list']({}, caller);
+    const all = await methods['sites.list']({}, caller);
     const sites = by === undefined ? all : await flatMapAsync(all, async (site) => (await siteSeenBy(by, site)) ?? []);
     const applied = sites.filter(({ drift }) => drift !== null);
     const withDrift = (...states: readonly string[]): SiteRow[] =>
@@ -74,7 +74,7 @@ export class OverviewBuilder {
       away: firstAndCount(away),
       runs: await this.#runs(caller, sees),
       approvals: await filterAsync(
-        await verbs['approvals.list']({ open: true, limit: MAX_ITEMS }, caller),
+        await methods['approvals.list']({ open: true, limit: MAX_ITEMS }, caller),
         async ({ plan }) => sees({ run: plan }),
       ),
       locks: firstAndCount(
@@ -96,11 +96,11 @@ export class OverviewBuilder {
   }
 
   async #runs(caller: Caller, sees: (run: RunRow) => Promise<boolean>): Promise<Overview['runs']> {
-    const { database, hub, verbs, progressOf } = this.#deps;
+    const { database, hub, methods, progressOf } = this.#deps;
     const open = (await filterAsync(await openRuns(database), sees)).toReversed();
     const first: OpenRun[] = [];
     for (const run of open.slice(0, MAX_ITEMS)) {
-      const waiting = run.mode === 'plan' ? [] : await verbs['runs.waits']({ run: run.run }, caller);
+      const waiting = run.mode === 'plan' ? [] : await methods['runs.waits']({ run: run.run }, caller);
       const waits = mainBlocker(waiting, (host) => !hub.isLinked(host)) ?? null;
       first.push({ run, ...(await progressOf(run.run)), waits });
     }

@@ -1,4 +1,5 @@
 import type {
+  ApiMethod,
   Change,
   Difference,
   Fault,
@@ -7,7 +8,6 @@ import type {
   RunEvent,
   Simulation,
   SiteDocument,
-  Verb,
 } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 
@@ -114,10 +114,14 @@ const inSite = (site: SiteDocument, mayRead: MayRead): SiteDocument =>
     ? site
     : { ...site, uses: site.uses.map((use) => ({ ...use, params: {} })) };
 
-type Filter<V extends Verb> = (output: Output<V>, mayRead: MayRead, input: { readonly host?: string }) => Output<V>;
+type Filter<V extends ApiMethod> = (
+  output: Output<V>,
+  mayRead: MayRead,
+  input: { readonly host?: string },
+) => Output<V>;
 
 /** For each method whose output can quote files, a filter that withholds their contents. Streams are filtered item by item. */
-export const CONTENT_FILTERS: { readonly [V in Verb]?: Filter<V> } = {
+export const CONTENT_FILTERS: { readonly [V in ApiMethod]?: Filter<V> } = {
   'runs.events': (stored, mayRead) => ({ ...stored, body: inEvent(stored.body, mayRead) }),
   'runs.summary': (summary, mayRead) => ({
     ...summary,

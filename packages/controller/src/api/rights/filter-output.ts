@@ -1,4 +1,4 @@
-import type { Grant, Output, Verb } from '@rolecall/protocol';
+import type { ApiMethod, Grant, Output } from '@rolecall/protocol';
 import { coversRunbook, coversSecret } from '@rolecall/protocol/grant-rights';
 import type { Rights } from '../../auth/operators/rights.ts';
 import { CONTENT_FILTERS } from './file-contents.ts';
@@ -6,7 +6,7 @@ import { CONTENT_FILTERS } from './file-contents.ts';
 type Filter = (output: never) => unknown;
 
 interface Call {
-  readonly method: Verb;
+  readonly method: ApiMethod;
   readonly input: unknown;
   readonly streams: boolean;
   /** The grants that allow the call. */

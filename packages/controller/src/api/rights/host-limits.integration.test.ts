@@ -17,7 +17,7 @@ beforeAll(async () => {
 afterAll(() => live.close());
 
 test('defines a host limit for every API method', () => {
-  expect(Object.keys(api).filter((verb) => !Object.hasOwn(HOST_LIMITS, verb))).toEqual([]);
+  expect(Object.keys(api).filter((method) => !Object.hasOwn(HOST_LIMITS, method))).toEqual([]);
 });
 
 interface HostSelector {
@@ -58,25 +58,25 @@ test('prevents a limited operator from seeing or changing other hosts', async ()
         });
       const token = await tokenFor([{ access: 'admin', where: grant.text }]);
       const within = HOSTS.filter((host, i) => grant.fits(host, tiers[i] ?? '')).sort();
-      const ask = async (verb: string, input: unknown) => {
-        const answer = await live.ask('POST', `/api/${verb}`, {
+      const ask = async (method: string, input: unknown) => {
+        const answer = await live.ask('POST', `/api/${method}`, {
           headers: { authorization: `Bearer ${token}` },
           body: JSON.stringify(input),
         });
         return answer.status === 200 ? namedIn(answer.text) : errorInResponse(answer).code;
       };
       // Read-only methods omit other hosts.
-      for (const [verb, input] of Object.entries(readOnlyCalls()))
-        expect([verb, await ask(verb, input)]).toEqual([verb, within]);
+      for (const [method, input] of Object.entries(readOnlyCalls()))
+        expect([method, await ask(method, input)]).toEqual([method, within]);
       for (const host of HOSTS) {
         const isWithin = within.includes(host);
         // Single-host methods are denied for other hosts. Their results for allowed hosts are tested elsewhere.
-        for (const [verb, input] of Object.entries(singleHostCalls(host)))
-          expect([verb, host, (await ask(verb, input)) !== 'not_allowed']).toEqual([verb, host, isWithin]);
+        for (const [method, input] of Object.entries(singleHostCalls(host)))
+          expect([method, host, (await ask(method, input)) !== 'not_allowed']).toEqual([method, host, isWithin]);
       }
       const all = await ask('command.run', { where: '*', argv: ['true'], tty: false, timeoutMs: 1_000 });
       expect(all).toEqual(within.length === HOSTS.length ? within : 'not_allowed');
-      for (const verb of FLEET_WIDE) expect([verb, await ask(verb, {})]).toEqual([verb, 'not_allowed']);
+      for (const method of FLEET_WIDE) expect([method, await ask(method, {})]).toEqual([method, 'not_allowed']);
     }),
     { numRuns: 12 },
   );

@@ -1,4 +1,4 @@
-import type { FollowedHosts, Input, Output, RunId, Verb } from '@rolecall/protocol';
+import type { ApiMethod, FollowedHosts, Input, Output, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { driftOnHosts } from '@rolecall/protocol/drift-summary';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
@@ -13,10 +13,10 @@ import { nextTurn, TURN_MS } from '../../time-slicing.ts';
 import { checkNotForeignBackup, visibleArtifactList, visibleArtifacts } from './artifact-limits.ts';
 import { onPlan, onRun, onShell } from './record-limits.ts';
 
-type Answer<V extends Verb> = ReturnType<Handler<V>>;
+type Answer<V extends ApiMethod> = ReturnType<Handler<V>>;
 
 /** Confines an API method to the hosts of the caller's grants. It either calls the handler or throws. */
-export type HostLimit<V extends Verb> = (
+export type HostLimit<V extends ApiMethod> = (
   input: Input<V>,
   ask: (input: Input<V>) => Answer<V>,
   by: Limited,
@@ -38,14 +38,14 @@ const fleetWide = (_: unknown, __: unknown, { operator }: Limited): never => {
 
 /** Requires access to the hosts returned by `hostsOf`. */
 const onHosts =
-  <V extends Verb>(hostsOf: (input: Input<V>, by: Limited) => readonly string[]): HostLimit<V> =>
+  <V extends ApiMethod>(hostsOf: (input: Input<V>, by: Limited) => readonly string[]): HostLimit<V> =>
   (input, next, caller) => {
     caller.reach.check(hostsOf(input, caller));
     return next(input);
   };
 
 /** Removes other hosts' data from the handler's output. */
-const filtered = <V extends Verb>(
+const filtered = <V extends ApiMethod>(
   filter: (answer: Output<V>, by: Limited) => Output<V> | Promise<Output<V>>,
 ): HostLimit<V> =>
   (async (input: Input<V>, next: (input: Input<V>) => unknown, caller: Limited) =>
@@ -94,7 +94,7 @@ const LABEL_CACHE_MS = 60_000;
 const MAX_RUNS_SCANNED = 1_000;
 
 /** The host limit of each API method. A method that is missing here is denied to limited operators. */
-export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
+export const HOST_LIMITS: { readonly [V in ApiMethod]?: HostLimit<V> } = {
   status: selfScoped,
   'web.ticket': unscoped,
   'hosts.list': selfScoped,
@@ -284,13 +284,12 @@ export const HOST_LIMITS: { readonly [V in Verb]?: HostLimit<V> } = {
  * Dispatches a call from an operator who is limited to some hosts.
  * @throws ControllerError `not_allowed`
  */
-export function withinReach(verb: Verb, input: unknown, next: (input: unknown) => unknown, caller: Limited): unknown {
-  const limit = (Object.hasOwn(HOST_LIMITS, verb) ? HOST_LIMITS[verb] : fleetWide) as
-    | typeof fleetWide
-    | HostLimit<never>;
-  return (limit as (input: unknown, next: (input: unknown) => unknown, caller: Limited) => unknown)(
-    input,
-    next,
-    caller,
-  );
+export function withinReach(
+  method: ApiMethod,
+  input: unknown,
+  next: (input: unknown) => unknown,
+  caller: Limited,
+): unknown {
+  const limit = Object.hasOwn(HOST_LIMITS, method) ? HOST_LIMITS[method] : fleetWide;
+  return (limit as (...args: unknown[]) => unknown)(input, next, caller);
 }

@@ -1,4 +1,4 @@
-import { type Input, partsOfInstance, type RecipeWish } from '@rolecall/protocol';
+import { type Input, partsOfInstance, type RecipeRequest } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { PlanDeps } from '../../plan/deps.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
@@ -9,12 +9,12 @@ import { appliedStates, sitesOnHosts } from '../../store/applied/applied-state.t
 /** Returns the request that plans a runbook, backup or drill from the applied version of its site. */
 export async function appliedRecipe(
   planning: PlanDeps,
-  wish: Pick<RecipeWish, 'recipe' | 'use' | 'given' | 'on'>,
+  recipeRequest: Pick<RecipeRequest, 'recipe' | 'use' | 'given' | 'on'>,
   site: string | undefined,
   operator: string,
 ): Promise<Input<'runs.start'>> {
   const { database } = planning.services;
-  const { use, on = [] } = wish;
+  const { use, on = [] } = recipeRequest;
   const members = [];
   for (const name of await sitesOnHosts(database)) {
     if (isOfDrill(name) || (site ?? name) !== name) continue;
@@ -36,6 +36,6 @@ export async function appliedRecipe(
   return {
     ...PLAN_DEFAULTS,
     bundle,
-    intent: { is: 'recipe', ...wish, host: null, to: null, ticket: null, former: 'none' },
+    intent: { is: 'recipe', ...recipeRequest, host: null, to: null, ticket: null, former: 'none' },
   };
 }

@@ -2,7 +2,7 @@ import type { InstanceId, LogChunk, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { filterAsync } from '../../async-arrays.ts';
 import { allScopes } from '../../auth/operators/rights.ts';
-import type { Handler, Handlers, RunVerb } from '../../contract/handler.ts';
+import type { Handler, Handlers, RunMethod } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
 import { scopesOfRecipe } from '../../plan/scope/version-scopes.ts';
 import { existing } from '../../run/prepare/start.ts';
@@ -12,7 +12,7 @@ import { RoundIndex } from '../../run/schedule/round-index.ts';
 import type { InstanceState } from '../../run/state/instance-state.ts';
 import { storedEvents } from '../../run/state/run-log.ts';
 import { RunSnapshots } from '../../run/state/snapshots.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { readOutput, type StoredChunk } from '../../store/commands/output.ts';
 import type { Database } from '../../store/core/database.ts';
 import { locksHeldByOthers } from '../../store/runs/locks.ts';
@@ -28,7 +28,7 @@ import { summaryHandlers } from './summary-handlers.ts';
 import { waitsIn } from './waits.ts';
 
 /** API handlers for sites and runs. */
-export function runHandlers(services: Services, runs: Runs): Handlers<RunVerb> {
+export function runHandlers(services: Services, runs: Runs): Handlers<RunMethod> {
   const { database } = services;
   const former = new RunSnapshots(database);
   const recipeUses = new RecipeUses(runs.planning);
@@ -67,7 +67,7 @@ export function runHandlers(services: Services, runs: Runs): Handlers<RunVerb> {
       if (log.expectedState.finished !== null) return { cancelling: false };
       await log.appendAll(
         [{ event: 'cancelling', operator }],
-        recordDeed({ operator, verb: 'runs.cancel', subject: run }),
+        recordAuditEntry({ operator, verb: 'runs.cancel', subject: run }),
       );
       return { cancelling: true };
     },

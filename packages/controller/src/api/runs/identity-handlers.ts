@@ -2,7 +2,7 @@ import type { Input } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import {
   allIdentities,
   forgetIdentity,
@@ -29,7 +29,7 @@ export const identityHandlers = ({ database, secrets }: Services): Handlers<'ide
     const change = input.as === 'restore' ? markIdentityForRestore : forgetIdentity;
     await commit(
       database,
-      recordDeed({ operator, verb: `identity.${input.as}`, subject }),
+      recordAuditEntry({ operator, verb: `identity.${input.as}`, subject }),
       ...found.map((identity) => change(identity)),
     );
     return { site, paths };

@@ -3,7 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { jobId } from '@rolecall/protocol/id-parts';
 import type { Handlers } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { type JobRecord, jobRecords, recordJobEnd } from '../../store/applied/jobs.ts';
 import { commit, decideWrites } from '../../store/core/commit.ts';
 import type { Reader } from '../../store/core/reader.ts';
@@ -28,7 +28,7 @@ export const jobHandlers = ({
     await commit(
       database,
       check,
-      recordDeed({ operator, verb: `jobs.${input.as}`, subject }),
+      recordAuditEntry({ operator, verb: `jobs.${input.as}`, subject }),
       recordJobEnd(record, input.as === 'done' ? 'succeeded' : 'failed'),
       dropKept(record.site, jobId(record.use, record.job)),
     );
@@ -61,7 +61,12 @@ export const jobHandlers = ({
       if (taken !== undefined) throw stillHeld(taken);
       return [];
     });
-    const [, released] = await commit(database, checkAgain, breakLock(name, held?.site ?? ''), recordDeed(auditEntry));
+    const [, released] = await commit(
+      database,
+      checkAgain,
+      breakLock(name, held?.site ?? ''),
+      recordAuditEntry(auditEntry),
+    );
     return { released };
   },
 });

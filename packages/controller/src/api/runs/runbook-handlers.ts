@@ -4,7 +4,7 @@ import type { Handler, Handlers } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
 import { existing, hostsOf } from '../../run/prepare/start.ts';
 import type { Runs } from '../../run/runs.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { createdOf } from '../../store/runs/runs.ts';
 import { appliedRecipe } from './applied-recipe.ts';
 
@@ -43,7 +43,7 @@ export const runbookHandlers = (
         { event: 'noted', about: titleOf(step), note: `confirmed by ${operator}` },
         { event: 'ended', instance: step, outcome: 'ok', fault: null },
       ],
-      recordDeed({ operator, verb: 'runbooks.confirm', subject: `${titleOf(step)} (run ${run})` }),
+      recordAuditEntry({ operator, verb: 'runbooks.confirm', subject: `${titleOf(step)} (run ${run})` }),
     );
     return {};
   },

@@ -42,12 +42,12 @@ const GRANTING: ReadonlySet<string> = new Set([
   ...DELEGATING,
 ]);
 
-function allowsMethod(grant: Grant, verb: string): boolean {
-  if (APPROVING.has(verb) && grant.approve === true) return true;
-  if (grant.approval === true && UNPLANNED.has(verb)) return false;
-  if (GRANTING.has(verb) && !coversEverything(grant)) return false;
-  const other = IMPLIED_BY[verb];
-  return listsMethod(grant, verb) || (other !== undefined && listsMethod(grant, other));
+function allowsMethod(grant: Grant, method: string): boolean {
+  if (APPROVING.has(method) && grant.approve === true) return true;
+  if (grant.approval === true && UNPLANNED.has(method)) return false;
+  if (GRANTING.has(method) && !coversEverything(grant)) return false;
+  const other = IMPLIED_BY[method];
+  return listsMethod(grant, method) || (other !== undefined && listsMethod(grant, other));
 }
 
 /** The subject of an access check. Without `grants`, it has `access` with no limits. */
@@ -64,20 +64,20 @@ interface Principal {
  */
 export function grantsFor(
   operator: Principal,
-  verb: string,
+  method: string,
   required: Access,
-  what = actionOf(verb),
+  what = actionOf(method),
 ): readonly Grant[] {
   const { name, access, grants = [{ access }] } = operator;
   const sufficient = grants.filter(
-    (grant) => includes(grant.access, required) || (APPROVING.has(verb) && grant.approve),
+    (grant) => includes(grant.access, required) || (APPROVING.has(method) && grant.approve),
   );
-  const found = sufficient.filter((grant) => allowsMethod(grant, authorizedAs(verb)));
+  const found = sufficient.filter((grant) => allowsMethod(grant, authorizedAs(method)));
   if (found.length > 0) return found;
-  if (APPROVING.has(verb)) throw mayNotApprove(name);
+  if (APPROVING.has(method)) throw mayNotApprove(name);
   if (sufficient.length === 0)
     throw new ControllerError('not_allowed', `${name} has ${access} access, but ${what} requires ${required}`);
-  throw new ControllerError('not_allowed', `${name} is not allowed to call ${authorizedAs(verb)}`, {
+  throw new ControllerError('not_allowed', `${name} is not allowed to call ${authorizedAs(method)}`, {
     hint: `permissions of ${name}: ${grantsText(grants)}`,
   });
 }

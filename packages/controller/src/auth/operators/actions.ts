@@ -9,4 +9,4 @@ const ACTIONS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Describes a call of an API method for an error message, for example "running a command". */
-export const actionOf = (verb: string): string => ACTIONS.get(verb) ?? `calling ${verb}`;
+export const actionOf = (method: string): string => ACTIONS.get(method) ?? `calling ${method}`;

@@ -22,7 +22,7 @@ const MAX_NAMES = 5;
 export function reachOf(
   database: Database,
   operator: string,
-  verb: string,
+  method: string,
   grants: readonly Grant[],
 ): Reach | undefined {
   const covers = fitsAny(grants);
@@ -37,7 +37,7 @@ export function reachOf(
     has,
     check: (hosts) => {
       const outside = [...new Set(hosts)].filter((host) => !has(host));
-      if (outside.length > 0) throw refusal(operator, verb, grants, outside);
+      if (outside.length > 0) throw refusal(operator, method, grants, outside);
     },
   };
 }
@@ -79,15 +79,15 @@ function documentOf(host: string, labels: Labels, path: string): Json {
 
 function refusal(
   operator: string,
-  verb: string,
+  method: string,
   grants: readonly Grant[],
   outside: readonly string[],
 ): ControllerError {
   const more = outside.length > MAX_NAMES ? ` and ${outside.length - MAX_NAMES} more` : '';
   const hosts = `${outside.slice(0, MAX_NAMES).join(', ')}${more}`;
   // Only plans and applies have --limit.
-  const advice = verb === 'runs.start' ? 'select only permitted hosts (in a site, with --limit); ' : '';
-  return new ControllerError('not_allowed', `${operator} has no permission for ${actionOf(verb)} on ${hosts}`, {
+  const advice = method === 'runs.start' ? 'select only permitted hosts (in a site, with --limit); ' : '';
+  return new ControllerError('not_allowed', `${operator} has no permission for ${actionOf(method)} on ${hosts}`, {
     hint: `${advice}permissions of ${operator}: ${grantsText(grants)}`,
   });
 }

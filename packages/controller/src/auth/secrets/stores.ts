@@ -2,7 +2,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { SecretStore } from '../../contract/integrations.ts';
 import type { ExternalSecrets } from '../../contract/services.ts';
 import { Mutex } from '../../mutex.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { readerOf } from './read-store.ts';
 import type { Secrets } from './secrets.ts';
 
@@ -33,7 +33,11 @@ export function externalSecrets(
     for (const [name, value] of values) {
       if (secrets.look(name, (current) => current === value)) continue;
       await secrets.set(name, value, (version) => [
-        recordDeed({ operator, verb: 'secrets.set', subject: `${name} (version ${version}, from ${store.type})` }),
+        recordAuditEntry({
+          operator,
+          verb: 'secrets.set',
+          subject: `${name} (version ${version}, from ${store.type})`,
+        }),
       ]);
     }
   }

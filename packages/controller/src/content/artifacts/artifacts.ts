@@ -3,7 +3,7 @@ import { artifactTitle } from '@rolecall/protocol/artifact-title';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { someAsync } from '../../async-arrays.ts';
 import { Mutex } from '../../mutex.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import {
   addArtifact,
   artifactOf,
@@ -171,7 +171,7 @@ export class Artifacts {
       removed = (await unusedArtifacts(reader, Date.now() - olderThanMs)).filter(({ sha256 }) => request.has(sha256));
       return removed.flatMap(({ sha256, name, version }): readonly StoreWrite[] => {
         const subject = `${artifactTitle({ name, version })} (${sha256})`;
-        return [recordDeed({ operator, verb: 'artifacts.prune', subject }), removeArtifact(sha256)];
+        return [recordAuditEntry({ operator, verb: 'artifacts.prune', subject }), removeArtifact(sha256)];
       });
     });
     await commit(database, removeUnused);
@@ -221,7 +221,7 @@ export class Artifacts {
       database,
       removeUpload(sha256),
       addArtifact({ sha256, name, version, size, added: Date.now(), operator }),
-      recordDeed({ operator, verb: 'artifacts.add', subject }),
+      recordAuditEntry({ operator, verb: 'artifacts.add', subject }),
     );
   }
 

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunId } from '@rolecall/protocol';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { listArtifacts, removeArtifact } from '../../store/content/artifacts.ts';
 import { commit, type StoreWrite } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
@@ -65,7 +65,7 @@ export async function settleAfterRestore(
     advanceTermAfterRestore(asOf),
     ...(await pauseWorkflows(database)),
     ...more,
-    recordDeed({ operator: 'admin', verb: 'data.restore', subject: source }),
+    recordAuditEntry({ operator: 'admin', verb: 'data.restore', subject: source }),
   );
   return ended;
 }

@@ -19,7 +19,7 @@ import { filterAsync, flatMapAsync } from '../../async-arrays.ts';
 import { PastApplies } from '../../plan/index.ts';
 import { beginDeployment } from '../../run/versions/begin.ts';
 import { askApproval } from '../../store/access/approvals.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { addCommand, endCommand } from '../../store/commands/commands.ts';
 import { readOutput, storeOutput } from '../../store/commands/output.ts';
 import { addShell, addShellSize } from '../../store/commands/shells.ts';
@@ -147,7 +147,7 @@ describe('runs', () => {
   test('a new store keeps runs for 90 days, and the audit log forever', async () => {
     await commit(
       database,
-      recordDeed({ operator: 'ann', verb: 'runs.start', subject: await addRun({ mode: 'plan' }) }),
+      recordAuditEntry({ operator: 'ann', verb: 'runs.start', subject: await addRun({ mode: 'plan' }) }),
     );
     clock.advanceDays(2);
     const recent = await addRun();

@@ -1,6 +1,6 @@
 import type { X509Certificate } from 'node:crypto';
 import type { HostId, HostName } from '@rolecall/protocol';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { commit } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
 import { findIdentity, generationOf, recordCertificateUse } from '../../store/hosts/certificates.ts';
@@ -64,7 +64,7 @@ export async function recordFirstUse(
 ): Promise<void> {
   const used = { serial: certificate.serialNumber.toLowerCase(), notAfter: certificate.validToDate.getTime() };
   const auditEntry = { operator: `host ${host}`, verb: 'certificate.renewed', subject: `serial ${used.serial}` };
-  await commit(database, recordCertificateUse(hostId, generation, used), recordDeed(auditEntry));
+  await commit(database, recordCertificateUse(hostId, generation, used), recordAuditEntry(auditEntry));
 }
 
 const refused = (reason: string): Identified => ({ ok: false, reason });

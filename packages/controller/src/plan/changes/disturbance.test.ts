@@ -10,7 +10,7 @@ const change = (kind: string, action: Change['action'], differences: Change['dif
   source: { file: 'site.ts', line: 1, column: 1 },
 });
 const started = [{ property: 'running', how: 'value', from: false, to: true } as const];
-const owed = (...from: string[]) => ({ property: 'owed', how: 'value', from, to: [] }) as const;
+const pending = (...from: string[]) => ({ property: 'owed', how: 'value', from, to: [] }) as const;
 
 describe('disturbanceOf', () => {
   test.each([
@@ -22,10 +22,14 @@ describe('disturbanceOf', () => {
       change('service', 'update', [{ property: 'enabled', how: 'value', from: false, to: true }]),
       'may stop',
     ],
-    ['a service that is only reloaded', change('service', 'update', [owed('reload: certificate:/x.crt')]), 'may stop'],
+    [
+      'a service that is only reloaded',
+      change('service', 'update', [pending('reload: certificate:/x.crt')]),
+      'may stop',
+    ],
     [
       'a service that is reloaded and restarted',
-      change('service', 'update', [owed('reload: certificate:/x.crt', 'restart: file:/x.conf')]),
+      change('service', 'update', [pending('reload: certificate:/x.crt', 'restart: file:/x.conf')]),
       'stops',
     ],
     ['a package that is upgraded', change('package', 'update'), 'stops'],

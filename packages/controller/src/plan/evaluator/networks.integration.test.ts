@@ -40,7 +40,7 @@ test('uses the private network internally and the public one externally, includi
     expect(settings).toContain(`WAKUNODE2_EXT_IP="203.0.113.${number}"\n`);
     expect(settings).toContain(`WAKUNODE2_METRICS_SERVER_ADDRESS="10.20.0.${number}"\n`);
   }
-  const wish = {
+  const request = {
     recipe: 'move',
     use: 'waku',
     host: 'node-1',
@@ -49,7 +49,7 @@ test('uses the private network internally and the public one externally, includi
     former: 'none',
     ticket: 'move-1',
   };
-  const move = { call: 'recipe', ...context, wish } as unknown as EvaluatorCallOf<'recipe'>;
+  const move = { call: 'recipe', ...context, wish: request } as unknown as EvaluatorCallOf<'recipe'>;
   const { steps } = await site.ask(move);
   expect(steps).toContainEqual(expect.objectContaining({ does: 'apply', hosts: ['node-3'], becomes: 'node-1' }));
 });

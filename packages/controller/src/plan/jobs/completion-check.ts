@@ -40,5 +40,5 @@ export async function judgeDone(
   const input = { ...context, answer };
   return step === undefined
     ? evaluator.ask({ call: 'judgeJob', ...input, host, job: job.name })
-    : evaluator.ask({ call: 'judgeStep', ...input, wish: step.wish, step: job.name });
+    : evaluator.ask({ call: 'judgeStep', ...input, wish: step.request, step: job.name });
 }

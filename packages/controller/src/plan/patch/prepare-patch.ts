@@ -34,7 +34,7 @@ const SOURCE: Source = { file: 'controller patch', line: 1, column: 1 };
 const NEEDS_REBOOT = readFileSync(new URL('./needs-reboot.sh', import.meta.url), 'utf8');
 
 export interface PatchRequest {
-  readonly wish: PatchOptions;
+  readonly patch: PatchOptions;
   readonly limit: string | null;
   readonly isAway?: (host: HostName) => boolean;
 }
@@ -44,7 +44,7 @@ export interface PatchRequest {
  * cluster are patched one at a time.
  * @throws ControllerError if no site has been applied, or an applied site cannot be evaluated
  */
-export async function preparePatch(deps: PlanDeps, { wish, limit, isAway }: PatchRequest): Promise<Prepared> {
+export async function preparePatch(deps: PlanDeps, { patch, limit, isAway }: PatchRequest): Promise<Prepared> {
   const { services } = deps;
   const hosts = await services.selectHosts(limit ?? '*');
   const bundle = (await allApplied(deps)).find((state) => state.bundle !== null)?.bundle;
@@ -60,11 +60,11 @@ export async function preparePatch(deps: PlanDeps, { wish, limit, isAway }: Patc
   const found = await evaluateInstancesOn(deps, hosts, isAway ? { isAway } : {});
   const carried = Map.groupBy(found.carried, ({ one }) => one.host);
   const applied = Map.groupBy(found.applied, ({ instance }) => partsOfInstance(instance).host);
-  const report = wish.cve === undefined ? undefined : await findVulnerabilities(services.database, hosts, wish.cve);
+  const report = patch.cve === undefined ? undefined : await findVulnerabilities(services.database, hosts, patch.cve);
   const exposures = report && exposuresIn(report);
   const turns = turnsOf(found.carried.filter(isMember).map(membershipOf));
   const instances = await mapWithConcurrency(hosts, async (host) =>
-    nodeOf(deps, wish, host, {
+    nodeOf(deps, patch, host, {
       carries: carried.get(host) ?? [],
       after: turns.get(host) ?? [],
       pinned: [
@@ -72,7 +72,7 @@ export async function preparePatch(deps: PlanDeps, { wish, limit, isAway }: Patc
         ...(carried.get(host) ?? []).flatMap(patchHoldsOf).flatMap(({ packages }) => packages),
       ],
       unknown: found.unknown.get(host),
-      fix: wish.cve === undefined ? undefined : cveFixOf(wish.cve, exposures?.get(host)),
+      fix: patch.cve === undefined ? undefined : cveFixOf(patch.cve, exposures?.get(host)),
     }),
   );
   // A run requires a site and an evaluator. This site is a placeholder and is never sent to a host.
@@ -105,7 +105,7 @@ const membershipOf = ({ of, one }: Carried) => ({
 
 async function nodeOf(
   { services }: PlanDeps,
-  wish: PatchOptions,
+  patch: PatchOptions,
   host: HostName,
   { carries, after, pinned, fix, unknown = fix?.fault }: HostState,
 ): Promise<PreparedInstance> {
@@ -132,7 +132,7 @@ async function nodeOf(
   const revision = services.hub.revisionOf(host);
   if (revision !== undefined && revision < REVISION_OF_UPDATES)
     return { ...common, catalog: null, secrets: [], outcome: 'failed', why: agentTooOld(host) };
-  const stored = await storeCatalog(services, { host, instance }, patchResources(wish, pinned, fix));
+  const stored = await storeCatalog(services, { host, instance }, patchResources(patch, pinned, fix));
   return { ...common, ...stored, outcome: null, why: null };
 }
 

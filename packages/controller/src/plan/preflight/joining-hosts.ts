@@ -1,4 +1,4 @@
-import type { HostName, PreflightCode, PreflightFinding, RecipeWish } from '@rolecall/protocol';
+import type { HostName, PreflightCode, PreflightFinding, RecipeRequest } from '@rolecall/protocol';
 import type { PlanDeps, Prepared } from '../index.ts';
 import { departingHostOf, withMembers } from '../recipe/affected-hosts.ts';
 import { realSiteName } from '../recipe/drill.ts';
@@ -31,7 +31,7 @@ export const joiningHostsOf = ({
   host,
   to,
   on = [],
-}: Pick<RecipeWish, 'recipe' | 'host' | 'to' | 'on'>): readonly HostName[] => {
+}: Pick<RecipeRequest, 'recipe' | 'host' | 'to' | 'on'>): readonly HostName[] => {
   if (recipe === 'drill') return [...new Set(on)];
   const joining = to ?? (recipe === 'replace' ? host : null);
   return joining === null ? [] : [joining];
@@ -44,20 +44,20 @@ export const joiningHostsOf = ({
 export async function preflightJoiningHosts(
   { services }: PlanDeps,
   { site, graph, evaluator }: Prepared,
-  wish: RecipeWish,
+  request: RecipeRequest,
 ): Promise<readonly PreflightFinding[]> {
-  const joining = joiningHostsOf(wish);
+  const joining = joiningHostsOf(request);
   if (joining.length === 0) return [];
-  const leaving = departingHostOf(wish);
-  const members = (graph.hosts.get(wish.use) ?? []).filter((host) => host !== leaving);
-  const after = withMembers(site, wish.use, members);
+  const leaving = departingHostOf(request);
+  const members = (graph.hosts.get(request.use) ?? []).filter((host) => host !== leaving);
+  const after = withMembers(site, request.use, members);
   const stored = await measureStored(services, { ...after, name: realSiteName(after.name) });
   const all = await subjectFrom(evaluator, after, stored);
   // A lost machine no longer uses its server's capacity, and its replacement may take over its address.
-  const rest = wish.recipe === 'replace' && leaving !== null ? withoutUnused(all, leaving) : all;
-  const subject = { ...rest, about: { hosts: joining, use: wish.use } };
+  const rest = request.recipe === 'replace' && leaving !== null ? withoutUnused(all, leaving) : all;
+  const subject = { ...rest, about: { hosts: joining, use: request.use } };
   const findings = await findingsAbout({ ...subject, measured: await measureLive(services, subject) }, joining);
-  return findings.filter(wish.recipe === 'drill' ? appliesToDrill(joining) : isNotCheckedByRecipe);
+  return findings.filter(request.recipe === 'drill' ? appliesToDrill(joining) : isNotCheckedByRecipe);
 }
 
 const isNotCheckedByRecipe = ({ code }: PreflightFinding): boolean => !CHECKED_BY_RECIPE.includes(code);

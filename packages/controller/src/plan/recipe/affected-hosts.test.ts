@@ -9,14 +9,14 @@ test('includes the departing host in everybody but not in afterwards, whether or
   fc.assert(
     fc.property(some, some, anyHost, fc.option(anyHost), (listed, applied, host, to) => {
       fc.pre(host !== to);
-      const wish = { recipe: 'replace' as const, host, to };
-      const { everybody, afterwards } = affectedHostsOf(listed, applied, wish);
+      const request = { recipe: 'replace' as const, host, to };
+      const { everybody, afterwards } = affectedHostsOf(listed, applied, request);
       expect(everybody).toContain(host);
       expect(afterwards.includes(host)).toBe(to === null);
       if (to !== null) expect(afterwards).toContain(to);
       expect(everybody).toEqual([...new Set(everybody)].sort());
       const edited = [...listed.filter((name) => name !== host), ...(to === null ? [host] : [to])];
-      expect(affectedHostsOf(edited, applied, wish)).toEqual(affectedHostsOf(listed, applied, wish));
+      expect(affectedHostsOf(edited, applied, request)).toEqual(affectedHostsOf(listed, applied, request));
     }),
   );
 });

@@ -1,4 +1,4 @@
-import type { HostName, RecipeWish, SiteDocument, Source } from '@rolecall/protocol';
+import type { HostName, RecipeRequest, SiteDocument, Source } from '@rolecall/protocol';
 
 /** The hosts affected by a recipe. */
 export interface AffectedHosts {
@@ -8,10 +8,10 @@ export interface AffectedHosts {
   readonly afterwards: readonly HostName[];
 }
 
-type RecipeRequest = Pick<RecipeWish, 'recipe' | 'host' | 'to' | 'on'>;
+type RecipeTarget = Pick<RecipeRequest, 'recipe' | 'host' | 'to' | 'on'>;
 
 /** Returns the member that leaves the cluster, or null if none does (e.g. a member rebuilt on the same host). */
-export const departingHostOf = ({ recipe, host, to }: RecipeRequest): HostName | null =>
+export const departingHostOf = ({ recipe, host, to }: RecipeTarget): HostName | null =>
   recipe === 'decommission' || to !== null ? host : null;
 
 /**
@@ -22,20 +22,20 @@ export const departingHostOf = ({ recipe, host, to }: RecipeRequest): HostName |
 export function affectedHostsOf(
   listed: readonly HostName[],
   applied: readonly HostName[],
-  wish: RecipeRequest,
+  request: RecipeTarget,
 ): AffectedHosts {
-  if (wish.recipe === 'drill') {
-    const throwaway = [...new Set(wish.on)].sort();
+  if (request.recipe === 'drill') {
+    const throwaway = [...new Set(request.on)].sort();
     return { everybody: throwaway, afterwards: throwaway };
   }
-  if (wish.host === null) {
+  if (request.host === null) {
     // A backup covers all current members, even one that the site does not list yet.
-    const all = wish.recipe === 'backup' ? [...new Set([...listed, ...applied])].sort() : listed;
+    const all = request.recipe === 'backup' ? [...new Set([...listed, ...applied])].sort() : listed;
     return { everybody: all, afterwards: all };
   }
-  const named = [wish.host, ...(wish.to === null ? [] : [wish.to])];
+  const named = [request.host, ...(request.to === null ? [] : [request.to])];
   const everybody = [...new Set([...listed, ...applied, ...named])].sort();
-  const leaving = departingHostOf(wish);
+  const leaving = departingHostOf(request);
   return { everybody, afterwards: everybody.filter((host) => host !== leaving) };
 }
 

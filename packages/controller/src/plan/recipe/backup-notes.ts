@@ -1,4 +1,4 @@
-import { type RecipeWish, type RunEventOf, Sha256 } from '@rolecall/protocol';
+import { type RecipeRequest, type RunEventOf, Sha256 } from '@rolecall/protocol';
 import { artifactTitle } from '@rolecall/protocol/artifact-title';
 import { sizeText } from '@rolecall/protocol/byte-size';
 import { artifactOf, artifactsOfVersion, isIncompleteBackup } from '../../store/content/artifacts.ts';
@@ -10,7 +10,7 @@ import type { Database } from '../../store/core/database.ts';
  */
 export async function backupNotes(
   database: Database,
-  { recipe, use, given }: RecipeWish,
+  { recipe, use, given }: RecipeRequest,
 ): Promise<readonly RunEventOf<'noted'>[]> {
   const from = Sha256.safeParse(given.from).data;
   const backup = from && (recipe === 'restore' || recipe === 'drill') ? await artifactOf(database, from) : undefined;

@@ -2,7 +2,7 @@ import type {
   Declared,
   HostName,
   RecipeDocument,
-  RecipeWish,
+  RecipeRequest,
   SiteDocument,
   Source,
   StepDocumentOf,
@@ -21,7 +21,7 @@ const MAX_USE_LENGTH = 57;
  * Returns the site name that a recipe runs under. A drill gets its own name. Leases, cluster records, applied state,
  * frozen settings, outputs and jobs are all keyed by site name, so this isolates the drill from the real site.
  */
-export const siteOfRecipe = (site: string, { recipe, use }: Pick<RecipeWish, 'recipe' | 'use'>): string =>
+export const siteOfRecipe = (site: string, { recipe, use }: Pick<RecipeRequest, 'recipe' | 'use'>): string =>
   recipe === 'drill' ? `${site}${DRILL_MARKER}${use})` : site;
 
 /** Returns the real site name, stripping the drill suffix if there is one. */
@@ -43,14 +43,14 @@ export const drilledSite = (site: SiteDocument, use: UseName): SiteDocument => (
 });
 
 /** Whether this run only cleans up. A failed drill is never resumed. */
-export const isCleanupOnly = ({ recipe, former }: Pick<RecipeWish, 'recipe' | 'former'>): boolean =>
+export const isCleanupOnly = ({ recipe, former }: Pick<RecipeRequest, 'recipe' | 'former'>): boolean =>
   recipe === 'drill' && former !== 'none';
 
 /**
  * Adapts a role's recipe for a drill: it takes separate locks, and always ends by restoring each host to its original
  * state.
  */
-export function asDrill(document: RecipeDocument, wish: RecipeWish, source: Source): RecipeDocument {
+export function asDrill(document: RecipeDocument, request: RecipeRequest, source: Source): RecipeDocument {
   const cleanupStep = (host: HostName): StepDocumentOf<'remove'> => ({
     does: 'remove',
     title: `remove everything that was brought to ${host}, data included`,
@@ -60,10 +60,10 @@ export function asDrill(document: RecipeDocument, wish: RecipeWish, source: Sour
   });
   const note = 'this only cleans up an unfinished drill; run the same command again to start a new one';
   return {
-    steps: isCleanupOnly(wish) ? [] : document.steps,
-    finally: [...document.finally, ...[...new Set(wish.on)].map(cleanupStep)],
+    steps: isCleanupOnly(request) ? [] : document.steps,
+    finally: [...document.finally, ...[...new Set(request.on)].map(cleanupStep)],
     locks: document.locks.map((lock) => (lock.of === 'cluster' ? { ...lock, cluster: drillUse(lock.cluster) } : lock)),
-    notes: isCleanupOnly(wish) ? [note] : document.notes,
+    notes: isCleanupOnly(request) ? [note] : document.notes,
   };
 }
 
@@ -71,11 +71,11 @@ export function asDrill(document: RecipeDocument, wish: RecipeWish, source: Sour
  * Drops revoked hosts from a drill cleanup, so that it does not wait for them.
  * @throws ControllerError `not_enrolled` if no host remains
  */
-export function withoutRevokedHosts({ database }: Services, wish: RecipeWish): RecipeWish {
-  if (!isCleanupOnly(wish)) return wish;
-  const on = (wish.on ?? []).filter((host) => findHost(database, host)?.revoked === false);
-  if (on.length > 0) return { ...wish, on };
-  const lock = `cluster:${drillUse(wish.use)}:topology`;
+export function withoutRevokedHosts({ database }: Services, request: RecipeRequest): RecipeRequest {
+  if (!isCleanupOnly(request)) return request;
+  const on = (request.on ?? []).filter((host) => findHost(database, host)?.revoked === false);
+  if (on.length > 0) return { ...request, on };
+  const lock = `cluster:${drillUse(request.use)}:topology`;
   throw new ControllerError('not_enrolled', 'every host of the unfinished drill was revoked', {
     hint: `there is nothing to clean up; run: controller locks release ${lock}`,
   });

@@ -3,7 +3,7 @@ import {
   type HostName,
   partsOfInstance,
   type RecipeDocument,
-  type RecipeWish,
+  type RecipeRequest,
   type RunEventOf,
   type Sha256,
   type SiteDocument,
@@ -33,9 +33,9 @@ import { refuseOutdatedSite } from './outdated-site.ts';
 import { roleWithRecipe, validateRecipeRequest } from './refusals.ts';
 import { prepareSteps, type RecipeContext } from './steps.ts';
 
-export interface RecipeRequest {
+export interface RecipeInput {
   readonly bundle: Sha256;
-  readonly wish: RecipeWish;
+  readonly request: RecipeRequest;
   /** See `PrepareRequest`. */
   readonly recorded?: readonly RunEventOf<'decided'>[];
   readonly asked?: boolean;
@@ -47,36 +47,36 @@ export interface RecipeRequest {
  * changed.
  * @throws ControllerError if the request is rejected
  */
-export async function prepareRecipe(deps: PlanDeps, request: RecipeRequest): Promise<Prepared> {
+export async function prepareRecipe(deps: PlanDeps, input: RecipeInput): Promise<Prepared> {
   const { services } = deps;
-  const { bundle } = request;
-  const wish = request.wish.recipe === 'drill' ? withoutRevokedHosts(services, request.wish) : request.wish;
+  const { bundle } = input;
+  const request = input.request.recipe === 'drill' ? withoutRevokedHosts(services, input.request) : input.request;
   const evaluator = deps.evaluatorOf(bundle);
   const { site: written, graph: declared } = await loadSite(deps, evaluator);
-  roleWithRecipe(written, wish);
-  if (wish.recipe === 'upgrade' || wish.recipe === 'restore') await refuseOutdatedSite(deps, written, declared);
-  const named = declared.hosts.get(wish.use) ?? [];
-  const { listed, applied } = await membersOf(deps, written, wish, named);
+  roleWithRecipe(written, request);
+  if (request.recipe === 'upgrade' || request.recipe === 'restore') await refuseOutdatedSite(deps, written, declared);
+  const named = declared.hosts.get(request.use) ?? [];
+  const { listed, applied } = await membersOf(deps, written, request, named);
   // Validate only at the start. A resumed run must not be rejected halfway through.
-  if (request.recorded === undefined) await validateRecipeRequest(services, written, wish, { listed, applied });
-  const concerned = affectedHostsOf(listed, applied, wish);
-  const site = withMembers(written, wish.use, concerned.everybody);
+  if (input.recorded === undefined) await validateRecipeRequest(services, written, request, { listed, applied });
+  const concerned = affectedHostsOf(listed, applied, request);
+  const site = withMembers(written, request.use, concerned.everybody);
   const graph = buildGraph({
     site,
     labelsOf: (host) => labelsFor(services, site, host),
     documentFor: await factsAccessorFor(services, site),
   });
   await makeSecrets(deps, site);
-  const uses = await usesFor(deps, { ...request, wish }, site, graph);
-  const use = uses.get(wish.use);
+  const uses = await usesFor(deps, { ...input, request }, site, graph);
+  const use = uses.get(request.use);
   const context = use?.context;
-  if (use === undefined || context == null) throw unresolvedError(wish, use);
-  const drill = wish.recipe === 'drill';
-  const asked = await evaluator.ask({ call: 'recipe', ...context, wish });
-  const document = drill ? asDrill(asked, wish, sourceOf(site, wish.use)) : asked;
-  const own = drill ? drilledSite(site, wish.use) : site;
+  if (use === undefined || context == null) throw unresolvedError(request, use);
+  const drill = request.recipe === 'drill';
+  const asked = await evaluator.ask({ call: 'recipe', ...context, wish: request });
+  const document = drill ? asDrill(asked, request, sourceOf(site, request.use)) : asked;
+  const own = drill ? drilledSite(site, request.use) : site;
   const cast: RecipeContext = {
-    ...{ services, evaluator, site: own, graph, wish, use, document },
+    ...{ services, evaluator, site: own, graph, request, use, document },
     packs: await packsOf(services, bundle, site),
     claims: new Claims(),
     afterwards: onlyWith(context, concerned.afterwards),
@@ -91,11 +91,11 @@ export async function prepareRecipe(deps: PlanDeps, request: RecipeRequest): Pro
     decisions,
     instances: scopeLocks(own, instances),
     notes: [
-      ...(await backupNotes(services.database, wish)),
-      ...roleWarnings(decisions.filter(({ use }) => use === wish.use)),
-      ...roleNotes(wish, document),
+      ...(await backupNotes(services.database, request)),
+      ...roleWarnings(decisions.filter(({ use }) => use === request.use)),
+      ...roleNotes(request, document),
       ...notes,
-      ...siteUpdateNotes(wish, named, concerned),
+      ...siteUpdateNotes(request, named, concerned),
     ],
   };
 }
@@ -107,7 +107,7 @@ export async function prepareRecipe(deps: PlanDeps, request: RecipeRequest): Pro
 async function membersOf(
   { services: { database } }: PlanDeps,
   { name }: SiteDocument,
-  { use, host: subject }: RecipeWish,
+  { use, host: subject }: RecipeRequest,
   named: readonly HostName[],
 ) {
   const left = new Set((await departedMembers(database, name, use)).map(({ host }) => host));
@@ -124,7 +124,7 @@ async function membersOf(
 /** Prepares the recipe's use, preceded by the uses whose outputs it needs. */
 async function usesFor(
   deps: PlanDeps,
-  { bundle, wish, recorded, asked, isAway }: RecipeRequest,
+  { bundle, request, recorded, asked, isAway }: RecipeInput,
   site: SiteDocument,
   graph: Graph,
 ): Promise<ReadonlyMap<string, PreparedUse>> {
@@ -138,13 +138,13 @@ async function usesFor(
     given: lastGiven(database, site.name, isAway ?? ((host) => !hub.isLinked(host))),
     recorded,
     // A cleanup needs no decisions, and answers from a half-built cluster could block it.
-    observes: !isCleanupOnly(wish),
+    observes: !isCleanupOnly(request),
     asked: asked ?? false,
     like: null,
-    anew: wish.recipe === 'restore' || wish.recipe === 'drill' ? wish.use : undefined,
-    throwaway: wish.recipe === 'drill' ? wish.use : undefined,
+    anew: request.recipe === 'restore' || request.recipe === 'drill' ? request.use : undefined,
+    throwaway: request.recipe === 'drill' ? request.use : undefined,
   };
-  const required = neededFor(site, wish.use);
+  const required = neededFor(site, request.use);
   for (const name of graph.uses.filter((use) => required.has(use))) {
     uses.set(name, await prepareUse(deps, evaluator, known, name));
   }
@@ -156,18 +156,18 @@ const onlyWith = (context: UseContext, hosts: readonly HostName[]): UseContext =
   peers: context.peers.filter(({ name }) => hosts.includes(name)),
 });
 
-function unresolvedError({ use, recipe }: RecipeWish, prepared: PreparedUse | undefined): ControllerError {
+function unresolvedError({ use, recipe }: RecipeRequest, prepared: PreparedUse | undefined): ControllerError {
   const why: Partial<Fault> = prepared?.why ?? {};
   const { code = 'not_known', message = 'no information is available', hint } = why;
   return new ControllerError(code, `cannot plan ${recipe} for ${use}: ${message}`, { hint });
 }
 
-const roleNotes = ({ use }: RecipeWish, { notes }: RecipeDocument): Prepared['notes'] =>
+const roleNotes = ({ use }: RecipeRequest, { notes }: RecipeDocument): Prepared['notes'] =>
   notes.map((note) => ({ event: 'noted', about: use, note }));
 
 /** Reminds the operator to update the site if it does not list the final members yet. */
 function siteUpdateNotes(
-  { use, host }: RecipeWish,
+  { use, host }: RecipeRequest,
   listed: readonly HostName[],
   { afterwards }: AffectedHosts,
 ): Prepared['notes'] {

@@ -1,7 +1,7 @@
 import {
   type HostName,
   instanceId,
-  type RecipeWish,
+  type RecipeRequest,
   type RoleDocument,
   recipeHolder,
   SINGLE_MEMBER_RECIPES,
@@ -21,23 +21,23 @@ const refuse = (code: string, message: string, hint?: string): never => {
 };
 
 /** Returns the role's own reason for never supporting this request, if it has one. */
-const unsupportedReason = ({ cannot }: RoleDocument, { recipe, host, to }: RecipeWish): string | undefined =>
+const unsupportedReason = ({ cannot }: RoleDocument, { recipe, host, to }: RecipeRequest): string | undefined =>
   cannot?.[recipe] ?? (recipe === 'replace' && to !== null && to !== host ? cannot?.successor : undefined);
 
 /**
  * Returns the role that a recipe request refers to.
  * @throws ControllerError if the site has no such use, or the role has no such recipe
  */
-export function roleWithRecipe(site: SiteDocument, wish: RecipeWish): RoleDocument {
-  const { use, recipe } = wish;
+export function roleWithRecipe(site: SiteDocument, request: RecipeRequest): RoleDocument {
+  const { use, recipe } = request;
   const document = site.uses.find((candidate) => candidate.use === use);
   const role = site.roles.find(({ name }) => name === document?.role);
   if (role === undefined) {
     const known = site.uses.map((candidate) => candidate.use).join(', ');
     return refuse('unknown_use', `site ${site.name} does not use ${use} (available: ${known})`);
   }
-  const why = unsupportedReason(role, wish);
-  if (why !== undefined) return refuse('no_recipe', `cannot run "${recipeTitle(wish)}": ${why}`);
+  const why = unsupportedReason(role, request);
+  if (why !== undefined) return refuse('no_recipe', `cannot run "${recipeTitle(request)}": ${why}`);
   const recipes = role.recipes ?? [];
   if (recipes.includes(recipe)) return role;
   const known = recipes.length === 0 ? 'it defines no recipes' : `available: ${recipes.join(', ')}`;
@@ -51,10 +51,10 @@ export function roleWithRecipe(site: SiteDocument, wish: RecipeWish): RoleDocume
 export async function validateRecipeRequest(
   services: Services,
   site: SiteDocument,
-  wish: RecipeWish,
+  request: RecipeRequest,
   { listed, applied }: { readonly listed: readonly HostName[]; readonly applied: readonly HostName[] },
 ): Promise<void> {
-  const { recipe, use, host, to } = wish;
+  const { recipe, use, host, to } = request;
   if ((host !== null) !== SINGLE_MEMBER_RECIPES.includes(recipe)) {
     if (host === null) refuse('no_instance', `${recipe} applies to a single member: specify it as ${use}@HOST`);
     refuse('one_member', `${recipe} applies to all of ${use}, not just ${instanceId(use, host ?? '')}`);
@@ -64,20 +64,20 @@ export async function validateRecipeRequest(
     refuse('no_successor', `${recipe} does not take a destination host (got ${to})`);
   }
   if (recipe === 'drill') {
-    await refuseDrill(services, site, wish, [...listed, ...applied]);
+    await refuseDrill(services, site, request, [...listed, ...applied]);
     return;
   }
-  if (wish.on !== undefined) refuse('no_drill', `${recipe} cannot run on separate hosts; only a drill can`);
-  await refuseUnfinished(services, site, wish);
+  if (request.on !== undefined) refuse('no_drill', `${recipe} cannot run on separate hosts; only a drill can`);
+  await refuseUnfinished(services, site, request);
   if (host === null) return;
-  await refuseNonMember(services, site, wish, { listed, applied });
-  if (to !== null) refuseSuccessor(services, wish, { listed, applied });
+  await refuseNonMember(services, site, request, { listed, applied });
+  if (to !== null) refuseSuccessor(services, request, { listed, applied });
 }
 
 /** A failed recipe must be resumed before another recipe may change the same cluster. */
-async function refuseUnfinished({ database }: Services, site: SiteDocument, wish: RecipeWish): Promise<void> {
-  const holder = recipeHolder(wish);
-  const own = `cluster:${wish.use}:`;
+async function refuseUnfinished({ database }: Services, site: SiteDocument, request: RecipeRequest): Promise<void> {
+  const holder = recipeHolder(request);
+  const own = `cluster:${request.use}:`;
   const other = (await heldLocks(database)).find(
     (lock) =>
       lock.site === site.name &&
@@ -103,7 +103,7 @@ interface Members {
 async function refuseNonMember(
   { database }: Services,
   { name }: SiteDocument,
-  { use, host, former }: RecipeWish,
+  { use, host, former }: RecipeRequest,
   { listed, applied }: Members,
 ): Promise<void> {
   if (host === null || former === 'passed') return;
@@ -115,13 +115,13 @@ async function refuseNonMember(
   }
 }
 
-function refuseSuccessor(services: Services, wish: RecipeWish, { applied }: Members): void {
-  const { use, host, to, former } = wish;
+function refuseSuccessor(services: Services, request: RecipeRequest, { applied }: Members): void {
+  const { use, host, to, former } = request;
   if (to === null) return;
   if (to === host) refuse('same_host', `${use}@${host} is already on ${to}`);
   // When resuming, the successor may already be a member.
   if (applied.includes(to) && former === 'none') {
     refuse('member_already', `${to} cannot replace ${host}: it is already a member of ${use}`);
   }
-  refuseAbsent(services, to, `is needed for "${recipeTitle(wish)}"`);
+  refuseAbsent(services, to, `is needed for "${recipeTitle(request)}"`);
 }

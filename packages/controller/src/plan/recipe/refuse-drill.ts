@@ -1,4 +1,4 @@
-import { type HostName, instanceId, type RecipeWish, type SiteDocument } from '@rolecall/protocol';
+import { type HostName, instanceId, type RecipeRequest, type SiteDocument } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Services } from '../../contract/services.ts';
 import { sitesWith } from '../../store/applied/applied.ts';
@@ -13,23 +13,23 @@ import { refuseAbsent } from './refuse-absent.ts';
 export async function refuseDrill(
   services: Services,
   site: SiteDocument,
-  wish: RecipeWish,
+  request: RecipeRequest,
   members: readonly HostName[],
 ): Promise<void> {
-  const on = wish.on ?? [];
-  if (isCleanupOnly(wish)) return;
+  const on = request.on ?? [];
+  if (isCleanupOnly(request)) return;
   if (on.length === 0) {
     throw new ControllerError('no_host', 'a drill needs disposable hosts: specify them with --on spare-1,spare-2');
   }
-  refuseSize(site, wish, new Set(on).size);
+  refuseSize(site, request, new Set(on).size);
   for (const host of on) {
     refuseAbsent(services, host, 'is needed for the drill');
-    await refuseHostInUse(services, site, wish, { host, members });
+    await refuseHostInUse(services, site, request, { host, members });
   }
 }
 
 /** The number of hosts must be a valid cluster size for the role. */
-function refuseSize(site: SiteDocument, { use }: RecipeWish, count: number): void {
+function refuseSize(site: SiteDocument, { use }: RecipeRequest, count: number): void {
   const role = site.uses.find((document) => document.use === use)?.role;
   const sizes = site.roles.find(({ name }) => name === role)?.cluster.sizes ?? [];
   if (sizes.length === 0 || sizes.includes(count)) return;
@@ -40,7 +40,7 @@ function refuseSize(site: SiteDocument, { use }: RecipeWish, count: number): voi
 async function refuseHostInUse(
   { database }: Services,
   site: SiteDocument,
-  { use }: RecipeWish,
+  { use }: RecipeRequest,
   { host, members }: { readonly host: HostName; readonly members: readonly HostName[] },
 ): Promise<void> {
   const instance = instanceId(use, host);

@@ -21,8 +21,8 @@ export async function refuseUnmet(deps: PlanDeps, prepared: Prepared): Promise<v
 }
 
 /** Returns the error for an unmet requirement, quoting the step's title. */
-export const notMet = ({ wish, node }: NonNullable<PreparedInstance['step']>, why: string): ControllerError =>
-  new ControllerError('not_met', `cannot run "${recipeTitle(wish)}": ${why} (required: ${node.title})`);
+export const notMet = ({ request, node }: NonNullable<PreparedInstance['step']>, why: string): ControllerError =>
+  new ControllerError('not_met', `cannot run "${recipeTitle(request)}": ${why} (required: ${node.title})`);
 
 const hostsOf = ({ job, host }: PreparedInstance): readonly HostName[] => job?.hosts ?? [host];
 
@@ -31,7 +31,7 @@ function refuseOffline({ services }: PlanDeps, node: PreparedInstance): void {
   if (node.step === undefined || hosts.some((host) => services.hub.isLinked(host))) return;
   throw new ControllerError(
     'away',
-    `cannot run "${recipeTitle(node.step.wish)}": ${titleOf(node.instance)} needs ${hosts.join(', ')}, which ${hosts.length === 1 ? 'is' : 'are'} offline`,
+    `cannot run "${recipeTitle(node.step.request)}": ${titleOf(node.instance)} needs ${hosts.join(', ')}, which ${hosts.length === 1 ? 'is' : 'are'} offline`,
     {
       hint: 'check host status with: controller hosts. A host that is not listed there is outside your access. If a host is permanently lost, abandon any unfinished recipe (see controller locks), then use controller replace',
     },

@@ -7,7 +7,7 @@ import {
   type JobNode,
   jobId,
   type RecipeDocument,
-  type RecipeWish,
+  type RecipeRequest,
   recipeHolder,
   type StepDocument,
   type StepDocumentOf,
@@ -33,7 +33,7 @@ export interface RecipeContext {
   readonly graph: Graph;
   readonly packs: Packs;
   readonly claims: Claims;
-  readonly wish: RecipeWish;
+  readonly request: RecipeRequest;
   /** Its context lists all affected hosts as peers. */
   readonly use: PreparedUse;
   /** The context used to apply instances. Its peers are the final members. */
@@ -51,17 +51,17 @@ interface Place {
 export async function prepareSteps(
   recipe: RecipeContext,
 ): Promise<{ readonly instances: readonly PreparedInstance[]; readonly notes: Prepared['notes'] }> {
-  const { wish, document, use } = recipe;
+  const { request, document, use } = recipe;
   const instances: PreparedInstance[] = [];
   const notes: Prepared['notes'][number][] = [];
-  const passed = wish.former === 'passed';
+  const passed = request.former === 'passed';
   const steps = document.steps.filter(({ does }) => does !== 'require' || !passed);
   let after: readonly InstanceId[] = [];
   let beforeBatch = after;
   for (const [index, step] of [...steps, ...document.finally].entries()) {
     const always = index >= steps.length;
     if (index === steps.length) after = instances.map(({ instance }) => instance);
-    if (step.does === 'remove' && wish.recipe !== 'drill' && !recipe.services.hub.isLinked(step.host)) {
+    if (step.does === 'remove' && request.recipe !== 'drill' && !recipe.services.hub.isLinked(step.host)) {
       notes.push({
         event: 'noted',
         about: instanceId(use.use, step.host),
@@ -90,18 +90,18 @@ async function nodesOf(recipe: RecipeContext, step: StepDocument, place: Place):
   }
 }
 
-function stepOf({ wish }: RecipeContext, document: StepDocument, { number, always }: Place): PreparedStep {
+function stepOf({ request }: RecipeContext, document: StepDocument, { number, always }: Place): PreparedStep {
   const node: StepNode = {
     does: document.does,
     number,
     title: document.title,
     noReturn: 'noReturn' in document ? document.noReturn : null,
     always,
-    holder: recipeHolder(wish),
+    holder: recipeHolder(request),
     limitMs: 'limitMs' in document ? document.limitMs : 0,
     keeps: document.does === 'run' ? document.keeps : null,
   };
-  return { node, document, wish };
+  return { node, document, request };
 }
 
 /** Orders the members of a later step after those of an earlier step. */
@@ -117,7 +117,7 @@ async function applyNode(
   const context = { ...recipe.afterwards, params: { ...recipe.afterwards.params, ...document.params } };
   const former = { gone: [], notes: [], names: new Map() };
   // A replaced member has lost its identity files.
-  const throwaway = recipe.wish.recipe === 'drill';
+  const throwaway = recipe.request.recipe === 'drill';
   const successorOf = document.becomes === null ? undefined : instanceId(use.use, document.becomes);
   const where = { site, graph, claims, former, packs };
   const scope = { ...where, restarts: [], like: null, observes: false, throwaway, successorOf };
@@ -146,19 +146,19 @@ async function applyNode(
  * Whether to stage every serving member before the first one is taken down. Other recipes stage as part of the apply
  * step, because joining members are not serving yet and the members of a later step cannot be waited for.
  */
-const stagesFirst = ({ wish, document }: RecipeContext): boolean =>
-  wish.recipe === 'upgrade' && document.steps.filter(({ does }) => does === 'apply').length === 1;
+const stagesFirst = ({ request, document }: RecipeContext): boolean =>
+  request.recipe === 'upgrade' && document.steps.filter(({ does }) => does === 'apply').length === 1;
 
 async function removeNode(
   recipe: RecipeContext,
   document: StepDocumentOf<'remove'>,
   place: Place,
 ): Promise<PreparedInstance> {
-  const { services, use, wish } = recipe;
+  const { services, use, request } = recipe;
   const { host } = document;
   const member = instanceId(use.use, host);
   // An instance can appear only once in a run, so a drill removes its resources under another name that inherits them.
-  const drill = wish.recipe === 'drill';
+  const drill = request.recipe === 'drill';
   const instance = drill ? instanceId(drillUse(use.use), host) : member;
   const formerly = drill ? [member] : [];
   return {
@@ -196,7 +196,7 @@ async function jobNode(
   document: Exclude<StepDocument, { does: 'apply' | 'remove' }>,
   place: Place,
 ): Promise<PreparedInstance> {
-  const { services, use, wish } = recipe;
+  const { services, use, request } = recipe;
   const [first] = document.on;
   const run = document.does === 'run' ? document.run : [];
   const done = document.does === 'run' ? document.done : 'ask' in document ? document.ask : null;
@@ -206,7 +206,7 @@ async function jobNode(
     form: 'step',
     hosts: [...document.on],
     // A step without a done-probe runs once per execution of the recipe.
-    key: done === null ? wish.ticket : null,
+    key: done === null ? request.ticket : null,
     asks: done !== null,
     gives: false,
     source: document.source,

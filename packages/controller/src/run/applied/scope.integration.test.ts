@@ -56,8 +56,8 @@ describe("a limited operator's version reaches no other host", () => {
   test('in a patch, which drains each host with its own version', async () => {
     await applyStaging();
     const limited = watchCodeOf(2);
-    const wish = { only: 'all', reboot: 'always', atOnce: 1, maxFailed: 1, ticket: null } as const;
-    const { run, outcome } = await versions.apply({ intent: { is: 'patch', ...wish } });
+    const request = { only: 'all', reboot: 'always', atOnce: 1, maxFailed: 1, ticket: null } as const;
+    const { run, outcome } = await versions.apply({ intent: { is: 'patch', ...request } });
     expect([outcome, await limited()]).toEqual(['changed', ['a']]);
     for (const host of ['a', 'b']) expect(bed.agent(host).executed).toContain(`${run}/system-packages@${host}/drain/1`);
   });

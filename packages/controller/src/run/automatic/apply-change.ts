@@ -14,8 +14,8 @@ const limitWithout = (hosts: ReadonlySet<HostName>): string =>
   ['linked = true', ...[...hosts].map((host) => `host != ${host}`)].join(' and ');
 
 /** Starts runs with the limits of the version's operator, and waits for them. */
-function runnerFor({ planning, verbs, signal }: AutomaticDeps, { version, term, uses, excluded }: Change) {
-  const deps = { database: planning.services.database, verbs };
+function runnerFor({ planning, methods, signal }: AutomaticDeps, { version, term, uses, excluded }: Change) {
+  const deps = { database: planning.services.database, methods };
   const unattended = { cause: 'automatic', term } as const;
   const caller = limitedLike(deps.database, version, { operator: OPERATOR, access: 'operate', signal, unattended });
   // The operator skipped preflight checks for the hosts that they knew.

@@ -43,7 +43,7 @@ beforeEach(async () => {
   skippedMs = 0;
   jest.spyOn(Date, 'now').mockImplementation(() => now() + skippedMs);
   const { services, runs } = bed.controller;
-  const deps = { planning: runs.planning, verbs: runHandlers(services, runs), signal: new AbortController().signal };
+  const deps = { planning: runs.planning, methods: runHandlers(services, runs), signal: new AbortController().signal };
   reasons = [];
   const checkDrift = async (name: string, caller: Caller) =>
     runs.launch(await createDriftCheck(services, name, caller));

@@ -11,7 +11,7 @@ export const blocked = (message: string): ControllerError => new ControllerError
 
 export interface AutomaticDeps {
   readonly planning: PlanDeps;
-  readonly verbs: Handlers<'runs.start' | 'runs.events'>;
+  readonly methods: Handlers<'runs.start' | 'runs.events'>;
   readonly checkDrift: RunService['checkDrift'];
   /** Notifies operators of a problem that needs their action. */
   readonly report: (notice: Extract<Notice, { readonly event: 'automatic-blocked' | 'expiry-blocked' }>) => void;

@@ -2,7 +2,7 @@ import type { HostName } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { mapWithConcurrency } from '../../plan/map-with-concurrency.ts';
 import { isStateful } from '../../plan/selection/stateful.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { forgetApplied } from '../../store/applied/applied.ts';
 import { appliedState } from '../../store/applied/applied-state.ts';
 import { commit, decideWrites } from '../../store/core/commit.ts';
@@ -92,7 +92,7 @@ export async function expire(
         expired.delete(host);
         if (hub.isLinked(host)) return [];
         expired.add(host);
-        return [recordDeed({ operator, verb: 'hosts.expire', subject: host }), revokeHost(host)];
+        return [recordAuditEntry({ operator, verb: 'hosts.expire', subject: host }), revokeHost(host)];
       }),
     );
   }

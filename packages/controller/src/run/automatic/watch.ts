@@ -12,7 +12,10 @@ export interface HostWatch {
 }
 
 /** Looks for hosts that have come or gone, until it is stopped. */
-export function watchHosts(deps: Pick<AutomaticDeps, 'planning' | 'verbs' | 'checkDrift'>, notify: Notify): HostWatch {
+export function watchHosts(
+  deps: Pick<AutomaticDeps, 'planning' | 'methods' | 'checkDrift'>,
+  notify: Notify,
+): HostWatch {
   const stopping = new AbortController();
   const { signal } = stopping;
   const automation = new Automation({ ...deps, signal }, notify);

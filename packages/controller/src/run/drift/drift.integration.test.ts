@@ -25,7 +25,7 @@ const apply = async (version: number, more: object = {}) =>
 /** Runs one scheduled check, and returns its notices. */
 async function scheduled(): Promise<readonly Notice[]> {
   const { database, services, runs } = bed.controller;
-  const verbs = {
+  const methods = {
     ...runHandlers(services, runs),
     ...driftHandlers({ database }, async (site, caller) => runs.launch(await createDriftCheck(services, site, caller))),
   };
@@ -33,7 +33,7 @@ async function scheduled(): Promise<readonly Notice[]> {
   const log = { error: jest.fn() };
   await checkAndRepair(
     {
-      ...{ database, verbs, log },
+      ...{ database, methods, log },
       notify: (notice) => notices.push(notice),
       outbox: {
         writesFor(notice) {

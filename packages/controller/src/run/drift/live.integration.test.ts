@@ -25,7 +25,7 @@ test('records a reported edit, and repairs it at most three times if the role op
     log,
     notify,
     outbox: { writesFor: (notice) => [afterCommit(() => void notify(notice))] },
-    verbs: runHandlers(services, runs),
+    methods: runHandlers(services, runs),
     siteOf: (bundle) => runs.planning.evaluatorOf(bundle).ask({ call: 'site' }),
   });
   const edit = async (host: string): Promise<void> => {

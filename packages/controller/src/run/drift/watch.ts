@@ -14,7 +14,7 @@ import { notifyDrift } from './notices.ts';
 import { type RepairDeps, repairHost, repairsOf } from './repair.ts';
 
 export interface WatchDeps extends RepairDeps {
-  readonly verbs: Handlers<'drift.check' | 'runs.start' | 'runs.events'>;
+  readonly methods: Handlers<'drift.check' | 'runs.start' | 'runs.events'>;
   readonly notify: Notify;
   readonly log: Pick<Logger, 'error'>;
 }
@@ -42,9 +42,9 @@ export async function checkDriftIfDue(
 
 /** Checks every site once, announces new findings, and repairs the roles that ask for it. Returns false if a check failed. */
 export async function checkAndRepair(deps: WatchDeps, caller: Caller): Promise<boolean> {
-  const { database, verbs, notify } = deps;
+  const { database, methods, notify } = deps;
   let isComplete = true;
-  for (const { site, run } of await verbs['drift.check']({}, caller)) {
+  for (const { site, run } of await methods['drift.check']({}, caller)) {
     await waitForRun(deps, run, caller);
     if (caller.signal.aborted) return false;
     const fault = (await finishOf(database, run))?.fault;

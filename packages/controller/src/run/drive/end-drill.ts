@@ -1,7 +1,7 @@
-import { type Fault, type RecipeWish, type RunEventOf, recipeHolder } from '@rolecall/protocol';
+import { type Fault, type RecipeRequest, type RunEventOf, recipeHolder } from '@rolecall/protocol';
 import { realSiteName } from '../../plan/index.ts';
 import { isCleanupOnly } from '../../plan/recipe/drill.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { recordDrill } from '../../store/content/drills.ts';
 import type { StoreWrite } from '../../store/core/commit.ts';
 import { dropLocks } from '../../store/runs/locks.ts';
@@ -19,30 +19,30 @@ const MAX_RESULT_LENGTH = 300;
 export function endOfDrill(
   { site: drill, run, operator }: RunEventOf<'created'>,
   instances: readonly InstanceState[],
-  wish: RecipeWish,
+  request: RecipeRequest,
 ): Written {
   const steps = instances.filter(({ step }) => step?.always === false);
   const cleanup = instances.filter(({ step }) => step?.always === true);
   const isCleared = cleanup.every((node) => isUp(node) || node.outcome === 'skipped');
-  const freed: readonly StoreWrite[] = isCleared ? [dropLocks(run, recipeHolder(wish))] : [];
+  const freed: readonly StoreWrite[] = isCleared ? [dropLocks(run, recipeHolder(request))] : [];
   const proof = steps.at(-1);
   if (proof === undefined || !steps.every(isUp)) return { events: [], changes: freed };
   const [site, found] = [realSiteName(drill), resultOf(proof)];
-  const { use, given } = wish;
+  const { use, given } = request;
   const subject = `${site}: ${use} from ${given.from ?? 'a backup'}: ${found} (run ${run})`;
   return {
     events: [{ event: 'noted', about: use, note: `restore verified: ${found}` }],
     changes: [
       ...freed,
       recordDrill({ site, use, backup: given.from ?? '', run, at: Date.now(), found }),
-      recordDeed({ operator, verb: 'drill.passed', subject }),
+      recordAuditEntry({ operator, verb: 'drill.passed', subject }),
     ],
   };
 }
 
 /** A drill that only cleans up after an earlier one must not pass for a tested backup. */
-export const whyNothingTested = (wish: RecipeWish | undefined): Fault | null =>
-  wish !== undefined && isCleanupOnly(wish)
+export const whyNothingTested = (request: RecipeRequest | undefined): Fault | null =>
+  request !== undefined && isCleanupOnly(request)
     ? {
         code: 'not_checked',
         message: 'This run only cleaned up after an earlier drill, and tested no backup',

@@ -27,11 +27,11 @@ export function pointOfNoReturn(run: RunState, { step, passed, instance }: Insta
 }
 
 function leavingMemberChanges(run: RunState): readonly StoreWrite[] {
-  const wish = recipeIn(run);
-  const host = wish === undefined ? null : departingHostOf(wish);
-  if (run.created === null || wish === undefined || host === null) return [];
+  const request = recipeIn(run);
+  const host = request === undefined ? null : departingHostOf(request);
+  if (run.created === null || request === undefined || host === null) return [];
   const { site, run: id } = run.created;
-  return [recordDepartedMember({ site, use: wish.use, host, successor: wish.to, run: id })];
+  return [recordDepartedMember({ site, use: request.use, host, successor: request.to, run: id })];
 }
 
 /** Ends a run. A recipe releases its locks, unless it failed partway through a change that must be resumed. */
@@ -54,13 +54,13 @@ export async function finishRun(
 }
 
 function endOfRecipe(run: RunState, isDone: boolean): Written {
-  const wish = recipeIn(run);
-  if (run.created === null || wish === undefined) return { events: [], changes: [] };
-  if (wish.recipe === 'drill') return endOfDrill(run.created, run.instances.values(), wish);
+  const request = recipeIn(run);
+  if (run.created === null || request === undefined) return { events: [], changes: [] };
+  if (request.recipe === 'drill') return endOfDrill(run.created, run.instances.values(), request);
   const { site, run: id } = run.created;
-  if (!isDone) return { events: [], changes: leavesWorkOpen(run) ? [] : [dropLocks(id, recipeHolder(wish))] };
-  const back: readonly StoreWrite[] = wish.to === null ? [] : [forgetDepartedMember(site, wish.use, wish.to)];
-  return { events: [], changes: [...leavingMemberChanges(run), ...back, dropLocks(id, recipeHolder(wish))] };
+  if (!isDone) return { events: [], changes: leavesWorkOpen(run) ? [] : [dropLocks(id, recipeHolder(request))] };
+  const back: readonly StoreWrite[] = request.to === null ? [] : [forgetDepartedMember(site, request.use, request.to)];
+  return { events: [], changes: [...leavingMemberChanges(run), ...back, dropLocks(id, recipeHolder(request))] };
 }
 
 /** Returns the recipe's ticket if `host` is currently running a step that uploads a file called `name`. */

@@ -120,7 +120,7 @@ async function awaitPreviousAttempt(check: JobCheck): Promise<void> {
 /** Blocks the job if a previous attempt may have taken effect or may still be running. */
 function unsettled({ job, isAway, found }: JobCheck, record: JobRecord | undefined): JobCheckResult | undefined {
   // A backup always starts from scratch, regardless of the previous attempt.
-  if (found.step?.wish.recipe === 'backup') return undefined;
+  if (found.step?.request.recipe === 'backup') return undefined;
   if (record === undefined || (record.state !== 'begun' && record.state !== 'interrupted')) return undefined;
   const { run, host, state } = record;
   if (state === 'interrupted' && job.asks) return undefined;

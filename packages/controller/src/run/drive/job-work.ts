@@ -67,7 +67,7 @@ export class JobWork {
     const node = log.state.instances.get(instance);
     if (!isJob(node)) return;
     const placed = { ...node, host };
-    const names = unlocked ? [] : placed.locks.map((wish) => lockName(wish, host));
+    const names = unlocked ? [] : placed.locks.map((lock) => lockName(lock, host));
     try {
       await log.appendAll(
         [{ event: 'begun', instance, host, locks: names }],

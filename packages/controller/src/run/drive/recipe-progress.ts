@@ -19,16 +19,16 @@ const hasBegun = (node: InstanceState): boolean =>
  * Whether a failed recipe may have left its cluster half-changed, in which case it keeps its locks until it is resumed.
  */
 export function leavesWorkOpen(run: RunState): boolean {
-  const wish = recipeIn(run);
-  if (wish === undefined || wish.recipe === 'backup') return false;
+  const request = recipeIn(run);
+  if (request === undefined || request.recipe === 'backup') return false;
   // A runbook starts afresh, because its `finally` steps may have undone the steps that succeeded.
-  if (wish.recipe === 'runbook') return false;
-  if (wish.former !== 'none') return true;
+  if (request.recipe === 'runbook') return false;
+  if (request.former !== 'none') return true;
   const nodes = run.instances.values();
   // Before its point of no return, a restore only fetches and verifies the backup.
   // An upgrade that takes a backup starts afresh, too, because resuming would rely on an outdated one.
   const isRepeatable =
-    wish.recipe === 'restore' || (wish.recipe === 'upgrade' && nodes.some(({ step }) => step?.keeps != null));
+    request.recipe === 'restore' || (request.recipe === 'upgrade' && nodes.some(({ step }) => step?.keeps != null));
   const prepares = isRepeatable && nodes.some(({ step }) => step?.noReturn != null);
   return nodes
     .filter(hasBegun)
@@ -40,12 +40,12 @@ export function leavesWorkOpen(run: RunState): boolean {
  * the restore may fail, and the record must still stop an apply from bootstrapping an empty cluster.
  */
 export function refoundingChanges(run: RunState, step: StepNode): readonly StoreWrite[] {
-  const wish = recipeIn(run);
-  if (run.created === null || wish?.recipe !== 'restore' || wish.former === 'passed') return [];
+  const request = recipeIn(run);
+  if (run.created === null || request?.recipe !== 'restore' || request.former === 'passed') return [];
   if (step.always || !changesMembers(step)) return [];
   if (run.instances.values().some((node) => hasBegun(node) && node.step !== undefined && changesMembers(node.step)))
     return [];
   const { site } = run.created;
-  const decisions = run.decided.filter(({ use }) => use === wish.use);
-  return [forgetCluster(site, wish.use), ...founderChanges(site, decisions)];
+  const decisions = run.decided.filter(({ use }) => use === request.use);
+  return [forgetCluster(site, request.use), ...founderChanges(site, decisions)];
 }

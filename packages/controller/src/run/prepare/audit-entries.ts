@@ -1,6 +1,6 @@
 import type { RunEventOf } from '@rolecall/protocol';
 import { recipeTitle } from '../../plan/index.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import type { StoreWrite } from '../../store/core/commit.ts';
 
 type Created = RunEventOf<'created'>;
@@ -12,7 +12,7 @@ function auditedAs(created: Created): { readonly verb: string; readonly what: st
 }
 
 const entry = ({ operator, run }: Created, verb: string, subject: string): StoreWrite =>
-  recordDeed({ operator, verb, subject: `${subject} (run ${run})` });
+  recordAuditEntry({ operator, verb, subject: `${subject} (run ${run})` });
 
 /** Records who made a plan, because planning runs guards and queries on hosts. */
 export function planAuditEntry(created: Created): StoreWrite {

@@ -1,4 +1,4 @@
-import type { Input, PreflightFinding, RecipeWish, SiteDocument } from '@rolecall/protocol';
+import type { Input, PreflightFinding, RecipeRequest, SiteDocument } from '@rolecall/protocol';
 import type { ControllerError } from '@rolecall/protocol/controller-error';
 import { filterAsync } from '../../async-arrays.ts';
 import type { Part, PlanDeps, Prepared } from '../../plan/index.ts';
@@ -42,8 +42,8 @@ export async function checkStoredPreflight(
 }
 
 /** A resumed recipe skips preflight, because it must continue with the host that it started with. */
-const findingsFor = async (planning: PlanDeps, prepared: Prepared, wish: RecipeWish) =>
-  wish.former === 'none' ? preflightJoiningHosts(planning, prepared, wish) : [];
+const findingsFor = async (planning: PlanDeps, prepared: Prepared, request: RecipeRequest) =>
+  request.former === 'none' ? preflightJoiningHosts(planning, prepared, request) : [];
 
 /**
  * Runs preflight on the hosts that a recipe adds, querying them and the remaining members. Returns the non-blocking
@@ -56,11 +56,11 @@ export async function checkJoiningHosts(
   { intent, skips = [] }: Pick<Input<'runs.start'>, 'intent' | 'skips'>,
 ): Promise<Prepared['notes']> {
   if (intent.is !== 'recipe') return [];
-  const wish = recipeRequestOf(intent);
-  const findings = await findingsFor(planning, prepared, wish);
+  const request = recipeRequestOf(intent);
+  const findings = await findingsFor(planning, prepared, request);
   const refusal = refusalOf(findings, skips, inlineFixesHint);
   if (refusal !== undefined) throw refusal;
-  return findings.map((finding) => ({ event: 'noted', about: finding.host ?? wish.use, note: sentenceOf(finding) }));
+  return findings.map((finding) => ({ event: 'noted', about: finding.host ?? request.use, note: sentenceOf(finding) }));
 }
 
 /**
@@ -108,9 +108,9 @@ async function recipePreflight(
   planning: PlanDeps,
   log: RunLog,
   prepared: Prepared,
-  wish: RecipeWish,
+  request: RecipeRequest,
 ): Promise<ControllerError | undefined> {
-  const findings = await findingsFor(planning, prepared, wish);
+  const findings = await findingsFor(planning, prepared, request);
   if (findings.length > 0) await log.append({ event: 'preflight', findings: [...findings] });
   return refusalOf(findings, log.state.created?.skips ?? [], inlineFixesHint);
 }

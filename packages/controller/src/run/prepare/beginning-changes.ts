@@ -28,16 +28,16 @@ export async function beginningChanges(
   const { intent } = created ?? {};
   // A patch run applies to hosts, not to a site.
   if (intent?.is === 'patch') return [];
-  const wish = intent?.is === 'recipe' ? intent : undefined;
+  const request = intent?.is === 'recipe' ? intent : undefined;
   const resetCluster: readonly StoreWrite[] =
-    wish?.recipe === 'drill' && wish.former === 'none' ? [forgetCluster(site.name, wish.use)] : [];
+    request?.recipe === 'drill' && request.former === 'none' ? [forgetCluster(site.name, request.use)] : [];
   // Deferred uses are decided and recorded later, when their dependencies are up.
   const known = decisions.filter(({ use }) => decided.some((event) => event.use === use));
   // A drill's other decisions belong to the real site.
-  const own = wish?.recipe === 'drill' ? known.filter(({ use }) => use === wish.use) : known;
+  const own = request?.recipe === 'drill' ? known.filter(({ use }) => use === request.use) : known;
   const founders = founderChanges(site.name, own);
   const versions = await versionChanges(services, run, prepared);
-  if (wish !== undefined) return [...versions, ...resetCluster, ...founders];
+  if (request !== undefined) return [...versions, ...resetCluster, ...founders];
   return [
     ...versions,
     ...(await saveHosts(services, run)),

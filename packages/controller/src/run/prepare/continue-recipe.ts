@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type HostName, type Input, type RecipeWish, recipeHolder } from '@rolecall/protocol';
+import { type HostName, type Input, type RecipeRequest, recipeHolder } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { recipeTitle } from '@rolecall/protocol/recipe-title';
 import type { Database } from '../../store/core/database.ts';
@@ -43,9 +43,9 @@ export async function continueRecipe(
 }
 
 /** Any argument may select the data, except `unarchived`, which confirms the result of a PostgreSQL restore. */
-const selectionOf = (given: RecipeWish['given']) => ({ ...given, unarchived: undefined });
+const selectionOf = (given: RecipeRequest['given']) => ({ ...given, unarchived: undefined });
 
-const hasOtherBackup = (before: RecipeWish, { recipe, given }: RecipeWish): boolean =>
+const hasOtherBackup = (before: RecipeRequest, { recipe, given }: RecipeRequest): boolean =>
   (recipe === 'restore' || recipe === 'drill') && !isDeepStrictEqual(selectionOf(before.given), selectionOf(given));
 
 /** Whether two lists contain the same hosts, in any order. */

@@ -49,8 +49,9 @@ export async function whyNotRemoveMember(
   run: Pick<RunState, 'created'>,
   prepared: Prepared,
 ): Promise<Fault | undefined> {
-  const wish = recipeIn(run);
-  if (wish === undefined || wish.host === null || wish.former !== 'none' || allowsDowntime(run)) return undefined;
-  const cluster = clusterOf(run, prepared, wish.use);
-  return cluster && whyNotStop(cluster, await new HealthChecker(planning).findDown(cluster), wish.host);
+  const request = recipeIn(run);
+  if (request === undefined || request.host === null || request.former !== 'none' || allowsDowntime(run))
+    return undefined;
+  const cluster = clusterOf(run, prepared, request.use);
+  return cluster && whyNotStop(cluster, await new HealthChecker(planning).findDown(cluster), request.host);
 }

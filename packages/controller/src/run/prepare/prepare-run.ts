@@ -40,10 +40,10 @@ export function prepareRun(
     case 'undo':
       return prepareUndo(deps, intent, options);
     case 'recipe':
-      return prepareRecipe(deps, { bundle, wish: recipeRequestOf(intent), ...options });
+      return prepareRecipe(deps, { bundle, request: recipeRequestOf(intent), ...options });
     case 'patch': {
-      const { is: _, ...wish } = intent;
-      return preparePatch(deps, { wish, limit, ...options });
+      const { is: _, ...patch } = intent;
+      return preparePatch(deps, { patch, limit, ...options });
     }
     case 'check':
       throw new ControllerError('malformed', 'A drift check is started with drift.check or sites.check');

@@ -6,7 +6,7 @@ import { Mutex } from '../../mutex.ts';
 import { refuseOthers } from '../../plan/index.ts';
 import { partsOfBundle } from '../../plan/selection/enrolled-hosts.ts';
 import { settleApproval } from '../../store/access/approvals.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { forgetCluster } from '../../store/applied/cluster-records.ts';
 import { renameJobs } from '../../store/applied/jobs.ts';
 import { commit, decideWrites, type StoreWrite } from '../../store/core/commit.ts';
@@ -220,7 +220,7 @@ const approvalChanges = (
   const subject = `${titleOfApproval(plan, operator)} (run ${run})`;
   return [
     settleApproval(plan.run, { state: 'approved', settledBy: approvedBy, run }),
-    recordDeed({ operator: approvedBy, verb: 'approvals.approve', subject }),
+    recordAuditEntry({ operator: approvedBy, verb: 'approvals.approve', subject }),
   ];
 };
 

@@ -57,10 +57,10 @@ function compare(
 ): Comparison {
   const before = rateOf(baseline.report);
   const median = peers.map(rateOf).sort((a, b) => a - b)[Math.floor((peers.length - 1) / 2)];
-  const inSameTime = (rate: number): number => Math.round(rate * report.withinMs);
+  const countInWindow = (rate: number): number => Math.round(rate * report.withinMs);
   const references = [
-    ...(median === undefined ? [] : [`peers: ${inSameTime(median)}`]),
-    ...(median === undefined || before > 0 ? [`before: ${inSameTime(before)}`] : []),
+    ...(median === undefined ? [] : [`peers: ${countInWindow(median)}`]),
+    ...(median === undefined || before > 0 ? [`before: ${countInWindow(before)}`] : []),
   ];
   return {
     usual: Math.max(before, median ?? 0) * Math.max(soakMs, report.withinMs),

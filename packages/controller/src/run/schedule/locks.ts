@@ -58,8 +58,8 @@ export const asHolder = ({ created }: RunState, node: InstanceState): Holder => 
   term: created?.term ?? 0,
   holder: holderOf(node),
   scopes: Object.fromEntries(
-    [...node.locks, ...interruptionLocks(node)].flatMap((wish) =>
-      wish.of === 'cluster' && wish.site ? [[lockName(wish, node.host), wish.site]] : [],
+    [...node.locks, ...interruptionLocks(node)].flatMap((lock) =>
+      lock.of === 'cluster' && lock.site ? [[lockName(lock, node.host), lock.site]] : [],
     ),
   ),
 });

@@ -1,9 +1,9 @@
-import type { PatchOptions, RecipeWish, RunEventOf, RunIntent } from '@rolecall/protocol';
+import type { PatchOptions, RecipeRequest, RunEventOf, RunIntent } from '@rolecall/protocol';
 import type { RunState } from './state.ts';
 
 type RecipeIntent = Extract<RunIntent, { readonly is: 'recipe' }>;
 
-export const recipeRequestOf = ({ is: _, ...wish }: RecipeIntent): RecipeWish => wish;
+export const recipeRequestOf = ({ is: _, ...request }: RecipeIntent): RecipeRequest => request;
 
 /** Returns a run's recipe, or undefined if it is not a recipe run. */
 export const recipeIn = (run: Pick<RunState, 'created'>): RecipeIntent | undefined =>

@@ -8,7 +8,7 @@ import type { RunState } from '../state/state.ts';
 
 export interface RunDeps {
   readonly database: Database;
-  readonly verbs: Handlers<'runs.start' | 'runs.events'>;
+  readonly methods: Handlers<'runs.start' | 'runs.events'>;
 }
 
 export type FinishedRun = RunState & { readonly run: RunId };
@@ -23,8 +23,8 @@ export const PLAN_DEFAULTS = {
 } as const;
 
 /** Resolves when the run has finished. */
-export async function waitForRun({ verbs }: Pick<RunDeps, 'verbs'>, run: RunId, caller: Caller): Promise<void> {
-  for await (const _ of verbs['runs.events']({ run, after: 0, follow: true }, caller)) {
+export async function waitForRun({ methods }: Pick<RunDeps, 'methods'>, run: RunId, caller: Caller): Promise<void> {
+  for await (const _ of methods['runs.events']({ run, after: 0, follow: true }, caller)) {
     if (caller.signal.aborted) return;
   }
 }
@@ -37,7 +37,7 @@ export async function finished(deps: RunDeps, run: RunId, signal: AbortSignal): 
 
 /** Starts a run, and waits for it. */
 export const runToEnd = async (deps: RunDeps, request: Input<'runs.start'>, caller: Caller): Promise<FinishedRun> =>
-  finished(deps, (await deps.verbs['runs.start'](request, caller)).run, caller.signal);
+  finished(deps, (await deps.methods['runs.start'](request, caller)).run, caller.signal);
 
 export function applyRequest({ run, created }: FinishedRun): Input<'runs.start'> {
   if (created === null) throw new Error(`plan ${run} has no events`);

@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { z } from 'zod';
 import type { Parts } from '../../api/parts.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { ANONYMOUS_BODY, readJson, sendJson } from '../http/respond.ts';
 import { addressOf } from './session.ts';
 
@@ -67,7 +67,7 @@ export async function exchangeCode(
   const token = await sessions.openForCli(
     identity,
     addressOf(request),
-    recordDeed({ operator: identity.name, verb: 'sign-in', subject: `${subject}, command line` }),
+    recordAuditEntry({ operator: identity.name, verb: 'sign-in', subject: `${subject}, command line` }),
   );
   sendJson(response, 200, { token, name: identity.name });
 }

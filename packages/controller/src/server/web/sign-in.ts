@@ -5,7 +5,7 @@ import { isEmailKey } from '../../auth/oidc/person.ts';
 import { SIGN_IN_S } from '../../auth/oidc/provider.ts';
 import { grantsOfGroups } from '../../auth/operators/groups.ts';
 import { faultFor } from '../../fault.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { sendJson } from '../http/respond.ts';
 import { cliRequestIn, exchangeCode, sendConsentPage } from './cli-sign-in.ts';
 import { cookie, cookieNamed } from './cookies.ts';
@@ -89,7 +89,7 @@ async function finish(parts: SignInDeps, request: IncomingMessage, response: Ser
   const value = await sessions.open(
     identity,
     addressOf(request),
-    recordDeed({ operator: person.name, verb: 'sign-in', subject }),
+    recordAuditEntry({ operator: person.name, verb: 'sign-in', subject }),
   );
   redirect(response, pathWithin(person.path, originOf(request)), [sessionCookie(value), expiredCookie(STATE_COOKIE)]);
 }

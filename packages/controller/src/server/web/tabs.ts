@@ -4,7 +4,7 @@ import { FromTab, type ToTab } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { AllHandlers, Parts } from '../../api/parts.ts';
-import { callVerb, routeFor } from '../../api/rights/call-verb.ts';
+import { callMethod, routeFor } from '../../api/rights/call-method.ts';
 import type { Operator } from '../../auth/operators/operators.ts';
 import { faultFor } from '../../fault.ts';
 import { isStoreClosed } from '../../store/core/engine.ts';
@@ -108,14 +108,14 @@ class Tab {
     else this.#handleCall(message).catch((error: unknown) => this.#sendError(message, error));
   }
 
-  #sendError({ call, verb }: Extract<FromTab, { readonly verb: string }>, error: unknown): void {
+  #sendError({ call, verb: method }: Extract<FromTab, { readonly verb: string }>, error: unknown): void {
     const fault = faultFor(error);
-    if (fault.code === 'internal') this.#log.error({ err: error, verb }, 'a web UI request failed');
+    if (fault.code === 'internal') this.#log.error({ err: error, verb: method }, 'a web UI request failed');
     if (fault.code === 'signed_out') this.#signOut();
     else this.#send({ call, fault });
   }
 
-  async #handleCall({ call, verb, input }: Extract<FromTab, { readonly verb: string }>): Promise<void> {
+  async #handleCall({ call, verb: method, input }: Extract<FromTab, { readonly verb: string }>): Promise<void> {
     if (this.#calls.has(call)) throw new ControllerError('malformed', `call ${call} is still in progress`);
     if (this.#calls.size >= MAX_CALLS) throw new ControllerError('busy', 'too many concurrent requests');
     const abort = new AbortController();
@@ -123,9 +123,9 @@ class Tab {
     try {
       const operator = await this.#authenticate();
       if (abort.signal.aborted) return;
-      const route = routeFor(operator, verb);
-      const result = callVerb(this.#database, this.#handlers, operator, {
-        ...{ verb, route, given: input, signal: abort.signal },
+      const route = routeFor(operator, method);
+      const result = callMethod(this.#database, this.#handlers, operator, {
+        ...{ method, route, given: input, signal: abort.signal },
       });
       if (route.streams) await this.#stream(call, result as AsyncIterable<never>, abort.signal);
       else this.#send({ call, pieces: [(await result) as never] });

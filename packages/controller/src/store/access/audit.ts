@@ -5,7 +5,7 @@ import { containsIgnoringCase, inChunks, startsWith } from '../core/sql.ts';
 import { defineBulkWrite } from '../core/write.ts';
 
 /** An audit entry: an action that was performed or denied. */
-export interface Deed {
+export interface AuditEntry {
   /** An operator's name, or `host NAME` for an action by a host. */
   readonly operator: string;
   readonly verb: string;
@@ -13,7 +13,7 @@ export interface Deed {
   readonly subject: string;
 }
 
-export interface AuditRow extends Deed {
+export interface AuditRow extends AuditEntry {
   readonly seq: number;
   readonly at: number;
   readonly hash: string;
@@ -30,8 +30,8 @@ export const chainHash = (previous: string, row: Omit<AuditRow, 'hash'>): string
     .update(JSON.stringify([previous, row.seq, row.at, row.operator, row.verb, row.subject]))
     .digest('hex');
 
-export const recordDeed = defineBulkWrite(
-  { key: (_entry: Deed) => 'audit', repeats: true },
+export const recordAuditEntry = defineBulkWrite(
+  { key: (_entry: AuditEntry) => 'audit', repeats: true },
   async (transaction, calls) => {
     let [last] = await latestAuditEntries(transaction, 1);
     const rows: AuditRow[] = [];

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { recordDeed } from '../access/audit.ts';
+import { recordAuditEntry } from '../access/audit.ts';
 import { commit } from '../core/commit.ts';
 import type { Database } from '../core/database.ts';
 import { defineWrite } from '../core/write.ts';
@@ -101,7 +101,7 @@ test('detects a truncated or rebuilt chain using a previously recorded hash', as
 
 test('rolls back an entry together with its transaction', async () => {
   const fail = defineWrite(() => Promise.reject(new Error('it did not work')));
-  const entry = recordDeed({ operator: 'ann', verb: 'test', subject: '' });
+  const entry = recordAuditEntry({ operator: 'ann', verb: 'test', subject: '' });
   await expect(commit(database, entry, fail())).rejects.toThrow('it did not work');
   expect(await audit.list(10)).toEqual([]);
 });

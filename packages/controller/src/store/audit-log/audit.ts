@@ -1,14 +1,14 @@
 import { nextTurn } from '../../time-slicing.ts';
 import {
+  type AuditEntry,
   type AuditFilter,
   type AuditRow,
   auditEntriesAfter,
   auditEntriesBetween,
   CHAIN_START,
   chainHash,
-  type Deed,
   latestAuditEntries,
-  recordDeed,
+  recordAuditEntry,
 } from '../access/audit.ts';
 import { commit } from '../core/commit.ts';
 import type { Database } from '../core/database.ts';
@@ -35,9 +35,9 @@ export class Audit {
     this.#database = database;
   }
 
-  /** Records a standalone entry. For an action that changes the store, add `recordDeed` to the same commit instead. */
-  async record(entry: Deed): Promise<void> {
-    await commit(this.#database, recordDeed(entry));
+  /** Records a standalone entry. For an action that changes the store, add `recordAuditEntry` to the same commit instead. */
+  async record(entry: AuditEntry): Promise<void> {
+    await commit(this.#database, recordAuditEntry(entry));
   }
 
   /** Returns the latest entries, newest first. */

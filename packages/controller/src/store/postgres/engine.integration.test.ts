@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
-import { recordDeed } from '../access/audit.ts';
+import { recordAuditEntry } from '../access/audit.ts';
 import { commit } from '../core/commit.ts';
 import type { Database } from '../core/database.ts';
 import { TestPostgres } from '../testing/postgres.ts';
@@ -21,7 +21,7 @@ async function open(url: string): Promise<Database> {
 }
 
 const record = (database: Database, subject: string) =>
-  commit(database, recordDeed({ operator: 'ann', verb: 'test', subject }));
+  commit(database, recordAuditEntry({ operator: 'ann', verb: 'test', subject }));
 const subjects = async (database: Database) =>
   (await database.all<{ subject: string }>('SELECT subject FROM audit ORDER BY seq')).map(({ subject }) => subject);
 

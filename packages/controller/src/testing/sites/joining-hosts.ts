@@ -8,9 +8,9 @@ const db = defineRole({
   cluster: { maxUnavailable: 1, apartBy: 'server' },
   resources: ({ peers }) => [file('/etc/db', { content: peers.map(({ name }) => name).join(' ') })],
   recipes: {
-    replace: ({ leaving, coming, staying }) => ({
+    replace: ({ leaving, joining, staying }) => ({
       steps: [
-        step.apply(`bring ${coming.name} in for ${leaving.name}`, coming),
+        step.apply(`bring ${joining.name} in for ${leaving.name}`, joining),
         step.apply('tell the others', staying),
       ],
     }),

@@ -14,7 +14,7 @@ export const db = defineRole({
   ],
   drillParams: ({ peers }) => ({ seeds: peers.map(({ name }) => name) }),
   recipes: {
-    replace: ({ leaving, coming, staying }) => ({
+    replace: ({ leaving, joining, staying }) => ({
       steps: [
         step.require('lost', `${leaving.name} is lost`, { on: staying, ask: says('/lost', 'lost') }),
         step.run('mark', 'mark it', { on: staying, run: [act.command(['mark'])] }),
@@ -25,9 +25,9 @@ export const db = defineRole({
           noReturn: `${leaving.name} is no member any longer`,
           deadline: '2s',
         }),
-        step.apply(`bring ${coming.name} in`, coming),
+        step.apply(`bring ${joining.name} in`, joining),
         step.apply('tell the others', staying),
-        step.wait('whole', 'all is well', { on: coming, ask: says('/whole', 'yes'), deadline: '5s' }),
+        step.wait('whole', 'all is well', { on: joining, ask: says('/whole', 'yes'), deadline: '5s' }),
         step.remove('clear up', leaving),
       ],
       finally: [step.run('tidy', 'tidy up', { on: staying, run: [act.command(['tidy'])] })],

@@ -1,6 +1,6 @@
-import type { FollowedSite, Input, Output, Verb } from '@rolecall/protocol';
+import type { ApiMethod, FollowedSite, Input, Output } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { callVerb, routeFor } from '../../api/rights/call-verb.ts';
+import { callMethod, routeFor } from '../../api/rights/call-method.ts';
 import type { Caller, Handler } from '../../contract/handler.ts';
 import { nameOfWork, type Work } from '../../run/unattended/held.ts';
 import { afterCommit, commit, decideWrites, type StoreWrite } from '../../store/core/commit.ts';
@@ -51,20 +51,20 @@ export class Branch {
   }
 
   /** Calls the API with the site's current grants, exactly as a request with a token would. */
-  async call<V extends Verb>(
-    verb: V,
+  async call<V extends ApiMethod>(
+    method: V,
     given: Input<V>,
     origin: Pick<Caller, 'unattended' | 'approvedBy'> = {},
   ): Promise<Output<V>> {
-    const { database, verbs, operators } = this.deps;
+    const { database, methods, operators } = this.deps;
     const operator = await operators.named(this.#record.operator);
     if (operator === undefined)
       throw new ControllerError(
         'not_allowed',
         `The operator ${this.#record.operator} was revoked. Run controller sites follow again`,
       );
-    const start: Handler<'runs.start'> = (request, caller) => verbs['runs.start'](request, { ...caller, ...origin });
-    const call = { verb, route: routeFor(operator, verb), given, signal: this.signal };
-    return (await callVerb(database, { ...verbs, 'runs.start': start }, operator, call)) as Output<V>;
+    const start: Handler<'runs.start'> = (request, caller) => methods['runs.start'](request, { ...caller, ...origin });
+    const call = { method, route: routeFor(operator, method), given, signal: this.signal };
+    return (await callMethod(database, { ...methods, 'runs.start': start }, operator, call)) as Output<V>;
   }
 }

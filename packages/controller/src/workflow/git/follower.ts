@@ -11,7 +11,7 @@ import { Mutex } from '../../mutex.ts';
 import { cached } from '../../plan/cached.ts';
 import { usesAtGate } from '../../run/rollout/progress.ts';
 import { nameOfWork } from '../../run/unattended/held.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { commit, type StoreWrite } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
 import { followedSites, heldWork } from '../../store/records.ts';
@@ -79,7 +79,11 @@ export class Follower {
         return [
           { ...stored, paused: undefined, overrideWindow, head: retries ? undefined : stored.head },
           ...(retries ? [withdrawRequest(stored.head)] : []),
-          recordDeed({ operator, verb: 'git.sync', subject: overrideWindow ? `${name} (${overrideWindow})` : name }),
+          recordAuditEntry({
+            operator,
+            verb: 'git.sync',
+            subject: overrideWindow ? `${name} (${overrideWindow})` : name,
+          }),
         ];
       });
       this.fetchSoon(name);
@@ -163,7 +167,7 @@ export class Follower {
       database,
       ...abandonCommit(site),
       followedSites.drop(name),
-      recordDeed({ operator, verb: 'git.unfollow', subject: name }),
+      recordAuditEntry({ operator, verb: 'git.unfollow', subject: name }),
     );
     this.#fetched.delete(name);
     this.#mirrorLocks.delete(name);
@@ -203,7 +207,7 @@ export class Follower {
       null,
       ...(previous === undefined ? [] : abandonCommit(previous)),
       followedSites.put(site),
-      recordDeed({ operator: by, verb: 'git.follow', subject }),
+      recordAuditEntry({ operator: by, verb: 'git.follow', subject }),
     );
     if (previous !== undefined) await operators.revoke(previous.operator);
     this.fetchSoon(name);

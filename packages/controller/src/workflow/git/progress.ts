@@ -6,7 +6,7 @@ import { holdWrites, nameOfWork } from '../../run/unattended/held.ts';
 import { finished } from '../../run/unattended/runs.ts';
 import { mayHaveChanged } from '../../run/versions/settle.ts';
 import { approvalOf, settleApproval } from '../../store/access/approvals.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { decideWrites, type StoreWrite } from '../../store/core/commit.ts';
 import { heldWork } from '../../store/records.ts';
 import { findRun } from '../../store/runs/runs.ts';
@@ -34,7 +34,11 @@ export const withdrawRequest = (head: Head | undefined): StoreWrite =>
     const { plan, site, operator } = request;
     return [
       settleApproval(plan, { state: 'withdrawn', settledBy: operator }),
-      recordDeed({ operator, verb: 'approvals.withdraw', subject: titleOfApproval({ run: plan, site }, operator) }),
+      recordAuditEntry({
+        operator,
+        verb: 'approvals.withdraw',
+        subject: titleOfApproval({ run: plan, site }, operator),
+      }),
     ];
   });
 

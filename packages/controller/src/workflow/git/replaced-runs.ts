@@ -17,7 +17,7 @@ function isWaiting({ hub }: WorkflowDeps, run: RunState): boolean {
 
 /** Cancels the waiting runs of commits that a newer commit has replaced, or whose branch is no longer followed. */
 export async function cancelReplacedRuns(deps: WorkflowDeps, signal: AbortSignal): Promise<void> {
-  const { database, verbs } = deps;
+  const { database, methods } = deps;
   for (const { run, operator } of await openApplies(deps)) {
     const created = await createdOf(database, run);
     if (created === undefined || !isFromCommit(created)) continue;
@@ -25,6 +25,6 @@ export async function cancelReplacedRuns(deps: WorkflowDeps, signal: AbortSignal
     if (created.cause === undefined && !followed.some((site) => site.operator === operator)) continue;
     if (followed.some(({ head }) => head?.plan === created.plan || head?.built?.run === run)) continue;
     if (isWaiting(deps, await deps.stateOf(run)))
-      await verbs['runs.cancel']({ run }, { operator, access: 'operate', signal });
+      await methods['runs.cancel']({ run }, { operator, access: 'operate', signal });
   }
 }

@@ -4,7 +4,7 @@ import { hashOfParams } from '../../plan/secrets/rotation.ts';
 import { refuseCutShort } from '../../run/unattended/calendars.ts';
 import { admit } from '../../run/unattended/gate.ts';
 import { applyRequest, runToEnd } from '../../run/unattended/runs.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { commit, type StoreWrite } from '../../store/core/commit.ts';
 import { rotations } from '../../store/records.ts';
 import { planAgain } from '../applied-version.ts';
@@ -29,7 +29,7 @@ type Phase = (deps: WorkflowDeps, rotation: Rotation, signal: AbortSignal) => Pr
 
 const moveTo = (rotation: Rotation, phase: Rotation['phase']): readonly StoreWrite[] => [
   rotations.put({ ...rotation, phase }),
-  recordDeed({ operator: rotation.operator, verb: 'secrets.rotate', subject: `${rotation.name} (${phase})` }),
+  recordAuditEntry({ operator: rotation.operator, verb: 'secrets.rotate', subject: `${rotation.name} (${phase})` }),
 ];
 
 async function planTarget(

@@ -6,7 +6,7 @@ import type { Handlers } from '../../contract/handler.ts';
 import { secretsOfCatalog } from '../../plan/secrets/catalog-secrets.ts';
 import { isWaitOver, WindowClosed } from '../../run/unattended/calendars.ts';
 import { holdWrites, nameOfWork, type Work } from '../../run/unattended/held.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { secretsDeliveredTo } from '../../store/access/secret-deliveries.ts';
 import { currentSecrets } from '../../store/access/secrets.ts';
 import { appliedCatalogsOn } from '../../store/applied/applied-catalogs.ts';
@@ -68,7 +68,7 @@ async function resumeOrRequest(
   ]);
   // A lost host may already know the new value of a rotation that is under way.
   const isCovered = current !== undefined && current.phase !== 'done' && (!isExposed || current.phase === 'prepare');
-  const entry = recordDeed({
+  const entry = recordAuditEntry({
     operator,
     verb: 'secrets.rotate',
     subject: `${name} (${force ? 'forced' : 'requested'})`,
@@ -118,16 +118,16 @@ export const rotationHandlers = (
       // The secret still has its old value, so `revoke` revokes the new one.
       return [
         { ...rotation, aborted: true, phase: rotation.phase === 'accept' ? 'revoke' : 'done' },
-        recordDeed({ operator, verb: 'secrets.rotate', subject: `${name} (aborted)` }),
+        recordAuditEntry({ operator, verb: 'secrets.rotate', subject: `${name} (aborted)` }),
       ];
     });
     if (aborted === undefined) throw refusal;
     return {};
   },
   'rotations.seenBy': async ({ host }, caller) => {
-    const { database, verbs } = deps;
+    const { database, methods } = deps;
     requireHost(deps, host);
-    await verbs['hosts.revoke']({ host }, caller);
+    await methods['hosts.revoke']({ host }, caller);
     const names = await secretsSeenBy(deps, host);
     const writes: StoreWrite[] = [];
     // The lost host's own sessions must not keep a leaked password valid.

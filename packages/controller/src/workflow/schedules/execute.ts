@@ -59,7 +59,7 @@ async function checkParameters(
       fatalCodes = ['unused_option'];
       return recipeRequest(deps, { ...task, given: { ...task.given, from: FUTURE_BACKUP } }, caller.operator);
     });
-    await deps.verbs['runs.start'](request, caller);
+    await deps.methods['runs.start'](request, caller);
   } catch (error) {
     // Other obstacles, such as an offline host, may be gone when the task is due.
     if (!(error instanceof ControllerError) || fatalCodes.includes(error.code)) throw error;
@@ -80,7 +80,11 @@ async function requestOf(
 ): Promise<Input<'runs.start'>> {
   if (task.is === 'patch') return patchRequest(task);
   if (task.is !== 'drill') return recipeRequest(deps, task, caller.operator);
-  const { from, parts } = backupParts((await deps.verbs['artifacts.list']({}, caller)).artifacts, task.use, task.from);
+  const { from, parts } = backupParts(
+    (await deps.methods['artifacts.list']({}, caller)).artifacts,
+    task.use,
+    task.from,
+  );
   return recipeRequest(deps, { ...task, given: { ...parts, ...task.given, from } }, caller.operator);
 }
 
@@ -125,8 +129,9 @@ export async function executeTask(
   const start = async (): Promise<RunId> => {
     const { plan, caller } = await planTask(deps, task, { ...own, unattended: { cause: 'schedule' } });
     const claim = (run: RunId) => [recordStart(schedule, plan.run, run)];
-    return (await deps.verbs['runs.start'](applyRequest(plan), { ...caller, unattended: { cause: 'schedule', claim } }))
-      .run;
+    return (
+      await deps.methods['runs.start'](applyRequest(plan), { ...caller, unattended: { cause: 'schedule', claim } })
+    ).run;
   };
   const run = active?.run ?? (await whenNotBusy(deps, signal, start));
   const state = await finished(deps, run, signal);

@@ -3,7 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../../contract/handler.ts';
 import { Mutex } from '../../mutex.ts';
 import { refuseAmbiguousZone } from '../../run/rollout/calendar.ts';
-import { recordDeed } from '../../store/access/audit.ts';
+import { recordAuditEntry } from '../../store/access/audit.ts';
 import { commit } from '../../store/core/commit.ts';
 import { schedules } from '../../store/records.ts';
 import type { WorkflowDeps } from '../deps.ts';
@@ -28,7 +28,7 @@ export const scheduleHandlers = (
       const schedule = { ...settings, next: nextOccurrence(settings, now()) };
       refuseAmbiguousZone(timeZone, (await schedules.get(database, name))?.timeZone);
       await checkTask(deps, task, caller);
-      const entry = recordDeed({
+      const entry = recordAuditEntry({
         operator,
         verb: 'schedules.set',
         subject: `${name}: ${cron} ${timeZone} ${JSON.stringify(task)}`,
@@ -50,7 +50,7 @@ export const scheduleHandlers = (
     await commit(
       deps.database,
       schedules.drop(name),
-      recordDeed({ operator, verb: 'schedules.remove', subject: name }),
+      recordAuditEntry({ operator, verb: 'schedules.remove', subject: name }),
     );
     return {};
   },

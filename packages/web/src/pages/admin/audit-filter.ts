@@ -1,7 +1,7 @@
 import type { Input, Output } from '@rolecall/protocol';
 import { csv } from '@rolecall/protocol/csv';
 
-export type Deed = Output<'audit.list'>[number];
+export type AuditEntry = Output<'audit.list'>[number];
 
 /** Filter values as stored in the URL. */
 export interface Filter {
@@ -34,7 +34,7 @@ function startOf(day: string, offsetDays: number): number | undefined {
 }
 
 /** Formats audit entries as CSV, with sortable timestamps. */
-export const asCsv = (entries: readonly Deed[]): string =>
+export const asCsv = (entries: readonly AuditEntry[]): string =>
   csv([
     ['row', 'at', 'who', 'did', 'what', 'hash'],
     ...entries.map(({ seq, at, operator, verb, subject, hash }) => {

@@ -8,7 +8,7 @@ import { ErrorBox } from '../../parts/error-box.tsx';
 import { useDraft } from '../../parts/use-draft.ts';
 import { useSearchParam } from '../../shell/search-param.ts';
 import { Allowed } from './allowed.tsx';
-import { asCsv, type Deed, toAuditQuery } from './audit-filter.ts';
+import { type AuditEntry, asCsv, toAuditQuery } from './audit-filter.ts';
 import { useAsyncAction } from './use-async-action.ts';
 import { Verification } from './verification.tsx';
 
@@ -79,12 +79,12 @@ function Day({ title, value, set }: FieldProps) {
 
 function AuditEntries({ wanted }: { readonly wanted: AuditQuery }) {
   const first = useApiQuery('audit.list', { ...wanted, limit: PAGE }, 10_000);
-  const [older, setOlder] = useState<readonly Deed[]>([]);
+  const [older, setOlder] = useState<readonly AuditEntry[]>([]);
   const [isAll, setAll] = useState(false);
   const { isBusy, fault, run } = useAsyncAction();
   const newest = first.data ?? [];
   // New entries push older ones off the first page. Retain those, so that there is no gap before the older pages.
-  const [kept, setKept] = useState<readonly Deed[]>([]);
+  const [kept, setKept] = useState<readonly AuditEntry[]>([]);
   useEffect(() => setKept((before) => mergeRows(newest, before)), [first.data]);
   const rows = mergeRows(mergeRows(newest, kept), older);
   const loadOlder = () =>
@@ -98,7 +98,7 @@ function AuditEntries({ wanted }: { readonly wanted: AuditQuery }) {
       setOlder([...older, ...next]);
       setAll(next.length < PAGE);
     });
-  const save = (name: string, type: string, write: (deeds: readonly Deed[]) => string) =>
+  const save = (name: string, type: string, write: (entries: readonly AuditEntry[]) => string) =>
     run(async () => download(name, type, write(await fetchAll(wanted))));
   return (
     <Allowed answer={first} what="the audit log">
@@ -131,14 +131,14 @@ function AuditEntries({ wanted }: { readonly wanted: AuditQuery }) {
 }
 
 /** Appends the rows of an earlier response that are older than all of `newer`. */
-function mergeRows(newer: readonly Deed[], before: readonly Deed[]): readonly Deed[] {
+function mergeRows(newer: readonly AuditEntry[], before: readonly AuditEntry[]): readonly AuditEntry[] {
   const last = newer.at(-1)?.seq;
   return last === undefined ? before : [...newer, ...before.filter(({ seq }) => seq < last)];
 }
 
 /** Fetches all matching rows, including those not yet displayed. */
-async function fetchAll(wanted: AuditQuery): Promise<readonly Deed[]> {
-  const all: Deed[] = [];
+async function fetchAll(wanted: AuditQuery): Promise<readonly AuditEntry[]> {
+  const all: AuditEntry[] = [];
   for (;;) {
     const before = all.at(-1)?.seq;
     const chunk = await link.call(
@@ -151,7 +151,7 @@ async function fetchAll(wanted: AuditQuery): Promise<readonly Deed[]> {
   }
 }
 
-function Table({ rows }: { readonly rows: readonly Deed[] }) {
+function Table({ rows }: { readonly rows: readonly AuditEntry[] }) {
   return (
     <table class="stacks audit">
       <thead>

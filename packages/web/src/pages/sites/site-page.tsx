@@ -33,8 +33,8 @@ export default function SitePage() {
   const [selectedPlan, selectPlan] = useSearchParam('plan');
   const act = useApiAction();
   const { access } = usePerson();
-  const start = async (verb: 'sites.check' | 'plans.again', input: never): Promise<void> => {
-    const started = await act.call(verb, input);
+  const start = async (method: 'sites.check' | 'plans.again', input: never): Promise<void> => {
+    const started = await act.call(method, input);
     if (started === undefined) return;
     selectPlan('');
     site.again();

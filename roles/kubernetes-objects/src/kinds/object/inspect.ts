@@ -75,7 +75,7 @@ async function readBatch(
 
 function stateOf(manifest: KubeObject, now: KubeObject, predicted: Foreseen, mark: string): ObjectState {
   const readiness = readinessOf(now);
-  const isShort = readiness.is === 'coming' && readiness.settled;
+  const isShort = readiness.is === 'progressing' && readiness.settled;
   const owner = declaredOn(now);
   return {
     ...foundOf(manifest, now, 'after' in predicted ? predicted.after : undefined),

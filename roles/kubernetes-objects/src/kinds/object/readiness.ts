@@ -3,12 +3,12 @@ import { groupOf, type Identified, type Json, type JsonObject, type KubeObject, 
 export type Readiness =
   | { readonly is: 'ready' }
   /** `settled` is true if the rollout of this spec has finished and only some pods are unavailable. */
-  | { readonly is: 'coming'; readonly why: string; readonly settled: boolean }
+  | { readonly is: 'progressing'; readonly why: string; readonly settled: boolean }
   /** Waiting longer will not help. */
   | { readonly is: 'failed'; readonly why: string };
 
 const READY: Readiness = { is: 'ready' };
-const coming = (why: string, settled = false): Readiness => ({ is: 'coming', why, settled });
+const progressing = (why: string, settled = false): Readiness => ({ is: 'progressing', why, settled });
 
 /** The pod counts of a workload. */
 interface Pods {
@@ -41,13 +41,13 @@ const describeCondition = ({ reason, message }: Condition): string => [reason, m
 function rollout(object: JsonObject, { wanted, updated, available, old }: Pods): Readiness {
   const { generation } = table(object.metadata);
   if (count(table(object.status).observedGeneration) < count(generation))
-    return coming('no controller has observed it yet; check that kube-controller-manager is running');
+    return progressing('no controller has observed it yet; check that kube-controller-manager is running');
   const stuck = conditionsOf(object).find(({ reason }) => reason === 'ProgressDeadlineExceeded');
   if (updated >= wanted && available >= wanted && old === 0) return READY;
   if (stuck !== undefined) return { is: 'failed', why: describeCondition(stuck) };
-  if (updated < wanted) return coming(`${updated} of ${wanted} pods are up to date`);
-  if (old > 0) return coming('old pods have not terminated yet');
-  return coming(`${available} of ${wanted} pods are available`, available > 0);
+  if (updated < wanted) return progressing(`${updated} of ${wanted} pods are up to date`);
+  if (old > 0) return progressing('old pods have not terminated yet');
+  return progressing(`${available} of ${wanted} pods are available`, available > 0);
 }
 
 const CHECKS: Readonly<Record<string, (object: JsonObject) => Readiness>> = {
@@ -84,10 +84,10 @@ const CHECKS: Readonly<Record<string, (object: JsonObject) => Readiness>> = {
     const failed = trueCondition(object, 'Failed');
     if (failed !== undefined) return { is: 'failed', why: describeCondition(failed) };
     if (trueCondition(object, 'Complete') !== undefined || table(object.spec).suspend === true) return READY;
-    return coming('the Job is not complete');
+    return progressing('the Job is not complete');
   },
   'apiextensions.k8s.io/CustomResourceDefinition': (object) =>
-    trueCondition(object, 'Established') === undefined ? coming('the definition is not established') : READY,
+    trueCondition(object, 'Established') === undefined ? progressing('the definition is not established') : READY,
 };
 
 const checkFor = (object: Identified) => CHECKS[`${groupOf(object)}/${object.kind}`];

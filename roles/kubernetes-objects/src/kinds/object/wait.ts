@@ -42,7 +42,7 @@ async function poll(cluster: Cluster, params: Params): Promise<PollResult> {
     return { readiness: { is: 'failed', why: 'it was deleted' } };
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
-    return { readiness: { is: 'coming', why, settled: false } };
+    return { readiness: { is: 'progressing', why, settled: false } };
   }
 }
 
@@ -70,7 +70,7 @@ function hintOf({ manifest, kubeconfig }: Params, { is }: Readiness): string {
   if (manifest.kind !== 'Job') {
     return `Fix the errors that its pods report, or raise \`timeoutMs\`. For details, run: kubectl ${flags} describe ${manifest.kind.toLowerCase()} ${name}`;
   }
-  if (is === 'coming')
+  if (is === 'progressing')
     return 'The Job is still running, and the next apply will wait for it again. Raise `timeoutMs` to wait longer.';
   return `Fix the cause. To rerun the Job, run kubectl ${flags} delete job ${name}, then apply again.`;
 }

@@ -1,5 +1,5 @@
 import { approvalOf, askApproval, listApprovals, settleApproval } from '../../access/approvals.ts';
-import { recordDeed } from '../../access/audit.ts';
+import { recordAuditEntry } from '../../access/audit.ts';
 import {
   addOperator,
   listOperators,
@@ -94,8 +94,8 @@ export function accessContract(): void {
 
   test('chains and searches audit entries', async () => {
     await write(
-      recordDeed({ operator: 'ann', verb: 'runs.start', subject: ODD_TEXT }),
-      recordDeed({ operator: 'bob', verb: 'runs', subject: `x${'😀'.repeat(3_000)}` }),
+      recordAuditEntry({ operator: 'ann', verb: 'runs.start', subject: ODD_TEXT }),
+      recordAuditEntry({ operator: 'bob', verb: 'runs', subject: `x${'😀'.repeat(3_000)}` }),
     );
     const audit = new Audit(database);
     expect(await audit.verify()).toMatchObject({ rows: 2, broken: null });

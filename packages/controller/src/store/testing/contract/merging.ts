@@ -1,6 +1,6 @@
 import { jest } from '@jest/globals';
 import type { Change, Facts, HostName, InstanceId, Sha256 } from '@rolecall/protocol';
-import { recordDeed } from '../../access/audit.ts';
+import { recordAuditEntry } from '../../access/audit.ts';
 import { noteApplied, recordUnproven } from '../../applied/applied.ts';
 import { recordDrift, recordNotified } from '../../applied/drift-results.ts';
 import { markIdentitiesRestored } from '../../applied/identities.ts';
@@ -61,7 +61,7 @@ function workOn(host: HostName, round: number): readonly StoreWrite[] {
       ? []
       : [noteApplied({ ...key, after: [] }), markIdentitiesRestored(site, instance, []), restoreWrites(key)]),
     setMark(host, { epoch: 'e', seq: round }),
-    recordDeed({ operator: 'ann', verb: 'test', subject: id }),
+    recordAuditEntry({ operator: 'ann', verb: 'test', subject: id }),
     recordLastSeen(host, round),
     recordDisconnected(host, Date.now()),
   ];

@@ -1,4 +1,4 @@
-import { api, type Grant, type Route, type Verb } from '@rolecall/protocol';
+import { type ApiMethod, api, type Grant, type Route } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { grantsFor, highest } from '../../auth/operators/access.ts';
 import type { Operator } from '../../auth/operators/operators.ts';
@@ -16,7 +16,7 @@ import { grantsForRunbook } from './runbook-grants.ts';
 type AnyHandler = (input: unknown, caller: Caller) => unknown;
 
 interface Call {
-  readonly verb: string;
+  readonly method: string;
   readonly route: Route;
   readonly given: unknown;
   readonly signal: AbortSignal;
@@ -26,10 +26,10 @@ interface Call {
  * Returns the route of an API method, after checking that the operator may call it.
  * @throws ControllerError `not_found`, `not_allowed`
  */
-export function routeFor(operator: Operator, verb: string): Route {
-  const route = Object.hasOwn(api, verb) ? api[verb as Verb] : undefined;
-  if (route === undefined) throw new ControllerError('not_found', `unknown API method ${verb}`);
-  grantsFor(operator, verb, route.access);
+export function routeFor(operator: Operator, method: string): Route {
+  const route = Object.hasOwn(api, method) ? api[method as ApiMethod] : undefined;
+  if (route === undefined) throw new ControllerError('not_found', `unknown API method ${method}`);
+  grantsFor(operator, method, route.access);
   return route;
 }
 
@@ -38,19 +38,19 @@ export function routeFor(operator: Operator, verb: string): Route {
  * operator who is limited to some hosts cannot see or change any others.
  * @throws ControllerError `malformed`, `not_allowed`
  */
-export function callVerb(
+export function callMethod(
   database: Database,
   handlers: AllHandlers,
   operator: Operator,
-  { verb, route, given, signal }: Call,
+  { method, route, given, signal }: Call,
 ): unknown {
   const input = route.input.safeParse(given);
-  if (!input.success) throw new ControllerError('malformed', formatInputError(verb, given, input.error.issues[0]));
-  const grants = grantsForCall(operator, verb, route, input.data);
+  if (!input.success) throw new ControllerError('malformed', formatInputError(method, given, input.error.issues[0]));
+  const grants = grantsForCall(operator, method, route, input.data);
   const call = (allowing: readonly Grant[]) =>
-    callWithGrants(database, handlers, operator, allowing, { verb, route, given: input.data, signal });
+    callWithGrants(database, handlers, operator, allowing, { method, route, given: input.data, signal });
   if (grants.every(({ runbooks }) => runbooks === undefined)) return call(grants);
-  const later = async () => call(await grantsForRunbook(database, operator.name, verb, input.data, grants));
+  const later = async () => call(await grantsForRunbook(database, operator.name, method, input.data, grants));
   return route.streams ? streamOf(later) : later();
 }
 
@@ -63,28 +63,28 @@ function callWithGrants(
   handlers: AllHandlers,
   operator: Operator,
   grants: readonly Grant[],
-  { verb, route, given: input, signal }: Call,
+  { method, route, given: input, signal }: Call,
 ): unknown {
   const rights = new Rights(database, operator.name, operator.grants);
-  const reach = reachOf(database, operator.name, verb, grants);
+  const reach = reachOf(database, operator.name, method, grants);
   const caller: Caller = {
     operator: operator.name,
-    access: highest(grantsOnHost(database, operator.name, verb, grants, input)),
+    access: highest(grantsOnHost(database, operator.name, method, grants, input)),
     reach,
     visible: rights.visible,
     // A granted runbook has the limits of the operator who applied it.
     scopes: grants.every(({ runbooks }) => runbooks !== undefined)
       ? []
       : scopesFor(operator.name, operator.grants, reach),
-    needsApproval: approvalBy(database, operator.name, verb, grants),
+    needsApproval: approvalBy(database, operator.name, method, grants),
     signal,
   };
-  const invoke = (args: unknown) => (handlers[verb as Verb] as AnyHandler)(args, caller);
+  const invoke = (args: unknown) => (handlers[method as ApiMethod] as AnyHandler)(args, caller);
   const output =
     reach === undefined
       ? invoke(input)
-      : withinReach(verb as Verb, input, invoke, { database, operator: operator.name, reach });
-  const call = { method: verb as Verb, input, streams: route.streams, grants, rights };
+      : withinReach(method as ApiMethod, input, invoke, { database, operator: operator.name, reach });
+  const call = { method: method as ApiMethod, input, streams: route.streams, grants, rights };
   // A limit that reads the store returns its stream in a promise.
   return filterOutput(call, route.streams && output instanceof Promise ? streamOf(() => output) : output);
 }
@@ -93,25 +93,25 @@ function callWithGrants(
 function grantsOnHost(
   database: Database,
   operator: string,
-  verb: string,
+  method: string,
   grants: readonly Grant[],
   input: unknown,
 ): readonly Grant[] {
   const host = (input as { readonly host?: unknown }).host;
   if (grants.length === 1 || typeof host !== 'string') return grants;
-  return grants.filter((grant) => reachOf(database, operator, verb, [grant])?.has(host) ?? true);
+  return grants.filter((grant) => reachOf(database, operator, method, [grant])?.has(host) ?? true);
 }
 
 /** Returns a predicate that is true if any of the given hosts needs approval, or undefined if none ever does. */
 function approvalBy(
   database: Database,
   operator: string,
-  verb: string,
+  method: string,
   grants: readonly Grant[],
 ): Caller['needsApproval'] {
   const approvalFree = grants.filter(({ approval }) => approval !== true);
   if (approvalFree.length === grants.length) return undefined;
   if (approvalFree.length === 0) return () => true;
-  const reach = reachOf(database, operator, verb, approvalFree);
+  const reach = reachOf(database, operator, method, approvalFree);
   return reach && ((hosts) => [...hosts].some((host) => !reach.has(host)));
 }
