@@ -2,6 +2,7 @@ import { Agent, request } from 'node:https';
 import { join } from 'node:path';
 import { bundleSite } from '@rolecall/compiler/bundle-site';
 import type {
+  ApiMethod,
   Fault,
   Grant,
   Input,
@@ -11,8 +12,8 @@ import type {
   Sha256,
   StoredEvent,
   ToAgent,
-  ApiMethod,
 } from '@rolecall/protocol';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import { enrolled } from '../../packages/controller/src/testing/live-agent.ts';
 import { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
 import { LiveHost } from '../browser/live-host.ts';
@@ -119,7 +120,7 @@ export class Environments {
   async succeeded(run: RunId): Promise<void> {
     const events = await this.events(run);
     const last = events.at(-1);
-    if (last?.event === 'finished' && (last.outcome === 'ok' || last.outcome === 'changed')) return;
+    if (last?.event === 'finished' && isOkOrChanged(last.outcome)) return;
     throw new Error(events.flatMap((event) => ('fault' in event && event.fault?.message) || []).join('; '));
   }
 

@@ -1,6 +1,7 @@
 import { isIPv4 } from 'node:net';
 import { familyOfOs } from '@rolecall/protocol/os-family';
 import type { Host } from '@rolecall/roles';
+import { subnetOf } from './ipv4-subnet.ts';
 
 type Facts = Host['facts'];
 
@@ -106,13 +107,6 @@ function machine({ cpu, mem, virtualisation }: Facts): Record<string, unknown> {
   };
 }
 
-/** Converts a prefix length to a netmask, such as `255.255.255.0` for 24. */
-const maskOf = (prefix: number): string =>
-  [0, 8, 16, 24].map((from) => 256 - 2 ** (8 - Math.min(8, Math.max(0, prefix - from)))).join('.');
-
-const numberOf = (address: string): number => address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
-const addressOf = (number: number): string => [24, 16, 8, 0].map((by) => Math.floor(number / 2 ** by) % 256).join('.');
-
 function network({ net }: Facts): Record<string, unknown> {
   const known = knownFact(net);
   if (known === undefined) return {};
@@ -143,17 +137,7 @@ function network({ net }: Facts): Record<string, unknown> {
   };
 }
 
-function ipv4Of(address: string, prefix: number) {
-  const size = 2 ** (32 - prefix);
-  const first = Math.floor(numberOf(address) / size) * size;
-  return {
-    address,
-    netmask: maskOf(prefix),
-    network: addressOf(first),
-    broadcast: addressOf(first + size - 1),
-    prefix: String(prefix),
-  };
-}
+const ipv4Of = (address: string, prefix: number) => ({ address, ...subnetOf(address, prefix), prefix: String(prefix) });
 
 function names(hostname: string): Record<string, unknown> {
   const [short = '', ...domain] = hostname.split('.');

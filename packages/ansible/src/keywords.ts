@@ -62,11 +62,3 @@ export const loginVariables = (user: unknown): Dict => ({
   ansible_user: new Implied(user),
   ansible_ssh_user: new Implied(user),
 });
-
-/** The connection variables that decide which user runs a task. */
-export const USER_VARIABLES: readonly string[] = [
-  'ansible_become',
-  'ansible_become_user',
-  'ansible_ssh_user',
-  'ansible_user',
-];

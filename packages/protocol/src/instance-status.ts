@@ -1,5 +1,6 @@
 import { partsOfInstance } from './id-parts.ts';
 import type { InstanceId } from './ids.ts';
+import { isOkOrChanged } from './ok-or-changed.ts';
 import type { Outcome } from './outcome.ts';
 import type { Hold } from './run-event.ts';
 import type { InstanceView, RunView } from './run-view.ts';
@@ -47,7 +48,7 @@ function currentReason({ holds }: InstanceView, { instances }: Pick<RunView, 'in
     const other = instances.get(reason.split(' ', 1)[0] as InstanceId);
     if (other === undefined) return false;
     if (reason.endsWith('has not started yet')) return other.doing !== 'waiting' && other.isStaging !== true;
-    return other.outcome === 'ok' || other.outcome === 'changed';
+    return isOkOrChanged(other.outcome);
   };
   return holds.find((hold) => !isOutdated(hold))?.reason ?? '';
 }

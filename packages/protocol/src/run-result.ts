@@ -1,11 +1,12 @@
 import type { RunWarning } from './change.ts';
 import { foldNames } from './fold-names.ts';
 import { partsOfInstance } from './id-parts.ts';
+import { isOkOrChanged } from './ok-or-changed.ts';
 import type { InstanceView, RunView } from './run-view.ts';
 
 /** Whether a run or an instance completed its work. */
 export const succeeded = (outcome: string | null | undefined): boolean =>
-  outcome === 'ok' || outcome === 'changed' || outcome === 'removed';
+  isOkOrChanged(outcome) || outcome === 'removed';
 
 /** Whether a run or an instance needs attention. A cancellation is neither a success nor a failure. */
 export const hasFailed = (outcome: string | null | undefined): outcome is 'failed' | 'unknown' | 'unreachable' =>

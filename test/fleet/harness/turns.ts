@@ -1,3 +1,5 @@
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
+
 /** One instance's turn in a rolling change. */
 export interface Turn {
   readonly instance: string;
@@ -52,5 +54,5 @@ export const overlapping = (turns: readonly Turn[]): readonly Turn[] =>
 /** Lists the unsuccessful instances in `--jsonl` output, with their errors. */
 export const failedInstances = (jsonl: string): readonly string[] =>
   eventsOf(jsonl).flatMap(({ event, instance, outcome = '', fault }) =>
-    event !== 'ended' || ['ok', 'changed'].includes(outcome) ? [] : [`${instance} ${outcome}: ${fault?.message}`],
+    event !== 'ended' || isOkOrChanged(outcome) ? [] : [`${instance} ${outcome}: ${fault?.message}`],
   );

@@ -2,6 +2,7 @@ import { createHash, type Hash } from 'node:crypto';
 import type { FileHandle } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
+import { backoffMs } from '@rolecall/protocol/backoff';
 import { ResourceError } from '@rolecall/resources/error';
 import { messageOf } from '../error.ts';
 import { fileChunks } from './chunks.ts';
@@ -80,8 +81,8 @@ async function fetchRest(file: FileHandle, progress: Progress, request: Download
       if (thrown instanceof ServerBusy && attempt > 1) attempt--;
       if (attempt === MAX_ATTEMPTS) throw unreachable(request, thrown);
     }
-    const backoffMs = Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** attempt);
-    await pause(backoffMs * (0.5 + Math.random() / 2), undefined, { signal: request.signal });
+    const delayMs = backoffMs(attempt, INITIAL_BACKOFF_MS, MAX_BACKOFF_MS);
+    await pause(delayMs * (0.5 + Math.random() / 2), undefined, { signal: request.signal });
   }
 }
 

@@ -1,5 +1,6 @@
 import type { AssignmentId, ReportOf } from '@rolecall/protocol';
 import { partsOfAssignment, resourceId } from '@rolecall/protocol/id-parts';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import { adopt, forget, recordWriteDone, recordWriteStart, settle, transferResource } from './ledger/ledger.ts';
 import type { JournalRecord } from './record.ts';
 import { activeOf, type StateSnapshot } from './snapshot.ts';
@@ -56,7 +57,7 @@ export function foldLedger(
 export function foldFinished({ ledger, active }: StateSnapshot, { assignment, outcome }: ReportOf<'finished'>): void {
   const work = active.find(({ message }) => message.assignment === assignment);
   const { stage, instance } = partsOfAssignment(assignment);
-  if (work === undefined || stage !== 'converge' || (outcome !== 'ok' && outcome !== 'changed')) return;
+  if (work === undefined || stage !== 'converge' || !isOkOrChanged(outcome)) return;
   const { leftovers = [], leaves = 'declared', absent = {}, passed = [] } = work.beyond ?? {};
   if (leaves === 'as told') return;
   Object.assign(ledger.made, absent);

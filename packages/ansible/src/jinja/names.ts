@@ -1,7 +1,7 @@
 import { JinjaError } from './error.ts';
 import { HOST_VALUE, needsHost } from './host-filters.ts';
 import type { Expression } from './nodes.ts';
-import { templateOf, textParts } from './parse-cache.ts';
+import { textParts } from './parse-cache.ts';
 import { readExpression } from './read-template.ts';
 import { isDict, isList } from './values.ts';
 
@@ -58,6 +58,3 @@ function inText(text: string, find: (node: unknown) => readonly string[]): reado
 }
 
 export const namesInCondition = (condition: string): readonly string[] => namesIn(readExpression(condition));
-
-/** Returns the variables that the text of a template reads. Included templates are ignored. */
-export const namesInTemplate = (text: string): readonly string[] => namesIn(templateOf(text));

@@ -1,7 +1,6 @@
 import { JinjaError } from '../jinja/error.ts';
 import { toBoolean } from '../jinja/filters/paths-and-numbers.ts';
 import { assertKnown, isDict, isList, isTrue, omit, textOf } from '../jinja/values.ts';
-import { quoted } from '../registered.ts';
 
 /** A task's module parameters, under their Ansible names. */
 export type ModuleParams = Readonly<Record<string, unknown>>;
@@ -132,9 +131,6 @@ export function validation(given: ModuleParams): { readonly validate?: readonly 
   }
   return { validate: all.map((word) => (word === '%s' ? '{}' : word)) };
 }
-
-/** Converts a value to a string and quotes it for the shell. */
-export const shellText = (value: unknown): string => quoted(textOf(value));
 
 /** @throws JinjaError if the value contains anything that is undefined or only known on the host */
 export function known<Value>(value: Value): Value {

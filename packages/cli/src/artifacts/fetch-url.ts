@@ -5,6 +5,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 import { cacheFolder } from '@rolecall/compiler/content-cache';
+import { backoffMs } from '@rolecall/protocol/backoff';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { fetchThroughProxy } from './fetch-through-proxy.ts';
 import type { OnSent } from './send.ts';
@@ -45,8 +46,8 @@ export async function fetchUrl(url: URL, expected: Expectation, onFetched: OnSen
       if (sizeOf(path) > before) attempt = 0;
       if (cause instanceof Refused || attempt === MAX_ATTEMPTS) throw notFetched(url, cause);
     }
-    const backoffMs = Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** attempt);
-    await pause(backoffMs * (0.5 + Math.random() / 2));
+    const delayMs = backoffMs(attempt, INITIAL_BACKOFF_MS, MAX_BACKOFF_MS);
+    await pause(delayMs * (0.5 + Math.random() / 2));
   }
 }
 

@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
+import { backoffMs } from '@rolecall/protocol/backoff';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { type Client, RefusedError } from '../client/client.ts';
 import type { LocalFile } from './local-file.ts';
@@ -34,8 +35,8 @@ export async function sendFile(client: Client, file: LocalFile, title: Title, on
     } catch (error) {
       if (!isTransient(error) || attempt === MAX_ATTEMPTS) throw error;
     }
-    const backoffMs = Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** attempt);
-    await pause(backoffMs * (0.5 + Math.random() / 2));
+    const delayMs = backoffMs(attempt, INITIAL_BACKOFF_MS, MAX_BACKOFF_MS);
+    await pause(delayMs * (0.5 + Math.random() / 2));
     attempt++;
   }
 }

@@ -1,5 +1,6 @@
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import { withoutOwnNames } from '@rolecall/protocol/own-names';
 import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
 import { describeFault } from '../print-error.ts';
@@ -9,7 +10,7 @@ import { fullTitle } from './title.ts';
 /** Lists the instances that could not be planned, grouped by reason. */
 export function plannedFaults(views: Iterable<InstanceView>, style: Style): readonly string[] {
   const faults = [...views].flatMap(({ planned, ...view }) => {
-    if (planned === undefined || planned.outcome === 'ok' || planned.outcome === 'changed') return [];
+    if (planned === undefined || isOkOrChanged(planned.outcome)) return [];
     const why = planned.fault === null ? '' : `: ${describeFault(planned.fault, '    ')}`;
     const isDeferred = planned.outcome === 'skipped';
     const text = isDeferred ? why : ` ${style.red(planned.outcome)}${why}`;

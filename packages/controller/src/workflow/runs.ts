@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Input, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import type { Caller } from '../contract/handler.ts';
 import { faultOf } from '../fault.ts';
 import { type FinishedRun, finished } from '../run/unattended/runs.ts';
@@ -18,7 +19,7 @@ export function errorText(error: unknown): string {
 
 /** Returns why a run did not succeed. A host's error may quote its files, so it is left to `runs show`. */
 export function failureOf({ run, finished: end }: FinishedRun): string | undefined {
-  if (end?.outcome === 'ok' || end?.outcome === 'changed') return undefined;
+  if (isOkOrChanged(end?.outcome)) return undefined;
   return `Run ${run} ended with the outcome ${end?.outcome}${end?.fault ? `: ${end.fault.message}` : ''} (see controller runs show ${run})`;
 }
 

@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
+import { backoffMs } from '@rolecall/protocol/backoff';
 import { codeOf } from '../../error.ts';
 
 const DEFAULT_ATTEMPTS = 4;
@@ -18,7 +19,7 @@ export async function fetchWithRetries<T>(
     } catch (thrown) {
       const shouldRetry = typeof tries === 'number' ? attempt < tries : tries();
       if (codeOf(thrown) !== 'unreachable' || !shouldRetry) throw thrown;
-      await pause(Math.random() * 1000 * 2 ** (typeof tries === 'number' ? attempt : Math.min(attempt, 3)));
+      await pause(Math.random() * backoffMs(attempt, 1_000, typeof tries === 'number' ? Infinity : 8_000));
     }
   }
 }

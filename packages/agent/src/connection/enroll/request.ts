@@ -2,6 +2,7 @@ import { createHash, createPrivateKey, createPublicKey, sign, X509Certificate } 
 import { request } from 'node:https';
 import { setTimeout as pause } from 'node:timers/promises';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
+import { backoffMs } from '@rolecall/protocol/backoff';
 import { sealingPublicKey } from '@rolecall/protocol/sealed-box';
 import { AgentError, codeOf, messageOf } from '../../error.ts';
 import { routeTo } from '../proxy/route.ts';
@@ -73,7 +74,7 @@ async function retryOnReset<T>(send: () => Promise<T>): Promise<T> {
     } catch (error) {
       const isReset = error instanceof AgentError && codeOf(error.cause) === 'ECONNRESET';
       if (!isReset || attempt === MAX_ATTEMPTS) throw error;
-      await pause(Math.random() * 1_000 * 2 ** Math.min(attempt, 3));
+      await pause(Math.random() * backoffMs(attempt, 1_000, 8_000));
     }
   }
 }

@@ -1,3 +1,5 @@
+import { backoffMs } from '@rolecall/protocol/backoff';
+
 /** Initial and maximum backoff. A fleet reconnects within a minute of its controller coming back. */
 const INITIAL_BACKOFF_MS = 1_000;
 const MAX_BACKOFF_MS = 30_000;
@@ -11,7 +13,7 @@ export const STABLE_AFTER_MS = 60_000;
  */
 export function reconnectDelay(failures: number, spreadMs: number, random: () => number): number {
   if (failures === 0) return random() * spreadMs;
-  return random() * Math.max(spreadMs, Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** Math.min(failures - 1, 10)));
+  return random() * Math.max(spreadMs, backoffMs(failures - 1, INITIAL_BACKOFF_MS, MAX_BACKOFF_MS));
 }
 
 /** Randomizes a period by up to 20% in either direction. */

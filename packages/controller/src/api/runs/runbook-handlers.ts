@@ -1,5 +1,6 @@
 import { titleOf } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import type { Handler, Handlers } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
 import { existing, hostsOf } from '../../run/prepare/start.ts';
@@ -33,7 +34,7 @@ export const runbookHandlers = (
     const { created, instances, finished, cancelling } = log.expectedState;
     const node = instances.get(step);
     const isOpen = created?.mode === 'apply' && finished === null && cancelling === 0;
-    const isNext = node?.after.every((id) => ['ok', 'changed'].includes(instances.get(id)?.outcome ?? ''));
+    const isNext = node?.after.every((id) => isOkOrChanged(instances.get(id)?.outcome));
     if (!isOpen || !isNext || node?.step?.does !== 'confirm' || node.phase !== 'waiting')
       throw new ControllerError('not_paused', `Run ${run} is not waiting for a confirmation of ${titleOf(step)}`);
     if (created?.operator !== operator && needsApproval?.(instances.values().flatMap(hostsOf)))

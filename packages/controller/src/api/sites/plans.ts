@@ -1,6 +1,7 @@
 import type { Output, RunEventOf, RunId, RunRow } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import type { Hub } from '../../contract/hub.ts';
 import { appliedSince } from '../../store/applied/applied.ts';
 import type { Database } from '../../store/core/database.ts';
@@ -83,7 +84,7 @@ export class Plans {
     for (const { host, outcome } of instances.values()) {
       const isOffline = !this.#hub.isLinked(host);
       if (outcome === 'unreachable' && !isOffline) return `${host} was offline and has reconnected`;
-      if ((outcome === 'ok' || outcome === 'changed') && isOffline) return `${host} is now offline`;
+      if (isOkOrChanged(outcome) && isOffline) return `${host} is now offline`;
     }
     for (const { instance, catalog, run, operator } of await appliedSince(this.#database, site, started)) {
       const before = instances.get(instance);

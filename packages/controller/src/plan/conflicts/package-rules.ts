@@ -12,6 +12,7 @@ import {
   type Warning,
 } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import type { DeclaredPackage, PackageRules } from '@rolecall/protocol/package-rules';
 import { changesPackageSources, isPackageKind, stepId, transactionsOf } from '@rolecall/protocol/package-transaction';
 import { flatMapAsync } from '../../async-arrays.ts';
@@ -141,7 +142,7 @@ export async function packageRulesFor(
   onHost: readonly (Member & PlannedMember)[],
   packages: DeclaredPackages,
 ): Promise<PackageRules> {
-  const wasRead = planned?.outcome === 'changed' || planned?.outcome === 'ok';
+  const wasRead = isOkOrChanged(planned?.outcome);
   if (!wasRead || listsChangedBy(instance, onHost) !== undefined)
     return { declared: await packages.besides(instance, onHost) };
   const unknownFrom = planned.changes.find(mayChangeLists)?.index;

@@ -1,5 +1,6 @@
 import { ALL_AT_ONCE, type RunEventOf, type RunId, type Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import type { Caller } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
 import { mapWithConcurrency } from '../../plan/index.ts';
@@ -91,7 +92,7 @@ export async function driftFromPlan(
 ): Promise<readonly StoreWrite[]> {
   const { instance, outcome } = planned;
   const catalog = instances.get(instance)?.catalog;
-  if (created?.intent.is !== 'converge' || catalog == null || (outcome !== 'ok' && outcome !== 'changed')) return [];
+  if (created?.intent.is !== 'converge' || catalog == null || !isOkOrChanged(outcome)) return [];
   const target = await targetOf(stores.database, created.site, instance);
   if (target.applied?.catalog !== catalog || target.applied.at > started || target.writes.length > 0) return [];
   if (instances.get(instance)?.applied !== catalog) return [];

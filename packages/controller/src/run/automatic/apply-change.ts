@@ -1,5 +1,6 @@
 import type { HostName, Sha256, Tag } from '@rolecall/protocol';
 import { instanceId } from '@rolecall/protocol/id-parts';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import type { Caller } from '../../contract/handler.ts';
 import { siteDrift } from '../drift/drift.ts';
 import { isUpToDate } from '../state/instance-status.ts';
@@ -75,7 +76,7 @@ export interface Failure {
 }
 
 const failureOf = (state: FinishedRun): Failure | undefined =>
-  ['ok', 'changed'].includes(state.finished?.outcome ?? '')
+  isOkOrChanged(state.finished?.outcome)
     ? undefined
     : {
         error: blocked(`run ${state.run} ended with the outcome ${state.finished?.outcome}`),

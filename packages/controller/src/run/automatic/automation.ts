@@ -1,4 +1,5 @@
 import type { HostName, Output } from '@rolecall/protocol';
+import { backoffMs } from '@rolecall/protocol/backoff';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { faultOf } from '../../fault.ts';
 import { isOfDrill } from '../../plan/index.ts';
@@ -38,7 +39,7 @@ export class Automation {
   /** Failed attempts, by host and time of enrollment. */
   readonly #attempts = new Map<string, number>();
   /** When to try a failed change again, by its bundle and version. Any other change is tried at once. */
-  readonly #retries = new Map<string, { readonly at: number; readonly delayMs: number; readonly error: unknown }>();
+  readonly #retries = new Map<string, { readonly at: number; readonly failures: number; readonly error: unknown }>();
   /** The error that held each site in the current pass. */
   readonly #held = new Map<string, unknown>();
 
@@ -172,8 +173,9 @@ export class Automation {
       return 'applied';
     }
     if (['site_busy', 'superseded'].includes(faultOf(failure.error).code)) return 'failed';
-    const delayMs = retry === undefined ? FIRST_RETRY_MS : Math.min(2 * retry.delayMs, LAST_RETRY_MS);
-    this.#retries.set(key, { at: now() + delayMs, delayMs, error: failure.error });
+    const failures = retry?.failures ?? 0;
+    const at = now() + backoffMs(failures, FIRST_RETRY_MS, LAST_RETRY_MS);
+    this.#retries.set(key, { at, failures: failures + 1, error: failure.error });
     this.#held.set(site, failure.error);
     this.#deps.report({ event: 'automatic-blocked', site, why: faultOf(failure.error).message });
     for (const host of new Set(failure.hosts.filter((failed) => change.joining.has(failed)))) {

@@ -3,6 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { isProgramRuntime } from '@rolecall/protocol/host-programs';
 import { partsOfInstance, resourceId } from '@rolecall/protocol/id-parts';
 import { limitWarnings } from '@rolecall/protocol/limit-warnings';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import { filterAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { Planned } from '../../contract/hub.ts';
@@ -143,6 +144,6 @@ export const findingOf = (
   checked,
   changes: changes.map(describe),
   warnings,
-  problem: outcome === 'ok' || outcome === 'changed' ? null : (fault?.message ?? outcome),
+  problem: isOkOrChanged(outcome) ? null : (fault?.message ?? outcome),
   offline: outcome === 'unreachable',
 });

@@ -1,4 +1,5 @@
 import type { Drift, HostName, SiteDrift } from '@rolecall/protocol';
+import { backoffMs } from '@rolecall/protocol/backoff';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { instanceId } from '@rolecall/protocol/id-parts';
 import type { Logger } from 'pino';
@@ -85,7 +86,7 @@ export class LiveDrift {
       this.#retryTimers.delete(host);
       this.#enqueue(host, { edit, retries: retries + 1 });
     };
-    this.#retryTimers.set(host, setTimeout(retry, FIRST_RETRY_MS * 2 ** retries).unref());
+    this.#retryTimers.set(host, setTimeout(retry, backoffMs(retries, FIRST_RETRY_MS, Infinity)).unref());
   }
 
   #startChecks(): void {

@@ -1,4 +1,5 @@
 import { jobOf } from '@rolecall/protocol/id-parts';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import type { Services } from '../../contract/services.ts';
 import { commit } from '../../store/core/commit.ts';
 import type { Move } from '../schedule/move.ts';
@@ -16,7 +17,7 @@ export async function endJob(
   const { instance, use } = node;
   await commit(services.database, ...jobs.endOfJob(node, outcome));
   await jobs.remembered(node);
-  const output = outcome === 'ok' || outcome === 'changed' ? await jobs.outputOf(node) : undefined;
+  const output = isOkOrChanged(outcome) ? await jobs.outputOf(node) : undefined;
   const gave = { event: 'gave' as const, use, host: null, job: jobOf(instance) ?? null };
   await log.appendAll([
     ...(output === undefined ? [] : [{ ...gave, output }]),

@@ -1,5 +1,6 @@
 import type { Json } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import type { Services } from '../../contract/services.ts';
 import { outputOn, type Prepared, type PreparedInstance } from '../../plan/index.ts';
 import { forgetInstance } from '../../store/applied/applied.ts';
@@ -26,14 +27,14 @@ export async function endMember(
 ): Promise<void> {
   const { log, services, prepared } = context;
   const state = log.state.instances.get(instance);
-  const succeeded = outcome === 'ok' || outcome === 'changed' || outcome === 'removed';
+  const succeeded = isOkOrChanged(outcome) || outcome === 'removed';
   // A recipe removes a member deliberately, often a restored one, and must not stop halfway. Its plan shows the
   // warning.
   const mismatch =
     succeeded && state !== undefined && state.step === undefined
       ? await mismatchFault(services.database, log.state, state)
       : undefined;
-  const isUp = (outcome === 'ok' || outcome === 'changed') && mismatch === undefined;
+  const isUp = isOkOrChanged(outcome) && mismatch === undefined;
   const site = log.state.created?.site ?? '';
   const output = isUp ? await outputOf(prepared, member) : undefined;
   const notes = isUp ? await backUpIdentity(services, prepared.site, instance, member?.step) : [];

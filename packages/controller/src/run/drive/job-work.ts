@@ -1,6 +1,7 @@
 import type { HostName, InstanceId, JobNode } from '@rolecall/protocol';
 import { lockName } from '@rolecall/protocol';
 import { assignmentId, instanceId, jobOn } from '@rolecall/protocol/id-parts';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import { faultOf } from '../../fault.ts';
 import {
   askDone,
@@ -147,7 +148,7 @@ export class JobWork {
     // The host never reported a result.
     if (wasAssigned && (node.assignment !== null || outcome === null)) return [];
     if (node.begun && (outcome === 'unknown' || outcome === 'cancelled')) return [recordJobEnd(jobKey, 'interrupted')];
-    const isDone = outcome === 'ok' || outcome === 'changed';
+    const isDone = isOkOrChanged(outcome);
     if (!wasAssigned && !isDone) return [];
     const end: StoreWrite = !isDone
       ? recordJobEnd(jobKey, 'failed')

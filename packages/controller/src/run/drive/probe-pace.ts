@@ -1,3 +1,5 @@
+import { backoffMs } from '@rolecall/protocol/backoff';
+
 const FIRST_PAUSE_MS = 250;
 const GROWTH = 1.6;
 const MAX_PAUSE_MS = 5_000;
@@ -20,7 +22,7 @@ export interface ProbeHistory {
 
 /** Returns the pause before the next attempt, in milliseconds. */
 export function probePause({ failures, elapsedMs, probeMs, fleetProbes }: ProbeHistory): number {
-  const backoff = Math.min(MAX_PAUSE_MS, FIRST_PAUSE_MS * GROWTH ** (failures - 1));
+  const backoff = backoffMs(failures - 1, FIRST_PAUSE_MS, MAX_PAUSE_MS, GROWTH);
   if (elapsedMs >= EAGER_MS) return backoff;
   // A slow probe must leave the host most of its time for starting the service.
   return Math.min(backoff, Math.max(EAGER_PAUSE_MS, 2 * probeMs, (1000 * fleetProbes) / EAGER_PROBES_PER_SECOND));

@@ -1,5 +1,6 @@
 import { jobId, type Report, type ReportOf } from '@rolecall/protocol';
 import { nodeOf, partsOfAssignment } from '@rolecall/protocol/id-parts';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import { type JobRecord, type JobState, jobAccepted, openJob, recordJobEnd } from '../../store/applied/jobs.ts';
 import { decideWrites, type StoreWrite } from '../../store/core/commit.ts';
 import { dropKept } from '../../store/runs/locks.ts';
@@ -27,7 +28,7 @@ function endOfJob(record: JobRecord | undefined, report: ReportOf<'finished'>): 
 
 function stateAfter({ accepted, state }: JobRecord, report: ReportOf<'finished'>): JobState {
   const { outcome, fault } = report;
-  if (outcome === 'ok' || outcome === 'changed') return 'succeeded';
+  if (isOkOrChanged(outcome)) return 'succeeded';
   // A host that has forgotten an assignment it accepted has lost its journal.
   if (fault?.code === 'too_late') return accepted || state === 'interrupted' ? 'interrupted' : 'failed';
   if (outcome === 'cancelled') return isUntouched(report) ? 'failed' : 'interrupted';

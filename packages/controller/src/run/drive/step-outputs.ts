@@ -1,5 +1,6 @@
 import { type JobName, jobId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import { fillStepOutputs, hasReservedCharacters, PLAIN_WORD } from '@rolecall/protocol/step-output';
 import type { Work } from '../../plan/jobs/completion-check.ts';
 import { recipeIn } from '../state/intent.ts';
@@ -16,7 +17,7 @@ export function withStepOutputs(run: RunState, work: Work): Work {
     const node = run.instances.get(jobId(recipe.use, `runbook-${step}` as JobName));
     const invalid = (reason: string) =>
       new ControllerError('bad_output', `Cannot use the output of the step ${step}: ${reason}`);
-    if (node?.outcome !== 'ok' && node?.outcome !== 'changed') throw invalid('it did not succeed');
+    if (!isOkOrChanged(node?.outcome)) throw invalid('it did not succeed');
     const output = node.output ?? '';
     if (output.trim() === '') throw invalid('it printed nothing');
     if (output.length > MAX_LENGTH) throw invalid(`it is longer than ${MAX_LENGTH} characters`);

@@ -1,4 +1,5 @@
 import type { Hold, InstanceId, RunEventOf } from '@rolecall/protocol';
+import { backoffMs } from '@rolecall/protocol/backoff';
 import { EMPTY_ENVIRONMENT, type Environment } from '../schedule/environment.ts';
 import { waitReasons } from '../schedule/gates/gates.ts';
 import { RoundIndex } from '../schedule/round-index.ts';
@@ -61,7 +62,7 @@ export class WaitReporter {
       return [];
     }
     const times = before.times + 1;
-    this.#waiting.set(instance, { gates, told: reason, times, next: now + this.#momentMs * 2 ** times });
+    this.#waiting.set(instance, { gates, told: reason, times, next: now + backoffMs(times, this.#momentMs, Infinity) });
     return [
       { event: 'held', instance, holds: holds.map((hold) => ({ ...hold, reason: hold.reason.slice(0, 1_024) })) },
     ];

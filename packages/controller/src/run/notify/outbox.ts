@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { backoffMs } from '@rolecall/protocol/backoff';
 import type { Logger } from 'pino';
 import { repeat } from '../../repeat.ts';
 import { commit, commitBatched, type StoreWrite } from '../../store/core/commit.ts';
@@ -123,7 +124,7 @@ export class Outbox {
     if (!retries) return this.#drop(destination, [pending], 'the endpoint did not accept them within a day');
     // The notice is not at fault, so it keeps its place.
     if (err instanceof RetryLater) return;
-    const retryAt = now + Math.min(MAX_RETRY_MS, FIRST_RETRY_MS * 2 ** attempts);
+    const retryAt = now + backoffMs(attempts, FIRST_RETRY_MS, MAX_RETRY_MS);
     await commit(this.#database, queue.put({ ...pending, attempts: attempts + 1, retryAt }));
   }
 

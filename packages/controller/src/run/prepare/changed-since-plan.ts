@@ -1,5 +1,6 @@
 import type { Change, Fault, RunEventOf } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import { mapWithConcurrency, type PlanDeps, type Prepared, readInstance, withoutApproval } from '../../plan/index.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
@@ -61,8 +62,7 @@ export function firstChangedInstance(planned: RunState, now: readonly RunEventOf
 
 function firstDifference(before: Reading | null, now: Reading): string {
   const outcomes = `it was ${before?.outcome ?? 'not planned'} and is now ${now.outcome}`;
-  const isRead = (outcome: string | undefined) => outcome === 'ok' || outcome === 'changed';
-  if (!isRead(before?.outcome) || !isRead(now.outcome)) return outcomes;
+  if (!isOkOrChanged(before?.outcome) || !isOkOrChanged(now.outcome)) return outcomes;
   const shown = (planned: Reading | null) =>
     new Map((planned?.changes ?? []).map((change) => [`${change.kind} ${change.key}`, canonical(change)]));
   const [old, found] = [shown(before), shown(now)];

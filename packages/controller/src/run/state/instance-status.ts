@@ -1,12 +1,12 @@
 import { ALL_AT_ONCE, type RunEventOf } from '@rolecall/protocol';
 import { isProgramRuntime } from '@rolecall/protocol/host-programs';
+import { succeeded } from '@rolecall/protocol/run-result';
 import { disturbanceOf } from '../../plan/changes/disturbance.ts';
 import type { InstanceState } from './instance-state.ts';
 import { progressOf } from './interruptions.ts';
 
 /** Whether the instance ended successfully: it is up and its outputs are usable, or it was removed as planned. */
-export const isUp = ({ outcome }: InstanceState): boolean =>
-  outcome === 'ok' || outcome === 'changed' || outcome === 'removed';
+export const isUp = ({ outcome }: InstanceState): boolean => succeeded(outcome);
 
 /**
  * Whether the host is offline but needs no change. Its last outputs are still valid, so dependents need not wait for

@@ -1,4 +1,5 @@
 import type { Interruption } from '@rolecall/protocol';
+import { succeeded } from '@rolecall/protocol/run-result';
 import type { InstanceState } from './instance-state.ts';
 
 /** Returns the interruptions of members that were serving. Those are drained first, and must recover afterwards. */
@@ -17,5 +18,5 @@ export function progressOf(node: InstanceState, { awaits }: Interruption): 'acti
   if (awaits === 'nothing') return ['draining', 'drained', 'working'].includes(phase) ? 'active' : 'done';
   if (soakingSince !== null) return 'done';
   if (phase !== 'ended') return 'active';
-  return outcome === 'ok' || outcome === 'changed' || outcome === 'removed' ? 'done' : 'failed';
+  return succeeded(outcome) ? 'done' : 'failed';
 }

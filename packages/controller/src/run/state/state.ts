@@ -11,6 +11,7 @@ import type {
   UseName,
 } from '@rolecall/protocol';
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import { fresh, type InstanceState } from './instance-state.ts';
 import { mayDisturb } from './instance-status.ts';
 import { Instances } from './instances.ts';
@@ -175,7 +176,7 @@ function reported(
   const overall = result === 'ok' && before.result === 'changed' ? 'changed' : result;
   switch (stage) {
     case 'stage':
-      if (result === 'ok' || result === 'changed')
+      if (isOkOrChanged(result))
         return {
           assignment: null,
           phase: 'waiting',
@@ -185,13 +186,13 @@ function reported(
         };
       return { assignment: null, phase: 'settled', result, fault };
     case 'drain':
-      if (result === 'ok' || result === 'changed') return { assignment: null, phase: 'drained', drained: true };
+      if (isOkOrChanged(result)) return { assignment: null, phase: 'drained', drained: true };
       if (!before.accepted && isUntouched(report)) return { assignment: null, phase: 'settled', result };
       // A drain that the operator terminated counts as cancelled, not failed.
       if (isKilled) return { assignment: null, phase: 'settled', drained: true, result: 'cancelled' };
       return { assignment: null, phase: 'settled', drained: true, result, fault };
     case 'converge': {
-      const phase = result === 'ok' || result === 'changed' ? 'proving' : 'settled';
+      const phase = isOkOrChanged(result) ? 'proving' : 'settled';
       // A member whose last change failed may still be drained from it.
       const drained = before.drained || (phase === 'proving' && before.unproven === true && before.applied !== null);
       return {
@@ -207,7 +208,7 @@ function reported(
     case 'job': {
       // A check is safe to repeat, so an interrupted one counts as failed and the next apply runs it again.
       const isInterrupted = report.outcome === 'failed' && isCutOff(report.fault) && before.job?.form !== 'check';
-      const phase = result === 'ok' || result === 'changed' ? 'proving' : 'settled';
+      const phase = isOkOrChanged(result) ? 'proving' : 'settled';
       const ended = { result: isInterrupted ? ('unknown' as const) : result, fault, output: report.output ?? '' };
       return { assignment: null, phase, ...ended, begun: !isUntouched(report) };
     }
@@ -217,8 +218,7 @@ function reported(
   }
 }
 
-const awaitsProbes = ({ undrainsFirst, result }: InstanceState): boolean =>
-  undrainsFirst && (result === 'ok' || result === 'changed');
+const awaitsProbes = ({ undrainsFirst, result }: InstanceState): boolean => undrainsFirst && isOkOrChanged(result);
 
 /** Whether an assignment was cancelled before it changed anything. */
 export const isUntouched = ({ outcome, counts }: ReportOf<'finished'>): boolean =>
@@ -229,4 +229,4 @@ export const isCutOff = (fault: Fault | undefined): boolean =>
   fault !== undefined && ['interrupted', 'command_lost'].includes(fault.code);
 
 const asResult = (outcome: Outcome): 'ok' | 'changed' | 'failed' | 'cancelled' =>
-  outcome === 'ok' || outcome === 'changed' || outcome === 'cancelled' ? outcome : 'failed';
+  isOkOrChanged(outcome) || outcome === 'cancelled' ? outcome : 'failed';

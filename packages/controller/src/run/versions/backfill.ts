@@ -1,4 +1,6 @@
 import type { RunId } from '@rolecall/protocol';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
+import { succeeded } from '@rolecall/protocol/run-result';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import { appliedOf, forgetApplied } from '../../store/applied/applied.ts';
@@ -49,7 +51,7 @@ export async function backfillVersions(store: VersionStore, onStart?: (applies: 
 async function replay(store: VersionStore, state: RunState): Promise<readonly StoreWrite[]> {
   const { database } = store;
   const { created, finished, instances } = state;
-  const hasSucceeded = finished?.outcome === 'ok' || finished?.outcome === 'changed';
+  const hasSucceeded = isOkOrChanged(finished?.outcome);
   if (created === null || (instances.size === 0 && !hasSucceeded)) return [];
   const { site, run, intent } = created;
   const members = instances.values().filter(({ job }) => job === null);
@@ -59,7 +61,7 @@ async function replay(store: VersionStore, state: RunState): Promise<readonly St
   const writes = await flatMapAsync(members, async (member): Promise<readonly StoreWrite[]> => {
     const { instance, outcome, formerly } = member;
     const changed = member.wrote ? changeMade(created, member) : [];
-    if (outcome !== 'ok' && outcome !== 'changed' && outcome !== 'removed') return changed;
+    if (!succeeded(outcome)) return changed;
     const deployment = restored === undefined ? run : (restored.get(instance)?.deployment ?? null);
     return [
       ...changed,

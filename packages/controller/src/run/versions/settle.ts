@@ -1,4 +1,5 @@
 import type { RunEventOf, RunId } from '@rolecall/protocol';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import { filterAsync } from '../../async-arrays.ts';
 import { scopeOf } from '../../plan/history/site-version.ts';
 import { isAllUses, type PlanDeps, type Prepared } from '../../plan/index.ts';
@@ -52,7 +53,7 @@ export async function endDeployment(
   const { database } = planning.services;
   const deployment = await findDeployment(database, run.created?.run);
   if (deployment === undefined) return [];
-  let untouched = outcome === 'ok' || outcome === 'changed' ? (prepared.untouched ?? []) : [];
+  let untouched = isOkOrChanged(outcome) ? (prepared.untouched ?? []) : [];
   if (isAbandoned(run, outcome))
     untouched = await withoutMembershipChanges(planning, deployment.site, await untouchedInstances(database, run));
   const settle = [
@@ -85,7 +86,7 @@ export const settleSite = (database: Database, run: RunState, outcome: Outcome):
       return worksSomewhere && version !== null ? [updateVersions(site, [version], { succeeded: 1 })] : [];
     }
     // A large fleet always has some offline hosts. They do not keep an apply from counting for the others.
-    const reachedSome = run.instances.values().some((node) => node.outcome === 'ok' || node.outcome === 'changed');
+    const reachedSome = run.instances.values().some((node) => isOkOrChanged(node.outcome));
     if (outcome === 'unreachable' && !(choosesVersion(created) && reachedSome)) return [];
     const inUse = [
       ...new Set(onLiveHosts(database, await instanceVersions(reader, site)).map(({ version }) => version)),

@@ -1,5 +1,6 @@
 import type { RunEventOf } from '@rolecall/protocol';
 import { instanceId } from '@rolecall/protocol/id-parts';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
 
 export interface BatchProgress {
@@ -33,6 +34,6 @@ export function rolloutsIn({ rollouts, instances, promoted = [] }: RunView): rea
 
 /** Returns a host's state in a rollout, in one word. */
 export function stageOf({ doing, outcome, soak, verdict }: InstanceView): string {
-  if (verdict !== undefined && (verdict !== 'healthy' || outcome === 'changed' || outcome === 'ok')) return verdict;
+  if (verdict !== undefined && (verdict !== 'healthy' || isOkOrChanged(outcome))) return verdict;
   return outcome ?? (soak === undefined ? doing : 'soaking');
 }

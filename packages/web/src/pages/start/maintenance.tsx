@@ -1,4 +1,5 @@
 import type { Fault, RunRow } from '@rolecall/protocol';
+import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import { useApiQuery } from '../../link/use.ts';
 import { Ago } from '../../parts/ago.tsx';
 import { Card, EmptyState } from '../../parts/card.tsx';
@@ -78,7 +79,7 @@ export function Maintenance() {
 
 function Attempt({ run }: { readonly run: RunRow | null }) {
   if (run === null) return <span class="quiet">none on record</span>;
-  const succeeded = run.outcome === 'changed' || run.outcome === 'ok';
+  const succeeded = isOkOrChanged(run.outcome);
   return (
     <a href={`/runs/${run.run}`}>
       <StatusLabel word={succeeded ? 'succeeded' : (run.outcome ?? 'running')} /> <Ago at={run.started} />
