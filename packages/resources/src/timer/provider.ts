@@ -9,7 +9,7 @@ import { dropFile } from '../host/system-file.ts';
 import { showUnits, type UnitProperties } from '../host/systemctl.ts';
 import { findOverrides } from './overrides.ts';
 import type { TimerParams } from './resource.ts';
-import { serviceText, timerText } from './units.ts';
+import { serviceText, timerText, withCurrentDescription } from './units.ts';
 
 export interface TimerState {
   readonly service: string;
@@ -41,7 +41,8 @@ async function readOne(
   units: ReadonlyMap<string, UnitProperties>,
 ): Promise<Observed<TimerState>> {
   const names = unitsOf(params);
-  const [service, timer] = [await unitTextAt(host, names.service), await unitTextAt(host, names.timer)];
+  const [service, onDisk] = [await unitTextAt(host, names.service), await unitTextAt(host, names.timer)];
+  const timer = onDisk && withCurrentDescription(onDisk);
   if (service === undefined && timer === undefined) return { is: 'absent' };
   const unit = units.get(names.timer);
   const state = {

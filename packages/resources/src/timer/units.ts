@@ -46,7 +46,7 @@ export const timerText = ({ name, calendar, spreadMs, catchUp }: TimerParams): s
   [
     '# Written by Rolecall.',
     '[Unit]',
-    `Description=Times of the job ${name}`,
+    `Description=Timer for job ${name}`,
     '',
     '[Timer]',
     `OnCalendar=${calendar}`,
@@ -58,3 +58,10 @@ export const timerText = ({ name, calendar, spreadMs, catchUp }: TimerParams): s
     'WantedBy=timers.target',
     '',
   ].join('\n');
+
+/**
+ * Reads the description that 0.2.0 wrote as the current one. Rewriting the unit for that alone would restart the timer,
+ * which can run its job, and would show as drift on every host.
+ */
+export const withCurrentDescription = (text: string): string =>
+  text.replace(/^Description=Times of the job /m, 'Description=Timer for job ');
