@@ -1,7 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import { type Manifest, publishedPackages, ROOT } from '../../publish/packages.ts';
 
-const ROOT = join(import.meta.dirname, '../..');
+const ROLES = publishedPackages().filter(({ folder }) => folder.startsWith('roles/'));
+
+/** A role may import the SDK, and the other roles that its package.json depends on. */
+const allowedFor = ({ dependencies = {} }: Manifest): readonly string[] => [
+  'roles',
+  ...ROLES.filter(({ manifest }) => manifest.name in dependencies).map(({ folder }) => basename(folder)),
+];
 
 /** The packages of ours that each package may import. */
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
@@ -14,34 +21,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'packages/compiler': ['protocol', 'roles', 'agent'],
   'packages/controller': ['protocol', 'resources', 'roles', 'agent', 'compiler', 'web'],
   'packages/cli': ['protocol', 'resources', 'roles', 'ansible', 'compiler', 'controller'],
-  'roles/base': ['roles'],
-  'roles/elasticsearch': ['roles'],
-  'roles/cassandra': ['roles'],
-  'roles/etcd': ['roles'],
-  'roles/java': ['roles'],
-  'roles/load-balancer': ['roles'],
-  'roles/service-set': ['roles', 'kubernetes-objects'],
-  'roles/minio': ['roles'],
-  'roles/redis': ['roles'],
-  'roles/restund': ['roles'],
-  'roles/sft': ['roles'],
-  'roles/prometheus': ['roles'],
-  'roles/acme': ['roles'],
-  'roles/nginx': ['roles', 'acme'],
-  'roles/app': ['roles'],
-  'roles/postgresql': ['roles'],
-  'roles/docker': ['roles'],
-  'roles/mariadb': ['roles'],
-  'roles/wireguard': ['roles'],
-  'roles/log-shipping': ['roles'],
-  'roles/node-exporter': ['roles'],
-  'roles/debconf': ['roles'],
-  'roles/kubernetes-objects': ['roles'],
-  'roles/time-sync': ['roles'],
-  'roles/waku': ['roles'],
-  'roles/kubelet': ['roles'],
-  // A control plane is also a node.
-  'roles/control-plane': ['roles', 'kubelet'],
+  ...Object.fromEntries(ROLES.map(({ folder, manifest }) => [folder, allowedFor(manifest)])),
 };
 
 /**

@@ -88,7 +88,7 @@ beforeEach(async () => {
   }
 }, TIMEOUT_MS);
 
-test('every directory in roles/ has an entry here and in real-roles.ts', () => {
+test('every directory in roles/ has an entry here', () => {
   // wireguard adds a second use.
   const folders = [...readdirSync(join(import.meta.dirname, '../../roles')), 'wireguard-keys'].sort();
   expect([FOLDERS, Object.keys(roles).sort()]).toEqual([folders, folders]);
