@@ -110,7 +110,7 @@ describe('certificates', () => {
 
   test('an invalid address range is refused when the token is created', async () => {
     await expect(fleet.token('typo', { ...GRANT, certificates: ['10.1.0.0/40'] })).rejects.toThrow(
-      'Invalid address range',
+      'invalid address range',
     );
   });
 });
@@ -119,7 +119,7 @@ describe('facts and labels', () => {
   test('a site that reads the facts of another host fails, unless the operator may view that host', async () => {
     const bundle = await fleet.upload('neighbour');
     await expect(fleet.plan(bundle, staging, { limit: 'staging-1' })).rejects.toThrow(
-      'The site needs the facts of prod-1, which the operator may not view',
+      'the site needs the facts of prod-1, which the operator may not view',
     );
     const token = await fleet.token('viewing', GRANT, { access: 'view', where: 'host = prod-1' });
     const plan = await fleet.plan(bundle, token, { limit: 'staging-1' });

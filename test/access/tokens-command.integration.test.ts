@@ -23,7 +23,7 @@ test('tokens revoke can be repeated, but fails for an unknown name', async () =>
     await fleet.run('tokens', 'create', 'ci', '--access', 'view');
     expect(await fleet.run('tokens', 'revoke', 'cj')).toMatchObject({
       code: 1,
-      stderr: expect.stringContaining('There is no token named cj.'),
+      stderr: expect.stringContaining('there is no token named cj.'),
     });
     expect(await fleet.run('tokens', 'revoke', 'ci')).toMatchObject({ code: 0, stdout: 'revoked ci\n' });
     expect(await fleet.run('tokens', 'revoke', 'ci')).toMatchObject({ code: 0, stdout: 'ci was already revoked\n' });

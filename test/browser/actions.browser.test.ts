@@ -161,8 +161,8 @@ test('a new freeze holds a run in progress until it is removed', async () => {
 });
 
 test.each([
-  [{ site: 'shpo' }, 'No site named shpo'],
-  [{ timeZone: 'Berlin' }, 'Unknown time zone'],
+  [{ site: 'shpo' }, 'no site named shpo'],
+  [{ timeZone: 'Berlin' }, 'unknown time zone'],
   [{ until: '2021-01-01T00:00' }, 'ends in the past'],
   [{ from: '2100-01-01T00:00' }, 'must be later'],
 ])('refuses a freeze with %j', async (wrong, message) => {

@@ -174,7 +174,7 @@ describe('refuses to start, and changes nothing,', () => {
     await expect(other.start()).rejects.toMatchObject({ code: 'missing_key' });
     expect(readdirSync(other.data)).toEqual(['controller.pid', 'lock.db']);
     await expect(live.start(0, { database: undefined })).rejects.toThrow('uses PostgreSQL');
-    await expect(live.start(0, { database: await postgres.createDatabase() })).rejects.toThrow('The database is empty');
+    await expect(live.start(0, { database: await postgres.createDatabase() })).rejects.toThrow('the database is empty');
     await query(database, "INSERT INTO migration VALUES ('future-1', 0)");
     await expect(live.start()).rejects.toMatchObject({ code: 'newer_store' });
     expect(await state()).toEqual(before);

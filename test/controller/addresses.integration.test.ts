@@ -15,7 +15,7 @@ test('accepts repeated and comma-separated --advertise values', () => {
 });
 
 test.each(['https://ctl.example', 'ctl.example:7443', 'a,,b', '10.0.0.500'])('rejects --advertise %s', (name) => {
-  expect(() => advertisedBy('--advertise', name)).toThrow('Invalid --advertise');
+  expect(() => advertisedBy('--advertise', name)).toThrow('invalid --advertise');
 });
 
 test('keeps earlier addresses in the certificate, and sends the list only to agents that support it', async () => {

@@ -58,7 +58,7 @@ describe('relays', () => {
     await until('relay-2 is offline', async () => (await cli('plan', changed.path)).exitCode === 8);
     try {
       const refused = await cli(...apply);
-      expect(refused.stdout).toContain('Rollout of restund stopped: restund@relay-2 is offline');
+      expect(refused.stdout).toContain('rollout of restund stopped: restund@relay-2 is offline');
       expect([refused.exitCode, await invocation('relay-1', 'restund')]).toEqual([8, before]);
 
       await succeed(fleet, [...apply, '--limit', 'relay-1', '--allow-downtime']);

@@ -34,7 +34,7 @@ test(
     ]);
     expect(await apply(only('kv-1'), ["'3.6.16'", "'3.5.21'"])).toEqual([
       1,
-      expect.stringContaining('Cannot downgrade'),
+      expect.stringContaining('cannot downgrade'),
     ]);
     expect(await kept('kv-1')).toBe('value\n');
   },

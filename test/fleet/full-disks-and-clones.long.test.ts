@@ -49,7 +49,7 @@ test("commands and doctor name the controller's full disk", async () => {
     // The write-ahead log may have room for a few more commits.
     await until('a command is refused', async () => {
       const { stderr } = await controller.cli(['run', 'h2', '--', 'true', 'x'.repeat(60_000)]);
-      return stderr.includes("The controller's disk is full");
+      return stderr.includes("the controller's disk is full");
     });
     expect(await controller.cli(['doctor'])).toMatchObject({
       exitCode: 2,

@@ -82,7 +82,7 @@ test('a rollback restores a shared setting on all members', async () => {
 
 test('neither an apply nor a rollback downgrades MinIO', async () => {
   const run = await applied(version('2026-02-13'));
-  const message = /Cannot downgrade MinIO on m-\d from 2026-02-13 to 2026-02-12/;
+  const message = /cannot downgrade MinIO on m-\d from 2026-02-13 to 2026-02-12/;
   await expectRefused(() => apply([]), message);
   await expectRefused(() => rollback(run), message);
 }, 600_000);
@@ -102,7 +102,7 @@ describe('a second pool', () => {
 
   test('cannot be rolled back', async () => {
     const run = await applied(...grown);
-    await expectRefused(() => rollback(run), /Cannot roll back .* added m-4, m-5, m-6 to minio/);
+    await expectRefused(() => rollback(run), /cannot roll back .* added m-4, m-5, m-6 to minio/);
   }, 900_000);
 
   test('is not formatted again if its hosts have lost their drives and their guards', async () => {

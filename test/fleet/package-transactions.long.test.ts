@@ -52,7 +52,7 @@ afterAll(async () => {
 test("containerd does not replace Docker without consent, and a role does not break another role's pin", async () => {
   const refused = await cli('apply', siteWith("pkg('containerd'),"), '--yes');
   expect(refused.output).toContain('remove: containerd.io 1.7, docker-ce 27');
-  expect(refused.output).toContain('Installing containerd failed: it would also remove containerd.io, docker-ce.');
+  expect(refused.output).toContain('installing containerd failed: it would also remove containerd.io, docker-ce.');
   expect(refused.exitCode).toBe(4);
   const pinned = await cli('apply', siteWith("pkg('store-tools', { newest: true }),"), '--yes');
   expect(pinned.output).toContain('an apply would fail here: it needs another version of store-db');
@@ -163,6 +163,6 @@ test('patch fails for a host whose mirror is unreachable', async () => {
     .writeFile('/etc/apt/apt.conf.d/zz-test', 'Acquire::Retries "0";\nAcquire::http::Proxy "DIRECT";\n');
   const { exitCode, output } = await cli('patch', '--yes', '--reboot', 'never');
   expect(output).toMatch(/the package lists could not be fetched: .*127\.0\.0\.1:9.*\(pt-1\)/);
-  expect(output).toContain('Updates may be missing on pt-1');
+  expect(output).toContain('updates may be missing on pt-1');
   expect(exitCode).toBe(4);
 });

@@ -127,6 +127,6 @@ longTest('drains a member only after its downloads, and not at all if they fail'
   await outputOf(fleet, ...applyStore(2));
   expect(await onBoth('xargs </root/events')).toEqual(Array(2).fill('store_2_all.deb plugin drained'));
   await onBoth(`rm ${REPOSITORY}/store_3_all.deb; : >/root/events`);
-  expect(await failureOf(fleet, ...applyStore(3))).toContain('Downloading the packages failed');
+  expect(await failureOf(fleet, ...applyStore(3))).toContain('downloading the packages failed');
   expect((await onBoth('cat /root/events')).join()).not.toContain('drained');
 });

@@ -206,7 +206,7 @@ longTest('a merge stops if the host or the files have changed since the review',
   await fleet.host('web-1').writeFile('/etc/motd', 'edited');
   await expect(runJob('github', 'apply')).rejects.toThrow('differs from the reviewed plan');
   await server.commit(version('unreviewed'));
-  await expect(runJob('github', 'apply')).rejects.toThrow('No plan with these options was reviewed');
+  await expect(runJob('github', 'apply')).rejects.toThrow('no plan with these options was reviewed');
   expect(await motd()).toBe('edited');
 });
 

@@ -130,7 +130,7 @@ rm -r /var/lib/redis/appendonlydir /var/lib/redis/dump.rdb; systemctl start redi
     (await redis.replication(replica.name).catch(() => '')).includes('master_link_status:up'),
   );
   expect(await membersOf(fleet, 'redis').askPrimary('-n', '20', 'tally.add', 'visits')).toBe('5');
-  expect(await failureOf('plan', SITE)).toMatch(/Requirement not met: all members have the same modules.*none on db-/s);
+  expect(await failureOf('plan', SITE)).toMatch(/requirement not met: all members have the same modules.*none on db-/s);
   await succeed(fleet, ['backup', 'redis', '-y'], SLOW);
 
   using site = withParams(`settings: { loadmodule: '${MODULE} 5', 'tally.label': '7' }`);

@@ -80,7 +80,7 @@ longTest('the operator can do nothing else', async () => {
   for (const args of [['apply', SITE, '-y'], ['run', 'web-1', '--', 'id'], ['hosts'], ['secrets']])
     expect(await failureOf(fleet, ...limited, ...args)).toContain('not allowed');
   expect(await failureOf(fleet, ...limited, ...MIGRATE, '--set', `version=${SHELL_TEXT}`)).toContain(
-    'Invalid value for parameter version',
+    'invalid value for parameter version',
   );
   expect(await failureOf(fleet, ...limited, ...MIGRATE, '--set', 'verison=8')).toContain('unknown parameter verison');
   expect(await stepsOn('web-1')).toEqual(['']);

@@ -121,12 +121,12 @@ for (const [name, store] of Object.entries(STORES)) {
     const plan = await outputOf(fleet, 'plan', '--markdown', '--diff', ...withSecret(name));
     expect(plan).toContain('~ file /etc/password');
     expect(plan).not.toMatch(/first |second value/);
-    expect(await applyFails(`${name}-typo`)).toContain(`Cannot read the secret ${name}-typo`);
+    expect(await applyFails(`${name}-typo`)).toContain(`cannot read the secret ${name}-typo`);
     await store.write('');
     expect(await applyFails(name)).toContain('the value is empty');
     await store.write('third value');
     await store.disable();
-    expect(await applyFails(name)).toContain(`Cannot read the secret ${name}`);
+    expect(await applyFails(name)).toContain(`cannot read the secret ${name}`);
     expect(await fleet.host('web-1').readFile('/etc/password')).toBe(`first ${name}`);
   });
 }

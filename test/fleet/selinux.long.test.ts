@@ -83,7 +83,7 @@ vmTest('a failed health check names the denial too', async () => {
     sdk.service('other', { running: true })`;
   const path = site.with(`${FILES}, ${SETTINGS}, ${denied}`, roles, "sdk.ask.http('http://127.0.0.1:8009/private')");
   const { stdout, stderr } = await fleet.cli('apply', path, '-y', '--tags', 'own');
-  expect(stdout + stderr).toMatch(/Health check failed.*SELinux denied \w+ on \S*private \(var_t\) to nginx/s);
+  expect(stdout + stderr).toMatch(/health check failed.*SELinux denied \w+ on \S*private \(var_t\) to nginx/s);
 });
 
 vmTest('a firewall that cuts the agent off is undone', async () => {

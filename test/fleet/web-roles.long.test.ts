@@ -159,7 +159,7 @@ describe('app', () => {
     const [, run = ''] = /^run (\S+) changed/m.exec((await apply('app', fromGit)).stdout) ?? [];
     expect(await curl('localhost:3000')).toBe('two');
     await out(services(), 'systemctl', 'stop', 'ssh');
-    expect(await applyFails('app', fromGit)).toContain('Cannot tell where "main" points');
+    expect(await applyFails('app', fromGit)).toContain('cannot tell where "main" points');
     await out(services(), 'systemctl', 'start', 'ssh');
     await succeed(fleet, ['rollback', run, '-y']);
     expect(await curl('localhost:3000')).toBe('one');
@@ -176,7 +176,7 @@ describe('app', () => {
     await succeed(fleet, ['rollback', eight, '-y']);
     const refused = await fleet.cli(['rollback', seven, '-y']);
     expect(refused.stdout + refused.stderr).toMatch(
-      /Cannot roll back: \/opt\/app\/current would point at \S+, which does not/,
+      /cannot roll back: \/opt\/app\/current would point at \S+, which does not/,
     );
     expect([refused.exitCode === 0, await curl('localhost:3000')]).toEqual([false, 'seven']);
 

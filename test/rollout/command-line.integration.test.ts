@@ -54,6 +54,6 @@ test('a saved plan keeps its manual gate, which `runs promote` opens', async () 
 test('run stops after a failed canary, and reports the hosts that it skipped', async () => {
   const { code, stderr } = await fleet.run('run', 'a,b', '--canary', '1', '--soak', '1s', '--', 'true');
   // These agents cannot report their health.
-  expect(stderr).toContain('a | The health of a is unknown, so it was not changed');
+  expect(stderr).toContain('a | the health of a is unknown, so it was not changed');
   expect([code, stderr]).toEqual([4, expect.stringContaining('b | skipped: the rollout failed on a')]);
 });

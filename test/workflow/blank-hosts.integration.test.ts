@@ -37,5 +37,5 @@ test('the Kubernetes example is evaluated as far as its placeholder checksums', 
 
 test('a plan assumes nothing about a host that could not be inspected', async () => {
   fleet.hosts['prod-1'].agent.behaviour.answer = () => ({ is: 'absent', reason: 'no bash' });
-  await expect(fleet.apply(bundle, undefined, { tags: ['postgresql'] })).rejects.toThrow('Cannot inspect PostgreSQL');
+  await expect(fleet.apply(bundle, undefined, { tags: ['postgresql'] })).rejects.toThrow('cannot inspect PostgreSQL');
 });

@@ -197,7 +197,7 @@ test("a preview lists what would happen to a host's secrets, without revoking it
   expect(await fleet.call('rotations.preview', { of: { host: 'prod-1' } })).toEqual(
     expect.arrayContaining([
       { name: 'token', servers: ['versions/server'], clients: [] },
-      expect.objectContaining({ name: 'job-key', refusal: expect.stringContaining('No applied role') }),
+      expect.objectContaining({ name: 'job-key', refusal: expect.stringContaining('no applied role') }),
     ]),
   );
 });

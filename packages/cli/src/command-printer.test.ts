@@ -36,7 +36,7 @@ test('fails with --raw if a secret was redacted', async () => {
 test.each(['lines', 'raw', 'jsonl'] as const)(
   'fails on incomplete output in %s format even if the program succeeded',
   async (format) => {
-    const fault = { code: 'output_incomplete', message: 'The output is incomplete.' };
+    const fault = { code: 'output_incomplete', message: 'the output is incomplete.' };
     const { exit, stdout, stderr } = await print(format, ended('a', { fault }));
     expect(exit).toBe(4);
     expect(stdout + stderr).toContain(fault.message);

@@ -69,7 +69,7 @@ async function rotate(
   { seenBy: host, abort = false, force = false, yes }: Options,
 ): Promise<number> {
   if ((name === undefined) === (host === undefined))
-    throw new ControllerError('usage', 'Specify either a secret or --seen-by HOST.');
+    throw new ControllerError('usage', 'specify either a secret or --seen-by HOST.');
   const client = openClient(context);
   if (host !== undefined) await printHolders(client, context, { host });
   if (name !== undefined && !abort) await printHolders(client, context, { name });
@@ -120,7 +120,7 @@ async function watch(client: Client, { stdout }: Context, names: readonly string
     lastReply = performance.now();
     const own = all.filter(({ name }) => names.includes(name));
     if (own.length < names.length)
-      throw new ControllerError('not_found', 'The controller no longer knows this rotation. Run the command again.');
+      throw new ControllerError('not_found', 'the controller no longer knows this rotation. Run the command again.');
     for (const rotation of own) {
       const status = statusOf(rotation);
       if (printed.get(rotation.name) !== status) stdout.write(`${rotation.name}: ${status}\n`);

@@ -14,9 +14,9 @@ export async function siteNamed(client: Client, name: string | undefined): Promi
   if (name !== undefined) return name;
   const sites = (await client.call('sites.list', {})).filter(({ applied }) => applied !== null).map(({ site }) => site);
   const [only, ...others] = sites;
-  if (only === undefined) throw new ControllerError('no_site', 'No site has been applied yet');
+  if (only === undefined) throw new ControllerError('no_site', 'no site has been applied yet');
   if (others.length === 0) return only;
-  throw new ControllerError('ambiguous', `Specify one of the sites: ${sites.join(', ')}`);
+  throw new ControllerError('ambiguous', `specify one of the sites: ${sites.join(', ')}`);
 }
 
 /** Adds `history` to `controller sites`. */

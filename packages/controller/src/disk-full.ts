@@ -6,7 +6,7 @@ const POSTGRES_DISK_FULL = '53100';
 
 export const DISK_FULL: Fault = {
   code: 'disk_full',
-  message: "The controller's disk is full, so it cannot store anything.",
+  message: "the controller's disk is full, so it cannot store anything.",
   hint: 'Free some space on the disk that holds its data directory or its database.',
 };
 

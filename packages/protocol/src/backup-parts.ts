@@ -31,7 +31,7 @@ export function backupParts(artifacts: readonly StoredBackup[], use: string, ref
   if (newest === undefined && named.length > 0) {
     throw new ControllerError(
       'no_backup',
-      `Every backup named ${reference} is incomplete, because its run did not succeed`,
+      `every backup named ${reference} is incomplete, because its run did not succeed`,
       {
         hint: 'to use one anyway, pass its checksum from: controller artifacts list',
       },

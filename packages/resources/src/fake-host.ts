@@ -167,7 +167,7 @@ export class FakeHost implements Host {
   #validate(path: string, argv: readonly string[]): void {
     const completed = this.#programs.answer(argv);
     if (succeeded(completed)) return;
-    throw new ResourceError('invalid_content', `The new content of ${path} was refused.`, {
+    throw new ResourceError('invalid_content', `the new content of ${path} was refused.`, {
       command: argv.join(' '),
       lastLines: lastLines(completed),
     });

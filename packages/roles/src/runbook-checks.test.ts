@@ -11,7 +11,7 @@ const run = (name: string, ...args: Parameters<typeof act.command>) =>
 test.each(['a; id', '$(id)', '`id`', 'a\n', "a'b", '--help', '*', '', [['a b']], { 'a b': 1 }].map((value) => [value]))(
   'the parameter %j is refused unless it is free text',
   (value) => {
-    expect(() => checkParameter('p', value, false, at)).toThrow('Invalid value for parameter p');
+    expect(() => checkParameter('p', value, false, at)).toThrow('invalid value for parameter p');
     expect(() => checkParameter('p', value, true, at)).not.toThrow();
   },
 );

@@ -15,7 +15,7 @@ export function checkParameter(name: string, value: unknown, isFreeText: boolean
   const rule = isFreeText
     ? 'it cannot contain NUL or private-use characters'
     : 'use only letters, digits and "_@%+=:,./-", and do not start with "-"';
-  throw new RoleError('bad_params', `Invalid value for parameter ${name}: ${rule}`, { at });
+  throw new RoleError('bad_params', `invalid value for parameter ${name}: ${rule}`, { at });
 }
 
 /** Counts the outputs that are passed as data: in a variable, or as a whole argument other than a program or script. */
@@ -37,13 +37,13 @@ export function checkOutputs(steps: readonly Step[]): void {
   const available = new Set<string>();
   for (const step of steps.filter(isStep)) {
     const invalid = (message: string) => new RoleError('bad_role', message, { at: step.source });
-    if (step.does === 'apply' || step.does === 'remove') throw invalid(`A runbook cannot use step.${step.does}()`);
+    if (step.does === 'apply' || step.does === 'remove') throw invalid(`a runbook cannot use step.${step.does}()`);
     const used = outputsIn(JSON.stringify({ ...step, on: [] }));
     const missing = used.find((name) => !available.has(name));
     if (missing !== undefined)
       throw invalid(`step.output('${missing}') must name an earlier step.run() without \`done\``);
     if (used.length > countSafeOutputs(step))
-      throw invalid('Pass step.output() to a command as a whole argument or in `environment`, and never as a script');
+      throw invalid('pass step.output() to a command as a whole argument or in `environment`, and never as a script');
     if (step.does === 'run' && step.done === null && step.concurrent === undefined) available.add(step.name);
   }
 }

@@ -37,18 +37,18 @@ const HOUR_MS = 3_600_000;
 export function issuerOf({ params: { issuer }, peers }: Pick<AcmeContext, 'params' | 'peers'>): Host {
   if (issuer === undefined) return bootstrapNode(peers);
   return (
-    peers.find(({ name }) => name === issuer) ?? refuse(`The ACME issuer ${issuer} is not one of the role's hosts`)
+    peers.find(({ name }) => name === issuer) ?? refuse(`the ACME issuer ${issuer} is not one of the role's hosts`)
   );
 }
 
 function validate({ params: { certificates, dns }, peers }: AcmeContext): void {
   const names = Object.values(certificates).flat();
   const wildcard = names.find((name) => name.startsWith('*'));
-  if (wildcard !== undefined && dns === undefined) refuse(`The wildcard ${wildcard} needs DNS-01. Set \`dns\``);
-  if (peers.length > MAX_HOSTS) refuse(`At most ${MAX_HOSTS} hosts can share ACME certificates`);
+  if (wildcard !== undefined && dns === undefined) refuse(`the wildcard ${wildcard} needs DNS-01. Set \`dns\``);
+  if (peers.length > MAX_HOSTS) refuse(`at most ${MAX_HOSTS} hosts can share ACME certificates`);
   const other = peers.find(({ address }) => !/^[\d.]+$/.test(address));
   if (other !== undefined && peers.length > 1) {
-    refuse(`Hosts share ACME certificates over IPv4, but the address of ${other.name} is ${other.address}`);
+    refuse(`hosts share ACME certificates over IPv4, but the address of ${other.name} is ${other.address}`);
   }
 }
 

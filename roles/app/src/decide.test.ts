@@ -36,7 +36,7 @@ test('an annotated tag stands for its commit', () => {
 });
 
 test.each([
-  ['an unreachable repository', ['current first\nunreachable timed out'], /Cannot tell where "main" points.*timed out/],
+  ['an unreachable repository', ['current first\nunreachable timed out'], /cannot tell where "main" points.*timed out/],
   ['a missing ref', [`ref refs/heads/old/main ${A}\nlisted`], /has no branch or tag "main"/],
   ['hosts that disagree', [`ref refs/heads/main ${A}`, `ref refs/heads/main ${B}`], /several commits/],
   ['a hand-made unit', ['foreign /etc/systemd/system/shop.service'], /web-0 already has \/etc/],

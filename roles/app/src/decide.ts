@@ -50,7 +50,7 @@ function resolve(
   if (isNew && hosts.length > 0 && linesOf(all, 'current').length === 0) return undefined;
   const reason = linesOf(all, 'unreachable')[0]?.join(' ') ?? 'no host responded';
   return refuse(
-    `Cannot tell where "${ref}" points in ${repository}: ${reason.trim()}. If the hosts are new, or this apply brings new credentials, set \`ref\` to a commit ID once`,
+    `cannot tell where "${ref}" points in ${repository}: ${reason.trim()}. If the hosts are new, or this apply brings new credentials, set \`ref\` to a commit ID once`,
   );
 }
 

@@ -81,7 +81,7 @@ export function backup(context: Context): Recipe {
   if (members.length === 0) {
     throw new RoleError(
       'bad_params',
-      `Cannot back up ${use}: no control plane has etcd data in ${DATA}. Mount the disk again, or restore a backup.`,
+      `cannot back up ${use}: no control plane has etcd data in ${DATA}. Mount the disk again, or restore a backup.`,
     );
   }
   const path = `${BACKUPS}/.kept.tar`;
@@ -150,7 +150,7 @@ function requireReady(host: Host, number: number, keepsData: boolean): readonly 
 
 function asksToKeepData({ given: { data }, members }: Context): boolean {
   if (data === undefined) return false;
-  if (data !== 'keep') throw new RoleError('bad_params', `Invalid --with data=${data}. The only value is "keep".`);
+  if (data !== 'keep') throw new RoleError('bad_params', `invalid --with data=${data}. The only value is "keep".`);
   if (members.length === 1) return true;
   throw new RoleError('bad_params', '--with data=keep works only for a cluster with a single control plane');
 }

@@ -65,7 +65,7 @@ const mayRestore = ({ params }: Context, ...args: readonly string[]) =>
 function recreate(context: Context & Members, options: { readonly noReturn?: string } = {}): readonly Step[] {
   const { members, given, use } = context;
   const from = /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0];
-  if (from === undefined) throw new RoleError('bad_params', `Use --from to specify the backup to restore ${use} from`);
+  if (from === undefined) throw new RoleError('bad_params', `use --from to specify the backup to restore ${use} from`);
   const first = firstOf(context);
   const others = members.filter(({ name }) => name !== first.name);
   // Their start guards remember the cluster that was lost.

@@ -49,7 +49,7 @@ export function refuseSecondCluster(founder: string, { data }: Local): void {
   const others = hostsWhere(data, (hasData) => hasData).filter((name) => name !== founder);
   if (others.length === 0) return;
   refuse(
-    `No etcd member is responding, but ${DATA} has data on ${others.join(', ')}. To keep it, start etcd on all members together. To create or restore a cluster, move ${DATA}/member away on every host`,
+    `no etcd member is responding, but ${DATA} has data on ${others.join(', ')}. To keep it, start etcd on all members together. To create or restore a cluster, move ${DATA}/member away on every host`,
     'no_majority',
   );
 }

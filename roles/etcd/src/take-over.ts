@@ -122,7 +122,7 @@ export function hostToAdopt(
   }
   if (says.hasV2Keys) {
     refuse(
-      `The etcd on ${host} has keys in its v2 store. etcd 3.6 cannot serve them, and a snapshot does not include them. List them with ETCDCTL_API=2 etcdctl ls --recursive, copy what you need to the v3 API, and delete them`,
+      `the etcd on ${host} has keys in its v2 store. etcd 3.6 cannot serve them, and a snapshot does not include them. List them with ETCDCTL_API=2 etcdctl ls --recursive, copy what you need to the v3 API, and delete them`,
     );
   }
   if (says.version !== version.replace(/^v/, '')) {

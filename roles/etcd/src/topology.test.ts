@@ -134,7 +134,7 @@ describe('bootstrap, leader and membership', () => {
     [
       'a downgrade',
       { answers: live(names, all, { 'kv-2': { storageVersion: '3.7.0' } }) },
-      /Cannot downgrade to 3.6.16: kv-2/,
+      /cannot downgrade to 3.6.16: kv-2/,
     ],
     [
       'skipping a minor version',

@@ -154,7 +154,7 @@ function outage(
 function running(answers: Observed, expired: readonly string[], wanted: TopologyParams): Decision {
   const statuses = valuesByHost(answers.status);
   const members = newest(answers, statuses).filter(({ name }) => name !== '');
-  if (members.length === 0) refuse('No etcd member returned the member list. Try again, or see controller doctor');
+  if (members.length === 0) refuse('no etcd member returned the member list. Try again, or see controller doctor');
   // A single member has no peers to inform, and updates its own address.
   if (members.length > 1) checkKnown(members, wanted);
   const answered = [...statuses.map(([host]) => host), ...expired];

@@ -18,10 +18,10 @@ export function checkVersion(statuses: readonly (readonly [host: string, status:
     if (desired === undefined || stored === undefined) continue;
     const has = `${host} has data from etcd ${stored.join('.')}`;
     if ((desired[0] - stored[0] || desired[1] - stored[1]) < 0) {
-      refuse(`Cannot downgrade to ${version}: ${has}. Keep that release, or restore a backup from before the upgrade`);
+      refuse(`cannot downgrade to ${version}: ${has}. Keep that release, or restore a backup from before the upgrade`);
     }
     if (desired[0] === stored[0] && desired[1] > stored[1] + 1) {
-      refuse(`Cannot upgrade to ${version}: ${has}. Upgrade to ${stored[0]}.${stored[1] + 1} first`);
+      refuse(`cannot upgrade to ${version}: ${has}. Upgrade to ${stored[0]}.${stored[1] + 1} first`);
     }
   }
 }

@@ -16,7 +16,7 @@ export function rhelResources(host: Host, { containerd }: NodeParams): readonly 
     refuse(`${host.name} is not supported: RHEL 10 has no package of the CNI plugins`);
   if (containerd.package !== 'containerd.io')
     refuse(
-      "The RHEL family has no package of containerd. Add Docker's repository, and set containerd: { package: 'containerd.io' }",
+      "the RHEL family has no package of containerd. Add Docker's repository, and set containerd: { package: 'containerd.io' }",
     );
   return [...prerequisites(host, 'tar'), link(CNI_PLUGINS.packaged, { target: '/usr/libexec/cni' })];
 }

@@ -125,7 +125,7 @@ describe('kubernetes.release', () => {
       { argv: ['kubectl', '…'], stdout: JSON.stringify(events) },
     );
     await expect(provider.write(host, [{ params, found: { is: 'absent' } }])).rejects.toMatchObject({
-      message: `The release shop/web could not be installed or upgraded: ${stderr.slice('Error: '.length)}`,
+      message: `the release shop/web could not be installed or upgraded: ${stderr.slice('Error: '.length)}`,
       lastLines: [stderr, 'Failed: no such image'],
     });
   });

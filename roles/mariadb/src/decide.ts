@@ -61,14 +61,14 @@ function addressWarnings({ settings }: Params, host: Host): readonly string[] {
 /** Finds the server's data directory and port, and refuses an unsafe take-over. */
 export function decide(params: Params, host: Host, wasApplied: boolean, answer: Answered<Found> | undefined): Decision {
   if (answer?.is !== 'value')
-    return refuse(`Cannot inspect MariaDB on ${host.name}: ${answer?.reason ?? 'it did not respond'}`);
+    return refuse(`cannot inspect MariaDB on ${host.name}: ${answer?.reason ?? 'it did not respond'}`);
   const fact = (...words: readonly string[]) =>
     answer.value.find((line) => words.every((word, index) => line[index] === word))?.slice(words.length);
   const has = (word: string): boolean => fact(word) !== undefined;
   const owns = (setting: string): boolean => fact('own', setting) !== undefined;
   const where = `MariaDB on ${host.name}`;
   if (has('foreign'))
-    refuse(`The database server on ${host.name} cannot be taken over, because ${fact('foreign')?.join(' ')}`);
+    refuse(`the database server on ${host.name} cannot be taken over, because ${fact('foreign')?.join(' ')}`);
   if (has('left-behind'))
     refuse(
       `${where} uses the empty /var/lib/mariadb, but /var/lib/mysql has databases. Set datadir = /var/lib/mysql on the host, or \`data: '/var/lib/mariadb'\` to ignore them`,

@@ -55,9 +55,9 @@ export function backup(context: Context): Recipe {
 
 function fetch({ given, members, use }: Context): Step {
   const unknown = Object.keys(given).find((key) => !/^(from|relocate|part-\d+)$/.test(key));
-  if (unknown !== undefined) refuse(`Unknown option --with ${unknown}. MariaDB restores only whole backups`);
+  if (unknown !== undefined) refuse(`unknown option --with ${unknown}. MariaDB restores only whole backups`);
   const from =
-    /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0] ?? refuse(`Use --from to name a backup, such as ${use}.xb.zst`);
+    /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0] ?? refuse(`use --from to name a backup, such as ${use}.xb.zst`);
   return step.run('fetch', 'download the backup', {
     on: members,
     run: [act.fetch(from, ARCHIVE, LONG)],
@@ -69,7 +69,7 @@ export function restore(context: Context): Recipe {
   const server = serverOf(context);
   const noReturn = `${context.use} goes back to the backup. The present data stays in ${context.decided.data}.before-restore-DATE, or in lost+found on a volume of its own`;
   const { relocate = 'no' } = context.given;
-  if (relocate !== 'yes' && relocate !== 'no') refuse(`Invalid option --with relocate=${relocate}. Use yes or no`);
+  if (relocate !== 'yes' && relocate !== 'no') refuse(`invalid option --with relocate=${relocate}. Use yes or no`);
   const restoring = relocate === 'yes' ? 'relocate' : 'restore';
   return {
     steps: [

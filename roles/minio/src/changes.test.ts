@@ -29,7 +29,7 @@ test.each(['none', 'server', 'another hash'])('refuses to replace the KMS key wi
 });
 
 test('does not treat a member whose settings are unknown as new', () => {
-  expect(() => requireSettings({}, on('a pool'))).toThrow("Cannot read MinIO's settings on m-1");
+  expect(() => requireSettings({}, on('a pool'))).toThrow("cannot read MinIO's settings on m-1");
 });
 
 test('warns about settings that a parameter overrides', () => {

@@ -10,7 +10,7 @@ test.each([
   ['RELEASE.2026-02-12T20-18-48Z', 'RELEASE.2026-02-12T08-00-00Z'],
   ['20260212201848.0.0', '2026-02-11'],
 ])('rejects going from %s to %s unless the site allows it', (installed, version) => {
-  expect(change(installed, version)).toThrow(`Cannot downgrade MinIO on m-2 from ${installed} to ${version}`);
+  expect(change(installed, version)).toThrow(`cannot downgrade MinIO on m-2 from ${installed} to ${version}`);
   expect(change(installed, version, true)).not.toThrow();
 });
 

@@ -21,6 +21,6 @@ export function refuseDowngrade(
   if (newer === undefined || allowDowngrade) return;
   const [host, version] = newer;
   refuse(
-    `Cannot downgrade MinIO on ${host} from ${version} to ${release.version}: the older release may not read what the newer one wrote. If the release notes say that it can, apply a site with allowDowngrade: true.`,
+    `cannot downgrade MinIO on ${host} from ${version} to ${release.version}: the older release may not read what the newer one wrote. If the release notes say that it can, apply a site with allowDowngrade: true.`,
   );
 }

@@ -23,7 +23,7 @@ function refuseKeyChange(params: Params, answers: Answers<Inspected>): void {
   const [host] = valuesByHost(answers).find(([, member]) => !keepsKey(member, params)) ?? [];
   if (host === undefined || params.allowKeyChange) return;
   refuse(
-    `The settings or their files remove or replace the KMS key on ${host}, so MinIO could not read its encrypted data. Put the key back, or set allowKeyChange: true`,
+    `the settings or their files remove or replace the KMS key on ${host}, so MinIO could not read its encrypted data. Put the key back, or set allowKeyChange: true`,
   );
 }
 
@@ -31,7 +31,7 @@ function refuseKeyChange(params: Params, answers: Answers<Inspected>): void {
 export function requireSettings(answers: Answers<Inspected>, members: Answers<unknown>): void {
   const [host] = valuesByHost(members)[0] ?? [];
   if (host !== undefined && valuesByHost(answers).length === 0)
-    refuse(`Cannot read MinIO's settings on ${host}. Check ${SHARED} and the files that it names, and try again`);
+    refuse(`cannot read MinIO's settings on ${host}. Check ${SHARED} and the files that it names, and try again`);
 }
 
 function overriddenSettings({ settings, memory }: Pick<Params, 'settings' | 'memory'>): readonly string[] {

@@ -43,7 +43,7 @@ function refuseAbandoningData(
   );
   const withData = served ?? others.find(({ name }) => name === chosen.name && isUnused(found, chosen));
   if (withData === undefined) return;
-  const problem = `The data on ${host.name} is in PostgreSQL ${labelOf(withData)}, but the site selects`;
+  const problem = `the data on ${host.name} is in PostgreSQL ${labelOf(withData)}, but the site selects`;
   const otherwise = `To use ${labelOf(chosen)} as it is, add ${host.name} to \`replace\``;
   refuse(
     isUnused(found, chosen) && chosen.version > withData.version
@@ -76,7 +76,7 @@ export function existingCluster(situation: Situation, found: Found): Cluster | u
   if (matching.length === 0 && clusters.length > 0) {
     const newest = Math.max(...current.map(({ version }) => version));
     refuse(
-      `The data on ${host.name} is in PostgreSQL ${newest}, and cannot be downgraded to ${params.version}. Change \`version\``,
+      `the data on ${host.name} is in PostgreSQL ${newest}, and cannot be downgraded to ${params.version}. Change \`version\``,
     );
   }
   const [chosen] = matching;

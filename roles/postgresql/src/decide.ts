@@ -62,7 +62,7 @@ function refuseOtherArchiving({ use, params: { backups, settings, restoring } }:
   const { archive_mode: mode, archive_command: command, archive_library: library } = settings;
   if (/^(off|false|no|0)$/i.test(`${mode}`) || /^((\/usr)?\/bin\/)?true$|^$/.test(`${command}`) || library)
     refuse(
-      `The \`settings\` of ${use} would keep its WAL from its \`backups\`. Remove archive_mode, archive_command and archive_library`,
+      `the \`settings\` of ${use} would keep its WAL from its \`backups\`. Remove archive_mode, archive_command and archive_library`,
     );
 }
 
@@ -71,7 +71,7 @@ function newCluster({ params, host }: Situation, found: Found): Cluster {
     params.version ??
     Number(
       linesOf(found, 'default')[0]?.[0] ??
-        refuse(`The default version of PostgreSQL on ${host.name} is not known. Set \`version\``),
+        refuse(`the default version of PostgreSQL on ${host.name} is not known. Set \`version\``),
     );
   const name = params.cluster ?? 'main';
   return { version, name, port: params.port ?? 5432, data: params.data ?? `/var/lib/postgresql/${version}/${name}` };
@@ -79,7 +79,7 @@ function newCluster({ params, host }: Situation, found: Found): Cluster {
 
 function newRhelCluster({ params, host }: Situation, found: Found): Cluster {
   const version = params.version ?? Number(linesOf(found, 'default')[0]?.[0] ?? defaultVersionOn(host));
-  if (!(version >= MIN_VERSION)) refuse(`Set \`version\` to ${MIN_VERSION} or later for ${host.name}`);
+  if (!(version >= MIN_VERSION)) refuse(`set \`version\` to ${MIN_VERSION} or later for ${host.name}`);
   return { version, name: 'main', port: params.port ?? 5432, data: RHEL_DATA };
 }
 
@@ -87,7 +87,7 @@ function newRhelCluster({ params, host }: Situation, found: Found): Cluster {
 export function decide(situation: Situation, answer: Answered<Found> | undefined): Decision {
   const { use, params, host, appliedOn } = situation;
   if (answer?.is !== 'value')
-    return refuse(`Cannot inspect PostgreSQL on ${host.name}: ${answer?.reason ?? 'it did not respond'}`);
+    return refuse(`cannot inspect PostgreSQL on ${host.name}: ${answer?.reason ?? 'it did not respond'}`);
   refuseOtherArchiving(situation);
   const found = answer.value;
   const [foreign] = linesOf(found, 'foreign');

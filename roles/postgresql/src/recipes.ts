@@ -81,10 +81,10 @@ const tidy = (context: Context): Step =>
 export function timeOf({ given }: Pick<Context, 'given'>): string {
   const unknown = Object.keys(given).find((key) => !/^(time|backup|unarchived|from|part-\d+)$/.test(key));
   if (unknown !== undefined)
-    refuse(`Unknown option --with ${unknown}. PostgreSQL takes only time=…, backup=… and unarchived=discard`);
+    refuse(`unknown option --with ${unknown}. PostgreSQL takes only time=…, backup=… and unarchived=discard`);
   if (given.time === undefined) return '';
   const [, day, time, zone] =
-    TIME.exec(given.time) ?? refuse(`Invalid time "${given.time}". Use, for example, 2027-03-01T14:30:00Z`);
+    TIME.exec(given.time) ?? refuse(`invalid time "${given.time}". Use, for example, 2027-03-01T14:30:00Z`);
   return `${day} ${time}${zone === 'Z' ? '+00' : zone}`;
 }
 
@@ -92,16 +92,16 @@ export function timeOf({ given }: Pick<Context, 'given'>): string {
 export function recoveryTargetOf({ given }: Pick<Context, 'given'>): string {
   const time = timeOf({ given });
   if (given.backup === undefined) return time;
-  if (time !== '') refuse('Use either --with time or --with backup');
+  if (time !== '') refuse('use either --with time or --with backup');
   return LABEL.test(given.backup)
     ? given.backup
-    : refuse(`Invalid backup "${given.backup}". Use its label, for example 20270301-010000F`);
+    : refuse(`invalid backup "${given.backup}". Use its label, for example 20270301-010000F`);
 }
 
 /** Returns `discard` if the operator accepts losing changes that are not in the archive. */
 export function unarchivedOf({ given: { unarchived } }: Pick<Context, 'given'>): 'keep' | 'discard' {
   if (unarchived === undefined) return 'keep';
-  return unarchived === 'discard' ? unarchived : refuse('The only value of --with unarchived is discard');
+  return unarchived === 'discard' ? unarchived : refuse('the only value of --with unarchived is discard');
 }
 
 /** With this in their names, steps run again if the recipe is resumed with another time or backup. */
@@ -132,7 +132,7 @@ function restoreSteps(context: Context, isDrill: boolean): readonly Step[] {
   const on = server.host;
   const from = given.from && (/^[0-9a-f]{64}$/.exec(given.from)?.[0] ?? refuse('--from must name a backup'));
   if (!from && isLocal(backups) && isDrill)
-    refuse(`Use --from to name a copy that \`controller backup ${use}\` has made`);
+    refuse(`use --from to name a copy that \`controller backup ${use}\` has made`);
   const archive = from ? archiveOf(context) : '';
   const unarchived = unarchivedOf(context);
   const target = targetId(until, from);

@@ -29,7 +29,7 @@ export const loginsOf = (params: Common): Readonly<Record<string, string>> =>
 function checkResources({ check }: RotatingLogin, server: Connection): readonly Declared[] {
   if (check === undefined) return [];
   const { account, is } = check;
-  if (account.length > MAX_NAME_LENGTH) refuse(`The name ${account} is too long for PostgreSQL`, 'bad_params');
+  if (account.length > MAX_NAME_LENGTH) refuse(`the name ${account} is too long for PostgreSQL`, 'bad_params');
   const connection = 'port' in server ? `port=${server.port}` : `service=${server.service}`;
   const [requirement, hint] =
     is === 'available'

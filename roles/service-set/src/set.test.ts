@@ -70,7 +70,7 @@ describe('a placement change', () => {
 
   test('is rejected if a service would start without its data, even if the old host was removed', () => {
     expect(loss(all('single', 'a'), scaled, { a: ['store'], b: [] })).toThrow(
-      'Service store of app would start empty on b: its data is on a.',
+      'service store of app would start empty on b: its data is on a.',
     );
     expect(loss(scaled, all('single', 'a'), { a: [] })).toThrow(/its data may be on b/);
   });

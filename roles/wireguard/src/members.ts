@@ -33,13 +33,13 @@ function checkAddresses({ subnet, network, peers }: Params, members: readonly Me
   for (const { name, address } of all) {
     if (!isIn(subnet, address))
       refuse(
-        `The mesh address of ${name}, ${address}, is not in ${subnet}. For a host, set \`addresses: { ${network}: '…' }\``,
+        `the mesh address of ${name}, ${address}, is not in ${subnet}. For a host, set \`addresses: { ${network}: '…' }\``,
       );
   }
   for (const { name, endpoint } of members) {
     if (isIn(subnet, endpoint))
       refuse(
-        `The tunnels to ${name} would end at ${endpoint}, inside the mesh. Set \`underlay\` to another of the site's networks`,
+        `the tunnels to ${name} would end at ${endpoint}, inside the mesh. Set \`underlay\` to another of the site's networks`,
       );
   }
   for (const property of ['address', 'publicKey'] as const) {
@@ -69,7 +69,7 @@ export function decide(params: Params, hosts: readonly NetworkedHost[], answers:
     const foreign = lineOf('foreign')?.join(' ');
     if (foreign !== undefined)
       refuse(
-        `Cannot set up WireGuard on ${host.name}, because ${foreign}. Remove it, or choose another \`interface\` and \`port\``,
+        `cannot set up WireGuard on ${host.name}, because ${foreign}. Remove it, or choose another \`interface\` and \`port\``,
       );
     return {
       name: host.name,

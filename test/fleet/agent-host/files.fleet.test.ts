@@ -94,7 +94,7 @@ test("refuses to write a root-owned file into another user's directory", async (
   const { error } = await fleetHost.ask({ do: 'write', path: '/srv/m/conf', content: 'x', owner: 'root' });
   expect(error).toMatchObject({
     code: 'unsafe_folder',
-    message: 'Refusing to write under /srv/m: it is owned by user mallory, who could replace its contents',
+    message: 'refusing to write under /srv/m: it is owned by user mallory, who could replace its contents',
   });
 });
 
@@ -123,7 +123,7 @@ test('a full disk leaves the old file intact, leaves no temporary file and repor
   });
   expect(error).toMatchObject({
     code: 'disk_full',
-    message: 'Cannot write /mnt/tiny/conf: no space left on device; the existing content is unchanged',
+    message: 'cannot write /mnt/tiny/conf: no space left on device; the existing content is unchanged',
     hint: expect.stringMatching(/^\/mnt\/tiny has 0\.\d MiB of 0\.3 MiB free/),
   });
   expect(await fleetHost.sh('sha256sum /mnt/tiny/conf; stat -c "%i %Y" /mnt/tiny/conf; ls -A /mnt/tiny')).toBe(before);

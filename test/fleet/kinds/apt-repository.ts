@@ -39,7 +39,7 @@ export function aptRepositoryClaims(getHost: () => KindsHost): void {
     const wrong = await repository({ key: await getHost().sh('cat /srv/wrong.asc') });
     const { fault } = await getHost().apply(wrong);
     expect(fault).toMatchObject({ code: 'command_failed' });
-    expect(fault?.message).toContain('The repository signed was not added');
+    expect(fault?.message).toContain('the repository signed was not added');
     expect(
       await getHost().sh('ls /etc/apt/sources.list.d /etc/apt/keyrings | grep signed; ls /etc/apt | grep rolecall'),
     ).toBe('');

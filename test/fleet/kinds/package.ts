@@ -34,7 +34,7 @@ export function packageClaims(getHost: () => KindsHost): void {
     const { fault } = await getHost().apply(resource('package', { name: 'no-such-package' }));
     expect(fault).toMatchObject({
       code: 'package_not_found',
-      message: 'Installing no-such-package failed: apt cannot find the package or version: no-such-package.',
+      message: 'installing no-such-package failed: apt cannot find the package or version: no-such-package.',
       lastLines: expect.arrayContaining(['E: Unable to locate package no-such-package']),
     });
   });
@@ -80,7 +80,7 @@ export function packageClaims(getHost: () => KindsHost): void {
     expect((await getHost().apply(demo('1.5'))).outcome).toBe('changed');
     expect((await getHost().apply(demo('2.1'))).fault).toMatchObject({
       code: 'package_old',
-      message: 'Installing kinds-demo failed: apt has kinds-demo 2.0, and 2.1 or later is needed.',
+      message: 'installing kinds-demo failed: apt has kinds-demo 2.0, and 2.1 or later is needed.',
     });
     expect(await getHost().sh("dpkg -l kinds-demo | awk '/^ii/ { print $3 }'")).toBe('2.0');
   });

@@ -58,7 +58,7 @@ export function usedHostClaims(getHost: () => KindsHost): void {
   test('refuses a directory of zones as a time zone', async () => {
     const before = await getHost().sh('readlink /etc/localtime');
     const { fault } = await getHost().apply(resource('timezone', { zone: 'America' }));
-    expect(fault?.message).toBe('Invalid time zone America: it is a directory of time zones.');
+    expect(fault?.message).toBe('invalid time zone America: it is a directory of time zones.');
     expect(await getHost().sh('readlink /etc/localtime')).toBe(before);
   });
 }

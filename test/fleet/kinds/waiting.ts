@@ -50,7 +50,7 @@ export function waitingClaims(getHost: () => KindsHost): void {
     const file = resource('file', { path: '/root/after-assert', content: '' });
     const fault = {
       code: 'assertion_failed',
-      message: expect.stringMatching(/^Requirement not met: there is memory \(mem.total is \d+, less than 1e\+30\)\.$/),
+      message: expect.stringMatching(/^requirement not met: there is memory \(mem.total is \d+, less than 1e\+30\)\.$/),
       hint: 'buy some',
     };
     expect((await getHost().plan(minMemory(1e30), file)).fault).toMatchObject(fault);

@@ -126,14 +126,14 @@ async function append(file: FileHandle, progress: Progress, chunk: Buffer, reque
 const wrongHash = ({ source, sha256 }: DownloadRequest, actual: string): ResourceError =>
   new ResourceError(
     'wrong_hash',
-    `Checksum mismatch for ${displayUrl(source.url)}: expected ${sha256}, got ${actual}.`,
+    `checksum mismatch for ${displayUrl(source.url)}: expected ${sha256}, got ${actual}.`,
     {
       hint: 'Nothing was unpacked. Find out why the file changed before you update `sha256`.',
     },
   );
 
 const unreachable = ({ source }: DownloadRequest, cause: Error): ResourceError =>
-  new ResourceError('not_fetched', `Failed to download ${displayUrl(source.url)}: ${cause.message}.`, {
+  new ResourceError('not_fetched', `failed to download ${displayUrl(source.url)}: ${cause.message}.`, {
     hint: `Gave up after ${MAX_ATTEMPTS} attempts. The next apply will resume the download.`,
     cause,
   });

@@ -92,7 +92,7 @@ async function fetchInto(part: FileHandle, request: Unpacking, log: LogLine): Pr
     await download(part, { source: sourceOf(request), sha256, maxBytes, signal, onProgress });
   } catch (thrown) {
     if (!signal.aborted) throw thrown;
-    throw new ResourceError('fetch_timeout', `The artifact download timed out after ${timeoutMs / 1000} s.`, {
+    throw new ResourceError('fetch_timeout', `the artifact download timed out after ${timeoutMs / 1000} s.`, {
       hint: 'The next apply will resume the download. Increase `timeoutMs` to allow more time.',
     });
   }

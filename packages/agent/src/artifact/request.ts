@@ -63,7 +63,7 @@ function checkStatus(response: IncomingMessage, url: URL): IncomingMessage {
 }
 
 const fetchError = (url: URL, reason: string): ResourceError =>
-  new ResourceError('not_fetched', `Failed to download ${displayUrl(url)}: ${reason}.`, {
+  new ResourceError('not_fetched', `failed to download ${displayUrl(url)}: ${reason}.`, {
     hint: 'Check the URL, and that this host is allowed to access it.',
   });
 

@@ -43,7 +43,7 @@ describe('user and group lookup', () => {
   it('names the missing group in the error', async () => {
     await expect(new Accounts(etc).group('nobody-knows')).rejects.toMatchObject({
       code: 'unknown_group',
-      message: 'Group "nobody-knows" does not exist on this host',
+      message: 'group "nobody-knows" does not exist on this host',
     });
   });
 });

@@ -51,7 +51,7 @@ export class Accounts {
     if (found !== undefined) return found;
     const uid = asNumber(name);
     if (uid !== undefined) return { name, uid, gid: uid, home: '/', shell: '/usr/sbin/nologin' };
-    throw new ResourceError('unknown_user', `User "${name}" does not exist on this host`, {
+    throw new ResourceError('unknown_user', `user "${name}" does not exist on this host`, {
       hint: 'Check the name, or declare the user before the resources that refer to it.',
     });
   }
@@ -62,7 +62,7 @@ export class Accounts {
     if (found !== undefined) return found;
     const gid = asNumber(name);
     if (gid !== undefined) return { name, gid, members: [] };
-    throw new ResourceError('unknown_group', `Group "${name}" does not exist on this host`, {
+    throw new ResourceError('unknown_group', `group "${name}" does not exist on this host`, {
       hint: 'Check the name, or declare the group before the resources that refer to it.',
     });
   }
@@ -123,7 +123,7 @@ async function getent<Found>(
     return parse(stdout.trim().split(':'))[0];
   } catch (cause) {
     if (isNotFound(cause)) return undefined;
-    throw new ResourceError('names_unavailable', `Cannot look up "${key}": getent ${database} failed`, {
+    throw new ResourceError('names_unavailable', `cannot look up "${key}": getent ${database} failed`, {
       command: `getent ${database} ${key}`,
       cause,
     });

@@ -56,7 +56,7 @@ function load(path: string): readonly PendingAction[] {
     return parse(readFileSync(path, 'utf8'));
   } catch (cause) {
     if (codeOf(cause) === 'ENOENT') return [];
-    throw new ResourceError('owed_unreadable', `Cannot read pending service restarts from ${path}`, {
+    throw new ResourceError('owed_unreadable', `cannot read pending service restarts from ${path}`, {
       hint: 'Restart the services that Rolecall manages on this host, then remove the file.',
       cause,
     });
@@ -65,6 +65,6 @@ function load(path: string): readonly PendingAction[] {
 
 function parse(text: string): readonly PendingAction[] {
   const { version, debts } = JSON.parse(text);
-  if (version !== 1 || !Array.isArray(debts)) throw new Error('Unsupported file format');
+  if (version !== 1 || !Array.isArray(debts)) throw new Error('unsupported file format');
   return debts;
 }

@@ -25,7 +25,7 @@ export async function query(
   directory = '/',
 ): Promise<Completed> {
   const [file] = argv;
-  if (file === undefined) throw new ResourceError('bad_command', 'A query requires a program name');
+  if (file === undefined) throw new ResourceError('bad_command', 'a query requires a program name');
   try {
     const { isCut, stdout, stderr, ...ended } = await runProgram(argv, {
       environment: { ...PLAIN_ENVIRONMENT, HOME: '/root', ...environment },
@@ -33,7 +33,7 @@ export async function query(
       maxBytes: QUERY_BYTES,
       endsWhenFull: true,
     });
-    if (isCut) throw new ResourceError('answer_too_long', `The output of ${file} exceeds ${QUERY_BYTES} bytes`);
+    if (isCut) throw new ResourceError('answer_too_long', `the output of ${file} exceeds ${QUERY_BYTES} bytes`);
     return { ...ended, stdout: stdout.toString('utf8'), stderr: stderr.toString('utf8') };
   } catch (cause) {
     if (codeOf(cause) !== 'ENOENT') throw cause;

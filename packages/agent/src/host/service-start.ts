@@ -29,7 +29,7 @@ async function askSystemctl(service: string): Promise<ServiceStart> {
   const at = Number(/^InactiveExitTimestampMonotonic=(\d+)$/m.exec(stdout)?.[1]);
   const state = /^ActiveState=(.+)$/m.exec(stdout)?.[1];
   if (exitCode !== 0 || state === undefined || !Number.isFinite(at)) {
-    throw new ResourceError('systemd_failed', `Cannot get the start time of ${service} from systemd`, {
+    throw new ResourceError('systemd_failed', `cannot get the start time of ${service} from systemd`, {
       command: argv.join(' '),
       lastLines: stderr.trim().split('\n').slice(-5),
     });

@@ -67,7 +67,7 @@ function remote(configured: string, options: Context['options'], environment: Co
 function parseUrl(text: string): URL {
   const url = URL.parse(text);
   if (url?.protocol === 'https:') return url;
-  throw new ControllerError('usage', `Invalid controller address "${text}". Use https://HOST:PORT.`);
+  throw new ControllerError('usage', `invalid controller address "${text}". Use https://HOST:PORT.`);
 }
 
 function local(path: string, data: string): Address {

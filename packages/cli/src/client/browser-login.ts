@@ -63,7 +63,7 @@ export async function browserLogin(
     const { port } = listener.address() as AddressInfo;
     show(`${origin}/sign-in/begin?to=/sign-in/cli/${port}/${challenge}`, challenge.slice(0, 8));
     const [code] = await once(listener, 'code', { signal: AbortSignal.timeout(SIGN_IN_MINUTES * 60_000) }).catch(() => {
-      throw new ControllerError('timed_out', `The sign-in did not finish within ${SIGN_IN_MINUTES} minutes.`, {
+      throw new ControllerError('timed_out', `the sign-in did not finish within ${SIGN_IN_MINUTES} minutes.`, {
         hint: 'The browser shows why a sign-in was refused. It must run on this machine; otherwise use --with-token.',
       });
     });

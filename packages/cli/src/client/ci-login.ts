@@ -13,7 +13,7 @@ async function jobToken(environment: Context['environment'], audience: string): 
   } = environment;
   if (given) return given;
   if (!address || !bearer) {
-    throw new ControllerError('no_token', 'This job has no OpenID Connect token.', {
+    throw new ControllerError('no_token', 'this job has no OpenID Connect token.', {
       hint: 'On GitHub, add the permission "id-token: write". On GitLab, add ROLECALL_ID_TOKEN to "id_tokens".',
     });
   }
@@ -27,7 +27,7 @@ async function jobToken(environment: Context['environment'], audience: string): 
     if (!response.ok) throw new Error(`HTTP ${response.status}`);
     return ((await response.json()) as { value: string }).value;
   } catch (cause) {
-    throw new ControllerError('no_token', `Could not get this job's token from GitHub: ${(cause as Error).message}`, {
+    throw new ControllerError('no_token', `could not get this job's token from GitHub: ${(cause as Error).message}`, {
       cause,
     });
   }

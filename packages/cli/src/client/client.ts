@@ -128,7 +128,7 @@ const UNTRUSTED = new Set([
 const leaderChanged = (address: Address): ControllerError =>
   new ControllerError(
     'no_controller',
-    `Another controller took over from ${describeAddress(address)} during the request.`,
+    `another controller took over from ${describeAddress(address)} during the request.`,
     {
       hint: 'The request may have been processed. Check with `controller runs` or `controller audit` before you repeat it.',
     },
@@ -142,7 +142,7 @@ const startingError = (address: Address): ControllerError =>
 const notResponding = (address: Address, timeoutMs: number): ControllerError =>
   new ControllerError(
     'timed_out',
-    `The controller at ${describeAddress(address)} has not responded for ${timeoutMs / 1_000} s.`,
+    `the controller at ${describeAddress(address)} has not responded for ${timeoutMs / 1_000} s.`,
     {
       hint: 'It may be frozen or overloaded, and may still process the request. Set ROLECALL_TIMEOUT, for example to 5m, to wait longer.',
     },

@@ -72,7 +72,7 @@ test('a later command waits for a takeover by a controller that an earlier one l
 test('a call that a dying leader received is not repeated, and the next goes to its successor', async () => {
   states = ['freezes on a call', 'standby'];
   const client = clientWith({ controller: urls.join(',') });
-  await expect(client.call('enroll.revoke', { id: 'a' })).rejects.toThrow('Another controller took over');
+  await expect(client.call('enroll.revoke', { id: 'a' })).rejects.toThrow('another controller took over');
   expect(calls).toEqual([0]);
   await client.call('status', {});
   expect(calls).toEqual([0, 1]);
@@ -81,5 +81,5 @@ test('a call that a dying leader received is not repeated, and the next goes to 
 test('the error names the controllers if none leads', async () => {
   states = ['silent', 'standby'];
   const call = clientWith({ controller: urls.join(',') }, '2s').call('status', {});
-  await expect(call).rejects.toThrow(`Found no leading controller: ${urls[0]} did not respond; ${urls[1]}`);
+  await expect(call).rejects.toThrow(`found no leading controller: ${urls[0]} did not respond; ${urls[1]}`);
 });

@@ -128,7 +128,7 @@ function noLeader(states: ReadonlyMap<Address, string | Error>): ControllerError
   const details = [...states].map(([address, state]) =>
     typeof state === 'string' ? `${describeAddress(address)} ${state}` : state.message,
   );
-  return new ControllerError('no_controller', `Found no leading controller: ${details.join('; ')}.`, {
+  return new ControllerError('no_controller', `found no leading controller: ${details.join('; ')}.`, {
     hint: 'Check that the controllers can reach their database.',
   });
 }

@@ -43,7 +43,7 @@ async function checkAll(client: Client, context: Context): Promise<void> {
     const { finished } = (await readPlan(client, context, run)).view;
     if (finished?.fault === null) continue;
     const reason = finished?.fault.message ?? 'it was interrupted';
-    throw new ControllerError('not_checked', `The drift check of ${site} did not finish: ${reason}`, {
+    throw new ControllerError('not_checked', `the drift check of ${site} did not finish: ${reason}`, {
       hint: 'to retry, run: controller drift --check',
     });
   }

@@ -94,7 +94,7 @@ export const define: Define = (command, context) => {
     .action(async (id: string) => {
       const { revoked } = await openClient(context).call('enroll.revoke', { id });
       if (!revoked)
-        throw new ControllerError('not_found', `The enrollment token ${id} does not exist, or is already revoked.`, {
+        throw new ControllerError('not_found', `the enrollment token ${id} does not exist, or is already revoked.`, {
           hint: 'list them: controller enroll list',
         });
       context.stdout.write(`revoked ${id}\n`);

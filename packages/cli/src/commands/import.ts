@@ -99,7 +99,7 @@ export const define: Define = (command, context) => {
 function familyNamed(name: string): OsFamily {
   const family = OS_FAMILIES.find((known) => known === name);
   if (family !== undefined) return family;
-  throw new ControllerError('usage', `Unknown family "${name}". Use debian, rhel or debian,rhel.`);
+  throw new ControllerError('usage', `unknown family "${name}". Use debian, rhel or debian,rhel.`);
 }
 
 /** Returns the relative or the absolute path, whichever is shorter. */

@@ -59,7 +59,7 @@ export const define: Define = (command, context) => {
 /** Every user can read the service's arguments, and the service does not inherit this environment. */
 function refuseInlineUrl({ database, databaseFile }: ServeOptions, { environment }: Context): void {
   if (databaseFile !== undefined || (database ?? environment.ROLECALL_DATABASE) === undefined) return;
-  throw new ControllerError('usage', 'The service must read its database URL from a file', {
+  throw new ControllerError('usage', 'the service must read its database URL from a file', {
     hint: 'Write the URL to a file with mode 600, and use --database-file.',
   });
 }

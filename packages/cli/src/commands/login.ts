@@ -40,7 +40,7 @@ export const define: Define = (command, context) => {
 function parseUrl(text: string): URL {
   const url = URL.parse(text.includes('://') ? text : `https://${text}${/:\d+$/.test(text) ? '' : `:${DEFAULT_PORT}`}`);
   if (url?.protocol === 'https:' && url.href === `${url.origin}/`) return url;
-  throw new ControllerError('usage', `Invalid address "${text}". Use https://HOST:PORT.`);
+  throw new ControllerError('usage', `invalid address "${text}". Use https://HOST:PORT.`);
 }
 
 async function login(context: Context, url: URL, options: Options): Promise<number> {
@@ -48,7 +48,7 @@ async function login(context: Context, url: URL, options: Options): Promise<numb
   const name = options.name ?? url.hostname;
   const taken = Object.entries(readContexts(environment).contexts).find(([other]) => other === name)?.[1].url;
   if (options.name === undefined && taken !== undefined && taken !== url.origin)
-    throw new ControllerError('usage', `The context ${name} is for ${taken}. Choose a name with --name.`);
+    throw new ControllerError('usage', `the context ${name} is for ${taken}. Choose a name with --name.`);
   const { fingerprint, ca } = await serverIdentity(url);
   stderr.write(`${url.origin} has the fingerprint ${fingerprint}\n`);
   if (options.fingerprint !== undefined && options.fingerprint !== fingerprint) {

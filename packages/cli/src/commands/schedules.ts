@@ -123,7 +123,7 @@ async function resume(context: Context, name: string): Promise<void> {
   const client = openClient(context);
   const stored = (await client.call('schedules.list', {})).find((schedule) => schedule.name === name);
   if (stored === undefined)
-    throw new ControllerError('not_found', `No schedule is named ${name}. List them with: controller schedules`);
+    throw new ControllerError('not_found', `no schedule is named ${name}. List them with: controller schedules`);
   const { cron, timeZone, task, missed, overlap } = stored;
   const schedule = await client.call('schedules.set', { name, cron, timeZone, task, missed, overlap });
   context.stdout.write(`${name} runs next at ${nextText(schedule)} (${zoneText(timeZone)})\n`);

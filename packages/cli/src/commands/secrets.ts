@@ -81,7 +81,7 @@ export const define: Define = (command, context) => {
     .action(async (name: string) => {
       const { removed } = await openClient(context).call('secrets.remove', { name: name as SecretName });
       if (!removed)
-        throw new ControllerError('not_found', `There is no secret named ${name}.`, {
+        throw new ControllerError('not_found', `there is no secret named ${name}.`, {
           hint: 'list them: controller secrets list',
         });
       context.stdout.write(`removed ${name}\n`);

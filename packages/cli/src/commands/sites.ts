@@ -80,7 +80,7 @@ function readSigners(file: string): string {
   try {
     return readSavedText(file);
   } catch (cause) {
-    throw new ControllerError('unreadable', `Cannot read --signers: ${(cause as Error).message}`, { cause });
+    throw new ControllerError('unreadable', `cannot read --signers: ${(cause as Error).message}`, { cause });
   }
 }
 

@@ -133,7 +133,7 @@ function grantsOf(options: Options): Grant[] | undefined {
 async function requireToken(context: Context, name: string): Promise<Output<'tokens.list'>[number]> {
   const token = (await openClient(context).call('tokens.list', {})).find((row) => row.name === name);
   if (token !== undefined) return token;
-  throw new ControllerError('not_found', `There is no token named ${name}.`, {
+  throw new ControllerError('not_found', `there is no token named ${name}.`, {
     hint: 'list them: controller tokens list',
   });
 }
@@ -141,7 +141,7 @@ async function requireToken(context: Context, name: string): Promise<Output<'tok
 async function update(context: Context, name: string, options: RightOptions): Promise<void> {
   const changed = rightsOf(options);
   if (Object.keys(changed).length === 0) {
-    throw new ControllerError('malformed', 'Nothing to update.', {
+    throw new ControllerError('malformed', 'nothing to update.', {
       hint: 'list the options: controller tokens update --help',
     });
   }
@@ -149,7 +149,7 @@ async function update(context: Context, name: string, options: RightOptions): Pr
   const token = await requireToken(context, name);
   const settings = tokenSettings(token.grants);
   if (settings === undefined) {
-    throw new ControllerError('ambiguous', `Token ${name} has several grants: ${grantsText(token.grants)}`, {
+    throw new ControllerError('ambiguous', `token ${name} has several grants: ${grantsText(token.grants)}`, {
       hint: 'replace them with the API method tokens.update',
     });
   }

@@ -16,7 +16,7 @@ export async function migrateData(context: Context, options: MigrateOptions): Pr
   const url = databaseUrl(options, context.environment);
   // The value is not repeated, because it may be a URL with a password.
   if (!['postgres', 'sqlite'].includes(options.to) || url === undefined) {
-    throw new ControllerError('usage', 'Specify --to postgres or --to sqlite, and the PostgreSQL database', {
+    throw new ControllerError('usage', 'specify --to postgres or --to sqlite, and the PostgreSQL database', {
       hint: 'For example: controller data migrate --to postgres --database-file /etc/rolecall-database',
     });
   }

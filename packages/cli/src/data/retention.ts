@@ -40,7 +40,7 @@ function statusLines({ folder, check, lastPass, store }: Output<'data.status'>):
 }
 
 export async function setRetention(context: Context, duration: string): Promise<void> {
-  const keepMs = duration === 'forever' ? null : durationWithin('The retention', duration, '1d', '36500d');
+  const keepMs = duration === 'forever' ? null : durationWithin('the retention', duration, '1d', '36500d');
   await openClient(context).call('data.retain', { keepMs });
   context.stdout.write(
     keepMs === null
@@ -60,7 +60,7 @@ export async function compactStore({ options, environment, stdout }: Context): P
   const file = join(data, 'store.db');
   const before = statSync(file, { throwIfNoEntry: false })?.size;
   if (before === undefined) {
-    throw new ControllerError('no_controller', `There is no SQLite store in ${data}`, {
+    throw new ControllerError('no_controller', `there is no SQLite store in ${data}`, {
       hint: "Run this on the controller's machine, and specify its data directory with --data.",
     });
   }

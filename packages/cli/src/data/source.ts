@@ -26,7 +26,7 @@ export function backupFrom(context: Context, scope: Required<BackupScope>, sourc
   async function* read(): AsyncGenerator<Uint8Array> {
     isOnline = isConfigured || (await isRunning(context));
     if (isOnline && (source.database ?? source.databaseFile) !== undefined)
-      throw new ControllerError('usage', 'A running controller backs up its own database', {
+      throw new ControllerError('usage', 'a running controller backs up its own database', {
         hint: 'Omit the database URL.',
       });
     yield* isOnline ? fromController(context, scope) : fromDirectory(context, scope, source);
@@ -51,7 +51,7 @@ async function* fromController(context: Context, scope: BackupScope): AsyncGener
     yield* openClient(context).backup(scope);
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'ECONNRESET') {
-      throw new ControllerError('incomplete', 'The connection to the controller closed during the backup', {
+      throw new ControllerError('incomplete', 'the connection to the controller closed during the backup', {
         hint: 'Check that it is running, and search its log for "the backup failed". A file may be damaged.',
         cause,
       });

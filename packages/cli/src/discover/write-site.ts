@@ -70,7 +70,7 @@ async function removeSecrets(client: Client, names: ReadonlySet<string>, failure
   } catch {
     throw new ControllerError(
       'exists',
-      `The site was not written: ${failure.message}. These secrets may still be stored: ${[...names].join(', ')}`,
+      `the site was not written: ${failure.message}. These secrets may still be stored: ${[...names].join(', ')}`,
       { hint: 'before you retry, remove each with: controller secrets remove NAME' },
     );
   }

@@ -9,5 +9,5 @@ test('takes the proxy from the environment, and rewrites wildcards', () => {
 });
 
 test.each(['*', 'controller:7443', 'web*'])('rejects --proxy-bypass %s, which curl would ignore', (proxyBypass) => {
-  expect(() => proxyOf({ proxy: url, proxyBypass }, {})).toThrow('Invalid --proxy-bypass');
+  expect(() => proxyOf({ proxy: url, proxyBypass }, {})).toThrow('invalid --proxy-bypass');
 });

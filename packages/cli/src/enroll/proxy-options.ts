@@ -17,7 +17,7 @@ export function proxyOf(
     throw new ControllerError('usage', '--proxy-bypass requires --proxy');
   if (proxy === undefined) return {};
   if (!/^http:\/\/[\w.:@%[\]~-]+:\d+\/?$/.test(proxy)) {
-    throw new ControllerError('usage', 'Invalid --proxy. Use http://HOST:PORT or http://USER:PASSWORD@HOST:PORT.', {
+    throw new ControllerError('usage', 'invalid --proxy. Use http://HOST:PORT or http://USER:PASSWORD@HOST:PORT.', {
       hint: 'percent-encode special characters in a password, and pass the URL in ROLECALL_PROXY to hide it from ps',
     });
   }
@@ -27,7 +27,7 @@ export function proxyOf(
   if (entries.some((entry) => !/^[\w.:/-]*$/.test(entry) || /^[^:]+:\d+$/.test(entry)))
     throw new ControllerError(
       'usage',
-      'Invalid --proxy-bypass. Use domains and networks without ports, for example example.net,10.0.0.0/8.',
+      'invalid --proxy-bypass. Use domains and networks without ports, for example example.net,10.0.0.0/8.',
     );
   return { proxy: { url: proxy, bypass } };
 }

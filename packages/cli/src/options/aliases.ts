@@ -11,7 +11,7 @@ const aliasCommands = new WeakSet<Command>();
  */
 export function aliasOption(command: Command, alias: string, target: string): Command {
   const option = command.options.find(({ long }) => long === target);
-  if (option === undefined) throw new Error(`The command ${command.name()} has no option ${target}.`);
+  if (option === undefined) throw new Error(`the command ${command.name()} has no option ${target}.`);
   const hidden = new Option(`${alias} <value>`).hideHelp();
   if (option.argChoices !== undefined) hidden.choices(option.argChoices);
   else if (option.parseArg !== undefined) hidden.argParser(option.parseArg);

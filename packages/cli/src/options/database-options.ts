@@ -36,6 +36,6 @@ function readUrl(file: string): string {
   try {
     return readSavedText(file).trim();
   } catch (cause) {
-    throw new ControllerError('usage', `Cannot read the database URL: ${(cause as Error).message}`, { cause });
+    throw new ControllerError('usage', `cannot read the database URL: ${(cause as Error).message}`, { cause });
   }
 }

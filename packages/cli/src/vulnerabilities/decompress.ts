@@ -6,7 +6,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 /** Streams the content of an xz file. Damage may only show at the end, so read all of it. `name` is for errors. */
 export async function* decompressXz(path: string, name: string): AsyncGenerator<Uint8Array, void> {
   const failure = (reason: string, hint: string) =>
-    new ControllerError('usage', `Cannot decompress ${name}: ${reason}`, { hint });
+    new ControllerError('usage', `cannot decompress ${name}: ${reason}`, { hint });
   const xz = spawn('xz', ['--decompress', '--stdout', '--', path], { stdio: ['ignore', 'pipe', 'pipe'] });
   await once(xz, 'spawn').catch(({ message }: Error) => {
     throw failure(message, 'install xz, which Debian and Ubuntu have in the package xz-utils');

@@ -54,7 +54,7 @@ export async function importAdvisories(client: Client, { stdout, stderr }: Conte
   if (skipped.size > 0)
     stderr.write(`warning: Skipped unsupported ecosystems: ${printable([...skipped].sort().join(', '))}\n`);
   if (failures > 0 || count === 0) {
-    throw new ControllerError('usage', `The import is incomplete. Records read: ${count}. Invalid files: ${failures}`, {
+    throw new ControllerError('usage', `the import is incomplete. Records read: ${count}. Invalid files: ${failures}`, {
       hint: 'import a complete set of OSV records',
     });
   }

@@ -30,5 +30,5 @@ test('reads the JSON files of a tar.xz archive', async () => {
 
 test.each([0, 100, -4])('rejects an archive that is cut off at byte %d', async (end) => {
   writeFileSync(pathOf('cut.tar.xz'), readFileSync(pathOf('all.tar.xz')).subarray(0, end));
-  await expect(read('cut.tar.xz')).rejects.toThrow('Cannot decompress');
+  await expect(read('cut.tar.xz')).rejects.toThrow('cannot decompress');
 });

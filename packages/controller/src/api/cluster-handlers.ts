@@ -20,7 +20,7 @@ export const clusterHandlers = ({
   },
   'cluster.handover': ({ to }, { operator }) => {
     if (cluster === undefined) {
-      throw new ControllerError('no_standby', 'This controller uses SQLite, so it has no standbys', {
+      throw new ControllerError('no_standby', 'this controller uses SQLite, so it has no standbys', {
         hint: 'Move it to PostgreSQL first: controller data migrate --help',
       });
     }

@@ -56,9 +56,9 @@ async function addRelay(
   const others = all.filter((relay) => relay !== previous);
   if (previous !== undefined && !replace) {
     const hint = 'To hand its hosts to a new machine, add --replace.';
-    throw new ControllerError('name_taken', `A relay named ${name} already exists.`, { hint });
+    throw new ControllerError('name_taken', `a relay named ${name} already exists.`, { hint });
   }
-  if (others.length >= MAX_RELAYS) throw new ControllerError('usage', `There can be at most ${MAX_RELAYS} relays.`);
+  if (others.length >= MAX_RELAYS) throw new ControllerError('usage', `there can be at most ${MAX_RELAYS} relays.`);
   await checkAddress(parts, url, others);
   const secret = randomBytes(32).toString('base64url');
   const expires = Date.now() + TOKEN_TTL_MS;
@@ -77,7 +77,7 @@ async function addRelay(
 /** A certificate does not name a port, so a relay could impersonate any server with the same host name. */
 async function checkAddress({ hostCa, relays }: Parts, url: string, others: readonly StoredRelay[]): Promise<void> {
   if (!URL.canParse(url) || new URL(url).port === '0')
-    throw new ControllerError('usage', `Invalid address "${url}". Use https://HOST:PORT.`);
+    throw new ControllerError('usage', `invalid address "${url}". Use https://HOST:PORT.`);
   const host = hostnameOf(url);
   const server = new X509Certificate((await hostCa.serverIdentity([])).certificate);
   const isOwnName = (isIP(host) === 0 ? server.checkHost(host) : server.checkIP(host)) !== undefined;

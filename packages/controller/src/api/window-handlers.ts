@@ -20,11 +20,11 @@ const isActive = (period: Period): boolean =>
 async function check(database: Database, period: Period): Promise<void> {
   const { name, site, timeZone } = period;
   if (!isTimeZone(timeZone))
-    throw new ControllerError('malformed', `Unknown time zone "${timeZone}". Use a name such as Europe/Berlin or UTC.`);
+    throw new ControllerError('malformed', `unknown time zone "${timeZone}". Use a name such as Europe/Berlin or UTC.`);
   if (period.is === 'freeze' && hasEnded(period, Date.now()))
-    throw new ControllerError('malformed', `The freeze "${name}" ends in the past: ${period.until} ${timeZone}`);
+    throw new ControllerError('malformed', `the freeze "${name}" ends in the past: ${period.until} ${timeZone}`);
   if (site !== null && !(await sitesOnHosts(database)).includes(site))
-    throw new ControllerError('no_site', `No site named ${site} is applied`);
+    throw new ControllerError('no_site', `no site named ${site} is applied`);
   const existing = await periods.get(database, name);
   refuseAmbiguousZone(timeZone, existing?.timeZone);
   if (existing !== undefined && (existing.is !== period.is || existing.site !== site))
@@ -34,7 +34,7 @@ async function check(database: Database, period: Period): Promise<void> {
       { hint: 'choose another name, or remove it first' },
     );
   if ((await periods.list(database)).filter((other) => other.name !== name).length >= MAX_PERIODS)
-    throw new ControllerError('too_large', `There can be at most ${MAX_PERIODS} windows and freezes`);
+    throw new ControllerError('too_large', `there can be at most ${MAX_PERIODS} windows and freezes`);
 }
 
 /** API methods for the maintenance windows and freezes that are stored on the controller. */
@@ -61,7 +61,7 @@ export const windowHandlers = (
     if ((await periods.get(database, name)) === undefined)
       throw new ControllerError(
         'not_found',
-        `No window or freeze is named ${name}. List them with: controller windows`,
+        `no window or freeze is named ${name}. List them with: controller windows`,
         { hint: 'to remove a period that a site declares, edit the site and apply it' },
       );
     await commit(database, periods.drop(name), recordAuditEntry({ operator, verb: 'windows.remove', subject: name }));

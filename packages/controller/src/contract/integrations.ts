@@ -110,6 +110,6 @@ export function readIntegrations(file: string | undefined): Integrations {
       cause instanceof z.ZodError
         ? cause.issues.map((issue) => [issue.path.join('.'), issue.message].filter(Boolean).join(': ')).join('; ')
         : (cause as Error).message;
-    throw new ControllerError('bad_integrations', `Invalid integrations file ${file}: ${reason}`, { cause });
+    throw new ControllerError('bad_integrations', `invalid integrations file ${file}: ${reason}`, { cause });
   }
 }

@@ -15,6 +15,6 @@ export function listReasons(reasons: readonly string[], total = reasons.length):
 /** Returns the error for a member that is skipped because too many others are down. */
 export const tooManyDown = (use: UseName, reasons: string, maxUnavailable: number): Fault => ({
   code: 'too_many_down',
-  message: `Rollout of ${use} stopped: ${reasons} (maxUnavailable: ${maxUnavailable})`,
+  message: `rollout of ${use} stopped: ${reasons} (maxUnavailable: ${maxUnavailable})`,
   hint: DOWNTIME_HINT,
 });

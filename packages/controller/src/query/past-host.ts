@@ -72,7 +72,7 @@ export class PastHost {
 
   #changesOf(path: string): readonly StoredChange[] {
     const byHost = this.#changes.get(subjectOf(path));
-    if (byHost === undefined) throw new Error(`The history of "${path}" was not loaded`);
+    if (byHost === undefined) throw new Error(`the history of "${path}" was not loaded`);
     return byHost.get(this.#now.host.name) ?? [];
   }
 

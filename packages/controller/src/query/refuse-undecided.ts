@@ -19,7 +19,7 @@ export function refuseUndecided(query: string, hosts: readonly HostName[]): void
       : `use: (${query}) and not host in (${hosts.map((host) => JSON.stringify(host)).join(', ')})`;
   throw new ControllerError(
     'undecided_hosts',
-    `Cannot tell whether "${query}" matches ${names}: a fact in it is missing or cannot be compared.`,
+    `cannot tell whether "${query}" matches ${names}: a fact in it is missing or cannot be compared.`,
     { hint: `Find the reason with: controller facts ${hosts[0]}. To leave these hosts out, ${exclude}` },
   );
 }

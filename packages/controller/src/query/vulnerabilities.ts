@@ -76,7 +76,7 @@ async function addFindings(
     const hostGroup = report.hostGroups.push(digests.flatMap((digest) => hostsByDigest.get(digest) ?? []).sort()) - 1;
     for (const finding of findings) report.findings.push({ ...finding, hostGroup });
     if (report.findings.length > MAX_FINDINGS)
-      throw new ControllerError('too_large', `There are more than ${MAX_FINDINGS} findings`, {
+      throw new ControllerError('too_large', `there are more than ${MAX_FINDINGS} findings`, {
         hint: 'name one CVE, or select fewer hosts with --limit',
       });
   }

@@ -18,7 +18,7 @@ export async function loadOrJoin(directory: string, token: string | undefined): 
   const saved = readSettings(directory);
   if (saved !== undefined && (token === undefined || saved.tokenHash === hashOfToken(token))) return saved;
   if (token === undefined)
-    throw new ControllerError('usage', `There is no relay in ${directory} yet, so --join is required.`, {
+    throw new ControllerError('usage', `there is no relay in ${directory} yet, so --join is required.`, {
       hint: NEW_TOKEN,
     });
   const { controllers, ca, secret } = parseToken(token);
@@ -38,7 +38,7 @@ function parseToken(token: string): JoinToken {
   try {
     return JoinToken.parse(JSON.parse(Buffer.from(token.slice(JOIN_PREFIX.length), 'base64url').toString()));
   } catch (cause) {
-    throw new ControllerError('usage', 'The join token is invalid or incomplete.', { hint: NEW_TOKEN, cause });
+    throw new ControllerError('usage', 'the join token is invalid or incomplete.', { hint: NEW_TOKEN, cause });
   }
 }
 
@@ -62,5 +62,5 @@ async function postToLeader(controllers: readonly string[], ca: string, body: st
       throw new ControllerError(code, `${url} refused the relay: ${message}.`, { hint: `${NEW_TOKEN} --replace` });
     }
   }
-  throw new ControllerError('no_controller', `Cannot reach a controller: ${failures.join('; ')}.`);
+  throw new ControllerError('no_controller', `cannot reach a controller: ${failures.join('; ')}.`);
 }

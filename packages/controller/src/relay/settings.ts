@@ -25,7 +25,7 @@ export function readSettings(directory: string): RelaySettings | undefined {
     return RelaySettings.parse(JSON.parse(readFileSync(file, 'utf8')));
   } catch (cause) {
     const hint = 'Check its permissions. If it is damaged, delete it and run: controller relays add --replace';
-    throw new ControllerError('unreadable', `Cannot read the relay's settings in ${file}.`, { hint, cause });
+    throw new ControllerError('unreadable', `cannot read the relay's settings in ${file}.`, { hint, cause });
   }
 }
 

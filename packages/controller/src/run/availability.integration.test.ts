@@ -63,7 +63,7 @@ describe.each([
     expect(outcomes(events)).toEqual({ 'relay@a': 'skipped', 'relay@b': 'skipped' });
     expect(faultOf(events, 'relay@a')).toEqual({
       code: 'too_many_down',
-      message: `Rollout of relay stopped: ${reason} (maxUnavailable: 1)`,
+      message: `rollout of relay stopped: ${reason} (maxUnavailable: 1)`,
       hint: expect.stringContaining('--allow-downtime'),
     });
   });

@@ -66,7 +66,7 @@ test('a job that needs all members fails under --limit if it is due, and runs wi
 
   files['/bucket'] = 'missing';
   expect(all(await controller.finished(await limited()), 'planned').flatMap(({ warnings }) => warnings)).toMatchObject([
-    { sentence: 'Job db.bucket needs all members, but --limit excludes b, c' },
+    { sentence: 'job db.bucket needs all members, but --limit excludes b, c' },
   ]);
   expect([await applyLimited(), files['/bucket']]).toMatchObject([{ 'db.bucket@-': 'failed' }, 'missing']);
   expect([outcomes(await applied()), files['/bucket']]).toMatchObject([{ 'db.bucket@-': 'changed' }, 'there']);

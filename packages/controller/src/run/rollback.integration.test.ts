@@ -47,7 +47,7 @@ test(
   async () => {
     const { id } = await run({ bundle: await site({ version: 2 }) });
     live['/version'] = '2';
-    await expect(rollBack(id)).rejects.toThrow(/Cannot roll back run .*db does not go back to version 1/);
+    await expect(rollBack(id)).rejects.toThrow(/cannot roll back run .*db does not go back to version 1/);
   },
   TIMEOUT_MS,
 );

@@ -73,7 +73,7 @@ describe('batches', () => {
       'shop@c': 'skipped',
       'shop@d': 'skipped',
     });
-    expect(endOf(first)).toMatchObject({ fault: { message: 'Rollout stopped: shop failed on a (maxFailed: 1)' } });
+    expect(endOf(first)).toMatchObject({ fault: { message: 'rollout stopped: shop failed on a (maxFailed: 1)' } });
     const resumes = all(first, 'created')[0]?.run ?? null;
     expect(stepsOf(await bed.finish(await bed.apply({ resumes })))).toEqual(['+a', 'a unhealthy']);
     expect(bed.releases()).toBe('2111');
@@ -104,7 +104,7 @@ describe('batches', () => {
     const events = await bed.finish(await bed.apply({ rollout: SOAK }));
     expect([stepsOf(events), faultOn(events, 'a')?.message]).toEqual([
       ['+a', 'a unknown'],
-      'The health of a is unknown: journalctl timed out',
+      'the health of a is unknown: journalctl timed out',
     ]);
   });
 
@@ -419,7 +419,7 @@ describe('control', () => {
 
   test.each([
     [{ batch: '0%' }, "invalid rollout.batch: expected a number of hosts, or a percentage from '1%' to '100%'"],
-    [{ windows: [{ name: 'night', from: '22:00', until: '04:00', timeZone: 'Berlin' }] }, 'Unknown time zone "Berlin"'],
+    [{ windows: [{ name: 'night', from: '22:00', until: '04:00', timeZone: 'Berlin' }] }, 'unknown time zone "Berlin"'],
   ])('validate refuses %j, with file and line', async (rollout, message) => {
     const { findings } = await bed.api['site.validate']({ bundle: await bed.site(2, { rollout }) }, OPERATOR);
     const at = { file: expect.stringContaining('rollout.ts'), line: expect.any(Number) };

@@ -64,7 +64,7 @@ test('--limit is refused if it gives only some members a change that all need to
   const plan = await bed.controller.plan({ bundle, limit: 'a' });
   expect(all(await bed.controller.finished(plan), 'finished')[0]?.fault).toMatchObject({
     code: 'not_together',
-    message: 'All members of store must get this change together, but --limit excludes b, c',
+    message: 'all members of store must get this change together, but --limit excludes b, c',
   });
   await expect(bed.controller.apply(plan)).rejects.toThrow('cannot be applied');
 

@@ -18,7 +18,7 @@ export function parseAdvertised(text: string): readonly string[] {
   if (invalid !== undefined) {
     throw new ControllerError(
       'usage',
-      `Invalid --advertise "${invalid}". Give a host name or an IP address, without a scheme or port.`,
+      `invalid --advertise "${invalid}". Give a host name or an IP address, without a scheme or port.`,
     );
   }
   if (names.length > MAX_ADDRESSES)

@@ -70,8 +70,8 @@ export class FrontDoor {
   }
 
   #refusal(): string {
-    if (this.cluster === undefined) return 'The controller is starting.';
+    if (this.cluster === undefined) return 'the controller is starting.';
     const leader = this.#leaderUrl();
-    return `This controller is a standby. ${leader === undefined ? 'No leader is known.' : `The leader is ${leader}`}`;
+    return `this controller is a standby. ${leader === undefined ? 'No leader is known.' : `The leader is ${leader}`}`;
   }
 }

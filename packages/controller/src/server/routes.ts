@@ -265,7 +265,7 @@ const putBlob: RouteHandler = async (parts, request, response, [name]) => {
   if (operator === undefined) throw new ControllerError('no_operator', 'uploading a blob requires an operator token');
   grantsFor(operator, 'blobs.missing', 'operate', 'uploading a blob');
   if (Number(request.headers['content-length']) > MAX_BUNDLE_BYTES) {
-    const message = `The site's bundle is larger than the limit of ${MAX_BUNDLE_BYTES / 1024 ** 2} MiB.`;
+    const message = `the site's bundle is larger than the limit of ${MAX_BUNDLE_BYTES / 1024 ** 2} MiB.`;
     throw new ControllerError('too_large', message, { hint: USE_ARTIFACT });
   }
   await parts.blobs.receive(hashFrom(name), request as AsyncIterable<Uint8Array>, MAX_BUNDLE_BYTES);

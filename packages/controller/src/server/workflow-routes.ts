@@ -46,7 +46,7 @@ export const workflowRoutes = (follower: Follower, ci: CiRules) => ({
     ): Promise<void> {
       const secret = (await followedSites.get(database, name))?.webhookSecret;
       if (secret === undefined || !(await secrets.look(secret, (value) => isAuthentic(request, value))))
-        throw new ControllerError('no_operator', 'Unknown webhook or invalid signature');
+        throw new ControllerError('no_operator', 'unknown webhook or invalid signature');
       follower.fetchSoon(name);
       sendJson(response, 202, {});
     },

@@ -38,7 +38,7 @@ const replaceRecord = defineWrite(
       .where('name', '=', name)
       .where('body', '=', before);
     if ((await countChanges(transaction, update)) === 0)
-      throw new ConcurrentUpdate(`The ${kind} ${name} keeps being changed concurrently`);
+      throw new ConcurrentUpdate(`the ${kind} ${name} keeps being changed concurrently`);
   },
 );
 

@@ -69,7 +69,7 @@ export class Versions {
   async finished(run: RunId): Promise<Finished> {
     await this.#bed.controller.finished(run);
     const finished = await finishOf(this.#bed.controller.database, run);
-    if (finished === undefined) throw new Error(`Run ${run} has no last event`);
+    if (finished === undefined) throw new Error(`run ${run} has no last event`);
     return { ...finished, run };
   }
 

@@ -28,7 +28,7 @@ export async function latestVersion(
   const sources = await flatMapAsync([...runs], async (run) => (await createdOf(database, run)) ?? []);
   const source = sources.find((other) => withinOf(other) === undefined) ?? sources[0];
   if (source === undefined)
-    throw new ControllerError('no_site', `No applied version of the site ${site} is known. Apply it first`);
+    throw new ControllerError('no_site', `no applied version of the site ${site} is known. Apply it first`);
   return source;
 }
 
@@ -40,7 +40,7 @@ export async function desiredVersion(deps: WorkflowDeps, site: string): Promise<
   if (current.length === 0 && instances.length > 0)
     throw new ControllerError(
       'mixed_versions',
-      `No host has the desired version of ${site}, because run ${run} did not complete. Apply the site by hand first, or roll it back`,
+      `no host has the desired version of ${site}, because run ${run} did not complete. Apply the site by hand first, or roll it back`,
     );
   return latestVersion(deps, site, current);
 }

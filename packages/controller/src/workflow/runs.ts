@@ -20,7 +20,7 @@ export function errorText(error: unknown): string {
 /** Returns why a run did not succeed. A host's error may quote its files, so it is left to `runs show`. */
 export function failureOf({ run, finished: end }: FinishedRun): string | undefined {
   if (isOkOrChanged(end?.outcome)) return undefined;
-  return `Run ${run} ended with the outcome ${end?.outcome}${end?.fault ? `: ${end.fault.message}` : ''} (see controller runs show ${run})`;
+  return `run ${run} ended with the outcome ${end?.outcome}${end?.fault ? `: ${end.fault.message}` : ''} (see controller runs show ${run})`;
 }
 
 export class FailedPlan extends ControllerError {

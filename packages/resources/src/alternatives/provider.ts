@@ -20,7 +20,7 @@ async function readSelection(host: Host, name: string): Promise<AlternativesStat
   const argv = ['update-alternatives', '--query', name];
   const completed = await host.query(argv);
   if (completed.exitCode === 2 && completed.stderr.includes('no alternatives')) return undefined;
-  if (!succeeded(completed)) throw commandFailed(`Could not read the alternatives for ${name}`, argv, completed);
+  if (!succeeded(completed)) throw commandFailed(`could not read the alternatives for ${name}`, argv, completed);
   const [head = ''] = completed.stdout.split('\n\n');
   const field = (label: string): string | undefined => new RegExp(`^${label}: (.*)$`, 'm').exec(head)?.[1];
   const path = field('Value');
@@ -32,7 +32,7 @@ async function readDisplayed(host: Host, name: string): Promise<AlternativesStat
   const argv = ['update-alternatives', '--display', name];
   const [completed, link] = [await host.query(argv), await host.stat(`/etc/alternatives/${name}`)];
   if (completed.exitCode === 2 && link === undefined) return undefined;
-  if (!succeeded(completed)) throw commandFailed(`Could not read the alternatives for ${name}`, argv, completed);
+  if (!succeeded(completed)) throw commandFailed(`could not read the alternatives for ${name}`, argv, completed);
   return { path: link?.target ?? null, chosen: /^\S+ - .*manual/.test(completed.stdout) };
 }
 
@@ -45,7 +45,7 @@ async function change(host: Host, name: string, args: readonly string[]): Promis
   const argv = ['update-alternatives', ...args];
   await runChecked(
     host,
-    `Failed to select the alternative for ${name}`,
+    `failed to select the alternative for ${name}`,
     { argv, timeoutMs: TIMEOUT_MS },
     `See "update-alternatives --display ${name}" on the host.`,
   );
@@ -53,7 +53,7 @@ async function change(host: Host, name: string, args: readonly string[]): Promis
 
 async function write(host: Host, { name, path }: AlternativesParams): Promise<void> {
   if ((await readSelection(host, name)) === undefined) {
-    throw new ResourceError('no_alternatives', `There are no alternatives for ${name} on this host.`, {
+    throw new ResourceError('no_alternatives', `there are no alternatives for ${name} on this host.`, {
       hint: 'Declare the package that provides them before this resource.',
     });
   }

@@ -85,7 +85,7 @@ const want = (params: Wanted): Partial<AptRepositoryState> => ({
 
 async function read(host: Host, params: Wanted): Promise<Observed<AptRepositoryState>> {
   if (await isRhel(host))
-    return { is: 'unknown', reason: 'This host has no apt. Use dnfRepository on the RHEL family.' };
+    return { is: 'unknown', reason: 'this host has no apt. Use dnfRepository on the RHEL family.' };
   const sources = await lookAtFile(host, sourcesPath(params));
   if (sources.is !== 'file') return sources;
   const key = params.key === undefined ? undefined : await lookAtFile(host, keyPath(params));
@@ -130,7 +130,7 @@ async function write(host: Host, params: Wanted): Promise<void> {
   if (params.keyFile !== undefined && (await host.stat(params.keyFile)) === undefined) {
     throw new ResourceError(
       'no_key',
-      `The key file of the repository ${params.name} does not exist: ${params.keyFile}.`,
+      `the key file of the repository ${params.name} does not exist: ${params.keyFile}.`,
       {
         hint: 'Declare the resource that creates it before the repository.',
       },
@@ -138,7 +138,7 @@ async function write(host: Host, params: Wanted): Promise<void> {
   }
   const expired = expiredAt(await factsOf(host, params));
   if (expired !== undefined) {
-    const what = `The key of the repository ${params.name} expired on ${expired}, so apt no longer trusts it.`;
+    const what = `the key of the repository ${params.name} expired on ${expired}, so apt no longer trusts it.`;
     throw new ResourceError('key_expired', what, { hint: 'Update the key in the site.' });
   }
   await needFolder(host, sourcesPath(params));
@@ -175,7 +175,7 @@ async function testRepository(host: Host, params: Wanted): Promise<void> {
   try {
     if (params.key !== undefined) await host.writeFile(key, fileOf(keyText(params.key)));
     await host.writeFile(sources, fileOf(sourcesOf(params, params.keyFile ?? key)));
-    await updateSource(host, `The repository ${params.name} was not added`, sources);
+    await updateSource(host, `the repository ${params.name} was not added`, sources);
   } finally {
     await clearTrial(host, params);
   }

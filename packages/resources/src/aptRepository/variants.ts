@@ -12,7 +12,7 @@ export async function withBaseArchitectures(host: Host, params: AptRepositoryPar
   if (params.architectures.length > 0 || !params.uris.some((uri) => PPA.test(uri))) return params;
   const words = async (...argv: string[]) => {
     const completed = await host.query(argv);
-    if (!succeeded(completed)) throw commandFailed("Failed to read apt's architectures", argv, completed);
+    if (!succeeded(completed)) throw commandFailed("failed to read apt's architectures", argv, completed);
     return completed.stdout.match(/\S+/g) ?? [];
   };
   const variants = await words('apt-config', 'dump', '--format', '%v%n', 'APT::Architecture-Variants');

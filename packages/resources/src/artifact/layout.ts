@@ -41,7 +41,7 @@ export async function refuseLosingFiles(host: Host, folder: string, missing: rea
   const isNewer = ['-cnewer', `${folder}/${ARTIFACT_RECORD}`, '!', '-name', ARTIFACT_RECORD];
   const argv = ['find', folder, '-mindepth', '1', '-depth', ...isNewer];
   const completed = await host.query([...argv, '-printf', '%y%P\\0', ...(missing.length === 0 ? ['-quit'] : [])]);
-  if (!succeeded(completed)) throw commandFailed(`Could not check ${folder} for changed files`, argv, completed);
+  if (!succeeded(completed)) throw commandFailed(`could not check ${folder} for changed files`, argv, completed);
   const isExplained = (row: string): boolean =>
     row.startsWith('d') && missing.some((entry) => entry.startsWith(`${row.slice(1)}/`));
   const changed = completed.stdout.split('\0').find((row) => row !== '' && !isExplained(row));

@@ -164,7 +164,7 @@ async function download(host: Host, params: ArtifactParams): Promise<void> {
 
 function unpackingOf(params: ArtifactParams): Unpacking {
   const format = formatOf(params);
-  if (format === undefined) throw new ResourceError('no_format', `The format of ${params.path} is unknown.`);
+  if (format === undefined) throw new ResourceError('no_format', `the format of ${params.path} is unknown.`);
   const { url, headers, sha256, mode, strip, setuid, owner, group, maxBytes, maxEntries, timeoutMs } = params;
   const from = url === undefined ? {} : { from: { url, headers } };
   const as = { name: nameOf(params), mode };

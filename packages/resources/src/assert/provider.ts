@@ -53,7 +53,7 @@ async function assertHolds(host: Host, params: AssertParams): Promise<void> {
   const found = await check(host, params);
   if (found === undefined) return;
   const { why, command, lastLines: lines } = found;
-  throw new ResourceError('assertion_failed', `Requirement not met: ${params.name} (${why}).`, {
+  throw new ResourceError('assertion_failed', `requirement not met: ${params.name} (${why}).`, {
     command,
     lastLines: lines,
     hint: params.hint,

@@ -102,7 +102,7 @@ async function refuseKeysElsewhere(host: Host, params: AuthorizedKeyParams): Pro
   if (conflicts.length === 0) return;
   throw new ResourceError(
     'not_as_wanted',
-    `Undeclared keys can still log in as ${params.user}, because sshd's AuthorizedKeysFile includes ${conflicts.join(' and ')}.`,
+    `undeclared keys can still log in as ${params.user}, because sshd's AuthorizedKeysFile includes ${conflicts.join(' and ')}.`,
     { hint: 'Remove them there, for example with a `file` resource before this one, or declare them too.' },
   );
 }
@@ -143,7 +143,7 @@ async function setLine(host: Host, { user, key }: AuthorizedKeyParams, line: str
   const account = await accountOf(host, user);
   if (account === undefined && line === undefined) return;
   if (account === undefined) {
-    throw new ResourceError('no_user', `Cannot add the key: user ${user} does not exist.`, {
+    throw new ResourceError('no_user', `cannot add the key: user ${user} does not exist.`, {
       hint: `Declare user('${user}') before it.`,
     });
   }

@@ -32,7 +32,7 @@ export function certificateOf(text: string): X509Certificate {
   try {
     return new X509Certificate(text);
   } catch {
-    throw new ResourceError('bad_certificate', 'The given certificate is not valid PEM.');
+    throw new ResourceError('bad_certificate', 'the given certificate is not valid PEM.');
   }
 }
 
@@ -46,7 +46,7 @@ function keyOf(text: string): KeyObject {
   try {
     return createPrivateKey(text);
   } catch {
-    throw new ResourceError('bad_key', 'The given private key is not valid PEM, or needs a password.');
+    throw new ResourceError('bad_key', 'the given private key is not valid PEM, or needs a password.');
   }
 }
 

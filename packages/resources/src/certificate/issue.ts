@@ -45,7 +45,7 @@ const MAX_COMMON_NAME = 64;
 function signatureOf(key: KeyObject): Buffer {
   const known = SIGNATURES[key.asymmetricKeyType ?? ''];
   if (known !== undefined) return known;
-  throw new ResourceError('bad_key', `Cannot sign certificates with a key of type ${key.asymmetricKeyType}.`, {
+  throw new ResourceError('bad_key', `cannot sign certificates with a key of type ${key.asymmetricKeyType}.`, {
     hint: 'Use an EC, RSA or Ed25519 key.',
   });
 }
@@ -72,7 +72,7 @@ function subjectOf(certificate: X509Certificate): Buffer {
   const fields = inside(body);
   // Skip the optional version field.
   const [, , , , subject] = fields[0]?.[0] === 0xa0 ? fields.slice(1) : fields;
-  if (subject === undefined) throw new ResourceError('bad_authority', 'Cannot parse the CA certificate.');
+  if (subject === undefined) throw new ResourceError('bad_authority', 'cannot parse the CA certificate.');
   return subject;
 }
 

@@ -160,9 +160,9 @@ async function read(host: Host, params: CertificateParams): Promise<Observed<Cer
 function validatePair({ path, pair, authority }: CertificateParams): string | undefined {
   if (pair !== undefined) {
     const { certificate, key } = pairOf(pair);
-    if (!certificate.checkPrivateKey(key)) return `The key for ${path} does not match its certificate.`;
+    if (!certificate.checkPrivateKey(key)) return `the key for ${path} does not match its certificate.`;
     if (certificate.validToDate.getTime() < Date.now())
-      return `The certificate for ${path} expired on ${dayOf(certificate.validToDate)}.`;
+      return `the certificate for ${path} expired on ${dayOf(certificate.validToDate)}.`;
   }
   return authority === undefined ? undefined : wrongAuthority(path, authority);
 }
@@ -211,7 +211,7 @@ async function generate(host: Host, params: CertificateParams): Promise<readonly
 
 async function signedByController(host: Host, { path, names }: CertificateParams, key: KeyObject): Promise<string> {
   const text = await host.certify?.({ path, names, key });
-  if (text === undefined) throw new ResourceError('no_controller', `Cannot sign ${path}: no controller is available.`);
+  if (text === undefined) throw new ResourceError('no_controller', `cannot sign ${path}: no controller is available.`);
   return text;
 }
 
@@ -259,7 +259,7 @@ async function capture(host: Host, { path, keyPath }: CertificateParams): Promis
 async function restore(host: Host, { keyPath }: CertificateParams, { paths = {}, state = {} }: Prior): Promise<void> {
   const now = await keyFingerprint(host, keyPath);
   if (typeof state.key === 'string' && state.key !== now) {
-    throw new ResourceError('no_prior', `The old key in ${keyPath} cannot be restored: keys are not kept.`, {
+    throw new ResourceError('no_prior', `the old key in ${keyPath} cannot be restored: keys are not kept.`, {
       hint: 'Apply the site that provided or generated it.',
     });
   }

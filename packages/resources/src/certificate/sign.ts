@@ -42,8 +42,8 @@ export function daysSignedFor(
 /** Returns the reason why the CA can't sign the certificate at `path`, or undefined if it can. */
 export function wrongAuthority(path: string, authority: PemPair): string | undefined {
   const { certificate, key } = authorityOf(authority);
-  if (!certificate.checkPrivateKey(key)) return `The CA key for ${path} does not match the CA certificate.`;
-  if (!certificate.ca) return `The CA certificate for ${path} is not allowed to sign certificates.`;
+  if (!certificate.checkPrivateKey(key)) return `the CA key for ${path} does not match the CA certificate.`;
+  if (!certificate.ca) return `the CA certificate for ${path} is not allowed to sign certificates.`;
   const isExpired = certificate.validToDate.getTime() < Date.now();
-  return isExpired ? `The CA certificate for ${path} expired on ${dayOf(certificate.validToDate)}.` : undefined;
+  return isExpired ? `the CA certificate for ${path} expired on ${dayOf(certificate.validToDate)}.` : undefined;
 }

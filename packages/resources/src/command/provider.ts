@@ -26,7 +26,7 @@ async function guardPasses(host: Host, params: CommandParams): Promise<boolean> 
   const guard = guardOf(params);
   if (guard === undefined) return false;
   const completed = await runGuard(host, guard);
-  if (completed.timedOut) throw commandFailed(`Failed to check whether ${name} is needed`, guard.argv, completed);
+  if (completed.timedOut) throw commandFailed(`failed to check whether ${name} is needed`, guard.argv, completed);
   return completed.exitCode === 0;
 }
 

@@ -106,9 +106,9 @@ export async function pullImages(host: Host, { images, model }: Desired): Promis
     const platform = Object.values(model.services).find(({ image }) => image === reference)?.platform;
     const options = ['--quiet', ...(platform === undefined ? [] : [`--platform=${platform}`])];
     if (!local && pinned !== undefined)
-      await run(host, `Failed to pull ${pinned}`, ['docker', 'pull', ...options, pinned]);
+      await run(host, `failed to pull ${pinned}`, ['docker', 'pull', ...options, pinned]);
     const present = local || (pinned && (await imageId(host, pinned)));
-    if (!present) throw new ResourceError('other_image', `The image ${reference} is not on this host.`);
+    if (!present) throw new ResourceError('other_image', `the image ${reference} is not on this host.`);
     pulled[reference] = { pinned, id: present };
   }
   return pulled;
@@ -118,5 +118,5 @@ export async function pullImages(host: Host, { images, model }: Desired): Promis
 export async function tagImages(host: Host, { images }: Desired): Promise<void> {
   for (const [reference, { id }] of Object.entries(images))
     if (id !== undefined && !reference.includes('@') && (await imageId(host, reference)) !== id)
-      await run(host, `Failed to tag ${reference}`, ['docker', 'tag', id, reference]);
+      await run(host, `failed to tag ${reference}`, ['docker', 'tag', id, reference]);
 }

@@ -52,7 +52,7 @@ async function read(host: Host, params: ComposeParams): Promise<Observed<Compose
 
 async function down(host: Host, { name }: ComposeParams): Promise<void> {
   const argv = ['docker', 'compose', '--ansi=never', `--project-name=${name}`, 'down'];
-  if (await hasDocker(host)) await run(host, `Failed to stop the project ${name}`, argv);
+  if (await hasDocker(host)) await run(host, `failed to stop the project ${name}`, argv);
 }
 
 /** Manages projects with the host's own `docker compose`. */
@@ -101,7 +101,7 @@ export const composeProvider: Provider<ComposeParams, ComposeState> = {
     if (state?.revision === null) return down(host, params);
     const revision = (await revisionsOf(host, params.name)).find(({ id }) => id === state?.revision);
     if (revision === undefined)
-      throw new ResourceError('no_prior', `That version of ${params.name} is no longer kept.`);
+      throw new ResourceError('no_prior', `that version of ${params.name} is no longer kept.`);
     await up(host, params, revision, revision.id);
   },
 };

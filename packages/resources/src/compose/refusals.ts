@@ -15,7 +15,7 @@ export async function refuseOtherDirectory(host: Host, { name, directory }: Comp
   const other = (await containersOf(host, name)).find((container) => container.directory !== directory)?.directory;
   if (other !== undefined)
     throw refusal(
-      `The project ${name} was started in ${other}, not in ${directory}.`,
+      `the project ${name} was started in ${other}, not in ${directory}.`,
       `Set \`directory\` to ${other}.`,
     );
 }
@@ -53,7 +53,7 @@ function refuseChangedVolumes(project: Project): void {
   const volume = changedVolumes(project).find((mismatch) => !differsOnlyInLabels(mismatch));
   if (volume === undefined) return;
   throw refusal(
-    `The volume ${volume.name} differs in ${volume.paths.join(', ')}, and Docker cannot change a volume.`,
+    `the volume ${volume.name} differs in ${volume.paths.join(', ')}, and Docker cannot change a volume.`,
     'Restore its definition, or copy its data and give the volume another `name`.',
   );
 }
@@ -61,7 +61,7 @@ function refuseChangedVolumes(project: Project): void {
 async function refuseSharedNetworks(host: Host, project: Project): Promise<void> {
   const own = project.containers.filter((container) => !isStray(project, container)).map(({ name }) => name);
   for (const { name, paths, isOwn } of changedNetworks(project)) {
-    const problem = `The network ${name} must be recreated to change ${paths.join(', ')}`;
+    const problem = `the network ${name} must be recreated to change ${paths.join(', ')}`;
     if (!isOwn)
       throw refusal(
         `${problem}, but this project did not create it.`,

@@ -51,7 +51,7 @@ async function interpolate(
   // Compose would only warn, and start the service with an empty password.
   const unset = /The \W*(\w+)\W* variable is not set/.exec(stderr)?.[1];
   if (unset !== undefined)
-    throw new ResourceError('bad_params', `The variable ${unset} is not set. Add it to \`environment\`.`);
+    throw new ResourceError('bad_params', `the variable ${unset} is not set. Add it to \`environment\`.`);
   return stdout;
 }
 
@@ -74,7 +74,7 @@ export async function resolveProject(host: Host, params: ComposeParams): Promise
   const images: Record<string, Image> = {};
   for (const [service, { image, build, pull_policy }] of Object.entries(model.services)) {
     if (image === undefined || build !== undefined)
-      throw new ResourceError('bad_params', `The service ${service} has \`build\`. Use an image from a registry.`);
+      throw new ResourceError('bad_params', `the service ${service} has \`build\`. Use an image from a registry.`);
     images[image] ??= await resolveImage(host, name, image, pull_policy);
   }
   const { COMPOSE_PROFILES } = environment;

@@ -47,7 +47,7 @@ async function waitUntilHealthy(
     if (failed !== undefined) {
       throw new ResourceError(
         'command_failed',
-        `The container ${failed.container.name} did not come up: ${failed.problem}.`,
+        `the container ${failed.container.name} did not come up: ${failed.problem}.`,
         {
           lastLines: await lastLogLines(host, failed.container),
           hint: failed.problem === 'exited with 0' ? 'If the service is meant to end, set `restart: "no"`.' : undefined,
@@ -68,7 +68,7 @@ function composeCommand(
   changes: readonly Change[],
 ): Compose {
   const { model, directory, variables } = project.desired;
-  const what = `Failed to start the project ${name}`;
+  const what = `failed to start the project ${name}`;
   const options = { input: JSON.stringify(model), environment: variables, timeoutMs };
   return async (args, actions) => {
     const services = changes.filter(({ action }) => actions.includes(action)).map(({ service }) => service);
@@ -100,11 +100,11 @@ async function changeProject(host: Host, params: ComposeParams, project: Project
   const idsTo = (action: Change['action']) => containersTo(action, project, changes).map((container) => container.id);
   const removed = idsTo('remove');
   for (const verb of removed.length > 0 ? ['stop', 'rm'] : [])
-    await run(host, `Failed to remove a service of ${name}`, ['docker', verb, ...removed]);
+    await run(host, `failed to remove a service of ${name}`, ['docker', verb, ...removed]);
   const compose = composeCommand(host, params, project, changes);
   const networks = changedNetworks(project).map((network) => network.name);
   if (networks.length > 0) {
-    const what = `Failed to replace a network of ${name}`;
+    const what = `failed to replace a network of ${name}`;
     await compose(['stop'], ['recreate']);
     await run(host, what, ['docker', 'network', 'rm', ...networks]);
   }

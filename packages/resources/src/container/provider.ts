@@ -96,7 +96,7 @@ async function readAll(
 async function pullImage(host: Host, { engine, name, image }: ContainerParams): Promise<void> {
   const argv = [engine, 'pull', '--quiet', image];
   const hint = `Check that ${engine} is installed, and that this host can reach the registry and is logged in.`;
-  await runChecked(host, `Failed to pull the image for ${name}`, { argv, timeoutMs: PULL_TIMEOUT_MS }, hint);
+  await runChecked(host, `failed to pull the image for ${name}`, { argv, timeoutMs: PULL_TIMEOUT_MS }, hint);
 }
 
 /**
@@ -123,7 +123,7 @@ async function loadImage(host: Host, params: ContainerParams, sha256: string): P
   const loaded = await host.run({ argv, timeoutMs: PULL_TIMEOUT_MS });
   const removeArgv = ['rm', '-rf', '--one-file-system', '--', ARCHIVES];
   await runChecked(host, `${ARCHIVES} could not be removed`, { argv: removeArgv, timeoutMs: PULL_TIMEOUT_MS });
-  const what = `The image of ${name} could not be loaded`;
+  const what = `the image of ${name} could not be loaded`;
   if (!succeeded(loaded))
     throw commandFailed(what, argv, loaded, `Check that ${engine} is installed and has enough disk space.`);
   if (await hasImage(host, params)) return;
@@ -171,7 +171,7 @@ async function removeStoppedContainer(host: Host, { engine, name }: ContainerPar
   const argv = [engine, 'rm', '--force', name];
   const completed = await host.run({ argv, timeoutMs: 120_000 });
   if (!succeeded(completed) && (await isLeftOver()))
-    throw commandFailed(`Failed to remove the container ${name}`, argv, completed);
+    throw commandFailed(`failed to remove the container ${name}`, argv, completed);
 }
 
 async function remove(host: Host, params: ContainerParams): Promise<void> {

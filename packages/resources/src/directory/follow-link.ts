@@ -21,7 +21,7 @@ export async function followLink(host: Host, path: string): Promise<string> {
       real = next;
       continue;
     }
-    if (++links > MAX_LINKS) throw new ResourceError('link_loop', `Too many levels of symbolic links in ${path}`);
+    if (++links > MAX_LINKS) throw new ResourceError('link_loop', `too many levels of symbolic links in ${path}`);
     await requireRootsLink(host, next);
     segments.unshift(...target.split('/'));
     if (target.startsWith('/')) real = '/';

@@ -26,7 +26,7 @@ async function read(host: Host, params: DnfModuleParams): Promise<Observed<DnfMo
 
 function rejectSwitch({ params: { name, stream }, found }: Write<DnfModuleParams, DnfModuleState>): void {
   if (stream === false || found.is !== 'present' || found.state.stream === false) return;
-  throw new ResourceError('module_stream', `The module ${name} already has the stream ${found.state.stream} enabled.`, {
+  throw new ResourceError('module_stream', `the module ${name} already has the stream ${found.state.stream} enabled.`, {
     hint: `Migrate any data, then run "dnf module switch-to ${name}:${stream}" on the host.`,
   });
 }
@@ -49,7 +49,7 @@ export const dnfModuleProvider: Provider<DnfModuleParams, DnfModuleState> = {
         ...(stream === false ? ['disable', name] : ['enable', `${name}:${stream}`]),
       ];
       const hint = `Run "dnf module list ${name}" on the host to see its streams.`;
-      await runChecked(host, `Changing the module ${name} failed`, { argv, timeoutMs: TIMEOUT_MS }, hint);
+      await runChecked(host, `changing the module ${name} failed`, { argv, timeoutMs: TIMEOUT_MS }, hint);
     }
   },
   affects: async (host, { params }) =>

@@ -61,7 +61,7 @@ async function rejectConflicts(host: Host, params: Params): Promise<void> {
     if (path === settingsPath(params) ? text.startsWith(HEADER) : !definesId) continue;
     throw new ResourceError(
       'repository_exists',
-      `The repository ${params.name} conflicts with ${path}, which Rolecall did not write.`,
+      `the repository ${params.name} conflicts with ${path}, which Rolecall did not write.`,
       {
         hint: 'Choose another name, or remove that file on the host.',
       },
@@ -74,7 +74,7 @@ async function write(host: Host, params: Params): Promise<void> {
   await rejectConflicts(host, params);
   if (keyFile !== undefined && (await host.stat(keyFile)) === undefined) {
     const hint = 'Declare the resource that creates it before the repository.';
-    throw new ResourceError('no_key', `The key file of the repository ${name} does not exist: ${keyFile}.`, { hint });
+    throw new ResourceError('no_key', `the key file of the repository ${name} does not exist: ${keyFile}.`, { hint });
   }
   const snapshot = await capturePaths(host, pathsOf(params));
   try {
@@ -85,7 +85,7 @@ async function write(host: Host, params: Params): Promise<void> {
       argv: ['dnf', '--assumeyes', '--refresh', `--repo=${name}`, 'makecache'],
       timeoutMs: FETCH_TIMEOUT_MS,
     };
-    await runChecked(host, `The repository ${name} was not added`, command, 'Check its URL and its signing key.');
+    await runChecked(host, `the repository ${name} was not added`, command, 'Check its URL and its signing key.');
   } catch (error) {
     await restorePaths(host, snapshot);
     throw error;

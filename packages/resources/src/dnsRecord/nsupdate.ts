@@ -15,13 +15,13 @@ export async function sendUpdate(host: Host, params: DnsRecordParams, lines: rea
   const { name, type, server, keyFile } = params;
   const key = await keyArgs(host, params);
   if (keyFile !== undefined && key.length === 0) {
-    throw new ResourceError('no_key', `The update key for ${name} does not exist: ${keyFile}.`, {
+    throw new ResourceError('no_key', `the update key for ${name} does not exist: ${keyFile}.`, {
       hint: 'Declare the key file before the record.',
     });
   }
   await runChecked(
     host,
-    `Failed to update the ${type} record of ${name} on ${server}`,
+    `failed to update the ${type} record of ${name} on ${server}`,
     { argv: ['nsupdate', '-t', '30', ...key], input: script(params, lines), timeoutMs: TIMEOUT_MS },
     'After REFUSED or NOTAUTH, check that the zone allows updates with this key. nsupdate is in the package bind9-dnsutils.',
   );

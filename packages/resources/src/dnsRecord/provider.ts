@@ -65,7 +65,7 @@ function refuseIneffective({ params: { name, type }, found }: Write<DnsRecordPar
     });
   }
   if (occluded) {
-    throw new ResourceError('occluded', `The ${type} record of ${name} would never be served: ${reason}.`, {
+    throw new ResourceError('occluded', `the ${type} record of ${name} would never be served: ${reason}.`, {
       hint: 'Declare it in the zone that serves this name. For a glue record, declare the NS record that names it first.',
     });
   }
@@ -107,7 +107,7 @@ async function removalError(host: Host, params: DnsRecordParams): Promise<Resour
   const zoneNs = await currentZoneNs(host, params);
   const declared = normalised(params.type, params.values);
   if (zoneNs.length === 0 || zoneNs.some((value) => !declared.includes(value))) return undefined;
-  return new ResourceError('last_ns', `Cannot remove the last NS records of the zone ${params.name}.`, {
+  return new ResourceError('last_ns', `cannot remove the last NS records of the zone ${params.name}.`, {
     hint: "To stop managing them, apply the record once with `remove: 'keep'`, then delete it from the site.",
   });
 }

@@ -28,7 +28,7 @@ const MAX_REMOVALS = 100;
 const MAX_LIST_LENGTH = 15_000;
 
 const refusal = ({ path }: Params, reason: string): ResourceError =>
-  new ResourceError('in_the_way', `Cannot take exclusive ownership of ${path}: ${reason}.`, {
+  new ResourceError('in_the_way', `cannot take exclusive ownership of ${path}: ${reason}.`, {
     hint: 'Choose another directory, move the files by hand, or list them in `except`.',
   });
 
@@ -117,7 +117,7 @@ function refuseUnplanned({ removable }: Params, paths: readonly string[]): void 
   if (path === undefined) return;
   throw new ResourceError(
     'in_the_way',
-    `The unmanaged file ${path} was not removed, because no reviewed plan listed it.`,
+    `the unmanaged file ${path} was not removed, because no reviewed plan listed it.`,
     {
       hint: 'Apply again to review its removal. If this apply created it, declare it with absent() or list it in `except`.',
     },

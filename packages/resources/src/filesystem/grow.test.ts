@@ -56,5 +56,5 @@ test('reports a size that it cannot read as unknown', async () => {
     type: 'ext4',
     grow: true,
   });
-  expect(result).toEqual({ is: 'unknown', reason: expect.stringContaining('Failed to read the size of /dev/sdb') });
+  expect(result).toEqual({ is: 'unknown', reason: expect.stringContaining('failed to read the size of /dev/sdb') });
 });

@@ -20,7 +20,7 @@ async function queryNumbers(host: Host, argv: readonly string[], patterns: reado
   const completed = await host.query(argv);
   const numbers = patterns.map((pattern) => Number(pattern.exec(completed.stdout)?.[1]));
   if (succeeded(completed) && !numbers.some(Number.isNaN)) return numbers;
-  throw commandFailed(`Failed to read the size of ${argv.at(-1)}`, argv, completed, HINT);
+  throw commandFailed(`failed to read the size of ${argv.at(-1)}`, argv, completed, HINT);
 }
 
 /** Returns where the device is mounted read-write, or undefined if it is not. */
@@ -29,7 +29,7 @@ export async function writableMountPoint(host: Host, device: string): Promise<st
   const completed = await host.query(argv);
   // findmnt exits with 1 and prints nothing if no mount matches.
   if (!succeeded(completed) && (completed.exitCode !== 1 || completed.stderr !== ''))
-    throw commandFailed(`Failed to find where ${device} is mounted`, argv, completed);
+    throw commandFailed(`failed to find where ${device} is mounted`, argv, completed);
   return completed.stdout.replace(/\n$/, '') || undefined;
 }
 
@@ -56,5 +56,5 @@ export async function grow(host: Host, params: FilesystemParams): Promise<void> 
   const mountPoint = await writableMountPoint(host, params.device);
   if (mountPoint === undefined) return;
   const command = { argv: await growCommand(host, params, mountPoint), timeoutMs: TIMEOUT_MS, uninterruptible: true };
-  await runChecked(host, `Failed to grow the file system on ${params.device}`, command, HINT);
+  await runChecked(host, `failed to grow the file system on ${params.device}`, command, HINT);
 }

@@ -26,7 +26,7 @@ const notBlankMessage = ({ device, type }: FilesystemParams, what: string): stri
 
 async function probe(host: Host, params: FilesystemParams): Promise<Signature> {
   const { device } = params;
-  if ((await host.stat(device)) === undefined) return { is: 'unknown', reason: `The device ${device} does not exist.` };
+  if ((await host.stat(device)) === undefined) return { is: 'unknown', reason: `the device ${device} does not exist.` };
   return signatureOf(host, device);
 }
 
@@ -79,7 +79,7 @@ async function make(host: Host, params: FilesystemParams): Promise<void> {
   const argv = [`mkfs.${type}`, ...(label === undefined ? [] : [LABEL[type], label]), ...options, device];
   await runChecked(
     host,
-    `Failed to create a file system on ${device}`,
+    `failed to create a file system on ${device}`,
     { argv, timeoutMs: TIMEOUT_MS, uninterruptible: true },
     'mkfs is in the package e2fsprogs, xfsprogs or btrfs-progs.',
   );
@@ -87,7 +87,7 @@ async function make(host: Host, params: FilesystemParams): Promise<void> {
 
 /** Only a person may destroy the contents of a disk. */
 const holdsDataError = (device: string): ResourceError =>
-  new ResourceError('holds_data', `The file system on ${device} is not removed, because it may hold data.`, {
+  new ResourceError('holds_data', `the file system on ${device} is not removed, because it may hold data.`, {
     hint: `If you do not need its contents, clear it with "wipefs --all ${device}".`,
   });
 

@@ -26,7 +26,7 @@ async function resolve(host: Host, { host: name, port }: HostLink['controller'])
   const addresses = [...new Set(completed.stdout.split('\n').map((line) => line.split(' ')[0] ?? ''))];
   const known = addresses.filter((address) => isIP(address) !== 0).sort();
   if (known.length > 0) return { addresses: known, port };
-  throw new ResourceError('unknown_controller', `Could not resolve the controller's name ${name}.`, {
+  throw new ResourceError('unknown_controller', `could not resolve the controller's name ${name}.`, {
     command: argv.join(' '),
     lastLines: lastLines(completed),
     hint: 'Check that the host can reach its name server. The firewall needs the address to allow traffic to the controller.',

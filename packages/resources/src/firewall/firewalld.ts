@@ -46,7 +46,7 @@ export function richRulesOf({ name, ingress }: Ingress): readonly string[] {
   if (rules.length <= MAX_RULES) return [...new Set(rules)];
   throw new ResourceError(
     'too_many_rules',
-    `Firewall ${name} needs ${rules.length} rules in firewalld, and the limit is ${MAX_RULES}.`,
+    `firewall ${name} needs ${rules.length} rules in firewalld, and the limit is ${MAX_RULES}.`,
     {
       hint: 'Use networks and port ranges, or disable firewalld.',
     },
@@ -56,7 +56,7 @@ export function richRulesOf({ name, ingress }: Ingress): readonly string[] {
 async function queryFirewalld(host: Host, argv: readonly string[]): Promise<string> {
   const completed = await host.query(argv);
   if (succeeded(completed)) return completed.stdout.trim();
-  throw commandFailed("Could not read firewalld's zones", argv, completed);
+  throw commandFailed("could not read firewalld's zones", argv, completed);
 }
 
 /** Returns the lines of each zone's listing. */
@@ -121,7 +121,7 @@ export async function refusePriorityInUse(host: Host, { name }: Ingress): Promis
   if (user === undefined) return;
   throw new ResourceError(
     'bad_params',
-    `Cannot add firewall ${name} to firewalld: ${user} already uses its priority.`,
+    `cannot add firewall ${name} to firewalld: ${user} already uses its priority.`,
     {
       hint: 'The priority is derived from the name. Rename this firewall, or remove the other rules.',
     },
@@ -131,5 +131,5 @@ export async function refusePriorityInUse(host: Host, { name }: Ingress): Promis
 /** Needs no rollback guard, because these rules cannot affect the agent's outgoing connection. */
 export async function updateFirewalld(host: Host, params: Ingress): Promise<void> {
   for (const argv of await firewalldChanges(host, params))
-    await runChecked(host, `Could not update firewalld for firewall ${params.name}`, { argv, timeoutMs: TIMEOUT_MS });
+    await runChecked(host, `could not update firewalld for firewall ${params.name}`, { argv, timeoutMs: TIMEOUT_MS });
 }

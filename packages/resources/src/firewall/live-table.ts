@@ -26,7 +26,7 @@ export async function listTable(host: Host, name: string): Promise<string | unde
   const completed = await host.query(argv);
   if (succeeded(completed)) return completed.stdout;
   if (completed.exitCode === NOT_INSTALLED || completed.stderr.includes('No such file or directory')) return undefined;
-  throw commandFailed(`Could not read the rules of firewall ${name}`, argv, completed);
+  throw commandFailed(`could not read the rules of firewall ${name}`, argv, completed);
 }
 
 /**

@@ -97,13 +97,13 @@ const load = (host: Host, what: string, text: string, args: readonly string[] = 
 
 /** Needs no rollback guard, because removing a table can only allow more traffic. */
 const deleteTable = (host: Host, name: string): Promise<unknown> =>
-  load(host, `Could not remove the rules of firewall ${name}`, deletionOf(name));
+  load(host, `could not remove the rules of firewall ${name}`, deletionOf(name));
 
 async function write(host: Host, params: FirewallParams): Promise<void> {
   const { name } = params;
   await refusePriorityInUse(host, params);
   const ruleset = rulesetOf(params, await reachOf(host, params));
-  await load(host, `The rules of firewall ${name} failed validation, so nothing was changed`, ruleset, ['-c']);
+  await load(host, `the rules of firewall ${name} failed validation, so nothing was changed`, ruleset, ['-c']);
   const listing = await loadGuarded(host, params, ruleset);
   await ensureDirectory(host, RULES_DIR, 0o700);
   await writeText(host, rulesPath(name), withHeader(ruleset, listing), 0o600);
@@ -127,7 +127,7 @@ async function loadGuarded(host: Host, { name, undoAfterMs }: FirewallParams, ru
   };
   let listing: string | undefined;
   await changeGuarded(host, guarded, async () => {
-    await load(host, `Could not load the rules of firewall ${name}`, ruleset);
+    await load(host, `could not load the rules of firewall ${name}`, ruleset);
     // List them at once: while the agent reconnects, a restart of nftables.service would bring back the old rules.
     listing = await listTable(host, name);
   });

@@ -56,7 +56,7 @@ export async function survivesNftablesRestart(host: Host, name: string): Promise
   if ((await textOf(host, dropInPath(name))) !== dropInText(name)) return false;
   const argv = ['systemctl', 'show', '--property=LoadState,DropInPaths', 'nftables.service'];
   const completed = await host.query(argv);
-  if (!succeeded(completed)) throw commandFailed('Could not inspect nftables.service', argv, completed);
+  if (!succeeded(completed)) throw commandFailed('could not inspect nftables.service', argv, completed);
   // A masked or missing service never runs. The drop-in's directory may be a symlink, so only its name is compared.
   return !completed.stdout.includes('LoadState=loaded') || completed.stdout.includes(`/${dropInName(name)}`);
 }
@@ -70,7 +70,7 @@ export async function ensureDirectory(host: Host, path: string, mode: number): P
 }
 
 export const systemctl = (host: Host, name: string, ...args: readonly string[]): Promise<unknown> =>
-  runChecked(host, `Could not set up the systemd unit of firewall ${name}`, {
+  runChecked(host, `could not set up the systemd unit of firewall ${name}`, {
     argv: ['systemctl', ...args],
     timeoutMs: TIMEOUT_MS,
   });

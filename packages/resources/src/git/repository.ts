@@ -26,7 +26,7 @@ export async function runGit(host: Host, params: GitParams, commands: readonly (
   if (argv === undefined) return;
   const completed = await host.run({ argv, next, ...contextOf(params), timeoutMs: TIMEOUT_MS });
   if (!succeeded(completed)) {
-    throw commandFailed(`Failed to update ${params.path}`, all[completed.reached ?? 0] ?? argv, completed);
+    throw commandFailed(`failed to update ${params.path}`, all[completed.reached ?? 0] ?? argv, completed);
   }
 }
 

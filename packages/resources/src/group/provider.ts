@@ -24,7 +24,7 @@ function setupCommand({ params, found }: Write<GroupParams, GroupState>): Part {
   const gidArgs = gid === undefined ? [] : ['--gid', String(gid)];
   const add = ['groupadd', ...(system ? ['--system'] : []), ...gidArgs, name];
   const argv = found.is === 'present' ? ['groupmod', ...gidArgs, name] : add;
-  return { argv, what: `Failed to set up the group ${name}`, params };
+  return { argv, what: `failed to set up the group ${name}`, params };
 }
 
 const write = (host: Host, changes: readonly Write<GroupParams, GroupState>[]): Promise<void> =>
@@ -32,7 +32,7 @@ const write = (host: Host, changes: readonly Write<GroupParams, GroupState>[]): 
 
 async function remove(host: Host, { name }: GroupParams): Promise<void> {
   if (!(await readGroups(host)).some((group) => group.name === name)) return;
-  const what = `Failed to remove the group ${name}`;
+  const what = `failed to remove the group ${name}`;
   await runChecked(host, what, { argv: ['groupdel', name], timeoutMs: ACCOUNT_TIMEOUT_MS });
 }
 

@@ -93,7 +93,7 @@ async function arm(host: Host, guarded: Guarded, link: HostLink): Promise<void> 
   const launcher = (await host.stat('/sys/fs/selinux/enforce')) === undefined ? [] : ['/usr/bin/env'];
   const script = [...launcher, 'sh', `${directory}/undo.sh`];
   const argv = [...timer, `--on-active=${guarded.limitMs}ms`, '--', ...script];
-  await runChecked(host, `The ${guarded.what} was not changed: failed to set up the automatic undo`, {
+  await runChecked(host, `the ${guarded.what} was not changed: failed to set up the automatic undo`, {
     argv,
     timeoutMs: TIMEOUT_MS,
   });
@@ -152,7 +152,7 @@ async function waitForUndo(host: Host, guarded: Guarded): Promise<void> {
     if (await wasUndone(host, guarded)) return;
     await pause(host, POLL_MS);
   }
-  throw new ResourceError('not_undone', `The ${guarded.what} cuts off the agent, and could not be undone.`, {
+  throw new ResourceError('not_undone', `the ${guarded.what} cuts off the agent, and could not be undone.`, {
     hint: `See "journalctl -u ${unitOf(guarded)}" on the host.`,
   });
 }

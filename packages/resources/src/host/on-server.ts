@@ -19,7 +19,7 @@ export function stateIfReached<State>(
   if (found.is === 'absent') return undefined;
   const reason = found.is === 'unknown' ? found.reason : found.state.connection;
   if (found.is === 'present' && reason === 'ok') return found.state;
-  throw new ResourceError('unreachable', `Cannot connect to ${product}: ${reason}`, {
+  throw new ResourceError('unreachable', `cannot connect to ${product}: ${reason}`, {
     hint: `Check that the server runs, that ${client} is installed, and the \`server\` parameter.`,
   });
 }

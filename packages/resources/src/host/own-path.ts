@@ -20,7 +20,7 @@ export async function requireRootOwnedPath(host: Host, path: string, links = 0):
     if ((entry !== undefined && !isRootControlled(entry)) || links > MAX_LINKS) {
       throw new ResourceError(
         'unsafe_folder',
-        `Refusing to change ${path}: ${directory} is not controlled only by root.`,
+        `refusing to change ${path}: ${directory} is not controlled only by root.`,
         {
           hint: `Another user could replace it during the change. Make ${directory} owned by root and writable only by root, or make the change by hand.`,
         },

@@ -7,7 +7,7 @@ export async function makeOwnedDirectory(host: Host, path: string, user = 'root'
   if ((await host.stat(path)) !== undefined) return;
   const account = (await readAccounts(host)).find(({ name, uid }) => name === user || `${uid}` === user);
   if (account === undefined) {
-    throw new ResourceError('no_user', `Cannot create ${path}, because the user ${user} does not exist.`, {
+    throw new ResourceError('no_user', `cannot create ${path}, because the user ${user} does not exist.`, {
       hint: 'Declare the user before this resource.',
     });
   }

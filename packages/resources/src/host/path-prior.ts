@@ -78,7 +78,7 @@ export const contentHash = (content: FileContent): string | null =>
   content.kept ? sha256(Buffer.from(content.base64, 'base64')) : content.sha256;
 
 const notRestorable = (path: string, reason: string): ResourceError =>
-  new ResourceError('no_prior', `The old state of ${path} cannot be restored: ${reason}.`, {
+  new ResourceError('no_prior', `the old state of ${path} cannot be restored: ${reason}.`, {
     hint: 'Restore it from a backup, or leave this resource unchanged.',
   });
 

@@ -64,7 +64,7 @@ export async function parsedFile<Value>(
 export async function needFolder(host: Host, path: string): Promise<void> {
   const parent = folderOf(path);
   if ((await host.stat(parent)) !== undefined) return;
-  throw new ResourceError('no_directory', `Cannot write ${path}: the directory ${parent} does not exist.`, {
+  throw new ResourceError('no_directory', `cannot write ${path}: the directory ${parent} does not exist.`, {
     hint: `Declare directory('${parent}') before it, or the package that creates it.`,
   });
 }

@@ -16,5 +16,5 @@ export const isNonEmptyDirectory = async (host: Host, path: string): Promise<boo
 export async function removeTree(host: Host, path: string): Promise<void> {
   await requireRootOwnedPath(host, path);
   const argv = ['rm', '-rf', '--one-file-system', '--', path];
-  await runChecked(host, `Failed to remove ${path} and its contents`, { argv, timeoutMs: TIMEOUT_MS });
+  await runChecked(host, `failed to remove ${path} and its contents`, { argv, timeoutMs: TIMEOUT_MS });
 }

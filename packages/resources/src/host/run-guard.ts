@@ -14,7 +14,7 @@ export async function runGuard(host: Host, guard: Guard): Promise<Completed> {
   if (!isObstructed(guard, result)) return result;
   throw new ResourceError(
     'guard_read_only',
-    `The guard failed on the read-only file system (${result.obstacle}). ` +
+    `the guard failed on the read-only file system (${result.obstacle}). ` +
       'Make it write only to /tmp, or set `guardWrites: true` on the resource.',
   );
 }

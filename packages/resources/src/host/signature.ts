@@ -38,5 +38,5 @@ export async function signatureOf(host: Host, device: string): Promise<Signature
   if (succeeded(wipefs) && types !== '') return { is: 'held', type: undefined, what: types };
   if (succeeded(wipefs) && blkid.exitCode === NOT_FOUND) return { is: 'blank' };
   const detail = lastLines(wipefs).at(-1) ?? lastLines(blkid).at(-1) ?? 'no reason was given';
-  return { is: 'unknown', reason: `Failed to inspect ${device}: ${detail}` };
+  return { is: 'unknown', reason: `failed to inspect ${device}: ${detail}` };
 }

@@ -36,7 +36,7 @@ export async function showUnits(
   if (succeeded(completed)) return parseShow(completed.stdout);
   throw new ResourceError(
     'systemd_silent',
-    `Failed to query systemd for ${names.join(', ')}: ${lastLines(completed).at(-1) ?? ''}`,
+    `failed to query systemd for ${names.join(', ')}: ${lastLines(completed).at(-1) ?? ''}`,
     {
       command: argv.join(' '),
       lastLines: lastLines(completed),

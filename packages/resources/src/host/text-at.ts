@@ -22,5 +22,5 @@ export async function linkedTextAt(host: Host, path: string): Promise<string | u
   const argv = ['cat', '--', path];
   const completed = await host.query(argv);
   if (succeeded(completed)) return completed.stdout;
-  throw commandFailed(`Could not read ${path}`, argv, completed);
+  throw commandFailed(`could not read ${path}`, argv, completed);
 }

@@ -34,7 +34,7 @@ async function read(host: Host): Promise<Observed<HostnameState>> {
 
 async function setLive(host: Host, name: string): Promise<void> {
   if ((await liveName(host)) === name) return;
-  await runChecked(host, `Could not set the hostname to ${name}`, { argv: ['hostname', name], timeoutMs: 30_000 });
+  await runChecked(host, `could not set the hostname to ${name}`, { argv: ['hostname', name], timeoutMs: 30_000 });
 }
 
 /** Manages the hostname. A host always has one, so removal is a no-op. */

@@ -74,7 +74,7 @@ async function write(host: Host, params: HugepagesParams): Promise<void> {
   if (!settable) return;
   await runChecked(
     host,
-    'Failed to set transparent huge pages',
+    'failed to set transparent huge pages',
     { argv: ['systemd-tmpfiles', '--create', FILE], timeoutMs: TIMEOUT_MS },
     'Check that the kernel supports transparent huge pages.',
   );
@@ -82,7 +82,7 @@ async function write(host: Host, params: HugepagesParams): Promise<void> {
 
 async function setLive(host: Host, name: Setting, value: string): Promise<void> {
   const argv = ['sh', '-c', 'printf %s "$1" >"$2"', 'sh', value, `${SYSFS_DIR}/${name}`];
-  await runChecked(host, 'Failed to restore transparent huge pages', { argv, timeoutMs: TIMEOUT_MS });
+  await runChecked(host, 'failed to restore transparent huge pages', { argv, timeoutMs: TIMEOUT_MS });
 }
 
 /** Manages transparent huge pages, both in the running kernel and in a file for the next boot. */

@@ -32,7 +32,7 @@ test('tries again in the next apply if the initramfs could not be updated', asyn
     files: { '/usr/sbin/update-initramfs': '' },
     commands: [{ argv: ['sh', '…'], exitCode: 1 }],
   });
-  await expect(apply(host, 'kernelModule', BLACKLISTED)).rejects.toThrow('Failed to update the initramfs');
+  await expect(apply(host, 'kernelModule', BLACKLISTED)).rejects.toThrow('failed to update the initramfs');
   expect(await host.stat(OPTIONS)).toBeUndefined();
 });
 

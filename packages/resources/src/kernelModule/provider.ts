@@ -62,7 +62,7 @@ async function read(host: Host, params: KernelModuleParams): Promise<Observed<Ke
 
 async function refuseBuiltIn(host: Host, { name, blacklist }: KernelModuleParams): Promise<void> {
   if (!blacklist || !(await ownsKernel(host)) || (await moduleStatus(host, name)) !== 'built in') return;
-  throw new ResourceError('built_in', `Cannot blacklist ${name}: it is built into the running kernel.`, {
+  throw new ResourceError('built_in', `cannot blacklist ${name}: it is built into the running kernel.`, {
     hint: 'Remove the declaration for this host, or boot a kernel that has it as a module.',
   });
 }
@@ -72,13 +72,13 @@ async function refreshInitramfs(host: Host, { name }: KernelModuleParams): Promi
     return;
   const argv = ['sh', '-c', REFRESH_INITRAMFS, 'refresh-initramfs', name];
   const command = { argv, timeoutMs: INITRAMFS_TIMEOUT_MS, uninterruptible: true };
-  await runChecked(host, `Failed to update the initramfs for ${name}`, command, 'Check the free space in /boot.');
+  await runChecked(host, `failed to update the initramfs for ${name}`, command, 'Check the free space in /boot.');
 }
 
 async function load(host: Host, params: KernelModuleParams): Promise<void> {
   await runChecked(
     host,
-    `Failed to load the module ${params.name}`,
+    `failed to load the module ${params.name}`,
     { argv: ['modprobe', '--', params.name], timeoutMs: TIMEOUT_MS },
     'Check its name and options. It may need another package of modules, or a reboot after a kernel upgrade.',
   );
@@ -87,7 +87,7 @@ async function load(host: Host, params: KernelModuleParams): Promise<void> {
 
 /** Unlike `modprobe --remove`, rmmod leaves the module's dependencies loaded. They may be declared too. */
 const unload = (host: Host, name: string): Promise<unknown> =>
-  runChecked(host, `Failed to unload the module ${name}`, { argv: ['rmmod', '--', name], timeoutMs: TIMEOUT_MS });
+  runChecked(host, `failed to unload the module ${name}`, { argv: ['rmmod', '--', name], timeoutMs: TIMEOUT_MS });
 
 /** Brings the running kernel in line with the file in /etc/modprobe.d, which had the content `before`. */
 async function applyLive(host: Host, params: KernelModuleParams, before: string): Promise<void> {

@@ -59,7 +59,7 @@ const hasOtherCharset = (text: string, params: LocaleParams): boolean =>
 async function generated(host: Host): Promise<ReadonlySet<string>> {
   const completed = await host.query(['locale', '-a']);
   if (succeeded(completed)) return new Set(completed.stdout.split('\n').map((line) => normalize(line.trim())));
-  throw new ResourceError('no_locales', `The locales could not be listed: ${lastLines(completed).at(-1) ?? ''}`);
+  throw new ResourceError('no_locales', `the locales could not be listed: ${lastLines(completed).at(-1) ?? ''}`);
 }
 
 async function defaultsPath(host: Host): Promise<string> {
@@ -109,7 +109,7 @@ async function put(host: Host, path: string, before: string | undefined, after: 
 }
 
 async function generate(host: Host, names: readonly string[]): Promise<void> {
-  const what = `The locale ${names.join(', ')} could not be generated`;
+  const what = `the locale ${names.join(', ')} could not be generated`;
   const command = { argv: ['locale-gen'], timeoutMs: GENERATE_MS };
   await runChecked(host, what, command, 'Look up its name and character set in /usr/share/i18n/SUPPORTED.');
 }
@@ -117,7 +117,7 @@ async function generate(host: Host, names: readonly string[]): Promise<void> {
 async function requireList(host: Host): Promise<string> {
   const list = await textAt(host, LIST);
   if (list !== undefined) return list;
-  throw new ResourceError('no_locales', `Cannot generate locales: ${LIST} does not exist.`, {
+  throw new ResourceError('no_locales', `cannot generate locales: ${LIST} does not exist.`, {
     hint: "Declare pkg('locales') before it.",
   });
 }
@@ -126,7 +126,7 @@ async function requireLangpacks(host: Host, all: readonly LocaleParams[]): Promi
   const available = await generated(host);
   const missing = all.find(({ name }) => !available.has(normalize(name)));
   if (missing === undefined) return;
-  throw new ResourceError('no_locales', `The locale ${missing.name} is not installed.`, {
+  throw new ResourceError('no_locales', `the locale ${missing.name} is not installed.`, {
     hint: `Declare pkg('glibc-langpack-${missing.name.split(/[_.@]/)[0]}') before it.`,
     concerns: [missing],
   });

@@ -76,7 +76,7 @@ test('warns before and after a change that the file system ignores', async () =>
 
 test('keeps the working unit if the kernel rejects an option', async () => {
   const host = hostWith('ext4', '', 'rw,relatime', undefined);
-  await expect(apply(host, 'mount', declared('ext4', 'typo'))).rejects.toThrow('Failed to remount /srv');
+  await expect(apply(host, 'mount', declared('ext4', 'typo'))).rejects.toThrow('failed to remount /srv');
   expect(await textOf(host, UNIT)).not.toContain('typo');
 });
 
@@ -85,7 +85,7 @@ test('does not enable a mount that failed, so that the host still boots', async 
     files: { '/etc/systemd/system': { type: 'directory' } },
     commands: [{ argv: ['systemctl', 'start', '…'], exitCode: 1 }, { argv: ['…'] }],
   });
-  await expect(apply(host, 'mount', { ...declared('ext4', ''), nofail: false })).rejects.toThrow('Failed to mount');
+  await expect(apply(host, 'mount', { ...declared('ext4', ''), nofail: false })).rejects.toThrow('failed to mount');
   expect(commandsOf(host)).toEqual(['mkdir -p -- /srv', 'systemctl daemon-reload', 'systemctl start srv.mount']);
 });
 

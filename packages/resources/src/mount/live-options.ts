@@ -104,5 +104,5 @@ export function isPending(mounted: Mounted, options: readonly string[], name: st
 async function runRemount(host: Host, { path }: MountParams, options: readonly string[]): Promise<void> {
   const argv = ['mount', '-o', ['remount', ...options].join(','), '--', path];
   const hint = `Check the options and "dmesg". If the file system cannot change them while mounted, unmount ${path} and apply again.`;
-  await runChecked(host, `Failed to remount ${path}`, { argv, timeoutMs: TIMEOUT_MS }, hint);
+  await runChecked(host, `failed to remount ${path}`, { argv, timeoutMs: TIMEOUT_MS }, hint);
 }

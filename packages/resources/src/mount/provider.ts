@@ -30,7 +30,7 @@ export interface MountState {
 type Snapshot = NonNullable<Prior['state']>;
 
 const TIMEOUT_MS = 300_000;
-const failureMessage = ({ path }: MountParams): string => `Failed to mount ${path}`;
+const failureMessage = ({ path }: MountParams): string => `failed to mount ${path}`;
 
 /** Returns a reason if something else is mounted at the path, or undefined if the mount matches. */
 async function mountConflict(host: Host, params: MountParams, mounted: Mounted): Promise<string | undefined> {
@@ -73,7 +73,7 @@ async function read(host: Host, params: MountParams): Promise<Observed<MountStat
 async function prepare(host: Host, { path }: MountParams): Promise<void> {
   const entry = await host.stat(path);
   if (entry === undefined) {
-    return void (await runChecked(host, `Failed to create ${path}`, {
+    return void (await runChecked(host, `failed to create ${path}`, {
       argv: ['mkdir', '-p', '--', path],
       timeoutMs: TIMEOUT_MS,
     }));
@@ -154,13 +154,13 @@ async function unmount(host: Host, params: MountParams): Promise<void> {
   await requireRootOwnedPath(host, params.path);
   const argv = ['umount', '--', params.path];
   const hint = `See what uses it with "fuser -vm ${params.path}" on the host.`;
-  await runChecked(host, `Failed to unmount ${params.path}`, { argv, timeoutMs: TIMEOUT_MS }, hint);
+  await runChecked(host, `failed to unmount ${params.path}`, { argv, timeoutMs: TIMEOUT_MS }, hint);
 }
 
 async function remove(host: Host, params: MountParams): Promise<void> {
   if ((await unitTextAt(host, unitOf(params))) === undefined) return;
   await unmount(host, params);
-  await systemctl(host, `Failed to disable the mount ${params.path}`, 'disable', unitOf(params));
+  await systemctl(host, `failed to disable the mount ${params.path}`, 'disable', unitOf(params));
   if (await dropUnits(host, [unitOf(params)])) await systemctl(host, failureMessage(params), 'daemon-reload');
 }
 

@@ -61,11 +61,11 @@ export async function readRows<State>(
     const reason = lastLines({ stdout: '', stderr: completed.stderr }).join(' ');
     if (CANNOT_CONNECT.test(completed.stderr)) return unreachable(reason);
     if (/^ERROR 1141\b/m.test(completed.stderr)) return { is: 'absent' };
-    throw commandFailed(`The query failed (${reason})`, argv, { ...completed, stdout: '' });
+    throw commandFailed(`the query failed (${reason})`, argv, { ...completed, stdout: '' });
   }
   // No option turns `verbose` off again, and the echoed statements would be read as rows.
   if (completed.stdout.startsWith('--------------'))
-    throw new ResourceError('unknown_state', 'The client echoes statements. Remove `verbose` from its option file.');
+    throw new ResourceError('unknown_state', 'the client echoes statements. Remove `verbose` from its option file.');
   const state = parse(completed.stdout.split('\n').flatMap((line) => (line === '' ? [] : [line.split('\t')])));
   return state === undefined ? { is: 'absent' } : { is: 'present', state: { ...state, connection: 'ok' } };
 }

@@ -29,7 +29,7 @@ async function write(host: Host, params: MysqlDatabaseParams): Promise<void> {
   const options = `${characterSet ? ` CHARACTER SET ${characterSet}` : ''}${collation ? ` COLLATE ${collation}` : ''}`;
   if (exists && options === '') return;
   const sql = `${exists ? 'ALTER' : 'CREATE'} DATABASE ${identifier(name)}${options};`;
-  await runSql(host, `Failed to set up the database ${name}`, params, sql);
+  await runSql(host, `failed to set up the database ${name}`, params, sql);
 }
 
 /** Manages databases with the command-line client. */
@@ -47,7 +47,7 @@ export const mysqlDatabaseProvider: Provider<MysqlDatabaseParams, OnServer<Datab
   },
   footprint: () => ({ paths: [] }),
   remove: (host, params) =>
-    runSql(host, `Failed to drop ${params.name}`, params, `DROP DATABASE IF EXISTS ${identifier(params.name)};`),
+    runSql(host, `failed to drop ${params.name}`, params, `DROP DATABASE IF EXISTS ${identifier(params.name)};`),
   capture: async (host, params) => ({
     state: { collation: requireReached(await read(host, params))?.collation ?? null },
   }),
@@ -55,7 +55,7 @@ export const mysqlDatabaseProvider: Provider<MysqlDatabaseParams, OnServer<Datab
   async restore(host, params, { state: { collation } = {} }) {
     if (typeof collation !== 'string') return;
     if (requireReached(await read(host, params)) === undefined)
-      throw new ResourceError('no_prior', `The database ${params.name} was dropped. Restore it from a backup.`);
+      throw new ResourceError('no_prior', `the database ${params.name} was dropped. Restore it from a backup.`);
     await write(host, { ...params, characterSet: undefined, collation });
   },
 };

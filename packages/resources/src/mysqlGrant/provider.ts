@@ -61,7 +61,7 @@ async function setPrivileges(host: Host, params: MysqlGrantParams, desired: read
   const grant = missing.length === 0 ? '' : `GRANT ${missing.join(', ')} ON ${target} TO ${grantee};`;
   // Granting first changes nothing if a privilege is misspelt. Revoking ALL would take the new ones away again.
   const sql = `${grant}${revoke}${extra.includes('ALL') ? grant : ''}`;
-  if (sql !== '') await runSql(host, `Failed to change the privileges of ${params.user}@${params.from}`, params, sql);
+  if (sql !== '') await runSql(host, `failed to change the privileges of ${params.user}@${params.from}`, params, sql);
 }
 
 /** Manages privileges with the command-line client. */

@@ -26,7 +26,7 @@ const decode = (hash: string): string => Buffer.from(hash, 'hex').toString('lati
 function isDeclared(params: MysqlUserParams, { plugin, hash }: Login): boolean {
   if (params.password === undefined) return SOCKET_PLUGINS.includes(plugin);
   if ([NATIVE, SHA2, ...SOCKET_PLUGINS].includes(plugin)) return matchesHash(params.password, decode(hash));
-  throw new ResourceError('unknown_state', `Cannot check the password of ${keyOf(params)}, which uses ${plugin}`);
+  throw new ResourceError('unknown_state', `cannot check the password of ${keyOf(params)}, which uses ${plugin}`);
 }
 
 async function read(host: Host, params: MysqlUserParams): Promise<Observed<MysqlUserState>> {
@@ -80,7 +80,7 @@ async function change(
   if (login !== undefined && current.login !== undefined)
     await oldHashes.keep(host, keyOf(params), textOf(current.login));
   const sql = `${login === undefined ? '' : loginSql(params, current, login)}${lockSql(params, locked)}${parking}`;
-  await runSql(host, `Failed to change the account ${keyOf(params)}`, params, sql);
+  await runSql(host, `failed to change the account ${keyOf(params)}`, params, sql);
 }
 
 /** Returns a warning for each existing account that keeps clients from using a new one. */
@@ -95,7 +95,7 @@ async function checkShadows(host: Host, params: MysqlUserParams): Promise<readon
 async function previousLogin(host: Host, params: MysqlUserParams, digest: string): Promise<Login> {
   const [plugin, hash = ''] = (await oldHashes.find(host, keyOf(params), digest))?.split(':') ?? [];
   if (plugin !== undefined) return { plugin, hash };
-  throw new ResourceError('no_prior', `The previous password of ${keyOf(params)} is gone. Set the secret again.`);
+  throw new ResourceError('no_prior', `the previous password of ${keyOf(params)} is gone. Set the secret again.`);
 }
 
 /** Manages accounts with the command-line client. */

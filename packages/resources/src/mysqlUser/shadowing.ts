@@ -63,7 +63,7 @@ export async function sqlAfterLock(host: Host, params: MysqlUserParams, current:
   const other = `${params.name}@${hidden.from}`;
   throw new ResourceError(
     'bad_params',
-    `Cannot remove ${keyOf(params)}: the ${object} runs as this account, and locking it would shut out clients of ${other}.`,
+    `cannot remove ${keyOf(params)}: the ${object} runs as this account, and locking it would shut out clients of ${other}.`,
     {
       hint: `Keep both accounts in the site, recreate its objects with another DEFINER, or drop ${other} if it is unused.`,
     },
@@ -88,6 +88,6 @@ export async function unpark(host: Host, params: MysqlUserParams): Promise<Accou
   const current = await accountOf(host, params);
   if (current.login !== undefined || !current.siblings.some((other) => other.from === PARKED + from)) return current;
   const sql = `RENAME USER ${account(name, PARKED + from)} TO ${account(name, from)};`;
-  await runSql(host, `Failed to bring back the account ${keyOf(params)}`, params, sql);
+  await runSql(host, `failed to bring back the account ${keyOf(params)}`, params, sql);
   return accountOf(host, params);
 }

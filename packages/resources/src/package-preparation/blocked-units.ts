@@ -48,7 +48,7 @@ async function removeDropIns(host: Host, instance: string, { units }: Block): Pr
     await host.removeEntry(dropInOf(unit, instance));
     if ((await host.list(directoryOf(unit))).length === 0) await host.removeEntry(directoryOf(unit));
   }
-  if (units.length > 0) await runChecked(host, 'Reloading systemd failed', RELOAD);
+  if (units.length > 0) await runChecked(host, 'reloading systemd failed', RELOAD);
 }
 
 /** A script can start a service through a program of its own, which no inspection finds. */
@@ -58,7 +58,7 @@ async function repeatDeniedStarts(host: Host, { packages }: Block): Promise<void
     if (!start || !denied.includes(name) || inventory.find(name)[0]?.status !== 'installed') continue;
     await runChecked(
       host,
-      `Starting the services of ${name} failed`,
+      `starting the services of ${name} failed`,
       uninterruptible(['dpkg-reconfigure', '--frontend=noninteractive', name]),
     );
   }
@@ -79,7 +79,7 @@ export async function unblockUnits(
     );
     if (instance !== own && !isWanted) continue;
     // If this fails too, the package's resource reports it.
-    await completeInterrupted(host, 'Completing the early installation failed', QUIET);
+    await completeInterrupted(host, 'completing the early installation failed', QUIET);
     await removeDropIns(host, instance, block);
     if (isWanted) await repeatDeniedStarts(host, block);
     await host.removeEntry(`${BLOCKS}/${instance}`);

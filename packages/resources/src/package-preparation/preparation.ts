@@ -15,7 +15,7 @@ import type { Block } from './blocked-units.ts';
 export type { PackageParams };
 
 const UNIT_DIRECTORIES = ['/etc', '/usr/local/lib', '/usr/lib'].map((base) => `${base}/systemd/system`);
-const DOWNLOAD_FAILED = 'Downloading the packages failed';
+const DOWNLOAD_FAILED = 'downloading the packages failed';
 
 /**
  * Downloads packages. If the lists are stale, refreshes them and takes the current versions of unpinned packages.

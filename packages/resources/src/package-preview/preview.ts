@@ -162,7 +162,7 @@ export class PackagePreview {
 
   /** A plan cannot install anything, so it repeats the earlier steps in each request and drops them from the result. */
   async #simulate(request: PackageRequest, inventory: Inventory): Promise<Transaction> {
-    const what = 'Resolving the dependencies failed';
+    const what = 'resolving the dependencies failed';
     const names = [...request.install.map(({ name }) => name), ...request.remove];
     const own = new Set(names.map((name) => inventory.canonical(name)));
     const earlier = [...this.#earlier.values()].filter((step) => !own.has(step.name));

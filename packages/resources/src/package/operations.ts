@@ -98,8 +98,8 @@ export function restorationOf(
 export function failurePrefix({ request: { install, remove } }: Operation): string {
   const removing = remove.length === 0 ? '' : ` and removing ${remove.join(', ')}`;
   return install.length === 0
-    ? `Removing ${remove.join(', ')} failed`
-    : `Installing ${namesOf(install).join(', ')}${removing} failed`;
+    ? `removing ${remove.join(', ')} failed`
+    : `installing ${namesOf(install).join(', ')}${removing} failed`;
 }
 
 /**

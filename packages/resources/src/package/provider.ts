@@ -63,7 +63,7 @@ async function neededBy(host: Host, packages: readonly PackageParams[]): Promise
   const dependentsOf = async (remove: readonly string[]): Promise<readonly string[]> => {
     if (remove.length === 0) return [];
     const request = { install: [], remove, released: remove };
-    const { steps } = await manager.simulate('Checking for dependent packages failed', request).catch((error) => {
+    const { steps } = await manager.simulate('checking for dependent packages failed', request).catch((error) => {
       // The removal is simulated again before it runs, and then reports this error for the right resource.
       if (error instanceof ResourceError) return { steps: [] };
       throw error;

@@ -6,7 +6,7 @@ import type { Inventory, Transaction } from '../package-manager/manager.ts';
 /** A broken rule, which keeps a transaction from running. */
 export interface Refusal {
   readonly code: string;
-  /** Continues the sentence "Installing X failed: …". */
+  /** Continues the sentence "installing X failed: …". */
   readonly reason: string;
   readonly hint: string;
   readonly steps: readonly PackageStep[];

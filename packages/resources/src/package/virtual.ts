@@ -46,7 +46,7 @@ export async function refuseLastProvider(
     if (provider === undefined || (await inventory.providing(name)).some((other) => !names.has(other.name))) continue;
     throw new ResourceError(
       'package_needed',
-      `Cannot remove ${provider.name}: it provides the declared package ${name}.`,
+      `cannot remove ${provider.name}: it provides the declared package ${name}.`,
       {
         hint: `No package was removed. Keep declaring ${provider.name}, or declare another provider.`,
       },

@@ -4,7 +4,7 @@ import { formatList, type TransactionRules } from '../package/rules.ts';
 import type { Inventory, PackageManager, PackageRequest, Simulation, Transaction } from '../package-manager/manager.ts';
 import type { PackageUpdatesParams } from './resource.ts';
 
-export const UPGRADE_FAILED = 'Upgrading packages failed';
+export const UPGRADE_FAILED = 'upgrading packages failed';
 
 /** An available update that is not installed. */
 export interface HeldBack {

@@ -78,7 +78,7 @@ export async function readRow<Row>(
     return row === '' ? { is: 'absent' } : { is: 'present', state: { ...(JSON.parse(row) as Row), connection: 'ok' } };
   }
   const reason = lastLines(completed).join(' ');
-  if (completed.exitCode !== CONNECTION_FAILED) throw commandFailed(`The query failed (${reason})`, PSQL, completed);
+  if (completed.exitCode !== CONNECTION_FAILED) throw commandFailed(`the query failed (${reason})`, PSQL, completed);
   const isMissing =
     connection.database !== undefined && reason.includes(`database "${connection.database}" does not exist`);
   return isMissing ? { is: 'absent' } : unreachable(reason.replace(/^psql: error: /, ''));

@@ -24,7 +24,7 @@ function refuseRecreation(params: PostgresDatabaseParams, state: Partial<Databas
   for (const property of ['encoding', 'locale'] as const) {
     const [desired, actual] = [params[property], state[property]];
     if (desired === undefined || actual === undefined || desired === actual) continue;
-    throw new ResourceError('immutable', `The database ${params.name} has the ${property} ${actual}, not ${desired}.`, {
+    throw new ResourceError('immutable', `the database ${params.name} has the ${property} ${actual}, not ${desired}.`, {
       hint: 'Change the site to match, or move the data into a new database with pg_dump.',
     });
   }
@@ -32,7 +32,7 @@ function refuseRecreation(params: PostgresDatabaseParams, state: Partial<Databas
 
 function refuseNewOwner({ name, owner, changeOwner }: PostgresDatabaseParams, state: Partial<Database>): void {
   if (changeOwner !== false || owner === undefined || state.owner === undefined || owner === state.owner) return;
-  throw new ResourceError('immutable', `The database ${name} belongs to ${state.owner}, not ${owner}.`, {
+  throw new ResourceError('immutable', `the database ${name} belongs to ${state.owner}, not ${owner}.`, {
     hint: `A new owner could not read its tables. Keep the owner with \`owner: '${state.owner}'\`, or hand over the database and its tables with psql first.`,
   });
 }
@@ -57,7 +57,7 @@ async function create(host: Host, params: PostgresDatabaseParams): Promise<void>
   // The C library reads the list of locales only once in each process.
   const hint =
     locale && `If the server does not know ${locale}, generate that locale on its host, and then restart PostgreSQL.`;
-  await runSql(host, `Failed to create the database ${name}`, params, createSql(params), hint);
+  await runSql(host, `failed to create the database ${name}`, params, createSql(params), hint);
 }
 
 /** Warns if a new owner, who may not exist yet, cannot read some tables. */
@@ -87,7 +87,7 @@ async function write(host: Host, params: PostgresDatabaseParams): Promise<void> 
   refuseUnsafeChange(params, state);
   if (owner === undefined || owner === state.owner) return;
   const sql = `ALTER DATABASE ${identifier(name)} OWNER TO ${identifier(owner)};`;
-  await runSql(host, `Failed to change the owner of the database ${name}`, params, sql);
+  await runSql(host, `failed to change the owner of the database ${name}`, params, sql);
 }
 
 /** Manages databases with psql. */
@@ -114,13 +114,13 @@ export const postgresDatabaseProvider: Provider<PostgresDatabaseParams, OnServer
   },
   footprint: () => ({ paths: [] }),
   remove: (host, params) =>
-    runSql(host, `Failed to drop ${params.name}`, params, `DROP DATABASE IF EXISTS ${identifier(params.name)};`),
+    runSql(host, `failed to drop ${params.name}`, params, `DROP DATABASE IF EXISTS ${identifier(params.name)};`),
   capture: async (host, params) => ({ state: { owner: requireReached(await read(host, params))?.owner ?? null } }),
   keptByUndo: ({ state }) => (state?.owner === null ? 'it may hold data' : undefined),
   async restore(host, params, { state: { owner } = {} }) {
     if (typeof owner !== 'string') return;
     if (requireReached(await read(host, params)) === undefined)
-      throw new ResourceError('no_prior', `The database ${params.name} was dropped. Restore it from a backup.`);
+      throw new ResourceError('no_prior', `the database ${params.name} was dropped. Restore it from a backup.`);
     await write(host, { ...params, owner, changeOwner: true });
   },
 };

@@ -23,7 +23,7 @@ async function write(host: Host, params: PostgresExtensionParams): Promise<void>
   const statement = `${exists ? 'ALTER' : 'CREATE'} EXTENSION ${identifier(name)}`;
   const target = version === undefined ? '' : ` ${exists ? 'UPDATE TO' : 'VERSION'} ${literal(version)}`;
   const sql = `SET search_path = public; ${statement}${target};`;
-  await runSql(host, `Failed to set up the extension ${name} in ${database}`, params, sql);
+  await runSql(host, `failed to set up the extension ${name} in ${database}`, params, sql);
 }
 
 /** Manages extensions with psql. */
@@ -37,7 +37,7 @@ export const postgresExtensionProvider: Provider<PostgresExtensionParams, OnServ
   footprint: () => ({ paths: [] }),
   async remove(host, params) {
     if (requireReached(await read(host, params)) === undefined) return;
-    await runSql(host, `Failed to drop ${params.name}`, params, `DROP EXTENSION ${identifier(params.name)};`);
+    await runSql(host, `failed to drop ${params.name}`, params, `DROP EXTENSION ${identifier(params.name)};`);
   },
   capture: async (host, params) => ({ state: { version: requireReached(await read(host, params))?.version ?? null } }),
   keptByUndo: () => 'extensions may hold data, and cannot be downgraded',

@@ -23,7 +23,7 @@ const read = (host: Host, params: PostgresGrantParams) =>
 const execute = (host: Host, params: PostgresGrantParams, column: 'granting' | 'revoking'): Promise<void> =>
   runSql(
     host,
-    `Failed to change the privileges of ${params.user}`,
+    `failed to change the privileges of ${params.user}`,
     params,
     `BEGIN; SELECT ${column} FROM (${targetsQuery(params)}) AS targets
      WHERE granted = ${column === 'revoking'} \\gexec\nCOMMIT;`,

@@ -40,7 +40,7 @@ async function hasPassword(host: Host, params: PostgresUserParams, password: str
   // The server gives these two errors only after it has accepted the password.
   if (succeeded(completed) || /permission denied for database|not permitted to log in/.test(reason)) return true;
   if (reason.includes('password authentication failed')) return false;
-  throw new ResourceError('unknown_state', `Cannot check the password of ${name}: ${reason}`);
+  throw new ResourceError('unknown_state', `cannot check the password of ${name}: ${reason}`);
 }
 
 async function read(host: Host, params: PostgresUserParams): Promise<Observed<PostgresUserState>> {
@@ -67,7 +67,7 @@ async function write(host: Host, params: PostgresUserParams): Promise<void> {
     options.push(`PASSWORD '${scramHash(password)}'`);
   }
   const sql = `${state === undefined ? 'CREATE' : 'ALTER'} ROLE ${identifier(name)} ${options.join(' ')};`;
-  await runSql(host, `Failed to set up the PostgreSQL user ${name}`, params, sql);
+  await runSql(host, `failed to set up the PostgreSQL user ${name}`, params, sql);
 }
 
 const attributesIn = (source: Partial<Record<Attribute, unknown>>): Partial<Attributes> =>
@@ -78,10 +78,10 @@ async function restorePassword(host: Host, params: PostgresUserParams, digest: s
   if (digest === digestOf(await hashOf(host, params))) return;
   const hash = digest === digestOf('') ? '' : await oldHashes.find(host, name, digest);
   if (hash === undefined) {
-    throw new ResourceError('no_prior', `The previous password of ${name} is no longer kept. Set the secret again.`);
+    throw new ResourceError('no_prior', `the previous password of ${name} is no longer kept. Set the secret again.`);
   }
   const sql = `ALTER ROLE ${identifier(name)} PASSWORD ${hash === '' ? 'NULL' : literal(hash)};`;
-  await runSql(host, `Failed to restore the password of ${name}`, params, sql);
+  await runSql(host, `failed to restore the password of ${name}`, params, sql);
 }
 
 /** Manages roles with psql. */
@@ -98,7 +98,7 @@ export const postgresUserProvider: Provider<PostgresUserParams, PostgresUserStat
   },
   footprint: () => ({ paths: [] }),
   remove: (host, params) =>
-    runSql(host, `Failed to drop the user ${params.name}`, params, `DROP ROLE IF EXISTS ${identifier(params.name)};`),
+    runSql(host, `failed to drop the user ${params.name}`, params, `DROP ROLE IF EXISTS ${identifier(params.name)};`),
   async capture(host, params) {
     const state = requireReached(await readAttributes(host, params));
     if (state === undefined) return { state: { login: null } };

@@ -29,7 +29,7 @@ async function installed(host: Host, { path, python, user }: PythonEnvParams): P
   if ((await host.stat(python)) === undefined) return [];
   const argv = [python, '-I', '-S', '-c', PRINT_VERSION];
   const completed = await host.query(argv, { user });
-  if (!succeeded(completed)) throw commandFailed(`Could not read the version of ${python}`, argv, completed);
+  if (!succeeded(completed)) throw commandFailed(`could not read the version of ${python}`, argv, completed);
   const names = await host.list(`${path}/lib/python${completed.stdout.trim()}/site-packages`);
   return names.flatMap((name) => /^([^-]+)-([^-]+)\.dist-info$/.exec(name)?.slice(1).join('==') ?? []);
 }
@@ -54,7 +54,7 @@ async function read(host: Host, params: PythonEnvParams): Promise<Observed<Pytho
 async function run(host: Host, params: PythonEnvParams, command: Pick<Command, 'argv' | 'input'>): Promise<void> {
   const { path, user, environment, requirements } = params;
   const directory = requirements === undefined ? path : dirname(requirements);
-  await runChecked(host, `Failed to set up ${path}`, {
+  await runChecked(host, `failed to set up ${path}`, {
     ...command,
     user,
     environment,
@@ -74,7 +74,7 @@ async function repairIfNeeded(host: Host, params: PythonEnvParams): Promise<void
   const isSame = succeeded(await host.query(['test', link, '-ef', python]));
   if (isSame && (await installed(host, params)).some((name) => name.startsWith('pip=='))) return;
   if (!isSame && (await host.stat(link)) !== undefined && (await host.stat(`${path}/${RECORD}`)) === undefined) {
-    throw new ResourceError('other_python', `The existing environment ${path} does not use ${python}.`, {
+    throw new ResourceError('other_python', `the existing environment ${path} does not use ${python}.`, {
       hint: 'Set `python` to its interpreter, or move it away.',
     });
   }
@@ -104,7 +104,7 @@ const nameOf = (requirement: string): string => requirement.slice(0, requirement
 
 async function restore(host: Host, params: PythonEnvParams, previous: readonly string[]): Promise<void> {
   if (!(await isEnvironment(host, params))) {
-    throw new ResourceError('no_prior', `The environment ${params.path} was deleted. Apply the earlier site instead.`);
+    throw new ResourceError('no_prior', `the environment ${params.path} was deleted. Apply the earlier site instead.`);
   }
   const present = await installed(host, params);
   const missing = previous.filter((requirement) => !present.includes(requirement));

@@ -3,7 +3,7 @@ import { commandFailed, succeeded } from '../host/checked.ts';
 import { ownsKernel } from '../host/kernel.ts';
 import { textOf } from '../host/regular-file.ts';
 
-const FAILURE = 'Failed to check for a new kernel';
+const FAILURE = 'failed to check for a new kernel';
 
 const numbersIn = (text: string): readonly number[] => (text.match(/\d+/g) ?? []).map(Number);
 

@@ -48,7 +48,7 @@ async function isNeeded(host: Host, params: RebootParams): Promise<boolean> {
     return (await host.stat(path ?? REQUIRED)) !== undefined || (await pendingUpdate(host, params)) !== undefined;
   const completed = await runGuard(host, guard);
   if (completed.timedOut)
-    throw commandFailed(`Failed to check whether the reboot ${name} is needed`, guard.argv, completed);
+    throw commandFailed(`failed to check whether the reboot ${name} is needed`, guard.argv, completed);
   return completed.exitCode === 0;
 }
 
@@ -60,7 +60,7 @@ async function read(host: Host, params: RebootParams): Promise<Observed<RebootSt
 async function runningCommands(host: Host): Promise<readonly string[]> {
   const argv = ['systemctl', 'list-units', '--plain', '--no-legend', '--state=activating,active', 'rolecall-step-*'];
   const completed = await host.query(argv);
-  if (!succeeded(completed)) throw commandFailed('Failed to list running commands', argv, completed);
+  if (!succeeded(completed)) throw commandFailed('failed to list running commands', argv, completed);
   return completed.stdout.split('\n').flatMap((line) => line.match(/^\S+/) ?? []);
 }
 
@@ -69,7 +69,7 @@ async function waitUntilIdle(host: Host, { name, quietWithinMs }: RebootParams):
     const units = await runningCommands(host);
     if (units.length === 0) return;
     if (waited >= quietWithinMs) {
-      throw new ResourceError('still_busy', `The reboot ${name} timed out waiting for ${units[0]} to finish.`, {
+      throw new ResourceError('still_busy', `the reboot ${name} timed out waiting for ${units[0]} to finish.`, {
         hint: 'Wait for it or stop it, then apply again.',
       });
     }
@@ -98,10 +98,10 @@ async function restart(host: Host, params: RebootParams): Promise<void> {
     'systemctl',
     'reboot',
   ];
-  await runChecked(host, `Failed to start the reboot ${name}`, { argv, timeoutMs: 60_000 });
+  await runChecked(host, `failed to start the reboot ${name}`, { argv, timeoutMs: 60_000 });
   // The agent dies with the host during this pause, and resumes the step after boot.
   await pause(host, DOWN_WITHIN_MS);
-  throw new ResourceError('no_reboot', `The reboot ${name} was requested, but the host did not go down.`, {
+  throw new ResourceError('no_reboot', `the reboot ${name} was requested, but the host did not go down.`, {
     command: 'systemctl reboot',
     hint: 'See "systemctl list-jobs" on the host for what blocks the shutdown.',
   });

@@ -40,7 +40,7 @@ async function storeLines(host: Host, file: string): Promise<readonly (readonly 
   const policy = /^SELINUXTYPE=(\S+)/m.exec((await textOf(host, '/etc/selinux/config')) ?? '')?.[1] ?? 'targeted';
   const store = `/var/lib/selinux/${policy}/active`;
   if ((await host.stat(store)) === undefined)
-    throw new ResourceError('unknown_state', `The SELinux policy store ${store} does not exist.`);
+    throw new ResourceError('unknown_state', `the SELinux policy store ${store} does not exist.`);
   return ((await textOf(host, `${store}/${file}`)) ?? '').split('\n').map((line) => line.trim().split(/\s+/));
 }
 

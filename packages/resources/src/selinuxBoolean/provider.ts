@@ -12,14 +12,14 @@ export const selinuxBooleanProvider = localSettingProvider<SelinuxBooleanParams>
   async isInEffect(host, { name }, value) {
     const argv = ['getsebool', name];
     const completed = await host.query(argv);
-    if (!succeeded(completed)) throw commandFailed(`Reading the SELinux boolean ${name} failed`, argv, completed);
+    if (!succeeded(completed)) throw commandFailed(`reading the SELinux boolean ${name} failed`, argv, completed);
     return completed.stdout.includes(`--> ${value}`);
   },
   async set(host, { name }, value) {
-    await changePolicy(host, `Setting the SELinux boolean ${name} failed`, ['setsebool', '-P', name, value]);
+    await changePolicy(host, `setting the SELinux boolean ${name} failed`, ['setsebool', '-P', name, value]);
   },
   async unset(host, { name }) {
-    await changePolicy(host, `Resetting the SELinux boolean ${name} failed`, [
+    await changePolicy(host, `resetting the SELinux boolean ${name} failed`, [
       await systemPython(host),
       '-I',
       '-c',

@@ -11,13 +11,13 @@ const patternOf = (path: string): string => `${path.replace(/[.+]/g, '\\$&')}(/.
 async function typeFrom(host: Host, command: readonly string[], path: string): Promise<string | undefined> {
   const completed = await host.query([...command, path]);
   if (succeeded(completed)) return completed.stdout.trim().split(':')[2];
-  throw commandFailed(`Reading the SELinux label of ${path} failed`, [...command, path], completed);
+  throw commandFailed(`reading the SELinux label of ${path} failed`, [...command, path], completed);
 }
 
 const policyType = (host: Host, path: string) => typeFrom(host, ['matchpathcon', '-n'], path);
 
 const deleteRule = (host: Host, path: string): Promise<unknown> =>
-  changePolicy(host, `Deleting the file context of ${path} failed`, [
+  changePolicy(host, `deleting the file context of ${path} failed`, [
     'semanage',
     'fcontext',
     '--delete',
@@ -32,7 +32,7 @@ const currentType = async (host: Host, path: string): Promise<string | undefined
  * itself kept such a type and `mustGo` selects it, only the files with that type are forced.
  */
 async function relabel(host: Host, path: string, mustGo: (type: string) => boolean): Promise<void> {
-  const what = `Relabeling ${path} failed`;
+  const what = `relabeling ${path} failed`;
   await changePolicy(host, what, ['restorecon', '-R', '-i', path]);
   const kept = await currentType(host, path);
   if (kept !== undefined && mustGo(kept))
@@ -71,7 +71,7 @@ export const selinuxFileContextProvider = localSettingProvider<SelinuxFileContex
     const isOverridden = stored !== undefined && (await policyType(host, path)) !== stored;
     if (isOverridden) await deleteRule(host, path);
     if (isOverridden || stored !== type)
-      await define(host, `Setting the file context of ${path} failed`, 'fcontext', ['--type', type, patternOf(path)]);
+      await define(host, `setting the file context of ${path} failed`, 'fcontext', ['--type', type, patternOf(path)]);
     await relabel(host, path, (kept) => kept !== type);
   },
   async unset(host, { path, type }) {

@@ -12,9 +12,9 @@ export const selinuxPortProvider = localSettingProvider<SelinuxPortParams>({
   valueIn: ([, protocol, ...rest], { port }) =>
     `${rest.slice(0, -1).join('')}/${protocol}` === port ? rest.at(-1)?.split(':')[2] : undefined,
   set: (host, { port }, type) =>
-    define(host, `Labeling port ${port} failed`, 'port', ['--type', type, ...argumentsOf(port)]),
+    define(host, `labeling port ${port} failed`, 'port', ['--type', type, ...argumentsOf(port)]),
   async unset(host, { port }) {
-    await changePolicy(host, `Resetting the label of port ${port} failed`, [
+    await changePolicy(host, `resetting the label of port ${port} failed`, [
       'semanage',
       'port',
       '--delete',

@@ -54,7 +54,7 @@ async function commandsFor(host: Host, { params, found }: Change, units: Units):
   // Masking a unit before its package is installed keeps it from ever starting.
   if (params.masked && (unit === undefined || !exists(unit))) return [act('mask', name, 'masked')];
   if (unit === undefined || !exists(unit)) {
-    throw new ResourceError('no_unit', `The unit ${name} does not exist on this host.`, {
+    throw new ResourceError('no_unit', `the unit ${name} does not exist on this host.`, {
       concerns: [params],
       hint: 'Declare its package or its unit before the service.',
     });

@@ -66,7 +66,7 @@ async function checkWithOtherRules(
   const before = complaints(await host.query(CHECK_ALL));
   const now = complaints(completed);
   if (now.length > 0 && now.every((line) => before.includes(line))) return false;
-  const what = `The rules in ${name} conflict with other sudo rules, so they were reverted`;
+  const what = `the rules in ${name} conflict with other sudo rules, so they were reverted`;
   throw commandFailed(what, CHECK_ALL, completed, 'Look for an alias that two files define.');
 }
 

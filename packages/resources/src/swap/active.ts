@@ -48,7 +48,7 @@ export async function requireRoomForPages(host: Host, path: string): Promise<voi
   if (usedMiB(leaving) < roomMiB) return;
   throw new ResourceError(
     'no_memory',
-    `Cannot turn off swap ${path}: it holds ${usedMiB(leaving)} MiB, but only ${roomMiB} MiB of memory and other swap are free.`,
+    `cannot turn off swap ${path}: it holds ${usedMiB(leaving)} MiB, but only ${roomMiB} MiB of memory and other swap are free.`,
     { hint: 'Free some memory or add another swap, then apply again.' },
   );
 }
@@ -59,7 +59,7 @@ export async function swapOff(host: Host, path: string): Promise<void> {
   await requireRoomForPages(host, path);
   const argv = ['swapoff', ...(path === 'all' ? ['--all'] : ['--', path])];
   const hint = 'Its contents must fit into free memory.';
-  await runChecked(host, `Failed to turn off swap ${path}`, { argv, timeoutMs: TIMEOUT_MS }, hint);
+  await runChecked(host, `failed to turn off swap ${path}`, { argv, timeoutMs: TIMEOUT_MS }, hint);
 }
 
 /** Turns on a swap that Rolecall has no unit for, such as one from /etc/fstab, with the given priority if that is known. */
@@ -68,5 +68,5 @@ export async function swapOnWithoutUnit(host: Host, path: string, priority: unkn
   if (active !== undefined && (priority === undefined || active.priority === priority)) return;
   await swapOff(host, path);
   const argv = ['swapon', ...(typeof priority === 'number' ? ['--priority', `${priority}`] : []), '--', path];
-  await runChecked(host, `Failed to turn on swap ${path}`, { argv, timeoutMs: TIMEOUT_MS });
+  await runChecked(host, `failed to turn on swap ${path}`, { argv, timeoutMs: TIMEOUT_MS });
 }

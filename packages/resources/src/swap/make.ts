@@ -14,7 +14,7 @@ const TIMEOUT_MS = 600_000;
 const MIB = 1024 * 1024;
 
 const run = (host: Host, path: string, argv: readonly string[]): Promise<unknown> =>
-  runChecked(host, `Failed to prepare ${path} for swap`, { argv, timeoutMs: TIMEOUT_MS });
+  runChecked(host, `failed to prepare ${path} for swap`, { argv, timeoutMs: TIMEOUT_MS });
 
 /** Returns the size of the file at `path`, or null if there is none. */
 export async function fileSizeMiB(host: Host, path: string): Promise<number | null> {
@@ -27,7 +27,7 @@ export async function preparationOf(host: Host, { path, sizeMiB }: SwapSpace): P
   const entry = await host.stat(path);
   if (entry === undefined) {
     if (sizeMiB !== undefined) return 'create';
-    throw new ResourceError('no_device', `The swap device or file ${path} does not exist.`, {
+    throw new ResourceError('no_device', `the swap device or file ${path} does not exist.`, {
       hint: 'Correct the path, or set `sizeMiB` to create a file.',
     });
   }
@@ -41,7 +41,7 @@ export async function preparationOf(host: Host, { path, sizeMiB }: SwapSpace): P
   // Most files have no signature, so only a device counts as blank.
   if (found.is === 'blank' && path.startsWith('/dev/') && entry.type !== 'file') return 'format';
   const contents = found.is === 'held' ? found.what : 'data that is not swap';
-  throw new ResourceError('not_blank', `Refusing to use ${path} for swap: it holds ${contents}.`, {
+  throw new ResourceError('not_blank', `refusing to use ${path} for swap: it holds ${contents}.`, {
     hint: 'Correct the path. If you do not need the contents, delete the file or wipe the device yourself.',
   });
 }

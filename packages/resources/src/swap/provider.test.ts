@@ -81,7 +81,7 @@ test('refuses to turn off a swap whose contents do not fit into memory', async (
 test('neither formats nor deletes an existing data file', async () => {
   const host = hostWith({ files: { ...swaps(), '/swapfile': 'customer data' }, commands: NO_SIGNATURE });
   const params = { path: '/swapfile', on: true, sizeMiB: 64 };
-  const refusal = 'Refusing to use /swapfile for swap';
+  const refusal = 'refusing to use /swapfile for swap';
   await expect(swapProvider.foresee?.(host, { params, found: { is: 'absent' } }, new Map())).rejects.toThrow(refusal);
   await expect(apply(host, 'swap', params)).rejects.toThrow(refusal);
   expect(commandsOf(host)).toEqual([]);

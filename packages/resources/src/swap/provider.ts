@@ -27,7 +27,7 @@ export interface SwapState {
 const MASK = '/dev/null';
 
 const unitOf = ({ path }: SwapParams): string => (path === 'all' ? 'swap.target' : pathUnit(path, 'swap'));
-const failureMessage = ({ path }: SwapParams): string => `Failed to set up swap ${path}`;
+const failureMessage = ({ path }: SwapParams): string => `failed to set up swap ${path}`;
 
 function unitText({ path, on, priority }: SwapParams): string {
   if (!on) return 'masked';

@@ -54,13 +54,13 @@ export async function differingInterfaces(
 export async function setInterfaces(host: Host, keys: readonly string[], value: string): Promise<void> {
   if (keys.length === 0) return;
   const argv = ['sysctl', '--ignore', '-w', ...keys.map((key) => `${key}=${value}`)];
-  await runChecked(host, 'Failed to set a kernel parameter on each interface', { argv, timeoutMs: TIMEOUT_MS });
+  await runChecked(host, 'failed to set a kernel parameter on each interface', { argv, timeoutMs: TIMEOUT_MS });
 }
 
 async function writeKey(host: Host, name: string, value: string): Promise<void> {
   await runChecked(
     host,
-    `The kernel rejected ${name}`,
+    `the kernel rejected ${name}`,
     { argv: ['sysctl', '-w', `${name}=${value}`], timeoutMs: TIMEOUT_MS },
     'Check the name and the value. If a module provides the name, declare its kernelModule first. The sysctl program is in the package procps.',
   );
@@ -79,7 +79,7 @@ export async function loadModuleOf(host: Host, name: string): Promise<void> {
   const module = moduleOf(name);
   if (module === undefined || (await kernelValue(host, name)) !== null) return;
   const argv = ['modprobe', '--', module];
-  await runChecked(host, `Failed to load ${module}, which provides ${name}`, { argv, timeoutMs: TIMEOUT_MS });
+  await runChecked(host, `failed to load ${module}, which provides ${name}`, { argv, timeoutMs: TIMEOUT_MS });
 }
 
 /** Sets a value and reads it back. If the kernel stored something else, restores the previous value and throws. */
@@ -88,7 +88,7 @@ export async function setAndVerify(host: Host, name: string, value: string, prev
     await setLive(host, name, value);
     const stored = await readKey(host, name);
     if (stored !== null && isSameValue(name, value, stored)) return;
-    throw new ResourceError('not_as_wanted', `The kernel stored ${name} = ${stored} instead of ${value}.`, {
+    throw new ResourceError('not_as_wanted', `the kernel stored ${name} = ${stored} instead of ${value}.`, {
       hint: 'Declare a value that the kernel can store.',
     });
   } catch (error) {

@@ -70,7 +70,7 @@ async function write(host: Host, params: SysctlParams): Promise<void> {
   await setInterfaces(host, await differingInterfaces(host, params, files), value);
   await persist(host, params, files);
   if (isLocked) {
-    throw new ResourceError('needs_start', `The kernel has locked ${name} = ${live} until the next boot.`, {
+    throw new ResourceError('needs_start', `the kernel has locked ${name} = ${live} until the next boot.`, {
       hint: 'Reboot the host. The new value is already saved.',
     });
   }

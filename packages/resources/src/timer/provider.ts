@@ -29,7 +29,7 @@ export interface TimerState {
 const PROPERTIES = ['LoadState', 'ActiveState', 'SubState', 'UnitFileState', 'NeedDaemonReload', 'DropInPaths'];
 
 const unitsOf = ({ name }: TimerParams) => ({ service: `${name}.service`, timer: `${name}.timer` });
-const failureMessage = ({ name }: TimerParams): string => `The timer ${name} could not be set up`;
+const failureMessage = ({ name }: TimerParams): string => `the timer ${name} could not be set up`;
 
 /** A simulated host has no systemd and reports no unit at all, so treat a missing unit as loaded. */
 const isLoaded = (unit: UnitProperties | undefined): boolean =>
@@ -72,7 +72,7 @@ async function validateCalendar(host: Host, { name, calendar }: TimerParams): Pr
   const argv = ['systemd-analyze', 'calendar', '--', calendar];
   const completed = await host.query(argv);
   if (succeeded(completed)) return;
-  throw new ResourceError('bad_calendar', `The timer ${name} has an invalid calendar expression: ${calendar}`, {
+  throw new ResourceError('bad_calendar', `the timer ${name} has an invalid calendar expression: ${calendar}`, {
     command: argv.join(' '),
     lastLines: lastLines(completed),
     hint: 'Times are written as in systemd.time(7), such as "daily" or "Sun *-*-* 02:00".',

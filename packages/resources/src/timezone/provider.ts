@@ -37,7 +37,7 @@ async function read(host: Host, { zone }: TimezoneParams): Promise<Observed<Time
 async function rejectRegion(host: Host, { zone }: TimezoneParams): Promise<void> {
   if ((await host.stat(`${ZONES}${zone}`))?.type !== 'directory') return;
   const names = (await host.list(`${ZONES}${zone}`)).slice(0, 3).map((name) => `${zone}/${name}`);
-  throw new ResourceError('no_zone', `Invalid time zone ${zone}: it is a directory of time zones.`, {
+  throw new ResourceError('no_zone', `invalid time zone ${zone}: it is a directory of time zones.`, {
     hint: `Name one of them, such as ${names.join(', ')}.`,
   });
 }
@@ -46,7 +46,7 @@ async function write(host: Host, params: TimezoneParams): Promise<void> {
   const { zone } = params;
   await rejectRegion(host, params);
   if ((await host.stat(`${ZONES}${zone}`)) === undefined) {
-    throw new ResourceError('no_zone', `Unknown time zone ${zone}: ${ZONES}${zone} does not exist.`, {
+    throw new ResourceError('no_zone', `unknown time zone ${zone}: ${ZONES}${zone} does not exist.`, {
       hint: "Check the name, and declare pkg('tzdata'). Some old names need pkg('tzdata-legacy').",
     });
   }

@@ -60,7 +60,7 @@ export async function updateInstallLinks(
   const unit = (await showUnits(host, [name], ['LoadState', 'UnitFileState'])).get(name);
   if (unit?.get('LoadState') !== 'loaded' || unit.get('UnitFileState') !== 'enabled') return;
   const id = unit.get('Id') ?? name;
-  const enable = (): Promise<unknown> => systemctl(host, `Applying the [Install] section of ${name}`, 'enable', id);
+  const enable = (): Promise<unknown> => systemctl(host, `applying the [Install] section of ${name}`, 'enable', id);
   // Add links before removing any, so that a failure cannot leave the unit disabled.
   await enable();
   let hasRemoved = false;

@@ -19,5 +19,5 @@ export async function createMissingHome(host: Host, params: UserParams): Promise
   if (home === undefined || !(await isHomeMissing(host, params))) return;
   await requireRootOwnedPath(host, home);
   const argv = ['mkhomedir_helper', name, '0027'];
-  await runChecked(host, `Failed to create ${home} for the user ${name}`, { argv, timeoutMs: ACCOUNT_TIMEOUT_MS });
+  await runChecked(host, `failed to create ${home} for the user ${name}`, { argv, timeoutMs: ACCOUNT_TIMEOUT_MS });
 }

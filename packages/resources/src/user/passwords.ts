@@ -24,7 +24,7 @@ export async function setPasswords(host: Host, users: readonly UserParams[]): Pr
     const { name, password } = params;
     if (password === undefined) return [];
     if (PASSWORD_HASH.test(password)) return [`${name}:${password}\n`];
-    throw new ResourceError('no_hash', `The password of ${name} is not a hash.`, {
+    throw new ResourceError('no_hash', `the password of ${name} is not a hash.`, {
       hint: 'Generate a hash with "openssl passwd -6" or "mkpasswd".',
       concerns: [params],
     });
@@ -33,5 +33,5 @@ export async function setPasswords(host: Host, users: readonly UserParams[]): Pr
   const command = { argv: ['chpasswd', '--encrypted'], input: lines.join(''), timeoutMs: ACCOUNT_TIMEOUT_MS };
   const concerned = users.filter(({ password }) => password !== undefined);
   const names = concerned.map(({ name }) => name).join(', ');
-  await runChecked(host, `The password of ${names} could not be set`, command, undefined, concerned);
+  await runChecked(host, `the password of ${names} could not be set`, command, undefined, concerned);
 }

@@ -156,7 +156,7 @@ async function write(host: Host, changes: readonly Write<UserParams, UserState>[
   }
   const parts = changes.map(({ params, found }) => ({
     argv: found.is === 'present' ? usermodCommand(params, found.state, groups) : useraddCommand(params, groups),
-    what: `Failed to set up the user ${params.name}`,
+    what: `failed to set up the user ${params.name}`,
     params,
   }));
   await runInTurn(
@@ -177,7 +177,7 @@ const changesNothing = (argv: readonly string[]): boolean => argv.length === 2;
 
 async function remove(host: Host, { name }: UserParams): Promise<void> {
   if (!(await readAccounts(host)).some((account) => account.name === name)) return;
-  const what = `Failed to remove the user ${name}`;
+  const what = `failed to remove the user ${name}`;
   await runChecked(host, what, { argv: ['userdel', name], timeoutMs: ACCOUNT_TIMEOUT_MS });
 }
 
@@ -198,7 +198,7 @@ async function restoreGroup(host: Host, { group }: UserState, gid: Json | undefi
   if (typeof gid !== 'number' || group === String(gid) || (await readGroups(host)).some(({ name }) => name === group))
     return;
   const argv = ['groupadd', '--gid', String(gid), group];
-  await runChecked(host, `The group ${group} could not be recreated`, { argv, timeoutMs: ACCOUNT_TIMEOUT_MS });
+  await runChecked(host, `the group ${group} could not be recreated`, { argv, timeoutMs: ACCOUNT_TIMEOUT_MS });
 }
 
 /** Restores the UID, groups, home and shell. Never creates or removes the home directory. */

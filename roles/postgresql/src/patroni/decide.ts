@@ -33,7 +33,7 @@ export function decide(context: ClusterContext<Params>, answers: Answers<readonl
   const silent = peers.find(({ name }) => answers[name]?.is !== 'value');
   const isEmpty = hostsWith('has-data').length === 0;
   if (record?.formed !== true && isEmpty && silent !== undefined)
-    refuse(`Cannot create ${context.use} until ${silent.name} has been inspected, because it may have data`);
+    refuse(`cannot create ${context.use} until ${silent.name} has been inspected, because it may have data`);
   return {
     data: `${directoryOf(context)}/data`,
     port: params.port,

@@ -31,6 +31,6 @@ export const certifyFor =
     const reason = (body.error as { readonly message?: unknown } | undefined)?.message;
     throw new ResourceError(
       'not_certified',
-      `The controller did not issue a certificate for ${path}: ${reason ?? `status ${status}`}.`,
+      `the controller did not issue a certificate for ${path}: ${reason ?? `status ${status}`}.`,
     );
   };

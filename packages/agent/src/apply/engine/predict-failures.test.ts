@@ -38,7 +38,7 @@ test('a plan warns that a region is not a time zone, but not about a zone that a
     },
   });
   expect(await warnings(host, [['timezone', { zone: 'America' }]])).toEqual([
-    expect.stringMatching(/: an apply would fail here: Invalid time zone America: it is a directory of time zones\.$/),
+    expect.stringMatching(/: an apply would fail here: invalid time zone America: it is a directory of time zones\.$/),
   ]);
   expect(await warnings(host, [['timezone', { zone: 'Asia/Qyzylorda' }]])).toEqual([]);
 });

@@ -21,7 +21,7 @@ export interface UnapprovedCatalog {
 const MAX_SHOWN = 2_000;
 const MAX_COMMAND = 300;
 
-const refuse = (): Promise<never> => Promise.reject(new Error('The plan is not approved yet'));
+const refuse = (): Promise<never> => Promise.reject(new Error('the plan is not approved yet'));
 
 /** A placeholder for a pack, which is not even loaded. The approver sees the resource's parameters. */
 const UNREAD_PACK: AnyProvider = {

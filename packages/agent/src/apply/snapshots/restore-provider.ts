@@ -20,7 +20,7 @@ export function restoreProvider(provider: Undoable, prior: Prior, key: string): 
   const observe = async (host: Host, params: unknown): Promise<Observed<object>> => {
     const problem = await provider.checkRestore?.(host, params, prior);
     if (problem !== undefined) {
-      throw new ResourceError('not_undoable', `Cannot roll back: ${problem}`, {
+      throw new ResourceError('not_undoable', `cannot roll back: ${problem}`, {
         hint: 'restore the previous values in the site and apply it',
       });
     }

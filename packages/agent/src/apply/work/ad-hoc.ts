@@ -141,13 +141,13 @@ function errorOf({ timeoutMs }: CommandMessage, result: CommandResult): Fault | 
     return faultOf(new AgentError('timed_out', `the command timed out after ${timeoutMs} ms and was stopped`));
   }
   if (result.outputLost !== undefined) {
-    const message = `The output is incomplete: the host could not spool it (${result.outputLost}).`;
+    const message = `the output is incomplete: the host could not spool it (${result.outputLost}).`;
     return { code: 'output_incomplete', message };
   }
   if (result.omittedBytes === undefined) return undefined;
   return {
     code: 'output_incomplete',
-    message: `The output is incomplete: ${result.omittedBytes} bytes did not fit into the host's spool.`,
+    message: `the output is incomplete: ${result.omittedBytes} bytes did not fit into the host's spool.`,
     hint: 'Run without --tty for unlimited output.',
   };
 }

@@ -99,7 +99,7 @@ class UnitCommands implements Commands {
     onOutput: OnOutput,
   ): Promise<CommandResult> {
     const program = command.argv[0];
-    if (program === undefined) throw new ResourceError('bad_command', 'A command requires a program name');
+    if (program === undefined) throw new ResourceError('bad_command', 'a command requires a program name');
     const mounts = mountsOf(command.bind);
     const record = this.#recordOf(id, program, command, mounts);
     await this.#start(record, command, hide, mounts);
@@ -107,7 +107,7 @@ class UnitCommands implements Commands {
     if (settled.is === 'ended') return settled.completed;
     throw new ResourceError(
       'command_lost',
-      `The outcome of ${program} is unknown: it ended without reporting a result`,
+      `the outcome of ${program} is unknown: it ended without reporting a result`,
       {
         command: program,
         hint: 'Its runner process was killed. Check what the command did, then apply again.',
@@ -185,7 +185,7 @@ class UnitCommands implements Commands {
     for (const id of this.#idsOf(work)) {
       const places = this.#placesOf(id);
       if (readResult(places) === undefined && !(await isGone(places.unit))) {
-        throw new ResourceError('command_running', `Cannot discard the output of command ${id} while it is running`);
+        throw new ResourceError('command_running', `cannot discard the output of command ${id} while it is running`);
       }
       this.#drop(id);
     }
@@ -198,7 +198,7 @@ class UnitCommands implements Commands {
   #recordFor(id: CommandId): CommandRecord {
     const record = this.#records.get(id);
     if (record === undefined)
-      throw new ResourceError('unknown_command', `Command ${id} was never started on this host`);
+      throw new ResourceError('unknown_command', `command ${id} was never started on this host`);
     return record;
   }
 
@@ -214,7 +214,7 @@ class UnitCommands implements Commands {
 }
 
 const notStarted = ({ program }: CommandRecord, problem: string): ResourceError =>
-  new ResourceError('command_not_started', `Failed to start ${program}: ${problem}`, { command: program });
+  new ResourceError('command_not_started', `failed to start ${program}: ${problem}`, { command: program });
 
 /** Waits for a unit to exit. The result is written just before systemd removes the unit's mounts. */
 async function untilGone(unit: string, timeoutMs: number, pollMs: number): Promise<void> {

@@ -59,4 +59,4 @@ function isOurs(path: string): boolean {
 }
 
 const bindError = (from: string, to: string, reason: string): ResourceError =>
-  new ResourceError('bad_bind', `Cannot mount ${from} over ${to}: ${reason}`);
+  new ResourceError('bad_bind', `cannot mount ${from} over ${to}: ${reason}`);

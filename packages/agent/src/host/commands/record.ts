@@ -46,10 +46,10 @@ export function createRecord(record: CommandRecord, places: CommandPaths): void 
     syncDirectory(join(places.spool, '..'));
   } catch (thrown) {
     if (codeOf(thrown) === 'EEXIST') {
-      throw new ResourceError('command_exists', `Command ${record.id} has already been started`);
+      throw new ResourceError('command_exists', `command ${record.id} has already been started`);
     }
     rmSync(places.spool, { recursive: true, force: true });
-    throw explainFileError(thrown, 'Saving command output in', places.spool, join(places.spool, '..', '..'));
+    throw explainFileError(thrown, 'saving command output in', places.spool, join(places.spool, '..', '..'));
   }
 }
 

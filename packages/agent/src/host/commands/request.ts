@@ -37,7 +37,7 @@ export function writeRunnerRequest(request: StepRequest, places: CommandPaths): 
     mkdirSync(places.memory, { recursive: true, mode: 0o700 });
     writeFileSync(join(places.memory, REQUEST), JSON.stringify(request), { flag: 'wx', mode: 0o600 });
   } catch (thrown) {
-    throw explainFileError(thrown, 'Writing the command request to', places.memory, join(places.memory, '..'));
+    throw explainFileError(thrown, 'writing the command request to', places.memory, join(places.memory, '..'));
   }
 }
 

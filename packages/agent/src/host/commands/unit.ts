@@ -90,7 +90,7 @@ export async function signalRunner(unit: string): Promise<void> {
     await execute('systemctl', ['kill', '--kill-who=main', '--signal=SIGTERM', '--', unit], systemdOptions);
   } catch (cause) {
     if (await isGone(unit)) return;
-    throw new ResourceError('systemd_failed', `Failed to stop ${unit}: ${errorTextOf(cause)}`, { cause });
+    throw new ResourceError('systemd_failed', `failed to stop ${unit}: ${errorTextOf(cause)}`, { cause });
   }
 }
 

@@ -43,7 +43,7 @@ export async function copyExtendedAttributes(oldFd: number, newFd: number, path:
     child.once('close', resolve);
   });
   if (exitCode === 0) return;
-  throw new ResourceError('attributes_failed', `Failed to preserve the ACL and attributes of ${path}`, {
+  throw new ResourceError('attributes_failed', `failed to preserve the ACL and attributes of ${path}`, {
     command: 'cp --attributes-only',
     lastLines: stderr.trim().split('\n').slice(-5),
   });
@@ -102,7 +102,7 @@ function refuseShared(fd: number, path: string, directory: OpenDirectory, desire
   if (isOwn(directory.stats.uid) && isSticky(directory.stats) && areHardLinksProtected()) return;
   throw new ResourceError(
     'unsafe_folder',
-    `Refusing to change the owner of ${path}: it belongs to another user, ` +
+    `refusing to change the owner of ${path}: it belongs to another user, ` +
       'and anyone with write access to its directory could have moved it there',
     { hint: 'Inspect it and change its owner manually, or make root the owner of its directory.' },
   );

@@ -25,7 +25,7 @@ export function explainFileError(thrown: unknown, action: string, path: string, 
 
 function diskFull(path: string, directory: string, cause: unknown): ResourceError {
   const reason = codeOf(cause) === 'EDQUOT' ? 'disk quota exceeded' : 'no space left on device';
-  return new ResourceError('disk_full', `Cannot write ${path}: ${reason}; the existing content is unchanged`, {
+  return new ResourceError('disk_full', `cannot write ${path}: ${reason}; the existing content is unchanged`, {
     hint: `${freeSpace(directory)} Free some space and apply again.`,
     cause,
   });

@@ -76,7 +76,7 @@ function removeDirectory(directory: OpenDirectory, name: string): void {
     rmdirSync(directory.entry(name));
   } catch (cause) {
     if (codeOf(cause) !== 'ENOTEMPTY' && codeOf(cause) !== 'EEXIST') throw cause;
-    throw new ResourceError('not_empty', `Cannot remove directory ${joined(directory.path, name)}: it is not empty`, {
+    throw new ResourceError('not_empty', `cannot remove directory ${joined(directory.path, name)}: it is not empty`, {
       cause,
     });
   }

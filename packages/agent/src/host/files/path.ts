@@ -72,7 +72,7 @@ export function splitLastComponent(path: string): readonly [folder: string, name
 }
 
 const missingDirectory = (path: string): ResourceError =>
-  new ResourceError('no_folder', `The parent directory of ${path} does not exist`, {
+  new ResourceError('no_folder', `the parent directory of ${path} does not exist`, {
     hint: 'Declare the directory before its contents.',
   });
 
@@ -97,7 +97,7 @@ async function open(segments: readonly string[], fullPath: string, check: Check)
       if (next === undefined) {
         const target = readRootsLink(directory, segment, fullPath);
         if (++links > MAX_LINKS)
-          throw new ResourceError('link_loop', `Too many levels of symbolic links in ${fullPath}`);
+          throw new ResourceError('link_loop', `too many levels of symbolic links in ${fullPath}`);
         todo.unshift(...target.split('/').filter((part) => part !== '' && part !== '.'));
         if (target.startsWith('/')) directory = moveTo(directory, openRoot());
         continue;
@@ -140,13 +140,13 @@ function readRootsLink(directory: OpenDirectory, name: string, fullPath: string)
   if (!found.isSymbolicLink()) {
     throw new ResourceError(
       'not_a_folder',
-      `Cannot access ${fullPath}: ${joined(directory.path, name)} is not a directory`,
+      `cannot access ${fullPath}: ${joined(directory.path, name)} is not a directory`,
     );
   }
   if (isOwn(found.uid) && isRootControlled(directory)) return readlinkSync(directory.entry(name));
   throw new ResourceError(
     'link_in_path',
-    `Cannot access ${fullPath}: ${joined(directory.path, name)} is a symlink that a non-root user could have created`,
+    `cannot access ${fullPath}: ${joined(directory.path, name)} is a symlink that a non-root user could have created`,
     { hint: 'Use the real path, or replace the symlink with a directory.' },
   );
 }

@@ -101,7 +101,7 @@ function refuseForeignFile(
   if (only.sole === true && nlink > 1) throw hardLinkError(path, nlink);
   if (only.mode !== undefined && only.mode !== (mode & 0o7777)) throw swapped(path);
   if (owner === undefined || owner === uid || isRootControlled(directory)) return;
-  throw new ResourceError('not_its_own', `Refusing to change ${path}: it is owned by another user (UID ${uid})`, {
+  throw new ResourceError('not_its_own', `refusing to change ${path}: it is owned by another user (UID ${uid})`, {
     hint: 'Find out who created it, then correct its owner or move it elsewhere.',
   });
 }
@@ -138,7 +138,7 @@ export function openNoFollow(entry: string, path: string): number {
   } catch (cause) {
     if (codeOf(cause) === 'ENOENT') throw missing(path);
     if (codeOf(cause) === 'ELOOP') throw new ResourceError('not_a_file', `${path} is a symlink, not a regular file`);
-    throw new ResourceError('unreadable', `Cannot read ${path}: ${messageOf(cause)}`, { cause });
+    throw new ResourceError('unreadable', `cannot read ${path}: ${messageOf(cause)}`, { cause });
   }
 }
 

@@ -73,7 +73,7 @@ export function refuseMoved(folder: {
   if (isSystemAccount(stats.uid) && isSystemAccount(movableBy)) return;
   throw new ResourceError(
     'unsafe_folder',
-    `Refusing to make changes in ${path}: another user could have moved it there`,
+    `refusing to make changes in ${path}: another user could have moved it there`,
     {
       hint: 'Give it the same owner as its parent directory, or make root the owner of the parent.',
     },
@@ -102,6 +102,6 @@ const unsafe = (
   reason: string,
   alternative = 'give the file the same owner as the directory',
 ): ResourceError =>
-  new ResourceError('unsafe_folder', `Refusing to write under ${path}: ${reason}, who could replace its contents`, {
+  new ResourceError('unsafe_folder', `refusing to write under ${path}: ${reason}, who could replace its contents`, {
     hint: `Make the directory owned and writable only by root, or ${alternative}.`,
   });

@@ -133,7 +133,7 @@ describe('writing a file', () => {
   it('reports a missing user and a missing directory', async () => {
     await expect(write(join(directory, 'conf'), { owner: 'no-such-user' })).rejects.toMatchObject({
       code: 'unknown_user',
-      message: 'User "no-such-user" does not exist on this host',
+      message: 'user "no-such-user" does not exist on this host',
     });
     await expect(write(join(directory, 'sub', 'conf'))).rejects.toMatchObject({ code: 'no_folder' });
   });

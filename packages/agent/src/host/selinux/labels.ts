@@ -12,7 +12,7 @@ async function run(path: string, argv: readonly string[]): Promise<string> {
   const completed = await query(argv);
   // NFS, FAT and mounts with `context=` have one label for all their files.
   if (succeeded(completed) || /Operation not supported$/m.test(completed.stderr)) return completed.stdout.trim();
-  throw commandFailed(`Failed to set the SELinux label of ${path}`, argv, completed);
+  throw commandFailed(`failed to set the SELinux label of ${path}`, argv, completed);
 }
 
 /** Like restorecon, we leave these types alone. Container engines put them on their volumes, for example. */

@@ -144,17 +144,17 @@ export class CommandFeed {
     const hint = 'Upgrade the agent with: controller hosts upgrade';
     const received = this.#received();
     if (this.#hasLostOutput) {
-      return { code, message: 'The output is incomplete: the controller had to drop some before it was read.' };
+      return { code, message: 'the output is incomplete: the controller had to drop some before it was read.' };
     }
     if (bytes !== undefined && received !== bytes) {
-      return { code, message: `The output is incomplete: ${received} of ${bytes} bytes arrived from the host.` };
+      return { code, message: `the output is incomplete: ${received} of ${bytes} bytes arrived from the host.` };
     }
     if (this.#options.acknowledge !== undefined) return undefined;
     // Older agents silently drop the middle of a longer stream.
     if ([...this.#positions.values()].some((position) => position.received > MAX_STREAM_BYTES)) {
-      return { code, message: "The output is incomplete: this host's agent keeps only 64 MiB of it.", hint };
+      return { code, message: "the output is incomplete: this host's agent keeps only 64 MiB of it.", hint };
     }
     if (bytes !== undefined || received < UNBUFFERED_BYTES) return undefined;
-    return { code, message: "The output may be incomplete: this host's agent does not report its length.", hint };
+    return { code, message: "the output may be incomplete: this host's agent does not report its length.", hint };
   }
 }

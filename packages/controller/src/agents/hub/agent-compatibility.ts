@@ -50,7 +50,7 @@ export function planFor(
   if (request.unapproved && !supportsGuards) {
     throw new ControllerError(
       'older_agent',
-      `The agent on ${host} is too old to plan for an operator who needs approval`,
+      `the agent on ${host} is too old to plan for an operator who needs approval`,
       {
         hint: 'ask an admin to run: controller hosts upgrade',
       },

@@ -55,7 +55,7 @@ export async function identifyRelay({ database, hostCa }: Parts, certificate: X5
 export async function relayNamed(database: Database, name: string): Promise<StoredRelay> {
   const relay = (await listRelays(database)).find((candidate) => candidate.name === name);
   if (relay !== undefined) return relay;
-  throw new ControllerError('not_found', `Unknown relay "${name}".`, { hint: 'List them with: controller relays' });
+  throw new ControllerError('not_found', `unknown relay "${name}".`, { hint: 'List them with: controller relays' });
 }
 
 /** Returns the address at which a new host enrolls, and the key that it must find there. */
@@ -65,7 +65,7 @@ export async function enrollmentEndpoint(
 ): Promise<{ readonly url: string; readonly pin: string }> {
   if (relay === null) return { url: parts.url, pin: parts.hostCa.pin };
   const { url, pin, revoked } = await relayNamed(parts.database, relay);
-  if (revoked !== null) throw new ControllerError('usage', `The relay ${relay} was revoked.`);
-  if (pin === null) throw new ControllerError('usage', `The relay ${relay} has not joined yet. Start it first.`);
+  if (revoked !== null) throw new ControllerError('usage', `the relay ${relay} was revoked.`);
+  if (pin === null) throw new ControllerError('usage', `the relay ${relay} has not joined yet. Start it first.`);
   return { url, pin };
 }

@@ -19,7 +19,7 @@ import { deployedVersions, versionHistory, visibleVersions } from './deployed-ve
 async function versionOf(database: Database, run: RunId): Promise<SourceApply> {
   const created = await createdOf(database, run);
   if (created?.mode === 'apply' && created.intent.is === 'converge') return created;
-  throw new ControllerError('no_run', `Run ${run} is not an apply of a site`);
+  throw new ControllerError('no_run', `run ${run} is not an apply of a site`);
 }
 
 /** The code keeps the limits of the operator who uploaded it. Changing a parameter adds none. */
@@ -29,7 +29,7 @@ const uploadOf = async (database: Database, version: SourceApply): Promise<Sourc
 async function archiveOf({ services }: PlanDeps, { site, bundle, run }: SourceApply): Promise<Archive> {
   const archive = decodeArchive(await contentOf(services, bundle));
   if (hasReplaceableParameters(archive)) return archive;
-  throw new ControllerError('old_bundle', `Run ${run} was made by an earlier release, so its parameters are fixed`, {
+  throw new ControllerError('old_bundle', `run ${run} was made by an earlier release, so its parameters are fixed`, {
     hint: `apply ${site} once with the current command line`,
   });
 }
@@ -60,18 +60,18 @@ async function planRollback(
   if (source === undefined)
     throw new ControllerError(
       'not_found',
-      `The site ${site} has no version ${version}${caller.reach ? ' that concerns only your hosts' : ''}`,
+      `the site ${site} has no version ${version}${caller.reach ? ' that concerns only your hosts' : ''}`,
       { hint },
     );
   if (stored?.succeeded !== 1)
     throw new ControllerError(
       'not_undoable',
-      `Cannot roll back to version ${version} of ${site}: it has not succeeded on any host`,
+      `cannot roll back to version ${version} of ${site}: it has not succeeded on any host`,
       { hint },
     );
   const [rename] = await renamesRevertedBy(planning, site, source.bundle);
   if (rename !== undefined)
-    throw new ControllerError('not_undoable', `Cannot roll back to version ${version} of ${site}: ${rename}`, {
+    throw new ControllerError('not_undoable', `cannot roll back to version ${version} of ${site}: ${rename}`, {
       hint: 'restore the previous values in the site, keep the new name, and apply it',
     });
   const archive = decodeArchive(await contentOf(services, source.bundle));

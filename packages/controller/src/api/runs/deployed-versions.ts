@@ -84,8 +84,8 @@ export async function visibleVersions(
   throw new ControllerError(
     'no_site',
     reach === undefined
-      ? `No site named ${site} has been applied`
-      : `No version of ${site} concerns only hosts that you have access to`,
+      ? `no site named ${site} has been applied`
+      : `no version of ${site} concerns only hosts that you have access to`,
     {
       hint: known.length === 0 ? undefined : `applied sites: ${known.slice(0, 20).join(', ')}`,
     },

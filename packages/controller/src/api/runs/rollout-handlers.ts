@@ -13,15 +13,15 @@ export function rolloutHandlers({ database, audit }: Services, runs: Runs): Hand
   async function openApply(run: RunId): Promise<RunLog> {
     await existing(database, run);
     const log = await runs.logOf(run);
-    if (log.state.created?.mode !== 'apply') throw new ControllerError('not_applied', `Run ${run} is a plan`);
-    if (log.state.finished !== null) throw new ControllerError('not_running', `Run ${run} has already finished`);
+    if (log.state.created?.mode !== 'apply') throw new ControllerError('not_applied', `run ${run} is a plan`);
+    if (log.state.finished !== null) throw new ControllerError('not_running', `run ${run} has already finished`);
     return log;
   }
   return {
     'runs.pause': async ({ run }, { operator }) => {
       const log = await openApply(run);
       if (recipeIn(log.state) !== undefined) {
-        const message = `Run ${run} is a recipe, whose cluster may not be safe to leave between two steps`;
+        const message = `run ${run} is a recipe, whose cluster may not be safe to leave between two steps`;
         throw new ControllerError('not_pausable', message, { hint: `to stop it, run: controller runs cancel ${run}` });
       }
       await audit.record({ operator, verb: 'runs.pause', subject: run });
@@ -44,12 +44,12 @@ export function rolloutHandlers({ database, audit }: Services, runs: Runs): Hand
       const isPaused = log.state.pausedBy !== null;
       const uses = isPaused ? [] : [...usesAtGate(log.state)];
       if (!isPaused && uses.length === 0) {
-        throw new ControllerError('not_paused', `Run ${run} is neither paused nor waiting at a manual gate`, {
+        throw new ControllerError('not_paused', `run ${run} is neither paused nor waiting at a manual gate`, {
           hint: 'to see what it is waiting for, run: controller why INSTANCE',
         });
       }
       if (expects !== undefined && `${expects.toSorted()}` !== `${uses.toSorted()}`)
-        throw new ControllerError('moved', `Run ${run} is now waiting for something else. Review it again.`);
+        throw new ControllerError('moved', `run ${run} is now waiting for something else. Review it again.`);
       await audit.record({ operator, verb: 'runs.promote', subject: run });
       await log.append({ event: 'promoted', operator, uses });
       return { uses };

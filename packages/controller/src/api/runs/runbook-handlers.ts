@@ -36,7 +36,7 @@ export const runbookHandlers = (
     const isOpen = created?.mode === 'apply' && finished === null && cancelling === 0;
     const isNext = node?.after.every((id) => isOkOrChanged(instances.get(id)?.outcome));
     if (!isOpen || !isNext || node?.step?.does !== 'confirm' || node.phase !== 'waiting')
-      throw new ControllerError('not_paused', `Run ${run} is not waiting for a confirmation of ${titleOf(step)}`);
+      throw new ControllerError('not_paused', `run ${run} is not waiting for a confirmation of ${titleOf(step)}`);
     if (created?.operator !== operator && needsApproval?.(instances.values().flatMap(hostsOf)))
       throw new ControllerError('not_allowed', `${operator} needs approval, and may only confirm their own runs`);
     await log.appendAll(

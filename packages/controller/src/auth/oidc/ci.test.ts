@@ -64,7 +64,7 @@ test.each<[object, object]>([
     { pipeline_source: 'parent_pipeline' },
   ].map((change): [object, object] => [change, GITLAB]),
 ])('a token with %j is refused', async (change, claims) => {
-  await expect(identify({ ...claims, ...change })).rejects.toThrow('The CI token was refused');
+  await expect(identify({ ...claims, ...change })).rejects.toThrow('the CI token was refused');
 });
 
 test('a token with the wrong signature is refused', async () => {

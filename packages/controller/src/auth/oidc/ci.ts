@@ -69,7 +69,7 @@ export class CiRules {
         if (pullRequests && (grant.approve || grant.verbs || grant.runbooks))
           throw new ControllerError(
             'bad_integrations',
-            `The CI rule ${name} is for pull requests, which may only plan. Remove approve, verbs and runbooks from its grants.`,
+            `the CI rule ${name} is for pull requests, which may only plan. Remove approve, verbs and runbooks from its grants.`,
           );
       }
     }
@@ -98,7 +98,7 @@ export class CiRules {
       });
       return { name: operatorOf(rule), subject: String(claims.sub) };
     } catch (cause) {
-      throw new ControllerError('no_operator', `The CI token was refused: ${(cause as Error).message}`, {
+      throw new ControllerError('no_operator', `the CI token was refused: ${(cause as Error).message}`, {
         hint: `check "ci" in the controller's --integrations file`,
         cause,
       });

@@ -7,11 +7,11 @@ const SCOPE = /^[\x21\x23-\x5b\x5d-\x7e]+$/;
 export function parseScopes(text: string): readonly string[] {
   const scopes = text.trim().split(/[\s,]+/);
   if (scopes.every((scope) => SCOPE.test(scope))) return scopes;
-  throw new ControllerError('usage', `Invalid --oidc-scopes "${text}". Use a list such as profile,email,groups.`);
+  throw new ControllerError('usage', `invalid --oidc-scopes "${text}". Use a list such as profile,email,groups.`);
 }
 
 /** Parses `--oidc-unverified-email`. @throws ControllerError `usage` */
 export function allowsUnverifiedEmail(policy = 'refuse'): boolean {
   if (policy === 'allow' || policy === 'refuse') return policy === 'allow';
-  throw new ControllerError('usage', `Invalid --oidc-unverified-email "${policy}". Use allow or refuse.`);
+  throw new ControllerError('usage', `invalid --oidc-unverified-email "${policy}". Use allow or refuse.`);
 }

@@ -49,7 +49,7 @@ function nameIn(claims: Claims, { issuer, nameClaim, allowUnverifiedEmail }: Cla
     });
   }
   if (name.length > MAX_NAME_LENGTH) {
-    throw new ControllerError('no_name', `The claim "${nameClaim}" exceeds ${MAX_NAME_LENGTH} characters`, { hint });
+    throw new ControllerError('no_name', `the claim "${nameClaim}" exceeds ${MAX_NAME_LENGTH} characters`, { hint });
   }
   if (nameClaim === 'email' && isEmailVerified(claims) === false && allowUnverifiedEmail !== true) {
     throw new ControllerError('no_name', `${host} has not verified the email address ${name}`, {

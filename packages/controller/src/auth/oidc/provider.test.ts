@@ -127,6 +127,6 @@ describe('claims', () => {
 });
 
 test('rejects invalid option values', () => {
-  expect(() => parseScopes('')).toThrow('Invalid --oidc-scopes');
-  expect(() => allowsUnverifiedEmail('yes')).toThrow('Invalid --oidc-unverified-email');
+  expect(() => parseScopes('')).toThrow('invalid --oidc-scopes');
+  expect(() => allowsUnverifiedEmail('yes')).toThrow('invalid --oidc-unverified-email');
 });

@@ -123,7 +123,7 @@ export class Provider {
       this.#configurations.get(method) ??
       this.#discover(method).catch((error: unknown) => {
         this.#configurations.delete(method);
-        throw signInFailed(`Cannot load the OpenID configuration of ${this.title}: ${reasonOf(error)}`, error);
+        throw signInFailed(`cannot load the OpenID configuration of ${this.title}: ${reasonOf(error)}`, error);
       });
     this.#configurations.set(method, configuration);
     return configuration;

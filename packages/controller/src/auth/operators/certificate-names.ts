@@ -24,7 +24,7 @@ function parseRange(pattern: string): BlockList {
   try {
     range.addSubnet(address, Number(bits), familyOf(address));
   } catch (cause) {
-    throw new ControllerError('malformed', `Invalid address range "${pattern}". Use, for example, 10.1.0.0/16.`, {
+    throw new ControllerError('malformed', `invalid address range "${pattern}". Use, for example, 10.1.0.0/16.`, {
       cause,
     });
   }

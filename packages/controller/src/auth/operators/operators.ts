@@ -159,7 +159,7 @@ export class Operators {
 }
 
 const noToken = (name: string): ControllerError =>
-  new ControllerError('not_found', `There is no valid token named ${name}.`, {
+  new ControllerError('not_found', `there is no valid token named ${name}.`, {
     hint: 'list tokens with: controller tokens list',
   });
 

@@ -10,7 +10,7 @@ export async function refuseManagedSecret(
   change: 'set' | 'remove',
 ): Promise<void> {
   if (change === 'set' && externalSecrets?.has(name))
-    throw new ControllerError('bad_secret', `The secret ${name} comes from an external store. Change it there.`);
+    throw new ControllerError('bad_secret', `the secret ${name} comes from an external store. Change it there.`);
   const rotation = await rotations.get(database, rotatedSecretOf(name));
   if (
     rotation === undefined ||
@@ -18,7 +18,7 @@ export async function refuseManagedSecret(
     (rotation.phase === 'prepare' && rotation.error !== undefined)
   )
     return;
-  throw new ControllerError('rotating', `The secret ${rotation.name} is being rotated.`, {
+  throw new ControllerError('rotating', `the secret ${rotation.name} is being rotated.`, {
     hint: `finish that first: controller secrets rotate ${rotation.name}`,
   });
 }

@@ -44,7 +44,7 @@ export function checkKeys(keys: KeyFiles, source: string): void {
  */
 export function writeLocalKeys(data: string, shared: KeyFiles): void {
   const local = readLocalKeys(data);
-  checkKeys(shared, 'The table key_file');
+  checkKeys(shared, 'the table key_file');
   if (local.has(CA_KEY) && local.get(CA_KEY) !== shared.get(CA_KEY)) {
     throw new ControllerError('wrong_database', `${data} belongs to another installation than this database`, {
       hint: 'Check the database URL, or choose a directory with --data that contains only secrets.key.',

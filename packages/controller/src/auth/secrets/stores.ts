@@ -23,7 +23,7 @@ export function externalSecrets(
         const reason = secrets.hide((cause as Error).message);
         throw new ControllerError(
           'secret_store',
-          `Cannot read the secret ${name} from its ${store.type} store: ${reason}`,
+          `cannot read the secret ${name} from its ${store.type} store: ${reason}`,
           {
             hint: `check the store with the prefix "${store.prefix}" in the controller's --integrations file`,
           },

@@ -34,7 +34,7 @@ export async function checkSnapshot(
   if (problems.length === 0) return;
   const listed = problems.slice(0, MAX_LISTED).join('; ');
   const more = problems.length > MAX_LISTED ? `; and ${problems.length - MAX_LISTED} more` : '';
-  throw new ControllerError('incomplete', `The backup would be incomplete: ${listed}${more}`, {
+  throw new ControllerError('incomplete', `the backup would be incomplete: ${listed}${more}`, {
     hint:
       'Recover missing or wrong files from an earlier backup, or add missing artifacts again. ' +
       'Move unknown files out of the data directory. ' +

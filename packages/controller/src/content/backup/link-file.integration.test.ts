@@ -20,7 +20,7 @@ const contents = () =>
   Object.fromEntries(readdirSync(directory).map((name) => [name, readFileSync(join(directory, name), 'utf8')]));
 
 test('names a source that cannot be linked', async () => {
-  await expect(linkFile(directory, `${target}-2`)).rejects.toThrow(`Cannot back up ${directory}`);
+  await expect(linkFile(directory, `${target}-2`)).rejects.toThrow(`cannot back up ${directory}`);
 });
 
 test('the target is kept if the source has been deleted', async () => {

@@ -12,7 +12,7 @@ export async function linkFile(source: string, target: string): Promise<void> {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'EEXIST') return;
     if (code !== 'EXDEV' && code !== 'EPERM') throw error;
-    throw new ControllerError('incomplete', `Cannot back up ${source}: creating a hard link failed with ${code}`, {
+    throw new ControllerError('incomplete', `cannot back up ${source}: creating a hard link failed with ${code}`, {
       hint: "Keep only regular files owned by the controller's user in blobs/.",
       cause: error,
     });

@@ -26,7 +26,7 @@ export async function migrateToPostgres(data: string, url: string): Promise<Copi
   const mayRepeat =
     existsSync(former) && existsSync(join(data, POSITION_FILE)) && new HighWaterMark(data).position.timeline === 0;
   if (!existsSync(store) && !mayRepeat) {
-    throw new ControllerError('no_controller', `There is no SQLite store in ${data}`, {
+    throw new ControllerError('no_controller', `there is no SQLite store in ${data}`, {
       hint: "Run this on the controller's machine, and specify its data directory with --data.",
     });
   }

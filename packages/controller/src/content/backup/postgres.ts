@@ -22,7 +22,7 @@ export interface Copied {
 }
 
 const notEmpty = (): ControllerError =>
-  new ControllerError('not_empty', 'The database already contains a Rolecall installation', {
+  new ControllerError('not_empty', 'the database already contains a Rolecall installation', {
     hint: 'Create an empty database. If you have just copied this data there, that copy is complete.',
   });
 

@@ -91,7 +91,7 @@ async function copyPostgres(
   await exportDirectory(snapshot, data, folder, excluded.hashes);
   const damage = await findDamageInWorker(join(folder, 'store.db'));
   if (damage === undefined) return excluded;
-  throw new ControllerError('damaged_store', `The database is damaged: ${damage}`, {
+  throw new ControllerError('damaged_store', `the database is damaged: ${damage}`, {
     hint: 'Restore a backup into an empty database.',
   });
 }

@@ -92,7 +92,7 @@ export class Blobs implements BlobGrants {
   /** Returns a blob's size in bytes. */
   async sizeOf(hash: Sha256): Promise<number> {
     const size = await this.#findSize(hash);
-    if (size === undefined) throw new ControllerError('not_found', `Blob ${hash} is missing`);
+    if (size === undefined) throw new ControllerError('not_found', `blob ${hash} is missing`);
     return size;
   }
 

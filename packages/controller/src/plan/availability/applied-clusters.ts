@@ -154,6 +154,6 @@ export class AppliedClusters {
 }
 
 const notEvaluated = ({ site, use }: ClusterName, why: string): ControllerError =>
-  new ControllerError('not_known', `Cannot tell how to drain and check ${use} of site ${site}: ${why}`, {
+  new ControllerError('not_known', `cannot tell how to drain and check ${use} of site ${site}: ${why}`, {
     hint: `apply site ${site} first, or accept an outage with --allow-downtime`,
   });

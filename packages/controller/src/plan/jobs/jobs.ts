@@ -107,7 +107,7 @@ export async function prepareJobs(
 
 const notAllMembers = (use: UseName, { job }: JobDocument, excluded: readonly HostName[]): Fault => ({
   code: 'not_together',
-  message: `Job ${use}.${job} needs all members, but --limit excludes ${listReasons(excluded)}`,
+  message: `job ${use}.${job} needs all members, but --limit excludes ${listReasons(excluded)}`,
   hint: `apply it without --limit (--tags ${use} selects only this cluster)`,
 });
 

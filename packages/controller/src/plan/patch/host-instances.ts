@@ -88,6 +88,6 @@ const notEvaluated = (
   why = 'it is not in the applied version of the site',
 ): Fault => ({
   code: 'not_known',
-  message: `Cannot tell how to drain and check ${instance}: ${why}`,
+  message: `cannot tell how to drain and check ${instance}: ${why}`,
   hint: `apply site ${site}, then patch again`,
 });

@@ -13,7 +13,7 @@ const patchHolds = z
 export function patchHoldsOf({ one: { context, host, instance } }: Carried): z.output<typeof patchHolds> {
   const parsed = patchHolds.safeParse(context?.decided.patchHolds);
   if (parsed.success) return parsed.data.filter((hold) => hold.host === host);
-  throw new ControllerError('bad_site', `The role of ${instance} returned invalid patchHolds from decide.`, {
+  throw new ControllerError('bad_site', `the role of ${instance} returned invalid patchHolds from decide.`, {
     hint: 'Return a list of { host, packages, reason }.',
   });
 }

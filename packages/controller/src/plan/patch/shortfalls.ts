@@ -31,7 +31,7 @@ export const staleLists = (plans: readonly Planned[], mode: RunMode): Shortfall 
   hosts: plans.filter((planned) => warns(planned, NOT_REFRESHED)).map(hostOf),
   faultOn: (hosts) => ({
     code: mode === 'plan' ? 'stale_lists' : 'package_lists',
-    message: `Updates may be missing on ${hosts}, because the package lists could not be fetched`,
+    message: `updates may be missing on ${hosts}, because the package lists could not be fetched`,
     hint: 'fix the cause and patch again, or use --no-refresh to accept the old lists',
   }),
 });
@@ -46,7 +46,7 @@ export const unfinishedPackages = (plans: readonly Planned[]): Shortfall => ({
   hosts: plans.filter(leavesUnfinished).map(hostOf),
   faultOn: (hosts) => ({
     code: 'package_unfinished',
-    message: `Some packages are only half installed on ${hosts}`,
+    message: `some packages are only half installed on ${hosts}`,
     hint: 'run "dpkg --audit" on the host, repair the packages that it lists, and patch again',
   }),
 });

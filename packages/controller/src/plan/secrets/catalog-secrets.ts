@@ -10,7 +10,7 @@ export async function secretsOfCatalog(
 ): Promise<Catalog['secrets']> {
   const bytes = await blobs.get(catalog);
   if (bytes === undefined)
-    throw new ControllerError('no_catalog', `The catalog ${catalog} is missing. Apply its site again`);
+    throw new ControllerError('no_catalog', `the catalog ${catalog} is missing. Apply its site again`);
   return (JSON.parse(Buffer.from(bytes).toString()) as Catalog).secrets;
 }
 

@@ -26,7 +26,7 @@ export async function refreshSecrets(
   if (orphan !== undefined)
     throw new ControllerError(
       'secret_store',
-      `The secret ${orphan} comes from an external store that is not configured on this controller`,
+      `the secret ${orphan} comes from an external store that is not configured on this controller`,
       {
         hint: `add the store to the --integrations file, or stop using it with: controller secrets set ${orphan}`,
       },

@@ -41,7 +41,7 @@ export async function rotationParams(
     if (rotation.servers[`${site}/${use.use}`] !== hashOfParams(use)) {
       throw new ControllerError(
         'rotating',
-        `The parameters of ${use.use} cannot change while ${name} is being rotated`,
+        `the parameters of ${use.use} cannot change while ${name} is being rotated`,
         {
           at: use.source,
           hint: `finish that first: controller secrets rotate ${name}`,

@@ -34,7 +34,7 @@ export async function createDriftCheck(
 ): Promise<DriftCheck> {
   const { database } = services;
   const all = (await checkedSites(database)).includes(site) ? await targetsOf(database, site) : [];
-  if (all.length === 0) throw new ControllerError('no_site', `The site ${site} is not applied on any host`);
+  if (all.length === 0) throw new ControllerError('no_site', `the site ${site} is not applied on any host`);
   const targets = all.filter(({ host }) => reach?.has(host) ?? true);
   if (targets.length === 0)
     throw new ControllerError('not_allowed', `${operator} has no access to the hosts of ${site}`);

@@ -96,7 +96,7 @@ export class LiveDrift {
       this.#waiting.delete(host);
       this.#checking.add(host);
       void this.#checkHost(host, report)
-        .catch((error: unknown) => this.#logFailure(error, host, 'The drift check failed'))
+        .catch((error: unknown) => this.#logFailure(error, host, 'the drift check failed'))
         .finally(() => {
           this.#checking.delete(host);
           this.#startChecks();

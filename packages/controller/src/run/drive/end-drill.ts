@@ -45,7 +45,7 @@ export const whyNothingTested = (request: RecipeRequest | undefined): Fault | nu
   request !== undefined && isCleanupOnly(request)
     ? {
         code: 'not_checked',
-        message: 'This run only cleaned up after an earlier drill, and tested no backup',
+        message: 'this run only cleaned up after an earlier drill, and tested no backup',
         hint: 'run the drill again',
       }
     : null;

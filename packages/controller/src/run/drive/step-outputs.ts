@@ -16,7 +16,7 @@ export function withStepOutputs(run: RunState, work: Work): Work {
   const filled = fillStepOutputs(JSON.stringify(work), (step, isFreeText) => {
     const node = run.instances.get(jobId(recipe.use, `runbook-${step}` as JobName));
     const invalid = (reason: string) =>
-      new ControllerError('bad_output', `Cannot use the output of the step ${step}: ${reason}`);
+      new ControllerError('bad_output', `cannot use the output of the step ${step}: ${reason}`);
     if (!isOkOrChanged(node?.outcome)) throw invalid('it did not succeed');
     const output = node.output ?? '';
     if (output.trim() === '') throw invalid('it printed nothing');

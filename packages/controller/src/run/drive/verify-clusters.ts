@@ -61,7 +61,7 @@ export async function verifyClusters(verification: Verification): Promise<Fault 
   if (reasons.length === 0) return undefined;
   return {
     code: 'cluster_unhealthy',
-    message: `Cluster health check failed on ${listReasons(reasons)}`,
+    message: `cluster health check failed on ${listReasons(reasons)}`,
     hint: 'the configuration was applied; repair or replace the unhealthy members, then apply again',
   };
 }

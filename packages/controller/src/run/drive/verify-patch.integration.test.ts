@@ -7,7 +7,7 @@ const bed = bedForEach();
 const PATCH = { is: 'patch', only: 'all', reboot: 'never', atOnce: 4, maxFailed: 1, ticket: null } as const;
 
 test.each([
-  [NOT_INSTALLED, { outcome: 'failed', fault: { message: 'Some packages are only half installed on b' } }],
+  [NOT_INSTALLED, { outcome: 'failed', fault: { message: 'some packages are only half installed on b' } }],
   [NOT_CONFIGURED, { outcome: 'changed', fault: null }],
 ])('stores the outcome of an upgrade whose plan warns "%s"', async (sentence, expected) => {
   const { controller } = bed;

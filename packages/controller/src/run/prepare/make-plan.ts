@@ -37,7 +37,7 @@ export interface PlanMade {
 export async function makePlan(planning: PlanDeps, input: Input<'runs.start'>, reach?: Reach): Promise<PlanMade> {
   const { database } = planning.services;
   if ((input.rollout ?? input.overrideWindow) !== undefined && !['converge', 'patch'].includes(input.intent.is)) {
-    throw new ControllerError('bad_rollout', 'Rollout options are only supported when applying a site or patching');
+    throw new ControllerError('bad_rollout', 'rollout options are only supported when applying a site or patching');
   }
   if (input.intent.is === 'recipe') {
     const site = await planning.evaluatorOf(input.bundle).ask({ call: 'site' });

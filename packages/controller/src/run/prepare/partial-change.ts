@@ -28,7 +28,7 @@ export async function partialChangeError(planning: PlanDeps, plan: RunState): Pr
     if (behind.length === 0) continue;
     return {
       code: 'not_together',
-      message: `All members of ${use} must get this change together, but --limit excludes ${listReasons(behind)}`,
+      message: `all members of ${use} must get this change together, but --limit excludes ${listReasons(behind)}`,
       hint: `apply it without --limit (--tags ${use} selects only this cluster), or accept a split cluster with --allow-downtime`,
     };
   }

@@ -144,7 +144,7 @@ class InterruptionPlanner {
     if (node.job !== null) {
       this.#reportJob(node, member, effect, survey.is === 'running' ? survey.down : []);
     } else if (survey.is === 'unknown') {
-      this.#refuse(node, { ...survey.fault, message: `${effect}. ${survey.fault.message}` });
+      this.#refuse(node, { ...survey.fault, message: `${effect}; ${survey.fault.message}` });
     } else if (survey.is !== 'running') {
       if (stop.of !== 'package' && this.#prepared.uses?.get(use)?.decision?.founding !== true)
         this.#note(

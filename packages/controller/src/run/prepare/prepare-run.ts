@@ -46,6 +46,6 @@ export function prepareRun(
       return preparePatch(deps, { patch, limit, ...options });
     }
     case 'check':
-      throw new ControllerError('malformed', 'A drift check is started with drift.check or sites.check');
+      throw new ControllerError('malformed', 'a drift check is started with drift.check or sites.check');
   }
 }

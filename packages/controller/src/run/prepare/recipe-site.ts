@@ -43,7 +43,7 @@ export async function appliedSiteForRecipe(
     const message = `${request.use} was last applied by ${version.operator}, whose code may not run on ${listReasons(outside)}`;
     refusal ??= new ControllerError('out_of_scope', message, { hint });
   }
-  throw refusal ?? new ControllerError('no_site', `The applied version of ${request.use} is not known`, { hint });
+  throw refusal ?? new ControllerError('no_site', `the applied version of ${request.use} is not known`, { hint });
 }
 
 function appliedVersions(database: Database, members: readonly AppliedState[]): Promise<readonly SourceApply[]> {

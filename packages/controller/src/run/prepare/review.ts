@@ -93,7 +93,7 @@ export async function settleReview(store: Store, plan: RunState, site: SiteDocum
   if (created.git?.dirty !== false)
     return {
       code: 'not_reviewed',
-      message: 'A review needs a git checkout without uncommitted or untracked files',
+      message: 'a review needs a git checkout without uncommitted or untracked files',
       hint: 'see git status',
     };
   const { database } = store;
@@ -112,7 +112,7 @@ export async function settleReview(store: Store, plan: RunState, site: SiteDocum
   const review = await reviews.get(database, name);
   if (review === undefined)
     return notReviewed(
-      `No plan with these options was reviewed for the files of commit ${created.git.commit.slice(0, 12)}`,
+      `no plan with these options was reviewed for the files of commit ${created.git.commit.slice(0, 12)}`,
     );
   const changed = Object.keys(review.secrets).find((secret) => review.secrets[secret] !== secrets[secret]);
   const difference =
@@ -120,7 +120,7 @@ export async function settleReview(store: Store, plan: RunState, site: SiteDocum
     (changed && `the secret ${changed} has changed`);
   return difference === undefined
     ? undefined
-    : notReviewed(`The plan differs from the reviewed plan ${review.plan}: ${difference}`);
+    : notReviewed(`the plan differs from the reviewed plan ${review.plan}: ${difference}`);
 }
 
 /** Names the plan that this one has matched, because a later submission replaces the plan that people read. */

@@ -52,14 +52,14 @@ export async function planFor(
 }
 
 const unknownPlan = (plan: RunId): ControllerError =>
-  new ControllerError('no_plan', `Plan ${plan} is not in this controller's history. It may have been pruned.`, {
+  new ControllerError('no_plan', `plan ${plan} is not in this controller's history. It may have been pruned.`, {
     hint: 'plan again',
   });
 
 /** @throws ControllerError `no_plan` */
 export function refuseDriftCheck({ run, intent }: RunEventOf<'created'>): void {
   if (intent.is !== 'check') return;
-  throw new ControllerError('no_plan', `Run ${run} is a drift check, and cannot be applied`, {
+  throw new ControllerError('no_plan', `run ${run} is a drift check, and cannot be applied`, {
     hint: 'to correct the drift, apply the site',
   });
 }

@@ -72,5 +72,5 @@ test.each<[RolloutOptions, Fleet, string]>([
 });
 
 test('refuses to promise a rollback', async () => {
-  await expect(run({ onFailure: 'rollback' })).rejects.toThrow('An ad hoc command cannot be rolled back');
+  await expect(run({ onFailure: 'rollback' })).rejects.toThrow('an ad hoc command cannot be rolled back');
 });

@@ -34,7 +34,7 @@ export async function commandInBatches(
   const { canary = 0, batch = [], by, onFailure, manualGate } = rollout.options;
   if (onFailure === 'rollback' || manualGate === true) {
     const what = manualGate ? 'has no run to promote' : 'cannot be rolled back';
-    throw new ControllerError('bad_rollout', `An ad hoc command ${what}`);
+    throw new ControllerError('bad_rollout', `an ad hoc command ${what}`);
   }
   const zones = await zonesOf(rollout.services.database, hosts, by);
   const candidatesOf = (isLinked: boolean) =>

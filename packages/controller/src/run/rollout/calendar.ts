@@ -33,7 +33,7 @@ export function refuseAmbiguousZone(timeZone: string, stored: string | undefined
   if (meaning === undefined || timeZone === stored || !AMBIGUOUS.test(timeZone)) return;
   throw new ControllerError(
     'malformed',
-    `The time zone "${timeZone}" is ambiguous, and would mean ${meaning}. Use a name such as Europe/London or UTC.`,
+    `the time zone "${timeZone}" is ambiguous, and would mean ${meaning}. Use a name such as Europe/London or UTC.`,
   );
 }
 

@@ -86,7 +86,7 @@ export function hostsToRollBack(run: RunState): readonly HostName[] {
 function stopMessage({ rollout: { use, maxFailed }, failed }: Progress): string {
   const what = failed.every(({ result }) => result === 'unknown') ? 'could not be judged' : 'failed';
   const limit = failed.length >= maxFailed ? `maxFailed: ${maxFailed}` : 'canary';
-  return `Rollout stopped: ${use} ${what} on ${foldNames(failed.map(({ host }) => host))} (${limit})`;
+  return `rollout stopped: ${use} ${what} on ${foldNames(failed.map(({ host }) => host))} (${limit})`;
 }
 
 /** Whether the use has written to a host, and has not come up on all of those that it could reach. */

@@ -35,7 +35,7 @@ export function rolloutFindings(
     [...(rollout?.windows ?? []), ...(rollout?.freezes ?? [])]
       .filter(({ timeZone }) => !isTimeZone(timeZone))
       .map(({ name, timeZone }) => ({
-        message: `Unknown time zone "${timeZone}" in the rollout period "${name}". Use a name such as Europe/Berlin or UTC.`,
+        message: `unknown time zone "${timeZone}" in the rollout period "${name}". Use a name such as Europe/Berlin or UTC.`,
         at: source,
       })),
   );
@@ -53,9 +53,9 @@ function problemWith(
   { labelsOf, isKnown }: LabelSource,
 ): string | undefined {
   if (prometheus !== undefined && soakMs === undefined) {
-    return `The rollout of ${use} has a Prometheus query, but no \`soak\` in which to run it.`;
+    return `the rollout of ${use} has a Prometheus query, but no \`soak\` in which to run it.`;
   }
   if (by === undefined || hosts.length < 2) return undefined;
   const unlabelled = hosts.find((host) => isKnown(host) && !Object.hasOwn(labelsOf(host), by));
-  return unlabelled && `The rollout of ${use} goes by the label "${by}", which ${unlabelled} does not have.`;
+  return unlabelled && `the rollout of ${use} goes by the label "${by}", which ${unlabelled} does not have.`;
 }

@@ -43,7 +43,7 @@ export function unhealthyFault(host: HostName, evidence: readonly Evidence[]): F
 
 export const unknownFault = (host: HostName, reasons: readonly string[], changed: boolean): Fault => ({
   code: 'health_unknown',
-  message: `The health of ${host} is unknown${changed ? '' : ', so it was not changed'}: ${reasons.join('; ')}`.slice(
+  message: `the health of ${host} is unknown${changed ? '' : ', so it was not changed'}: ${reasons.join('; ')}`.slice(
     0,
     MAX_MESSAGE,
   ),

@@ -20,6 +20,6 @@ export async function zonesOf(
   if (missing.length === 0) return zones;
   throw new ControllerError(
     'bad_rollout',
-    `Cannot roll out by the label "${by}": it is missing on ${foldNames(missing)}`,
+    `cannot roll out by the label "${by}": it is missing on ${foldNames(missing)}`,
   );
 }

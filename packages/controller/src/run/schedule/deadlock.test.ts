@@ -20,7 +20,7 @@ test('instances that wait for each other fail with the cycle, and unrelated work
   );
   expect(ended('a@h1')).toMatchObject({
     outcome: 'failed',
-    fault: { code: 'deadlock', message: 'Deadlock: a@h1 waits for b@h2, which waits for a@h1' },
+    fault: { code: 'deadlock', message: 'deadlock: a@h1 waits for b@h2, which waits for a@h1' },
   });
   expect(['b@h2', 'user@h0', 'other@h3'].map((id) => ended(id)?.outcome)).toEqual(['failed', 'skipped', 'changed']);
   expect(outcomeOf(run)).toBe('failed');
@@ -28,12 +28,12 @@ test('instances that wait for each other fail with the cycle, and unrelated work
 
 test('a member that waits for a job which is not in the run waits for itself, and fails', () => {
   const { ended } = finish(node('db@h1', after('db.schema@-')));
-  expect(ended('db@h1')?.fault?.message).toBe('Deadlock: db@h1 waits for itself');
+  expect(ended('db@h1')?.fault?.message).toBe('deadlock: db@h1 waits for itself');
 });
 
 test('a cycle through the rollout order is found', () => {
   const { ended } = finish(node('db@h1', after('db@h2')), node('db@h2', { position: 1 }));
-  expect(ended('db@h2')?.fault?.message).toBe('Deadlock: db@h1 waits for db@h2, which waits for db@h1');
+  expect(ended('db@h2')?.fault?.message).toBe('deadlock: db@h1 waits for db@h2, which waits for db@h1');
 });
 
 test('waiting for an offline member is not a deadlock', () => {

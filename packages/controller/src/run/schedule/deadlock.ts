@@ -29,7 +29,7 @@ export function findDeadlock(index: RoundIndex): Deadlock | undefined {
   if (open.length === 0 || open.some(({ phase }) => phase !== 'waiting' && phase !== 'asking')) return undefined;
   const waits: Waits = new Map(open.map((state) => [state.instance, obstructionsOf(index.placed(state), index)]));
   const cycle = findCycle(waits);
-  if (cycle !== undefined) return deadlock(index, cycle, `Deadlock: ${describeCycle(cycle)}`);
+  if (cycle !== undefined) return deadlock(index, cycle, `deadlock: ${describeCycle(cycle)}`);
   if ([...waits.values()].flat().some(({ external }) => external)) return undefined;
   const stuck = [...waits].find(([, held]) => blockersIn(waits, held).length === 0);
   if (stuck === undefined) return undefined;

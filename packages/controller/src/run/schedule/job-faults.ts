@@ -3,7 +3,7 @@ import type { InstanceState } from '../state/instance-state.ts';
 
 /** Returns the error for a health check or done-probe that timed out. */
 export function notProven({ instance, job }: InstanceState, why: string | undefined): Fault {
-  if (job === null) return { code: 'not_up', message: `Health check failed on ${instance}: ${why}` };
+  if (job === null) return { code: 'not_up', message: `health check failed on ${instance}: ${why}` };
   return { code: 'not_done', message: `${job.use}.${job.name} ran, but its \`done\` probe still fails: ${why}` };
 }
 

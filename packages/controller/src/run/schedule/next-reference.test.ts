@@ -106,7 +106,7 @@ function slowStart(run: RunState, node: InstanceState, all: InstanceList): Move 
       .slice(0, 3)
       .map(({ instance, outcome }) => `${instance} ${outcome === 'failed' ? 'failed' : 'is offline'}`);
     const more = lost.length > 3 ? ` and ${lost.length - 3} more` : '';
-    const message = `Rollout of ${useOf(node)} stopped: ${named.join(', ')}${more} (maxUnavailable: ${max})`;
+    const message = `rollout of ${useOf(node)} stopped: ${named.join(', ')}${more} (maxUnavailable: ${max})`;
     const failed = lost.filter(({ outcome }) => outcome === 'failed');
     return end(node, 'skipped', {
       code: 'too_many_down',

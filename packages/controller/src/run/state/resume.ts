@@ -70,7 +70,7 @@ export function inheritedParameters(
   if (missing.length > 0 && request.bundle !== bundle) {
     throw new ControllerError(
       'not_resumable',
-      `Run ${run} used parameters that are now missing: ${missing.join(', ')}`,
+      `run ${run} used parameters that are now missing: ${missing.join(', ')}`,
       {
         hint: 'pass them again with --set or --env',
       },

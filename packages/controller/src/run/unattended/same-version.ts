@@ -11,7 +11,7 @@ import type { RunState } from '../state/state.ts';
 type Created = RunEventOf<'created'>;
 
 export const superseded = (site: string): ControllerError =>
-  new ControllerError('superseded', `The site ${site} was deployed or rolled back while this work was being planned`);
+  new ControllerError('superseded', `the site ${site} was deployed or rolled back while this work was being planned`);
 
 const mixed = (site: string, reason: string): ControllerError =>
   new ControllerError('mixed_versions', `${reason}. Apply the site ${site} by hand first, or roll it back`);
@@ -32,7 +32,7 @@ export async function refuseVersionChange(database: Database, plan: RunState, cr
   const current = new Map((await instanceVersions(database, site)).map((row) => [row.instance, row]));
   for (const run of new Set(writes.map((write) => write.run)))
     if (!isSame((await findDeployment(database, run))?.version))
-      throw mixed(site, `Run ${run} applied only part of another version`);
+      throw mixed(site, `run ${run} applied only part of another version`);
   for (const { instance, job, gone, planned } of plan.instances.values()) {
     const row = current.get(instance);
     // A repair's bundle may list other enrolled hosts than that of another role on its host.
@@ -40,7 +40,7 @@ export async function refuseVersionChange(database: Database, plan: RunState, cr
       throw mixed(site, `${instance} does not have the version of ${site} from run ${repeats}`);
     const differences = planned?.changes.flatMap((change) => change.differences) ?? [];
     if (job?.key != null && differences.length > 0)
-      throw mixed(site, `The job ${job.use}.${job.name} last ran with another key or name, and would run again`);
+      throw mixed(site, `the job ${job.use}.${job.name} last ran with another key or name, and would run again`);
   }
   if (cause !== 'rotation') await refuseAgainstRollback(database, plan, site);
 }

@@ -23,7 +23,7 @@ export function chooseSuccessor(rows: readonly ControllerRow[], leader: string, 
     .sort((a, b) => b.version.localeCompare(a.version, 'en', { numeric: true }));
   if (chosen !== undefined) return chosen;
   const why = to === undefined ? 'no standby is ready' : describeRefusal(to, named[0] && memberOf(named[0], leader));
-  throw new ControllerError('no_standby', `Cannot hand over: ${why}`, {
+  throw new ControllerError('no_standby', `cannot hand over: ${why}`, {
     hint: 'List the controllers with: controller cluster status',
   });
 }

@@ -62,6 +62,6 @@ async function generateKeys(directory: string): Promise<KeyFiles> {
 }
 
 const emptyDatabase = (data: string): ControllerError =>
-  new ControllerError('wrong_database', `The database is empty, but ${data} belongs to an existing installation`, {
+  new ControllerError('wrong_database', `the database is empty, but ${data} belongs to an existing installation`, {
     hint: 'Check the database URL, repeat an interrupted migration, or restore a backup. To start a new installation, choose an empty directory with --data.',
   });

@@ -152,7 +152,7 @@ test('refuses a provider with an untrusted certificate', async () => {
   try {
     const { headers } = await other.ask('GET', '/sign-in/begin');
     expect(headers.location).toBe('/');
-    expect(decodeURIComponent(String(headers['set-cookie']))).toContain('Cannot load the OpenID configuration');
+    expect(decodeURIComponent(String(headers['set-cookie']))).toContain('cannot load the OpenID configuration');
   } finally {
     await other.close();
   }

@@ -125,5 +125,5 @@ test('groups per-host variants of a resource and can list them separately', asyn
 });
 
 test('rejects a filter that cannot be evaluated for a host', async () => {
-  await expect(list({ where: 'undecided' })).rejects.toThrow('Cannot tell whether "undecided" matches c');
+  await expect(list({ where: 'undecided' })).rejects.toThrow('cannot tell whether "undecided" matches c');
 });

@@ -173,7 +173,7 @@ async function readBase(reader: Reader, hash: string): Promise<Uint8Array> {
 
 function verified(row: Omit<Delta, 'base'> | undefined): Uint8Array {
   if (row !== undefined && crc32(row.content) === row.checksum) return row.content;
-  throw new ControllerError('damaged_store', "The controller's store is damaged: a catalog or bundle is corrupt", {
+  throw new ControllerError('damaged_store', "the controller's store is damaged: a catalog or bundle is corrupt", {
     hint: 'Run: controller doctor',
   });
 }

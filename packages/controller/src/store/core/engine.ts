@@ -27,7 +27,7 @@ export interface Engine {
 }
 
 export const storeClosed = (): ControllerError =>
-  new ControllerError('store_closed', 'The controller has stopped, or is no longer the leader', { hint: 'Try again.' });
+  new ControllerError('store_closed', 'the controller has stopped, or is no longer the leader', { hint: 'Try again.' });
 
 export const isStoreClosed = (error: unknown): boolean =>
   error instanceof ControllerError && error.code === 'store_closed';

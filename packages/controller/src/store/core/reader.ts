@@ -66,7 +66,7 @@ class ExecuteDriver extends DummyDriver {
         return { rows: rows as never[], numAffectedRows: BigInt(changes) };
       },
       streamQuery() {
-        throw new Error('The store does not support streaming. Read the rows in pages.');
+        throw new Error('the store does not support streaming. Read the rows in pages.');
       },
     };
   }
@@ -76,6 +76,6 @@ class ExecuteDriver extends DummyDriver {
   }
 
   override async beginTransaction(): Promise<void> {
-    throw new Error('Use commit() instead of a Kysely transaction.');
+    throw new Error('use commit() instead of a Kysely transaction.');
   }
 }

@@ -13,7 +13,7 @@ export async function findDamageInWorker(file: string): Promise<string | undefin
 }
 
 export const damagedStore = (data: string, damage: string): ControllerError =>
-  new ControllerError('damaged_store', `The store ${join(data, 'store.db')} is damaged: ${damage}`, {
+  new ControllerError('damaged_store', `the store ${join(data, 'store.db')} is damaged: ${damage}`, {
     hint: restoreHint(data),
   });
 

@@ -47,7 +47,7 @@ export function findDamage(file: string): string | undefined {
   } catch (error) {
     if (isDamageError(error)) return (error as Error).message;
     if ((error as { errcode?: number }).errcode !== DISK_FULL_CODE) throw error;
-    throw new ControllerError('disk_full', `Cannot open ${file}: its disk is full`, {
+    throw new ControllerError('disk_full', `cannot open ${file}: its disk is full`, {
       hint: 'Free some space on that disk, and try again.',
       cause: error,
     });

@@ -155,7 +155,7 @@ export const recordHostConnection = defineBulkWrite(
     const connections = await Promise.all(
       calls.map(async ([host, agent, boot]) => {
         const [old] = await hostRows(transaction, host);
-        if (old === undefined) throw new Error(`Cannot record a connection of the unknown host ${host}`);
+        if (old === undefined) throw new Error(`cannot record a connection of the unknown host ${host}`);
         const became = (old.boot ?? boot) === boot ? 'linked' : 'restarted';
         return { row: { ...old, last_seen: at, agent, boot }, event: { host, at, became } } as const;
       }),

@@ -48,7 +48,7 @@ export async function* readChunks(reader: Reader, hash: Sha256): AsyncGenerator<
     yield row.content;
   }
   if (actual.digest('hex') === hash) return;
-  throw new ControllerError('damaged', `Blob ${hash} is damaged: its content does not match its checksum`, {
+  throw new ControllerError('damaged', `blob ${hash} is damaged: its content does not match its checksum`, {
     hint: 'If it is an artifact, delete it and add it again. Otherwise, restore a backup.',
   });
 }

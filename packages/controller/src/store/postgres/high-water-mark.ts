@@ -45,7 +45,7 @@ export class HighWaterMark {
    */
   refuseSuperseded({ timeline }: Position): void {
     if (timeline >= this.#position.timeline || existsSync(this.#consentFile)) return;
-    throw new ControllerError('wrong_database', 'This database is out of date: a restored one has replaced it', {
+    throw new ControllerError('wrong_database', 'this database is out of date: a restored one has replaced it', {
       hint: `Check the database URL. To go back to this data and lose all later changes, run: touch ${this.#consentFile}`,
     });
   }
@@ -82,6 +82,6 @@ function readMark(file: string): Position & { readonly seenAt: number } {
     const seenAt = z.int().default(Math.floor(statSync(file).mtimeMs));
     return z.object({ timeline: z.int(), commits: z.int(), seenAt }).parse(JSON.parse(readFileSync(file, 'utf8')));
   } catch (cause) {
-    throw new ControllerError('damaged_store', `Cannot read ${file}`, { hint: 'Delete the file.', cause });
+    throw new ControllerError('damaged_store', `cannot read ${file}`, { hint: 'Delete the file.', cause });
   }
 }

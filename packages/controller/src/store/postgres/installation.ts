@@ -28,7 +28,7 @@ export async function withSession<T>(
     return await work((sql, parameters) => session.executeInTransaction(sql, parameters));
   } catch (cause) {
     if (!(cause instanceof ConnectionLost)) throw cause;
-    throw new ControllerError('database_unreachable', `Cannot connect to ${shown}: ${cause.message}`, {
+    throw new ControllerError('database_unreachable', `cannot connect to ${shown}: ${cause.message}`, {
       hint: 'Check the URL, that the server is running, and that pg_hba.conf admits this machine.',
       cause,
     });
@@ -86,7 +86,7 @@ export async function checkUsable(execute: Execute, mover?: string): Promise<voi
   if (moved_to === null || moved_to === mover) return;
   throw new ControllerError(
     'wrong_database',
-    `This database is out of date: its data was moved to SQLite in ${moved_to}`,
+    `this database is out of date: its data was moved to SQLite in ${moved_to}`,
     { hint: 'Use that data directory, without a database URL.' },
   );
 }
@@ -141,4 +141,4 @@ function checkSettings(settings: Settings): void {
 }
 
 const unsuitable = (why: string, hint: string): ControllerError =>
-  new ControllerError('unsuitable_database', `Cannot use this database: ${why}`, { hint });
+  new ControllerError('unsuitable_database', `cannot use this database: ${why}`, { hint });

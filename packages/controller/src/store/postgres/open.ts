@@ -14,7 +14,7 @@ export async function openPostgres(url: string): Promise<Database> {
     .read()
     .then((state) => lease.acquire(state))
     .finally(() => lease.close());
-  if (fence === undefined) throw new ControllerError('data_in_use', 'The database is in use by a controller');
+  if (fence === undefined) throw new ControllerError('data_in_use', 'the database is in use by a controller');
   return openAsLeader(new PostgresEngine(url, fence));
 }
 

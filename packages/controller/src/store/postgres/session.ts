@@ -86,7 +86,7 @@ export class Session {
 
   async #query(client: pg.Client, sql: string, parameters: readonly unknown[]): Promise<Result> {
     // The server would report this as a connection error.
-    if (parameters.length > MAX_PARAMETERS) throw new RangeError(`A statement has ${parameters.length} parameters`);
+    if (parameters.length > MAX_PARAMETERS) throw new RangeError(`a statement has ${parameters.length} parameters`);
     let isPending = true;
     // Let a reply that arrived during an event-loop stall be read first.
     const timer = setTimeout(() => setImmediate(() => isPending && this.disconnect()), this.#timeoutMs);

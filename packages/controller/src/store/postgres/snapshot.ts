@@ -10,7 +10,7 @@ const RUNNING_MS = 10_000;
 export const withSnapshot = <T>(url: string, work: (snapshot: Reader) => Promise<T>): Promise<T> =>
   withSession(url, async (execute) => {
     if (!(await isInstalled(execute)))
-      throw new ControllerError('wrong_database', 'The database is empty', { hint: 'Check the database URL.' });
+      throw new ControllerError('wrong_database', 'the database is empty', { hint: 'Check the database URL.' });
     await execute('BEGIN ISOLATION LEVEL REPEATABLE READ; SET LOCAL idle_in_transaction_session_timeout = 0', []);
     const result = await work(new Reader('postgres', execute));
     await execute('COMMIT', []);
@@ -31,7 +31,7 @@ export async function retire(snapshot: Reader, target: string): Promise<LeaseSta
   if (running.length > 0) {
     throw new ControllerError(
       'data_in_use',
-      `The database is in use by ${running.map(({ name }) => name).join(', ')}`,
+      `the database is in use by ${running.map(({ name }) => name).join(', ')}`,
       {
         hint: 'Stop all controllers first.',
       },

@@ -39,4 +39,4 @@ export function describeUrl(text: string): string {
 }
 
 const invalid = (why: string, hint: string): ControllerError =>
-  new ControllerError('bad_database_url', `Invalid database URL: ${why}`, { hint });
+  new ControllerError('bad_database_url', `invalid database URL: ${why}`, { hint });

@@ -55,7 +55,7 @@ const logEnds = defineLookup(
 /** Returns the sequence number of a run's last event, or undefined if the run has finished. */
 async function lastOpenSeq(reader: Reader, run: RunId): Promise<number | undefined> {
   const [end] = await logEnds(reader, run);
-  if (end === undefined) throw new Error(`Cannot add events to the unknown run ${run}`);
+  if (end === undefined) throw new Error(`cannot add events to the unknown run ${run}`);
   return end.finished === null ? (end.seq ?? 0) : undefined;
 }
 
@@ -90,7 +90,7 @@ export const appendEvents = defineBulkWrite(
     await inChunks(rows, (chunk) => transaction.query.insertInto('run_event').values(chunk));
     for (const [run, { finished, seq }] of ends) {
       const created = await createdOf(transaction, run);
-      if (created === undefined) throw new Error(`Run ${run} has no first event`);
+      if (created === undefined) throw new Error(`run ${run} has no first event`);
       await storeResult(transaction, { created, finished, at }, seq);
     }
     return results;

@@ -37,7 +37,7 @@ export async function copyTables(tables: readonly Table[], from: TableAccess, to
     }
     for await (const rows of to.read(table)) copy.add(rows);
     if (original.sum !== copy.sum) {
-      const message = `The copy of the table ${table.name} (${copy.count} rows) differs from the original (${original.count} rows)`;
+      const message = `the copy of the table ${table.name} (${copy.count} rows) differs from the original (${original.count} rows)`;
       throw new ControllerError('copy_differs', message, { hint: 'Nothing was changed. Please report this.' });
     }
     count += copy.count;

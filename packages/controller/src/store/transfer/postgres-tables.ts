@@ -31,7 +31,7 @@ export async function importTables(postgres: Reader, file: string): Promise<numb
 export async function exportTables(postgres: Reader, file: string): Promise<number> {
   const completed = await postgres.all<{ id: string }>('SELECT id FROM migration');
   if (pendingMigrations(completed.map(({ id }) => id)).length > 0) {
-    throw new ControllerError('older_store', 'The database has the schema of an older release', {
+    throw new ControllerError('older_store', 'the database has the schema of an older release', {
       hint: 'Run this command with that release, or start a controller of this release once.',
     });
   }
@@ -54,7 +54,7 @@ async function commonTables(sqlite: SqliteTables, postgres: Reader): Promise<rea
   if (other === undefined) return tables;
   throw new ControllerError(
     'unknown_table',
-    `Cannot copy the table "${other}": it is missing, or is not one of Rolecall's`,
+    `cannot copy the table "${other}": it is missing, or is not one of Rolecall's`,
     {
       hint: 'Move your own tables to another database or schema.',
     },

@@ -61,7 +61,7 @@ export class Branch {
     if (operator === undefined)
       throw new ControllerError(
         'not_allowed',
-        `The operator ${this.#record.operator} was revoked. Run controller sites follow again`,
+        `the operator ${this.#record.operator} was revoked. Run controller sites follow again`,
       );
     const start: Handler<'runs.start'> = (request, caller) => methods['runs.start'](request, { ...caller, ...origin });
     const call = { method, route: routeFor(operator, method), given, signal: this.signal };

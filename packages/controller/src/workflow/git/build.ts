@@ -45,7 +45,7 @@ export async function buildCheckout(
 ): Promise<Uint8Array> {
   const { tree } = checkout;
   if (!existsSync(join(tree, path)))
-    throw new ControllerError('no_site', `The commit has no file ${path}${submoduleNote(checkout)}`);
+    throw new ControllerError('no_site', `the commit has no file ${path}${submoduleNote(checkout)}`);
   const placeholders = join(scratch, 'placeholders.json');
   await writeFile(placeholders, JSON.stringify(await placeholdersIn(checkout)));
   await install(tree, path, {

@@ -31,7 +31,7 @@ const RETRIED: ReadonlySet<string> = new Set(['failed', 'rolled-back', 'overridd
 const REFETCH_MS = 30_000;
 
 const notFollowed = (name: string) =>
-  new ControllerError('not_found', `No followed site is named ${name}. List them with: controller sites`);
+  new ControllerError('not_found', `no followed site is named ${name}. List them with: controller sites`);
 
 const abandonCommit = ({ name, head }: FollowedSite): readonly StoreWrite[] => [
   withdrawRequest(head),
@@ -188,7 +188,7 @@ export class Follower {
     const all = await followedSites.list(database);
     const previous = all.find((other) => other.name === name);
     if (previous === undefined && all.length >= MAX_SITES)
-      throw new ControllerError('too_large', `At most ${MAX_SITES} sites can be followed`);
+      throw new ControllerError('too_large', `at most ${MAX_SITES} sites can be followed`);
     if (previous !== undefined && (previous.url !== url || previous.branch !== branch || previous.path !== path))
       throw new ControllerError(
         'name_taken',

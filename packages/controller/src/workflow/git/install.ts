@@ -36,7 +36,7 @@ async function clean(directory: string): Promise<void> {
   for (const name of ['.npmrc', 'node_modules']) await rm(join(directory, name), { recursive: true, force: true });
 }
 
-const invalid = (reason: string) => new ControllerError('bad_site', `Cannot install from package-lock.json: ${reason}`);
+const invalid = (reason: string) => new ControllerError('bad_site', `cannot install from package-lock.json: ${reason}`);
 
 /** Removes a workspace's scripts, because npm would fail trying to run `prepare`. */
 async function prepareWorkspace(root: string, workspace: string): Promise<void> {

@@ -76,14 +76,14 @@ export class Mirror {
     ).catch((cause: Error) => {
       throw new ControllerError(
         'unsigned_commit',
-        `The commit has no valid signature from an allowed signer (${cause.message})`,
+        `the commit has no valid signature from an allowed signer (${cause.message})`,
       );
     });
     if (previous === undefined) return;
     await this.#git('merge-base', '--is-ancestor', '--end-of-options', previous, commit).catch(() => {
       throw new ControllerError(
         'unsigned_commit',
-        `The commit does not descend from ${previous}. To accept a rewritten branch, run controller sites follow again`,
+        `the commit does not descend from ${previous}. To accept a rewritten branch, run controller sites follow again`,
       );
     });
   }

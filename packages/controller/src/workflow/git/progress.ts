@@ -78,7 +78,7 @@ export async function catchUp(branch: Branch): Promise<void> {
       head: applying(head, approval.run),
     });
   if (approval !== undefined && approval.state !== 'open')
-    return fail(branch, head, `The request for approval is ${approval.state}`);
+    return fail(branch, head, `the request for approval is ${approval.state}`);
   const state = await laterState(database, branch.record);
   if (state === undefined || head.built === undefined) return;
   // Once an operator has deployed a failed commit, a later rollback must not bring its failure back.

@@ -33,7 +33,7 @@ export async function beginRecordingDeliveries({ database }: Pick<WorkflowDeps, 
 
 function requireHost({ database }: WorkflowDeps, host: HostName): void {
   if (findHost(database, host) === undefined)
-    throw new ControllerError('unknown_host', `No host is named ${host}. List them with: controller hosts`);
+    throw new ControllerError('unknown_host', `no host is named ${host}. List them with: controller hosts`);
 }
 
 async function secretsSeenBy(deps: WorkflowDeps, host: HostName): Promise<SecretName[]> {
@@ -111,7 +111,7 @@ export const rotationHandlers = (
   },
   'rotations.abort': async ({ name }, { operator }) => {
     const refusal = cannotRotate(
-      `Only a rotation that has stopped in the phase prepare or accept can be aborted, and ${name} has none`,
+      `only a rotation that has stopped in the phase prepare or accept can be aborted, and ${name} has none`,
     );
     const aborted = await rotations.update(deps.database, name, ({ error, ...rotation }) => {
       if (error === undefined || !['prepare', 'accept'].includes(rotation.phase)) throw refusal;

@@ -56,7 +56,7 @@ export async function refuseHalfApplied(deps: WorkflowDeps, name: SecretName): P
     for (const { instance, catalog } of await partialWrites(deps.database, site)) {
       const isLive = findHost(deps.database, partsOfInstance(instance).host)?.revoked === false;
       if (isLive && catalog !== null && (await secretsOfCatalog(deps, catalog)).some((secret) => secret.name === name))
-        throw cannotRotate(`The last apply of ${instance} did not finish. Apply the site ${site} first`);
+        throw cannotRotate(`the last apply of ${instance} did not finish. Apply the site ${site} first`);
     }
   }
 }
@@ -122,7 +122,7 @@ function refuseOtherPurposes(name: SecretName, { document, servers, clients }: T
 export function checkTargets(name: SecretName, targets: readonly Target[]): void {
   if (targets.every(({ servers }) => servers.length === 0))
     throw cannotRotate(
-      `No applied role can accept two values of ${name}. Replace it with controller secrets set, and apply`,
+      `no applied role can accept two values of ${name}. Replace it with controller secrets set, and apply`,
     );
   for (const target of targets) refuseOtherPurposes(name, target);
   for (const { document, servers } of targets) {

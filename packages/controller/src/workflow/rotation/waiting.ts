@@ -15,7 +15,7 @@ export class SiteOccupied extends Error {
   readonly run: RunId;
 
   constructor(run: RunId) {
-    super(`Run ${run} is changing the site`);
+    super(`run ${run} is changing the site`);
     this.run = run;
   }
 }

@@ -113,7 +113,7 @@ const recordStart = ({ name, task, active }: Schedule, plan: RunId, run: RunId):
   decideWrites(async (reader) => {
     const stored = await schedules.get(reader, name);
     if (stored?.active === undefined || stored.active.due !== active?.due || canonical(stored.task) !== canonical(task))
-      throw new ControllerError('not_found', `The schedule ${name} was removed or changed before its run started`);
+      throw new ControllerError('not_found', `the schedule ${name} was removed or changed before its run started`);
     return [schedules.put({ ...stored, active: { ...stored.active, plan, run } })];
   });
 

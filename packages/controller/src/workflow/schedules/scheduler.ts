@@ -40,13 +40,13 @@ export const scheduleHandlers = (
       });
       if (updated !== undefined) return updated;
       if ((await schedules.list(database)).length >= MAX_SCHEDULES)
-        throw new ControllerError('too_large', `There can be at most ${MAX_SCHEDULES} schedules`);
+        throw new ControllerError('too_large', `there can be at most ${MAX_SCHEDULES} schedules`);
       await commit(database, schedules.put(schedule), entry);
       return schedule;
     }),
   'schedules.remove': async ({ name }, { operator }) => {
     if ((await schedules.get(deps.database, name)) === undefined)
-      throw new ControllerError('not_found', `No schedule is named ${name}. List them with: controller schedules`);
+      throw new ControllerError('not_found', `no schedule is named ${name}. List them with: controller schedules`);
     await commit(
       deps.database,
       schedules.drop(name),

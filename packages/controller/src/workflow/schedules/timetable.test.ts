@@ -71,6 +71,6 @@ test('an overlapping occurrence is reported and skipped, or queued once', () => 
 test.each([{ cron: '* * * * * *' }, { cron: '61 * * * *' }, { cron: '0 0 30 2 *' }, { timeZone: 'Europe/Atlantis' }])(
   '%j is refused',
   (settings) => {
-    expect(() => scheduleOf(0, settings)).toThrow('Invalid schedule');
+    expect(() => scheduleOf(0, settings)).toThrow('invalid schedule');
   },
 );

@@ -30,7 +30,7 @@ export function nextOccurrence({ cron, timeZone }: Pick<Schedule, 'cron' | 'time
   } catch (cause) {
     throw new ControllerError(
       'bad_schedule',
-      `Invalid schedule "${cron}" in ${timeZone}: ${(cause as Error).message}`,
+      `invalid schedule "${cron}" in ${timeZone}: ${(cause as Error).message}`,
       { cause },
     );
   }

@@ -124,5 +124,5 @@ test('preserves multi-line values of other keys', () => {
 });
 
 test.each(['two\nlines', 'a\\'])('rejects the value %j', (value) => {
-  expect(() => ini.set('', { 'a.x': value })).toThrow('The value of the key a.x');
+  expect(() => ini.set('', { 'a.x': value })).toThrow('the value of the key a.x');
 });

@@ -8,7 +8,7 @@ export const isLineValue = (value: unknown): value is string | readonly string[]
 /** Returns a key's values, one per line. */
 export function lineValues(key: string, value: Json): readonly string[] {
   if (isLineValue(value)) return typeof value === 'string' ? [value] : value;
-  throw new ResourceError('bad_value', `The value of the key ${key} must be a string or a list of strings.`);
+  throw new ResourceError('bad_value', `the value of the key ${key} must be a string or a list of strings.`);
 }
 
 /** Unwraps a single value for display. */

@@ -6,7 +6,7 @@ export function onOneLine(key: string, value: string): string {
   if (!/[\n\r\0]/.test(value)) return value;
   throw new ResourceError(
     'bad_value',
-    `The value of the key ${key} contains a line break, which this format does not support.`,
+    `the value of the key ${key} contains a line break, which this format does not support.`,
     {
       hint: 'Remove the line break from the value.',
     },
@@ -16,5 +16,5 @@ export function onOneLine(key: string, value: string): string {
 /** Throws if the value ends in a backslash, which would continue it onto the next line. */
 export function withoutOpenEnd(key: string, value: string): string {
   if (!endsInBackslash(value)) return value;
-  throw new ResourceError('bad_value', `The value of the key ${key} ends in "\\", which would join the next line.`);
+  throw new ResourceError('bad_value', `the value of the key ${key} ends in "\\", which would join the next line.`);
 }

@@ -6,7 +6,7 @@ async function policiesOf(host: Host, names: readonly string[]): Promise<readonl
   if (names.length === 0) return [];
   const argv = ['apt-cache', 'policy', ...names];
   const result = await host.query(argv);
-  if (!succeeded(result)) throw commandFailed('Listing the available versions failed', argv, result);
+  if (!succeeded(result)) throw commandFailed('listing the available versions failed', argv, result);
   return [...result.stdout.matchAll(/^(\S+):\n((?: .*\n?)*)/gm)].map(([, name = '', block = '']) => [name, block]);
 }
 

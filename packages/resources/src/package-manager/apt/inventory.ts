@@ -14,7 +14,7 @@ const providedBy = ({ provides }: PackageEntry): readonly string[] =>
 export async function readInventory(host: Host): Promise<Inventory> {
   const packages = await parsedFile(host, DPKG_STATUS, parseDpkgStatus);
   if (packages === undefined) {
-    const message = `There is no ${DPKG_STATUS} on this host. Packages can only be managed on Debian and its derivatives.`;
+    const message = `there is no ${DPKG_STATUS} on this host. Packages can only be managed on Debian and its derivatives.`;
     throw new ResourceError('unknown_state', message);
   }
   const native = packages.get('dpkg')?.[0]?.architecture;

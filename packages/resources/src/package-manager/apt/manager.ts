@@ -12,7 +12,7 @@ import { LIST_UPGRADABLE, parseUpgradable } from './upgradable.ts';
 
 async function upgradable(host: Host): Promise<readonly Upgradable[]> {
   const completed = await host.query(LIST_UPGRADABLE);
-  if (!succeeded(completed)) throw commandFailed('Listing the available updates failed', LIST_UPGRADABLE, completed);
+  if (!succeeded(completed)) throw commandFailed('listing the available updates failed', LIST_UPGRADABLE, completed);
   return parseUpgradable(completed.stdout);
 }
 
@@ -22,7 +22,7 @@ export const aptManager = (host: Host): PackageManager => ({
   candidates: (names) => candidatesOf(host, names),
   available: (names) => availableVersions(host, names),
   automatic: (names) => automaticAmong(host, names),
-  markManual: (names) => mark(host, `Marking ${names.join(', ')} as manually installed failed`, 'manual', names),
+  markManual: (names) => mark(host, `marking ${names.join(', ')} as manually installed failed`, 'manual', names),
   isAtLeast: async (version, minimum) =>
     (await host.query(['dpkg', '--compare-versions', version, 'ge', minimum])).exitCode === 0,
   upgradable: () => upgradable(host),
@@ -36,5 +36,5 @@ export const aptManager = (host: Host): PackageManager => ({
   needsRefresh,
   refresh: (what) => updateLists(host, what),
   setHold: (names, hold) =>
-    mark(host, `Changing the hold of ${names.join(', ')} failed`, hold ? 'hold' : 'unhold', names),
+    mark(host, `changing the hold of ${names.join(', ')} failed`, hold ? 'hold' : 'unhold', names),
 });

@@ -13,7 +13,7 @@ function stepOf(line: string, downgraded: ReadonlySet<string>): PackageStep {
   if (removed !== undefined) return { action: 'remove', name: removed, from: version, to: null };
   const [, name, from = null, to] = INSTALL.exec(line) ?? [];
   if (name === undefined || to === undefined)
-    throw new ResourceError('unknown_state', `Cannot parse this line of apt's simulation: ${line}`);
+    throw new ResourceError('unknown_state', `cannot parse this line of apt's simulation: ${line}`);
   if (from === null || from === to) return { action: 'install', name, from: null, to };
   return { action: downgraded.has(name) ? 'downgrade' : 'upgrade', name, from, to };
 }

@@ -20,7 +20,7 @@ export async function installedRpms(host: Host, names?: readonly string[]): Prom
   // rpm skips damaged entries and still exits with 0.
   if (!succeeded(completed) || /^error: /m.test(completed.stderr))
     throw commandFailed(
-      'Listing the installed packages failed',
+      'listing the installed packages failed',
       LIST_RPMS,
       completed,
       'Run "rpm --verifydb" on the host.',
@@ -61,7 +61,7 @@ export async function queryRpm(host: Host, ...args: readonly string[]): Promise<
   const completed = await host.query(argv);
   if (succeeded(completed)) return completed.stdout.trimEnd().split('\n');
   if (/is not (installed|owned by any package)|no package provides/.test(completed.stdout)) return [];
-  throw commandFailed('Querying the package database failed', argv, completed);
+  throw commandFailed('querying the package database failed', argv, completed);
 }
 
 /** Returns true if a file has the content that its package installed. */

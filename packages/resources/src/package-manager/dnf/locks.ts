@@ -22,7 +22,7 @@ export async function readLocks(host: Host): Promise<readonly string[]> {
 export async function writeLocks(host: Host, lines: readonly string[]): Promise<void> {
   const path = await listPath(host);
   if (path !== undefined) return putText(host, path, lines.map((line) => `${line}\n`).join(''));
-  throw new ResourceError('no_program', "Cannot hold packages: dnf's versionlock plugin is missing or disabled.", {
+  throw new ResourceError('no_program', "cannot hold packages: dnf's versionlock plugin is missing or disabled.", {
     hint: `Declare pkg('python3-dnf-plugin-versionlock') first, and check ${CONFIG}.`,
   });
 }

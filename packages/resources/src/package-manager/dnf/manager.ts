@@ -16,7 +16,7 @@ const REFRESH_TIMEOUT_MS = 600_000;
 
 async function offersOf(host: Host, names: readonly string[]) {
   if (names.length === 0) return [];
-  const what = 'Listing the available versions failed';
+  const what = 'listing the available versions failed';
   // As with apt, a hold does not hide the other versions.
   const locks = withoutHolds(await readLocks(host), await installedRpms(host, names));
   const reply = await queryDnf(host, what, 'offers', { names: names.map(canonicalRpmName), locks });
@@ -32,7 +32,7 @@ async function offersOf(host: Host, names: readonly string[]) {
 
 /** Ignores locks, so that the updates that they hold back are reported. */
 async function updatesOf(host: Host) {
-  const what = 'Listing the available updates failed';
+  const what = 'listing the available updates failed';
   const reply = await queryDnf(host, what, 'updates', { locks: [] });
   if (reply.failure !== undefined) throw dnfError(what, reply.failure);
   return reply;
@@ -40,7 +40,7 @@ async function updatesOf(host: Host) {
 
 async function automaticAmong(host: Host, names: readonly string[]): Promise<readonly string[]> {
   if (names.length === 0) return [];
-  const what = "Reading dnf's history failed";
+  const what = "reading dnf's history failed";
   const reply = await queryDnf(host, what, 'automatic', { names, installedOnly: true });
   if (reply.failure !== undefined) throw dnfError(what, reply.failure);
   return reply.names;
@@ -65,7 +65,7 @@ export const dnfManager = (host: Host): PackageManager => ({
   candidates: async (names) => new Map((await offersOf(host, names)).map(({ name, candidate }) => [name, candidate])),
   available: async (names) => new Map((await offersOf(host, names)).map(({ name, versions }) => [name, versions])),
   automatic: (names) => automaticAmong(host, names),
-  markManual: (names) => mark(host, `Marking ${names.join(', ')} as manually installed failed`, 'install', names),
+  markManual: (names) => mark(host, `marking ${names.join(', ')} as manually installed failed`, 'install', names),
   isAtLeast: async (version, minimum) => version !== UNKNOWN_VERSION && compareRpmVersions(version, minimum) >= 0,
   upgradable: async () => (await updatesOf(host)).updates,
   phased: async () => new Set(),

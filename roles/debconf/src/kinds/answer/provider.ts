@@ -20,7 +20,7 @@ const selection = ({ package: owner, question, type }: Params, value: string): s
   `${owner} ${question} ${type} ${value}`;
 
 const describeAnswers = (all: readonly Params[]): string =>
-  all.length === 1 ? `The answer to ${all[0]?.question}` : `${all.length} answers`;
+  all.length === 1 ? `the answer to ${all[0]?.question}` : `${all.length} answers`;
 
 const communicate = (host: Host, params: Params, line: string): Promise<void> =>
   runDebconf(host, describeAnswers([params]), ['debconf-communicate', params.package], [line]);

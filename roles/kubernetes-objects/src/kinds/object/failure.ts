@@ -86,6 +86,6 @@ export function unanswered(completed: Completed): ResourceError {
 export const KUBECTL_MISSING = 'kubectl_missing';
 
 export const kubectlMissing = (): ResourceError =>
-  new ResourceError(KUBECTL_MISSING, 'Cannot read Kubernetes objects: kubectl is not installed on this host', {
+  new ResourceError(KUBECTL_MISSING, 'cannot read Kubernetes objects: kubectl is not installed on this host', {
     hint: 'Declare kubectl on this host before any Kubernetes objects, and keep it until they are removed.',
   });

@@ -100,7 +100,7 @@ async function run(host: Host, params: Params, action: string, argv: readonly st
   const completed = await host.run({ argv, timeoutMs, ...(input === undefined ? {} : { input }) });
   if (succeeded(completed)) return;
   const events = await warnedIn({ host, kubeconfig: params.kubeconfig }, params.namespace);
-  throw helmError(`The release ${params.namespace}/${params.name} could not be ${action}`, argv, completed, events);
+  throw helmError(`the release ${params.namespace}/${params.name} could not be ${action}`, argv, completed, events);
 }
 
 /** Passes the values on stdin to keep them out of the process list. */

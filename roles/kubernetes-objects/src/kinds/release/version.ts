@@ -21,7 +21,7 @@ export async function installedVersion(host: Host): Promise<HelmVersion | undefi
   const argv = ['helm', 'version', '--template={{.Version}}'];
   const completed = await host.query(argv);
   if (isNotInstalled(completed)) return undefined;
-  if (!succeeded(completed)) throw helmError('Cannot determine the version of Helm', argv, completed);
+  if (!succeeded(completed)) throw helmError('cannot determine the version of Helm', argv, completed);
   const printed = completed.stdout.trim().slice(0, 100);
   const [, major, minor] = /^v?(\d+)\.(\d+)/.exec(printed) ?? [];
   const version = { major: Number(major), minor: Number(minor) };
@@ -36,7 +36,7 @@ export async function installedVersion(host: Host): Promise<HelmVersion | undefi
 export async function requiredVersion(host: Host): Promise<HelmVersion> {
   const version = await installedVersion(host);
   if (version !== undefined) return version;
-  throw new ResourceError('helm_missing', 'Cannot read or change releases: helm is not installed on this host', {
+  throw new ResourceError('helm_missing', 'cannot read or change releases: helm is not installed on this host', {
     hint: 'Declare helm on this host before releases, and keep it until they are removed.',
   });
 }

@@ -110,7 +110,7 @@ async function prepareEarlier(
 const refusedBySite = (
   { run }: Created,
   { code, message, hint }: { readonly code: string; readonly message: string; readonly hint?: string | undefined },
-): ControllerError => new ControllerError(code, `Cannot roll back run ${run}: ${message}`, { hint });
+): ControllerError => new ControllerError(code, `cannot roll back run ${run}: ${message}`, { hint });
 
 const cannotCheck = (created: Created, message: string): ControllerError =>
   refusedBySite(created, {

@@ -85,4 +85,4 @@ async function roleOf(deps: PlanDeps, bundle: Sha256, use: UseName): Promise<Rol
 const hostsOf = (members: readonly InstanceState[]): string => listReasons(members.map(({ host }) => host));
 
 const notUndoable = ({ run }: Created, why: string, hint: string): ControllerError =>
-  new ControllerError('not_undoable', `Cannot roll back run ${run}: ${why}`, { hint });
+  new ControllerError('not_undoable', `cannot roll back run ${run}: ${why}`, { hint });

@@ -26,7 +26,7 @@ export async function refuseUndoingRotation(services: Services, run: RunId): Pro
     if (changed !== undefined)
       throw new ControllerError(
         'not_undoable',
-        `Cannot roll back run ${run}: it is part of a rotation of ${rotatedSecretOf(changed.name)}`,
+        `cannot roll back run ${run}: it is part of a rotation of ${rotatedSecretOf(changed.name)}`,
         {
           hint: 'to undo other changes, restore the previous values in the site and apply it',
         },

@@ -42,7 +42,7 @@ export async function undoable(
     });
   }
   if (created.term <= (await rollbackLimitOf(database, created.site))) {
-    throw new ControllerError('not_undoable', `Cannot roll back run ${run}: the history around it has been pruned`, {
+    throw new ControllerError('not_undoable', `cannot roll back run ${run}: the history around it has been pruned`, {
       hint: returnHint(created.site),
     });
   }

@@ -51,7 +51,7 @@ function verifyEdit(
     isDeepStrictEqual(valueAt(after.value, steps), desired) &&
     unlike(before.value, after.value, steps) === undefined;
   if (isCorrect && edited !== undefined) return edited;
-  throw new ResourceError('no_place', `Cannot change the key ${key} without changing unmanaged values.`, {
+  throw new ResourceError('no_place', `cannot change the key ${key} without changing unmanaged values.`, {
     hint: 'The key or one of its parents is an alias, a string or a list. Check the file.',
   });
 }

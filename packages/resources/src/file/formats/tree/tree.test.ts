@@ -177,5 +177,5 @@ test.each([
   ['a: &x {b: 1}\nc: *x\n', 'c.b', 2],
   ['a: [1]\n', 'a.5', 2],
 ])('refuses an edit to %j that would affect other keys', (text, key, desired) => {
-  expect(() => yaml.set(text, { [key]: desired })).toThrow(`Cannot change the key ${key} without`);
+  expect(() => yaml.set(text, { [key]: desired })).toThrow(`cannot change the key ${key} without`);
 });
