@@ -12,7 +12,7 @@ schema() {
   shift
   "$tool" --plugin postgres12 --endpoint 127.0.0.1 --port 5432 --user temporal --database "$database" "$@"
 }
-is_at() { [ "$(asked "$1" 'SELECT curr_version FROM schema_version' 2> /dev/null)" = "$2" ]; }
+is_at() { [ "$(asked "$1" 'SELECT curr_version FROM schema_version' 2>/dev/null)" = "$2" ]; }
 
 if [ "$what" = made ]; then
   is_at temporal "$version" && is_at temporal_visibility "$visibility"
@@ -20,14 +20,14 @@ if [ "$what" = made ]; then
 fi
 
 # Pass the password on standard input, so that it does not appear in the process list.
-psql --quiet --set=ON_ERROR_STOP=1 << SQL
+psql --quiet --set=ON_ERROR_STOP=1 <<SQL
 SELECT 'CREATE ROLE temporal LOGIN' WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = 'temporal') \gexec
 ALTER ROLE temporal PASSWORD '$SQL_PASSWORD';
 SELECT format('CREATE DATABASE %I OWNER temporal', name) FROM (VALUES ('temporal'), ('temporal_visibility')) wanted (name)
 WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = name) \gexec
 SQL
 for database in temporal temporal_visibility; do
-  asked "$database" 'SELECT 1 FROM schema_version' > /dev/null 2>&1 || schema "$database" setup-schema --version 0.0
+  asked "$database" 'SELECT 1 FROM schema_version' >/dev/null 2>&1 || schema "$database" setup-schema --version 0.0
 done
 schema temporal update-schema --schema-name postgresql/v12/temporal --version "$version"
 schema temporal_visibility update-schema --schema-name postgresql/v12/visibility --version "$visibility"

@@ -1,13 +1,15 @@
 import { RoleError } from './error.ts';
 import { RPM_FUNCTIONS } from './generated/programs.ts';
+import { prependHelpers } from './shell-script.ts';
 
 /**
- * Adapts a shell script to the RHEL family, so that its text stays the same on other hosts. The result can call
- * `rpm_version PACKAGE`, `rpm_shipped FILE` and `rpm_older VERSION VERSION`.
- * @throws RoleError if the script does not contain one of the patterns
+ * Adds the functions `rpm_version PACKAGE`, `rpm_shipped FILE` and `rpm_older VERSION VERSION` to a shell script that
+ * calls them. `replacements` is deprecated, because shellcheck never sees the result. Pass the script an argument
+ * instead, or join it with a file for each family using `shellScript`.
+ * @throws RoleError if the script does not contain one of the patterns in `replacements`
  *
  * @example
- *   rhelScript(RELOAD, [['reload apache2', 'reload httpd']])
+ *   ask.command(['sh', '-c', rhelScript('rpm_version "$1"'), 'version', 'httpd'])
  */
 export function rhelScript(script: string, replacements: readonly (readonly [string | RegExp, string])[] = []): string {
   const adapted = replacements.reduce((text, [pattern, replacement]) => {
@@ -16,5 +18,5 @@ export function rhelScript(script: string, replacements: readonly (readonly [str
     return parts.join(replacement);
   }, script);
   if (!/\brpm_(version|shipped|older)\b/.test(adapted)) return adapted;
-  return adapted.replace(/^(#!.*\n)?/, (shebang) => shebang + RPM_FUNCTIONS.replace(/^#.*\n/gm, ''));
+  return prependHelpers(RPM_FUNCTIONS, adapted);
 }

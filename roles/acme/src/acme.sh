@@ -33,8 +33,8 @@ is_fresh() {
   local pem
   pem=$(pem_of "$1")
   is_valid "$1" "$pem" || return 1
-  openssl x509 -noout -in "$pem" >/dev/null \
-    -checkend $((($(seconds_of -enddate "$pem") - $(seconds_of -startdate "$pem")) / 3))
+  openssl x509 -noout -in "$pem" \
+    -checkend $((($(seconds_of -enddate "$pem") - $(seconds_of -startdate "$pem")) / 3)) >/dev/null
 }
 
 # Installs $directory/.new. The marker survives a crash or a failed reload.
@@ -198,40 +198,40 @@ update_record() {
 }
 
 case $task in
-prepare)
-  lock
-  for request in $certificates; do
-    if ! needs_placeholder "$request"; then
-      chgrp "$group" "$(pem_of "$request")"
-    elif [ -z "$issuer" ] || ! fetch "$request"; then
-      write_placeholder "$request"
-    fi
-  done
-  ;;
-prepared)
-  for request in $certificates; do
-    [ "$(stat -c %G "$(pem_of "$request")" 2>/dev/null)" = "$group" ] || exit 1
-    ! needs_placeholder "$request" || exit 1
-  done
-  ;;
-update)
-  lock
-  update
-  ;;
-current)
-  [ ! -e "$directory/.reload" ] || exit 1
-  for request in $certificates; do is_fresh "$request"; done
-  ;;
-listen) exec socat -U -T 60 "OPENSSL-LISTEN:$share_port,pf=ip4,reuseaddr,fork,max-children=32,$TLS" "EXEC:$0 serve $directory" ;;
-serve)
-  # Another site may get a certificate with our name from the controller, so the address must match too.
-  case " $peers " in *" $SOCAT_PEERADDR "*) ;; *) exit 1 ;; esac
-  for request in $certificates; do cat "$(pem_of "$request")"; done
-  ;;
-present)
-  update_record "add $2 60 TXT \"$3\""
-  sleep "$propagation"
-  ;;
-cleanup) update_record "delete $2 TXT \"$3\"" ;;
-*) exit 64 ;;
+  prepare)
+    lock
+    for request in $certificates; do
+      if ! needs_placeholder "$request"; then
+        chgrp "$group" "$(pem_of "$request")"
+      elif [ -z "$issuer" ] || ! fetch "$request"; then
+        write_placeholder "$request"
+      fi
+    done
+    ;;
+  prepared)
+    for request in $certificates; do
+      [ "$(stat -c %G "$(pem_of "$request")" 2>/dev/null)" = "$group" ] || exit 1
+      ! needs_placeholder "$request" || exit 1
+    done
+    ;;
+  update)
+    lock
+    update
+    ;;
+  current)
+    [ ! -e "$directory/.reload" ] || exit 1
+    for request in $certificates; do is_fresh "$request"; done
+    ;;
+  listen) exec socat -U -T 60 "OPENSSL-LISTEN:$share_port,pf=ip4,reuseaddr,fork,max-children=32,$TLS" "EXEC:$0 serve $directory" ;;
+  serve)
+    # Another site may get a certificate with our name from the controller, so the address must match too.
+    case " $peers " in *" $SOCAT_PEERADDR "*) ;; *) exit 1 ;; esac
+    for request in $certificates; do cat "$(pem_of "$request")"; done
+    ;;
+  present)
+    update_record "add $2 60 TXT \"$3\""
+    sleep "$propagation"
+    ;;
+  cleanup) update_record "delete $2 TXT \"$3\"" ;;
+  *) exit 64 ;;
 esac

@@ -13,7 +13,10 @@ may_hold_data() {
   # Without birth times, only the last start is known.
   [[ $started == [1-9]* ]] || started=$(stat -c %.9Y "$marker")
   # A rollback may have deleted the release, and a later apply unpacked it again.
-  started=$({ echo "$started"; find "$1/releases/$2" -maxdepth 1 -name '.rolecall-*' -printf '%T@\n'; } | LC_ALL=C sort -n | tail -n 1)
+  started=$({
+    echo "$started"
+    find "$1/releases/$2" -maxdepth 1 -name '.rolecall-*' -printf '%T@\n'
+  } | LC_ALL=C sort -n | tail -n 1)
   written=$(find "$1/releases/$2" \( -name .git -o -name .venv -o -name node_modules -o -name __pycache__ \) -prune \
     -o -type f -newermt "@$started" -print -quit) || return 0
   [ -n "$written" ]
@@ -54,25 +57,25 @@ prune() {
 task=$1
 shift
 case $task in
-pruned) [ -z "$(surplus "$@")$(compgen -G "$1/releases/.pruned-*")" ] ;;
-held) held "$@" ;;
-prune) prune "$@" ;;
-build)
-  "${@:2}"
-  sync --file-system .
-  touch "$1"
-  ;;
-listens)
-  # systemd reports the unit file, which may be newer than the socket.
-  if systemctl is-active --quiet "$1.socket"; then
-    [ "$2" != none ] && [ "$(cat "/run/$1.socket-port" 2>/dev/null)" = "$2" ]
-  else
-    [ "$2" = none ] || ! systemctl is-active --quiet "$1.service"
-  fi
-  ;;
-release)
-  if systemctl is-active --quiet "$1.socket"; then systemctl stop "$1.socket"; fi
-  systemctl stop "$1.service"
-  ;;
-*) exit 64 ;;
+  pruned) [ -z "$(surplus "$@")$(compgen -G "$1/releases/.pruned-*")" ] ;;
+  held) held "$@" ;;
+  prune) prune "$@" ;;
+  build)
+    "${@:2}"
+    sync --file-system .
+    touch "$1"
+    ;;
+  listens)
+    # systemd reports the unit file, which may be newer than the socket.
+    if systemctl is-active --quiet "$1.socket"; then
+      [ "$2" != none ] && [ "$(cat "/run/$1.socket-port" 2>/dev/null)" = "$2" ]
+    else
+      [ "$2" = none ] || ! systemctl is-active --quiet "$1.service"
+    fi
+    ;;
+  release)
+    if systemctl is-active --quiet "$1.socket"; then systemctl stop "$1.socket"; fi
+    systemctl stop "$1.service"
+    ;;
+  *) exit 64 ;;
 esac

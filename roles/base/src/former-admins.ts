@@ -19,7 +19,7 @@ export function locksFor({ admins, keepUnlocked }: Params, { accounts }: Existin
   return { ...(lock.length > 0 && { lock }), ...(unlock.length > 0 && { unlock }) };
 }
 
-/** Records on the host the accounts that are not in the role's sudoers file. `there.sh` reads both files. */
+/** Records the accounts that are not in the role's sudoers file. `existing-settings.sh` reads both files. */
 export function recordAdmins({ admins }: Pick<Params, 'admins'>, { lock = [] }: Locks): readonly Declared[] {
   const lines = [
     ...admins.filter(({ sudo }) => sudo === 'none').map(({ name }) => `admin ${name}\n`),

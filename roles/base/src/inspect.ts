@@ -1,18 +1,19 @@
 import { ask, type Distribution, programText, type RawAnswers } from '@rolecall/roles';
 import { type Logins, readLogins } from './logins.ts';
 import type { Params } from './params.ts';
-import { existingSettingsScript } from './rhel.ts';
 import { sshdConf } from './ssh.ts';
 import { type ExistingSettings, parseExistingSettings } from './take-over.ts';
 
 const LOGINS = programText(new URL('./logins.sh', import.meta.url));
-const THERE = programText(new URL('./there.sh', import.meta.url));
+const LOGIN_ACCOUNTS = programText(new URL('./login-accounts.sh', import.meta.url));
+const EXISTING_SETTINGS = programText(new URL('./existing-settings.sh', import.meta.url));
+const FAMILY_SETTINGS = {
+  debian: programText(new URL('./existing-settings-debian.sh', import.meta.url)),
+  rhel: programText(new URL('./existing-settings-rhel.sh', import.meta.url)),
+};
 
 /** Runs both scripts in one probe, because starting a program with full read access costs more than the scripts do. */
-const LOOK = programText(new URL('./look.sh', import.meta.url));
-
-/** Offset at which `logins.sh` is split, because it exceeds the limit of 4096 characters per probe argument. */
-const HALF = 4000;
+const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
 
 const PROBE_TIMEOUT_MS = 60_000;
 
@@ -39,11 +40,12 @@ export const look = ({ admins, ssh }: Params, family: Distribution['family'] = '
     [
       'sh',
       '-c',
-      LOOK,
-      'look',
-      family === 'rhel' ? existingSettingsScript(THERE) : THERE,
-      LOGINS.slice(0, HALF),
-      LOGINS.slice(HALF),
+      INSPECT,
+      'inspect',
+      EXISTING_SETTINGS,
+      FAMILY_SETTINGS[family],
+      LOGINS,
+      LOGIN_ACCOUNTS,
       sshdConf({ ...ssh, users: undefined }),
       ...admins.map(({ name }) => name),
     ],

@@ -43,7 +43,10 @@ show() {
 both() {
   for when in now after; do
     [ $when = now ] && file=$etc/sshd_config || file=$work/after
-    show -f "$file" "$@" >"$work/shown" 2>"$work/why" || { echo "refused $when $(head -n 1 "$work/why")"; continue; }
+    show -f "$file" "$@" >"$work/shown" 2>"$work/why" || {
+      echo "refused $when $(head -n 1 "$work/why")"
+      continue
+    }
     touch "$work/$when-all"
     awk -v "when=$when" '
       FILENAME ~ /-all$/ { all[$1] = all[$1] $0; next }
@@ -65,44 +68,4 @@ if [ -e /etc/systemd/system/sockets.target.wants/ssh.socket ]; then
     $1 == "ListenStream" && $2 == "" { count = 0; next }
     $1 == "ListenStream" { at[count++] = $2 }
     END { for (i = 0; i < count; i++) print "socket " at[i] }'
-fi
-
-key_files=$(sed -n 's/^authorizedkeysfile //p' "$work/now-all")
-with_password=" $(awk -F: '$2 ~ /^[^!*]/ { printf "%s ", $1 }' /etc/shadow 2>/dev/null || true)"
-# Rules out most system accounts without starting a process.
-may_have_keys() { # HOME
-  for file in $key_files; do
-    case $file in /* | *%*) return 0 ;; *) [ ! -e "$1/$file" ] || return 0 ;; esac
-  done
-  return 1
-}
-# Counts a user's keys. Skips the keys that cloud-init installs for root, which only print "Please login as the user …".
-keys_of() { # USER HOME
-  printf '%s\n' "$key_files" | tr ' ' '\n' | sed "s|%h|$2|g; s|%u|$1|g" | while read -r file; do
-    case $file in /*) ;; *) file=$2/$file ;; esac
-    cat "$file" 2>/dev/null || true
-  done | grep -vE '(^|,)command="echo .Please login as the user' | grep -cE '^[^#]*(ssh-|ecdsa-|sk-)[^ ]* AAAA' || true
-}
-by_case=$(grep -rliE '^[[:blank:]]*match[[:blank:]]' $etc/sshd_config $etc/sshd_config.d 2>/dev/null || true)
-# List the admins first, in case there are more accounts than can be checked in time.
-most=200
-accounts() {
-  awk -F: -v "admins= $* " 'index(admins, " " $1 " ")' /etc/passwd
-  awk -F: -v "admins= $* " '!index(admins, " " $1 " ")' /etc/passwd
-}
-accounts "$@" | while IFS=: read -r user _ _ _ _ home shell; do
-  if may_have_keys "$home"; then keys=$(keys_of "$user" "$home"); else keys=0; fi
-  case $with_password in *" $user "*) password=yes ;; *) password=no ;; esac
-  case " $* " in *" $user "*) ;; *) [ "$keys" != 0 ] || [ "$password" = yes ] || continue ;; esac
-  echo "user $user $password $keys ${shell:-/bin/sh} $(id -Gn "$user")"
-  [ -z "$by_case" ] || both -C "user=$user,host=somewhere,addr=192.0.2.1,laddr=192.0.2.2,lport=22"
-  most=$((most - 1))
-  [ $most -gt 0 ] || break
-done
-
-# Users from a directory service are not in /etc/passwd, so check one placeholder for all of them.
-directory=$(sed -n 's/^passwd://p' /etc/nsswitch.conf 2>/dev/null | tr -s '[:blank:]' '\n' | grep -xE 'sss|ldap|winbind|nis|nisplus' | head -n 1 || true)
-if [ -n "$directory" ]; then
-  echo "user * yes 0 /bin/sh $directory"
-  both -C 'user=somebody-of-the-directory,host=somewhere,addr=192.0.2.1,laddr=192.0.2.2,lport=22'
 fi

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Host } from '@rolecall/roles';
-import { dnfUpgrades, existingSettingsScript } from './rhel.ts';
+import { dnfUpgrades } from './rhel.ts';
 
 const upgradesOn = (id: string, automatic: 'security' | undefined, upgrades = true): string =>
   JSON.stringify(dnfUpgrades({ upgrades: { automatic, except: [] } }, { upgrades }, { facts: { os: { id } } } as Host));
@@ -14,5 +14,6 @@ test('CentOS Stream gets no timer that would never install anything', () => {
 test('the plan warns if updates are left to dnf-automatic', () =>
   expect(upgradesOn('rocky', undefined, false)).toContain('ignores upgrades.except'));
 
-test("the adapted script fits in a probe's argument", () =>
-  expect(existingSettingsScript(readFileSync(new URL('there.sh', import.meta.url), 'utf8')).length).toBeLessThan(4096));
+test.each(['existing-settings.sh', 'existing-settings-rhel.sh'])("%s fits in a probe's argument", (name) =>
+  expect(readFileSync(new URL(name, import.meta.url), 'utf8').length).toBeLessThan(4096),
+);

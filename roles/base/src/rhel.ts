@@ -1,19 +1,8 @@
-import { assert, type Declared, type Host, programText, RoleError, rhelScript, service, timer } from '@rolecall/roles';
+import { assert, type Declared, type Host, programText, RoleError, service, timer } from '@rolecall/roles';
 import type { Params } from './params.ts';
 
-const THERE_ON_RHEL = programText(new URL('./there-rhel.sh', import.meta.url));
 const HAS_DROP_INS = programText(new URL('./has-drop-ins.sh', import.meta.url));
-const NFTABLES = '/etc/sysconfig/nftables.conf';
 const HOUR_MS = 3_600_000;
-
-/** Adapts `there.sh`. Comments are dropped, because a probe's argument has at most 4096 characters. */
-export const existingSettingsScript = (script: string): string =>
-  rhelScript(script, [
-    ['in firewalld shorewall', 'in iptables shorewall'],
-    ['/etc/nftables.conf', `${NFTABLES} $(sed -n 's/^ *include "\\(.*\\)".*/\\1/p' ${NFTABLES})`],
-    [/^\[ ! -e \/etc\/apt\/.*/ms, THERE_ON_RHEL],
-    [/^# .*\n/m, ''],
-  ]);
 
 /** RHEL 8 has no such line. Adding it here would activate files that the lockout check has not seen. */
 export const requireSshdDropIns = (): Declared =>

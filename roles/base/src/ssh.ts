@@ -86,8 +86,7 @@ export function sshd(
   access: Access | undefined,
   { family, sshUnit }: Pick<Distribution, 'family' | 'sshUnit'> = { family: 'debian', sshUnit: 'ssh' },
 ): readonly Declared[] {
-  const script = SSHD.replace('restart ssh ', `restart ${sshUnit} `);
-  const sshdTask = (...args: readonly string[]): string[] => ['sh', '-c', script, 'sshd', ...args];
+  const sshdTask = (...args: readonly string[]): string[] => ['sh', '-c', SSHD, 'sshd', ...args];
   const needsKey = access === undefined && !ssh.passwords && admins.every(({ keys }) => keys.length === 0);
   const warnings = (access?.says ?? []).map((warning, at) =>
     assert(`SSH access${at === 0 ? '' : ` (${at + 1})`}`, {
@@ -103,7 +102,7 @@ export function sshd(
     guardedFile(SSHD_CONF, {
       content: family === 'rhel' ? withChallengeResponse(sshdConf(ssh, access)) : sshdConf(ssh, access),
       validate: sshdTask('accepts', '{}'),
-      apply: sshdTask('apply'),
+      apply: sshdTask('apply', sshUnit),
     }),
     // Fails if sshd_config does not include the directory, or if an earlier file overrides ours.
     wait('verify the sshd configuration', {

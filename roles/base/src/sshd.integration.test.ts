@@ -14,16 +14,19 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(dir, { recursive: true }));
 
-function run(name: string, ...args: readonly string[]) {
-  const text = readFileSync(join(import.meta.dirname, name), 'utf8');
+function run(names: readonly string[], ...args: readonly string[]) {
+  const text = names.map((name) => readFileSync(join(import.meta.dirname, name), 'utf8')).join('');
   const script = text.replaceAll(/\/usr\/sbin|\/etc(\/ssh)?|\/run\/sshd/g, dir);
-  return spawnSync('sh', ['-c', script, name, ...args], { encoding: 'utf8' });
+  return spawnSync('sh', ['-c', script, 'sh', ...args], { encoding: 'utf8' });
 }
 
 test('verifies settings that sshd prints in mixed case', () => {
-  expect(['no', 'yes'].map((passwords) => run('sshd.sh', 'goes-by', '3', passwords).status)).toEqual([0, 1]);
+  expect(['no', 'yes'].map((passwords) => run(['sshd.sh'], 'goes-by', '3', passwords).status)).toEqual([0, 1]);
 });
 
 test('reads names in mixed case, and keeps the case of values', () => {
-  expect(readLogins(run('logins.sh', '').stdout)?.now).toMatchObject({ maxauthtries: ['3'], allowusers: ['Ada'] });
+  expect(readLogins(run(['logins.sh', 'login-accounts.sh'], '').stdout)?.now).toMatchObject({
+    maxauthtries: ['3'],
+    allowusers: ['Ada'],
+  });
 });

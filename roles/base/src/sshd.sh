@@ -1,7 +1,7 @@
 #!/bin/sh
 # usage:
 #   sshd accepts FILE            Checks that FILE is a valid sshd configuration.
-#   sshd apply                   Reloads sshd if its full configuration is valid.
+#   sshd apply UNIT              Reloads sshd if its full configuration is valid.
 #   sshd goes-by TRIES yes|no    Checks the effective MaxAuthTries and PasswordAuthentication.
 # Do not put variable names in braces: a systemd timer also runs this script and would expand them.
 
@@ -17,11 +17,14 @@ settings() {
 }
 case $1 in
   accepts) exec /usr/sbin/sshd -t -f "$2" ;;
-  apply) /usr/sbin/sshd -t && exec systemctl try-reload-or-restart ssh ;;
+  apply) /usr/sbin/sshd -t && exec systemctl try-reload-or-restart "$2" ;;
   goes-by)
     found=$(settings) || exit 1
     for line in "maxauthtries $2" "passwordauthentication $3"; do
-      echo "$found" | grep -qixF "$line" || { echo "sshd is not using the setting $line. Check that /etc/ssh/sshd_config starts by including its drop-in directory."; exit 1; }
+      echo "$found" | grep -qixF "$line" || {
+        echo "sshd is not using the setting $line. Check that /etc/ssh/sshd_config starts by including its drop-in directory."
+        exit 1
+      }
     done
     ;;
 esac

@@ -1,6 +1,6 @@
 import type { ExistingJournal } from './journal.ts';
 
-/** Existing host settings that a default would shorten, lower or replace, as reported by `there.sh`. */
+/** Existing host settings that a default would shorten, lower or replace, as reported by `existing-settings.sh`. */
 export interface ExistingSettings {
   readonly journal: ExistingJournal;
   readonly swap: boolean;
@@ -24,7 +24,7 @@ export interface ExistingSettings {
   readonly origins: Readonly<Record<string, readonly string[]>>;
 }
 
-/** Parses the output of `there.sh`. */
+/** Parses the output of `existing-settings.sh`. */
 export function parseExistingSettings(text: string): ExistingSettings {
   const rows = text.split('\n').map((line) => line.split(' '));
   const rowsOf = (tag: string): readonly (readonly string[])[] =>

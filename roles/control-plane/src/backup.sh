@@ -26,7 +26,6 @@ restored=/etc/kubernetes/restored-revision
 # Only the CAs and the service account key are backed up. All other certificates are regenerated on each host.
 authorities='ca.crt ca.key sa.pub sa.key front-proxy-ca.crt front-proxy-ca.key etcd/ca.crt etcd/ca.key'
 
-die() { echo "$*" >&2; exit 1; }
 ctl() {
   "$etcd/etcdctl" --endpoints=https://127.0.0.1:2379 --cacert="$pki/etcd/ca.crt" --cert="$pki/etcd/healthcheck-client.crt" \
     --key="$pki/etcd/healthcheck-client.key" "$@"

@@ -16,7 +16,6 @@ lease=rolecall-certificates
 # A lease older than this many seconds belongs to a control plane that crashed during renewal.
 longest=1800
 
-die() { echo "$*" >&2; exit 1; }
 kubectl() { "$programs/kubectl" --server="https://$address:6443" --request-timeout=10s --namespace=kube-system "$@"; }
 
 certificates() {

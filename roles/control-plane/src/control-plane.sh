@@ -30,7 +30,6 @@ unpacked=/etc/kubernetes/unpacked
 # Exists while an upgrade is in progress.
 upgrading=/etc/kubernetes/upgrading
 
-die() { echo "$*" >&2; exit 1; }
 kubectl() { "$programs/kubectl" --server="https://$address:$port" --request-timeout=10s "$@"; }
 await_api() {
   tries=0
@@ -168,7 +167,11 @@ taint() {
 }
 
 answer() { printf 'HTTP/1.0 %s\r\nContent-Type: text/plain\r\n\r\n' "$1"; }
-refuse() { answer '403 Forbidden'; echo "$1"; exit 0; }
+refuse() {
+  answer '403 Forbidden'
+  echo "$1"
+  exit 0
+}
 
 # socat has verified the client certificate and exports its common name.
 tell() {
@@ -181,7 +184,8 @@ tell() {
       [ "$who" = "$node" ] || refuse "$who is not a node of this cluster"
       said=$(taint "${path#/taints/}" 2>&1) || refuse "$said"
       answer '200 OK'
-      return ;;
+      return
+      ;;
     /control-plane) [ "$who" = "$control_plane" ] || refuse "$who is not a control plane of this cluster" ;;
     *) refuse "unknown path $path" ;;
   esac
@@ -205,7 +209,10 @@ case ${1:-} in
   reuse) reuse "${2:-}" ;;
   try) try "$2" ;;
   end-try) end_try ;;
-  join) remove_stamp; "$node_program" join "$2" ;;
+  join)
+    remove_stamp
+    "$node_program" join "$2"
+    ;;
   runs) runs "$2" ;;
   upgrade) upgrade "$2" ;;
   forget) kubectl delete node "$2" --ignore-not-found ;;

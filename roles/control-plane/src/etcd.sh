@@ -14,7 +14,6 @@ tls=/etc/kubernetes/pki/etcd
 own=https://127.0.0.1:2379
 limit=10
 
-die() { echo "$*" >&2; exit 1; }
 # Uses etcd's HTTP gateway, so etcdctl is not needed.
 ask() {
   curl -fsS --max-time "$limit" --cacert "$tls/ca.crt" --cert "$tls/healthcheck-client.crt" --key "$tls/healthcheck-client.key" \
@@ -120,13 +119,19 @@ count_keys() {
 
 task=${1:-}
 [ $# = 0 ] || shift
-case $task in outlives | has | whole) all=$(members "$own") || { echo 'etcd has no quorum' >&2; exit 2; } ;; esac
+case $task in outlives | has | whole) all=$(members "$own") || {
+  echo 'etcd has no quorum' >&2
+  exit 2
+} ;; esac
 case $task in
   outlives) outlives "$1" ;;
   has) [ -n "$(id_of "$@")" ] ;;
   take-out) take_out "$@" ;;
   whole) whole "${1:-}" ;;
-  has-data) set -- /var/lib/etcd/member/wal/*.wal; [ -e "$1" ] && [ -s /var/lib/etcd/member/snap/db ] ;;
+  has-data)
+    set -- /var/lib/etcd/member/wal/*.wal
+    [ -e "$1" ] && [ -s /var/lib/etcd/member/snap/db ]
+    ;;
   identify) status_field cluster_id ;;
   # A restore raises the revision, and may keep the cluster ID. Only the raft index shows that the data is older.
   position) status_field raftIndex ;;

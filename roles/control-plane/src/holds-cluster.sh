@@ -7,7 +7,11 @@ config=/etc/kubernetes
 tls=$config/pki/etcd
 lenient=${1:-}
 
-unknown() { [ -z "$lenient" ] || exit 0; echo "$*" >&2; exit 2; }
+unknown() {
+  [ -z "$lenient" ] || exit 0
+  echo "$*" >&2
+  exit 2
+}
 
 if [ ! -e "$config/manifests/etcd.yaml" ] || [ -e "$config/founding" ] || [ -e "$config/joining" ]; then
   unknown 'This host is not a complete control plane.'

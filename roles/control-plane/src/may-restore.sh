@@ -2,10 +2,6 @@
 # usage: may-restore DATA [BACKUP]
 # Checks that DATA is in its place, and has room for the backup.
 set -eu
-die() {
-  echo "$*" >&2
-  exit 1
-}
 nearest_directory() {
   path=$1
   while [ ! -d "$path" ]; do

@@ -2,7 +2,6 @@
 # usage: kubernetes-verify-backup FILE MINOR
 # Fails unless FILE is a complete backup of a cluster of version MINOR, such as v1.34.
 set -eu
-die() { echo "$*" >&2; exit 1; }
 snapshot() { tar -xOf "$file" etcd.db; }
 file=$1
 

@@ -1,7 +1,15 @@
 #!/bin/bash
+# usage: inspect debian|rhel
 # Prints this host's Docker installation, one fact per line. It does not connect to the engine.
 set -u
-is_installed() { [ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null)" = installed ]; }
+family=$1
+is_installed() {
+  if [ "$family" = rhel ]; then
+    rpm --quiet -q "$1"
+  else
+    [ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null)" = installed ]
+  fi
+}
 
 for package in docker.io docker-ce moby-engine; do
   if is_installed "$package"; then echo "engine $package" && found=yes; fi
@@ -18,7 +26,10 @@ for directory in /usr/{local/,}{lib,libexec}/docker/cli-plugins; do
 done
 if [ -e /etc/docker/rolecall-defaults ]; then echo defaults; fi
 if grep -qsE '"(credsStore|credHelpers)"' /root/.docker/config.json; then echo credential-helper; fi
-options=$({ pgrep -a -x dockerd; cat /etc/default/docker /etc/systemd/system/docker.service{,.d/*.conf} | grep -v '^ *#'; } 2>/dev/null)
+options=$({
+  pgrep -a -x dockerd
+  cat /etc/default/docker /etc/systemd/system/docker.service{,.d/*.conf} | grep -v '^ *#'
+} 2>/dev/null)
 sed -nE 's/.*[ "](--data-root|--graph|-g)[ =]([^ "]+).*/data-option \2/p' <<<"$options"
 if grep -oE -- '--config-file[ =][^ "]+' <<<"$options" | grep -qv '/etc/docker/daemon.json$'; then
   echo 'foreign it reads another file than /etc/docker/daemon.json'

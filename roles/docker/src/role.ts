@@ -3,7 +3,6 @@ import {
   artifact,
   ask,
   assert,
-  byFamily,
   compose,
   type DataSet,
   type Declared,
@@ -11,14 +10,12 @@ import {
   directory,
   distributionOf,
   file,
-  type Host,
   type HostContext,
   link,
   pkg,
   programText,
   refuse,
   requireFact,
-  rhelScript,
   valuesByHost,
   withLocationCheck,
 } from '@rolecall/roles';
@@ -33,12 +30,6 @@ const UNGUARDED_MOUNTS = programText(new URL('./unguarded-mounts.sh', import.met
 const GUARD_RECORD = '/var/lib/rolecall-guard/docker';
 const DATA_PATHS = programText(new URL('./data-paths.sh', import.meta.url));
 const PLUGINS = '/usr/local/lib/docker/cli-plugins';
-
-const inspectScript = (host: Host): string =>
-  byFamily(host, {
-    debian: INSPECT,
-    rhel: rhelScript(INSPECT, [[/^is_installed\(\) .*/m, 'is_installed() { rpm --quiet -q "$1"; }']]),
-  });
 
 function composeResources({ host, params: options }: Context, engine: Engine): readonly Declared[] {
   if (options.compose !== undefined) {
@@ -142,7 +133,7 @@ export const docker = defineRole({
   params,
   observe: {
     setup: ({ host }) =>
-      ask.command(['bash', '-c', inspectScript(host)], {
+      ask.command(['bash', '-c', INSPECT, 'inspect', distributionOf(host).family], {
         ...{ reads: 'everything', timeoutMs: 30_000 },
         parse: ({ exitCode, stdout }): readonly string[] | undefined =>
           exitCode === 0 ? stdout.split('\n') : undefined,

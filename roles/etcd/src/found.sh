@@ -35,9 +35,16 @@ while read -r group; do
 done < <(grep -ls '/system.slice/etcd.service$' /proc/[0-9]*/cgroup)
 if [ "$found" = 1 ] && [ -e /etc/systemd/system/multi-user.target.wants/etcd.service ]; then
   starts=$(grep -hs '^ExecStart=.' /etc/systemd/system/etcd.service || grep -hs '^ExecStart=.' /lib/systemd/system/etcd.service)
-  case "$starts" in '' | "ExecStart=$own") ;; *) echo starts=yes; found=0 ;; esac
+  case "$starts" in '' | "ExecStart=$own") ;; *)
+    echo starts=yes
+    found=0
+    ;;
+  esac
 fi
-if [ -e /etc/etcd/taking-over ] || [ -e /etc/etcd/taken-over ]; then echo begun=yes; found=0; fi
+if [ -e /etc/etcd/taking-over ] || [ -e /etc/etcd/taken-over ]; then
+  echo begun=yes
+  found=0
+fi
 for name in member client; do
   path=/etc/etcd/tls/$name.crt
   if [ -e "$path" ] && command -v openssl >/dev/null && ! openssl x509 -checkend 0 -noout -in "$path" >/dev/null; then
@@ -59,7 +66,8 @@ for address in "$@"; do
       printf 'status=%s\nmembers=%s\nauth=%s\n' "$status" "$(post /v3/cluster/member/list)" "$(post /v3/auth/status)"
       # Report only whether keys exist, because query results are stored and values may be secret.
       case "$(request GET /v2/keys/)" in *'"nodes":[{'*) echo v2=yes ;; esac
-      break ;;
+      break
+      ;;
   esac
 done
 exit 0

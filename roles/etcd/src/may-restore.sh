@@ -3,10 +3,6 @@
 # Checks that the snapshot can be restored to DATA. A host that compares it afterwards unpacks a second copy.
 # The others only need its size, and delete it.
 set -eu
-die() {
-  echo "$*" >&2
-  exit 1
-}
 nearest_directory() {
   path=$1
   while [ ! -d "$path" ]; do

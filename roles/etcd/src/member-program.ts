@@ -1,18 +1,18 @@
-import { programText, withLocationCheck } from '@rolecall/roles';
+import { programText, shellScript, withLocationCheck } from '@rolecall/roles';
 
 /**
  * The script that runs a member's tasks, which are listed in member/main.sh. The live cluster's member list is
  * authoritative. A member is added as a learner just before its first start, and promoted once it has all data.
  */
-export const MEMBER_PROGRAM = [
-  programText(new URL('./member/common.sh', import.meta.url)),
-  programText(new URL('./member/start.sh', import.meta.url)),
-  programText(new URL('./member/membership.sh', import.meta.url)),
-  programText(new URL('./member/data.sh', import.meta.url)),
-  programText(new URL('./member/snapshots.sh', import.meta.url)),
-  programText(new URL('./member/maintenance.sh', import.meta.url)),
-  programText(new URL('./member/main.sh', import.meta.url)),
-].join('\n');
+export const MEMBER_PROGRAM = shellScript(
+  new URL('./member/common.sh', import.meta.url),
+  new URL('./member/start.sh', import.meta.url),
+  new URL('./member/membership.sh', import.meta.url),
+  new URL('./member/data.sh', import.meta.url),
+  new URL('./member/snapshots.sh', import.meta.url),
+  new URL('./member/maintenance.sh', import.meta.url),
+  new URL('./member/main.sh', import.meta.url),
+);
 
 /** Detects an existing etcd on a host. Runs unprivileged during planning. */
 export const FOUND_PROGRAM = programText(new URL('./found.sh', import.meta.url));
@@ -25,4 +25,4 @@ export const HAS_DATA_PROGRAM = programText(new URL('./has-data.sh', import.meta
 /** Restarts a member that is stuck starting. */
 export const RESTART_IF_STARTING_PROGRAM = programText(new URL('./restart-if-starting.sh', import.meta.url));
 /** Checks the space and the location for a restore. Runs before the role is installed. */
-export const MAY_RESTORE_PROGRAM = withLocationCheck(programText(new URL('./may-restore.sh', import.meta.url)));
+export const MAY_RESTORE_PROGRAM = withLocationCheck(shellScript(new URL('./may-restore.sh', import.meta.url)));

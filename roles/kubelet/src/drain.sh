@@ -18,7 +18,6 @@ node=${0%/*}/kubernetes-node
 test_pod=${0%/*}/kubernetes-test-pod
 manager=rolecall-drain
 
-die() { echo "$*" >&2; exit 1; }
 kubectl() { "$programs/kubectl" --kubeconfig="$kubeconfig" --request-timeout=10s "$@"; }
 patch_node() { kubectl patch node "$name" --type=merge --field-manager="$manager" --patch "$1"; }
 
@@ -160,7 +159,10 @@ case ${1:-} in
   drain) drain "$2" "${3:-delete}" ;;
   drain-if-possible) drain_if_possible "$2" "${3:-delete}" ;;
   undrain) undrain "${2:-}" ;;
-  is-open) read_cordon; [ "$cordon" = none ] || [ "$cordon" = manual ] ;;
+  is-open)
+    read_cordon
+    [ "$cordon" = none ] || [ "$cordon" = manual ]
+    ;;
   has-room)
     read_cordon
     case $state in 'true|'*) ;; *) require_worker '^<none> True$' 'cordoned or not ready' ;; esac

@@ -5,7 +5,6 @@
 set -eu
 name=$1 endpoint=$2 network=$3 addresses=$4
 kubeconfig=/etc/kubernetes/kubelet.conf
-die() { echo "$*" >&2; exit 1; }
 
 # Prints the CA that the node trusts, from its kubeconfig.
 authority() {

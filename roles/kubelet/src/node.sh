@@ -25,7 +25,6 @@ kubeconfig=/etc/kubernetes/kubelet.conf
 # Records the version of kubeadm that wrote kubelet's configuration.
 upgraded=/var/lib/kubelet/rolecall-upgraded
 
-die() { echo "$*" >&2; exit 1; }
 kubectl() { "$programs/kubectl" --kubeconfig="$kubeconfig" --request-timeout=10s "$@"; }
 images() { ctr --namespace k8s.io images "$@"; }
 names_in() { tar -xOf "$1" manifest.json | grep -o '"RepoTags": *\[[^]]*\]' | sed 's/^"RepoTags": *//' | tr -d '[]" ' | tr ',' '\n'; }
@@ -91,7 +90,10 @@ upgrade() {
   if [ ! -e "$upgraded" ]; then
     reported=$(kubectl get node "$name" --output 'jsonpath={.status.nodeInfo.kubeletVersion}') ||
       die "Could not query the API server for the version of node $name."
-    [ "${reported%%[-+]*}" != "v$1" ] || { echo "$1" >"$upgraded"; return; }
+    [ "${reported%%[-+]*}" != "v$1" ] || {
+      echo "$1" >"$upgraded"
+      return
+    }
   fi
   # Empty the record first, so that an interrupted upgrade is repeated.
   : >"$upgraded"
@@ -149,8 +151,8 @@ read_readiness() {
     die "kubelet on $name is not running. See: journalctl -u kubelet"
   state=$(kubectl get node "$name" --output 'jsonpath={range .status.conditions[?(@.type=="Ready")]}{.status} {.message}{end}')
 }
-require_ready() { case $state in 'True '*) ;; *) die "Node $name is not ready: ${state#* }" ;; esac; }
-lacks_plugin() { case $pods:$state in :*NetworkPluginNotReady*) ;; *) return 1 ;; esac; }
+require_ready() { case $state in 'True '*) ;; *) die "Node $name is not ready: ${state#* }" ;; esac }
+lacks_plugin() { case $pods:$state in :*NetworkPluginNotReady*) ;; *) return 1 ;; esac }
 # Once any node is ready, the cluster has a plugin, and a node without it is not serving.
 no_node_is_ready() {
   all=$(kubectl get nodes --output 'jsonpath={.items[*].status.conditions[?(@.type=="Ready")].status}') || return 1
@@ -199,10 +201,22 @@ case ${1:-} in
     ;;
   join) join "${2:-}" ;;
   upgrade) upgrade "$2" ;;
-  has-labels) shift; has_labels "$@" ;;
-  label) shift; label "$@" ;;
-  has-taints) shift; has_taints "$@" ;;
-  taint) shift; taint "$@" ;;
+  has-labels)
+    shift
+    has_labels "$@"
+    ;;
+  label)
+    shift
+    label "$@"
+    ;;
+  has-taints)
+    shift
+    has_taints "$@"
+    ;;
+  taint)
+    shift
+    taint "$@"
+    ;;
   drain | drain-if-possible | undrain | is-open | has-room) exec "${0%/*}/kubernetes-drain" "$@" ;;
   clear-pod-network) clear_stale_pod_network ;;
   leave) leave "${2:-}" ;;

@@ -45,10 +45,11 @@ import {
   MAY_TAKE_OVER_PROGRAM,
   NODE_PROGRAM,
   POD_TRAFFIC_PROGRAM,
+  SUPPORTED_ON_RHEL_PROGRAM,
   SUPPORTED_PROGRAM,
   TEST_POD_PROGRAM,
 } from './programs.ts';
-import { rhelResources, supportedOnRhel } from './rhel.ts';
+import { rhelResources } from './rhel.ts';
 import { checkpointReset, kubeletService } from './service.ts';
 
 function toolsOn(host: Host): readonly string[] {
@@ -115,7 +116,7 @@ const supported = (host: Host, { release, containerd, settings, ignoreChecks }: 
       ...[
         'sh',
         '-c',
-        byFamily(host, { debian: SUPPORTED_PROGRAM, rhel: supportedOnRhel(SUPPORTED_PROGRAM) }),
+        byFamily(host, { debian: SUPPORTED_PROGRAM, rhel: SUPPORTED_ON_RHEL_PROGRAM }),
         'sh',
         release.version,
         containerd.package ?? '',

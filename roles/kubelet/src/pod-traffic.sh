@@ -9,11 +9,6 @@ name='' address='' pods='' part=''
 . /etc/kubernetes/node.conf
 tested=/var/lib/kubelet/rolecall-tested-firewall
 
-die() {
-  echo "$*" >&2
-  exit 1
-}
-
 # Prints the rules that drop forwarded packets and, if there are any, the exceptions for pods.
 firewall() {
   rules=$(

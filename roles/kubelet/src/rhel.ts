@@ -1,14 +1,6 @@
-import { type Declared, distributionOf, type Host, link, prerequisites, refuse, rhelScript } from '@rolecall/roles';
+import { type Declared, distributionOf, type Host, link, prerequisites, refuse } from '@rolecall/roles';
 import type { NodeParams } from './params.ts';
 import { CNI_PLUGINS } from './paths.ts';
-
-/** Adapts supported.sh. dnf cannot run in a read-only check, which is repeated once the package is installed. */
-export const supportedOnRhel = (script: string): string =>
-  rhelScript(script, [
-    [/^installed\(\) .*/m, 'installed() { rpm_version "$1"; }'],
-    [/^candidate\(\) .*/m, 'candidate() { :; }\nis() { rpm_older "$1" "$3"; }'],
-    ['dpkg --compare-versions', 'is'],
-  ]);
 
 /** Makes the packaged CNI plugins available where containerd's configuration expects them. */
 export function rhelResources(host: Host, { containerd }: NodeParams): readonly Declared[] {

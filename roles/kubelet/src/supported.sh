@@ -8,11 +8,8 @@
 set -eu
 version=$1 package=$2 archive=$3 cgroup_v1=$4 ignored=$5
 export LC_ALL=C
-die() { echo "$*" >&2; exit 1; }
 minor_of() { printf '%s\n' "$1" | cut -d . -f 2; }
 is_ignored() { echo ",$ignored," | grep -qiF -e ",$1," -e ,all,; }
-installed() { dpkg-query --show --showformat '${db:Status-Status} ${Version}\n' "$1" 2>/dev/null | sed -n 's/^installed //p'; }
-candidate() { apt-cache policy "$1" | sed -n 's/^ *Candidate: \([0-9]\)/\1/p'; }
 minor=$(minor_of "$version")
 
 if [ -z "$package" ] && [ -n "$(installed containerd.io)" ]; then
@@ -28,7 +25,7 @@ if [ -n "$(installed "$other")" ] && systemctl --quiet is-active kubelet 2>/dev/
 fi
 previous=$(readlink /opt/kubernetes-containerd/current) || previous=$(installed "${package:-containerd}")
 previous=$(printf '%s\n' "${previous#*:}" | cut -d . -f 1,2)
-if [ -n "$archive" ] && [ -n "$previous" ] && dpkg --compare-versions "${archive#v}" lt "${previous#v}~"; then
+if [ -n "$archive" ] && [ -n "$previous" ] && is_older "${archive#v}" "${previous#v}~"; then
   die "containerd $archive may not read the data of version $previous, which this host has. Set containerd.release to $previous or later."
 fi
 
@@ -39,7 +36,7 @@ runtime=$archive
 required=1.6
 [ "$minor" -lt 38 ] || is_ignored ContainerRuntimeVersion || required=2.0
 # A host without package lists has no candidate. This check runs again after the package is installed.
-if [ -n "$runtime" ] && dpkg --compare-versions "${runtime#*:}" lt "$required~"; then
+if [ -n "$runtime" ] && is_older "${runtime#*:}" "$required~"; then
   die "Kubernetes $version needs containerd $required or later, but this host would run $runtime. Set containerd.release to a newer upstream archive."
 fi
 

@@ -16,14 +16,19 @@ traffic=${0%/*}/kubernetes-pod-traffic
 # Leaves time to pull the image.
 limit=120
 
-die() { echo "$*" >&2; exit 1; }
 kubectl() { "$programs/kubectl" --kubeconfig=/etc/kubernetes/kubelet.conf --request-timeout=10s "$@"; }
-configuration() { { cat "$containerd" "$settings"; readlink "$programs"; } 2>/dev/null | sha256sum | cut -d ' ' -f 1; }
+configuration() { {
+  cat "$containerd" "$settings"
+  readlink "$programs"
+} 2>/dev/null | sha256sum | cut -d ' ' -f 1; }
 result_is() { [ -e "$result" ] && grep -qxF "$1 $(configuration)" "$result"; }
 # Earlier passes are kept, because a rollback restores a configuration without running this script.
 save() {
   current=$(configuration)
-  { grep -s '^passed ' "$result" | grep -vF "$current" | tail -n 9; echo "$1 $current"; } >"$result.part"
+  {
+    grep -s '^passed ' "$result" | grep -vF "$current" | tail -n 9
+    echo "$1 $current"
+  } >"$result.part"
   mv "$result.part" "$result"
 }
 
@@ -54,7 +59,11 @@ obstacle() {
 }
 
 run() {
-  if reason=$(obstacle); then echo "Not tested, because $reason."; save skipped; return; fi
+  if reason=$(obstacle); then
+    echo "Not tested, because $reason."
+    save skipped
+    return
+  fi
   directory=$(manifests)
   image=$(sed -n 's/^ *sandbox_image = "\(.*\)"$/\1/p' "$containerd")
   [ -n "$image" ] || die "$containerd does not set sandbox_image. Apply the site."

@@ -6,7 +6,7 @@ state=$1
 # The shipper saves its position after every 100 messages.
 NORMAL_BACKLOG=200
 
-fail() {
+exit_with_alert() {
   echo "<3>$1 Check that the collectors are up, or raise maxDiskSpace." >&2
   exit 1
 }
@@ -21,6 +21,6 @@ backlog=$(journalctl --quiet --cursor="$cursor" --output=json --output-fields=PR
 [ "$(printf '%s\n' "$backlog" | wc -l)" -eq "$NORMAL_BACKLOG" ] || exit 0
 case $backlog in
   *"${cursor#*;b=}"*) ;;
-  *) fail "journald has deleted messages that were not shipped. The gap starts at about $saved." ;;
+  *) exit_with_alert "journald has deleted messages that were not shipped. The gap starts at about $saved." ;;
 esac
-[ -z "$(find "$state" -mmin +10)" ] || fail "No messages have been queued since $saved. They are lost once journald deletes them."
+[ -z "$(find "$state" -mmin +10)" ] || exit_with_alert "No messages have been queued since $saved. They are lost once journald deletes them."

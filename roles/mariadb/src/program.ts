@@ -1,4 +1,4 @@
-import { programText } from '@rolecall/roles';
+import { programText, shellScript } from '@rolecall/roles';
 import type { Server } from './decide.ts';
 
 const DEFAULT_DATA_TEXT = programText(new URL('./program/default-data.sh', import.meta.url));
@@ -12,18 +12,18 @@ export const INSPECT = [
   programText(new URL('./inspect-settings.sh', import.meta.url)),
 ];
 export const PROGRAM = '/usr/local/lib/rolecall/mariadb';
-export const PROGRAM_TEXT = [
-  programText(new URL('./program/common.sh', import.meta.url)),
+export const PROGRAM_TEXT = shellScript(
+  new URL('./program/common.sh', import.meta.url),
   DEFAULT_DATA_TEXT,
-  programText(new URL('./program/layout.sh', import.meta.url)),
-  programText(new URL('./program/setup.sh', import.meta.url)),
-  programText(new URL('./program/count.sh', import.meta.url)),
-  programText(new URL('./program/backup.sh', import.meta.url)),
-  programText(new URL('./program/unpack.sh', import.meta.url)),
-  programText(new URL('./program/restore.sh', import.meta.url)),
-  programText(new URL('./program/drill.sh', import.meta.url)),
-  programText(new URL('./program/tasks.sh', import.meta.url)),
-].join('\n');
+  new URL('./program/layout.sh', import.meta.url),
+  new URL('./program/setup.sh', import.meta.url),
+  new URL('./program/count.sh', import.meta.url),
+  new URL('./program/backup.sh', import.meta.url),
+  new URL('./program/unpack.sh', import.meta.url),
+  new URL('./program/restore.sh', import.meta.url),
+  new URL('./program/drill.sh', import.meta.url),
+  new URL('./program/tasks.sh', import.meta.url),
+);
 export const BACKUP_DEADLINE_MS = 86_400_000;
 /** A backup on its way to or from the controller. /var/tmp would let other users plant a link. */
 export const ARCHIVE = '/var/backups/mariadb-transfer.xb.zst';

@@ -3,7 +3,6 @@
 set -eu
 client=/opt/mc/current/mc
 
-die() { echo "$*" >&2; exit 1; }
 # Close descriptor 9, so that leftover child processes do not hold the heal lock.
 mc() { "$client" --config-dir /etc/minio/mc --no-color "$@" 9>&-; }
 # Without a timeout, 'mc ready' polls until it succeeds.

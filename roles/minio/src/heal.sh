@@ -108,7 +108,10 @@ pause() {
 wait_until_filled() {
   progress=
   while current=$(states | grep '^part \| healing$') && printf '%s\n' "$current" | grep -q ' healing$'; do
-    [ "$current" = "$progress" ] || { progress=$current; moved=$(date +%s); }
+    [ "$current" = "$progress" ] || {
+      progress=$current
+      moved=$(date +%s)
+    }
     [ "$(($(date +%s) - moved))" -lt 1800 ] ||
       die "Healing of a new drive made no progress for 30 minutes. Check mc admin heal here and journalctl -u minio, then apply again."
     sleep 5

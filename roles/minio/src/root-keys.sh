@@ -5,11 +5,6 @@
 # MinIO ties access keys to the account's name, so they lose all rights when it is renamed.
 set -eu
 
-die() {
-  echo "$*" >&2
-  exit 1
-}
-
 name_in() {
   sed -n 's/^name=//p' "$1" 2>/dev/null || :
 }

@@ -1,8 +1,8 @@
-import { command, type Declared, file, programText } from '@rolecall/roles';
+import { command, type Declared, file, shellScript } from '@rolecall/roles';
 import type { Params } from './params.ts';
 import { ACCOUNT, STARTED_ROOT } from './paths.ts';
 
-export const ROOT_KEYS_PROGRAM: string = programText(new URL('./root-keys.sh', import.meta.url));
+export const ROOT_KEYS_PROGRAM: string = shellScript(new URL('./root-keys.sh', import.meta.url));
 
 const task = (...args: readonly string[]) => ['sh', '-c', ROOT_KEYS_PROGRAM, 'root-keys', ...args];
 

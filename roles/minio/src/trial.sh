@@ -15,7 +15,6 @@ timeout=${TRIAL_SECONDS:-120}
 # and write to the real logs. MinIO starts even if these settings are wrong.
 skipped='MINIO_\(ETCD\|DNS_WEBHOOK\|NOTIFY\|AUDIT\|LOGGER\|LOG\|LAMBDA\|CALLHOME\|SUBNET\|UPDATE\)[A-Z0-9_]*'
 
-die() { echo "$*" >&2; exit 1; }
 contains() { [ -r "$1" ] && printf '%s' "$2" | cmp -s - "$1"; }
 release_of() { "$1" --version 2>/dev/null | sed -n '1s/.*RELEASE\.\([0-9T-]*\)Z.*/\1/p'; }
 

@@ -1,11 +1,11 @@
-import { command, type Declared, type Host, programText } from '@rolecall/roles';
+import { command, type Declared, type Host, shellScript } from '@rolecall/roles';
 import { sharedSettings, sharedText } from './config.ts';
 import type { Params } from './params.ts';
 import { ACCOUNT, CLIENT, SERVER } from './paths.ts';
 import { type Pool, poolOf } from './pools.ts';
 
 /** The text of trial.sh. */
-export const TRIAL_PROGRAM: string = programText(new URL('./trial.sh', import.meta.url));
+export const TRIAL_PROGRAM: string = shellScript(new URL('./trial.sh', import.meta.url));
 
 /**
  * All members restart together for a new release, settings or root account, so none of them can go first as a canary.

@@ -14,8 +14,8 @@ done
 set -- /etc/nginx/nginx.conf
 for path in /etc/nginx/sites-enabled/* /etc/nginx/conf.d/*.conf /etc/nginx/conf.d/*/; do
   case $replaced in
-  *" $path "*) ;;
-  *) set -- "$@" "$path" ;;
+    *" $path "*) ;;
+    *) set -- "$@" "$path" ;;
   esac
 done
 # For its address, `listen ADDRESS:PORT` hides every site that only has `listen PORT`.

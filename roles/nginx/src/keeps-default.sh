@@ -9,7 +9,10 @@ case " $* " in *' 80 '*) ;; *) exit 0 ;; esac
 {
   find /etc/nginx/default.d -name '*.conf'
   find /usr/share/nginx/html/ -xtype f | while read -r path; do
-    rpm_shipped "$(realpath "$path")" || { echo "$path"; break; }
+    rpm_shipped "$(realpath "$path")" || {
+      echo "$path"
+      break
+    }
   done
 } 2>/dev/null | sed 's/^/The server in nginx.conf uses /' | grep . && exit 1
 exit 0

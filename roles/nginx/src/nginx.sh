@@ -6,11 +6,6 @@
 set -eu -o pipefail
 task=$1 path=$2
 
-fail() {
-  echo "$1" >&2
-  exit 1
-}
-
 # Prints the listen addresses in a configuration.
 listeners() { sed 's/#.*//' | { grep -oE '\blisten\s+[^ ;]+' || true; } | awk '{ print $2 }' | sort -u; }
 
@@ -20,7 +15,7 @@ refuse_hidden_sites() {
   own=$(listeners <"$path")
   for address in $(listeners <<<"$1" | grep -E '^[0-9.]+:[0-9]+$' | grep -vE '^(127\.|0\.0\.0\.0:)'); do
     if grep -qxF "${address#*:}" <<<"$own" && ! grep -qxF "$address" <<<"$own"; then
-      fail "Another site has \"listen $address\", so ours would get no requests there. Move that site to sites-enabled or conf.d."
+      die "Another site has \"listen $address\", so ours would get no requests there. Move that site to sites-enabled or conf.d."
     fi
   done
 }
@@ -41,7 +36,7 @@ refuse_new_default() {
     } }
     END { for (address in other) if (first[address] == own && !(address in chosen) && !index(old, " " address " "))
       print "The site in " other[address] " would no longer be the default for " address ". Add default_server to its listen directive, or set `default` on one of ours." }' <<<"$1")
-  [ -z "$problem" ] || fail "$problem"
+  [ -z "$problem" ] || die "$problem"
 }
 
 # nginx only warns about these, and ignores one of the sites.
@@ -50,7 +45,7 @@ refuse_taken_names() {
   while read -r name; do
     if awk -v name="$name" '$1 == "server_name" { sub(/;$/, ""); for (i = 2; i <= NF; i++) if ($i == name) found = 1 }
       END { exit !found }' "$path"; then
-      fail "Two sites have the name $name. Remove it from one of them."
+      die "Two sites have the name $name. Remove it from one of them."
     fi
   done < <(sed -n 's/.*conflicting server name "\([^"]*\)".*/\1/p' "$1")
 }
@@ -62,7 +57,7 @@ refuse_taken_ports() {
     pattern='[0-9.]+'
     [[ $address != *:* ]] || pattern=${address%:*}
     holder=$(ss -Hltnp "sport = :${address#*:}" | awk -v pattern="^($pattern|0.0.0.0|[*]):" '$4 ~ pattern && !/"nginx"/ { print $6 }') || continue
-    [ -z "$holder" ] || fail "Port ${address#*:} is in use by $(cut -d '"' -f 2 <<<"$holder" | head -n 1). Stop it, or choose another port."
+    [ -z "$holder" ] || die "Port ${address#*:} is in use by $(cut -d '"' -f 2 <<<"$holder" | head -n 1). Stop it, or choose another port."
   done
 }
 
@@ -79,31 +74,31 @@ report_certificate() {
 }
 
 case $task in
-validate)
-  scratch=$(mktemp -d)
-  trap 'rm -rf "$scratch"' EXIT
-  cp -a "${path%/*}" "$scratch/sites"
-  cp --remove-destination "$3" "$scratch/sites/${path##*/}"
-  unshare --mount "$0" validate-mounted "$path" "$scratch" "${@:4}"
-  ;;
-validate-mounted)
-  old=$({ cat "$path" 2>/dev/null || true; } | listeners | xargs)
-  mount --bind "$3/sites" "${path%/*}"
-  touch "$3/empty"
-  for replaced in "${@:4}"; do
-    [ ! -e "$replaced" ] || mount --bind "$3/empty" "$replaced"
-  done
-  all=$(nginx -T 2>"$3/errors") || fail "$(cat "$3/errors")"
-  grep -qxF "# configuration file $path:" <<<"$all" || fail "/etc/nginx/nginx.conf does not include $path."
-  refuse_taken_names "$3/errors"
-  refuse_hidden_sites "$all"
-  refuse_new_default "$all" "$old"
-  refuse_taken_ports
-  ;;
-certificates)
-  while read -r name port file; do
-    report_certificate "$name" "$port" "$file"
-  done <<<"$2"
-  ;;
-*) exit 64 ;;
+  validate)
+    scratch=$(mktemp -d)
+    trap 'rm -rf "$scratch"' EXIT
+    cp -a "${path%/*}" "$scratch/sites"
+    cp --remove-destination "$3" "$scratch/sites/${path##*/}"
+    unshare --mount "$0" validate-mounted "$path" "$scratch" "${@:4}"
+    ;;
+  validate-mounted)
+    old=$({ cat "$path" 2>/dev/null || true; } | listeners | xargs)
+    mount --bind "$3/sites" "${path%/*}"
+    touch "$3/empty"
+    for replaced in "${@:4}"; do
+      [ ! -e "$replaced" ] || mount --bind "$3/empty" "$replaced"
+    done
+    all=$(nginx -T 2>"$3/errors") || die "$(cat "$3/errors")"
+    grep -qxF "# configuration file $path:" <<<"$all" || die "/etc/nginx/nginx.conf does not include $path."
+    refuse_taken_names "$3/errors"
+    refuse_hidden_sites "$all"
+    refuse_new_default "$all" "$old"
+    refuse_taken_ports
+    ;;
+  certificates)
+    while read -r name port file; do
+      report_certificate "$name" "$port" "$file"
+    done <<<"$2"
+    ;;
+  *) exit 64 ;;
 esac

@@ -19,6 +19,7 @@ import {
   programText,
   refuse,
   service,
+  shellScript,
   valuesByHost,
 } from '@rolecall/roles';
 import { ownCertificate, sitesText, withStatus } from './config.ts';
@@ -28,7 +29,7 @@ import { rhelResources } from './rhel.ts';
 import { hiddenDirectiveWarnings, hostWarnings } from './warnings.ts';
 
 const PROGRAM = '/usr/local/lib/rolecall/nginx';
-const PROGRAM_TEXT = programText(new URL('./nginx.sh', import.meta.url));
+const PROGRAM_TEXT = shellScript(new URL('./nginx.sh', import.meta.url));
 const RELOAD = `${PROGRAM}-reload`;
 const RELOAD_TEXT = programText(new URL('./reload.sh', import.meta.url));
 const INSPECT = programText(new URL('./inspect.sh', import.meta.url));

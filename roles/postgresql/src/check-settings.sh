@@ -22,7 +22,7 @@ check_huge_pages() {
   local page_kb pool needed available=0
   [ "$(candidate_setting huge_pages)" = on ] || return 0
   page_kb=$(awk '/^Hugepagesize:/ { print $2 }' /proc/meminfo)
-  [ -n "$page_kb" ] || fail "huge_pages is on, but this kernel has no huge pages. Set it to 'try'."
+  [ -n "$page_kb" ] || die "huge_pages is on, but this kernel has no huge pages. Set it to 'try'."
   if [ "$version" -ge 14 ] && [ "$(candidate_setting huge_page_size)" != 0 ]; then
     page_kb=$(candidate_setting huge_page_size)
   fi
@@ -34,7 +34,7 @@ check_huge_pages() {
   pool=/sys/kernel/mm/hugepages/hugepages-${page_kb}kB
   [ ! -d "$pool" ] || available=$(($(<"$pool/nr_hugepages") + $(<"$pool/nr_overcommit_hugepages")))
   [ "$available" -ge "$needed" ] ||
-    fail "huge_pages is on and needs at least $needed pages of $page_kb kB, but the host has $available. Reserve them with vm.nr_hugepages, or set it to 'try'."
+    die "huge_pages is on and needs at least $needed pages of $page_kb kB, but the host has $available. Reserve them with vm.nr_hugepages, or set it to 'try'."
 }
 
 # usage: validate hba|conf.d/NAME CANDIDATE
@@ -44,7 +44,7 @@ validate() {
   scratch=$(mktemp -d)
   trap 'rm -rf "$scratch"' EXIT
   chown postgres "$scratch"
-  cp -aL "$config" "$scratch/config"
+  copy_config "$scratch/config"
   if [ "$1" = hba ]; then set -- pg_hba.conf "$2"; fi
   install -o postgres -m 600 "$2" "$scratch/config/$1"
   create_scratch_cluster
@@ -55,7 +55,7 @@ validate() {
     --log-destination=stderr"
   if [ "$1" = pg_hba.conf ]; then options+=" --hba-file=$scratch/config/pg_hba.conf"; fi
   if [ "$version" -ge 15 ]; then options+=' --archive-library='; else options+=' --stats-temp-directory=pg_stat_tmp'; fi
-  as_postgres "$bin/pg_ctl" -s -D "$scratch/data" -l "$scratch/log" -o "${options//$'\n'/ }" start || fail "$(cat "$scratch/log")"
+  as_postgres "$bin/pg_ctl" -s -D "$scratch/data" -l "$scratch/log" -o "${options//$'\n'/ }" start || die "$(cat "$scratch/log")"
   as_postgres "$bin/pg_ctl" -s -D "$scratch/data" -m immediate stop
   if [ "$1" = conf.d/zz-rolecall-restart.conf ]; then check_huge_pages; fi
 }
@@ -66,7 +66,7 @@ verify_settings() {
     FROM pg_file_settings WHERE sourcefile ~ '/zz-rolecall' AND NOT applied;
     SELECT '$config/postgresql.conf does not include conf.d' WHERE $1 > 0
       AND NOT EXISTS (SELECT FROM pg_file_settings WHERE sourcefile ~ '/zz-rolecall');")
-  [ -z "$problems" ] || fail "$problems"
+  [ -z "$problems" ] || die "$problems"
 }
 
 # The server starts as long as it can listen on one of its addresses.
@@ -77,7 +77,7 @@ verify_addresses() {
   for address in $addresses; do
     sockets=$(ss -Hltn src "$address:$port")
     [ -n "$sockets" ] ||
-      fail "PostgreSQL does not listen on $address. Correct listen_addresses, or give the host that address and restart $unit."
+      die "PostgreSQL does not listen on $address. Correct listen_addresses, or give the host that address and restart $unit."
   done
 }
 
@@ -88,7 +88,7 @@ verify_rules() {
   lines=$(sed -n "/^# BEGIN rolecall $use\$/,/^# END rolecall $use\$/=" "$file" | paste -sd ,)
   [ -n "$lines" ] || return 0
   problems=$(sql "WITH rule AS (SELECT *, row_number() OVER () AS place FROM pg_hba_file_rules WHERE type = 'host')
-    SELECT format('%s cannot connect to %s from %s, because line %s rejects it first.',
+    SELECT format('%s cannot connect to %s from %s, because line %s $BLOCKING_REASON.',
       own.user_name[1], own.database[1], own.address, first.line_number)
     FROM rule own, LATERAL (SELECT * FROM rule other WHERE other.place < own.place
       AND other.database && (own.database || 'all'::text) AND other.user_name && (own.user_name || 'all'::text)
@@ -98,8 +98,8 @@ verify_rules() {
           AND own.address::inet & other.netmask::inet = other.address::inet & other.netmask::inet END
       ORDER BY other.place LIMIT 1) first
     WHERE own.line_number IN ($lines) AND own.auth_method <> 'reject'
-      AND first.auth_method = 'reject' AND first.line_number NOT IN ($lines)")
-  [ -z "$problems" ] || fail "$problems In $file, move that line below the block of Rolecall."
+      AND first.auth_method IN ($BLOCKING_METHODS) AND first.line_number NOT IN ($lines)")
+  [ -z "$problems" ] || die "$problems In $file, move that line below the block of Rolecall."
 }
 
 # usage: check_locales NAME…
@@ -107,6 +107,6 @@ check_locales() {
   local name
   for name; do
     [ -z "$(env LC_ALL="$name" locale 2>&1 >/dev/null)" ] ||
-      fail "This host lacks the locale $name. Generate it with locale('$name') in an earlier role, or install locales-all (on RHEL, its glibc-langpack). Then restart PostgreSQL if it is running."
+      die "This host lacks the locale $name. Generate it with locale('$name') in an earlier role, or install locales-all (on RHEL, its glibc-langpack). Then restart PostgreSQL if it is running."
   done
 }

@@ -1,6 +1,15 @@
-# shellcheck shell=bash
-# These functions are added to postgresql.sh on the RHEL family.
-# shellcheck disable=SC2154
+# shellcheck shell=bash disable=SC2034,SC2154 # It shares variables with postgresql.sh.
+# The parts of postgresql.sh that are specific to the RHEL family.
+
+# A cluster from postgresql-setup has `ident` for every connection from localhost.
+BLOCKING_METHODS="'reject', 'ident'"
+BLOCKING_REASON='rejects it first, or asks an ident server'
+
+set_layout() {
+  bin=/usr/bin
+  config=$data
+  unit=postgresql
+}
 
 # usage: copy_config DESTINATION
 # The configuration is inside the data directory, which may be huge.
@@ -11,7 +20,7 @@ copy_config() {
 
 # initdb refuses a directory that is not empty. RHEL's default for TCP is ident, which would hide the role's rules.
 create() {
-  "$bin/postgres" --version | grep -qF ") $version." || fail "Expected PostgreSQL $version, but found $("$bin/postgres" --version)."
+  "$bin/postgres" --version | grep -qF ") $version." || die "Expected PostgreSQL $version, but found $("$bin/postgres" --version)."
   as_postgres "$bin/initdb" --locale=C.UTF-8 --data-checksums --auth-local=peer --auth-host=scram-sha-256 "$data"
   echo "port = $port" | as_postgres tee -a "$data/postgresql.conf"
 }

@@ -35,9 +35,9 @@ if command -v pg_lsclusters >/dev/null; then
       value=$("/usr/lib/postgresql/$version/bin/postgres" -C "$setting" --config-file="$config/postgresql.conf" 2>/dev/null)
       # An archive command may contain credentials.
       case $setting:$value in
-      archive_*: | archive_command:*/etc/pgbackrest/rolecall-* | 'archive_command:(disabled)') ;;
-      archive_*) echo "archives $version $name" ;;
-      *) echo "$setting $version $name ${value// /}" ;;
+        archive_*: | archive_command:*/etc/pgbackrest/rolecall-* | 'archive_command:(disabled)') ;;
+        archive_*) echo "archives $version $name" ;;
+        *) echo "$setting $version $name ${value// /}" ;;
       esac
     done
   done <<<"$clusters"

@@ -1,8 +1,8 @@
 import { byFamily, type Declared, service } from '@rolecall/roles';
 import { configOf } from './decide.ts';
 import { packageResources } from './packages.ts';
-import { PROGRAM_TEXT } from './program.ts';
-import { includeDirectory, rhelPackages, rhelProgram } from './rhel.ts';
+import { PROGRAM_TEXT, RHEL_PROGRAM_TEXT } from './program.ts';
+import { includeDirectory, rhelPackages } from './rhel.ts';
 import type { Server } from './settings.ts';
 
 /** Describes how a family of distributions packages the server. */
@@ -37,7 +37,7 @@ const rhel = ({ host, params, decided }: Server): Layout => ({
   bin: '/usr/bin',
   config: decided.data,
   unit: 'postgresql',
-  program: rhelProgram(PROGRAM_TEXT),
+  program: RHEL_PROGRAM_TEXT,
   packages: rhelPackages(host, params, decided.port),
   setup: includeDirectory(),
   services: (options) => [service('postgresql', { enabled: true, running: true, ...options })],

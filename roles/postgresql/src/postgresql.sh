@@ -1,15 +1,13 @@
 #!/bin/bash
 # usage: postgresql USE VERSION CLUSTER PORT DATA TASK [ARGUMENT…]
-# shellcheck disable=SC2034 # The files that program.ts puts in front use these variables too.
+# shellcheck disable=SC2034,SC2154 # It shares variables with the files that program.ts puts in front.
 set -eu -o pipefail
 # The sync of uutils flushes every disk and ignores write errors.
 if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 use=$1 version=$2 cluster=$3 port=$4 data=$5 task=$6
 shift 6
-bin=/usr/lib/postgresql/$version/bin
-config=/etc/postgresql/$version/$cluster
+set_layout
 backup_config=/etc/pgbackrest/rolecall-$use.conf
-unit=postgresql@$version-$cluster
 # As in data.ts.
 data_set=postgresql-${use:0:37}
 [ "$use" != postgresql ] || data_set=postgresql
@@ -22,11 +20,6 @@ outcome=$data.recovered
 cd /
 
 sql() { sql_in postgres "$1"; }
-
-create() {
-  pg_createcluster --locale C.UTF-8 --port "$port" --datadir "$data" "$version" "$cluster" -- --data-checksums
-  systemctl daemon-reload
-}
 
 # Writes the configuration for data that has outlived its system disk.
 adopt() {
@@ -48,7 +41,7 @@ adopt() {
 
 # pg_createcluster also writes the configuration, but the data will come from a backup.
 create_without_data() {
-  [ -z "$(ls -A "$data" 2>/dev/null)" ] || fail "$data is not empty. Move it away first."
+  [ -z "$(ls -A "$data" 2>/dev/null)" ] || die "$data is not empty. Move it away first."
   create
   touch "$restoring"
   find "$data/" -mindepth 1 -delete
@@ -62,7 +55,7 @@ create_stanza() {
   if ! backrest stanza-create; then
     counts=$(print_counts)
     if [ "$1" = had-data ] && [ -n "$(newest stop)" ] && ! grep -qv ' 0$' <<<"$counts"; then
-      fail "$data has no tables, and the backups of $use are from another cluster. Mount the data disk again, run \"controller restore $use --with unarchived=discard\", or add the host to \`replace\` to start without data."
+      die "$data has no tables, and the backups of $use are from another cluster. Mount the data disk again, run \"controller restore $use --with unarchived=discard\", or add the host to \`replace\` to start without data."
     fi
     backrest stanza-upgrade
   fi
@@ -94,51 +87,51 @@ pack() {
 }
 
 case $task in
-create)
-  if [ -e "$data/PG_VERSION" ]; then
-    adopt
-  else
-    create
-    guard reset
-  fi
-  ;;
-paths) print_guarded_paths ;;
-identity | position | counts) "print_$task" ;;
-create-without-data) create_without_data ;;
-validate) validate "$@" ;;
-verify-settings)
-  verify_settings "$1"
-  verify_addresses
-  verify_rules
-  ;;
-check-locales) check_locales "$@" ;;
-has-stanza) has_stanza ;;
-create-stanza) create_stanza "$1" ;;
-# Older backups may be followed by a gap in the archive.
-has-backup) [ "$(newest stop)" -ge "$(stat -c %Y "$backup_config")" ] 2>/dev/null ;;
-backup) take_backup "$@" ;;
-pack) pack "$@" ;;
-check-restore) check_restore "$@" ;;
-set-aside) set_aside "$@" ;;
-restored) [ ! -e "$restoring" ] && [ -e "$data/PG_VERSION" ] ;;
-restore) restore "$@" ;;
-verify-restore) verify_restore "$@" ;;
-finish-restore)
-  verify_restore "$@"
-  compare_with_backup "$1"
-  rm -f "$replaced" "$outcome" "$data.manifest"
-  ;;
-count-rows)
-  total=$(read_every_table)
-  echo "$1 verified: $total"
-  ;;
-upgrade) upgrade "$1" ;;
-upgraded) [ -e "$config/postgresql.conf" ] && [ ! -e "$data.upgrading" ] ;;
-analyze) as_postgres "$bin/vacuumdb" -p "$port" --all --analyze-in-stages ;;
-drop-drill)
-  systemctl stop "$unit" || true
-  if [ -e "$config" ]; then pg_dropcluster "$version" "$cluster"; fi
-  rm -rf --one-file-system "$restoring" "$outcome" "$data.manifest" "$1"
-  ;;
-*) exit 64 ;;
+  create)
+    if [ -e "$data/PG_VERSION" ]; then
+      adopt
+    else
+      create
+      guard reset
+    fi
+    ;;
+  paths) print_guarded_paths ;;
+  identity | position | counts) "print_$task" ;;
+  create-without-data) create_without_data ;;
+  validate) validate "$@" ;;
+  verify-settings)
+    verify_settings "$1"
+    verify_addresses
+    verify_rules
+    ;;
+  check-locales) check_locales "$@" ;;
+  has-stanza) has_stanza ;;
+  create-stanza) create_stanza "$1" ;;
+  # Older backups may be followed by a gap in the archive.
+  has-backup) [ "$(newest stop)" -ge "$(stat -c %Y "$backup_config")" ] 2>/dev/null ;;
+  backup) take_backup "$@" ;;
+  pack) pack "$@" ;;
+  check-restore) check_restore "$@" ;;
+  set-aside) set_aside "$@" ;;
+  restored) [ ! -e "$restoring" ] && [ -e "$data/PG_VERSION" ] ;;
+  restore) restore "$@" ;;
+  verify-restore) verify_restore "$@" ;;
+  finish-restore)
+    verify_restore "$@"
+    compare_with_backup "$1"
+    rm -f "$replaced" "$outcome" "$data.manifest"
+    ;;
+  count-rows)
+    total=$(read_every_table)
+    echo "$1 verified: $total"
+    ;;
+  upgrade) upgrade "$1" ;;
+  upgraded) [ -e "$config/postgresql.conf" ] && [ ! -e "$data.upgrading" ] ;;
+  analyze) as_postgres "$bin/vacuumdb" -p "$port" --all --analyze-in-stages ;;
+  drop-drill)
+    systemctl stop "$unit" || true
+    if [ -e "$config" ]; then pg_dropcluster "$version" "$cluster"; fi
+    rm -rf --one-file-system "$restoring" "$outcome" "$data.manifest" "$1"
+    ;;
+  *) exit 64 ;;
 esac

@@ -1,4 +1,4 @@
-import { programText, withLocationCheck } from '@rolecall/roles';
+import { programText, shellScript, withLocationCheck } from '@rolecall/roles';
 import type { Server } from './settings.ts';
 
 export const PROGRAM = '/usr/local/lib/rolecall/postgresql';
@@ -10,13 +10,19 @@ export const SHARED_FUNCTIONS = [
   programText(new URL('./shared/previous-data.sh', import.meta.url)),
   withLocationCheck(programText(new URL('./shared/check-restore.sh', import.meta.url))),
 ].join('\n');
-export const PROGRAM_TEXT = [
+const SERVER_FUNCTIONS = [
   SHARED_FUNCTIONS,
   programText(new URL('./check-settings.sh', import.meta.url)),
   programText(new URL('./upgrade.sh', import.meta.url)),
   programText(new URL('./restore.sh', import.meta.url)),
-  programText(new URL('./postgresql.sh', import.meta.url)),
-].join('\n');
+];
+const MAIN = programText(new URL('./postgresql.sh', import.meta.url));
+export const PROGRAM_TEXT = shellScript(...SERVER_FUNCTIONS, new URL('./functions-debian.sh', import.meta.url), MAIN);
+export const RHEL_PROGRAM_TEXT = shellScript(
+  ...SERVER_FUNCTIONS,
+  new URL('./functions-rhel.sh', import.meta.url),
+  MAIN,
+);
 
 const argumentsOf = ({ use, decided: { version, name, port, data } }: Server): readonly string[] => [
   ...[use, `${version}`, name, `${port}`, data],

@@ -11,6 +11,7 @@ import {
   type RecipeContext,
   refuse,
   type Step,
+  shellScript,
   step,
 } from '@rolecall/roles';
 import { BACKUP_DEADLINE_MS, isLocal } from './backups.ts';
@@ -22,7 +23,7 @@ import type { Server } from './settings.ts';
 type Context = RecipeContext<Params, Decision> & Members;
 
 export const DRILL_REPOSITORY = '/var/lib/pgbackrest-drill';
-export const RESTORABLE = programText(new URL('./restorable.sh', import.meta.url));
+export const RESTORABLE = shellScript(new URL('./restorable.sh', import.meta.url));
 const HAS_ROOM = programText(new URL('./has-room.sh', import.meta.url));
 const LABEL = /^\d{8}-\d{6}F(_\d{8}-\d{6}[DI])?$/;
 const TIME = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:\.\d{1,6})?)(Z|[+-]\d\d(?::\d\d)?)$/;

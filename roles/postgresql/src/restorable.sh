@@ -6,23 +6,18 @@ set -eu -o pipefail
 use=$1 data=$2 repository=$3 time=$4 archive=$5
 config=/etc/pgbackrest/rolecall-$use.conf
 
-fail() {
-  echo "$1" >&2
-  exit 1
-}
-
-! mountpoint -q "$data" || fail "$data is a mount point, so it cannot be moved aside. Mount the disk elsewhere, and link to a directory on it."
-[ -L "$data/pg_wal" ] || ! mountpoint -q "$data/pg_wal" || fail "$data/pg_wal is a mount point. Mount it elsewhere, and link to it."
-[ -z "$(ls -A "$data/pg_tblspc" 2>/dev/null)" ] || fail 'A cluster with tablespaces can only be restored on another host.'
+! mountpoint -q "$data" || die "$data is a mount point, so it cannot be moved aside. Mount the disk elsewhere, and link to a directory on it."
+[ -L "$data/pg_wal" ] || ! mountpoint -q "$data/pg_wal" || die "$data/pg_wal is a mount point. Mount it elsewhere, and link to it."
+[ -z "$(ls -A "$data/pg_tblspc" 2>/dev/null)" ] || die 'A cluster with tablespaces can only be restored on another host.'
 if [ -n "$time" ]; then
   seconds=$(date -d "$time" +%s)
-  [ "$seconds" -le "$(date +%s)" ] || fail "$time is in the future."
+  [ "$seconds" -le "$(date +%s)" ] || die "$time is in the future."
 fi
 if [ -n "$archive" ]; then
   [ ! -e "$repository/backup/$use" ] || [ -e "$data.restoring" ] ||
-    fail "This host has its own backups. Restore without --from, or move $repository away."
+    die "This host has its own backups. Restore without --from, or move $repository away."
 elif [ -e "$config" ]; then
   first=$(pgbackrest --config="$config" --stanza="$use" --output=json info | grep -oE '"stop":[0-9]+' | sed -n '1s/.*://p') ||
-    fail 'There is no backup yet.'
-  [ -z "$time" ] || [ "$seconds" -gt "$first" ] || fail "The oldest backup is from $(date -u -d "@$first" +%FT%TZ)."
+    die 'There is no backup yet.'
+  [ -z "$time" ] || [ "$seconds" -gt "$first" ] || die "The oldest backup is from $(date -u -d "@$first" +%FT%TZ)."
 fi

@@ -8,7 +8,7 @@ check_restore() {
   check_location "$(realpath -m "$data")"
   [ -z "$2" ] || open_copy "$2"
   if [ ! -e "$backup_config" ] && ! is_plain_copy; then
-    ! has_data || fail "This host cannot read the repository yet, so the backup cannot be checked. Apply the site first, or move $data away."
+    ! has_data || die "This host cannot read the repository yet, so the backup cannot be checked. Apply the site first, or move $data away."
     return
   fi
   choose_backup "$1"
@@ -27,15 +27,15 @@ check_timeline() {
   timeline=$(control_value "$data" "Latest checkpoint's TimeLineID")
   start=$(field backup-archive-start "$chosen")
   ((timeline >= 16#${start:0:8})) ||
-    fail "The last backup follows a restore that $data does not contain. Restore with a time or with --with backup=$chosen_label, or move $data away."
+    die "The last backup follows a restore that $data does not contain. Restore with a time or with --with backup=$chosen_label, or move $data away."
 }
 
 secure_latest_changes() {
   local segment way_out='To restore without them, add --with unarchived=discard.'
   if "$bin/pg_isready" -q -p "$port"; then
-    backrest check || fail "The latest changes could not be archived. Repair the archive. $way_out"
+    backrest check || die "The latest changes could not be archived. Repair the archive. $way_out"
   elif segment=$(control_value "$data" "Latest checkpoint's REDO WAL file") && [ ! -e "$data/pg_wal/$segment" ]; then
-    fail "$data/pg_wal lacks the latest changes. If it is on another disk, mount that. $way_out"
+    die "$data/pg_wal lacks the latest changes. If it is on another disk, mount that. $way_out"
   fi
 }
 
@@ -106,7 +106,7 @@ unpack_copy() {
 # usage: restore TARGET ARCHIVE REPOSITORY
 restore() {
   local directory gap=''
-  if has_data || [ ! -e "$restoring" ]; then fail "$data was not moved aside. Start a new restore."; fi
+  if has_data || [ ! -e "$restoring" ]; then die "$data was not moved aside. Start a new restore."; fi
   systemctl stop "$unit"
   if [ -n "$2" ]; then unpack_copy "$2" "$3"; fi
   reclaim_repository
@@ -133,7 +133,7 @@ restore() {
   systemctl start "$unit" || true
   until [ "$(sql 'SELECT pg_is_in_recovery()' 2>/dev/null)" = f ]; do
     as_postgres "$bin/pg_ctl" -s -D "$data" status >/dev/null ||
-      fail "$(tail -n 15 "/var/log/postgresql/postgresql-$version-$cluster.log")"
+      die "$(tail -n 15 "/var/log/postgresql/postgresql-$version-$cluster.log")"
     sleep 1
   done
   release_timelines "$data"
@@ -150,7 +150,7 @@ verify_restore() {
   local gap
   verify_replaced
   [ "$(head -n 1 "$outcome" 2>/dev/null)" = "$1|$2" ] ||
-    fail "$data is not the result of this restore. Release its locks (controller locks), and start a new one."
+    die "$data is not the result of this restore. Release its locks (controller locks), and start a new one."
   gap=$(sed -n 2p "$outcome")
-  [ -z "$gap" ] || [ "$3" = discard ] || fail "$gap"
+  [ -z "$gap" ] || [ "$3" = discard ] || die "$gap"
 }

@@ -8,7 +8,6 @@ import {
   pkg,
   programText,
   refuse,
-  rhelScript,
   selinuxPort,
   withSelinux,
 } from '@rolecall/roles';
@@ -16,7 +15,6 @@ import type { Params } from './params.ts';
 
 export const RHEL_DATA = '/var/lib/pgsql/data';
 export const INSPECT_ON_RHEL = programText(new URL('./inspect-rhel.sh', import.meta.url));
-const FUNCTIONS = programText(new URL('./functions-rhel.sh', import.meta.url));
 const KEPT = { remove: 'keep' } as const;
 
 /** The version that each release installs without a module stream. RHEL 8 has 10, which is too old for this role. */
@@ -39,18 +37,6 @@ export function refuseUnsupportedOnRhel(host: Host, params: Params, isUpgrade: b
   if (used.length > 0)
     refuse(`${host.name} is of the RHEL family, where this role does not support ${used.join(', ')}`);
 }
-
-export const rhelProgram = (script: string): string =>
-  rhelScript(script, [
-    [/^bin=.*/m, 'bin=/usr/bin'],
-    [/^config=.*/m, 'config=$data'],
-    [/^unit=.*/m, 'unit=postgresql'],
-    // A cluster from postgresql-setup has `ident` for every connection from localhost.
-    ["first.auth_method = 'reject'", "first.auth_method IN ('reject', 'ident')"],
-    ['rejects it first', 'rejects it first, or asks an ident server'],
-    ['cp -aL "$config"', 'copy_config'],
-    [/^create\(\) \{.*?^\}\n/ms, FUNCTIONS],
-  ]);
 
 export function rhelPackages(host: Host, { version }: Params, port: number): readonly Declared[] {
   const needsStream = version !== undefined && version !== defaultVersionOn(host) && distributionOf(host).major < 10;

@@ -8,7 +8,7 @@ check_upgradable() {
     SELECT 'An upgrade would cut off the replica ' || coalesce(host(client_addr), application_name) FROM pg_stat_replication;
     SELECT 'An upgrade would stop the subscription ' || subname FROM pg_subscription;
     SELECT 'Move ' || setting || ' to $1/pg_hba.conf first' FROM pg_settings WHERE name = 'hba_file' AND setting <> '$1/pg_hba.conf'")
-  [ -z "$problems" ] || fail "$problems"
+  [ -z "$problems" ] || die "$problems"
 }
 
 check_preloaded_libraries() {
@@ -17,7 +17,7 @@ check_preloaded_libraries() {
   for library in ${libraries//[,\"]/ }; do
     library=${library#\$libdir/}
     [[ $library == /* || -e ${bin%/bin}/lib/${library%.so}.so ]] ||
-      fail "The server preloads $library, which PostgreSQL $version lacks. Install its package for that version, or stop preloading it first."
+      die "The server preloads $library, which PostgreSQL $version lacks. Install its package for that version, or stop preloading it first."
   done
 }
 
@@ -53,10 +53,10 @@ upgrade() {
     rm -rf --one-file-system "$data" "$marker"
   }
   if [ -e "$marker" ]; then undo "$1"; fi
-  [ -z "$(ls -A "$data" 2>/dev/null)" ] || fail "$data is not empty. Move it away first."
+  [ -z "$(ls -A "$data" 2>/dev/null)" ] || die "$data is not empty. Move it away first."
   # pg_upgradecluster reads the encoding and the locale from the running server.
   systemctl start "postgresql@$1-$cluster"
-  [ "${first_port:-$port}" = "$port" ] || fail "The interrupted upgrade was undone, and the port is $first_port again. Repeat the upgrade."
+  [ "${first_port:-$port}" = "$port" ] || die "The interrupted upgrade was undone, and the port is $first_port again. Repeat the upgrade."
   check_upgradable "$old"
   check_preloaded_libraries
   [ -d "${data%/*}" ] || install -d -o postgres -g postgres "${data%/*}"
@@ -74,7 +74,7 @@ upgrade() {
   }; then
     undo "$1"
     systemctl start "postgresql@$1-$cluster"
-    fail "$(tail -qn 10 "/var/log/postgresql/pg_upgradecluster-$1-$version-$cluster".*/{,*/*/,*/*/*/}*.txt 2>/dev/null)
+    die "$(tail -qn 10 "/var/log/postgresql/pg_upgradecluster-$1-$version-$cluster".*/{,*/*/,*/*/*/}*.txt 2>/dev/null)
 The upgrade failed, and PostgreSQL $1 is running again."
   fi
   sync -f "$data" "$config"

@@ -18,11 +18,6 @@ metrics=/var/lib/prometheus/node-exporter
 # Assigned by the settings file.
 address='' port='' tls_port='' first='' last='' uid='' engine=''
 
-fail() {
-  printf '%s\n' "$*" >&2
-  exit 1
-}
-
 # Prints a filter for ss that matches the relay ports in a settings file.
 port_filter() (
   # shellcheck source=/dev/null
@@ -36,7 +31,7 @@ relayed() {
   # restund gets its ports from the kernel, which uses a new range at once.
   next=$(port_filter "$declared")
   sockets=$(ss --no-header --udp --all --numeric --extended "( $(port_filter "$settings") or $next ) and sport != :$port") ||
-    fail 'could not list the ports in use with ss'
+    die 'could not list the ports in use with ss'
   grep -cw "uid:$uid" <<<"$sockets" || true
 }
 
@@ -67,10 +62,10 @@ draining() {
 # Sends a STUN Binding request: type, zero length, magic cookie, and a 12-byte transaction ID.
 answers() {
   local reply
-  exec 3<>"/dev/udp/$address/$port" || fail "$address is unreachable"
+  exec 3<>"/dev/udp/$address/$port" || die "$address is unreachable"
   printf '\0\1\0\0\x21\x12\xa4\x42rolecall-ask' >&3
   reply=$(timeout 2 head -c 2 <&3 | od -An -tx1 | tr -d ' \n') || true
-  [ "$reply" = 0101 ] || fail "no STUN response from $address on port $port"
+  [ "$reply" = 0101 ] || die "no STUN response from $address on port $port"
 }
 
 drain() {
@@ -80,7 +75,13 @@ drain() {
     echo "warning: the relay does not run as uid $uid, so its calls cannot be counted, and the restart ends them"
   fi
   refuse
-  while now=$(relayed) || { accept; exit 1; }; [ "$now" -gt 0 ]; do
+  while
+    now=$(relayed) || {
+      accept
+      exit 1
+    }
+    [ "$now" -gt 0 ]
+  do
     [ "$now" = "$before" ] || printf 'refusing new clients; %s relay ports are still in use\n' "$now"
     before=$now
     sleep 5 &
@@ -103,8 +104,8 @@ renewed() {
 # Signals the process directly, because AppArmor on Ubuntu 24.04 only lets podman send termination signals.
 renew() {
   local pid
-  pid=$("$engine" inspect --format '{{.State.Pid}}' restund) || fail 'the relay is not running'
-  [ "$pid" -gt 1 ] || fail 'the relay is not running'
+  pid=$("$engine" inspect --format '{{.State.Pid}}' restund) || die 'the relay is not running'
+  [ "$pid" -gt 1 ] || die 'the relay is not running'
   kill -s USR2 "$pid"
 }
 
@@ -124,7 +125,7 @@ END
   mv "$metrics/restund.prom.new" "$metrics/restund.prom"
 }
 
-[ -r "$settings" ] || fail "$settings is missing: apply the restund role to this host"
+[ -r "$settings" ] || die "$settings is missing: apply the restund role to this host"
 # shellcheck source=/dev/null
 . "$settings"
 case "${1-}" in
@@ -134,5 +135,5 @@ case "${1-}" in
   renewed) renewed ;;
   renew) renew ;;
   figures) figures ;;
-  *) fail "usage: restund-relay answers|drain|undrain|renewed|renew|figures" ;;
+  *) die "usage: restund-relay answers|drain|undrain|renewed|renew|figures" ;;
 esac

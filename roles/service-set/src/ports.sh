@@ -4,7 +4,7 @@
 address=$1
 shift
 for port in "$@"; do
-  (exec 3<> "/dev/tcp/$address/$port") 2> /dev/null || {
+  (exec 3<>"/dev/tcp/$address/$port") 2>/dev/null || {
     echo "nothing is listening on port $port of $address" >&2
     exit 1
   }

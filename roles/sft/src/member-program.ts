@@ -1,4 +1,4 @@
-import { programText } from '@rolecall/roles';
+import { shellScript } from '@rolecall/roles';
 
 /** Script that probes, drains and undrains the local sftd. */
-export const MEMBER_PROGRAM: string = programText(new URL('./member.sh', import.meta.url));
+export const MEMBER_PROGRAM: string = shellScript(new URL('./member.sh', import.meta.url));

@@ -15,11 +15,6 @@ once=/run/systemd/system/sftd.service.d/drain.conf
 # Set by the settings file.
 engine='' metrics=''
 
-fail() {
-  printf '%s\n' "$*" >&2
-  exit 1
-}
-
 running() {
   systemctl --quiet is-active sftd
 }
@@ -53,12 +48,12 @@ drain() {
   printf 'all calls have ended\n'
 }
 
-[ -r "$settings" ] || fail "$settings is missing: apply the sft role to this host"
+[ -r "$settings" ] || die "$settings is missing: apply the sft role to this host"
 # shellcheck source=/dev/null
 . "$settings"
 case "${1-}" in
   answers) curl -fsS --max-time 5 "$metrics" >/dev/null ;;
   drain) drain ;;
   undrain) undrain ;;
-  *) fail 'usage: sftd-member answers|drain|undrain' ;;
+  *) die 'usage: sftd-member answers|drain|undrain' ;;
 esac

@@ -15,10 +15,8 @@ afterEach(() => rmSync(dir, { recursive: true }));
 function linesOf(conf: string): readonly string[] {
   const path = join(dir, 'chrony.conf');
   writeFileSync(path, conf);
-  const program = programText(new URL('./serves.sh', import.meta.url))
-    .replaceAll('/etc/chrony/chrony.conf', path)
-    .replaceAll('/usr/sbin/chronyd', '/bin/sh');
-  const result = spawnSync('sh', ['-c', program, 'serves'], { encoding: 'utf8' });
+  const program = programText(new URL('./serves.sh', import.meta.url)).replaceAll('/usr/sbin/chronyd', '/bin/sh');
+  const result = spawnSync('sh', ['-c', program, 'serves', path], { encoding: 'utf8' });
   expect([result.status, result.stderr]).toEqual([0, '']);
   return result.stdout.split('\n').filter((line) => line !== '');
 }

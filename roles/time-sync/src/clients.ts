@@ -27,7 +27,7 @@ function read({ exitCode, stdout, stderr }: RawAnswers['command']): Serves {
 const SERVES = programText(new URL('./serves.sh', import.meta.url));
 
 export const queryNtpClients = ({ host }: { readonly host: Host }) =>
-  ask.command(['sh', '-c', SERVES.replace(/^conf=.*/m, `conf=${distributionOf(host).chrony.config}`), 'serves'], {
+  ask.command(['sh', '-c', SERVES, 'serves', distributionOf(host).chrony.config], {
     parse: read,
   });
 

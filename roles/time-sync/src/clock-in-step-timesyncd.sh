@@ -3,7 +3,10 @@
 # Prints the clock offset and checks that it is at most SECONDS.
 set -eu
 export LC_ALL=C.UTF-8
-[ -e /run/systemd/timesync/synchronized ] || { echo "not synchronised with a server yet"; exit 1; }
+[ -e /run/systemd/timesync/synchronized ] || {
+  echo "not synchronised with a server yet"
+  exit 1
+}
 # The report contains the server and an offset such as "-1.176ms" or "+2min 3s".
 timedatectl timesync-status | awk -v most="$1" '
 BEGIN { unit["us"] = 1e-6; unit["ms"] = 1e-3; unit["s"] = 1; unit["min"] = 60; unit["h"] = 3600; unit["d"] = 86400 }

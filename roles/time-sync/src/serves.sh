@@ -1,9 +1,9 @@
 #!/bin/sh
-# usage: serves
+# usage: serves CHRONY_CONFIG
 # Reports whether this host already serves time. Prints `runs PROGRAM` for a daemon that chrony would replace, and the
 # lines of the chrony configuration that concern clients. Read-only.
 set -eu
-conf=/etc/chrony/chrony.conf
+conf=$1
 kept='# As it was before:'
 
 if pgrep -x ntpd >/dev/null; then

@@ -17,7 +17,6 @@ rest='' others='' elsewhere='' written='' nodes=''
 data=/var/lib/waku
 key=$data/key
 
-die() { echo "$*" >&2; exit 1; }
 info() { curl -fs --connect-timeout 2 --max-time 5 "$1/debug/v1/info"; }
 # Extracts the non-loopback addresses from a node's info.
 addresses() { grep -o '"/[A-Za-z0-9/.:-]*/p2p/[A-Za-z0-9]*"' | tr -d '"' | grep -v '^/ip4/127\.\|^/ip6/::1/'; }
@@ -58,7 +57,11 @@ tell() {
 # before.
 connect() {
   for address in "$@"; do
-    case "$there" in *"${address##*/}"*) near=$((near + 1)); return ;; esac
+    case "$there" in *"${address##*/}"*)
+      near=$((near + 1))
+      return
+      ;;
+    esac
   done
   for address in "$@"; do
     curl -fs --max-time 15 -o /dev/null -X POST -d "{\"multiaddr\":\"$address\"}" "$rest/admin/v1/peers" || continue
@@ -112,7 +115,10 @@ pack() {
   if systemctl --quiet is-active waku; then die "cannot archive the messages while the node is running"; fi
   umask 077
   # With -h, tar archives the messages behind a symbolic link instead of the link.
-  tar -C "$data" --exclude='.rolecall-*' -chzf "$1.part" messages || { rm -f "$1.part"; die "could not archive the messages to $1"; }
+  tar -C "$data" --exclude='.rolecall-*' -chzf "$1.part" messages || {
+    rm -f "$1.part"
+    die "could not archive the messages to $1"
+  }
   sync "$1.part"
   mv "$1.part" "$1"
 }

@@ -1,7 +1,7 @@
-import { programText } from '@rolecall/roles';
+import { shellScript } from '@rolecall/roles';
 
 export const PROGRAM = '/usr/local/lib/rolecall/wireguard';
-export const PROGRAM_TEXT = programText(new URL('./wireguard.sh', import.meta.url));
+export const PROGRAM_TEXT = shellScript(new URL('./wireguard.sh', import.meta.url));
 /** The first line of the files that the role writes. */
 export const HEADER = '# Managed by Rolecall. Changes are overwritten.';
 

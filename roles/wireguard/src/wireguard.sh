@@ -9,11 +9,6 @@ base=/etc/wireguard/$interface
 # The private key stays in a file of its own, so that no plan or snapshot contains it.
 key=$base.rolecall-key
 
-fail() {
-  echo "$1" >&2
-  exit 1
-}
-
 # Prints "foreign REASON", "apparmor", "key PUBLIC-KEY" and "peer NAME PUBLIC-KEY".
 inspect() {
   if [ -e "$base.conf" ]; then
@@ -62,7 +57,7 @@ reach() {
     [ -n "$missing" ] || return 0
     sleep 1
   done
-  fail "No handshake with$missing. Apply the site there, and check that UDP port $(wg show "$interface" listen-port) is open."
+  die "No handshake with$missing. Apply the site there, and check that UDP port $(wg show "$interface" listen-port) is open."
 }
 
 write_metrics() {
@@ -76,12 +71,12 @@ write_metrics() {
 }
 
 case $task in
-inspect) inspect "$1" ;;
-create-key) (umask 077 && wg genkey >"$key.new" && sync "$key.new" && mv "$key.new" "$key") ;;
-has-key) [ -s "$key" ] ;;
-load) load ;;
-is-loaded) is_loaded ;;
-reach) reach "$@" ;;
-metrics) write_metrics "$1" ;;
-*) exit 64 ;;
+  inspect) inspect "$1" ;;
+  create-key) (umask 077 && wg genkey >"$key.new" && sync "$key.new" && mv "$key.new" "$key") ;;
+  has-key) [ -s "$key" ] ;;
+  load) load ;;
+  is-loaded) is_loaded ;;
+  reach) reach "$@" ;;
+  metrics) write_metrics "$1" ;;
+  *) exit 64 ;;
 esac

@@ -25,7 +25,10 @@ redis_daemon() {
   mkdir -p "$part/etc/redis" "$part/usr/lib/systemd/system"
   cp "debian-$part/DEBIAN/postinst" "debian-$part/DEBIAN/prerm" "debian-$part/DEBIAN/postrm" "$part/DEBIAN"
   echo "/etc/redis/$name.conf" >"$part/DEBIAN/conffiles"
-  { sed '/^daemonize/d' "debian-$part/etc/redis/$name.conf"; echo 'supervised auto'; } >"$part/etc/redis/$name.conf"
+  {
+    sed '/^daemonize/d' "debian-$part/etc/redis/$name.conf"
+    echo 'supervised auto'
+  } >"$part/etc/redis/$name.conf"
   cat >"$part/usr/lib/systemd/system/redis-$part.service" <<EOF
 [Service]
 Type=notify

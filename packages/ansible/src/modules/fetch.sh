@@ -18,10 +18,15 @@ if [ "$1" = check ]; then
 fi
 part=$(mktemp "$path.XXXXXX")
 trap 'rm -f "$part"' EXIT
-if command -v curl >/dev/null; then curl -fsSL --retry 3 -o "$part" "$url"
-elif command -v wget >/dev/null; then wget -q -O "$part" "$url"
+if command -v curl >/dev/null; then
+  curl -fsSL --retry 3 -o "$part" "$url"
+elif command -v wget >/dev/null; then
+  wget -q -O "$part" "$url"
 else python3 -c 'import sys, urllib.request; urllib.request.urlretrieve(sys.argv[1], sys.argv[2])' "$url" "$part"; fi
-matches "$part" || { echo "$url has another checksum than $4" >&2; exit 1; }
+matches "$part" || {
+  echo "$url has another checksum than $4" >&2
+  exit 1
+}
 if [ -f "$path" ]; then
   # Like Ansible, keep the permissions of the file that is replaced. Only root can keep its owner.
   [ "$(id -u)" != 0 ] || chown --reference="$path" "$part"

@@ -5,6 +5,6 @@
 found=$(dpkg-query --show --showformat='${db:Status-Status} ${Version}' "$1" 2>/dev/null)
 # shellcheck disable=SC2254 # It is a pattern.
 case "$found" in
-"installed "$2) ;;
-*) exit 1 ;;
+  "installed "$2) ;;
+  *) exit 1 ;;
 esac

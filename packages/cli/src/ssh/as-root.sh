@@ -5,7 +5,7 @@
 # shellcheck disable=SC2154,SC2016
 
 rolecall_as_root() {
-  fail() {
+  abort() {
     printf 'rolecall: %s\n' "$*" >&2
     exit 1
   }
@@ -28,7 +28,7 @@ rolecall_as_root() {
     return
   fi
   command -v "$sudo" >/dev/null || sudo=sudo
-  command -v "$sudo" >/dev/null || fail "sudo is not installed; install it, or connect as root"
+  command -v "$sudo" >/dev/null || abort "sudo is not installed; install it, or connect as root"
   if refusal=$(LC_ALL=C "$sudo" -n sh -c : 2>&1); then
     run '' "$sudo" -n
     return
@@ -41,11 +41,12 @@ rolecall_as_root() {
     fi
   fi
   case $refusal in
-    *'incorrect password'* | *'Sorry, try again'* | *'Authentication failed'*) fail "wrong sudo password for $(id -un)" ;;
+    *'incorrect password'* | *'Sorry, try again'* | *'Authentication failed'*) abort "wrong sudo password for $(id -un)" ;;
     *'password is required'* | *'authentication is required'*)
-      fail "sudo needs a password for $(id -un); add --ask-sudo-password or --sudo-password-file" ;;
-    *'must have a tty'*) fail "sudo requires a terminal; add 'Defaults:$(id -un) !requiretty' to sudoers, or connect as root" ;;
-    *) fail "sudo refused $(id -un): $(printf '%s\n' "$refusal" | tail -n 1)" ;;
+      abort "sudo needs a password for $(id -un); add --ask-sudo-password or --sudo-password-file"
+      ;;
+    *'must have a tty'*) abort "sudo requires a terminal; add 'Defaults:$(id -un) !requiretty' to sudoers, or connect as root" ;;
+    *) abort "sudo refused $(id -un): $(printf '%s\n' "$refusal" | tail -n 1)" ;;
   esac
 } </dev/null
 

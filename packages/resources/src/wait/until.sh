@@ -4,7 +4,10 @@
 # Time is measured by uptime, so changes to the system clock have no effect.
 what=$1 limit=$2 pause=$3
 shift 3
-seconds() { read -r up _ </proc/uptime; echo "${up%.*}"; }
+seconds() {
+  read -r up _ </proc/uptime
+  echo "${up%.*}"
+}
 start=$(seconds) said=-9
 while ! why=$("$@" 2>&1); do
   spent=$(($(seconds) - start)) why=$(printf '%s' "$why" | tail -n 1 | cut -c 1-300)

@@ -1,6 +1,5 @@
 #!/bin/bash
-# shellcheck disable=SC2154 # Rolecall replaces the next line with the settings, location.sh, manifest.sh and retention.sh.
-# SETTINGS
+# shellcheck disable=SC2154 # scripts.ts puts the settings, location.sh, manifest.sh and retention.sh in front.
 set -u -o pipefail
 # The sync of uutils flushes every disk and ignores write errors.
 if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
@@ -20,11 +19,6 @@ END
   exit 2
 }
 
-fail() {
-  echo "$name: $1" >&2
-  exit 1
-}
-
 warn() {
   echo "warning: $name: $1" >&2
 }
@@ -37,7 +31,7 @@ write_file() {
     sync -- "$(dirname -- "$1")" &&
     return
   rm -f -- "$1.$$"
-  fail "could not write $1. Check whether the disk is full or read-only."
+  die "$name: could not write $1. Check whether the disk is full or read-only."
 }
 
 case ${1:-} in

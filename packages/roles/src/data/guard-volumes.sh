@@ -45,7 +45,10 @@ await_mounts() {
 # Without a record, only fstab shows where the data belongs.
 find_missing_volume() {
   current=$(directories 2>/dev/null) && [ -n "$current" ] || return 1
-  { printf '%s\n' "$current"; inner_volumes; } | while read -r directory; do
+  {
+    printf '%s\n' "$current"
+    inner_volumes
+  } | while read -r directory; do
     check_location "$directory" 2>&1
   done | head -n 1 | grep .
 }

@@ -32,23 +32,23 @@ format_counts() {
   local line pattern="^(.*[^[:space:]])[[:space:]]+$NUMBER\$" found=no
   while read -r line; do
     [ -n "$line" ] || continue
-    [[ $line =~ $pattern ]] || fail "could not count the data: expected a name and a whole number, but got \"${line:0:200}\"."
+    [[ $line =~ $pattern ]] || die "$name: could not count the data: expected a name and a whole number, but got \"${line:0:200}\"."
     echo "count ${BASH_REMATCH[1]//[[:space:]]/%20} ${BASH_REMATCH[2]}"
     found=yes
   done <<<"$1"
-  [ "$found" = yes ] || fail 'could not count the data: the command printed nothing.'
+  [ "$found" = yes ] || die "$name: could not count the data: the command printed nothing."
 }
 
 describe() {
   local identity position counts
   "$guard" intact || exit 1
-  identity=$(print_identity) || fail "could not identify the data set (exit status $?)."
+  identity=$(print_identity) || die "$name: could not identify the data set (exit status $?)."
   [[ $identity == *[![:space:]]* && $identity != *$'\n'* ]] ||
-    fail "could not identify the data set: expected one line, but got \"${identity:0:200}\"."
-  position=$(print_position) || fail "could not read the position of the data (exit status $?)."
+    die "$name: could not identify the data set: expected one line, but got \"${identity:0:200}\"."
+  position=$(print_position) || die "$name: could not read the position of the data (exit status $?)."
   [[ $has_position == no || $position =~ $POSITION ]] ||
-    fail "could not read the position of the data: expected a whole number, but got \"${position:0:200}\"."
-  counts=$(print_counts) || fail "could not count the data (exit status $?)."
+    die "$name: could not read the position of the data: expected a whole number, but got \"${position:0:200}\"."
+  counts=$(print_counts) || die "$name: could not count the data (exit status $?)."
   counts=$(format_counts "$counts") || exit 1
   printf '%s\n' 'format 1' "identity $identity" ${position:+"position $position"} "$counts"
   # The controller stores files by checksum, so two backups must not have equal manifests.
@@ -92,11 +92,11 @@ capture() {
   local -A before after
   shift
   first=$(describe) || exit 1
-  parse_manifest before "$first" || fail 'could not count the data: two counts have the same name.'
+  parse_manifest before "$first" || die "$name: could not count the data: two counts have the same name."
   "$@" || exit
   last=$(describe) || exit 1
-  parse_manifest after "$last" || fail 'could not count the data: two counts have the same name.'
-  [ "${before[identity]}" = "${after[identity]}" ] || fail 'the data set was replaced during the backup. Take another one.'
+  parse_manifest after "$last" || die "$name: could not count the data: two counts have the same name."
+  [ "${before[identity]}" = "${after[identity]}" ] || die "$name: the data set was replaced during the backup. Take another one."
   if [ "${first%note taken *}" != "${last%note taken *}" ]; then
     first=$(
       grep -v '^count ' <<<"$first"
@@ -150,19 +150,19 @@ verify() {
     esac
     shift
   done
-  counts=$("${source[@]}") || fail "could not count the restored data (exit status $?)."
+  counts=$("${source[@]}") || die "$name: could not count the restored data (exit status $?)."
   counts=$(format_counts "$counts") || exit 1
-  parse_manifest restored $'format 1\nidentity restored\n'"$counts" || fail 'could not count the data: two counts have the same name.'
+  parse_manifest restored $'format 1\nidentity restored\n'"$counts" || die "$name: could not count the data: two counts have the same name."
   summary=$(awk 'NR <= 10 { printf "%s%s %s", (NR > 1 ? ", " : ""), $3, $2 } NR == 11 { printf " and more" }' <<<"$counts")
   if [ ! -e "$manifest" ]; then
     warn 'the backup has no recorded counts, so the restore could not be checked for missing data.'
     echo "restored, but not compared with the backup: $summary"
     return
   fi
-  parse_manifest saved "$(cat -- "$manifest")" || fail "$manifest is damaged or from a newer release, so the restore could not be verified."
+  parse_manifest saved "$(cat -- "$manifest")" || die "$name: $manifest is damaged or from a newer release, so the restore could not be verified."
   while read -r count; do
     verify_count "$count" || is_complete=no
   done < <(count_names "${!saved[@]}")
-  [ "$is_complete" = yes ] || fail 'the restored data is incomplete. Keep the backup and the previous data.'
+  [ "$is_complete" = yes ] || die "$name: the restored data is incomplete. Keep the backup and the previous data."
   echo "restore verified: $summary"
 }

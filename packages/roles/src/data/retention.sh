@@ -72,14 +72,14 @@ update_hold() {
   local held=$manifests/$1.held reason
   [ ! -e "$manifests/$1.released" ] || return 0
   if [ ! -e "$held" ]; then
-    reason=$(why_not_replaced "$1" "$2" "$MUCH_SMALLER") || fail "could not compare the backups $1 and $2."
+    reason=$(why_not_replaced "$1" "$2" "$MUCH_SMALLER") || die "$name: could not compare the backups $1 and $2."
     [ -n "$reason" ] || return 0
     write_file "$held" "$reason"
     warn "the backup $1 will not expire, because $reason."
   fi
   # An older copy catches up in position and size, but never gets the writes that it missed.
   [[ $(<"$held") != *'older copy of the data' ]] || return 0
-  reason=$(why_not_replaced "$1" "$3" "$RECOVERED") || fail "could not compare the backups $1 and $3."
+  reason=$(why_not_replaced "$1" "$3" "$RECOVERED") || die "$name: could not compare the backups $1 and $3."
   case $reason in
     '') mv -fT -- "$held" "$manifests/$1.released" ;;
     *'older copy of the data') write_file "$held" "$reason" ;;
@@ -88,10 +88,10 @@ update_hold() {
 
 open_directory() {
   directory=$(realpath -ms -- "$1")
-  check_location "$directory" || fail "the backups in $directory are not on their volume. Take another backup once it is mounted."
+  check_location "$directory" || die "$name: the backups in $directory are not on their volume. Take another backup once it is mounted."
   manifests=$directory/.manifests
   reports=$records/$name.held/$(sha256sum <<<"$directory" | cut -c 1-16)
-  mkdir -p -- "$manifests" || fail "could not create $manifests."
+  mkdir -p -- "$manifests" || die "$name: could not create $manifests."
 }
 
 # Replaces what `controller doctor` shows about this directory.
@@ -116,8 +116,8 @@ forget_backup() {
 
 expired() {
   local keep=$2 backups=("${@:3}") holds='' deletable=() index backup
-  [[ $keep =~ ^[1-9][0-9]{0,8}$ ]] || fail "the number of backups to keep must be at least 1, but is \"$keep\"."
-  [[ ${backups[*]} != *[/$'\n']* ]] || fail 'the name of a backup must not contain a slash or a line break.'
+  [[ $keep =~ ^[1-9][0-9]{0,8}$ ]] || die "$name: the number of backups to keep must be at least 1, but is \"$keep\"."
+  [[ ${backups[*]} != *[/$'\n']* ]] || die "$name: the name of a backup must not contain a slash or a line break."
   open_directory "$1"
   for backup in "$manifests"/*.expired; do
     backup=$(basename -- "$backup" .expired)
@@ -154,19 +154,19 @@ list_backups() {
 
 rotate() {
   local backups deletable backup
-  [ -d "$1" ] || fail "the backup directory $1 does not exist."
+  [ -d "$1" ] || die "$name: the backup directory $1 does not exist."
   open_directory "$1"
   mapfile -t backups < <(list_backups "$3")
   deletable=$(expired "$directory" "$2" "${backups[@]}") || exit 1
   while IFS= read -r backup; do
     [ -n "$backup" ] || continue
-    rm -rf --one-file-system -- "${directory:?}/$backup" || fail "could not delete the old backup $directory/$backup."
+    rm -rf --one-file-system -- "${directory:?}/$backup" || die "$name: could not delete the old backup $directory/$backup."
     forget_backup "$backup"
   done <<<"$deletable"
 }
 
 release() {
-  [ -e "$1/.manifests/$2.held" ] || fail "no backup named $2 is held in $1."
+  [ -e "$1/.manifests/$2.held" ] || die "$name: no backup named $2 is held in $1."
   open_directory "$1"
   mv -fT -- "$manifests/$2.held" "$manifests/$2.released" || exit 1
   publish_holds "$(grep -svF -- "the backup $2 is kept" "$reports")"

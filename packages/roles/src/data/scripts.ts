@@ -1,4 +1,5 @@
 import { DATA_PROGRAM, GUARD_VOLUMES, LOCATION, MANIFEST, RETENTION, START_GUARD } from '../generated/programs.ts';
+import { prependHelpers, shellScript } from '../shell-script.ts';
 import { type DataSet, guardProgram } from './data-set.ts';
 
 /** Timeouts of the role's commands. A plan allows a check 30 s, and systemd allows a start 90 s by default. */
@@ -36,8 +37,7 @@ export const dataChecks = (set: DataSet): string =>
  * @example
  *   act.command(['sh', '-c', withLocationCheck('check_location "$1"'), 'check', '/var/lib/ledger'])
  */
-export const withLocationCheck = (script: string): string =>
-  script.replace(/^(#!.*\n)?/, (interpreter) => `${interpreter}${LOCATION}`);
+export const withLocationCheck = (script: string): string => prependHelpers(LOCATION, script);
 
 export const adviceOf = ({ advice, unit }: DataSet): string =>
   advice ?? `Mount the data disk again, or restore a backup. Then apply the site, or start ${unit}.`;
@@ -52,7 +52,7 @@ export function guardScript(set: DataSet): string {
     shellFunction('is_member', set.isMember, 'true'),
     shellFunction('rejoin', set.rejoin, 'false'),
   ];
-  return START_GUARD.replace('# SETTINGS', () => [...settings, LOCATION, GUARD_VOLUMES].join('\n'));
+  return shellScript(...settings, LOCATION, GUARD_VOLUMES, START_GUARD);
 }
 
 export function dataScript(set: DataSet): string {
@@ -65,5 +65,5 @@ export function dataScript(set: DataSet): string {
     shellFunction('print_position', set.position, 'true'),
     shellFunction('print_counts', set.count, 'count_bytes'),
   ];
-  return DATA_PROGRAM.replace('# SETTINGS', () => [...settings, LOCATION, MANIFEST, RETENTION].join('\n'));
+  return shellScript(...settings, LOCATION, MANIFEST, RETENTION, DATA_PROGRAM);
 }

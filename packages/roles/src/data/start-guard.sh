@@ -9,8 +9,7 @@
 #
 # The record on the system disk holds a state, a random id and a counter, followed by the data directories. Each of those
 # holds a stamp with the id and the counter. Stamps are written first, so a stamp behind the record is an older copy.
-# shellcheck disable=SC2154 # Rolecall puts the settings and guard-volumes.sh in place of the next line.
-# SETTINGS
+# shellcheck disable=SC2154 # scripts.ts puts the settings, location.sh and guard-volumes.sh in front.
 set -u
 # The sync of uutils flushes every disk and ignores write errors.
 if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
@@ -77,7 +76,8 @@ compare_stamp() {
     "$id "*[!0-9]* | "$id ") ;;
     "$id "*)
       [ "${found#* }" -ge "$counter" ] || verdict=stale problem="$1 is an older copy of this member's data"
-      return ;;
+      return
+      ;;
   esac
   # With several directories, wrong data matters more than missing data: stale before foreign before lost.
   [ "$verdict" != stale ] || return 0
@@ -120,10 +120,20 @@ stamped_directories() {
 inspect() {
   read_record
   verdict=intact problem=''
-  [ "$state" != new ] || { verdict=new; compare_old_stamps; return; }
-  [ "$state" != damaged ] || { verdict=unknown problem="the guard's record $record is damaged"; return; }
+  [ "$state" != new ] || {
+    verdict=new
+    compare_old_stamps
+    return
+  }
+  [ "$state" != damaged ] || {
+    verdict=unknown problem="the guard's record $record is damaged"
+    return
+  }
   current=$(directories) || status=$? current=''
-  [ -n "$current" ] || { verdict=unknown problem='the data directories could not be determined'; return; }
+  [ -n "$current" ] || {
+    verdict=unknown problem='the data directories could not be determined'
+    return
+  }
   output=$(has_data 2>&1)
   status=$?
   if [ "$status" -ge 124 ]; then
@@ -145,7 +155,8 @@ advance() {
   case "$state" in
     new | rejoining)
       rm -f "$mounts" "$inner"
-      id=$(cat /proc/sys/kernel/random/uuid) counter=0 state=member ;;
+      id=$(cat /proc/sys/kernel/random/uuid) counter=0 state=member
+      ;;
   esac
   counter=$((counter + 1)) recorded=''
   current=$(directories) || return 1
@@ -176,7 +187,8 @@ ask_cluster() {
       # Remembered, because the others may be unreachable at the next boot.
       if [ "$state" = new ]; then advance; fi
       state=removed
-      save_record removed ;;
+      save_record removed
+      ;;
   esac
   [ "$state" != removed ] || verdict=removed problem='the cluster has removed or replaced this member'
 }
@@ -195,7 +207,10 @@ start() {
   fi
   if [ "$verdict" = new ] && missing=$(find_missing_volume); then refuse 'a volume is missing' "$missing"; fi
   # On the first start, a member without data is left to the role.
-  if [ "$verdict" = new ] && ! has_data >/dev/null 2>&1; then clear_report; return 0; fi
+  if [ "$verdict" = new ] && ! has_data >/dev/null 2>&1; then
+    clear_report
+    return 0
+  fi
   [ "$verdict" != intact ] || warn_of_dropped_directories
   case "$verdict" in new | intact) ask_cluster ;; esac
   case "$verdict" in
@@ -206,7 +221,8 @@ start() {
       [ "$can_rejoin" = yes ] || refuse "$problem" "$(remedy)"
       output=$(rejoin "$verdict" 2>&1) || refuse "$problem, and it cannot rejoin: $(last_line "$output")" "$(remedy)"
       echo "$name rejoins as a follower: $problem. $output" >&2
-      save_record rejoining ;;
+      save_record rejoining
+      ;;
   esac
   clear_report
   return 0
@@ -220,9 +236,15 @@ record() {
     'new new') has_data >/dev/null 2>&1 || return 0 ;;
     'intact '*) ;;
     'lost rejoining') return 0 ;;
-    *) set_report "it is running, but $problem" "$(remedy)"; return 0 ;;
+    *)
+      set_report "it is running, but $problem" "$(remedy)"
+      return 0
+      ;;
   esac
-  if advance && save_mounts; then clear_report; return 0; fi
+  if advance && save_mounts; then
+    clear_report
+    return 0
+  fi
   set_report 'its start guard cannot write to the data directory or the system disk' 'Check whether a disk is full or read-only.'
   return 1
 }
@@ -270,5 +292,8 @@ case "${1:-}" in
   stopped) lock && inspect && if [ "$verdict $state" = 'intact member' ]; then rm -f "$mounts" && advance; fi ;;
   reset) lock && mark_known && rm -f "$record" && clear_report ;;
   clear) clear_reports ;;
-  *) echo "usage: $0 start|check|reset|record" >&2; exit 2 ;;
+  *)
+    echo "usage: $0 start|check|reset|record" >&2
+    exit 2
+    ;;
 esac

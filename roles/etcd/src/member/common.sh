@@ -15,8 +15,11 @@ taking=/etc/etcd/taking-over taken=/etc/etcd/taken-over
 rejected=$data/member/rejected
 export ETCDCTL_CACERT=/etc/etcd/tls/ca.crt ETCDCTL_CERT=/etc/etcd/tls/client.crt ETCDCTL_KEY=/etc/etcd/tls/client.key
 
-die() { echo "$*" >&2; exit 1; }
-ctl() { endpoints=$1; shift; /opt/etcd/current/etcdctl --endpoints="$endpoints" --dial-timeout=2s --command-timeout=5s "$@"; }
+ctl() {
+  endpoints=$1
+  shift
+  /opt/etcd/current/etcdctl --endpoints="$endpoints" --dial-timeout=2s --command-timeout=5s "$@"
+}
 words() { echo "$1" | tr , ' '; }
 everyone=$here${others:+,$others}
 # A failed first start leaves a database but no log, and does not count as data.
@@ -37,7 +40,10 @@ others_run() {
 list_members() { members=$(ctl "$1" member list) && [ -n "$members" ]; }
 # Queries all other members in parallel, so that a boot does not wait for each offline member in turn.
 list_members_at_others() {
-  members=$(for endpoint in $(words "$others"); do ctl "$endpoint" --command-timeout=3s member list 2>/dev/null & done; wait)
+  members=$(
+    for endpoint in $(words "$others"); do ctl "$endpoint" --command-timeout=3s member list 2>/dev/null & done
+    wait
+  )
   members=$(printf '%s\n' "$members" | sort -u)
   [ -n "$members" ]
 }
@@ -57,8 +63,10 @@ append_entry() { ctl "$1" alarm list >/dev/null; }
 # Replaces the three initial-cluster keys atomically, because etcd bootstraps a new cluster if they are missing.
 first_start() {
   cp -p "$config" "$config.part"
-  { grep -v '^initial-cluster\(-state\|-token\)\{0,1\}:' "$config" || :
-    printf 'initial-cluster-token: %s\ninitial-cluster-state: %s\ninitial-cluster: "%s"\n' "$token" "$1" "$2"; } >"$config.part"
+  {
+    grep -v '^initial-cluster\(-state\|-token\)\{0,1\}:' "$config" || :
+    printf 'initial-cluster-token: %s\ninitial-cluster-state: %s\ninitial-cluster: "%s"\n' "$token" "$1" "$2"
+  } >"$config.part"
   sync "$config.part"
   mv "$config.part" "$config"
 }

@@ -1,4 +1,4 @@
-# shellcheck shell=sh
+#!/bin/sh
 # usage: etcd-member TASK
 # Every task is idempotent.
 #   may-start MODE           checks that etcd can start without take-part

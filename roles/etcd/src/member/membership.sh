@@ -24,7 +24,8 @@ join() {
         added=yes
         ctl "$others" member add "$name" --learner --peer-urls="$peer" >/dev/null || continue
         list_members "$others" || continue
-        [ -n "$(own_entry)" ] || continue ;;
+        [ -n "$(own_entry)" ] || continue
+        ;;
       yes*', unstarted, '* | *', unstarted, '*', false') set_data_aside ;;
       *)
         # A learner has acknowledged no writes, so it can always start over.
@@ -32,7 +33,8 @@ join() {
           join*', false') die "$name is a member of the cluster and its data is gone. Mount $data again, or add replace: ['$name'] to the site." ;;
         esac
         ctl "$others" member remove "${entry%%,*}" >/dev/null || :
-        continue ;;
+        continue
+        ;;
     esac
     first_start existing "$(initial_cluster)"
     return 0
@@ -66,7 +68,10 @@ take_over() {
 
 take_part() {
   if may_start "$1"; then return 0; fi
-  if [ "$1" = take-over ] || [ -e "$taking" ]; then take_over; return; fi
+  if [ "$1" = take-over ] || [ -e "$taking" ]; then
+    take_over
+    return
+  fi
   ! others_run || die "Another installation of etcd is running on $name. Stop it with: systemctl disable --now etcd"
   case "$1" in
     found) found ;;
@@ -110,7 +115,11 @@ settle() {
 # A local equivalent of `controller replace`, for when an unfinished recipe holds the cluster's lock.
 rejoin() {
   [ -n "$others" ] || die "$name is the only member, so it cannot rejoin. Restore a backup."
-  if answers; then settle; echo "$name is a working member."; return; fi
+  if answers; then
+    settle
+    echo "$name is a working member."
+    return
+  fi
   list_members "$others" || die "$name cannot rejoin, because the other members have no quorum."
   if has_data && [ -z "$(own_entry)" ]; then die "$name was removed from the cluster. Apply the site instead."; fi
   chown etcd:etcd "$data"
@@ -126,8 +135,14 @@ remaining_answer() {
   remaining=$(printf '%s\n' "$members" | awk -F ', ' -v id="$1" '$1 != id { print ($6 == "false" && $5 != "" ? $5 : "-") }')
   [ -n "$remaining" ] || return 1
   for endpoint in $remaining; do
-    [ "$endpoint" != - ] || { echo "A member is not voting yet." >&2; return 1; }
-    answers "$endpoint" || { echo "$endpoint is not responding." >&2; return 1; }
+    [ "$endpoint" != - ] || {
+      echo "A member is not voting yet." >&2
+      return 1
+    }
+    answers "$endpoint" || {
+      echo "$endpoint is not responding." >&2
+      return 1
+    }
   done
 }
 
@@ -141,7 +156,10 @@ take_out() {
       entry=$(entry_of "$1" "$2")
       if [ -z "$entry" ]; then
         # Force the commit index to disk, as after a promotion.
-        append_entry "$here" && { echo "$1 is not a member"; return 0; }
+        append_entry "$here" && {
+          echo "$1 is not a member"
+          return 0
+        }
       elif [ "$3" != working ] || remaining_answer "${entry%%,*}"; then
         ctl "$here" member remove "${entry%%,*}" && append_entry "$here" && return 0
       fi

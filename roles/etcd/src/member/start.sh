@@ -28,7 +28,10 @@ may_start_with_data() {
 # An empty member may only bootstrap a cluster, or start under an ID that has never been used.
 may_start_empty() {
   is_usable || return 1
-  if [ "$(value initial-cluster-state)" = new ]; then [ "$1" = found ]; return; fi
+  if [ "$(value initial-cluster-state)" = new ]; then
+    [ "$1" = found ]
+    return
+  fi
   case "$(value initial-cluster)" in *,*) ;; *) return 1 ;; esac
   list_members_at_others || return 1
   case "$(own_entry)" in *', unstarted, '*) ;; *) return 1 ;; esac

@@ -15,8 +15,8 @@ stream() {
   local log hidden=' Streaming (\./)?(\.[^./][^/ ]*)/'
   raise_file_limit
   mark_hidden_directories
-  log=$({ mariadb-backup --backup --stream=xbstream --target-dir=/tmp | zstd -q >"$1"; } 2>&1) || fail "$(tail -n 20 <<<"$log")"
-  [[ ! $log =~ $hidden ]] || fail "A backup with $data/${BASH_REMATCH[2]} in it could not be restored. Move that directory away."
+  log=$({ mariadb-backup --backup --stream=xbstream --target-dir=/tmp | zstd -q >"$1"; } 2>&1) || die "$(tail -n 20 <<<"$log")"
+  [[ ! $log =~ $hidden ]] || die "A backup with $data/${BASH_REMATCH[2]} in it could not be restored. Move that directory away."
   grep -iwE 'warning|error' <<<"$log" >&2 || true
 }
 

@@ -20,11 +20,6 @@ UPGRADE_FILES=(mysql_upgrade_info mariadb_upgrade_info)
 export HOME=/root
 cd /
 
-fail() {
-  echo "$1" >&2
-  exit 1
-}
-
 # shellcheck disable=SC2120 # count.sh passes options.
 sql() {
   mariadb "${connection[@]}" --batch --raw --skip-table --skip-force --skip-reconnect --skip-column-names \
@@ -54,5 +49,5 @@ raise_file_limit() {
 require_own_server() {
   local directory
   directory=$(sql <<<'SELECT @@datadir')
-  [ "$directory" -ef "$data" ] || fail "The running server uses $directory instead of $data."
+  [ "$directory" -ef "$data" ] || die "The running server uses $directory instead of $data."
 }

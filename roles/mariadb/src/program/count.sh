@@ -43,7 +43,7 @@ count_for_backup() {
 }
 
 count_restored() {
-  count_queries FALSE | sql | sum_counts || fail 'Could not read every restored table.'
+  count_queries FALSE | sql | sum_counts || die 'Could not read every restored table.'
 }
 
 # Prints how many rows clients have deleted since the server started, and how many statements may have removed any number.
@@ -116,6 +116,6 @@ compare_counts() {
     [ -z "$allowance" ] || options+=(--allow "$allowance")
   done <<<"$allowed"
   "$data_program" verify "$1" "${options[@]}" --counts <(echo "$counts") >/dev/null ||
-    fail 'Restore another backup. To keep this data or to start again, release the locks of this restore (controller locks).'
+    die 'Restore another backup. To keep this data or to start again, release the locks of this restore (controller locks).'
   report_counts "$1" "$counts"
 }

@@ -13,7 +13,7 @@ compare_copy() {
     allowed["${line%=*}"]=${line##*=}
   done <<<"$lines"
   while read -r name found saved; do
-    [ $((saved - found)) -le "${allowed["$name"]}" ] || fail "The backup is incomplete: $name is $found instead of $saved. Take another one."
+    [ $((saved - found)) -le "${allowed["$name"]}" ] || die "The backup is incomplete: $name is $found instead of $saved. Take another one."
     echo "warning: $name: $found, but the backup has $saved." >&2
   done < <(shortfalls "$1" "$2")
 }
@@ -31,7 +31,7 @@ drill() {
   SECONDS=0
   until mariadb-admin "${connection[@]}" --silent ping >/dev/null; do
     if [ "$SECONDS" -gt "$DRILL_START_SECONDS" ] || ! kill -0 $! 2>/dev/null; then
-      fail "The temporary server did not start: $(tail -n 15 "$copy/log")"
+      die "The temporary server did not start: $(tail -n 15 "$copy/log")"
     fi
     sleep 1
   done

@@ -58,7 +58,12 @@ table_directories() {
 # These may be on a RAM disk, or on a disk that is blank after each boot.
 temporary_directories() {
   local path
-  { option tmpdir; echo; option innodb_tmpdir; echo; } | tr : '\n' | while read -r path; do
+  {
+    option tmpdir
+    echo
+    option innodb_tmpdir
+    echo
+  } | tr : '\n' | while read -r path; do
     [ -z "$path" ] || absolute "$1" "$path"
   done
 }

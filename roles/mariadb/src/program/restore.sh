@@ -40,14 +40,14 @@ carry_over() {
     path=$(cd "$data" && realpath -m --relative-base=. -- "$value")
     [[ $path != /* && $path != . && ! -e $1/$path ]] || continue
     case ${option//_/-} in
-    *ssl-* | *-key-path | *file-key-management-* | --init-file)
-      if [ -e "$data/$path" ]; then (cd "$data" && cp -a --parents -- "$path" "$1"); fi
-      ;;
-    *)
-      [ -d "$data/$path" ] || path=$(dirname -- "$path")
-      # A directory with db.opt is a database, which an option such as replicate_do_db may name.
-      if [ -d "$data/$path" ] && [ ! -e "$data/$path/db.opt" ]; then mkdir -p "$1/$path"; fi
-      ;;
+      *ssl-* | *-key-path | *file-key-management-* | --init-file)
+        if [ -e "$data/$path" ]; then (cd "$data" && cp -a --parents -- "$path" "$1"); fi
+        ;;
+      *)
+        [ -d "$data/$path" ] || path=$(dirname -- "$path")
+        # A directory with db.opt is a database, which an option such as replicate_do_db may name.
+        if [ -d "$data/$path" ] && [ ! -e "$data/$path/db.opt" ]; then mkdir -p "$1/$path"; fi
+        ;;
     esac
   done < <(my_print_defaults --mysqld | sed 's/=FILE:/=/')
 }
@@ -141,6 +141,6 @@ verify_restore() {
   require_own_server
   # A resumed recipe skips its finished steps, even if the previous data was put back by hand.
   cmp -s "$1.restored" "$data/.rolecall-restored" ||
-    fail "Nothing was restored: $data is the previous data again. Release the locks of this restore (controller locks), and start a new one."
+    die "Nothing was restored: $data is the previous data again. Release the locks of this restore (controller locks), and start a new one."
   compare_counts "$1.manifest"
 }

@@ -7,7 +7,7 @@ validate() {
   scratch=$(mktemp -d)
   trap 'rm -rf "$scratch"' EXIT
   chown mysql "$scratch" 2>/dev/null || true
-  output=$(mariadbd --defaults-file="$1" --datadir="$scratch" --skip-log-bin --log-warnings=2 --help --verbose 2>&1 >/dev/null) || fail "$output"
+  output=$(mariadbd --defaults-file="$1" --datadir="$scratch" --skip-log-bin --log-warnings=2 --help --verbose 2>&1 >/dev/null) || die "$output"
   ! grep -iE "\[ERROR\].*(unknown (variable|option)|value|suffix)|\[Warning\].* option '.*(adjusted|wasn't recognized)" <<<"$output" >&2
 }
 
@@ -16,7 +16,7 @@ verify_settings() {
     END { for (name in last) print substr(name, 3) "=" last[name] }' | sort; }
   local overridden
   overridden=$(comm -23 <(last_values --defaults-file="$own") <(last_values) | cut -d = -f 1 | xargs)
-  [ -z "$overridden" ] || fail "Not in effect, because /etc/mysql/my.cnf skips $own or a later file overrides it: $overridden"
+  [ -z "$overridden" ] || die "Not in effect, because /etc/mysql/my.cnf skips $own or a later file overrides it: $overridden"
 }
 
 create() {

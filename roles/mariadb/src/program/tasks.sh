@@ -1,4 +1,5 @@
-# shellcheck shell=bash disable=SC2154 # common.sh defines the paths.
+#!/bin/bash
+# shellcheck disable=SC2154 # common.sh defines the paths.
 case $task in
   validate) validate "$1" ;;
   verify-settings) verify_settings ;;

@@ -2,7 +2,7 @@
 # Unpacks a backup, and checks that this host can run it. The server keeps running.
 
 refuse() {
-  fail "$1 The data was not changed."
+  die "$1 The data was not changed."
 }
 
 series() {

@@ -5,8 +5,8 @@ import {
   file,
   type Host,
   type HostContext,
-  programText,
   service,
+  shellScript,
   timer,
   unit,
 } from '@rolecall/roles';
@@ -18,11 +18,11 @@ import type { Decision } from '../topology.ts';
 import { SURVEY } from './refill.ts';
 
 /** The program that is installed at `GUARD`. main.sh lists its tasks. */
-export const GUARD_PROGRAM: string = [
+export const GUARD_PROGRAM: string = shellScript(
   SURVEY,
-  programText(new URL('./count.sh', import.meta.url)),
-  programText(new URL('./main.sh', import.meta.url)),
-].join('\n');
+  new URL('./count.sh', import.meta.url),
+  new URL('./main.sh', import.meta.url),
+);
 
 const ADVICE = {
   single: 'Mount the drives that hold the objects again.',

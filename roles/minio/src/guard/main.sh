@@ -18,11 +18,6 @@ permit=/run/rolecall-minio-permit
 REPLACED=10
 NOT_YET=75
 
-die() {
-  echo "$*" >&2
-  exit 1
-}
-
 self=$(sed -n 's/^self //p' "$layout") || exit 126
 drives=$(awk -v self="$self" '$1 == "drive" && $2 == self { print $3 }' "$layout")
 

@@ -31,7 +31,7 @@ validate() {
   install -o postgres -m 600 "$2" "$scratch/data/$1"
   options="-k $scratch --listen-addresses= --shared-buffers=16MB --huge-pages=off --archive-command=false --logging-collector=off --log-destination=stderr
     --ssl=on --ssl-ca-file=$config/ca.crt --ssl-cert-file=$config/member.crt --ssl-key-file=$config/member.key"
-  as_postgres "$bin/pg_ctl" -s -D "$scratch/data" -l "$scratch/log" -o "${options//$'\n'/ }" start || fail "$(cat "$scratch/log")"
+  as_postgres "$bin/pg_ctl" -s -D "$scratch/data" -l "$scratch/log" -o "${options//$'\n'/ }" start || die "$(cat "$scratch/log")"
   as_postgres "$bin/pg_ctl" -s -D "$scratch/data" -m immediate stop
 }
 
@@ -62,7 +62,7 @@ sys.exit(not (paused if len(sys.argv) > 2 else actual == json.load(open(sys.argv
 }
 
 publish() {
-  ! compare_config pause || fail 'Patroni is paused. Run patronictl resume first.'
+  ! compare_config pause || die 'Patroni is paused. Run patronictl resume first.'
   ctl edit-config --force --quiet --replace "$config/dynamic.json"
 }
 
@@ -71,7 +71,7 @@ await_member() {
   until sql 'SELECT 1' >/dev/null 2>&1 && sql 'SELECT 1' "service=$use dbname=postgres" >/dev/null 2>&1; do
     # A copy that fails at once is retried forever, and must not count as progress.
     if pgrep -u postgres --older 10 -x pg_basebackup >/dev/null; then SECONDS=0; fi
-    [ "$SECONDS" -lt 300 ] || fail "$(journalctl -u patroni -n 15 -o cat --no-pager)"
+    [ "$SECONDS" -lt 300 ] || die "$(journalctl -u patroni -n 15 -o cat --no-pager)"
     sleep 1
   done
   touch "$config/was-member"
@@ -99,7 +99,7 @@ await_replication() {
     position=$(print_position 2>/dev/null) || position=$previous
     [ "$position" = "$previous" ] || SECONDS=0
     previous=$position
-    [ "$SECONDS" -lt 90 ] || fail "$(journalctl -u patroni -n 8 -o cat --no-pager)
+    [ "$SECONDS" -lt 90 ] || die "$(journalctl -u patroni -n 8 -o cat --no-pager)
 $1 does not catch up with the primary. If the WAL that it needs is gone, run on a member: patronictl -c $config/config.yml reinit $use $1"
     sleep 1
   done
@@ -109,7 +109,7 @@ verify_settings() {
   local problems
   problems=$(sql "SELECT name || ' is not in effect: ' || coalesce(error, 'ALTER SYSTEM overrides it') FROM pg_file_settings
     WHERE sourcefile ~ '^$config/' AND NOT applied")
-  [ -z "$problems" ] || fail "$problems"
+  [ -z "$problems" ] || die "$problems"
 }
 
 hand_over() {
@@ -124,14 +124,14 @@ hand_over() {
     if is_replica; then return; fi
     sleep 1
   done
-  fail 'This member is still the primary.'
+  die 'This member is still the primary.'
 }
 is_replica() { [ -e "$data/standby.signal" ] || ! "$bin/pg_isready" -q -p "$port" -U postgres; }
 
 # A replica keeps a higher limit, such as max_connections, until the primary has been restarted with the lower one.
 has_pending_restart() {
   local members
-  members=$(ctl list --format json) || fail 'Cannot list the members.'
+  members=$(ctl list --format json) || die 'Cannot list the members.'
   grep -q '"Pending restart": "\*"' <<<"$members"
 }
 finish_settings() {
@@ -145,7 +145,7 @@ finish_settings() {
     has_pending_restart || return 0
     sleep 2
   done
-  fail 'A member still needs a restart. See patronictl list.'
+  die 'A member still needs a restart. See patronictl list.'
 }
 
 # Grants outlive the member that declared them, so taking `write` away needs a statement of its own.
@@ -173,53 +173,53 @@ backup() {
 }
 
 case $task in
-validate) validate "$@" ;;
-create) create ;;
-has-data)
-  has_data
-  # Plans see a read-only file system.
-  if [ -w "$(dirname "$(progress_file)")" ]; then
-    record_progress || echo "warning: cannot write $(progress_file), so an old copy of the data may go unnoticed" >&2
-  fi
-  ;;
-identity | position | counts) "print_$task" ;;
-record-volumes) record_volumes ;;
-may-rejoin) [ "$1" = lost ] && require_volumes ;;
-knows-disks) has_recorded_volumes && { ! has_data || [ "$(stat -Lc %U "$data")" = postgres ]; } ;;
-adopt-disks)
-  record_volumes
-  reclaim_data
-  ;;
-is-replicating) is_replicating "$1" ;;
-await-replication) await_replication "$@" ;;
-# Health checks report a cluster without a primary.
-renew-slot) ! sql '' "service=$use dbname=postgres" 2>/dev/null || renew_slot "$1" ;;
-is-published) compare_config ;;
-publish) publish ;;
-await-member) await_member ;;
-is-serving) [ -e "$config/was-member" ] && sql 'SELECT 1' "service=$use dbname=postgres" && sql 'SELECT 1' ;;
-verify-settings) verify_settings ;;
-reload) systemctl reload patroni && as_postgres "$bin/pg_ctl" -s -D "$data" reload ;;
-reload-access) ! as_postgres "$bin/pg_ctl" -s -D "$data" status >/dev/null 2>&1 || as_postgres "$bin/pg_ctl" -s -D "$data" reload ;;
-is-replica) is_replica ;;
-hand-over) hand_over ;;
-is-settled) compare_config && ! has_pending_restart ;;
-finish-settings) finish_settings ;;
-is-read-only) statements=$(write_access "$@") && [ -z "$statements" ] ;;
-revoke-write) sql "$(write_access "$@")" "service=$use dbname=$2" ;;
-backup) backup "$@" ;;
-backup-primary) { is_primary || fail 'This member is no longer the primary. Try again.'; } && backup "$@" ;;
-has-backup) has_stanza && [ -n "$(newest stop)" ] ;;
-check-restore) check_restore "$@" ;;
-archive) archive_everything "$@" ;;
-set-aside) set_aside ;;
-restore) restore "$1" "$2" ;;
-prepare-replica) prepare_replica "$@" ;;
-release) rm -f "$restoring" ;;
-verify-replaced) verify_replaced && rm -f "$replaced" ;;
-count-rows)
-  compare_with_backup "$1"
-  rm -f "$data.manifest"
-  ;;
-*) exit 64 ;;
+  validate) validate "$@" ;;
+  create) create ;;
+  has-data)
+    has_data
+    # Plans see a read-only file system.
+    if [ -w "$(dirname "$(progress_file)")" ]; then
+      record_progress || echo "warning: cannot write $(progress_file), so an old copy of the data may go unnoticed" >&2
+    fi
+    ;;
+  identity | position | counts) "print_$task" ;;
+  record-volumes) record_volumes ;;
+  may-rejoin) [ "$1" = lost ] && require_volumes ;;
+  knows-disks) has_recorded_volumes && { ! has_data || [ "$(stat -Lc %U "$data")" = postgres ]; } ;;
+  adopt-disks)
+    record_volumes
+    reclaim_data
+    ;;
+  is-replicating) is_replicating "$1" ;;
+  await-replication) await_replication "$@" ;;
+  # Health checks report a cluster without a primary.
+  renew-slot) ! sql '' "service=$use dbname=postgres" 2>/dev/null || renew_slot "$1" ;;
+  is-published) compare_config ;;
+  publish) publish ;;
+  await-member) await_member ;;
+  is-serving) [ -e "$config/was-member" ] && sql 'SELECT 1' "service=$use dbname=postgres" && sql 'SELECT 1' ;;
+  verify-settings) verify_settings ;;
+  reload) systemctl reload patroni && as_postgres "$bin/pg_ctl" -s -D "$data" reload ;;
+  reload-access) ! as_postgres "$bin/pg_ctl" -s -D "$data" status >/dev/null 2>&1 || as_postgres "$bin/pg_ctl" -s -D "$data" reload ;;
+  is-replica) is_replica ;;
+  hand-over) hand_over ;;
+  is-settled) compare_config && ! has_pending_restart ;;
+  finish-settings) finish_settings ;;
+  is-read-only) statements=$(write_access "$@") && [ -z "$statements" ] ;;
+  revoke-write) sql "$(write_access "$@")" "service=$use dbname=$2" ;;
+  backup) backup "$@" ;;
+  backup-primary) { is_primary || die 'This member is no longer the primary. Try again.'; } && backup "$@" ;;
+  has-backup) has_stanza && [ -n "$(newest stop)" ] ;;
+  check-restore) check_restore "$@" ;;
+  archive) archive_everything "$@" ;;
+  set-aside) set_aside ;;
+  restore) restore "$1" "$2" ;;
+  prepare-replica) prepare_replica "$@" ;;
+  release) rm -f "$restoring" ;;
+  verify-replaced) verify_replaced && rm -f "$replaced" ;;
+  count-rows)
+    compare_with_backup "$1"
+    rm -f "$data.manifest"
+    ;;
+  *) exit 64 ;;
 esac

@@ -1,4 +1,4 @@
-import { programText } from '@rolecall/roles';
+import { programText, shellScript } from '@rolecall/roles';
 import { SHARED_FUNCTIONS } from '../program.ts';
 import { directoryOf } from './decide.ts';
 import type { Params } from './params.ts';
@@ -6,12 +6,12 @@ import type { Params } from './params.ts';
 type Context = { readonly use: string; readonly params: Params };
 
 export const PROGRAM = '/usr/local/lib/rolecall/patroni';
-export const PROGRAM_TEXT = [
+export const PROGRAM_TEXT = shellScript(
   SHARED_FUNCTIONS,
-  programText(new URL('./volumes.sh', import.meta.url)),
-  programText(new URL('./restore.sh', import.meta.url)),
-  programText(new URL('./patroni.sh', import.meta.url)),
-].join('\n');
+  new URL('./volumes.sh', import.meta.url),
+  new URL('./restore.sh', import.meta.url),
+  new URL('./patroni.sh', import.meta.url),
+);
 const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
 
 const argumentsOf = (context: Context): readonly string[] => [

@@ -3,7 +3,7 @@
 
 # usage: check_restore TARGET keep|discard recovers|copies
 check_restore() {
-  [ -e "$backup_config" ] || fail 'This member has not been set up with backups. Apply the site first.'
+  [ -e "$backup_config" ] || die 'This member has not been set up with backups. Apply the site first.'
   choose_backup "$1"
   check_location "$(realpath -m "$data")"
   require_volumes
@@ -13,7 +13,7 @@ check_restore() {
   check_ancestry "$1"
   check_space '' "$(realpath -m "$data").new"
   check_memory
-  timeout 60 patronictl --config-file "$config/config.yml" list >/dev/null || fail 'Patroni cannot reach etcd, which a restore needs. Start etcd first.'
+  timeout 60 patronictl --config-file "$config/config.yml" list >/dev/null || die 'Patroni cannot reach etcd, which a restore needs. Start etcd first.'
 }
 
 # usage: archive_everything TARGET keep|discard
@@ -23,9 +23,9 @@ archive_everything() {
     { commit_marker >/dev/null && backrest check; } || warn 'The latest changes could not be archived.'
     return
   fi
-  is_primary 2>/dev/null || fail "$use has no primary that could archive its latest changes. Start a member. $way_out"
+  is_primary 2>/dev/null || die "$use has no primary that could archive its latest changes. Start a member. $way_out"
   if is_time "$1"; then commit_marker >/dev/null; fi
-  backrest check || fail "The latest changes could not be archived. Repair the archive. $way_out"
+  backrest check || die "The latest changes could not be archived. Repair the archive. $way_out"
 }
 
 set_aside() {
@@ -62,7 +62,7 @@ check_ancestry() {
     repo-get "archive/$use/$version-${chosen_cluster%%=*}/$(printf %08X "$timeline").history" | awk -v own="$own" '$1 == own { print $2 }')
   stop=$(field backup-lsn-stop "$chosen")
   if [ -z "$branch" ] || is_before "$branch" "${stop:-0/0}"; then
-    fail "Timeline $timeline does not continue the backup $chosen_label. Choose another time, or restore that backup alone with --with backup=$chosen_label."
+    die "Timeline $timeline does not continue the backup $chosen_label. Choose another time, or restore that backup alone with --with backup=$chosen_label."
   fi
 }
 
@@ -97,7 +97,7 @@ recover() {
     -o "-p $port -k $1 --listen-addresses= --hba-file=$1/recovery-hba.conf --hot-standby=off --ssl=off --archive-command= --logging-collector=off --log-destination=stderr"
   until [ "$(sql 'SELECT pg_is_in_recovery()' "$private" 2>/dev/null)" = f ]; do
     sleep 2
-    as_postgres "$bin/pg_ctl" -s -D "$1" status >/dev/null || fail "$(tail -n 15 "$1/recovery.log")"
+    as_postgres "$bin/pg_ctl" -s -D "$1" status >/dev/null || die "$(tail -n 15 "$1/recovery.log")"
   done
   release_timelines "$1"
 }
@@ -105,7 +105,7 @@ recover() {
 # usage: restore TARGET keep|discard
 restore() {
   local directory replayed gap=''
-  ! has_data || fail "$data has data again. Release the locks of this restore (controller locks), and start a new one."
+  ! has_data || die "$data has data again. Release the locks of this restore (controller locks), and start a new one."
   directory=$(realpath -m "$data")
   read_replaced
   recover "$directory.new" "$1"
@@ -113,7 +113,7 @@ restore() {
   replayed=$(sql 'SELECT pg_last_wal_replay_lsn()' "$private")
   as_postgres "$bin/pg_ctl" -s -D "$directory.new" -m fast stop
   if [ -z "$1" ] && [ "$2" = keep ]; then gap=$(find_gap "$aside" "$directory.new" "$replayed"); fi
-  [ -z "$gap" ] || fail "$gap"
+  [ -z "$gap" ] || die "$gap"
   rm "$directory.new"/recovery{.log,-hba.conf}
   seed_config "$directory.new"
   for _ in {1..60}; do
@@ -121,7 +121,7 @@ restore() {
     if printf '%s\nYes I am aware\n' "$use" | ctl remove "$use"; then mv -T "$directory.new" "$directory" && return; fi
     sleep 1
   done
-  fail "Cannot remove the state of $use from etcd."
+  die "Cannot remove the state of $use from etcd."
 }
 
 # This member may have been ahead of the recovering member.
@@ -130,7 +130,7 @@ require_previous_changes() {
   restored=$(sql 'SELECT system_identifier, pg_current_wal_lsn() FROM pg_control_system()' "service=$use dbname=postgres")
   [ -n "$aside" ] && [ "$(control_value "$aside" 'Database system identifier')" = "${restored%|*}" ] || return 0
   gap=$(find_gap "$aside" "$aside" "${restored#*|}")
-  [ -z "$gap" ] || fail "$gap"
+  [ -z "$gap" ] || die "$gap"
 }
 
 # usage: make_standby DIRECTORY
@@ -139,7 +139,7 @@ make_standby() {
   as_postgres touch "$1/standby.signal"
   as_postgres "$bin/pg_ctl" -s -D "$1" -l "$1/recovery.log" -t 43200 start \
     -o "-k $1 --listen-addresses= --hot-standby=on --ssl=off --logging-collector=off --log-destination=stderr" ||
-    fail "$(tail -n 15 "$1/recovery.log")"
+    die "$(tail -n 15 "$1/recovery.log")"
   as_postgres "$bin/pg_ctl" -s -D "$1" -t 3600 -m fast stop
   rm "$1"/{recovery.log,postmaster.opts}
 }

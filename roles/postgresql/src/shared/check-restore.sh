@@ -29,13 +29,13 @@ choose_backup() {
     find_backup "$1" "$backups"
     [ -z "$chosen" ] || break
   done
-  [ -n "$backups" ] || fail 'The repository has no backup, or cannot be read. If it is on another disk, mount that disk.'
-  [ -n "$chosen" ] || fail "There is no backup for $1. The backups are: $(cut -d = -f 1 <<<"$backups" | paste -sd ' ')"
+  [ -n "$backups" ] || die 'The repository has no backup, or cannot be read. If it is on another disk, mount that disk.'
+  [ -n "$chosen" ] || die "There is no backup for $1. The backups are: $(cut -d = -f 1 <<<"$backups" | paste -sd ' ')"
   chosen_label=${chosen%%=*}
   chosen_cluster=$(read_section backup.info db:history | grep "^$(field db-id "$chosen")=")
   found=$(field db-version "$chosen_cluster")
   [ "$found" = "$version" ] ||
-    fail "The backup $chosen_label is from PostgreSQL $found, but $use has version $version. Choose another time, or restore it on another host with \`version: $found\`."
+    die "The backup $chosen_label is from PostgreSQL $found, but $use has version $version. Choose another time, or restore it on another host with \`version: $found\`."
 }
 
 # usage: linked_in_backup PATTERN    Prints where the matching links of the chosen backup led.
@@ -78,9 +78,9 @@ check_archive() {
   reach=$(printf '%s\n' "$segments" "$(list_unarchived "$segments")" | follow_segments "$(field backup-archive-start "$chosen")")
   read -r result last archived_at <<<"$reach"
   stop=$(field backup-archive-stop "$chosen")
-  [[ ! ${last:8} < ${stop:8} ]] || fail "The archive lacks the WAL that the backup $chosen_label needs. Choose another time."
+  [[ ! ${last:8} < ${stop:8} ]] || die "The archive lacks the WAL that the backup $chosen_label needs. Choose another time."
   if [ -z "$1" ] && [ "$result $2" = 'gap keep' ]; then
-    fail "The latest changes are missing: the archive has a gap after the segment $last. To accept the loss, repeat the restore with --with unarchived=discard."
+    die "The latest changes are missing: the archive has a gap after the segment $last. To accept the loss, repeat the restore with --with unarchived=discard."
   fi
   is_time "$1" || return 0
   newest_cluster=$(read_section backup.info db | sed -n 's/^db-id=//p')
@@ -93,7 +93,7 @@ check_archive() {
     warn 'It is unknown whether the WAL has a transaction after that time. If the recovery fails, repeat it with an earlier time.'
   fi
   [ "$(date -d "$1" +%s)" -lt "$(date -d "$archived_at" +%s)" ] ||
-    fail "The WAL after the backup $chosen_label ends at $(date -u -d "$archived_at" +%FT%TZ). Choose an earlier time, or restore that backup alone with --with backup=$chosen_label."
+    die "The WAL after the backup $chosen_label ends at $(date -u -d "$archived_at" +%FT%TZ). Choose an earlier time, or restore that backup alone with --with backup=$chosen_label."
 }
 
 # du fails if a file vanishes while it runs.
@@ -105,7 +105,7 @@ require_space() {
   path=$(existing_part "$1")
   free=$(df -B1 --output=avail "$path" | tail -n 1)
   [ "$free" -gt "$2" ] ||
-    fail "The restore needs $(($2 / 1048576)) MiB in $path, which has $((free / 1048576)) MiB free. Free some space or enlarge the disk."
+    die "The restore needs $(($2 / 1048576)) MiB in $path, which has $((free / 1048576)) MiB free. Free some space or enlarge the disk."
 }
 
 # usage: check_space REPOSITORY [REMAINS]    REMAINS is a directory that the restore deletes first.
@@ -129,30 +129,30 @@ check_memory() {
   local pages memory
   [ -e "$config/postgresql.conf" ] || return 0
   pages=$(as_postgres "$bin/postgres" -C shared_buffers -D / --config-file="$config/postgresql.conf") ||
-    fail "The server could not start again with $config/postgresql.conf. Correct it first."
+    die "The server could not start again with $config/postgresql.conf. Correct it first."
   memory=$(awk '/^(Mem|Swap)Total:/ { total += $2 } END { printf "%.0f\n", total }' /proc/meminfo)
   [ $((pages * 8)) -lt "$memory" ] ||
-    fail "shared_buffers is $((pages / 128)) MiB, but the host has $((memory / 1024)) MiB of memory. Lower it and apply the site first."
+    die "shared_buffers is $((pages / 128)) MiB, but the host has $((memory / 1024)) MiB of memory. Lower it and apply the site first."
 }
 
 check_links() {
   local path tablespaces
   [ ! -L "$data" ] || [ -d "$(dirname "$(realpath -m "$data")")" ] ||
-    fail "$data links to $(readlink "$data"), which is missing. Mount its disk, or create the directory."
+    die "$data links to $(readlink "$data"), which is missing. Mount its disk, or create the directory."
   [ ! -L "$data/pg_wal" ] || [ -d "$data/pg_wal" ] ||
-    fail "$data/pg_wal links to $(readlink "$data/pg_wal"), which is missing. Mount its disk, or create the directory."
+    die "$data/pg_wal links to $(readlink "$data/pg_wal"), which is missing. Mount its disk, or create the directory."
   for path in "$data"/{base,base/[0-9]*,global,pg_xact}; do
     if [ -L "$path" ] || mountpoint -q "$path"; then
-      fail "$path is a link or a mount point, and a restore would not put the data back there. Move it into $data first."
+      die "$path is a link or a mount point, and a restore would not put the data back there. Move it into $data first."
     fi
   done
   [ ! -L "$data/base/pgsql_tmp" ] || warn "The restored data will not have the link $data/base/pgsql_tmp. Create it again."
   tablespaces=$(linked_in_backup 'pg_tblspc/[0-9]+')
   [ -n "$tablespaces" ] || return 0
   while read -r path; do
-    [ -z "$(compgen -G "$path/PG_${version}_*/*")" ] || fail "The backup has a tablespace in $path, which is not empty. Move its contents away."
+    [ -z "$(compgen -G "$path/PG_${version}_*/*")" ] || die "The backup has a tablespace in $path, which is not empty. Move its contents away."
     [ ! -e "$data/PG_VERSION" ] || as_postgres test -w "$(existing_part "$path")" ||
-      fail "The backup has a tablespace in $path. Create that directory for the user postgres."
+      die "The backup has a tablespace in $path. Create that directory for the user postgres."
   done <<<"$tablespaces"
 }
 
@@ -168,9 +168,9 @@ check_volumes() {
   local mount way_out='If it is lost, repeat the restore with --with unarchived=discard.'
   if [ -e "$restoring" ] || guard intact 2>/dev/null; then return; fi
   while read -r mount; do
-    mountpoint -q "$mount" || fail "The data was on $mount, which is not mounted. Mount the disk again. $way_out"
+    mountpoint -q "$mount" || die "The data was on $mount, which is not mounted. Mount the disk again. $way_out"
   done < <(expected_mounts)
-  [ ! -e "$data/global/pg_control" ] || fail "$data is not the data that $use last ran on. Mount its disk again. $way_out"
+  [ ! -e "$data/global/pg_control" ] || die "$data is not the data that $use last ran on. Mount its disk again. $way_out"
 }
 
 # usage: recovery_options TARGET    Sets `options` to the arguments of `pgbackrest restore`.
@@ -218,7 +218,7 @@ require_whole_databases() {
     WHEN 1663 THEN pg_stat_file('base/' || oid, true) IS NULL ELSE datconnlimit = -2 END")
   [ -n "$dropped" ] || return 0
   earlier=$(sql_in postgres "SELECT to_json(pg_last_xact_replay_timestamp() - interval '1 microsecond') #>> '{}'")
-  fail "The database $dropped is missing, because the first transaction after that time was its DROP DATABASE. Restore again to just before the previous transaction${earlier:+ (--with time=$earlier)}, or to the end of a backup (--with backup=LABEL)."
+  die "The database $dropped is missing, because the first transaction after that time was its DROP DATABASE. Restore again to just before the previous transaction${earlier:+ (--with time=$earlier)}, or to the end of a backup (--with backup=LABEL)."
 }
 
 # usage: compare_with_backup TARGET
@@ -231,8 +231,8 @@ compare_with_backup() {
     echo "restored $total, but the backup has no recorded counts to compare them with"
     return
   fi
-  grep -qxF "identity $(print_identity)" "$manifest" || fail "$data is another cluster than the backup. Start a new restore."
-  [ "$(print_position)" -ge "$(sed -n 's/^position //p' "$manifest")" ] || fail "$data is older than the backup. Start a new restore."
+  grep -qxF "identity $(print_identity)" "$manifest" || die "$data is another cluster than the backup. Start a new restore."
+  [ "$(print_position)" -ge "$(sed -n 's/^position //p' "$manifest")" ] || die "$data is older than the backup. Start a new restore."
   counts=$(print_counts)
   state=$(exact_state)
   if [ -n "$state" ] && grep -qxF "note state $state" "$manifest"; then
@@ -241,7 +241,7 @@ compare_with_backup() {
     # Nothing later was replayed, but rows may be estimates, or may have come and gone during the backup.
     mapfile -t tolerance < <(awk '$1 == "count" && $2 ~ /\.rows$/ { printf "--allow\n%s=%.0f\n", $2, $3 / 2 + 100 }' "$manifest")
   fi
-  differences=$(data_program verify "$manifest" --counts <(echo "$counts") "${tolerance[@]}" 2>&1 >/dev/null) || fail "$differences"
+  differences=$(data_program verify "$manifest" --counts <(echo "$counts") "${tolerance[@]}" 2>&1 >/dev/null) || die "$differences"
   grep -F 'warning: ' <<<"$differences" | grep -vF 'written since' >&2 || true
   differences=$(summarize_differences <<<"$differences")
   unlogged=$(list_unlogged_tables)

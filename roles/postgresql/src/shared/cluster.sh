@@ -7,10 +7,6 @@ shopt -s inherit_errexit
 # Exact counts read at most this much of each database, smallest tables first. The planner's estimates cover the rest.
 EXACT_COUNT_BYTES=1073741824
 
-fail() {
-  echo "$1" >&2
-  exit 1
-}
 warn() { echo "warning: $1" >&2; }
 as_postgres() { if [ "$(id -u)" = 0 ]; then runuser -u postgres -- "$@"; else "$@"; fi; }
 

@@ -56,7 +56,7 @@ detach_wal() {
     sync "$aside"
   fi
   [ -d "$aside/pg_wal" ] || [ -z "$(find_wal "$wal" -type f)" ] ||
-    fail "$aside is missing, and $wal still has WAL. Put the directory back, or move the WAL away."
+    die "$aside is missing, and $wal still has WAL. Put the directory back, or move the WAL away."
   find_wal "$wal" -exec rm -rf {} +
 }
 
@@ -110,5 +110,5 @@ find_gap() {
 # A resumed recipe skips its finished steps, even if the previous data was put back by hand.
 verify_replaced() {
   [ ! -e "$replaced" ] || [ "$(head -n 1 "$replaced")" != "$(identity_of "$data")" ] ||
-    fail "Nothing was restored: $data is the previous data again. Release the locks of this restore (controller locks), and start a new one."
+    die "Nothing was restored: $data is the previous data again. Release the locks of this restore (controller locks), and start a new one."
 }

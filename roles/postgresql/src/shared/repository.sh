@@ -27,7 +27,7 @@ open_copy() {
   copy_index=$(mktemp -d)
   trap 'rm -rf "$copy_index"' EXIT
   tar -xf "$copy" -C "$copy_index" --wildcards "backup/$use/backup.info" "backup/$use/*/backup.manifest" ||
-    fail "The backup is damaged, or is not from $use. Choose another one."
+    die "The backup is damaged, or is not from $use. Choose another one."
 }
 
 is_plain_copy() { [ -n "$copy" ] && grep -q '^\[backrest\]' "$copy_index/backup/$use/backup.info"; }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { LAYOUT } from '@rolecall/agent/layout';
-import { exportProxy, fillIn, type HostProxy, quoted, type ScriptParts } from './script.ts';
+import { assignments, exportProxy, type HostProxy, type ScriptParts } from './script.ts';
 
 const SCRIPT = readFileSync(new URL('./first-boot.sh', import.meta.url), 'utf8');
 const UNIT = 'rolecall-first-boot.service';
@@ -24,14 +24,8 @@ export function cloudInitDocument(
   { id, token, expires, uses }: EmbeddedToken,
   proxy?: HostProxy,
 ): string {
-  const script = fillIn(SCRIPT, {
-    URL: quoted(url),
-    PIN: quoted(`sha256//${pin}`),
-    TOKEN: quoted(token),
-    ENDS: String(Math.ceil(expires / 1000)),
-    UNIT,
-    PROXY: exportProxy(proxy),
-  });
+  const settings = { url, pin: `sha256//${pin}`, token, expires_at: String(Math.ceil(expires / 1000)), unit: UNIT };
+  const script = ['#!/bin/sh', assignments(settings), exportProxy(proxy), SCRIPT].join('\n');
   return `#cloud-config
 # Enrols ${uses === 1 ? 'one VM' : `up to ${uses} VMs`} with the Rolecall controller at ${url},
 # until ${new Date(expires).toISOString()}. To end that sooner: controller enroll revoke ${id}

@@ -1,22 +1,15 @@
 #!/bin/sh
 # Enrolls this VM, retrying until it succeeds or the token expires. Installed by cloud-init. Deletes itself, and with it
 # the token, when it finishes.
-# shellcheck disable=SC2317 # Until the controller fills in the end of the token, it seems to be over.
+# shellcheck disable=SC2154 # cloud-init.ts puts the settings in front.
 
 rolecall_first_boot() {
   set -u
-  url=@URL@
-  pin=@PIN@
-  token=@TOKEN@
-  # Seconds since the epoch.
-  ends=@ENDS@
-  unit=@UNIT@
   # Exit code with which the join script signals that retrying is pointless.
   ROLECALL_REFUSED=3
   # Do not re-enroll: some clouds treat a VM as new when only its user data has changed.
   ROLECALL_UNLESS_ENROLLED=yes
   export ROLECALL_REFUSED ROLECALL_UNLESS_ENROLLED
-# @PROXY@
 
   say() { printf 'rolecall: %s\n' "$*"; }
   finish() {
@@ -46,7 +39,7 @@ rolecall_first_boot() {
       0) finish 0 ;;
       "$ROLECALL_REFUSED") finish 1 ;;
     esac
-    if [ "$(date +%s)" -ge "$ends" ]; then
+    if [ "$(date +%s)" -ge "$expires_at" ]; then
       say 'the token expired before this VM was enrolled; generate new user data with: controller enroll --cloud-init'
       finish 1
     fi

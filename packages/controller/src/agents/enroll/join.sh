@@ -1,7 +1,6 @@
 #!/bin/sh
 # Enrolls this host with a Rolecall controller and starts the agent. Run as root; safe to run again.
-# Everything is in one function that is called on the last line, so a truncated download does nothing.
-# shellcheck disable=SC2317,SC2154,SC2034 # Until the controller fills in what is missing, every branch fails and some names have no use.
+# shellcheck disable=SC2317,SC2154,SC2034 # script.ts puts the settings and the shared functions in front.
 
 rolecall_join() {
   set -eu
@@ -9,42 +8,28 @@ rolecall_join() {
   LC_ALL=C.UTF-8
   export LC_ALL
 
-  url=@URL@
-  pin=@PIN@
-  token=@TOKEN@
-  token_hash=@TOKEN_HASH@
-  token_state=@TOKEN_STATE@
-  bundle=@BUNDLE@
-
+  error_prefix='rolecall: '
   root=/opt/rolecall
   settings=/etc/rolecall
   state=/var/lib/rolecall
-  unit=@UNIT@
   changed=no
 
   say() { printf 'rolecall: %s\n' "$*"; }
-  fail() {
-    printf 'rolecall: %s\n' "$*" >&2
-    exit 1
-  }
 
   # --- Check the prerequisites before changing anything.
-  [ "$(id -u)" = 0 ] || fail 'this script must run as root: end the command with "| sudo sh"'
+  [ "$(id -u)" = 0 ] || abort 'this script must run as root: end the command with "| sudo sh"'
   for tool in curl sha256sum getconf systemctl; do
-    command -v "$tool" >/dev/null 2>&1 || fail "$tool not found: install it and run the command again"
+    command -v "$tool" >/dev/null 2>&1 || abort "$tool not found: install it and run the command again"
   done
-  [ -d /run/systemd/system ] || fail 'the agent requires systemd, but this host was not booted with it'
-# @PLATFORM@
-  case $architecture in
-# @RUNTIMES@
-    *) fail "the controller has no agent for $architecture, only for @ARCHITECTURES@ (if it runs from a clone, run \"npm run agent -- $architecture\" there)" ;;
-  esac
+  [ -d /run/systemd/system ] || abort 'the agent requires systemd, but this host was not booted with it'
+  detect_platform
+  select_runtime || abort "the controller has no agent for $architecture, only for $architectures (if it runs from a clone, run \"npm run agent -- $architecture\" there)"
   if [ "$token_state" = used ] && ! grep -qs "$token_hash" "$settings/agent.json"; then
     printf 'rolecall: %s\n' 'this token has no uses left: create a new one with: controller enroll' >&2
     exit "${ROLECALL_REFUSED:-1}"
   fi
 
-# @SAVED_PROXY@
+  export_saved_proxy
 
   # --- Downloads. The token is passed on stdin to keep it out of the process list, and content is verified by hash.
   work=$(mktemp -d)
@@ -58,20 +43,18 @@ rolecall_join() {
   fetch() {
     tries=1
     until get "blobs/$1" "$2"; do
-      if [ "$?" = 22 ] || [ "$tries" = 8 ]; then fail "could not download $url/blobs/$1${https_proxy:+ through the proxy}"; fi
+      if [ "$?" = 22 ] || [ "$tries" = 8 ]; then abort "could not download $url/blobs/$1${https_proxy:+ through the proxy}"; fi
       [ "$tries${https_proxy:-}" != 1 ] || say 'retrying; if this host needs a proxy, use: controller enroll --proxy URL'
       sleep "$((tries + $$ % 7))"
       tries=$((tries + 1))
     done
-    printf '%s  %s\n' "$1" "$2" | sha256sum -c - >/dev/null 2>&1 || fail "checksum mismatch for download $1"
+    printf '%s  %s\n' "$1" "$2" | sha256sum -c - >/dev/null 2>&1 || abort "checksum mismatch for download $1"
   }
 
   # A host that has the agent already downloads nothing, so it would save a wrong proxy and go offline.
   if [ -n "${https_proxy:-${HTTPS_PROXY:-}}" ] && [ -f "$settings/agent.json" ]; then
-    get joined "$work/state" || fail "cannot reach $url through the proxy; nothing was changed"
+    get joined "$work/state" || abort "cannot reach $url through the proxy; nothing was changed"
   fi
-
-# @UNPACK@
 
   # --- Install the agent and its Node runtime.
   mkdir -p "$root"
@@ -82,9 +65,7 @@ rolecall_join() {
   fi
 
   # --- Enroll. The private key is generated here and never leaves the host.
-  cat >"$work/ca.crt" <<'ROLECALL_CA'
-@CA@
-ROLECALL_CA
+  printf '%s\n' "$ca_certificate" >"$work/ca.crt"
   checksums() { cksum "$settings/agent.json" "$settings/proxy.env" 2>/dev/null || true; }
   before=$(checksums)
   enrolled=$(ROLECALL_TOKEN=$token "$root/current/node" "$root/current/agent.cjs" enrol \
@@ -95,8 +76,8 @@ ROLECALL_CA
   [ "$before" = "$(checksums)" ] || changed=yes
 
   # --- Install the systemd units.
-  keep() { :; }
-@FILES@
+  back_up_file() { :; }
+  install_host_files
   if [ "$changed" = yes ]; then
     systemctl enable --quiet --no-reload "$unit"
     systemctl daemon-reload
@@ -121,8 +102,7 @@ ROLECALL_CA
     if [ "$polls" -lt 4 ]; then sleep 0.25; else sleep 1; fi
     polls=$((polls + 1))
   done
-  fail "the agent is installed but did not connect within 30 s; check: journalctl -u $unit -n 20"
+  abort "the agent is installed but did not connect within 30 s; check: journalctl -u $unit -n 20"
 } </dev/null
 
-# The braces ensure that a truncated copy of this line is not a valid command either.
-{ rolecall_join; }
+rolecall_join

@@ -60,12 +60,12 @@ test('a script that is truncated anywhere runs no commands', async () => {
   expect(called()).toEqual(['id -u']);
 });
 
-test('fills in and quotes every placeholder', async () => {
+test('sets and quotes every setting', async () => {
   const { token } = await live.token();
   const script = await scriptFor(token);
   expect(script).toContain(`url='${live.url}'`);
   expect(script).toContain(`token='${token}'`);
-  expect(script).toContain(`bundle=${live.files.bundle.sha256}`);
+  expect(script).toContain(`bundle='${live.files.bundle.sha256}'`);
   expect(script).toContain(live.ca.trim());
   expect(script).toContain('[Service]\nType=exec\n');
   expect(script).not.toMatch(/@[A-Z_]+@/);
@@ -93,10 +93,10 @@ test('the script for an expired, revoked or unknown token prints one message and
 test('fetching the script does not consume the token, and the script reflects its use', async () => {
   const { token } = await live.token();
   expect(await scriptFor(token)).toBe(await scriptFor(token));
-  expect(await scriptFor(token)).toContain('token_state=open');
+  expect(await scriptFor(token)).toContain("token_state='open'");
   const { status, text } = await sendEnrolment(live, enrolmentOf(token, 'one', newKeys()));
   expect(status).toBe(200);
-  expect(await scriptFor(token)).toContain('token_state=used');
+  expect(await scriptFor(token)).toContain("token_state='used'");
   const { hostId } = JSON.parse(text) as { hostId: string };
   const headers = { authorization: `Bearer ${token}`, 'rolecall-host': hostId };
   expect((await live.ask('GET', '/joined', { headers })).text).toBe('waiting');

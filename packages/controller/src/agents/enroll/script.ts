@@ -6,8 +6,8 @@ import type { AgentFiles } from './agent-files.ts';
 import { hashOfToken } from './tokens.ts';
 
 const readScript = (name: string): string => readFileSync(new URL(`./${name}.sh`, import.meta.url), 'utf8');
-const TEMPLATE = readScript('join');
-const END_OF_FILE = 'ROLECALL_FILE';
+const JOIN = readScript('join');
+const SHARED_FUNCTIONS = ['abort', 'platform', 'saved-proxy', 'unpack'].map(readScript);
 
 export interface ScriptParts {
   /** URL at which hosts reach the controller. */
@@ -34,40 +34,46 @@ export const exportProxy = (proxy: HostProxy | undefined): string =>
 
 /** Returns the enrollment script that a host pipes to its shell. */
 export function joinScript({ url, pin, ca, files }: ScriptParts, token: string, stored: StoredToken): string {
-  return fillIn(TEMPLATE, {
-    ...valuesOf(files),
-    URL: quoted(url),
-    PIN: quoted(`sha256//${pin}`),
-    TOKEN: quoted(token),
-    TOKEN_HASH: quoted(hashOfToken(token)),
-    TOKEN_STATE: stored.usesLeft > 0 ? 'open' : 'used',
-    CA: ca.trim(),
+  const settings = assignments({
+    url,
+    pin: `sha256//${pin}`,
+    token,
+    token_hash: hashOfToken(token),
+    token_state: stored.usesLeft > 0 ? 'open' : 'used',
+    ca_certificate: ca.trim(),
   });
+  return agentScript(files, [settings, hostFilesFunction(files)], JOIN);
 }
 
 /** Returns the script that upgrades a host's agent to the release in `files`. */
 export const upgradeScript = (files: AgentFiles): string =>
-  fillIn(readScript('upgrade'), { ...valuesOf(files), WATCH: readScript('watch').trim() });
+  agentScript(
+    files,
+    [assignments({ watchdog_script: readScript('watch').trim() }), hostFilesFunction(files)],
+    readScript('upgrade'),
+  );
 
 /** Returns the script that runs an agent for the length of one command. `ca` is the CA certificate in PEM. */
 export const sessionScript = (files: AgentFiles, ca: string): string =>
-  fillIn(readScript('session'), { ...valuesOf(files), CA: ca.trim() });
+  agentScript(files, [assignments({ ca_certificate: ca.trim() })], readScript('session'));
 
-/** Returns the template values that describe an agent release. */
-const valuesOf = (files: AgentFiles): Readonly<Record<string, string>> => ({
-  BUNDLE: files.bundle.sha256,
-  UNIT: quoted(LAYOUT.service),
-  RUNTIMES: files.runtimes.map((runtime) => runtimeCase(files, runtime)).join('\n'),
-  ARCHITECTURES: files.runtimes.map(({ architecture }) => architecture).join(', '),
-  FILES: files.hostFiles.map(fileLines).join('\n'),
-  SAVED_PROXY: readScript('saved-proxy').trim(),
-  PLATFORM: fillIn(readScript('platform'), { RHEL_IDS: RHEL_IDS.join(' ') }).trim(),
-  UNPACK: readScript('unpack').trim(),
-});
+/** A shell reads up to the closing brace before it runs anything, so a truncated download does nothing. */
+function agentScript(files: AgentFiles, header: readonly string[], main: string): string {
+  const release = assignments({
+    bundle: files.bundle.sha256,
+    unit: LAYOUT.service,
+    runtimes: files.runtimes.map((runtime) => runtimeLine(files, runtime)).join('\n'),
+    architectures: files.runtimes.map(({ architecture }) => architecture).join(', '),
+    rhel_ids: RHEL_IDS.join(' '),
+  });
+  return ['#!/bin/sh', '{', release, ...header, ...SHARED_FUNCTIONS, main, '}\n'].join('\n');
+}
 
-/** Replaces the `@NAME@` placeholders in a script template. */
-export const fillIn = (template: string, values: Readonly<Record<string, string>>): string =>
-  template.replaceAll(/(?:^# )?@([A-Z_]+)@/gm, (_, name: string) => values[name] ?? '');
+/** Returns shell code that sets these variables. */
+export const assignments = (values: Readonly<Record<string, string>>): string =>
+  Object.entries(values)
+    .map(([name, value]) => `${name}=${quoted(value)}`)
+    .join('\n');
 
 /** Returns the one-line enrollment command for a user to paste. */
 export function joinLine({ url, pin }: Pick<ScriptParts, 'url' | 'pin'>, token: string, proxy?: HostProxy): string {
@@ -87,18 +93,17 @@ const FINAL_EXIT_CODE = `"\${ROLECALL_REFUSED:-1}"`;
 export const refusingScript = (message: string, isFinal: boolean): string =>
   `printf 'rolecall: %s\\n' ${quoted(message)} >&2\nexit ${isFinal ? FINAL_EXIT_CODE : 1}\n`;
 
-function runtimeCase(files: AgentFiles, { architecture, sha256, id, zstd }: AgentFiles['runtimes'][number]): string {
-  return `    ${architecture})
-      runtime=${sha256}
-      runtime_zstd=${zstd?.sha256 ?? sha256}
-      runtime_folder=${quoted(runtimeFolder(id))}
-      release_folder=${quoted(releaseFolder(files.bundle.sha256, id))} ;;`;
-}
+/** Returns the five words that `select_runtime` in platform.sh reads. */
+const runtimeLine = (files: AgentFiles, { architecture, sha256, id, zstd }: AgentFiles['runtimes'][number]): string =>
+  [architecture, sha256, zstd?.sha256 ?? sha256, runtimeFolder(id), releaseFolder(files.bundle.sha256, id)].join(' ');
 
-const fileLines = ({ path, mode, content }: AgentFiles['hostFiles'][number]): string =>
-  `  cat >"$work/file" <<'${END_OF_FILE}'
-${content.endsWith('\n') ? content : `${content}\n`}${END_OF_FILE}
-  place ${quoted(path)} ${mode.toString(8)}`;
+function hostFilesFunction({ hostFiles }: AgentFiles): string {
+  const calls = hostFiles.map(({ path, mode, content }) => {
+    const text = content.endsWith('\n') ? content : `${content}\n`;
+    return `  install_file ${quoted(path)} ${mode.toString(8)} ${quoted(text)}`;
+  });
+  return ['install_host_files() {', ...calls, '  return 0', '}'].join('\n');
+}
 
 /** Quotes text as a single shell word. */
 export const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;

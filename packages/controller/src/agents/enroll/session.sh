@@ -1,7 +1,7 @@
 #!/bin/sh
 # Runs an agent for the length of one `--ssh` or `--local` command. Runs as root, and talks to the CLI on stdin and
 # stdout: first in lines, then through the agent's tunnel. Closing stdin ends the session.
-# shellcheck disable=SC2317,SC2154,SC2034 # The placeholders make code look unreachable or unused.
+# shellcheck disable=SC2317,SC2154,SC2034 # script.ts puts the settings and the shared functions in front.
 
 rolecall_session() {
   set -eu
@@ -10,33 +10,26 @@ rolecall_session() {
   LC_ALL=C.UTF-8
   export LC_ALL
 
-  bundle=@BUNDLE@
+  error_prefix='rolecall: '
   root=/opt/rolecall
   settings=/etc/rolecall
   state=/var/lib/rolecall
   work=/run/rolecall/session
 
   say() { :; }
-  fail() {
-    printf 'rolecall: %s\n' "$*" >&2
-    exit 1
-  }
 
-  [ -d /run/systemd/system ] || fail 'unsupported system: the agent needs a host that was booted with systemd'
-  is_enrolled() { [ -e /etc/systemd/system/@UNIT@ ]; }
+  [ -d /run/systemd/system ] || abort 'unsupported system: the agent needs a host that was booted with systemd'
+  is_enrolled() { [ -e "/etc/systemd/system/$unit" ]; }
   if is_enrolled; then
-    fail 'this host is enrolled with a controller; use that controller, without --ssh or --local'
+    abort 'this host is enrolled with a controller; use that controller, without --ssh or --local'
   fi
-# @PLATFORM@
-  case $architecture in
-# @RUNTIMES@
-    *) fail "there is no agent for $architecture, only for @ARCHITECTURES@" ;;
-  esac
+  detect_platform
+  select_runtime || abort "there is no agent for $architecture, only for $architectures"
 
   mkdir -p /run/rolecall
   chmod 700 /run/rolecall
   exec 9</run/rolecall
-  flock -w 15 9 || fail 'another --ssh or --local command is using this host'
+  flock -w 15 9 || abort 'another --ssh or --local command is using this host'
 
   # A session that keeps no state removes only the directories that it created.
   created=
@@ -75,14 +68,11 @@ rolecall_session() {
     read -r size
     head -c "$size" >"$root/.download/$1"
     ln -sf "$root/.download/$1" "$2"
-    printf '%s  %s\n' "$1" "$2" | sha256sum -c - >/dev/null 2>&1 || fail 'the upload of the agent was incomplete'
+    printf '%s  %s\n' "$1" "$2" | sha256sum -c - >/dev/null 2>&1 || abort 'the upload of the agent was incomplete'
   }
-# @UNPACK@
   unpack_release
   switch_to "$release_folder"
-  cat >"$work/ca.crt" <<'ROLECALL_CA'
-@CA@
-ROLECALL_CA
+  printf '%s\n' "$ca_certificate" >"$work/ca.crt"
 
   if [ "$keep" = no ] && [ "$mode" = keep ]; then keep=if-used; fi
   umask 077

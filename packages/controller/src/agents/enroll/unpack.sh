@@ -1,6 +1,5 @@
 #!/bin/sh
-# Installs an agent release. Included by the join and upgrade scripts, which set the variables and define `fetch`, `say`,
-# `fail` and `keep`.
+# Installs an agent release. The main script sets the variables, and defines `fetch`, `say` and `back_up_file`.
 # shellcheck disable=SC2154,SC2034
 
 # Unpacks the Debian package $1 into $2. A minimal RHEL has neither dpkg, ar nor tar, but dnf needs Python.
@@ -51,7 +50,7 @@ unpack_release() {
   fi
   if [ "$family" = rhel ] && ! "$runtime_folder/node" -e '' 2>"$work/error"; then
     head -n 5 "$work/error" >&2
-    fail "$runtime_folder/node does not start: check that /opt is not mounted noexec, and that neither fapolicyd nor the SELinux boolean deny_execmem blocks it"
+    abort "$runtime_folder/node does not start: check that /opt is not mounted noexec, and that neither fapolicyd nor the SELinux boolean deny_execmem blocks it"
   fi
   if [ ! -e "$release_folder/node" ]; then
     fetch "$bundle" "$work/agent.cjs"
@@ -70,10 +69,11 @@ switch_to() {
   say "$root/current now points to $1"
 }
 
-# Installs $work/file at path $1 with mode $2, unless it is unchanged.
-place() {
+# usage: install_file PATH MODE CONTENT    Does nothing if the content is unchanged.
+install_file() {
+  printf '%s' "$3" >"$work/file"
   if [ -f "$1" ] && [ "$(sha256sum <"$work/file")" = "$(sha256sum <"$1")" ]; then return 0; fi
-  keep "$1"
+  back_up_file "$1"
   mkdir -p "$(dirname "$1")"
   cp "$work/file" "$1.rolecall-new"
   chmod "$2" "$1.rolecall-new"

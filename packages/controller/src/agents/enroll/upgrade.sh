@@ -1,7 +1,7 @@
 #!/bin/sh
 # Upgrades the agent on this host. Runs as root in its own unit. Leaves a watchdog that restores the previous agent
 # unless the controller reaches the new one in time.
-# shellcheck disable=SC2317,SC2154,SC2034 # Until the controller fills in what is missing, every branch fails and some names have no use.
+# shellcheck disable=SC2317,SC2154,SC2034 # script.ts puts the settings and the shared functions in front.
 
 rolecall_upgrade() {
   set -eu
@@ -9,31 +9,23 @@ rolecall_upgrade() {
   LC_ALL=C.UTF-8
   export LC_ALL
 
-  bundle=@BUNDLE@
+  error_prefix=''
   root=/opt/rolecall
   settings=/etc/rolecall
   guard=/var/lib/rolecall/upgrade
-  unit=@UNIT@
   watchdog=rolecall-upgrade.service
   changed=no
 
   say() { printf '%s\n' "$*"; }
-  fail() {
-    printf '%s\n' "$*" >&2
-    exit 1
-  }
 
-# @PLATFORM@
-  case $architecture in
-# @RUNTIMES@
-    *) fail "the controller has no agent for $architecture, only for @ARCHITECTURES@" ;;
-  esac
+  detect_platform
+  select_runtime || abort "the controller has no agent for $architecture, only for $architectures"
   former=$(readlink "$root/current")
   if [ "$former" = "$release_folder" ]; then
     say 'this release runs here already'
     return 0
   fi
-  if systemctl is-active --quiet "$watchdog"; then fail 'another upgrade is in progress; it will finish within three minutes'; fi
+  if systemctl is-active --quiet "$watchdog"; then abort 'another upgrade is in progress; it will finish within three minutes'; fi
   rm -rf "$guard" "$guard.new"
   work=$(mktemp -d)
   trap 'rm -rf "$work"' EXIT
@@ -44,26 +36,23 @@ rolecall_upgrade() {
   address=${url#https://}
   name=$(setting serverName)
   [ -z "$name" ] || url=https://$name:${address##*:}
-# @SAVED_PROXY@
+  export_saved_proxy
   fetch() {
     curl -fsS --retry 5 --retry-connrefused --connect-timeout 20 --cert "$settings/agent.crt" --key "$settings/agent.key" \
       --cacert "$settings/ca.crt" ${name:+--connect-to "$name:${address##*:}:$address"} -o "$2" "$url/blobs/$1" ||
-      fail "could not download $url/blobs/$1"
-    printf '%s  %s\n' "$1" "$2" | sha256sum -c - >/dev/null 2>&1 || fail "checksum mismatch for download $1"
+      abort "could not download $url/blobs/$1"
+    printf '%s  %s\n' "$1" "$2" | sha256sum -c - >/dev/null 2>&1 || abort "checksum mismatch for download $1"
   }
-# @UNPACK@
 
   unpack_release
   timeout 30 "$release_folder/node" "$release_folder/agent.cjs" version >/dev/null ||
-    fail 'the new agent does not start on this host; nothing was changed'
+    abort 'the new agent does not start on this host; nothing was changed'
 
   # --- From here on, the watchdog is responsible for the agent, even after a power failure.
   mkdir -p "$guard.new/files"
   printf '%s\n' "$former" >"$guard.new/former"
   systemctl show --property MainPID --value "$unit" >"$guard.new/agent"
-  cat >"$guard.new/watch.sh" <<'ROLECALL_WATCH'
-@WATCH@
-ROLECALL_WATCH
+  printf '%s\n' "$watchdog_script" >"$guard.new/watch.sh"
   cat >"/etc/systemd/system/$watchdog" <<ROLECALL_UNIT
 [Unit]
 Description=Brings the former Rolecall agent back unless the controller reaches the new one
@@ -77,17 +66,17 @@ ExecStart=/bin/sh $guard/watch.sh
 WantedBy=multi-user.target
 ROLECALL_UNIT
   mv "$guard.new" "$guard"
-  keep() {
+  back_up_file() {
     number=$(find "$guard/files" -name '*.path' | wc -l)
     [ ! -e "$1" ] || cp -p "$1" "$guard/files/$number.content"
     printf '%s\n' "$1" >"$guard/files/$number.path"
   }
   systemctl daemon-reload
   systemctl enable --quiet --now "$watchdog"
-@FILES@
+  install_host_files
   switch_to "$release_folder"
   systemctl daemon-reload
   systemctl restart --no-block "$unit"
 } </dev/null
 
-{ rolecall_upgrade; }
+rolecall_upgrade

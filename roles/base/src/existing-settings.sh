@@ -1,5 +1,4 @@
 #!/bin/sh
-# usage: there
 # Prints the existing settings that this role's defaults would shorten, lower or replace. Read-only.
 set -eu
 # Prints the files that this role does not manage, with comments stripped.
@@ -46,22 +45,17 @@ done
   if cut -d : -f 1 /etc/passwd | grep -qxF -- "$name"; then echo "account $state $name"; fi
 done
 
-# Detect other firewalls. Skipped once this role's rules exist, because the operator has then chosen to run both.
 starts() { find /etc/systemd/system -path "*.wants/$1.service" 2>/dev/null | grep -q .; }
-if [ ! -e /etc/rolecall-firewall/base.nft ]; then
+
+# usage: print_firewalls UNIT NFTABLES_FILE…
+# Detects other firewalls. Skipped once this role's rules exist, because the operator has then chosen to run both.
+print_firewalls() {
+  [ ! -e /etc/rolecall-firewall/base.nft ] || return 0
   grep -qsi '^ENABLED=yes' /etc/ufw/ufw.conf && echo 'firewall ufw'
-  for unit in firewalld shorewall; do starts $unit && echo "firewall $unit"; done
-  starts nftables && grep -qsE '^[^#]*(drop|reject)' /etc/nftables.conf && echo 'firewall nftables'
+  for unit in "$1" shorewall; do starts "$unit" && echo "firewall $unit"; done
+  shift
+  starts nftables && grep -qsE '^[^#]*(drop|reject)' "$@" && echo 'firewall nftables'
   starts netfilter-persistent && grep -qsE '^(:INPUT DROP|-A INPUT .*-j (DROP|REJECT))' /etc/iptables/rules.v4 &&
     echo 'firewall netfilter-persistent'
-fi
-
-[ ! -e /etc/apt/apt.conf.d/90rolecall-upgrades ] || echo 'upgrades ours'
-# Dump apt's settings as they would be without this role's file.
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-mkdir "$work/parts"
-cp /etc/apt/apt.conf.d/* "$work/parts/" 2>/dev/null || true
-rm -f "$work/parts/90rolecall-upgrades"
-echo "Dir::Etc::parts \"$work/parts\";" >"$work/conf"
-APT_CONFIG=$work/conf apt-config dump | sed -nE 's/^(Unattended-Upgrade::(Allowed-Origins|Origins-Pattern)::|APT::Periodic::Unattended-Upgrade) "(.*)";$/apt \1 \3/p'
+  return 0
+}

@@ -1,5 +1,9 @@
 # shellcheck shell=sh
-# Replaces the part of there.sh that reads apt's settings.
+# Follows existing-settings.sh on the RHEL family.
+nftables=/etc/sysconfig/nftables.conf
+# shellcheck disable=SC2046 # An include may be a pattern.
+print_firewalls iptables "$nftables" $(sed -n 's/^ *include "\(.*\)".*/\1/p' "$nftables" 2>/dev/null)
+
 if [ ! -e /etc/systemd/system/rolecall-security-updates.timer ] && ls /etc/systemd/system/*.wants/dnf-automatic*.timer >/dev/null 2>&1; then
   echo 'upgrades other'
 fi
