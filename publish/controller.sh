@@ -1,9 +1,9 @@
 #!/bin/sh
 # Starts the controller with the bundled Node.
 home=$(dirname "$(dirname "$(readlink -f "$0")")")
-if ! said=$("$home/lib/node" --version 2>&1); then
-  printf 'error: the bundled Node failed to start: %s\n' "$said" >&2
-  case $said in
+if ! output=$("$home/lib/node" --version 2>&1); then
+  printf 'error: the bundled Node failed to start: %s\n' "$output" >&2
+  case $output in
     *libatomic.so.1*) printf '  apt-get install libatomic1\n  or: dnf install libatomic\n' >&2 ;;
   esac
   exit 1

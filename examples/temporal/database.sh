@@ -3,19 +3,19 @@
 # `make` creates Temporal's two databases and migrates their schemas to the given versions. `made` checks whether that
 # has been done. The database owner's password is read from SQL_PASSWORD.
 set -eu
-what=$1 tool=$2 version=$3 visibility=$4
+task=$1 tool=$2 version=$3 visibility=$4
 export PGPASSWORD="$SQL_PASSWORD"
 
-asked() { psql --host=127.0.0.1 --username=temporal --dbname="$1" --no-align --tuples-only --command="$2"; }
+query() { psql --host=127.0.0.1 --username=temporal --dbname="$1" --no-align --tuples-only --command="$2"; }
 schema() {
   database=$1
   shift
   "$tool" --plugin postgres12 --endpoint 127.0.0.1 --port 5432 --user temporal --database "$database" "$@"
 }
-is_at() { [ "$(asked "$1" 'SELECT curr_version FROM schema_version' 2>/dev/null)" = "$2" ]; }
+has_schema_version() { [ "$(query "$1" 'SELECT curr_version FROM schema_version' 2>/dev/null)" = "$2" ]; }
 
-if [ "$what" = made ]; then
-  is_at temporal "$version" && is_at temporal_visibility "$visibility"
+if [ "$task" = made ]; then
+  has_schema_version temporal "$version" && has_schema_version temporal_visibility "$visibility"
   exit
 fi
 
@@ -27,7 +27,7 @@ SELECT format('CREATE DATABASE %I OWNER temporal', name) FROM (VALUES ('temporal
 WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = name) \gexec
 SQL
 for database in temporal temporal_visibility; do
-  asked "$database" 'SELECT 1 FROM schema_version' >/dev/null 2>&1 || schema "$database" setup-schema --version 0.0
+  query "$database" 'SELECT 1 FROM schema_version' >/dev/null 2>&1 || schema "$database" setup-schema --version 0.0
 done
 schema temporal update-schema --schema-name postgresql/v12/temporal --version "$version"
 schema temporal_visibility update-schema --schema-name postgresql/v12/visibility --version "$visibility"

@@ -8,21 +8,21 @@ set -eu
 if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 settings=/etc/rolecall
 # The agent updates this setting when another controller takes over, so it is read for every request.
-controller() { sed -n 's/.*"controller": *"\([^"]*\)".*/\1/p' "$settings/agent.json"; }
+controller_url() { sed -n 's/.*"controller": *"\([^"]*\)".*/\1/p' "$settings/agent.json"; }
 if [ -f "$settings/proxy.env" ]; then
   while IFS= read -r line || [ -n "$line" ]; do
     case $line in https_proxy=* | no_proxy=*) export "${line?}" ;; esac
   done <"$settings/proxy.env"
 fi
-ask() {
+request() {
   path=$1
   shift
   curl -fsS --connect-timeout 20 --cacert "$settings/ca.crt" --cert "$settings/agent.crt" --key "$settings/agent.key" \
-    "$@" "$(controller)/$path"
+    "$@" "$(controller_url)/$path"
 }
-patiently() {
+request_with_retries() {
   retries=0
-  until ask "$@"; do
+  until request "$@"; do
     status=$?
     retries=$((retries + 1))
     [ "$retries" -le 40 ] || return "$status"
@@ -31,16 +31,16 @@ patiently() {
 }
 
 # Resumes the upload at the offset that the controller reports.
-keep() {
+upload() {
   sum=$(sha256sum "$1" | cut -d ' ' -f 1)
-  place=kept/$2
+  upload_path=kept/$2
   tries=0
   while :; do
-    said=$(patiently "$place" -X POST -H 'expect:' -H "rolecall-sha256: $sum" -H "rolecall-size: $(stat -c %s "$1")")
-    case "$said" in *'"stored":true'*) break ;; esac
-    offset=$(printf '%s' "$said" | sed -n 's/.*"offset":\([0-9]*\).*/\1/p')
+    response=$(request_with_retries "$upload_path" -X POST -H 'expect:' -H "rolecall-sha256: $sum" -H "rolecall-size: $(stat -c %s "$1")")
+    case "$response" in *'"stored":true'*) break ;; esac
+    offset=$(printf '%s' "$response" | sed -n 's/.*"offset":\([0-9]*\).*/\1/p')
     tail -c "+$((offset + 1))" "$1" |
-      ask "$place" -X PATCH -H 'expect:' -H "rolecall-sha256: $sum" -H "upload-offset: $offset" -T - >/dev/null || {
+      request "$upload_path" -X PATCH -H 'expect:' -H "rolecall-sha256: $sum" -H "upload-offset: $offset" -T - >/dev/null || {
       tries=$((tries + 1))
       [ "$tries" -lt 100 ] || exit 1
       sleep 3
@@ -52,17 +52,17 @@ keep() {
 fetch() {
   umask 077
   mkdir -p "$(dirname "$2")"
-  patiently "blobs/$1" -o "$2.part"
+  request_with_retries "blobs/$1" -o "$2.part"
   echo "$1  $2.part" | sha256sum --quiet -c -
   sync "$2.part"
   mv "$2.part" "$2"
 }
 
 case $1 in
-  keep) keep "$2" "$3" ;;
+  keep) upload "$2" "$3" ;;
   fetch) fetch "$2" "$3" ;;
   take)
-    sum=$(patiently "kept/$2" | sed -n 's/.*"sha256":"\([0-9a-f]*\)".*/\1/p')
+    sum=$(request_with_retries "kept/$2" | sed -n 's/.*"sha256":"\([0-9a-f]*\)".*/\1/p')
     fetch "$sum" "$3"
     ;;
 esac

@@ -22,7 +22,7 @@ may_hold_data() {
   [ -n "$written" ]
 }
 
-held() {
+held_releases() {
   local release
   for release in "$1"/releases/*; do
     ! may_hold_data "$1" "${release##*/}" || echo "held $release"
@@ -30,7 +30,7 @@ held() {
 }
 
 # Releases that have never started go first, then the least recently started.
-surplus() {
+surplus_releases() {
   local current name protected=2
   current=$(readlink "$1/current" || true)
   if [ "${current##*/}" = "$3" ]; then protected=1; fi
@@ -46,7 +46,7 @@ surplus() {
 prune() {
   local name
   rm -rf --one-file-system "$1"/releases/.pruned-*
-  surplus "$@" | while read -r name; do
+  surplus_releases "$@" | while read -r name; do
     # A half-deleted release must not be mistaken for a whole one.
     mv -T "$1/releases/$name" "$1/releases/.pruned-$name"
     rm -f "$1/releases/.started-$name"
@@ -57,8 +57,8 @@ prune() {
 task=$1
 shift
 case $task in
-  pruned) [ -z "$(surplus "$@")$(compgen -G "$1/releases/.pruned-*")" ] ;;
-  held) held "$@" ;;
+  pruned) [ -z "$(surplus_releases "$@")$(compgen -G "$1/releases/.pruned-*")" ] ;;
+  held) held_releases "$@" ;;
   prune) prune "$@" ;;
   build)
     "${@:2}"

@@ -8,7 +8,7 @@ if [ ! -e /etc/systemd/system/rolecall-security-updates.timer ] && ls /etc/syste
   echo 'upgrades other'
 fi
 # The role's firewall would close whatever else was opened in firewalld.
-if [ ! -e /etc/rolecall-firewall/base.nft ] && starts firewalld; then
+if [ ! -e /etc/rolecall-firewall/base.nft ] && is_enabled firewalld; then
   {
     grep -rhsE --include='*.xml' '<(service|port|protocol|source|rule|forward-port|passthrough)\b|"ACCEPT"' /etc/firewalld || true
     grep -rhs --include='*.xml' --exclude=public.xml '<interface' /etc/firewalld || true

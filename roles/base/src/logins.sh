@@ -1,4 +1,5 @@
 #!/bin/sh
+# shellcheck disable=SC2119,SC2120 # login-accounts.sh follows, and passes arguments to these functions.
 # usage: logins SETTINGS ADMIN…
 # Prints who can log in over SSH and where sshd listens, both now and with SETTINGS as this role's config file. Changes
 # nothing.
@@ -34,16 +35,16 @@ while IFS= read -r line || [ -n "$line" ]; do
 done <$etc/sshd_config >"$work/after"
 
 # Older sshd versions lack -G. The fallback -T also needs the host keys and sshd's runtime directory.
-/usr/sbin/sshd -G >/dev/null 2>&1 && shows=-G || shows=-T
+/usr/sbin/sshd -G >/dev/null 2>&1 && dump_option=-G || dump_option=-T
 # OpenSSH 10.4 prints the names in mixed case.
-show() {
-  /usr/sbin/sshd "$shows" "$@" | sed 's/^[^ ]*/\L&/' | grep -E "^(port|listenaddress|allowtcpforwarding|permitrootlogin|maxauthtries|authenticationmethods|authorizedkeys(file|command)|trustedusercakeys|(pubkey|password|kbdinteractive)authentication|(allow|deny)(users|groups)) "
+effective_settings() {
+  /usr/sbin/sshd "$dump_option" "$@" | sed 's/^[^ ]*/\L&/' | grep -E "^(port|listenaddress|allowtcpforwarding|permitrootlogin|maxauthtries|authenticationmethods|authorizedkeys(file|command)|trustedusercakeys|(pubkey|password|kbdinteractive)authentication|(allow|deny)(users|groups)) "
 }
 # The first call prints all settings. Later calls print only those that differ for one account.
-both() {
+print_now_and_after() {
   for when in now after; do
     [ $when = now ] && file=$etc/sshd_config || file=$work/after
-    show -f "$file" "$@" >"$work/shown" 2>"$work/why" || {
+    effective_settings -f "$file" "$@" >"$work/shown" 2>"$work/why" || {
       echo "refused $when $(head -n 1 "$work/why")"
       continue
     }
@@ -55,7 +56,7 @@ both() {
     [ -s "$work/$when-all" ] || cp "$work/shown" "$work/$when-all"
   done
 }
-both
+print_now_and_after
 [ -r /etc/shadow ] || echo 'unread'
 [ -s "$work/now-all" ] && [ -s "$work/after-all" ] || exit 0
 # With socket activation, sshd's own ports are ignored. Later drop-ins add to earlier ones, and an empty value resets

@@ -49,9 +49,9 @@ write_manifest() {
   fi >"$work/manifest"
 }
 
-# usage: keep FILE WORK MANIFEST
+# usage: store_backup FILE WORK MANIFEST
 # Works in the directory WORK, so that a failed backup never looks like a finished one.
-keep() {
+store_backup() {
   umask 077
   work=$2
   rm -rf "$work"
@@ -81,7 +81,7 @@ keep() {
 
 snapshot() {
   file=kubernetes-$(date -u +%Y%m%dT%H%M%SZ).tar
-  keep "$backups/$file" "$backups/.snapshot" "$backups/.manifests/$file"
+  store_backup "$backups/$file" "$backups/.snapshot" "$backups/.manifests/$file"
   "$data_program" rotate "$backups" 12 'kubernetes-*Z.tar'
 }
 
@@ -164,7 +164,7 @@ count() {
 }
 
 case ${1:-} in
-  keep) keep "$2" "$2.part" "$2.manifest" ;;
+  keep) store_backup "$2" "$2.part" "$2.manifest" ;;
   snapshot) snapshot ;;
   unpack) unpack "$2" ;;
   unpack-keys) unpack_keys "$2" ;;

@@ -9,7 +9,7 @@ name='' address=''
 programs=/opt/kubernetes/current
 export KUBECONFIG=/etc/kubernetes/admin.conf
 # 90 days. The certificates are valid for a year.
-soon=7776000
+renewal_window=7776000
 # Exists from before the renewal until all components have restarted, so that an interrupted run is resumed.
 renewing=/etc/kubernetes/renewing
 lease=rolecall-certificates
@@ -25,13 +25,13 @@ certificates() {
   done
 }
 # Checks whether any certificate expires within $1 seconds.
-one_ends_within() {
+any_expires_within() {
   all=$(mktemp -d)
   certificates | awk -v folder="$all" '/BEGIN/ { number++ } { print > (folder "/" number) }'
-  ends=1
-  for one in "$all"/*; do openssl x509 -noout -checkend "$1" -in "$one" >/dev/null || ends=0; done
+  exit_status=1
+  for certificate in "$all"/*; do openssl x509 -noout -checkend "$1" -in "$certificate" >/dev/null || exit_status=0; done
   rm -r "$all"
-  return "$ends"
+  return "$exit_status"
 }
 
 # Creates the lease, or replaces it if it still has the given resourceVersion.
@@ -43,7 +43,7 @@ metadata: {name: "$lease"$2}
 spec: {holderIdentity: "$name", acquireTime: "$(date -u +%Y-%m-%dT%H:%M:%S.000000Z)"}
 END
 }
-take_turn() {
+acquire_lease() {
   end=$(($(date +%s) + 7200))
   until write_lease create ''; do
     # The lease cannot be acquired while the API is down.
@@ -58,7 +58,7 @@ END
   done
 }
 
-end_turn() { kubectl delete lease "$lease" --ignore-not-found >/dev/null; }
+release_lease() { kubectl delete lease "$lease" --ignore-not-found >/dev/null; }
 
 running() {
   for id in $(ctr --namespace k8s.io containers ls --quiet "labels.\"io.kubernetes.container.name\"==$1"); do
@@ -79,19 +79,19 @@ restart() {
   done
 }
 
-[ -e "$renewing" ] || one_ends_within "$soon" || exit 0
+[ -e "$renewing" ] || any_expires_within "$renewal_window" || exit 0
 # Skip the lease if a certificate has already expired, because the API may be unreachable.
-one_ends_within 0 || take_turn
+any_expires_within 0 || acquire_lease
 touch "$renewing"
 "$programs/kubeadm" certs renew all --config /etc/kubernetes/kubeadm.yaml
 # If a CA's key is stored elsewhere, kubeadm skips its certificates and still succeeds.
-if one_ends_within "$soon"; then
+if any_expires_within "$renewal_window"; then
   rm "$renewing"
-  end_turn
+  release_lease
   die 'Some certificates still expire soon. See above for those that could not be renewed, and sign them on the machine that has their CA key.'
 fi
 restart kube-apiserver "$address:6443/readyz"
 restart kube-controller-manager 127.0.0.1:10257/healthz
 restart kube-scheduler 127.0.0.1:10259/healthz
 rm "$renewing"
-end_turn
+release_lease

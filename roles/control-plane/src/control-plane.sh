@@ -66,7 +66,7 @@ begin() {
   sync "$founding"
   [ -z "$1" ] || "$backup" unpack "$1"
 }
-found() {
+create_cluster() {
   begin "$1"
   "$programs/kubeadm" init --config "$config" --skip-phases=preflight --skip-token-print
   # The former control planes are gone and will join as new ones. Workers reconnect by themselves.
@@ -86,7 +86,7 @@ reuse() {
   rm -f "$founding" /etc/kubernetes/new-keys
 }
 # Starts only etcd and the API server, so no pods are scheduled and nothing outside is contacted.
-try() {
+start_drill() {
   begin "$1"
   phase certs all
   phase kubeconfig admin
@@ -100,7 +100,7 @@ try() {
 
 # Skip remove-etcd-member. kubeadm would look for this member among those in the backup, which belong to the real
 # cluster.
-end_try() {
+stop_drill() {
   systemctl disable --now kubelet || :
   "$programs/kubeadm" reset --force --skip-phases=remove-etcd-member --cri-socket unix:///run/containerd/containerd.sock
   rm -rf /var/lib/etcd/member "$founding" "$unpacked" /etc/kubernetes/restored-revision
@@ -123,7 +123,7 @@ upgrade() {
   fi
   rm "$upgrading"
 }
-runs() {
+runs_version() {
   [ ! -e "$upgrading" ] || return 1
   for part in kube-apiserver kube-controller-manager kube-scheduler; do
     grep -q "image: .*/$part:v$1\$" "/etc/kubernetes/manifests/$part.yaml" || return 1
@@ -152,11 +152,11 @@ only_taints() {
   done
 }
 taint() {
-  # `tell` calls this in a condition, where `set -e` has no effect.
+  # `handle_request` calls this in a condition, where `set -e` has no effect.
   wanted=$(annotation "$1" taints) || exit 1
-  had=$(annotation "$1" tainted) || exit 1
-  only_taints "$wanted $had"
-  for old in $had; do
+  previous_taints=$(annotation "$1" tainted) || exit 1
+  only_taints "$wanted $previous_taints"
+  for old in $previous_taints; do
     case " $wanted " in *" $old "*) continue ;; esac
     # The taint may already have been removed.
     reply=$(kubectl taint node "$1" "${old%%[=:]*}:${old##*:}-" 2>&1) || case $reply in *'taint '*' not found'*) ;; *) die "$reply" ;; esac
@@ -166,27 +166,27 @@ taint() {
   kubectl annotate --overwrite node "$1" "rolecall/tainted=$wanted"
 }
 
-answer() { printf 'HTTP/1.0 %s\r\nContent-Type: text/plain\r\n\r\n' "$1"; }
+send_headers() { printf 'HTTP/1.0 %s\r\nContent-Type: text/plain\r\n\r\n' "$1"; }
 refuse() {
-  answer '403 Forbidden'
+  send_headers '403 Forbidden'
   echo "$1"
   exit 0
 }
 
 # socat has verified the client certificate and exports its common name.
-tell() {
+handle_request() {
   read -r _ path _
   while read -r line && [ -n "$(printf %s "$line" | tr -d '\r')" ]; do :; done
-  who=${SOCAT_OPENSSL_X509_COMMONNAME:-nobody}
+  client_name=${SOCAT_OPENSSL_X509_COMMONNAME:-nobody}
   case $path in
-    /node) [ "$who" = "$node" ] || [ "$who" = "$control_plane" ] || refuse "$who is not a node of this cluster" ;;
+    /node) [ "$client_name" = "$node" ] || [ "$client_name" = "$control_plane" ] || refuse "$client_name is not a node of this cluster" ;;
     /taints/[a-z0-9]*)
-      [ "$who" = "$node" ] || refuse "$who is not a node of this cluster"
-      said=$(taint "${path#/taints/}" 2>&1) || refuse "$said"
-      answer '200 OK'
+      [ "$client_name" = "$node" ] || refuse "$client_name is not a node of this cluster"
+      output=$(taint "${path#/taints/}" 2>&1) || refuse "$output"
+      send_headers '200 OK'
       return
       ;;
-    /control-plane) [ "$who" = "$control_plane" ] || refuse "$who is not a control plane of this cluster" ;;
+    /control-plane) [ "$client_name" = "$control_plane" ] || refuse "$client_name is not a control plane of this cluster" ;;
     *) refuse "unknown path $path" ;;
   esac
   token=$("$programs/kubeadm" token create --ttl 15m --description 'for a host that joins')
@@ -198,26 +198,26 @@ tell() {
     key=$("$programs/kubeadm" init phase upload-certs --upload-certs --config "$config" | tail -n 1)
     printf '%s\n' "$key" | grep -qxE '[0-9a-f]{64}' || refuse 'could not upload the shared control plane certificates'
   fi
-  answer '200 OK'
+  send_headers '200 OK'
   printf 'token %s\nauthority sha256:%s\n' "$token" "$hash"
   [ -z "$key" ] || printf 'key %s\n' "$key"
 }
 
 case ${1:-} in
   is-in) [ ! -e "$founding" ] && "$node_program" joined ;;
-  found) found "${2:-}" ;;
+  found) create_cluster "${2:-}" ;;
   reuse) reuse "${2:-}" ;;
-  try) try "$2" ;;
-  end-try) end_try ;;
+  try) start_drill "$2" ;;
+  end-try) stop_drill ;;
   join)
     remove_stamp
     "$node_program" join "$2"
     ;;
-  runs) runs "$2" ;;
+  runs) runs_version "$2" ;;
   upgrade) upgrade "$2" ;;
   forget) kubectl delete node "$2" --ignore-not-found ;;
   stop) stop ;;
-  tell) tell ;;
+  tell) handle_request ;;
   taint) taint "$2" ;;
   nodes-see) kubectl get clusterrolebinding rolecall:see-nodes --output name ;;
   let-nodes-see)

@@ -19,7 +19,7 @@ request() {
 }
 post() { request POST "$1"; }
 
-port=$1 found=1 runs=no
+port=$1 found=1 is_running=no
 shift
 for name in etcdctl etcdutl; do
   if [ -f "/usr/local/bin/$name" ] && [ ! -L "/usr/local/bin/$name" ]; then echo "taken=$name"; fi
@@ -30,12 +30,12 @@ while read -r group; do
   case "$words" in '' | '('* | "$own "* | *' /usr/local/sbin/rolecall-guard-etcd '* | *'/rolecall/etcd-member '*) continue ;; esac
   grep -qsx 'PPid:.1' "${group%cgroup}status" || continue
   echo runs=yes
-  runs=yes found=0
+  is_running=yes found=0
   break
 done < <(grep -ls '/system.slice/etcd.service$' /proc/[0-9]*/cgroup)
 if [ "$found" = 1 ] && [ -e /etc/systemd/system/multi-user.target.wants/etcd.service ]; then
-  starts=$(grep -hs '^ExecStart=.' /etc/systemd/system/etcd.service || grep -hs '^ExecStart=.' /lib/systemd/system/etcd.service)
-  case "$starts" in '' | "ExecStart=$own") ;; *)
+  exec_start=$(grep -hs '^ExecStart=.' /etc/systemd/system/etcd.service || grep -hs '^ExecStart=.' /lib/systemd/system/etcd.service)
+  case "$exec_start" in '' | "ExecStart=$own") ;; *)
     echo starts=yes
     found=0
     ;;
@@ -58,7 +58,7 @@ if [ -e "$script" ] && ! grep -q rolecall-data- "$script"; then
   found=0
 fi
 [ "$found" = 0 ] || exit 1
-[ "$runs" = yes ] || exit 0
+[ "$is_running" = yes ] || exit 0
 for address in "$@"; do
   status=$(post /v3/maintenance/status 2>/dev/null)
   case "$status" in

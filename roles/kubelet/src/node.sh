@@ -30,7 +30,7 @@ images() { ctr --namespace k8s.io images "$@"; }
 names_in() { tar -xOf "$1" manifest.json | grep -o '"RepoTags": *\[[^]]*\]' | sed 's/^"RepoTags": *//' | tr -d '[]" ' | tr ',' '\n'; }
 # Tries each control plane until one responds. For a join, the reply has a short-lived token and the hash of the
 # cluster's CA.
-ask() {
+request() {
   tls=/etc/kubernetes/join
   for url in $tokens; do
     curl -fsS --max-time 60 --cacert "$tls/ca.crt" --cert "$tls/node.crt" --key "$tls/node.key" "$url/$1" && return
@@ -51,9 +51,9 @@ clear_pod_network() {
 # its files.
 joining=/etc/kubernetes/joining
 join() {
-  said=$(ask "$part")
-  token=$(printf '%s\n' "$said" | sed -n 's/^token //p') hash=$(printf '%s\n' "$said" | sed -n 's/^authority //p')
-  key=$(printf '%s\n' "$said" | sed -n 's/^key //p')
+  response=$(request "$part")
+  token=$(printf '%s\n' "$response" | sed -n 's/^token //p') hash=$(printf '%s\n' "$response" | sed -n 's/^authority //p')
+  key=$(printf '%s\n' "$response" | sed -n 's/^key //p')
   [ -n "$token$hash" ] || die 'The control plane did not return a join token.'
   [ "$part" = node ] || [ -n "$key" ] || die 'The control plane did not return a certificate key.'
   # Keep the token off the command line and off the disk: the file is on tmpfs, readable only by root, and deleted on
@@ -113,23 +113,23 @@ await_api() {
   done
 }
 # Prints the label names without their values.
-names() { for word; do echo "${word%%=*}"; done | paste -sd ' ' -; }
+label_names() { for word; do echo "${word%%=*}"; done | paste -sd ' ' -; }
 has_labels() {
-  [ "$(annotation labels)" = "$(names "$@")" ] &&
+  [ "$(annotation labels)" = "$(label_names "$@")" ] &&
     [ -n "$(kubectl get nodes --field-selector "metadata.name=$name" --selector "$(echo "$*" | tr ' ' ',')" --output name)" ]
 }
 label() {
   await_api
-  had=$(annotation labels)
-  for old in $had; do
-    case " $(names "$@") " in *" $old "*) ;; *) kubectl label node "$name" "$old-" ;; esac
+  previous_labels=$(annotation labels)
+  for old in $previous_labels; do
+    case " $(label_names "$@") " in *" $old "*) ;; *) kubectl label node "$name" "$old-" ;; esac
   done
   [ $# = 0 ] || kubectl label --overwrite node "$name" "$@"
-  kubectl annotate --overwrite node "$name" "rolecall/labels=$(names "$@")"
+  kubectl annotate --overwrite node "$name" "rolecall/labels=$(label_names "$@")"
 }
 has_taints() {
-  there=$(kubectl get node "$name" --output 'jsonpath={range .spec.taints[*]}{.key}={.value}:{.effect}{"\n"}{end}')
-  for word; do printf '%s\n' "$there" | sed 's/=:/:/' | grep -qxF -e "$word" || return 1; done
+  existing=$(kubectl get node "$name" --output 'jsonpath={range .spec.taints[*]}{.key}={.value}:{.effect}{"\n"}{end}')
+  for word; do printf '%s\n' "$existing" | sed 's/=:/:/' | grep -qxF -e "$word" || return 1; done
   [ "$(annotation tainted)" = "$*" ]
 }
 # A node may not change its own taints, so it requests them in an annotation and a control plane applies them.
@@ -139,7 +139,7 @@ taint() {
   if [ "$part" = control-plane ]; then
     /usr/local/lib/rolecall/kubernetes-control-plane taint "$name"
   else
-    ask "taints/$name"
+    request "taints/$name"
   fi
 }
 
@@ -170,16 +170,16 @@ leave() {
 }
 
 # Prints the archive that was loaded last. Another archive may have different images with the same names.
-loaded() { cat "$(dirname "$(dirname "$1")")/loaded" 2>/dev/null || :; }
+last_loaded_archive() { cat "$(dirname "$(dirname "$1")")/loaded" 2>/dev/null || :; }
 load() {
   # A package that was removed earlier does not start its service when it is reinstalled.
   systemctl start containerd
   images import "$1"
   # Pin the images so that kubelet does not garbage-collect them, since they may be impossible to pull. containerd
   # completes short names on import.
-  there=$(images ls -q)
+  existing=$(images ls -q)
   names_in "$1" | while read -r image; do
-    for full in $(printf '%s\n' "$there" | grep -xF -e "$image" -e "docker.io/$image" -e "docker.io/library/$image"); do
+    for full in $(printf '%s\n' "$existing" | grep -xF -e "$image" -e "docker.io/$image" -e "docker.io/library/$image"); do
       images label "$full" io.cri-containerd.pinned=pinned >/dev/null
     done
   done
@@ -188,10 +188,10 @@ load() {
 
 case ${1:-} in
   has-images)
-    [ "$(loaded "$2")" = "$(realpath "$2")" ] || exit 1
-    there=$(images ls -q)
+    [ "$(last_loaded_archive "$2")" = "$(realpath "$2")" ] || exit 1
+    existing=$(images ls -q)
     names_in "$2" | while read -r image; do
-      printf '%s\n' "$there" | grep -qxF -e "$image" -e "docker.io/$image" -e "docker.io/library/$image" || exit 1
+      printf '%s\n' "$existing" | grep -qxF -e "$image" -e "docker.io/$image" -e "docker.io/library/$image" || exit 1
     done
     ;;
   load-images) load "$2" ;;

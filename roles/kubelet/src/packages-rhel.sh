@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # Package queries for supported.sh on the RHEL family.
-installed() { rpm_version "$1"; }
+installed_version() { rpm_version "$1"; }
 # dnf cannot run in a read-only check, which is repeated once the package is installed.
-candidate() { :; }
+candidate_version() { :; }
 is_older() { rpm_older "$1" "$2"; }

@@ -12,7 +12,7 @@ minor_of() { printf '%s\n' "$1" | cut -d . -f 2; }
 is_ignored() { echo ",$ignored," | grep -qiF -e ",$1," -e ,all,; }
 minor=$(minor_of "$version")
 
-if [ -z "$package" ] && [ -n "$(installed containerd.io)" ]; then
+if [ -z "$package" ] && [ -n "$(installed_version containerd.io)" ]; then
   die "Docker's containerd.io is installed, and the package containerd would replace it and remove Docker. To use it for Kubernetes, set containerd: { package: 'containerd.io' }."
 fi
 if [ -z "$archive" ] && [ -e /etc/systemd/system/containerd.service.d/rolecall.conf ]; then
@@ -20,18 +20,18 @@ if [ -z "$archive" ] && [ -e /etc/systemd/system/containerd.service.d/rolecall.c
 fi
 # Packages are installed on all nodes at once and without a drain, so they must not replace a runtime that is in use.
 case ${package:-containerd} in containerd) other=containerd.io ;; *) other=containerd ;; esac
-if [ -n "$(installed "$other")" ] && systemctl --quiet is-active kubelet 2>/dev/null; then
+if [ -n "$(installed_version "$other")" ] && systemctl --quiet is-active kubelet 2>/dev/null; then
   die "${package:-containerd} would replace $other under running pods. Drain this node, stop kubelet on it, and apply with --limit."
 fi
-previous=$(readlink /opt/kubernetes-containerd/current) || previous=$(installed "${package:-containerd}")
+previous=$(readlink /opt/kubernetes-containerd/current) || previous=$(installed_version "${package:-containerd}")
 previous=$(printf '%s\n' "${previous#*:}" | cut -d . -f 1,2)
 if [ -n "$archive" ] && [ -n "$previous" ] && is_older "${archive#v}" "${previous#v}~"; then
   die "containerd $archive may not read the data of version $previous, which this host has. Set containerd.release to $previous or later."
 fi
 
 runtime=$archive
-[ -n "$runtime" ] || runtime=$(installed "${package:-containerd}")
-[ -n "$runtime" ] || runtime=$(candidate "${package:-containerd}")
+[ -n "$runtime" ] || runtime=$(installed_version "${package:-containerd}")
+[ -n "$runtime" ] || runtime=$(candidate_version "${package:-containerd}")
 # kubelet needs version 1 of the CRI. From 1.38, it also needs the call RuntimeConfig.
 required=1.6
 [ "$minor" -lt 38 ] || is_ignored ContainerRuntimeVersion || required=2.0

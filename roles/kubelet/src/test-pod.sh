@@ -34,16 +34,16 @@ save() {
 
 # The site's settings override the cluster's.
 manifests() {
-  both=$(cat /var/lib/kubelet/config.yaml "$settings") || return 1
-  printf '%s\n' "$both" | sed -n 's/^ *"\{0,1\}staticPodPath"\{0,1\}: *"\{0,1\}\([^",]*\).*/\1/p' | tail -n 1
+  kubelet_config=$(cat /var/lib/kubelet/config.yaml "$settings") || return 1
+  printf '%s\n' "$kubelet_config" | sed -n 's/^ *"\{0,1\}staticPodPath"\{0,1\}: *"\{0,1\}\([^",]*\).*/\1/p' | tail -n 1
 }
 
 # kubelet would evict another pod to make room for a static one.
 is_full() {
-  room=$(kubectl get node "$name" --output 'jsonpath={.status.allocatable.pods}') &&
+  pod_capacity=$(kubectl get node "$name" --output 'jsonpath={.status.allocatable.pods}') &&
     present=$(kubectl get pods --all-namespaces --output name \
       --field-selector "spec.nodeName=$name,status.phase!=Succeeded,status.phase!=Failed") &&
-    [ -n "$room" ] && [ "$(printf '%s' "$present" | grep -c .)" -ge "$room" ]
+    [ -n "$pod_capacity" ] && [ "$(printf '%s' "$present" | grep -c .)" -ge "$pod_capacity" ]
 }
 
 is_running() {
@@ -53,13 +53,13 @@ is_running() {
 }
 
 # Prints the reason if a test is not possible right now.
-obstacle() {
+reason_to_skip() {
   directory=$(manifests) || return 1
   if [ -z "$directory" ]; then echo "kubelet's staticPodPath is empty"; elif is_full; then echo 'the node is full'; else return 1; fi
 }
 
 run() {
-  if reason=$(obstacle); then
+  if reason=$(reason_to_skip); then
     echo "Not tested, because $reason."
     save skipped
     return
@@ -104,7 +104,7 @@ END
 
 case ${1:-} in
   run) run ;;
-  passed) { result_is passed && "$traffic" is-tested; } || { result_is skipped && obstacle >/dev/null; } ;;
+  passed) { result_is passed && "$traffic" is-tested; } || { result_is skipped && reason_to_skip >/dev/null; } ;;
   failed) result_is failed ;;
   forget) rm -f "$result" ;;
   *) die 'usage: kubernetes-test-pod TASK' ;;

@@ -9,14 +9,14 @@ kubeconfig=$1 namespace=$2 name=$3 series=$4
 pods="--selector=batch.kubernetes.io/job-name=$name"
 
 # Prints `Complete` or `Failed` with the reason. Prints nothing while the Job is running.
-ending() {
+job_result() {
   kube get job "$name" --ignore-not-found \
     --output='jsonpath={range .status.conditions[?(@.status=="True")]}{.type} {.reason}: {.message}{"\n"}{end}' |
     grep -E '^(Complete|Failed) ' || :
 }
 
 # Streams the logs of each pod that has started.
-follow() {
+follow_logs() {
   for pod in $(kube get pods "$pods" --output='jsonpath={range .items[?(@.status.phase!="Pending")]}{.metadata.name} {end}'); do
     case $followed in *" $pod "*) continue ;; esac
     followed="$followed$pod "
@@ -25,28 +25,28 @@ follow() {
 }
 
 # Prints why pods are waiting, whenever the reason changes.
-explain() {
-  now=$(kube get pods "$pods" --output='jsonpath={range .items[*].status.containerStatuses[*].state.waiting}{.reason} {.message}{"\n"}{end}')
-  case $now in '' | "$why" | ContainerCreating* | PodInitializing*) return ;; esac
-  why=$now
-  echo "$why" >&2
+report_waiting_pods() {
+  reason=$(kube get pods "$pods" --output='jsonpath={range .items[*].status.containerStatuses[*].state.waiting}{.reason} {.message}{"\n"}{end}')
+  case $reason in '' | "$last_reason" | ContainerCreating* | PodInitializing*) return ;; esac
+  last_reason=$reason
+  echo "$last_reason" >&2
 }
 
-case $(ending) in Failed*) kube delete job "$name" --cascade=foreground >&2 ;; esac
+case $(job_result) in Failed*) kube delete job "$name" --cascade=foreground >&2 ;; esac
 printf '%s' "$MANIFEST" | kube apply --server-side --field-manager=rolecall --filename=- >&2
-followed=' ' why=''
+followed=' ' last_reason=''
 while :; do
   # Keep polling through an API server restart. The command's deadline bounds this loop.
-  ended=$(ending) || ended=''
-  follow || :
-  case $ended in
+  result=$(job_result) || result=''
+  follow_logs || :
+  case $result in
     Complete*) break ;;
     Failed*)
-      echo "the Job $namespace/$name failed: ${ended#Failed }" >&2
+      echo "the Job $namespace/$name failed: ${result#Failed }" >&2
       exit 1
       ;;
   esac
-  explain || :
+  report_waiting_pods || :
   sleep 1
 done
 # Delete the finished Jobs of earlier versions.

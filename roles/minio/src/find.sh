@@ -7,7 +7,7 @@ set -u
 own=/etc/minio/pools.yaml
 unit=minio.service
 units=/etc/systemd/system
-ours() { [ "$1" = "$unit" ] && grep -qs "$own" "$units/$unit"; }
+is_managed_unit() { [ "$1" = "$unit" ] && grep -qs "$own" "$units/$unit"; }
 
 run=$(
   grep -lsx minio /proc/[0-9]*/comm | while read -r each; do
@@ -16,7 +16,7 @@ run=$(
     printf '%s\n' "$words" | grep -qx server || continue
     name=$(sed -n 's|.*/||p' "$process/cgroup" 2>/dev/null | tail -n 1)
     # An older server may still be running under the role's unit name.
-    ours "$name" && printf '%s\n' "$words" | grep -qxF "$own" && continue
+    is_managed_unit "$name" && printf '%s\n' "$words" | grep -qxF "$own" && continue
     drives=$(printf '%s\n' "$words" | sed '1,/^server$/d' | grep -E '^(https?:/)?/' | paste -sd ' ' -)
     echo "runs ${name:-none} $drives"
   done | sort -u
@@ -26,7 +26,7 @@ rest=$(
     grep -lsE '^ExecStart=.*(/minio .*server|(docker|podman) .*minio)' "$folder"/*.service
   done | while read -r file; do
     name=${file##*/}
-    ours "$name" || printf '%s\n' "$run" | grep -q "^runs $name " || echo "rests $name"
+    is_managed_unit "$name" || printf '%s\n' "$run" | grep -q "^runs $name " || echo "rests $name"
   done | sort -u
 )
 [ -n "$run$rest" ] || exit 1

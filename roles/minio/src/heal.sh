@@ -5,8 +5,8 @@ guard=/usr/local/lib/rolecall/minio-guard
 
 # A server that has restarted was offline before, so objects written in that time are on too few drives.
 is_healed() {
-  began=$(cat "$healed" 2>/dev/null) || die "no full healing scan has run from this member yet"
-  states | awk -v age="$(($(date +%s) - began))" '
+  started_at=$(cat "$healed" 2>/dev/null) || die "no full healing scan has run from this member yet"
+  states | awk -v age="$(($(date +%s) - started_at))" '
     $1 == "server" { known++; if ($4 <= age) late = late " " $3 }
     $1 == "server" && $2 != "online" || $1 == "drive" && $2 != "ok" { away = away " " $3 }
     $1 == "drive" && $4 == "healing" { healing = healing " " $3 }
@@ -24,7 +24,7 @@ is_healed() {
 }
 
 # Prints "up SECONDS" with the lowest uptime if everything is online, or else "offline: ADDRESSES".
-standing() {
+cluster_status() {
   states | awk '
     $1 == "server" { known++; if (known == 1 || $4 < up) up = $4 }
     $1 == "server" && $2 != "online" || $1 == "drive" && $2 != "ok" { away = away " " $3 }
@@ -40,24 +40,24 @@ standing() {
 #   120   Anything longer is not transient: 20 to detect a dead connection (two pings, internal/grid/connection.go)
 #         plus the 15 and 31 above, nearly doubled for busy machines. This excludes a dead host's object locks, which
 #         MinIO awaits itself while healing (300 or more) and releases after 120 (cmd/lock-rest-server.go).
-whole=
-settle() {
-  waits=$(date +%s)
+online_since=
+await_stable_cluster() {
+  waiting_since=$(date +%s)
   while :; do
     now=$(date +%s)
-    outcome=$(standing)
+    outcome=$(cluster_status)
     case "$outcome" in
       up*)
         up=${outcome#up }
         [ "$up" -lt 335 ] || has_changed reconnections || return 0
         # Count from the most recent server start.
-        [ -n "$whole" ] && [ "$((up + 2))" -ge "$((now - whole))" ] || whole=$now
-        [ "$((now - whole))" -lt 35 ] || return 0
+        [ -n "$online_since" ] && [ "$((up + 2))" -ge "$((now - online_since))" ] || online_since=$now
+        [ "$((now - online_since))" -lt 35 ] || return 0
         outcome='restarting repeatedly'
         ;;
-      *) whole= ;;
+      *) online_since= ;;
     esac
-    [ "$((now - waits))" -lt 120 ] ||
+    [ "$((now - waiting_since))" -lt 120 ] ||
       die "Cannot heal all objects: after 120 s, some servers or drives are still $outcome. Bring them back (see mc admin info here), then apply again."
     sleep 5
   done
@@ -65,7 +65,7 @@ settle() {
 
 # Scans and heals all objects, then prints the outcome. mc prints a line per object. Its colors ignore read failures, so
 # this checks the details and drive states. An unreachable drive aborts the scan, since it affects every object.
-look() {
+run_scan() {
   { mc --json admin heal --recursive --force here || :; } | awk '
     function part(text, from, to, at) {
       if (!(at = index(text, from))) return ""
@@ -134,47 +134,47 @@ heal() {
   [ "${1:-}" != always ] && (is_healed) 2>/dev/null && return 0
   # If this scan fails, the one before it must not count.
   rm -f "$healed"
-  looks=0
+  scan_count=0
   failing=
   while :; do
     check_parity
-    settle
+    await_stable_cluster
     wait_until_filled
     # Stop any abandoned scan, which would block this one.
     mc admin heal --recursive --force-stop here >/dev/null 2>&1 || :
     check_parity
     save_counters
-    began=$(date +%s)
-    outcome=$(look)
-    looks=$((looks + 1))
+    started_at=$(date +%s)
+    outcome=$(run_scan)
+    scan_count=$((scan_count + 1))
     case "$outcome" in
       fine*)
-        echo "$began" >"$healed.part"
+        echo "$started_at" >"$healed.part"
         chmod 644 "$healed.part"
         mv "$healed.part" "$healed"
         # A server that restarted during the scan has missed objects again.
-        if why=$(is_healed 2>&1); then
+        if reason=$(is_healed 2>&1); then
           echo "${outcome#fine }"
           return 0
         fi
         rm -f "$healed"
-        outcome="broken $why"
+        outcome="broken $reason"
         ;;
     esac
     now=$(date +%s)
     failing=${failing:-$now}
-    [ "$looks" -ge 3 ] && [ "$((now - failing))" -ge 120 ] && break
-    pause "$looks"
+    [ "$scan_count" -ge 3 ] && [ "$((now - failing))" -ge 120 ] && break
+    pause "$scan_count"
   done
   case "$outcome" in
     unseen*) die "Could not heal all objects: this member cannot reach drives that their own servers report as healthy:${outcome#unseen}. Check journalctl -u minio and the network, then apply again." ;;
-    left*) die "Could not heal all objects in $looks scans: ${outcome#left }. Restore them from another copy or delete them (mc admin heal --recursive here lists them all), then apply again." ;;
+    left*) die "Could not heal all objects in $scan_count scans: ${outcome#left }. Restore them from another copy or delete them (mc admin heal --recursive here lists them all), then apply again." ;;
     *) die "Could not heal all objects: ${outcome#broken }. Check mc admin heal --recursive here, then apply again." ;;
   esac
 }
 
 heal_missed() {
-  outcome=$(standing)
+  outcome=$(cluster_status)
   case "$outcome" in
     up*)
       if may_have_missed_writes; then rm -f "$healed"; fi

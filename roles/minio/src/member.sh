@@ -14,7 +14,7 @@
 #   grant NAME POLICIES      attaches these comma-separated policies and detaches all others
 # shellcheck disable=SC2153
 
-whole() {
+check_cluster() {
   ready || die "there is no write quorum"
   ready --cluster-read || die "there is no read quorum"
   states
@@ -22,7 +22,7 @@ whole() {
 
 # With manage_etc_hosts, cloud-init rewrites /etc/hosts on each boot, dropping the peers and changing this host's
 # address.
-names() {
+restore_host_names() {
   wanted=$(awk '
     NR == FNR { at[$2] = $1; order[++known] = $2; next }
     {
@@ -103,22 +103,22 @@ bucket() {
 
 grant() {
   info=$(mc --json admin user info here "$1") || die "Could not read the policies of $1: $info"
-  has=$(printf '%s\n' "$info" | sed -n 's/.*"policyName":"\([^"]*\)".*/\1/p' | tr , ' ')
-  wants=$(echo "$2" | tr , ' ')
+  current_policies=$(printf '%s\n' "$info" | sed -n 's/.*"policyName":"\([^"]*\)".*/\1/p' | tr , ' ')
+  desired_policies=$(echo "$2" | tr , ' ')
   # Attach first, so that the user never loses its access, even if a policy does not exist.
-  for policy in $wants; do
-    case " $has " in *" $policy "*) ;; *) mc admin policy attach here "$policy" --user "$1" ;; esac
+  for policy in $desired_policies; do
+    case " $current_policies " in *" $policy "*) ;; *) mc admin policy attach here "$policy" --user "$1" ;; esac
   done
-  for policy in $has; do
-    case " $wants " in *" $policy "*) ;; *) mc admin policy detach here "$policy" --user "$1" ;; esac
+  for policy in $current_policies; do
+    case " $desired_policies " in *" $policy "*) ;; *) mc admin policy detach here "$policy" --user "$1" ;; esac
   done
 }
 
 task=${1:-}
 [ "$#" -eq 0 ] || shift
 case "$task" in
-  whole) whole ;;
-  names) names ;;
+  whole) check_cluster ;;
+  names) restore_host_names ;;
   may-stop) may_stop ;;
   is-healed) is_healed ;;
   heal) heal "$@" ;;

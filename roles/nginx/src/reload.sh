@@ -2,8 +2,8 @@
 # Reloads nginx, and fails unless the status server of each use shows that its file is loaded.
 set -eu -o pipefail
 
-# usage: runs FILE    Asks the status server, which is the last one in the file.
-runs() {
+# usage: is_loaded FILE    Asks the status server, which is the last one in the file.
+is_loaded() {
   local port digest
   port=$(sed -n 's/^ *listen 127\.0\.0\.1:\([0-9]*\);$/\1/p' "$1" | tail -n 1)
   digest=$(sed -n 's|.*location = /configuration { return 200 \([0-9a-f]*\); }$|\1|p' "$1")
@@ -12,16 +12,16 @@ runs() {
   [ "$(timeout 2 tail -n 1 <&3)" = "$digest" ]
 }
 
-runs_all() {
+are_all_loaded() {
   local file
   for file in /etc/nginx/{sites-enabled,conf.d}/zz-rolecall-*.conf; do
-    [ ! -e "$file" ] || (runs "$file") 2>/dev/null || return 1
+    [ ! -e "$file" ] || (is_loaded "$file") 2>/dev/null || return 1
   done
 }
 
 systemctl reload nginx
 for _ in {1..100}; do
-  if runs_all; then
+  if are_all_loaded; then
     exit 0
   fi
   sleep 0.1

@@ -79,7 +79,7 @@ last_archived_timeline() {
 # The highest timeline, which is PostgreSQL's default, may come from a restore that was abandoned.
 follow_live_timeline() {
   local timeline
-  if [ "$standing" = refused ] || ! timeline=$(previous_value "$aside" "$data" "Latest checkpoint's TimeLineID"); then
+  if [ "$guard_verdict" = refused ] || ! timeline=$(previous_value "$aside" "$data" "Latest checkpoint's TimeLineID"); then
     timeline=$(last_archived_timeline)
   fi
   # A number needs a history file, which is not in the archive if the server was promoted before it had backups.

@@ -26,7 +26,7 @@ port_filter() (
 )
 
 # Counts the relay's allocated ports. A port is closed when its client releases it or the allocation expires.
-relayed() {
+count_allocations() {
   local sockets next
   # restund gets its ports from the kernel, which uses a new range at once.
   next=$(port_filter "$declared")
@@ -60,7 +60,7 @@ draining() {
 }
 
 # Sends a STUN Binding request: type, zero length, magic cookie, and a 12-byte transaction ID.
-answers() {
+responds() {
   local reply
   exec 3<>"/dev/udp/$address/$port" || die "$address is unreachable"
   printf '\0\1\0\0\x21\x12\xa4\x42rolecall-ask' >&3
@@ -76,7 +76,7 @@ drain() {
   fi
   refuse
   while
-    now=$(relayed) || {
+    now=$(count_allocations) || {
       accept
       exit 1
     }
@@ -95,10 +95,10 @@ fingerprint() {
 }
 
 renewed() {
-  local shown at=$address
+  local served_fingerprint at=$address
   case $at in *:*) at="[$at]" ;; esac
-  shown=$(timeout 10 openssl s_client -connect "$at:$tls_port" </dev/null 2>/dev/null | fingerprint 2>/dev/null) || return 0
-  [ "$shown" = "$(fingerprint </etc/restund/restund.pem)" ]
+  served_fingerprint=$(timeout 10 openssl s_client -connect "$at:$tls_port" </dev/null 2>/dev/null | fingerprint 2>/dev/null) || return 0
+  [ "$served_fingerprint" = "$(fingerprint </etc/restund/restund.pem)" ]
 }
 
 # Signals the process directly, because AppArmor on Ubuntu 24.04 only lets podman send termination signals.
@@ -109,18 +109,18 @@ renew() {
   kill -s USR2 "$pid"
 }
 
-figures() {
-  local waits=0 now
+write_metrics() {
+  local is_draining=0 now
   [ -d "$metrics" ] || return 0
-  draining && waits=1
-  now=$(relayed)
+  draining && is_draining=1
+  now=$(count_allocations)
   cat >"$metrics/restund.prom.new" <<END
 # HELP restund_relayed_ports Ports that the relay holds for its clients.
 # TYPE restund_relayed_ports gauge
 restund_relayed_ports $now
 # HELP restund_draining Whether new clients are refused.
 # TYPE restund_draining gauge
-restund_draining $waits
+restund_draining $is_draining
 END
   mv "$metrics/restund.prom.new" "$metrics/restund.prom"
 }
@@ -129,11 +129,11 @@ END
 # shellcheck source=/dev/null
 . "$settings"
 case "${1-}" in
-  answers) answers ;;
+  answers) responds ;;
   drain) drain ;;
   undrain) accept ;;
   renewed) renewed ;;
   renew) renew ;;
-  figures) figures ;;
+  figures) write_metrics ;;
   *) die "usage: restund-relay answers|drain|undrain|renewed|renew|figures" ;;
 esac

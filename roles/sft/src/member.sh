@@ -11,35 +11,35 @@ started_with=/run/sftd-member.settings
 [ ! -r "$started_with" ] || settings=$started_with
 # Drop-in that disables automatic restarts after a drain. Otherwise sftd would accept calls that the planned restart
 # would cut off.
-once=/run/systemd/system/sftd.service.d/drain.conf
+drain_drop_in=/run/systemd/system/sftd.service.d/drain.conf
 # Set by the settings file.
 engine='' metrics=''
 
-running() {
+is_running() {
   systemctl --quiet is-active sftd
 }
 
-calls() {
+count_calls() {
   curl -fsS --max-time 5 "$metrics" | sed -n 's/^sft_calls \([0-9]*\)$/\1/p'
 }
 
 undrain() {
-  rm -f "$once"
+  rm -f "$drain_drop_in"
   systemctl daemon-reload
   # If sftd is still draining, systemd restarts it after its last call ends.
-  running || systemctl start sftd
+  is_running || systemctl start sftd
 }
 
 drain() {
   local before='' now
-  running || return 0
+  is_running || return 0
   trap 'undrain; exit 1' HUP INT TERM
-  mkdir -p "${once%/*}"
-  printf '[Service]\nRestart=no\n' >"$once"
+  mkdir -p "${drain_drop_in%/*}"
+  printf '[Service]\nRestart=no\n' >"$drain_drop_in"
   systemctl daemon-reload
   "$engine" kill --signal=TERM sftd >/dev/null
-  while running; do
-    now=$(calls) || now=''
+  while is_running; do
+    now=$(count_calls) || now=''
     [ "$now" = "$before" ] || printf 'refusing new calls; %s still active\n' "$now"
     before=$now
     sleep 5 &

@@ -22,8 +22,8 @@ info() { curl -fs --connect-timeout 2 --max-time 5 "$1/debug/v1/info"; }
 addresses() { grep -o '"/[A-Za-z0-9/.:-]*/p2p/[A-Za-z0-9]*"' | tr -d '"' | grep -v '^/ip4/127\.\|^/ip6/::1/'; }
 # Prints the IDs of connected peers. An ID is also the last part of a peer's address.
 peers() {
-  said=$(curl -fs --max-time 5 "$rest/admin/v1/peers") || return 1
-  printf '%s' "$said" | tr '{' '\n' | sed -n '/"connected":true/s/.*"id":"\([A-Za-z0-9]*\)".*/\1/p'
+  response=$(curl -fs --max-time 5 "$rest/admin/v1/peers") || return 1
+  printf '%s' "$response" | tr '{' '\n' | sed -n '/"connected":true/s/.*"id":"\([A-Za-z0-9]*\)".*/\1/p'
 }
 
 has_key() {
@@ -44,21 +44,21 @@ make_key() {
 }
 
 # Read the whole request first. Closing a socket with unread data may cut off the response.
-tell() {
+serve_address() {
   timeout 3 sed '/^\r*$/q' >/dev/null
-  if said=$(info "$rest"); then
-    printf 'HTTP/1.0 200 OK\r\nContent-Type: application/json\r\n\r\n%s' "$said"
+  if response=$(info "$rest"); then
+    printf 'HTTP/1.0 200 OK\r\nContent-Type: application/json\r\n\r\n%s' "$response"
   else
     printf 'HTTP/1.0 503 Service Unavailable\r\n\r\n'
   fi
 }
 
-# Connects to a node at the first address that works. Counts it in `near`, and sets `new` if it was not connected
+# Connects to a node at the first address that works. Counts it in `connected_count`, and sets `new` if it was not connected
 # before.
 connect() {
   for address in "$@"; do
-    case "$there" in *"${address##*/}"*)
-      near=$((near + 1))
+    case "$current_peers" in *"${address##*/}"*)
+      connected_count=$((connected_count + 1))
       return
       ;;
     esac
@@ -66,7 +66,7 @@ connect() {
   for address in "$@"; do
     curl -fs --max-time 15 -o /dev/null -X POST -d "{\"multiaddr\":\"$address\"}" "$rest/admin/v1/peers" || continue
     echo "connected to $address"
-    near=$((near + 1)) new=yes
+    connected_count=$((connected_count + 1)) new=yes
     return
   done
 }
@@ -75,12 +75,12 @@ connect() {
 stay_connected() {
   pause=1
   while :; do
-    until there=$(peers); do sleep 1; done
-    near=0 new=no
+    until current_peers=$(peers); do sleep 1; done
+    connected_count=0 new=no
     # shellcheck disable=SC2046,SC2086
     {
       for other in $others; do
-        [ "$near" -lt 8 ] || break
+        [ "$connected_count" -lt 8 ] || break
         connect $(info "$other" | addresses)
       done
       for other in $elsewhere; do connect $(info "$other" | addresses); done
@@ -93,9 +93,9 @@ stay_connected() {
 }
 
 connected() {
-  there=$(peers) || die "the node is not responding"
-  if [ -n "$there" ]; then
-    echo "$there"
+  current_peers=$(peers) || die "the node is not responding"
+  if [ -n "$current_peers" ]; then
+    echo "$current_peers"
     return
   fi
   for other in $others; do
@@ -106,8 +106,8 @@ connected() {
 
 nodes() {
   for node in $nodes; do
-    said=$(info "${node#*=}") || die "the node on ${node%%=*} did not report its address"
-    echo "${node%%=*} $said"
+    response=$(info "${node#*=}") || die "the node on ${node%%=*} did not report its address"
+    echo "${node%%=*} $response"
   done
 }
 
@@ -137,7 +137,7 @@ unpack() {
 case "${1:-}" in
   has-key) has_key ;;
   make-key) make_key ;;
-  tell) tell ;;
+  tell) serve_address ;;
   stay-connected) stay_connected ;;
   connected) connected ;;
   nodes) nodes ;;

@@ -41,9 +41,9 @@ is_loaded() {
     [ "$(wg show "$interface" endpoints | grep -vc '(none)')" -ge "$(grep -c '^Endpoint = ' "$base.peers")" ]
 }
 
-# usage: reach NAME=ADDRESS…
+# usage: await_handshakes NAME=ADDRESS…
 # A packet starts a handshake, which works even if a firewall drops the packet inside the tunnel.
-reach() {
+await_handshakes() {
   local missing peer public latest
   for _ in {1..60}; do
     missing=
@@ -76,7 +76,7 @@ case $task in
   has-key) [ -s "$key" ] ;;
   load) load ;;
   is-loaded) is_loaded ;;
-  reach) reach "$@" ;;
+  reach) await_handshakes "$@" ;;
   metrics) write_metrics "$1" ;;
   *) exit 64 ;;
 esac

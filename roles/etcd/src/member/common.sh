@@ -10,7 +10,7 @@ name='' peer='' here='' others='' token='' keep=''
 config=/etc/etcd/etcd.yaml data=/var/lib/etcd snapshots=/var/backups/etcd guard=/usr/local/sbin/rolecall-guard-etcd
 data_program=/usr/local/sbin/rolecall-data-etcd
 # These hold the source path of an adoption: the first during the copy, the second until the member votes.
-taking=/etc/etcd/taking-over taken=/etc/etcd/taken-over
+adopting_marker=/etc/etcd/taking-over adopted_marker=/etc/etcd/taken-over
 # Exists once etcd has detected that the cluster rejects this data.
 rejected=$data/member/rejected
 export ETCDCTL_CACERT=/etc/etcd/tls/ca.crt ETCDCTL_CERT=/etc/etcd/tls/client.crt ETCDCTL_KEY=/etc/etcd/tls/client.key
@@ -20,8 +20,8 @@ ctl() {
   shift
   /opt/etcd/current/etcdctl --endpoints="$endpoints" --dial-timeout=2s --command-timeout=5s "$@"
 }
-words() { echo "$1" | tr , ' '; }
-everyone=$here${others:+,$others}
+split_commas() { echo "$1" | tr , ' '; }
+all_endpoints=$here${others:+,$others}
 # A failed first start leaves a database but no log, and does not count as data.
 has_data() { [ -n "$(ls "$data/member/wal" 2>/dev/null)" ]; }
 value() { sed -n "s/^$1: *\"\{0,1\}\([^\"]*\)\"\{0,1\} *$/\1/p" "$config"; }
@@ -30,7 +30,7 @@ value() { sed -n "s/^$1: *\"\{0,1\}\([^\"]*\)\"\{0,1\} *$/\1/p" "$config"; }
 field() { printf '%s\n' "$2" | sed -n "s/^\"$1\" : *//p"; }
 
 # Checks whether the unit runs another installation of etcd. Only an adoption may stop that.
-others_run() {
+runs_foreign_etcd() {
   pid=$(systemctl show --property=MainPID --value etcd) || return 1
   [ "${pid:-0}" != 0 ] || return 1
   case "$(tr '\0' ' ' <"/proc/$pid/cmdline")" in '' | '('* | "/opt/etcd/current/etcd --config-file=$config "*) return 1 ;; esac
@@ -41,7 +41,7 @@ list_members() { members=$(ctl "$1" member list) && [ -n "$members" ]; }
 # Queries all other members in parallel, so that a boot does not wait for each offline member in turn.
 list_members_at_others() {
   members=$(
-    for endpoint in $(words "$others"); do ctl "$endpoint" --command-timeout=3s member list 2>/dev/null & done
+    for endpoint in $(split_commas "$others"); do ctl "$endpoint" --command-timeout=3s member list 2>/dev/null & done
     wait
   )
   members=$(printf '%s\n' "$members" | sort -u)
@@ -51,10 +51,10 @@ entry_of() { printf '%s\n' "$members" | awk -F ', ' -v name="$1" -v peer="$2" '$
 own_entry() { entry_of "$name" "$peer"; }
 
 # A linearizable read. Unlike 'endpoint health', it also works under an alarm.
-answers() { ctl "${1:-$here}" get health >/dev/null 2>&1; }
-all_answer() {
-  for endpoint in $(words "$everyone"); do
-    answers "$endpoint" || die "$endpoint is not responding or has no leader. See: controller doctor"
+responds() { ctl "${1:-$here}" get health >/dev/null 2>&1; }
+all_respond() {
+  for endpoint in $(split_commas "$all_endpoints"); do
+    responds "$endpoint" || die "$endpoint is not responding or has no leader. See: controller doctor"
   done
 }
 # Appends an entry to the raft log. Listing alarms does that without touching a key, even if the quota is exhausted.

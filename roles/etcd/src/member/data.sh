@@ -24,5 +24,5 @@ label() {
   mv -fT "$draft" "$data/member/owner"
 }
 
-owns_files() { [ ! -e "$data/member" ] || others_run || [ "$(stat -Lc %U "$data/member")" = etcd ]; }
+owns_files() { [ ! -e "$data/member" ] || runs_foreign_etcd || [ "$(stat -Lc %U "$data/member")" = etcd ]; }
 own_files() { chown -R etcd:etcd "$data/"; }

@@ -22,15 +22,15 @@
 #   is-member, assist-start, record-rejection    run around each start of etcd
 case "${1:-}" in
   may-start) may_start "${2:-join}" ;;
-  take-part) take_part "${2:-}" "${3:-}" ;;
-  settled) settled ;;
-  settle) settled || settle ;;
+  take-part) ensure_membership "${2:-}" "${3:-}" ;;
+  settled) is_config_final ;;
+  settle) is_config_final || finalize_config ;;
   rejoin) rejoin ;;
-  take-out) take_out "$2" "$3" "${4:-}" ;;
+  take-out) remove_member "$2" "$3" "${4:-}" ;;
   retire) set_data_aside ;;
-  follows) ! leads ;;
+  follows) ! is_leader ;;
   step-down) step_down ;;
-  keep) keep "$2" ;;
+  keep) store_snapshot "$2" ;;
   identify) identify ;;
   position) position ;;
   count) count_keys ;;

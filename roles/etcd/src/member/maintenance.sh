@@ -2,7 +2,7 @@
 # Transfers leadership and frees space.
 
 # An unresponsive member counts as a follower. It cannot transfer leadership, and must remain restartable.
-leads() {
+is_leader() {
   status=$(ctl "$here" endpoint status -w fields) || return 1
   [ "$(field MemberID "$status")" = "$(field Leader "$status")" ]
 }
@@ -10,30 +10,30 @@ leads() {
 step_down() {
   tries=0
   while [ "$tries" -lt 20 ]; do
-    leads || return 0
+    is_leader || return 0
     tries=$((tries + 1))
     for id in $(ctl "$here" member list | awk -F ', ' -v name="$name" '$2 == "started" && $6 == "false" && $3 != name { print $1 }'); do
       ctl "$here" move-leader "$id" >/dev/null && break
     done
     sleep 0.2
   done
-  leads || return 0
+  is_leader || return 0
   die "$name could not transfer leadership to another member. See: controller doctor"
 }
 
 # Clears a NOSPACE alarm, or fails. It processes all members, because any of them can raise the alarm again. It takes no
 # lock, because that would be a write.
 free_space() {
-  all_answer
+  all_respond
   status=$(ctl "$here" endpoint status -w fields)
   revision=$(field Revision "$status")
   # A compaction runs in the background, and a defragmentation frees only what it has deleted so far.
   if ! output=$(ctl "$here" --command-timeout=3600s compact --physical "$revision" 2>&1); then
     case "$output" in *'revision has been compacted'*) ;; *) die "Could not compact revision $revision: $output" ;; esac
   fi
-  for member in $(words "$everyone"); do
+  for member in $(split_commas "$all_endpoints"); do
     shrink "$member"
-    all_answer
+    all_respond
   done
   ctl "$here" alarm disarm
   alarms=$(ctl "$here" alarm list)

@@ -1,7 +1,7 @@
 # shellcheck shell=sh disable=SC2154 # common.sh defines the settings.
 # Bootstraps the cluster, and adds and removes members.
 
-found() {
+create_cluster() {
   ! has_data || die "$name cannot bootstrap a new cluster, because $data already contains data."
   ! list_members_at_others || die "$name cannot bootstrap a new cluster, because the other hosts already run one. Apply again."
   is_usable || die "$name cannot bootstrap a new cluster, because it had data before. See: $guard check"
@@ -44,16 +44,16 @@ join() {
 
 # Copies the data, so that the old installation still works after a rollback. Continues an interrupted copy.
 take_over() {
-  if others_run; then
+  if runs_foreign_etcd; then
     from=$(readlink "/proc/$pid/fd/"* | sed -n 's|/member/snap/db$||p' | head -n 1)
     [ -n "$from" ] || die "Could not find the data directory of the etcd that runs on $name."
-    printf '%s\n' "$from" >"$taking.part"
-    sync "$taking.part"
-    mv "$taking.part" "$taking"
+    printf '%s\n' "$from" >"$adopting_marker.part"
+    sync "$adopting_marker.part"
+    mv "$adopting_marker.part" "$adopting_marker"
     systemctl stop etcd
   fi
-  [ -e "$taking" ] || die "There is no running etcd on $name to take over."
-  from=$(cat "$taking")
+  [ -e "$adopting_marker" ] || die "There is no running etcd on $name to take over."
+  from=$(cat "$adopting_marker")
   if [ "$from" != "$data" ]; then
     set_data_aside
     rm -rf "$data/taking-over"
@@ -63,27 +63,27 @@ take_over() {
   fi
   chown -R etcd:etcd "$data/member"
   first_start existing "$name=$peer"
-  mv "$taking" "$taken"
+  mv "$adopting_marker" "$adopted_marker"
 }
 
-take_part() {
+ensure_membership() {
   if may_start "$1"; then return 0; fi
-  if [ "$1" = take-over ] || [ -e "$taking" ]; then
+  if [ "$1" = take-over ] || [ -e "$adopting_marker" ]; then
     take_over
     return
   fi
-  ! others_run || die "Another installation of etcd is running on $name. Stop it with: systemctl disable --now etcd"
+  ! runs_foreign_etcd || die "Another installation of etcd is running on $name. Stop it with: systemctl disable --now etcd"
   case "$1" in
-    found) found ;;
+    found) create_cluster ;;
     join | replace | rejoin) join "$1" ;;
     restore) restore "$2" ;;
     *) die "usage: etcd-member take-part found|join|replace|rejoin|take-over|restore" ;;
   esac
 }
 
-settled() { has_data && [ ! -e "$taken" ] && [ "$(value initial-cluster-state)" = existing ] && [ "$(value initial-cluster)" = "$name=$peer" ]; }
+is_config_final() { has_data && [ ! -e "$adopted_marker" ] && [ "$(value initial-cluster-state)" = existing ] && [ "$(value initial-cluster)" = "$name=$peer" ]; }
 
-settle() {
+finalize_config() {
   tries=0 size=''
   while [ "$tries" -lt 60 ]; do
     [ "$tries" -eq 0 ] || sleep 1
@@ -91,7 +91,7 @@ settle() {
     # Attempts do not count while data is arriving.
     now=$(du -sk "$data/member" | cut -f 1)
     [ "$now" = "$size" ] || { size=$now tries=1; }
-    list_members "$everyone" || continue
+    list_members "$all_endpoints" || continue
     entry=$(own_entry)
     case "$entry" in
       *', true') ctl "${others:-$here}" member promote "${entry%%,*}" >/dev/null || continue ;;
@@ -100,13 +100,13 @@ settle() {
       *', false') ctl "$here" member update "${entry%%,*}" --peer-urls="$peer" >/dev/null || continue ;;
       *) continue ;;
     esac
-    answers || continue
+    responds || continue
     # Members write the commit index to disk only with the next entry. Until then, a power cut makes them forget the promotion.
     append_entry "$here" || continue
     # From here on, a start without data must fail. It is unsafe both to bootstrap again and to return empty under the
     # old ID.
     first_start existing "$name=$peer"
-    rm -f "$taken"
+    rm -f "$adopted_marker"
     return 0
   done
   die "$name did not become a voting member. See: journalctl -u etcd"
@@ -115,8 +115,8 @@ settle() {
 # A local equivalent of `controller replace`, for when an unfinished recipe holds the cluster's lock.
 rejoin() {
   [ -n "$others" ] || die "$name is the only member, so it cannot rejoin. Restore a backup."
-  if answers; then
-    settle
+  if responds; then
+    finalize_config
     echo "$name is a working member."
     return
   fi
@@ -125,13 +125,13 @@ rejoin() {
   chown etcd:etcd "$data"
   join rejoin
   timeout 21600 systemctl start etcd
-  settle
+  finalize_config
   echo "$name has rejoined the cluster."
 }
 
-# usage: remaining_answer ID
+# usage: remaining_members_respond ID
 # Checks that all members except ID vote and respond.
-remaining_answer() {
+remaining_members_respond() {
   remaining=$(printf '%s\n' "$members" | awk -F ', ' -v id="$1" '$1 != id { print ($6 == "false" && $5 != "" ? $5 : "-") }')
   [ -n "$remaining" ] || return 1
   for endpoint in $remaining; do
@@ -139,17 +139,17 @@ remaining_answer() {
       echo "A member is not voting yet." >&2
       return 1
     }
-    answers "$endpoint" || {
+    responds "$endpoint" || {
       echo "$endpoint is not responding." >&2
       return 1
     }
   done
 }
 
-# usage: take_out NAME PEER [working]
+# usage: remove_member NAME PEER [working]
 # A working member is removed only if all others work too. Retries, because a cluster that has just lost a member
 # rejects changes for a few seconds.
-take_out() {
+remove_member() {
   end=$(($(date +%s) + 90))
   while :; do
     if list_members "$here"; then
@@ -160,7 +160,7 @@ take_out() {
           echo "$1 is not a member"
           return 0
         }
-      elif [ "$3" != working ] || remaining_answer "${entry%%,*}"; then
+      elif [ "$3" != working ] || remaining_members_respond "${entry%%,*}"; then
         ctl "$here" member remove "${entry%%,*}" && append_entry "$here" && return 0
       fi
     fi

@@ -9,10 +9,10 @@ verify() {
   /opt/etcd/current/etcdutl snapshot status "$1" -w fields
 }
 
-keep() {
+store_snapshot() {
   umask 077
   # Without this read, a partitioned or lagging member would save stale data.
-  answers || die "No snapshot was taken: $name cannot reach a quorum to confirm that its data is current."
+  responds || die "No snapshot was taken: $name cannot reach a quorum to confirm that its data is current."
   alarms=$(ctl "$here" alarm list)
   case "$alarms" in *CORRUPT*) die "No snapshot was taken: etcd reports corrupt data ($alarms)." ;; esac
   rm -f "$1.part" "$1.manifest"
@@ -24,7 +24,7 @@ keep() {
 }
 
 snapshot() {
-  keep "$snapshots/.part"
+  store_snapshot "$snapshots/.part"
   file=etcd-$(date -u +%Y%m%dT%H%M%SZ).db
   mkdir -p "$snapshots/.manifests"
   mv "$snapshots/.part.manifest" "$snapshots/.manifests/$file"
@@ -74,7 +74,7 @@ serve_snapshot() {
   server=$!
   trap 'kill "$server" 2>/dev/null || :; wait "$server" 2>/dev/null || :; rm -rf "$unpacked"' EXIT
   tries=0
-  until answers "$reference"; do
+  until responds "$reference"; do
     tries=$((tries + 1))
     { [ "$tries" -lt 600 ] && kill -0 "$server"; } || die "Could not start a server with the snapshot $1."
     sleep 1
@@ -102,7 +102,7 @@ compare() {
   hash=$(hash_of "$reference")
   [ -n "$hash" ] || die "Could not hash the snapshot at revision $revision."
   equal=0
-  for endpoint in $(words "$everyone"); do
+  for endpoint in $(split_commas "$all_endpoints"); do
     actual=$(hash_of "$endpoint")
     [ "$actual" = "$hash" ] || die "$endpoint differs from the snapshot: its hash is '$actual', and the snapshot's is $hash."
     equal=$((equal + 1))

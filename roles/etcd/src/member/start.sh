@@ -12,13 +12,13 @@ initial_cluster() {
 # usage: may_start MODE
 # Fails if take-part has work to do first.
 may_start() {
-  if [ -e "$taking" ] || others_run; then return 1; fi
+  if [ -e "$adopting_marker" ] || runs_foreign_etcd; then return 1; fi
   if has_data; then may_start_with_data "$1"; else may_start_empty "$1"; fi
 }
 
 may_start_with_data() {
   # Without a majority of the others, this data may be the last copy.
-  if [ -z "$others" ] || answers || ! list_members_at_others; then return 0; fi
+  if [ -z "$others" ] || responds || ! list_members_at_others; then return 0; fi
   case "$1 $(own_entry)" in
     "$1 " | 'rejoin '*) return 1 ;;
     'replace '* | *', true') is_usable ;;

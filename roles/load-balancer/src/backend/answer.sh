@@ -10,20 +10,20 @@
 # "ready" also clears any state that an operator set on the load balancer. It is therefore sent for one minute only,
 # followed by "up", which leaves that state alone.
 folder=/run/rolecall-backend
-most=500
+max_state_files=500
 
 read -r frontend port || exit 0
 case "$frontend" in '' | .* | *[!A-Za-z0-9_.-]*) exit 0 ;; esac
 case "$port" in '' | ??????* | *[!0-9]*) exit 0 ;; esac
 
 now=$(date +%s)
-word=ready
-if read -r until 2>/dev/null <"$folder/drained/$frontend" && [ "$until" -gt "$now" ]; then word=drain; fi
+state=ready
+if read -r expires_at 2>/dev/null <"$folder/drained/$frontend" && [ "$expires_at" -gt "$now" ]; then state=drain; fi
 
-heard=$folder/heard/$frontend,$port,$REMOTE_ADDR
-read -r before since 2>/dev/null <"$heard"
-if [ "$before" != "$word" ] || [ -z "$since" ]; then since=$now; fi
-if [ "$word" = ready ] && [ "$((now - since))" -gt 60 ]; then echo up; else echo "$word"; fi
+state_file=$folder/heard/$frontend,$port,$REMOTE_ADDR
+read -r previous_state since 2>/dev/null <"$state_file"
+if [ "$previous_state" != "$state" ] || [ -z "$since" ]; then since=$now; fi
+if [ "$state" = ready ] && [ "$((now - since))" -gt 60 ]; then echo up; else echo "$state"; fi
 
 set -- "$folder"/heard/*
-if [ -e "$heard" ] || [ $# -lt "$most" ]; then echo "$word $since" >"$heard"; fi
+if [ -e "$state_file" ] || [ $# -lt "$max_state_files" ]; then echo "$state $since" >"$state_file"; fi

@@ -16,24 +16,24 @@ mark_restoring() {
 
 # Renames the directory that a link leads to, so that the restored data takes its place on the same disk.
 move_aside() {
-  local directory aside wal='' standing=accepted
+  local directory aside wal='' guard_verdict=accepted
   directory=$(realpath "$data")
   aside=$directory.before-restore-$(date +%Y%m%dT%H%M%S)
   if [ -L "$data/pg_wal" ] && [ -d "$data/pg_wal" ]; then wal=$(realpath "$data/pg_wal"); fi
-  guard intact 2>/dev/null || standing=refused
-  printf '%s\n' "$(identity_of "$data")" "$aside" "$wal" "$standing" >"$replaced"
+  guard intact 2>/dev/null || guard_verdict=refused
+  printf '%s\n' "$(identity_of "$data")" "$aside" "$wal" "$guard_verdict" >"$replaced"
   sync "$replaced"
   mv -T "$directory" "$aside"
   echo "The previous data is in $aside."
 }
 
-# Sets `aside` to the previous data, `wal` to the target of its pg_wal link, and `standing` to the start guard's verdict.
+# Sets `aside` to the previous data, `wal` to the target of its pg_wal link, and `guard_verdict` to the start guard's verdict.
 read_replaced() {
   local lines=()
   [ ! -e "$replaced" ] || mapfile -t lines <"$replaced"
   aside=${lines[1]:-}
   wal=${lines[2]:-}
-  standing=${lines[3]:-accepted}
+  guard_verdict=${lines[3]:-accepted}
 }
 
 # usage: find_wal DIRECTORY ACTION…
