@@ -4,27 +4,40 @@ import { join } from 'node:path';
 import { ensurePackages, missingPackages } from './lab/requirements.ts';
 
 const ROOT = join(import.meta.dirname, '..');
-const NEEDED = { shellcheck: 'shellcheck' };
+const NEEDED = { shellcheck: 'shellcheck', shfmt: 'shfmt' };
 
 /** Directories in which every `.sh` file is ours. */
 const FOLDERS = ['packages', 'roles', 'test', 'bench', 'examples', 'publish'];
 
-/**
- * Returns the command that runs shellcheck on all our shell scripts. As root, installs shellcheck if it is missing.
- * Returns undefined if it is not available.
- */
-export async function shellcheckCommand(): Promise<readonly string[] | undefined> {
+/** Any change to this script restarts kubernetes-pod-network on every node, so format it along with its next fix. */
+const UNFORMATTED = 'roles/kubelet/src/pod-network.sh';
+
+/** These roles are being ported to host programs. */
+const BEING_PORTED = /^roles\/(cassandra|elasticsearch|redis)\//;
+
+async function hasTools(): Promise<boolean> {
   if (process.getuid?.() === 0) await ensurePackages(NEEDED);
-  if (missingPackages(NEEDED).length > 0) return undefined;
+  return missingPackages(NEEDED).length === 0;
+}
+
+/**
+ * Returns the command that runs shellcheck and shfmt on all our shell scripts. As root, installs them if they are
+ * missing. Returns undefined if they are not available.
+ */
+export const shellcheckCommand = async (): Promise<readonly string[] | undefined> =>
+  (await hasTools()) ? [process.execPath, import.meta.filename] : undefined;
+
+const passes = (program: string, ...args: readonly string[]): boolean =>
+  spawnSync(program, args, { cwd: ROOT, stdio: 'inherit' }).status === 0;
+
+if (import.meta.main) {
+  if (!(await hasTools())) throw new Error('install shellcheck and shfmt first');
   const scripts = globSync(`{${FOLDERS.join(',')}}/**/*.sh`, {
     cwd: ROOT,
     exclude: ['**/node_modules/**', '**/dist/**'],
-  });
-  return ['shellcheck', '--external-sources', ...scripts.toSorted()];
-}
-
-if (import.meta.main) {
-  const [program, ...args] = (await shellcheckCommand()) ?? [];
-  if (program === undefined) throw new Error('install shellcheck first');
-  process.exitCode = spawnSync(program, args, { cwd: ROOT, stdio: 'inherit' }).status ?? 1;
+  }).toSorted();
+  const formatted = scripts.filter((script) => script !== UNFORMATTED && !BEING_PORTED.test(script));
+  const isFormatted = passes('shfmt', '-i', '2', '-ci', '-d', ...formatted);
+  if (!isFormatted) process.stderr.write('To format a script, run: shfmt -i 2 -ci -w FILE\n');
+  process.exitCode = passes('shellcheck', '--external-sources', ...scripts) && isFormatted ? 0 : 1;
 }

@@ -57,7 +57,8 @@ describe('base role', () => {
   test('validates the sshd configuration before installing and reloading it', () => {
     const found = resources({ admins: [ann] }).find(({ kind }) => kind === 'guardedFile');
     expect(found?.params.validate).toEqual(expect.arrayContaining(['{}']));
-    expect(JSON.stringify(found?.params.apply)).toContain('sshd -t && exec systemctl try-reload-or-restart ssh');
+    const script = expect.stringContaining('sshd -t && exec systemctl try-reload-or-restart "$2"');
+    expect(found?.params.apply).toEqual(['sh', '-c', script, 'sshd', 'apply', 'ssh']);
   });
 
   test("writes each admin's sudo rule", () => {

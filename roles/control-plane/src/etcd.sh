@@ -119,10 +119,14 @@ count_keys() {
 
 task=${1:-}
 [ $# = 0 ] || shift
-case $task in outlives | has | whole) member_list=$(members "$local_url") || {
-  echo 'etcd has no quorum' >&2
-  exit 2
-} ;; esac
+case $task in
+  outlives | has | whole)
+    member_list=$(members "$local_url") || {
+      echo 'etcd has no quorum' >&2
+      exit 2
+    }
+    ;;
+esac
 case $task in
   outlives) has_quorum_without "$1" ;;
   has) [ -n "$(id_of "$@")" ] ;;

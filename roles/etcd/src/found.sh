@@ -35,10 +35,12 @@ while read -r group; do
 done < <(grep -ls '/system.slice/etcd.service$' /proc/[0-9]*/cgroup)
 if [ "$found" = 1 ] && [ -e /etc/systemd/system/multi-user.target.wants/etcd.service ]; then
   exec_start=$(grep -hs '^ExecStart=.' /etc/systemd/system/etcd.service || grep -hs '^ExecStart=.' /lib/systemd/system/etcd.service)
-  case "$exec_start" in '' | "ExecStart=$own") ;; *)
-    echo starts=yes
-    found=0
-    ;;
+  case "$exec_start" in
+    '' | "ExecStart=$own") ;;
+    *)
+      echo starts=yes
+      found=0
+      ;;
   esac
 fi
 if [ -e /etc/etcd/taking-over ] || [ -e /etc/etcd/taken-over ]; then

@@ -57,10 +57,11 @@ serve_address() {
 # before.
 connect() {
   for address in "$@"; do
-    case "$current_peers" in *"${address##*/}"*)
-      connected_count=$((connected_count + 1))
-      return
-      ;;
+    case "$current_peers" in
+      *"${address##*/}"*)
+        connected_count=$((connected_count + 1))
+        return
+        ;;
     esac
   done
   for address in "$@"; do

@@ -15,7 +15,9 @@ let directory: string;
 const path = (...names: readonly string[]): string => join(directory, ...names);
 const env = (address = '10.0.0.1') => ({ PATH: `${path('bin')}:${process.env.PATH}`, REMOTE_ADDR: address });
 const inTestDirectory = (program: string): string =>
-  program.replace('folder=/run/rolecall-backend', `folder=${path('run')}`).replace(/^health_check_seconds=.*/m, 'health_check_seconds=0');
+  program
+    .replace('folder=/run/rolecall-backend', `folder=${path('run')}`)
+    .replace(/^health_check_seconds=.*/m, 'health_check_seconds=0');
 
 /** Sends an agent check and returns the response. */
 const ask = (question: string, address?: string): string =>
@@ -72,7 +74,11 @@ describe('a back end', () => {
   test('stops waiting for connections at the timeout and reports them', async () => {
     ask('lb.web 8080\n');
     writeFileSync(path('open'), '');
-    const leaving = run(inTestDirectory(DRAIN_PROGRAM).replace(/^poll_timeout=.*/m, 'poll_timeout=3'), ['out', '0', 'lb.web']);
+    const leaving = run(inTestDirectory(DRAIN_PROGRAM).replace(/^poll_timeout=.*/m, 'poll_timeout=3'), [
+      'out',
+      '0',
+      'lb.web',
+    ]);
     await drained();
     // Keep polling, because the connections of a load balancer that stops are ignored.
     const poller = setInterval(() => ask('lb.web 8080\n'), 200);
