@@ -2,6 +2,8 @@
 # usage: install-node check|install AGENT_NODE DIRECTORY
 # Gives host programs their own Node, so that they keep working when the agent is upgraded or removed.
 set -eu
+# The sync of uutils flushes every disk and ignores write errors.
+if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 task=$1
 original=$(readlink -e "$2")
 directory=$3
