@@ -83,3 +83,9 @@ test("a timeout fails the task, and also ends the command's children", () => {
   expect(run('orphan', lock)).toMatchObject({ status: 1, stderr: expect.stringContaining('timed out') });
   expect(spawnSync('flock', ['--wait', '120', lock, 'true']).status).toBe(0);
 });
+
+test('a task fails if its output does not fit into a file', () => {
+  const script = 'ulimit -f 1; "$0" main.cjs shop flood >output';
+  const { status, stderr } = spawnSync('sh', ['-c', script, process.execPath], { cwd: root, encoding: 'utf8' });
+  expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringContaining('EFBIG') });
+});

@@ -1,3 +1,4 @@
+import { fstatSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import type { Clock, ProgramContext } from './context.ts';
@@ -27,6 +28,12 @@ function printError(text: string): void {
   process.stderr.write(`${longestFirst.reduce((rest, secret) => rest.replaceAll(secret, '[secret]'), text)}\n`);
 }
 
+/** Node's stream for a redirected output ignores a short write, as on a disk that has just filled up. */
+function print(line: string): void {
+  if (fstatSync(1).isFile()) writeFileSync(1, `${line}\n`);
+  else process.stdout.write(`${line}\n`);
+}
+
 async function readInstalled(path: string): Promise<string> {
   const content = await systemFiles.read(path);
   if (content !== undefined) return content;
@@ -46,7 +53,7 @@ export const systemContext = <Settings>(
   run: runCommand,
   redact,
   secret: (name) => Promise.reject(new ProgramError(`the secret ${name} is not installed`)),
-  print: (line) => void process.stdout.write(`${line}\n`),
+  print,
   warn: (message) => printError(`warning: ${message}`),
 });
 
