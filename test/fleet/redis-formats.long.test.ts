@@ -4,7 +4,7 @@ import { chmodSync, copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSy
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Engine } from '../../roles/redis/src/engines.ts';
-import { SETTINGS_CHECK_PROGRAM } from '../../roles/redis/src/programs.ts';
+import { settingsCheckScript } from '../../roles/redis/src/programs.ts';
 import { artifact } from '../artifacts/artifact.ts';
 import { RedisSandbox, unpackServers } from './harness/redis-sandbox.ts';
 
@@ -84,13 +84,13 @@ test.each([
   ['another', 1, expect.stringContaining('would unload the module another')],
 ])('a new module file must register the name of the one that it replaces: %s', async (name, status, stderr) => {
   const host = mkdtempSync(join(root, 'host-'));
-  const adapt = (text: string) => text.replace(/\/etc\/redis\/|\/usr\/local\/lib\/rolecall\//g, `${host}/`);
+  const adapt = (text: string) => text.replace(/\/etc\/\$engine\/|\/usr\/local\/lib\/rolecall\//g, `${host}/`);
   copyFileSync((await artifact('redis-module')).path, `${host}/new.so`);
   chmodSync(`${host}/new.so`, 0o755);
   const managed = `aclfile ${host}/users.acl\nreplica-announce-ip 10.0.0.1\n`;
   writeFileSync(`${host}/redis.conf`, `${managed}loadmodule /opt/old.so\n`);
   writeFileSync(`${host}/next.conf`, `${managed}loadmodule ${host}/new.so\ntally.label 7\n`);
   writeFileSync(`${host}/redis-member`, `#!/bin/sh\necho module:name=${name},ver=1\n`, { mode: 0o755 });
-  const args = ['-c', adapt(SETTINGS_CHECK_PROGRAM), 'sh', `${host}/next.conf`, 'tally.label'];
+  const args = ['-c', adapt(settingsCheckScript('redis')), 'sh', `${host}/next.conf`, 'tally.label'];
   expect(spawnSync('sh', args, options())).toMatchObject({ status, stderr });
 });

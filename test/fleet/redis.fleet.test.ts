@@ -90,6 +90,14 @@ describe('the redis example on three hosts', () => {
       .filter(onHosts)
       .map(({ instance, done }) => [instance, done.map(({ change }) => `${change.kind}:${change.key}`)]);
     expect(planned.length).toBeGreaterThan(6);
+    // Each role with a host program plans their shared runtime. Redis runs first, so Prometheus finds it installed.
+    const ofPrometheus = planned.find(([instance]) => instance === 'prometheus@db-1')?.[1] as string[];
+    expect(ofPrometheus.splice(1, 4)).toEqual([
+      'directory:/usr/local/lib/rolecall',
+      'directory:/usr/local/lib/rolecall/programs',
+      'directory:/usr/local/lib/rolecall/node',
+      'command:install Node for host programs',
+    ]);
     expect(ran.sort()).toEqual(planned.sort());
   });
 

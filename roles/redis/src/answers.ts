@@ -156,7 +156,7 @@ export interface Found {
 
 const splitOnSpaces = (text: string): readonly string[] => text.split(' ').filter((item) => item !== '');
 
-/** Parses the output of `look.sh`. */
+/** Parses the output of `find-existing.sh`. */
 export function readFound({ exitCode, stdout }: RawAnswers['command']): Found | undefined {
   if (exitCode !== 0) return undefined;
   const value = (name: string): string => field(stdout, name, '=');

@@ -1,7 +1,8 @@
 import { type Host, Secret } from '@rolecall/roles';
 import { ENGINES, renamer } from './engines.ts';
+import type { Settings } from './host/types.ts';
 import type { Params } from './params.ts';
-import { DATA, MASTER, MEMBER_START, SENTINEL_USERS, TLS, UNSYNCED, USERS } from './paths.ts';
+import { DATA, MASTER, MEMBER_START, SENTINEL_LOG, SENTINEL_USERS, SERVER_LOG, TLS, UNSYNCED, USERS } from './paths.ts';
 
 /** The parameters, with `maxMemory` resolved. */
 export type Settled = Params & { readonly maxMemory: number };
@@ -32,7 +33,7 @@ export const redisSeed = (primary: string | undefined, { port, engine }: Params)
     ...[
       '# Some keys of this file belong to Rolecall, the others to Redis, which rewrites it after a failover.',
       'pidfile /run/redis/redis-server.pid',
-      'logfile /var/log/redis/redis-server.log',
+      `logfile ${SERVER_LOG}`,
       `dir ${DATA}`,
     ].map(renamer(engine)),
     ...(primary === undefined ? [] : [`replicaof ${primary} ${port}`]),
@@ -85,7 +86,7 @@ export const sentinelSeed = (primary: string, members: number, params: Params): 
     ...[
       '# Some keys of this file belong to Rolecall, the others to Sentinel, which rewrites it all the time.',
       'pidfile /run/sentinel/redis-sentinel.pid',
-      'logfile /var/log/redis/redis-sentinel.log',
+      `logfile ${SENTINEL_LOG}`,
       `dir ${DATA}`,
     ].map(renamer(params.engine)),
     // The unit in Redis's own packages waits for a notification, but does not tell Sentinel to send it.
@@ -154,7 +155,7 @@ Restart=on-failure
 RestartSec=5
 `;
 
-/** Extracts the memory limit from the member script's settings. */
+/** Extracts the memory limit from the scripts' settings. */
 export function readLimit({ content }: { readonly content: string }): number | undefined {
   const found = /^maxmemory=(\d+)$/m.exec(content)?.[1];
   return found === undefined ? undefined : Number(found);
@@ -175,8 +176,8 @@ export const passwords = ({ password, alsoAccept, users }: Params): string => {
 };
 
 /**
- * Renders the shell variables that tell the member script about this member and its peers. They contain no secrets,
- * because the script reads the ACL file.
+ * Renders the shell variables that tell the scripts about this member and its peers. They contain no secrets,
+ * because the scripts read the ACL file.
  */
 export const memberSettings = (host: Host, peers: readonly Host[], params: Settled): string =>
   [
@@ -186,9 +187,19 @@ export const memberSettings = (host: Host, peers: readonly Host[], params: Settl
     `sentinel_port=${params.sentinel.port}`,
     `quorum=${quorumOf(params, peers.length)}`,
     `down_after=${Math.ceil(params.sentinel.downAfterMs / 1000)}`,
-    `down_after_ms=${params.sentinel.downAfterMs}`,
     `keep=${params.backups.keep}`,
     `maxmemory=${params.maxMemory}`,
     `tls='${params.tls ? `--tls --cacert ${renamer(params.engine)(TLS.authority)}` : ''}'`,
     '',
   ].join('\n');
+
+export const programSettings = (host: Host, peers: readonly Host[], params: Params): Settings => ({
+  engine: params.engine,
+  address: host.address,
+  peers: peers.map(({ address }) => address),
+  port: params.port,
+  sentinelPort: params.sentinel.port,
+  quorum: quorumOf(params, peers.length),
+  downAfterMs: params.sentinel.downAfterMs,
+  tls: params.tls,
+});

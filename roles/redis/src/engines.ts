@@ -55,7 +55,7 @@ export function minPackageVersion(engine: Engine): string {
 }
 
 /**
- * Returns a function that adapts one of this role's paths, names or scripts to an engine. They are written for Redis.
+ * Returns a function that adapts one of this role's paths, names or units to an engine. They are written for Redis.
  * Debian's Valkey packages have the same layout, with the name replaced in every program, path, unit and account.
  * Never pass it text from the site, such as a host name.
  */

@@ -3,12 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { readInstallation } from './installation.ts';
-import {
-  EXTRA_MODULES_PROGRAM,
-  INSTALLATION_PROGRAM,
-  SETTINGS_CHECK_PROGRAM,
-  UPGRADE_CHECK_PROGRAM,
-} from './programs.ts';
+import { DEBIAN_SCRIPTS, extraModulesScript, type Script, settingsCheckScript } from './programs.ts';
 
 let root: string;
 const CONFIG = '/etc/redis/redis.conf';
@@ -20,9 +15,12 @@ function write(path: string, content: string): void {
 }
 
 /** Runs a host script with its system directories under `root`. */
-function run(program: string, ...args: readonly string[]) {
+function run(script: Script, ...args: readonly string[]) {
   const env = { PATH: `${root}/bin:${process.env.PATH}` };
-  const { status, stdout, stderr } = spawnSync('sh', ['-c', rooted(program), 'sh', ...args], { env, encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync('sh', ['-c', rooted(script('redis')), 'sh', ...args], {
+    env,
+    encoding: 'utf8',
+  });
   return { exitCode: status ?? -1, stdout: stdout.replaceAll(root, ''), stderr: stderr.replaceAll(root, '') };
 }
 
@@ -42,7 +40,7 @@ beforeEach(() => {
 afterEach(() => rmSync(root, { recursive: true }));
 
 describe('installing the packages', () => {
-  const check = (data: string) => run(UPGRADE_CHECK_PROGRAM, '5:7', data);
+  const check = (data: string) => run(DEBIAN_SCRIPTS.upgradeCheck, '5:7', data);
 
   test('is refused if Sentinel would upgrade the server', () => {
     packages({ 'redis-server': REDIS_7 }, REDIS_8);
@@ -77,7 +75,7 @@ test('a host reports both versions, settings in nested includes, and missing mod
   write('/etc/redis/conf.d/a.conf', 'databases 24\ninclude /etc/redis/nested\n');
   write('/etc/redis/nested', 'DATABASES 32\r\nloadmodule /opt/b.so\n');
   write('/etc/systemd/system/redis-server.service.d/a.conf', 'ExecStart=redis-server --loadmodule /opt/c.so\n');
-  expect(readInstallation(run(INSTALLATION_PROGRAM, 'redis', 'valkey', '/bin/sh', '/no/such.so'))).toEqual({
+  expect(readInstallation(run(DEBIAN_SCRIPTS.installation, 'valkey', '/bin/sh', '/no/such.so'))).toEqual({
     version: REDIS_7,
     candidate: REDIS_8,
     installed: true,
@@ -94,8 +92,8 @@ test('a host reports both versions, settings in nested includes, and missing mod
 
 test("a joining host may load only the primary's modules", () => {
   write(CONFIG, 'loadmodule "/opt/a.so" 5\nloadmodule /opt/b.so\n');
-  expect(run(EXTRA_MODULES_PROGRAM, 'a.so')).toMatchObject(failsWith('loads /opt/b.so, but the primary does not'));
-  expect(run(EXTRA_MODULES_PROGRAM, 'b.so', 'a.so')).toMatchObject(PASSES);
+  expect(run(extraModulesScript, 'a.so')).toMatchObject(failsWith('loads /opt/b.so, but the primary does not'));
+  expect(run(extraModulesScript, 'b.so', 'a.so')).toMatchObject(PASSES);
 });
 
 describe('a setting that the site no longer declares', () => {
@@ -103,7 +101,7 @@ describe('a setting that the site no longer declares', () => {
   function change(from: string, to: string) {
     write(CONFIG, from);
     write('next', to);
-    return run(SETTINGS_CHECK_PROGRAM, join(root, 'next'));
+    return run(settingsCheckScript, join(root, 'next'));
   }
 
   test.each([

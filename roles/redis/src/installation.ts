@@ -70,7 +70,7 @@ export const askInstallation = (
   modulePaths: readonly string[],
   { scripts } = DEBIAN,
 ): Asked<Installation> =>
-  ask.command(['sh', '-c', scripts.installation, 'installation', engine, otherEngine(engine), ...modulePaths], {
+  ask.command(['sh', '-c', scripts.installation(engine), 'installation', otherEngine(engine), ...modulePaths], {
     reads: 'everything',
     timeoutMs: TIMEOUT_MS,
     parse: readInstallation,

@@ -1,7 +1,7 @@
 import { containsSecret, type Declared, type Host, liveSettings } from '@rolecall/roles';
 import { redisKeys, type Settled } from './config.ts';
 import { renamer } from './engines.ts';
-import { LIVE_SETTINGS_PROGRAM } from './programs.ts';
+import { liveSettingsScript } from './programs.ts';
 
 const BUFFER_LIMIT = 'client-output-buffer-limit';
 
@@ -32,7 +32,7 @@ export function serverSettings(host: Host, members: number, params: Settled): De
   const args = Object.entries(expected).map(([name, value]) => `${name}=${value}`);
   return liveSettings(rename('redis-server'), {
     expected,
-    command: ['sh', '-c', rename(LIVE_SETTINGS_PROGRAM), 'live-settings', ...args],
+    command: ['sh', '-c', liveSettingsScript(params.engine), 'live-settings', ...args],
     waitingFor: rename('a restart of redis-server, unless an include, its unit or a limit overrides it'),
   });
 }

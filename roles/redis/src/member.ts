@@ -18,6 +18,7 @@ import {
   memberSettings,
   NO_USERS,
   passwords,
+  programSettings,
   redisKeys,
   redisSeed,
   retryingDropIn,
@@ -28,6 +29,7 @@ import {
   startDropIn,
 } from './config.ts';
 import { ENGINES, type Engine, renamer } from './engines.ts';
+import type { Action, Query } from './host/types.ts';
 import { declaredDatabases, declaredModules, pathOf } from './module-names.ts';
 import { packagingOn } from './packaging.ts';
 import type { Params } from './params.ts';
@@ -37,9 +39,8 @@ import {
   CONFIG,
   CONFIG_FOLDER,
   FOLDER,
-  MEMBER,
+  MEMBER_ASK,
   MEMBER_BACKUP,
-  MEMBER_COMMON,
   MEMBER_DATA,
   MEMBER_SETTINGS,
   MEMBER_START,
@@ -50,15 +51,15 @@ import {
   USERS,
 } from './paths.ts';
 import {
+  askScript,
   BACKLOG_CHECK_PROGRAM,
-  BACKUP_PROGRAM,
-  COMMON_FUNCTIONS,
+  backupScript,
   IS_ADOPTED_PROGRAM,
-  MEMBER_PROGRAM,
+  MEMBER_PROGRAMS,
   PASSWORD_CHECK_PROGRAM,
-  SETTINGS_CHECK_PROGRAM,
-  START_PROGRAM,
-  USERS_CHECK_PROGRAM,
+  settingsCheckScript,
+  startScript,
+  usersCheckScript,
 } from './programs.ts';
 import { isRotating } from './rotation.ts';
 import { sentinelUsers, users } from './users.ts';
@@ -69,18 +70,17 @@ export const DATA_MS = 24 * HOUR_MS;
 /** The same ownership as in Debian's packages, because Redis and Sentinel rewrite these files. */
 const ownedByServer = (engine: Engine) => ({ owner: engine, group: engine, mode: 0o640 });
 
-/** Returns the command line for a task of the member script. */
-export const task = (engine: Engine, ...args: readonly [string, ...string[]]): readonly string[] => [
-  renamer(engine)(MEMBER),
-  ...args,
-];
+/** Returns the command line for a task of the member program. */
+export const task = (engine: Engine, name: Query | Action, ...args: readonly string[]): readonly string[] =>
+  MEMBER_PROGRAMS[engine].argv(name, ...args);
 
 /**
- * Declares the member's scripts and their settings. The passwords are validated first, so an invalid one fails before
+ * Declares the member's programs and settings. The passwords are validated first, so an invalid one fails before
  * any other change.
  */
 export function memberProgram(host: Host, peers: readonly Host[], given: Settled): readonly Declared[] {
-  const rename = renamer(given.engine);
+  const { engine } = given;
+  const rename = renamer(engine);
   return [
     file(rename(PASSWORDS), {
       content: passwords(given),
@@ -89,11 +89,11 @@ export function memberProgram(host: Host, peers: readonly Host[], given: Settled
     }),
     directory(FOLDER),
     file(rename(MEMBER_SETTINGS), { content: memberSettings(host, peers, given) }),
-    file(rename(MEMBER_COMMON), { content: rename(COMMON_FUNCTIONS) }),
-    file(rename(MEMBER_BACKUP), { content: rename(BACKUP_PROGRAM), mode: 0o755 }),
-    file(rename(MEMBER_START), { content: rename(START_PROGRAM), mode: 0o755 }),
-    file(rename(MEMBER), { content: rename(MEMBER_PROGRAM), mode: 0o755 }),
-    file(rename(MEMBER_DATA), { content: rename(packagingOn(host).scripts.data), mode: 0o755 }),
+    file(rename(MEMBER_ASK), { content: askScript(engine), mode: 0o755 }),
+    ...MEMBER_PROGRAMS[engine].install({ settings: programSettings(host, peers, given) }),
+    file(rename(MEMBER_BACKUP), { content: backupScript(engine), mode: 0o755 }),
+    file(rename(MEMBER_START), { content: startScript(engine), mode: 0o755 }),
+    file(rename(MEMBER_DATA), { content: packagingOn(host).scripts.data(engine), mode: 0o755 }),
   ];
 }
 
@@ -156,13 +156,13 @@ interface Member {
 /** Tries the site's settings on a throwaway server, so that a wrong one never reaches the file of a running member. */
 function validateSettings({ engine, settings }: Params): readonly string[] {
   const keys = Object.keys(settings).map((key) => key.split(' ')[0]);
-  const program = renamer(engine)(SETTINGS_CHECK_PROGRAM);
+  const program = settingsCheckScript(engine);
   return ['sh', '-c', program, 'try-settings', '{}', ...(keys.length === 0 ? [] : [keys.join(' ')])];
 }
 
 /** A server does not start if a rule names an unknown command, or if a user is listed twice. */
 function validateUsers(given: Params): readonly string[] {
-  const program = renamer(given.engine)(USERS_CHECK_PROGRAM);
+  const program = usersCheckScript(given.engine);
   return ['sh', '-c', program, 'try-users', '{}', ...(declaredModules(given) ?? [])];
 }
 

@@ -15,7 +15,7 @@ import {
 import type { Observed } from './observed.ts';
 import type { Params } from './params.ts';
 import { CONFIG, CONFIG_FOLDER, MEMBER_DATA, PACKAGED_MODULES, USERS } from './paths.ts';
-import { EXTRA_MODULES_PROGRAM, IS_ADOPTED_PROGRAM } from './programs.ts';
+import { extraModulesScript, IS_ADOPTED_PROGRAM } from './programs.ts';
 import { mayHaveData } from './upgrades.ts';
 import { isFromRedis, parseVersion } from './versions.ts';
 
@@ -167,7 +167,7 @@ export function requireNoExtraModules(
   if (!copyingModules.includes(host.name)) return [];
   return [
     assert('this host loads only the modules of the primary', {
-      command: ['sh', '-c', renamer(engine)(EXTRA_MODULES_PROGRAM), 'extra-modules', ...modules.map(fileNameOf)],
+      command: ['sh', '-c', extraModulesScript(engine), 'extra-modules', ...modules.map(fileNameOf)],
       hint: 'Remove those loadmodule lines, or list the modules for all members in settings.loadmodule ([] for none).',
     }),
   ];

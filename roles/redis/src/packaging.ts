@@ -7,9 +7,7 @@ import {
   link,
   pkg,
   prerequisites,
-  programText,
   refuse,
-  rhelScript,
   scriptsContext,
   selinuxPort,
   unit,
@@ -17,31 +15,17 @@ import {
 } from '@rolecall/roles';
 import { ENGINES, type Engine, minPackageVersion, renamer } from './engines.ts';
 import type { Params } from './params.ts';
-import {
-  DATA_PROGRAM,
-  FIND_EXISTING_PROGRAM,
-  INSTALLATION_PROGRAM,
-  UPGRADE_CHECK_PROGRAM,
-  VERSION_CHECK_PROGRAM,
-} from './programs.ts';
+import { DEBIAN_SCRIPTS, hasUnitAliasScript, type PackageScripts, RHEL_SCRIPTS } from './programs.ts';
 
 /** Describes how a family of distributions packages the server. */
 export interface Packaging {
-  readonly scripts: Readonly<
-    Record<'data' | 'findExisting' | 'installation' | 'upgradeCheck' | 'versionCheck', string>
-  >;
+  readonly scripts: PackageScripts;
   minimum(engine: Engine): string;
   resources(host: Host, params: Params): readonly Declared[];
 }
 
 export const DEBIAN: Packaging = {
-  scripts: {
-    data: DATA_PROGRAM,
-    findExisting: FIND_EXISTING_PROGRAM,
-    installation: INSTALLATION_PROGRAM,
-    upgradeCheck: UPGRADE_CHECK_PROGRAM,
-    versionCheck: VERSION_CHECK_PROGRAM,
-  },
+  scripts: DEBIAN_SCRIPTS,
   minimum: minPackageVersion,
   resources: (_host, { engine }) => [
     pkg(`${engine}-server`, { start: false, atLeast: minPackageVersion(engine) }),
@@ -49,11 +33,6 @@ export const DEBIAN: Packaging = {
   ],
 };
 
-const UPGRADE_CHECK_ON_RHEL = programText(new URL('./upgrade-rhel.sh', import.meta.url));
-const RPM_VERSIONS = `echo rpm=yes
-rpm_version "$engine" | sed 's/^/installed=/'
-dnf -Cq repoquery --latest-limit 1 --qf 'candidate=%{version}-%{release}' "$engine" || echo candidate=unknown
-`;
 /** The policy already lets Redis listen on these. */
 const REDIS_PORTS = [6379, 16379, 26379];
 
@@ -86,7 +65,7 @@ function rhelResources(host: Host, { engine, metrics, port, sentinel }: Params):
     }),
     command(rename('load the alias redis-server.service'), {
       argv: ['systemctl', 'daemon-reload'],
-      unless: ['sh', '-c', rename('systemctl show --property=Names redis.service | grep -q redis-server')],
+      unless: ['sh', '-c', hasUnitAliasScript(engine)],
       onInterrupted: 'rerun',
     }),
     ...withSelinux(host, [
@@ -96,23 +75,6 @@ function rhelResources(host: Host, { engine, metrics, port, sentinel }: Params):
   ];
 }
 
-const rhel = (): Packaging => ({
-  scripts: {
-    data: rhelScript(DATA_PROGRAM, [[/^shipped\(\) .*/m, 'shipped() { rpm_shipped "$2"; }']]),
-    findExisting: rhelScript(FIND_EXISTING_PROGRAM, [['/redis-server\\.service', '/redis\\.service']]),
-    installation: rhelScript(INSTALLATION_PROGRAM, [
-      [/^package=.*?apt-cache[^\n]*\n/ms, RPM_VERSIONS],
-      ['"/etc/systemd/system/$engine-server.service" ', '"/etc/systemd/system/$engine".service* '],
-    ]),
-    upgradeCheck: rhelScript(UPGRADE_CHECK_ON_RHEL),
-    versionCheck: rhelScript(VERSION_CHECK_PROGRAM, [
-      [/^package=\$\(dpkg.*/m, 'package=$(rpm_version redis)'],
-      ['dpkg --compare-versions "$package" ge', '! rpm_older "$package"'],
-      ['dpkg --compare-versions "$version" lt', 'rpm_older "$version"'],
-    ]),
-  },
-  minimum: oldestMajor,
-  resources: rhelResources,
-});
+const RHEL: Packaging = { scripts: RHEL_SCRIPTS, minimum: oldestMajor, resources: rhelResources };
 
-export const packagingOn = (host: Host): Packaging => byFamily(host, { debian: () => DEBIAN, rhel })();
+export const packagingOn = (host: Host): Packaging => byFamily(host, { debian: DEBIAN, rhel: RHEL });

@@ -10,6 +10,8 @@ export const SENTINEL_USERS = '/etc/redis/sentinel-users.acl';
 export const DATA = '/var/lib/redis';
 /** The module directory of Redis's own packages. */
 export const PACKAGED_MODULES = '/usr/lib/redis/modules/';
+export const SERVER_LOG = '/var/log/redis/redis-server.log';
+export const SENTINEL_LOG = '/var/log/redis/redis-sentinel.log';
 export const BACKUPS = '/var/backups/redis';
 /** The backup that a restore starts from. */
 export const restoredPath = (sha256: string): string => `/var/backups/redis-restored-${sha256.slice(0, 12)}.rdb`;
@@ -19,7 +21,7 @@ export const MEMBER_SETTINGS = `${FOLDER}/redis-member.conf`;
 export const MEMBER_DATA = `${FOLDER}/redis-data`;
 export const MEMBER_BACKUP = `${FOLDER}/redis-backup`;
 export const MEMBER_START = `${FOLDER}/redis-start`;
-export const MEMBER_COMMON = `${FOLDER}/redis-common`;
+export const MEMBER_ASK = `${FOLDER}/redis-ask`;
 /** Exists while a replica lacks a complete copy of the data. */
 export const UNSYNCED = '/var/lib/redis-unsynced';
 /**

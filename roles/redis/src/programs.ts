@@ -1,51 +1,90 @@
-import { programText } from '@rolecall/roles';
+import { hostProgram, programText, rhelScript, shellScript } from '@rolecall/roles';
+import { ENGINES, type Engine } from './engines.ts';
+import type { MemberProgram } from './host/types.ts';
 
-const INCLUDED: Readonly<Record<string, string>> = {
-  'chained.sh': programText(new URL('./chained.sh', import.meta.url)),
-  'hand-over.sh': programText(new URL('./hand-over.sh', import.meta.url)),
-  'lineage.sh': programText(new URL('./lineage.sh', import.meta.url)),
-  'load.sh': programText(new URL('./load.sh', import.meta.url)),
-  'modules.sh': programText(new URL('./modules.sh', import.meta.url)),
-  'restore.sh': programText(new URL('./restore.sh', import.meta.url)),
-  'sentinels.sh': programText(new URL('./sentinels.sh', import.meta.url)),
-  'trial-server.sh': programText(new URL('./trial-server.sh', import.meta.url)),
+/** Reports a member's state, hands over the primary role, and keeps the sentinels in agreement. */
+export const MEMBER_PROGRAMS = {
+  redis: hostProgram<MemberProgram>('redis-member', new URL('./host/member.program.ts', import.meta.url)),
+  valkey: hostProgram<MemberProgram>('valkey-member', new URL('./host/member.program.ts', import.meta.url)),
 };
 
-/** Replaces each line `# INCLUDE FILE` with the functions in that file. */
-const withIncludes = (script: string): string =>
-  Object.entries(INCLUDED).reduce((text, [name, body]) => text.replace(`# INCLUDE ${name}\n`, () => body), script);
+export type Script = (engine: Engine) => string;
 
-/** The member's helper script, which reports its state and hands over the primary role. */
-export const MEMBER_PROGRAM = withIncludes(programText(new URL('./member.sh', import.meta.url)));
-/** Adopts, sets aside and restores a member's data. */
-export const DATA_PROGRAM = withIncludes(programText(new URL('./data.sh', import.meta.url)));
+/** Joins shell files, which use `$engine` in paths, units and accounts, and `$product` in messages. */
+const script =
+  (...parts: readonly string[]): Script =>
+  (engine) =>
+    shellScript(`engine=${engine}\nproduct=${ENGINES[engine].title}\n`, ...parts);
+
+/** Each script has its own copy, so that an interrupted update cannot leave it with another version's functions. */
+const COMMON = [
+  programText(new URL('./shell/common.sh', import.meta.url)),
+  programText(new URL('./shell/lineage.sh', import.meta.url)),
+];
+const DATA = [
+  ...COMMON,
+  programText(new URL('./shell/modules.sh', import.meta.url)),
+  programText(new URL('./shell/load.sh', import.meta.url)),
+  programText(new URL('./shell/restore.sh', import.meta.url)),
+  programText(new URL('./shell/data.sh', import.meta.url)),
+];
+const TRIAL_SERVER = programText(new URL('./shell/trial-server.sh', import.meta.url));
+const FIND_EXISTING = programText(new URL('./shell/find-existing.sh', import.meta.url));
+const INSTALLATION = programText(new URL('./shell/installation.sh', import.meta.url));
+const VERSION_CHECK = programText(new URL('./shell/version.sh', import.meta.url));
+
+const packageScripts = (packageQueries: string, upgradeCheck: string) => ({
+  /** Adopts, sets aside and restores a member's data. */
+  data: script(packageQueries, ...DATA),
+  /** Detects an existing installation on a host. */
+  findExisting: script(packageQueries, FIND_EXISTING),
+  /** Reports a host's package version and modules. */
+  installation: script(packageQueries, INSTALLATION),
+  /** Checks that installing the packages does not upgrade an existing server or its data. */
+  upgradeCheck: script(packageQueries, upgradeCheck),
+  /** Checks that the installed version is supported. */
+  versionCheck: script(packageQueries, VERSION_CHECK),
+});
+
+/** The scripts that depend on the package manager. */
+export type PackageScripts = ReturnType<typeof packageScripts>;
+
+export const DEBIAN_SCRIPTS = packageScripts(
+  programText(new URL('./shell/packages-debian.sh', import.meta.url)),
+  programText(new URL('./shell/upgrade.sh', import.meta.url)),
+);
+export const RHEL_SCRIPTS = packageScripts(
+  rhelScript(programText(new URL('./shell/packages-rhel.sh', import.meta.url))),
+  programText(new URL('./shell/upgrade-rhel.sh', import.meta.url)),
+);
+
+/** Sends a command to a server or sentinel. */
+export const askScript = script(programText(new URL('./shell/ask.sh', import.meta.url)));
 /** Creates and verifies a backup. */
-export const BACKUP_PROGRAM = programText(new URL('./backup.sh', import.meta.url));
+export const backupScript = script(...COMMON, programText(new URL('./shell/backup.sh', import.meta.url)));
 /** Creates a backup and its manifest for the controller. */
-export const EXPORT_PROGRAM = programText(new URL('./export-backup.sh', import.meta.url));
+export const exportScript = script(programText(new URL('./shell/export-backup.sh', import.meta.url)));
 /** Decides how a member starts, and keeps one without data from becoming primary. */
-export const START_PROGRAM = programText(new URL('./start.sh', import.meta.url));
-/** Shell functions shared by the data, backup and start scripts. */
-export const COMMON_FUNCTIONS = withIncludes(programText(new URL('./common.sh', import.meta.url)));
-/** Detects an existing Redis installation on a host. */
-export const FIND_EXISTING_PROGRAM = programText(new URL('./look.sh', import.meta.url));
-/** Reports a host's package version and modules. */
-export const INSTALLATION_PROGRAM = programText(new URL('./installation.sh', import.meta.url));
-/** Checks that the installed version is supported. */
-export const VERSION_CHECK_PROGRAM = programText(new URL('./version.sh', import.meta.url));
-/** Checks that installing the packages does not upgrade an existing server or its data. */
-export const UPGRADE_CHECK_PROGRAM = programText(new URL('./upgrade.sh', import.meta.url));
+export const startScript = script(...COMMON, programText(new URL('./shell/start.sh', import.meta.url)));
 /** Checks that a joining host loads only the primary's modules. */
-export const EXTRA_MODULES_PROGRAM = programText(new URL('./extra-modules.sh', import.meta.url));
+export const extraModulesScript = script(programText(new URL('./shell/extra-modules.sh', import.meta.url)));
 /** Checks that a server starts with the site's settings, and can still read its data. */
-export const SETTINGS_CHECK_PROGRAM = withIncludes(programText(new URL('./try-settings.sh', import.meta.url)));
+export const settingsCheckScript = script(
+  TRIAL_SERVER,
+  programText(new URL('./shell/try-settings.sh', import.meta.url)),
+);
 /** Checks that a server accepts the ACL rules of the site's users. */
-export const USERS_CHECK_PROGRAM = withIncludes(programText(new URL('./try-users.sh', import.meta.url)));
+export const usersCheckScript = script(TRIAL_SERVER, programText(new URL('./shell/try-users.sh', import.meta.url)));
 /** Reads settings back from the running server. */
-export const LIVE_SETTINGS_PROGRAM = programText(new URL('./live-settings.sh', import.meta.url));
+export const liveSettingsScript = script(programText(new URL('./shell/live-settings.sh', import.meta.url)));
+/** Gives the running server and sentinel the passwords of a rotation. */
+export const loadPasswordsScript = script(programText(new URL('./shell/load-passwords.sh', import.meta.url)));
+/** Checks that systemd also knows RHEL's unit by Debian's name. */
+export const hasUnitAliasScript = script(programText(new URL('./shell/has-unit-alias.sh', import.meta.url)));
+
 /** Checks whether a host's existing data has been adopted. */
-export const IS_ADOPTED_PROGRAM = programText(new URL('./taken.sh', import.meta.url));
+export const IS_ADOPTED_PROGRAM = programText(new URL('./shell/is-adopted.sh', import.meta.url));
 /** Checks that the kernel allows the required listen backlog. */
-export const BACKLOG_CHECK_PROGRAM = programText(new URL('./backlog.sh', import.meta.url));
+export const BACKLOG_CHECK_PROGRAM = programText(new URL('./shell/backlog.sh', import.meta.url));
 /** Checks that the files of Redis and Sentinel can store the site's passwords. */
-export const PASSWORD_CHECK_PROGRAM = programText(new URL('./password-signs.sh', import.meta.url));
+export const PASSWORD_CHECK_PROGRAM = programText(new URL('./shell/password-characters.sh', import.meta.url));

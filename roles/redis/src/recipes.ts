@@ -19,12 +19,12 @@ import { refuseMismatch } from './mismatch.ts';
 import { restoreNotes } from './modules.ts';
 import type { Params } from './params.ts';
 import { BACKUPS } from './paths.ts';
-import { EXPORT_PROGRAM } from './programs.ts';
+import { exportScript } from './programs.ts';
 import type { Decision } from './topology.ts';
 
 type Context = RecipeContext<Params, Decision>;
 
-/** The script also queries other members, and waits a few seconds for each. */
+/** The program also queries other members, and waits a few seconds for each. */
 const QUERY_TIMEOUT_MS = 15_000;
 const asMember = (engine: Engine) => ({ group: engine, timeoutMs: QUERY_TIMEOUT_MS });
 
@@ -41,12 +41,12 @@ const requireQuorum = (engine: Engine, on: readonly Host[]): Step =>
     }),
   });
 
-/** Fails over without losing acknowledged writes. See member.sh. */
+/** Fails over without losing acknowledged writes. See host/hand-over. */
 const failOver = (engine: Engine, leaving: Host): Step =>
   step.run('hand-over', `fail over if ${leaving.name} is the primary`, {
     on: leaving,
     run: [act.command(task(engine, 'make-ready'), { deadline: '1d' })],
-    // If the script is gone, an earlier run has already passed this step.
+    // If the program is gone, an earlier run has already passed this step.
     done: ask.command(task(engine, 'ready'), { ...asMember(engine), absent: 'holds' }),
   });
 
@@ -144,7 +144,7 @@ export function backup({ params, members, use, decided }: Context & Members): Re
       step.run('keep', 'take a snapshot, verify it, and upload it to the controller', {
         on,
         run: [
-          act.command(['sh', '-c', renamer(engine)(EXPORT_PROGRAM), 'export-backup', file], { deadline: '1d' }),
+          act.command(['sh', '-c', exportScript(engine), 'export-backup', file], { deadline: '1d' }),
           act.keep(file, `${use}.rdb`),
           act.command(['rm', '-f', file]),
         ],

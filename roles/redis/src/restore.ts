@@ -13,9 +13,9 @@ import { agree } from './agree.ts';
 import { readFound, readState } from './answers.ts';
 import { ENGINES, type Engine, renamer } from './engines.ts';
 import { task } from './member.ts';
+import { packagingOn } from './packaging.ts';
 import type { Params } from './params.ts';
 import { MEMBER_DATA, restoredPath, USERS } from './paths.ts';
-import { FIND_EXISTING_PROGRAM } from './programs.ts';
 import type { Decision } from './topology.ts';
 
 const QUERY_TIMEOUT_MS = 15_000;
@@ -33,7 +33,7 @@ const requireUnused = (engine: Engine, host: Host, index: number): readonly Step
   }),
   step.require(`stopped-${index + 1}`, `${ENGINES[engine].title} is not running on ${host.name}`, {
     on: host,
-    ask: ask.command(['sh', '-c', renamer(engine)(FIND_EXISTING_PROGRAM)], {
+    ask: ask.command(['sh', '-c', packagingOn(host).scripts.findExisting(engine)], {
       group: engine,
       reads: 'everything',
       absent: 'holds',

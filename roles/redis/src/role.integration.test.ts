@@ -93,10 +93,15 @@ describe('redis role', () => {
       '/etc/redis-passwords',
       '/usr/local/lib/rolecall',
       '/usr/local/lib/rolecall/redis-member.conf',
-      '/usr/local/lib/rolecall/redis-common',
+      '/usr/local/lib/rolecall/redis-ask',
+      '/usr/local/lib/rolecall/programs',
+      '/usr/local/lib/rolecall/node',
+      'install Node for host programs',
+      '/usr/local/lib/rolecall/programs/redis-member.json',
+      '/usr/local/lib/rolecall/programs/redis-member',
+      '/usr/local/lib/rolecall/redis-member',
       '/usr/local/lib/rolecall/redis-backup',
       '/usr/local/lib/rolecall/redis-start',
-      '/usr/local/lib/rolecall/redis-member',
       '/usr/local/lib/rolecall/redis-data',
     ]);
     expect(
@@ -300,8 +305,8 @@ describe('redis role', () => {
     expect(text.replace(kept, '').match(/.{0,20}redis.{0,20}/g)).toBeNull();
   });
 
-  test('ships a script with valid shell syntax', () => {
-    const program = found(resources('db-1'), 'file:/usr/local/lib/rolecall/redis-member')?.content;
+  test.each(['member', 'ask', 'backup', 'start', 'data'])('ships redis-%s with valid shell syntax', (name) => {
+    const program = found(resources('db-1'), `file:/usr/local/lib/rolecall/redis-${name}`)?.content;
     expect(spawnSync('sh', ['-n'], { input: String(program), encoding: 'utf8' })).toMatchObject({
       status: 0,
       stderr: '',

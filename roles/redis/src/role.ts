@@ -54,7 +54,7 @@ import { checkRedisHealth, type Decision, decide, order, replicationSource } fro
 import { decideUpgrades, requireNoUpgrade } from './upgrades.ts';
 import { decideVersions, refuseOtherEngine, refuseUnsupported, requireVersion } from './versions.ts';
 
-/** The script also queries other members, and waits a few seconds for each. */
+/** The program also queries other members, and waits a few seconds for each. */
 const QUERY_TIMEOUT_MS = 15_000;
 
 /**
@@ -219,8 +219,8 @@ const defineEngine = (engine: Engine, instead: (params: Readonly<Record<string, 
           [
             'sh',
             '-c',
-            renamer(engine)(packagingOn(host).scripts.findExisting),
-            'look',
+            packagingOn(host).scripts.findExisting(engine),
+            'find-existing',
             ...(record?.formed === true ? ['joining'] : []),
           ],
           {

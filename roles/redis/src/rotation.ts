@@ -1,9 +1,8 @@
-import { command, type Declared, programText, refuse, rotationOf, Secret } from '@rolecall/roles';
+import { command, type Declared, refuse, rotationOf, Secret } from '@rolecall/roles';
 import { renamer } from './engines.ts';
 import type { Account, Params } from './params.ts';
 import { SENTINEL_USERS, USERS } from './paths.ts';
-
-const LOAD_PASSWORDS = programText(new URL('./load-passwords.sh', import.meta.url));
+import { loadPasswordsScript } from './programs.ts';
 
 export const ROTATION = { secrets: ['password', 'users.*.password'] };
 
@@ -28,7 +27,7 @@ export function loadPasswords(params: Params): readonly Declared[] {
   const rename = renamer(params.engine);
   return [
     command('load the rotated passwords', {
-      argv: ['sh', '-c', rename(LOAD_PASSWORDS), 'load-passwords'],
+      argv: ['sh', '-c', loadPasswordsScript(params.engine), 'load-passwords'],
       runOn: [`file:${rename(USERS)}`, `file:${rename(SENTINEL_USERS)}`],
       onInterrupted: 'rerun',
     }),

@@ -1,5 +1,5 @@
 import { assert, type Declared, valuesByHost } from '@rolecall/roles';
-import { ENGINES, type Engine, renamer } from './engines.ts';
+import { ENGINES, type Engine } from './engines.ts';
 import type { Observed } from './observed.ts';
 import { DEBIAN } from './packaging.ts';
 import { parseVersion } from './versions.ts';
@@ -66,7 +66,7 @@ export function requireNoUpgrade(
 ): Declared {
   const data = !hasData ? 'none' : keepsData ? 'kept' : 'replaced';
   return assert(`installing the packages does not upgrade ${ENGINES[engine].title}`, {
-    command: ['sh', '-c', renamer(engine)(packaging.scripts.upgradeCheck), 'upgrade', packaging.minimum(engine), data],
+    command: ['sh', '-c', packaging.scripts.upgradeCheck(engine), 'upgrade', packaging.minimum(engine), data],
     hint: 'An upgrade cannot be undone, because the old version may be unable to read data that the new one has written.',
   });
 }

@@ -1,5 +1,5 @@
 import { assert, type Declared, refuse, valuesByHost } from '@rolecall/roles';
-import { ENGINES, type Engine, otherEngine, renamer } from './engines.ts';
+import { ENGINES, type Engine, otherEngine } from './engines.ts';
 import type { Observed, View } from './observed.ts';
 import { DEBIAN } from './packaging.ts';
 
@@ -114,7 +114,7 @@ export function requireVersion(engine: Engine, { primarySeries }: VersionDecisio
     command: [
       'sh',
       '-c',
-      renamer(engine)(packaging.scripts.versionCheck),
+      packaging.scripts.versionCheck(engine),
       'version',
       ...limits,
       ...(primarySeries === undefined ? [] : [primarySeries]),

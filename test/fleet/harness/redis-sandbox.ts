@@ -7,7 +7,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { dataScript, guardScript } from '../../../packages/roles/src/data/scripts.ts';
 import { dataSet } from '../../../roles/redis/src/data-set.ts';
 import { type Engine, renamer } from '../../../roles/redis/src/engines.ts';
-import { BACKUP_PROGRAM, COMMON_FUNCTIONS, DATA_PROGRAM, START_PROGRAM } from '../../../roles/redis/src/programs.ts';
+import { backupScript, DEBIAN_SCRIPTS, startScript } from '../../../roles/redis/src/programs.ts';
 import { artifact } from '../../artifacts/artifact.ts';
 
 const SCRIPTS = '/usr/local/lib/rolecall';
@@ -49,14 +49,17 @@ export class RedisSandbox implements AsyncDisposable {
       mkdirSync(this.path(path), { recursive: true });
     const settings = `address=127.0.0.1\npeers=127.0.0.1\nport=0\nkeep=1\nmaxmemory=${maxMemory}\n`;
     this.write(`${SCRIPTS}/redis-member.conf`, settings);
+    this.write(`${SCRIPTS}/redis-ask`, '#!/bin/sh\nshift\nexec redis-cli -e -s "$SOCKET" "$@"\n');
     this.write(
       `${SCRIPTS}/redis-member`,
-      '#!/bin/sh\n[ "$1" != primary ] || exec echo 127.0.0.1\nshift 2\nexec redis-cli -e -s "$SOCKET" "$@"\n',
+      `#!/bin/sh\n[ "$1" != primary ] || exec echo 127.0.0.1\nshift\nexec ${SCRIPTS}/redis-ask "$@"\n`,
     );
-    this.write(`${SCRIPTS}/redis-common`, COMMON_FUNCTIONS);
-    this.write(`${SCRIPTS}/redis-data`, DATA_PROGRAM.replace(/(-user|-group) redis/g, `$1 ${userInfo().uid}`));
-    this.write(`${SCRIPTS}/redis-backup`, BACKUP_PROGRAM);
-    this.write(`${SCRIPTS}/redis-start`, START_PROGRAM);
+    this.write(
+      `${SCRIPTS}/redis-data`,
+      DEBIAN_SCRIPTS.data(engine).replace(/(-user|-group) "\$engine"/g, `$1 ${userInfo().uid}`),
+    );
+    this.write(`${SCRIPTS}/redis-backup`, backupScript(engine));
+    this.write(`${SCRIPTS}/redis-start`, startScript(engine));
     this.write('/usr/local/sbin/rolecall-guard-redis', guardScript(dataSet(engine, 1)));
     this.write('/usr/local/sbin/rolecall-data-redis', dataScript(dataSet(engine, 1)));
   }

@@ -1,0 +1,40 @@
+import { messageOf, ProgramError } from '@rolecall/roles/program';
+import { renamer } from '../engines.ts';
+import { PASSWORDS, TLS, USERS } from '../paths.ts';
+import type { Endpoint } from './client/transport.ts';
+import type { Context } from './types.ts';
+
+export type Credentials = Pick<Endpoint, 'password' | 'tls'>;
+
+/** The `replace` recipe looks for the words "cannot be read". */
+function unreadable({ settings: { engine } }: Context, path: string, reason?: string): ProgramError {
+  const advice = reason ?? `run this as root or as a member of the ${engine} group`;
+  return new ProgramError(`${renamer(engine)(path)} cannot be read: ${advice}`);
+}
+
+const read = (context: Context, path: string): Promise<string | undefined> =>
+  context.files.read(renamer(context.settings.engine)(path)).catch((error: NodeJS.ErrnoException) => {
+    throw unreadable(context, path, error.code === 'EACCES' ? undefined : messageOf(error));
+  });
+
+/** A host becomes a member when it gets its ACL file. */
+export const isMember = async (context: Context): Promise<boolean> => Boolean(await read(context, USERS));
+
+async function readPassword(context: Context): Promise<string> {
+  const password =
+    // During a rotation, the user has two passwords. All members accept the first.
+    (await read(context, USERS))?.match(/^user default on >([^ \n]+)/m)?.[1] ??
+    // Before the role is installed, the server has the site's password or none.
+    (await read(context, PASSWORDS))?.match(/^[^\t]*\t[^\t]*\t([^\n]+)\t\.\n/)?.[1];
+  if (password === undefined) throw unreadable(context, USERS);
+  context.redact(password);
+  return password;
+}
+
+export async function readCredentials(context: Context): Promise<Credentials> {
+  const password = await readPassword(context);
+  if (!context.settings.tls) return { password };
+  const ca = await read(context, TLS.authority);
+  if (!ca) throw unreadable(context, TLS.authority, 'apply the site again');
+  return { password, tls: { ca } };
+}
