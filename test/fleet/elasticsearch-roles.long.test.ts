@@ -2,14 +2,8 @@ import type { LabHost } from '../lab/lab.ts';
 import { applySite, succeed } from './harness/commands.ts';
 import { addDocuments, clusterId, countDocuments, request } from './harness/elasticsearch-api.ts';
 import { NODES } from './harness/elasticsearch-fleet.ts';
-import {
-  ANY_DISK,
-  allowOpenFiles,
-  type Build,
-  greetingPlugin,
-  shell,
-  siteFor,
-} from './harness/elasticsearch-packaged.ts';
+import { ANY_DISK, allowOpenFiles, type Build, greetingPlugin, siteFor } from './harness/elasticsearch-packaged.ts';
+import { reindexAround } from './harness/elasticsearch-programs.ts';
 import { type Fleet, startFleet } from './harness/fleet.ts';
 import { turnsOf } from './harness/turns.ts';
 
@@ -100,15 +94,11 @@ test(
 test(
   'a reindex includes what clients change and delete while it copies',
   async () => {
-    const changes = [
-      '-X DELETE 127.0.0.1:9200/people/_doc/1',
-      `--json '{"n":-2}' 127.0.0.1:9200/people/_doc/2`,
-      `--json '{"added":true}' 127.0.0.1:9200/people/_doc/new`,
-    ].map((request) => `/usr/bin/curl -fsS -o /dev/null ${request}`);
-    // Makes the changes at the last moment: just before writes are blocked.
-    const curl = `#!/bin/sh\ncase "$*" in *_block/write) ${changes.join('; ')} ;; esac\nexec /usr/bin/curl "$@"\n`;
-    await first.writeFile('/root/bin/curl', curl, '755');
-    await shell(first, 'PATH=/root/bin:$PATH /usr/local/lib/rolecall/elasticsearch-member reindex people');
+    await reindexAround(first, 'people', async () => {
+      await request(first, 'DELETE', '/people/_doc/1');
+      await request(first, 'POST', '/people/_doc/2', { n: -2 });
+      await request(first, 'POST', '/people/_doc/new', { added: true });
+    });
     const { docs } = JSON.parse(await request(first, 'POST', '/people/_mget', { ids: ['1', '2', 'new'] }));
     expect(docs).toMatchObject([
       { _index: 'people-reindexed-v7', found: false },

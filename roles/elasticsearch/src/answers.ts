@@ -1,4 +1,5 @@
 import { inProgress, type RawAnswers, type Until, z } from '@rolecall/roles';
+import { tryParseJson } from './json.ts';
 
 /** A node's report on itself and its cluster, as assembled by the member script. */
 const Look = z.object({
@@ -56,15 +57,6 @@ export function readNode({ exitCode, stdout, stderr }: RawAnswers['command']): N
   const { cluster_name, cluster_uuid } = report.data.node;
   const id = cluster_uuid === '_na_' ? null : cluster_uuid;
   return { cluster: cluster_name, id, sees: clusterOf(report.data), version: report.data.version || null };
-}
-
-/** Parses JSON. Returns undefined if the text is invalid. */
-export function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 /**

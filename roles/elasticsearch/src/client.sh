@@ -5,20 +5,31 @@ set -eu
 # shellcheck source=/dev/null
 . /etc/elasticsearch/member.conf
 
-die() { echo "$*" >&2; exit 1; }
 # Fails a check and prints the reason.
-no() { echo "$*"; exit 1; }
-has() { case " $1 " in *" $2 "*) return 0 ;; esac; return 1; }
+answer_no() {
+  echo "$*"
+  exit 1
+}
+list_contains() {
+  case " $1 " in *" $2 "*) return 0 ;; esac
+  return 1
+}
 # usage: ask_with PASSWORD_FILE CURL_ARGUMENT…
 # In curl's configuration, quotes and backslashes must be escaped.
 ask_with() {
-  sed -e 's/[\\"]/\\&/g' -e 's/^/user = "elastic:/' -e 's/$/"/' "$1" | { shift; curl -K /etc/elasticsearch/client.curl -K - "$@"; }
+  sed -e 's/[\\"]/\\&/g' -e 's/^/user = "elastic:/' -e 's/$/"/' "$1" | {
+    shift
+    curl -K /etc/elasticsearch/client.curl -K - "$@"
+  }
 }
 # Around a change of the password, the cluster may have another one than the site. See password.sh.
 ask() (
   file=/etc/elasticsearch/password
   [ -r $file ] || exec curl -K /etc/elasticsearch/client.curl "$@"
-  [ -r $file.next ] || { ask_with $file "$@"; exit; }
+  [ -r $file.next ] || {
+    ask_with $file "$@"
+    exit
+  }
   for file in $file $file.previous $file.next; do
     { error=$(ask_with $file "$@" 2>&1 >&3) && exit || code=$?; } 3>&1
     case "$error" in *'error: 401'*) ;; *) break ;; esac

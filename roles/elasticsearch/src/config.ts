@@ -40,6 +40,15 @@ function schemeOf(params: Params): string {
 export const urlOf = ({ address }: Pick<Host, 'address'>, params: Params): string =>
   `${schemeOf(params)}://${hostPort(address, params.ports.http)}`;
 
+export const peerUrls = (host: Host, peers: readonly Host[], params: Params): readonly string[] =>
+  peers.filter(({ name }) => name !== host.name).map((peer) => urlOf(peer, params));
+
+/** Returns the file with the CA that verifies the HTTP port, or undefined for the system's CAs. */
+export function authorityFileOf(params: Params): string | undefined {
+  const existing = securityOf(params)?.tls;
+  return existing === undefined ? TLS.authority : existing.authorityFile;
+}
+
 function securitySettings(params: Params): Readonly<Record<string, unknown>> {
   if (params.server.product === 'opensearch') return {};
   const [security, { secureByDefault }] = [securityOf(params), seriesOf(params.server)];
@@ -107,7 +116,7 @@ rootLogger.appenderRef.console.ref = console
  */
 export function clientConfig(params: Params): string {
   const security = securityOf(params);
-  const authority = security?.tls === undefined ? TLS.authority : security.tls.authorityFile;
+  const authority = authorityFileOf(params);
   return [
     'silent',
     'show-error',
@@ -183,14 +192,8 @@ export const memberSettings = (host: Host, peers: readonly Host[], params: Param
     name: host.name,
     cluster: params.cluster,
     here: urlOf({ address: '127.0.0.1' }, params),
-    others: peers
-      .filter(({ name }) => name !== host.name)
-      .map((peer) => urlOf(peer, params))
-      .join(' '),
+    others: peerUrls(host, peers, params).join(' '),
     members: peers.map(({ name }) => name).join(' '),
-    patience: `${Math.ceil(params.recovery / 1000)}`,
-    moving: `${Math.ceil(params.moving / 1000)}`,
-    absence: `${Math.ceil(params.absence / 1000)}`,
     masters: mastersOf(peers, params).join(' '),
     election: series.election,
     initial: series.bootstrapSetting,

@@ -7,5 +7,8 @@ cat "$1"/_state/segments_* "$1"/nodes/0/_state/segments_* 2>/dev/null | LC_ALL=C
 status=$?
 # Elasticsearch 6 keeps the state in plain files instead, without the manifest that 7.0 added.
 set -- "$1"/nodes/0/_state/global-*.st
-[ "$status" -eq 0 ] || [ ! -e "$1" ] || ls "${1%/*}"/manifest-*.st >/dev/null 2>&1 || { echo 'node_version 6080099'; exit 0; }
+[ "$status" -eq 0 ] || [ ! -e "$1" ] || ls "${1%/*}"/manifest-*.st >/dev/null 2>&1 || {
+  echo 'node_version 6080099'
+  exit 0
+}
 exit "$status"

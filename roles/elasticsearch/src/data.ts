@@ -1,9 +1,9 @@
 import { command, type DataSet, type Declared, type HostContext } from '@rolecall/roles';
 import { task } from './config.ts';
+import { snapshotProgram } from './host-programs.ts';
 import { paramsOn } from './nodes.ts';
 import type { Params } from './params.ts';
 import { MEMBER_OF } from './paths.ts';
-import { SNAPSHOTS } from './snapshots/program.ts';
 
 const isGivenUp = ({ host, peers, params }: HostContext<Params>): boolean =>
   peers.length > 1 && params.replace.includes(host.name);
@@ -17,9 +17,9 @@ export function data(context: HostContext<Params>): DataSet {
     unit: 'elasticsearch.service',
     paths: [path],
     hasData: task('has-data'),
-    identify: [SNAPSHOTS, 'identify'],
-    position: [SNAPSHOTS, 'position'],
-    count: [SNAPSHOTS, 'count'],
+    identify: snapshotProgram.argv('identify'),
+    position: snapshotProgram.argv('position'),
+    count: snapshotProgram.argv('count'),
   };
   if (peers.length === 1) {
     const advice = `This is the only node, so mount or restore ${path}. To start over with an empty cluster, run controller destroy, empty ${path}, delete ${MEMBER_OF}, and apply.`;

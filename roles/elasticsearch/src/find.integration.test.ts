@@ -2,9 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { dirname, join } from 'node:path';
-import { programText } from '@rolecall/roles';
 import { FLATTEN } from './file-settings.ts';
-import { readFound } from './found.ts';
+import { FIND, readFound } from './found.ts';
 
 /** These tests run the script in a real shell, against fake processes, units and HTTP responses. */
 let dir: string;
@@ -23,7 +22,7 @@ beforeEach(() => {
 afterEach(() => rmSync(dir, { recursive: true }));
 
 function find() {
-  const text = programText(new URL('./find.sh', import.meta.url));
+  const text = FIND.join('\n');
   const script = text.replace(
     /(?<=[ ='])\/(proc|etc|run|usr\/local\/lib\/systemd|usr\/lib\/systemd|lib\/systemd)\//g,
     `${dir}/$1/`,

@@ -1,12 +1,15 @@
 import { ask, type Host, programText, type RawAnswers, refuse, z } from '@rolecall/roles';
-import { tryParseJson } from './answers.ts';
 import { securityOf, urlOf } from './config.ts';
 import { type FileSettings, FLATTEN, readFileSettings } from './file-settings.ts';
-import { compact } from './member-program.ts';
+import { tryParseJson } from './json.ts';
+import { inlineScripts } from './member-program.ts';
 import { valuesOf } from './overview.ts';
 import type { Params } from './params.ts';
 
-const FIND = compact(programText(new URL('./find.sh', import.meta.url)));
+export const FIND = [
+  programText(new URL('./find.sh', import.meta.url)),
+  programText(new URL('./find-replies.sh', import.meta.url)),
+];
 
 const setting = z.union([z.string(), z.array(z.string())]);
 export type Setting = z.output<typeof setting>;
@@ -79,7 +82,8 @@ export interface Found {
 /** Searches a host for servers that this role does not manage. */
 export function askFound(host: Host, params: Params) {
   const urls = [urlOf({ address: '127.0.0.1' }, params), urlOf(host, params)];
-  return ask.command(['sh', '-c', FIND, 'find', FLATTEN, securityOf(params)?.tls?.authorityFile ?? '', ...urls], {
+  const authority = securityOf(params)?.tls?.authorityFile ?? '';
+  return ask.command(inlineScripts('find', FIND, [FLATTEN, authority, ...urls]), {
     reads: 'everything',
     timeoutMs: 60_000,
     parse: readFound,

@@ -36,11 +36,7 @@ handed_over() {
 # Stops the old server. Any unit other than the role's is masked, so that two servers never share the data directory.
 hand_over() {
   if [ "$2" -gt 1 ]; then
-    # The old server may not listen on the loopback address.
-    joined 2>/dev/null || here=$(live_peer) || die "no node reports a master, so it is unknown whether $1 may stop"
-    release_and_wait "$2"
-    hold
-    send 60 POST "$here/_flush" >/dev/null 2>&1 || :
+    "$cluster_program" drain-previous "$1" "$2"
   fi
   if [ "$1" != elasticsearch.service ]; then
     file=/etc/systemd/system/$1

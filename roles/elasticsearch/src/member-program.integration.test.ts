@@ -3,7 +3,6 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { isWhole, readNode } from './answers.ts';
 import { MEMBER_PROGRAM } from './member-program.ts';
-import { CONFIG } from './paths.ts';
 import { fakeNode, NOWHERE } from './testing/fake-node.ts';
 
 const node = fakeNode();
@@ -110,7 +109,7 @@ describe('the member script', () => {
     node.answers['GET /_cat/recovery'] = '70\n30\n';
     const whole = await member('whole', '3', 'moved');
     expect(isWhole(whole)).toEqual({ why: 'yellow: missing shard copies in people', done: 1_000_000_100 });
-    set({ patience: '4' });
+    set({ recovery: '4' });
     let moved = 0;
     const progressTimer = setInterval(() => {
       moved += 1;
@@ -119,28 +118,6 @@ describe('the member script', () => {
     }, 500);
     const drained = await member('drain', '3').finally(() => clearInterval(progressTimer));
     expect(drained).toMatchObject({ exitCode: 0, stderr: '' });
-  });
-
-  test('does not drain a node whose certificate has expired', async () => {
-    const program = join(node.folder, 'curl');
-    writeFileSync(
-      program,
-      '#!/bin/sh\necho "curl: (60) SSL certificate problem: certificate has expired" >&2\nexit 60\n',
-      { mode: 0o755 },
-    );
-    const path = `${node.folder}:${process.env.PATH}`;
-    const drain = spawnSync('sh', ['-c', MEMBER_PROGRAM.replaceAll(CONFIG, node.folder), 'member', 'drain', '3'], {
-      encoding: 'utf8',
-      env: { ...process.env, PATH: path },
-    });
-    expect([drain.status, drain.stderr]).toEqual([1, expect.stringContaining('the certificate of es-1 has expired')]);
-    const look = spawnSync('sh', ['-c', MEMBER_PROGRAM.replaceAll(CONFIG, node.folder), 'member', 'look'], {
-      encoding: 'utf8',
-      env: { ...process.env, PATH: path },
-    });
-    expect(readNode({ exitCode: look.status ?? 0, stdout: look.stdout, stderr: look.stderr })).toMatchObject({
-      ended: true,
-    });
   });
 
   test('handles special characters in the password', async () => {
@@ -218,16 +195,8 @@ describe('the member script', () => {
   test('lets a node stop while another is missing only with --allow-downtime', async () => {
     node.answers['GET /_cat/health'] = 'green 2 2\n';
     expect((await member('drain', '3')).stderr).toContain('2 of 3 nodes');
-    const allowed = await node.run([
-      'env',
-      'ROLECALL_ALLOW_DOWNTIME=1',
-      'sh',
-      '-c',
-      MEMBER_PROGRAM,
-      'member',
-      'drain',
-      '3',
-    ]);
+    process.env.ROLECALL_ALLOW_DOWNTIME = '1';
+    const allowed = await member('drain', '3').finally(() => delete process.env.ROLECALL_ALLOW_DOWNTIME);
     expect([allowed.exitCode, node.put]).toEqual([0, [expect.stringContaining('"primaries"')]]);
   });
 

@@ -30,23 +30,8 @@
 #   launch PROGRAM…                     starts the server
 # shellcheck disable=SC2015,SC2086,SC2154 # See client.sh.
 
-exists() { ask --fail --head --max-time 4 "$here/$1" >/dev/null 2>&1; }
-missing() {
-  for file in "$indices"/*.json; do
-    [ -e "$file" ] || continue
-    index=$(basename "$file" .json)
-    exists "$index" || echo "$index"
-  done
-}
-index() {
-  await joined 'found no master'
-  for absent in $(missing); do
-    answer=$(ask --max-time 60 -X PUT -H 'content-type: application/json' --data "@$indices/$absent.json" "$here/$absent${typeless:-}") || :
-    exists "$absent" || die "could not create index $absent: $answer"
-    echo "created $absent"
-  done
-  wait_whole 1
-}
+# The tasks that coordinate the nodes are in this host program. Starting the server never depends on it.
+cluster_program=/usr/local/lib/rolecall/elasticsearch-cluster
 
 task=${1:-}
 [ $# -eq 0 ] || shift
@@ -61,27 +46,25 @@ case "$task" in
   give-up) touch "$consent" ;;
   given-up) is_given_up || answers 2>/dev/null ;;
   is-member) is_member ;;
-  # The first master of a new cluster may have no data nodes yet.
-  settle) settled || settle; [ "$(get "$here" '/_cat/health?h=node.data' 2>/dev/null | xargs)" = 0 ] || wait_whole 1 ;;
-  await-answer) await answers 'did not respond' ;;
   started) answers || die "$name is not responding. Its last error: $(last_error)" ;;
   started-or-exited) answers || ! systemctl is-active --quiet elasticsearch ;;
-  undrain) release ;;
-  whole) whole "${1:?how many nodes}" || { [ -z "${2:-}" ] || echo "moved $(progress)"; exit 1; } ;;
-  wait-whole) release_and_wait "${1:?how many nodes}" ;;
-  reinstated) ! is_retired ;;
-  indexed) joined && [ -z "$(missing)" ] ;;
   keystore-made) keystore_made ;;
   make-keystore) make_keystore ;;
   copy-config) copy_config "${1:?which directory}" ;;
   config-copied) config_copied "${1:?which directory}" ;;
   hand-over) hand_over "${1:?which unit}" "${2:?how many nodes}" ;;
   handed-over) handed_over "${1:?which unit}" ;;
-  set-quorum) set_quorum ;;
-  quorum-set) quorum_set ;;
-  reindex) reindex "${1:?which index}" "${2:-}" ;;
   launch) launch "$@" ;;
-  settled | answers | lapse | returned | look | joined | reinstate | index) "$task" ;;
-  drain | resume | rejoin | lost | empty | emptied | admit | admitted | retire) "$task" "${1:?$task needs an argument}" ${2:+"$2"} ;;
+  answers | look) "$task" ;;
+  resume | rejoin | lost | admitted) "$task" "${1:?$task needs an argument}" ${2:+"$2"} ;;
+  reindex)
+    exec 9<"$config"
+    flock -n 9 || die "another reindex is running on this node"
+    exec "$cluster_program" reindex "$@"
+    ;;
+  joined | whole | wait-whole | settled | settle | await-answer | drain | undrain | lapse | returned | empty | emptied | \
+    admit | retire | reinstate | reinstated | index | indexed | set-quorum | quorum-set)
+    exec "$cluster_program" "$task" "$@"
+    ;;
   *) die "usage: elasticsearch-member TASK. The comments in $0 list the tasks" ;;
 esac

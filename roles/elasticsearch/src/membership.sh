@@ -44,47 +44,40 @@ resume() {
   record_cluster "$1"
 }
 
-settled() {
-  [ -e "$member_of" ] && [ ! -e "$founding" ] && joined 2>/dev/null && reply=$(settings "$here") && ! is_held "$reply"
-}
-
-restarts() { count=$(systemctl show --property=NRestarts --value elasticsearch 2>/dev/null) || :; echo "${count:-0}"; }
-
 last_error() {
   error=$(journalctl -u elasticsearch -n 500 -o cat | grep -E '\w(Exception|Error): |check failure|Unrecognized' | tail -n 1)
   echo "${error:-see journalctl -u elasticsearch}"
 }
 
-# usage: await CHECK FAILURE
-await() {
-  end=$(($(date +%s) + 300)) first_restarts=$(restarts)
-  until "$1" >/dev/null 2>&1; do
-    [ "$(date +%s)" -lt "$end" ] || die "$name $2 within five minutes: see journalctl -u elasticsearch"
-    # A server that rejects its settings restarts forever.
-    [ "$(restarts)" -lt $((first_restarts + 3)) ] || die "$name keeps crashing: $(journalctl -u elasticsearch -n 200 -o cat | grep -iE 'error|exception' | grep -v '^[[:space:]]*at ' | tail -n 3)"
-    sleep 2
-  done
-}
 # With security enabled, a node without a master may reject the password. That also counts as a response.
 answers() { ask --max-time 8 -o /dev/null "$here/"; }
 
-# Sets `id`. A new master reports the cluster's health before it has loaded the cluster's state.
-is_in_cluster() { joined && id=$(field "$(identity "$here")" cluster_uuid) && [ -n "$id" ] && [ "$id" != _na_ ]; }
+# Prints the URL of another node that has a master. The start guard allows 30 s, so this gives up after 12.
+live_peer() {
+  end=$(($(date +%s) + 12))
+  for url in $others; do
+    [ "$(date +%s)" -lt "$end" ] || break
+    ask --fail --max-time 3 "$url/_cluster/health?filter_path=status&master_timeout=2s" 2>/dev/null | grep -q '"status"' &&
+      echo "$url" && return 0
+  done
+  return 1
+}
 
-settle() {
-  await is_in_cluster 'did not join its cluster'
-  record_cluster "$id"
-  # From now on, a start without data must not create another cluster.
-  rm -f "$founding"
-  sync "${founding%/*}"
-  release
+# Exits 0 if the cluster has marked this node as retired, 1 if not, and 2 if no other node responds.
+is_retired() {
+  peer=$(live_peer) && reply=$(settings "$peer") || return 2
+  list_contains "$(listed "$reply" $RETIRED)" "$name"
 }
 
 # For the start guard. A retired node may still start if the cluster is red, because it may have the missing shards.
 is_member() {
   status=0
   is_retired || status=$?
-  case "$status" in 1) return 0 ;; 2) return 1 ;; esac
+  case "$status" in
+    0) ;;
+    1) return 0 ;;
+    *) return 1 ;;
+  esac
   health=$(get "$peer" '/_cat/health?h=status') || return 10
   case "$health" in red*) return 0 ;; esac
   return 10
@@ -100,7 +93,7 @@ check_others() {
   [ ! -e "$member_of" ] || grep -qxF "id=$id" "$member_of" || die "$peer belongs to another cluster, or did not report its cluster ID"
   ! is_given_up || return 0
   # Until the cluster notices that the node is gone, it counts the node's copies.
-  nodes=$(node_names "$peer") && ! has "$nodes" "$name" || die "the cluster has not dropped the node yet"
+  nodes=$(node_names "$peer") && ! list_contains "$nodes" "$name" || die "the cluster has not dropped the node yet"
   reason=$(available "$peer") || die "$reason"
 }
 

@@ -18,7 +18,10 @@ accepted() {
   for file in "$current" "$current.previous" "$current.next"; do
     [ -e "$file" ] || continue
     status=$(ask_with "$file" --max-time 20 -o /dev/null -w '%{http_code}' "$here/_cat/master" 2>/dev/null) || :
-    [ "$status" = 401 ] || { echo "$file"; return; }
+    [ "$status" = 401 ] || {
+      echo "$file"
+      return
+    }
   done
   echo "$current"
 }

@@ -1,7 +1,7 @@
 import { act, ask, check, command, type Declared, programText } from '@rolecall/roles';
 import { securityOf } from './config.ts';
+import { snapshotProgram } from './host-programs.ts';
 import type { Params } from './params.ts';
-import { SNAPSHOTS } from './snapshots/program.ts';
 import { QUERY, successOrReason } from './snapshots/resources.ts';
 
 const PROGRAM = programText(new URL('./password.sh', import.meta.url));
@@ -41,7 +41,12 @@ export const passwordChecks = (params: Params) =>
     : [
         check('password', {
           needsAllMembers: true,
-          done: ask.command([SNAPSHOTS, 'has-password'], { ...QUERY, until: successOrReason }),
-          run: [act.command([SNAPSHOTS, 'set-password'], { name: 'change the password of elastic', deadline: '10m' })],
+          done: ask.command(snapshotProgram.argv('has-password'), { ...QUERY, until: successOrReason }),
+          run: [
+            act.command(snapshotProgram.argv('set-password'), {
+              name: 'change the password of elastic',
+              deadline: '10m',
+            }),
+          ],
         }),
       ];

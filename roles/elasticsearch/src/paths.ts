@@ -17,6 +17,8 @@ export const CLIENT = `${CONFIG}/client.curl`;
 export const PASSWORD = `${CONFIG}/password`;
 export const MEMBER_SETTINGS = `${CONFIG}/member.conf`;
 export const MEMBER = '/usr/local/lib/rolecall/elasticsearch-member';
+/** Holds a backup on its way to or from the controller, and the progress of a restore. */
+export const WORK = '/var/lib/rolecall-elasticsearch';
 export const TLS = {
   authority: `${CONFIG}/tls/ca.crt`,
   node: { certificate: `${CONFIG}/tls/node.crt`, key: `${CONFIG}/tls/node.key` },

@@ -2,6 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
+import { shellScript } from '@rolecall/roles';
+
+const SCRIPT = shellScript(new URL('./plugins.sh', import.meta.url));
 
 /** Stands in for the server's plugin tool. It rejects the zip file with the checksum "bad". */
 const TOOL = `#!/bin/sh
@@ -21,8 +24,7 @@ function run(task: string, scope: string, ...plugins: readonly string[]): number
     CONFIG: join(home, 'config'),
     DOWNLOADS: '/zips',
   };
-  return spawnSync('sh', [join(import.meta.dirname, 'plugins.sh'), task, scope, home, 'server', ...plugins], { env })
-    .status;
+  return spawnSync('sh', ['-c', SCRIPT, 'plugins', task, scope, home, 'server', ...plugins], { env }).status;
 }
 const installed = (): string => readFileSync(join(home, 'plugins/icu/checksum'), 'utf8').trim();
 

@@ -10,7 +10,6 @@ records=$home/rolecall-plugins
 # Holds a plugin while its replacement is being installed.
 aside=$home/rolecall-plugins-replaced
 
-die() { echo "$*" >&2; exit 1; }
 change() { [ "$task" = apply ] || exit 1; }
 tool() { "$home/bin/$program-plugin" "$@"; }
 remove() { [ ! -e "$home/plugins/$1" ] || tool remove "$1"; }
@@ -24,7 +23,10 @@ install_zip() {
     ! printf '%s\n' "$before" | grep -qxF "$actual" || continue
     # The server does not start if it cannot read its whole configuration directory.
     [ ! -d "$CONFIG/$actual" ] || chgrp -hR "$ACCOUNT" "$CONFIG/$actual" || return 1
-    [ "$actual" = "$1" ] || { remove "$actual"; echo "the plugin that the site calls $1 is called $actual: use that name" >&2; }
+    [ "$actual" = "$1" ] || {
+      remove "$actual"
+      echo "the plugin that the site calls $1 is called $actual: use that name" >&2
+    }
   done
   [ -d "$home/plugins/$1" ] && sync -f "$home"
 }
@@ -43,7 +45,10 @@ ensure() {
   put_back "$1"
   [ ! -d "$home/plugins/$1" ] || mv "$home/plugins/$1" "$aside/"
   [ -n "$installed" ] || echo unfinished >"$records/$1"
-  install_zip "$1" "$2" || { put_back "$1"; die "could not install the plugin $1"; }
+  install_zip "$1" "$2" || {
+    put_back "$1"
+    die "could not install the plugin $1"
+  }
   echo "$2" >"$records/$1"
   rm -rf "${aside:?}/$1"
 }

@@ -1,9 +1,9 @@
-import { artifact, command, type Declared, programText } from '@rolecall/roles';
+import { artifact, command, type Declared, shellScript } from '@rolecall/roles';
 import { productOf, variables } from './config.ts';
 import type { Params } from './params.ts';
 import { ACCOUNT, CONFIG, programsOf } from './paths.ts';
 
-const PLUGINS = programText(new URL('./plugins.sh', import.meta.url));
+const PLUGINS = shellScript(new URL('./plugins.sh', import.meta.url));
 const DOWNLOADS = '/opt/elasticsearch-plugins';
 
 const downloadsOf = ({ plugins }: Params) =>

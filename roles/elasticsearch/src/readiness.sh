@@ -27,7 +27,8 @@ case "$reply" in
     printf '%s\n' "$reply" | sed 's/{"level":"/\n/g' | awk '
       { level = $0; sub(/".*/, "", level); message = $0; sub(/^[a-z]*","message":"/, "", message); sub(/"}.*/, "", message) }
       NR > 1 && level ~ /^(critical|warning)$/ && ++n[level] <= 50 { print level, subject ": " message }
-      match($0, /"[^"]*":\[$/) { subject = substr($0, RSTART + 1, RLENGTH - 4) }' ;;
+      match($0, /"[^"]*":\[$/) { subject = substr($0, RSTART + 1, RLENGTH - 4) }'
+    ;;
   *'no handler found'*400 | *invalid_index_name*400 | *index_not_found*404 | *405) echo no-api ;;
   *) die "the deprecation API failed: $reply" ;;
 esac

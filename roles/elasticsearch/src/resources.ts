@@ -36,6 +36,7 @@ import {
 import { giveUp } from './data.ts';
 import { awaitRestart, undoPolicy } from './failed-restart.ts';
 import { copyConfig, stopPrevious } from './hand-over.ts';
+import { hostPrograms } from './host-programs.ts';
 import { jvmFiles } from './jvm.ts';
 import { settingsInEffect } from './live-settings.ts';
 import { MEMBER_PROGRAM } from './member-program.ts';
@@ -61,7 +62,7 @@ import { pluginComments, plugins } from './plugins.ts';
 import { labelData, ownData } from './reinstalled.ts';
 import { checkReleaseOrder } from './release-order.ts';
 import { seriesOf } from './series.ts';
-import { repositoryDirectories, s3Access, snapshotProgram } from './snapshots/resources.ts';
+import { repositoryDirectories, s3Access } from './snapshots/resources.ts';
 import type { Decision } from './topology.ts';
 import { requireUpgradeRecipe } from './version.ts';
 
@@ -130,10 +131,10 @@ const supportFiles = (host: Host, peers: readonly Host[], given: Params): readon
   ...Object.entries(given.indices).map(([name, index]) =>
     file(`${INDICES}/${name}.json`, { content: indexBody(index) }),
   ),
-  directory('/usr/local/lib/rolecall'),
-  file(MEMBER_SETTINGS, { content: memberSettings(host, peers, given) }),
+  ...hostPrograms(host, peers, given),
+  // The script precedes its settings, because an older script needs variables that are no longer among them.
   file(MEMBER, { content: MEMBER_PROGRAM, mode: 0o755 }),
-  snapshotProgram(),
+  file(MEMBER_SETTINGS, { content: memberSettings(host, peers, given) }),
 ];
 
 /** The server needs a keystore to start, and may not write to its configuration directory. */

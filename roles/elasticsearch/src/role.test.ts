@@ -94,6 +94,8 @@ describe('elasticsearch role', () => {
     );
     expect(differ.map(([id]) => id)).toEqual([
       'file:/etc/elasticsearch/unicast_hosts.txt',
+      'file:/usr/local/lib/rolecall/programs/elasticsearch-cluster.json',
+      'file:/usr/local/lib/rolecall/programs/elasticsearch-snapshots.json',
       'file:/etc/elasticsearch/member.conf',
     ]);
     const restarts = three.get('service:elasticsearch')?.params.restartOn ?? [];
@@ -133,7 +135,9 @@ describe('elasticsearch role', () => {
 
   test('installs a timer that resumes allocation if a stopped node does not return', () => {
     expect(found(resources('es-1'), 'timer:elasticsearch-lapse')?.argv?.slice(1)).toEqual(['lapse']);
-    expect(contentOf('file:/etc/elasticsearch/member.conf')).toContain("absence='900'\n");
+    expect(JSON.parse(contentOf('file:/usr/local/lib/rolecall/programs/elasticsearch-cluster.json')).absenceMs).toBe(
+      900_000,
+    );
     expect(found(resources('es-1', { peers: peers.slice(0, 1) }), 'timer:elasticsearch-lapse')).toBeUndefined();
   });
 

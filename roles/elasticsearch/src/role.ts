@@ -196,7 +196,7 @@ export const elasticsearch = defineRole({
       : [],
   data,
   resources: (context) => [
-    ...prerequisites(context.host, 'perl', 'tar', 'backups'),
+    ...prerequisites(context.host, 'tar', 'backups'),
     ...withSelinux(context.host, [scriptsContext()]),
     ...resources(context),
   ],

@@ -43,6 +43,11 @@ make_keystore() {
   write "$keystore_version" "$version"
 }
 
+majority() {
+  set -- $masters
+  echo $(($# / 2 + 1))
+}
+
 # usage: launch PROGRAM [ARGUMENT…]
 # Starts the server. An unknown setting is fatal, so these depend on the modules that the archive includes.
 launch() {
@@ -53,7 +58,7 @@ launch() {
   [ -n "$login" ] || [ ! -d "$home/plugins/opensearch-security" ] || set -- "$@" -Eplugins.security.disabled=true
   case "$election:$*" in
     *"-E$initial="*) ;;
-    # Not in the settings file, so that adding a node restarts no other. See quorum.sh.
+    # Not in the settings file, so that adding a node restarts no other. See host/cluster/quorum.ts.
     zen:*) set -- "$@" "-E$initial=$(majority)" ;;
     # The only master has no other to learn the cluster from after an upgrade from 6. The setting is ignored later.
     transitional:*) if [ "$masters" = "$name" ] && has_data; then set -- "$@" "-E$initial=$name"; fi ;;

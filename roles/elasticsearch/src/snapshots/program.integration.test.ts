@@ -1,7 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fakeNode } from '../testing/fake-node.ts';
-import { SNAPSHOTS_PROGRAM } from './program.ts';
+import { fakeNode, NOWHERE } from '../testing/fake-node.ts';
 
 const node = fakeNode();
 const repository = { type: 'fs', settings: { location: '/mnt/backups' } };
@@ -12,7 +11,7 @@ const SNAPSHOT = 'rolecall-20260101-000000-old';
 
 const file = (): string => join(node.folder, 'backup');
 const run = (task: string, options: object = {}) =>
-  node.run(['perl', '-e', SNAPSHOTS_PROGRAM, task, JSON.stringify({ repositories: {}, file: file(), ...options })]);
+  node.snapshots(task, { repositories: {}, file: file(), ...options });
 const failure = (text: string) => ({ exitCode: 1, stderr: expect.stringContaining(text) });
 
 /** Sets replies. In their keys, `NAME` stands for any snapshot. */
@@ -33,6 +32,7 @@ function inTurn(...values: readonly object[]): () => object {
 }
 
 const indexes = (...names: readonly string[]) => ({
+  cluster_uuid: 'Own',
   metadata: {
     indices: Object.fromEntries(names.map((name) => [name, { state: 'open', settings: { index: { uuid: name } } }])),
   },
@@ -48,10 +48,10 @@ const guardExits = (status: number): void =>
 
 beforeEach(() => {
   guardExits(0);
-  node.set({ keystore: '/x/elasticsearch.keystore', others: 'other' });
+  node.set({ others: NOWHERE });
   mkdirSync(join(node.folder, 'rolecall-elasticsearch'));
   reply({
-    'GET /_cluster/state/version': { cluster_uuid: 'Own', version: 7 },
+    'GET /_cluster/state/version': { cluster_uuid: 'Own', cluster_name: 'one', version: 7 },
     'GET /_nodes/_local/http': { nodes: { a: { version: '8.19.21' } } },
     'GET /_cluster/settings': { persistent: {} },
     'GET /_cluster/state/metadata': indexes('people'),
@@ -133,7 +133,10 @@ describe('a backup', () => {
       'Elasticsearch 6 has a closed index',
       {
         'GET /_nodes/_local/http': { nodes: { a: { version: '6.8.23' } } },
-        'GET /_cluster/state/metadata': { metadata: { indices: { old: { state: 'close' } } } },
+        'GET /_cluster/state/metadata': {
+          cluster_uuid: 'Own',
+          metadata: { indices: { old: { state: 'close', settings: { index: { uuid: 'old' } } } } },
+        },
       },
       'closed indexes: old',
     ],
@@ -146,13 +149,14 @@ describe('a backup', () => {
 
 describe('a restore', () => {
   const RESTORE = 'POST /_snapshot/rolecall-reader/NAME/_restore';
+  const cluster = { uuid: 'Old', name: 'one', product: 'elasticsearch', version: '8.19.21' };
   const people = { min: 10, max: 10, applied: 10, begun: 10, aliases: [] };
   const describeBackup = (change: object = {}) =>
     writeFileSync(
       file(),
       JSON.stringify({
         format: 'rolecall-elasticsearch-1',
-        cluster: { uuid: 'Old', product: 'elasticsearch', version: '8.19.21' },
+        cluster,
         ...{ snapshot: SNAPSHOT, uuid: 'u', repository: { name: 'backups', ...repository } },
         ...{ indexes: { people }, features: {}, definitions: [], omitted: [], connections: [], settings: {} },
         ...change,
@@ -168,7 +172,9 @@ describe('a restore', () => {
       'GET /_cat/nodes': [{ 'node.role': 'dm' }],
       'GET /_cluster/state/metadata': () => (isRestored ? indexes('people') : indexes()),
       'GET /_cluster/state/routing_table': {
-        routing_table: { indices: { people: { shards: { 0: [{ primary: true, state: 'STARTED' }] } } } },
+        routing_table: {
+          indices: { people: { shards: { 0: [{ index: 'people', shard: 0, primary: true, state: 'STARTED' }] } } },
+        },
       },
       [RESTORE]: () => {
         isRestored = true;
@@ -196,9 +202,9 @@ describe('a restore', () => {
     ['a template is missing', { definitions: ['template logs'] }, 'lacks: template logs'],
     ['the snapshot was deleted', { snapshot: 'rolecall-20250101-000000-old' }, '/mnt/backups has no snapshot'],
     ['the snapshot was replaced', { uuid: 'other' }, 'was replaced after the backup'],
-    ['the cluster is the original', { cluster: { uuid: 'Own', product: 'elasticsearch' } }, 'needs a new one'],
+    ['the cluster is the original', { cluster: { ...cluster, uuid: 'Own' } }, 'needs a new one'],
     ['the nodes lack the space', { bytes: 2 ** 21 }, 'needs 2 MiB without replicas, but the data nodes have 1 MiB'],
-    ['the product differs', { cluster: { product: 'opensearch' } }, 'the backup is from opensearch'],
+    ['the product differs', { cluster: { ...cluster, product: 'opensearch' } }, 'the backup is from opensearch'],
     ['the file is something else', { format: 'other' }, 'is not a backup of this role'],
   ])('fails if %s', async (_, change, message) => {
     describeBackup(change);

@@ -1,23 +1,5 @@
-import { programText } from '@rolecall/roles';
+import { snapshotProgram } from '../host-programs.ts';
 import type { Repository, SnapshotParams } from './params.ts';
-
-export const SNAPSHOTS = '/usr/local/lib/rolecall/elasticsearch-snapshots';
-/** Holds a backup on its way to or from the controller, and the progress of a restore. */
-export const WORK = '/var/lib/rolecall-elasticsearch';
-
-/** The program that is installed at `SNAPSHOTS`. main.pl lists its tasks. It needs only Debian's perl-base. */
-export const SNAPSHOTS_PROGRAM: string = [
-  programText(new URL('./json.pl', import.meta.url)),
-  programText(new URL('./client.pl', import.meta.url)),
-  programText(new URL('./login.pl', import.meta.url)),
-  programText(new URL('./inventory.pl', import.meta.url)),
-  programText(new URL('./repositories.pl', import.meta.url)),
-  programText(new URL('./retention.pl', import.meta.url)),
-  programText(new URL('./backup.pl', import.meta.url)),
-  programText(new URL('./verify.pl', import.meta.url)),
-  programText(new URL('./restore.pl', import.meta.url)),
-  programText(new URL('./main.pl', import.meta.url)),
-].join('\n');
 
 /** Returns a repository in the form of the server's API. S3 credentials are in the keystore instead. */
 function registration(name: string, declared: Repository): object {
@@ -48,9 +30,8 @@ export function snapshotTask(task: Task, params: SnapshotParams, options: TaskOp
     { ...registration(name, declared), local: declared.type === 'local' ? declared.location : undefined },
   ]);
   const to = options.to ?? params.to;
-  return [
-    SNAPSHOTS,
+  return snapshotProgram.argv(
     task,
     JSON.stringify({ ...options, to, keep: params.keep, repositories: Object.fromEntries(repositories) }),
-  ];
+  );
 }

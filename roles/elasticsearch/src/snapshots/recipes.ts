@@ -8,21 +8,22 @@ import {
   type RecipeContext,
   refuse,
   type Step,
+  shellScript,
   step,
 } from '@rolecall/roles';
 import { isWhole } from '../answers.ts';
 import { task } from '../config.ts';
 import { paramsOn } from '../nodes.ts';
 import type { Params } from '../params.ts';
-import { LONGEST_MS, MEMBER_OF } from '../paths.ts';
+import { LONGEST_MS, MEMBER_OF, WORK } from '../paths.ts';
 import type { Decision } from '../topology.ts';
-import { snapshotTask, type TaskOptions, WORK } from './program.ts';
+import { snapshotTask, type TaskOptions } from './program.ts';
 import { QUERY, successOrReason } from './resources.ts';
 
 type Context = RecipeContext<Params, Decision> & Members;
 
 const IF_INSTALLED = programText(new URL('./if-installed.sh', import.meta.url));
-const RESTORABLE = programText(new URL('./restorable.sh', import.meta.url));
+const RESTORABLE = shellScript(new URL('./restorable.sh', import.meta.url));
 const OUTGOING = `${WORK}/outgoing`;
 const INCOMING = `${WORK}/incoming`;
 const LONGEST = { deadline: LONGEST_MS } as const;
@@ -63,6 +64,8 @@ export function backupSteps(context: Context): readonly Step[] {
     takeOver: isGiven(context, 'take-over', 'yes'),
   };
   const hasManifest = context.decided.lacksManifests !== true;
+  // With `keep`, a snapshot counts as failed until `prune` has run, which needs a manifest.
+  const snapshots = hasManifest ? params.snapshots : { ...params.snapshots, keep: undefined };
   return [
     step.require('can-snapshot', 'all indexes can be saved to a repository of this cluster', {
       on,
@@ -77,7 +80,7 @@ export function backupSteps(context: Context): readonly Step[] {
     step.run('snapshot', `take a snapshot, verify it, and store ${artifactOf(use)} on the controller`, {
       on,
       run: [
-        act.command(snapshotTask('backup', params.snapshots, { ...options, file: OUTGOING }), {
+        act.command(snapshotTask('backup', snapshots, { ...options, file: OUTGOING }), {
           name: 'take and verify a snapshot',
           ...LONGEST,
         }),

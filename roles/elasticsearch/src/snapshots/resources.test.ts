@@ -95,6 +95,13 @@ describe('the recipes', () => {
     ]);
   });
 
+  test('do not leave a backup without a manifest marked as failed', () => {
+    const keeping = { ...context, params: params.parse({ server, snapshots: { keep: 1 } }), given: {} };
+    const passesKeep = (more: object) =>
+      JSON.stringify(backup({ ...keeping, decided: { ...decided, ...more } }).steps[1]).includes('keep\\":1');
+    expect([passesKeep({}), passesKeep({ lacksManifests: true })]).toEqual([true, false]);
+  });
+
   test('check the manifest before they create a cluster', () => {
     const given = { from: server.sha256, 'part-1': `search.manifest=${'b'.repeat(64)}` };
     const steps = restore({ ...context, decided, given }).steps.filter(({ does }) => does !== 'require');

@@ -6,27 +6,27 @@ import {
   command,
   type Declared,
   directory,
-  file,
   type Host,
-  programText,
   type RawAnswers,
   refuse,
   type Secret,
+  shellScript,
 } from '@rolecall/roles';
+import { snapshotProgram } from '../host-programs.ts';
 import type { Params } from '../params.ts';
 import { ACCOUNT, CONFIG } from '../paths.ts';
 import { seriesOf, titleOf } from '../series.ts';
 import type { SnapshotParams } from './params.ts';
-import { SNAPSHOTS, SNAPSHOTS_PROGRAM, snapshotTask } from './program.ts';
+import { snapshotTask } from './program.ts';
 
-const S3_PROGRAM = programText(new URL('./s3.sh', import.meta.url));
+const S3_PROGRAM = shellScript(new URL('./s3.sh', import.meta.url));
 const TRUST_STORE = `${CONFIG}/s3-trust.jks`;
 
 /** Options for a query of the snapshot program, which makes several requests. */
 export const QUERY = { group: ACCOUNT, timeoutMs: 50_000 } as const;
 
 export const successOrReason = ({ exitCode, stderr }: RawAnswers['command']): true | string =>
-  exitCode === 0 || stderr.trim() || `${SNAPSHOTS} exited with code ${exitCode}`;
+  exitCode === 0 || stderr.trim() || `${snapshotProgram.path} exited with code ${exitCode}`;
 
 /** Rejects repositories that cannot work on these hosts. */
 export function checkRepositories(
@@ -53,8 +53,6 @@ export const repositoryDirectories = ({ repositories }: SnapshotParams): readonl
     const hint = `Mount the shared file system at ${declared.location} on every node, and let the server's user write to it.`;
     return [assert(`the directory of the repository ${name} exists`, { path: declared.location, hint })];
   });
-
-export const snapshotProgram = (): Declared => file(SNAPSHOTS, { content: SNAPSHOTS_PROGRAM, mode: 0o755 });
 
 const s3Command = (
   name: string,

@@ -2,6 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempDisposableSync, statfsSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { shellScript } from '@rolecall/roles';
+
+const SCRIPT = shellScript(new URL('./restorable.sh', import.meta.url));
 
 function check(change: object) {
   using directory = mkdtempDisposableSync(join(tmpdir(), 'rolecall-restorable-'));
@@ -10,7 +13,7 @@ function check(change: object) {
   const lines = Object.entries(notes).map(([key, value]) => `note ${key} ${value}\n`);
   writeFileSync(at('manifest'), lines.join(''));
   const args = [at('manifest'), 'elasticsearch', '8.19.21', ...['data/new', 'work', 'repository'].map(at)];
-  const { status, stderr } = spawnSync('sh', [join(import.meta.dirname, 'restorable.sh'), ...args], {
+  const { status, stderr } = spawnSync('sh', ['-c', SCRIPT, 'restorable', ...args], {
     encoding: 'utf8',
   });
   return [status, stderr];

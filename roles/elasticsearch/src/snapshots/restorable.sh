@@ -6,10 +6,7 @@ set -eu
 manifest=$1 product=$2 version=$3
 shift 3
 
-die() {
-  echo "$*. Nothing was restored." >&2
-  exit 1
-}
+abort_restore() { die "$*. Nothing was restored."; }
 note() { sed -n "s/^note $1 //p" "$manifest"; }
 
 # Prints the free bytes and the mount point of the file system on which a directory is or will be.
@@ -18,15 +15,15 @@ file_system_of() {
   while [ ! -e "$path" ]; do
     path=$(dirname "$path")
   done
-  df -B1 --output=avail,target "$path" | sed 1d | grep . || die "cannot determine the free space in $path"
+  df -B1 --output=avail,target "$path" | sed 1d | grep . || abort_restore "cannot determine the free space in $path"
 }
 
 saved=$(note version)
-[ -n "$saved" ] || die 'the artifact in --from is not a backup of this role'
-[ "$(note product)" = "$product" ] || die "the backup is from $(note product), but the site runs $product"
+[ -n "$saved" ] || abort_restore 'the artifact in --from is not a backup of this role'
+[ "$(note product)" = "$product" ] || abort_restore "the backup is from $(note product), but the site runs $product"
 oldest=$(printf '%s\n' "${saved%%-*}" "${version%%-*}" | sort -V | head -n 1)
 if [ "$oldest" != "${saved%%-*}" ] || [ "${version%%.*}" -gt $((${saved%%.*} + 1)) ]; then
-  die "version $version cannot restore a snapshot of $saved. Set server.version to $saved"
+  abort_restore "version $version cannot restore a snapshot of $saved. Set server.version to $saved"
 fi
 
 bytes=$(note bytes)
@@ -37,4 +34,4 @@ shortage=$(echo "$file_systems" | awk -v bytes="$bytes" '
   { free[$2] = $1; needed[$2] += bytes }
   END { for (at in free) if (needed[at] > free[at]) printf "%.0f MiB in %s, which has %.0f MiB free. ", needed[at] / 2^20, at, free[at] / 2^20 }
 ')
-[ -z "$shortage" ] || die "the restore needs ${shortage}Free some space, or mount the data disk"
+[ -z "$shortage" ] || abort_restore "the restore needs ${shortage}Free some space, or mount the data disk"

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { dataProgram, defineRole, defineSite, guardData } from '@rolecall/roles';
 import { evaluate } from '@rolecall/roles/testing';
 import { fakeNode } from '../testing/fake-node.ts';
-import { SNAPSHOTS_PROGRAM } from './program.ts';
 
 const node = fakeNode();
 const at = (name: string): string => join(node.folder, name);
@@ -42,13 +41,7 @@ async function backUp(day: number, documents = 100): Promise<string> {
   const manifest = `format 1\nidentity Own\ncount documents ${documents}\n`;
   const backup = { snapshot, manifest, repository: { name: 'backups' }, cluster: { uuid: 'Own' } };
   writeFileSync(at('backup'), JSON.stringify(backup));
-  const result = await node.run([
-    'perl',
-    '-e',
-    SNAPSHOTS_PROGRAM,
-    'prune',
-    JSON.stringify({ keep: 2, file: at('backup') }),
-  ]);
+  const result = await node.snapshots('prune', { keep: 2, file: at('backup') });
   expect(result).toMatchObject({ exitCode: 0, stderr: expect.any(String) });
   for (const request of node.put.splice(0)) Object.assign(settings, JSON.parse(request.replace(/^\S+/, '')).persistent);
   snapshots = snapshots.filter((name) => !result.stdout.includes(`deleted the old snapshot ${name}`));

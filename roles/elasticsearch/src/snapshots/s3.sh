@@ -13,7 +13,6 @@ config=${keystore%/*}
 trust=$config/s3-trust.jks
 java_home=${ES_JAVA_HOME:-${OPENSEARCH_JAVA_HOME:-${JAVA_HOME:-$home/jdk}}}
 
-die() { echo "$*" >&2; exit 1; }
 digest() { printf '%s\n' "$@" | sha256sum; }
 stamp() (umask 077 && printf '%s\n' "$2" >"$1")
 has_module() { [ -d "$home/modules/repository-s3" ] || [ -d "$home/plugins/repository-s3" ]; }

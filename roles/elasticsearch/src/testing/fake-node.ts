@@ -1,19 +1,22 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir, userInfo } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { RawAnswers } from '@rolecall/roles';
+import clusterProgram from '../host/cluster.program.ts';
+import type { NodeSettings } from '../host/settings.ts';
+import snapshotProgram from '../host/snapshots.program.ts';
 import { MEMBER_PROGRAM } from '../member-program.ts';
-import { CONFIG } from '../paths.ts';
+import { relocate, runTask, tasksOf } from './run-task.ts';
 
 /** An address that refuses connections. */
 export const NOWHERE = 'http://127.0.0.1:1';
 
-/** A fake node's files and HTTP API. The role's scripts run against it in a real shell. */
+/** A fake node's files and HTTP API. The role's scripts run against it in a real shell, and its programs in this process. */
 export interface FakeNode {
   /** A body or an error status for each method and path. A key with the `?h=` columns takes precedence. */
   answers: Record<string, string | number>;
@@ -23,18 +26,19 @@ export interface FakeNode {
   asker: string;
   folder: string;
   url: string;
-  /** Writes member.conf, with `variables` as overrides. */
+  /** Sets member.conf and the programs' settings, with `variables` as overrides. */
   set(variables?: Readonly<Record<string, string>>): void;
   run(argv: readonly string[]): Promise<RawAnswers['command']>;
   member(...args: readonly string[]): Promise<RawAnswers['command']>;
+  snapshots(task: string, options: object): Promise<RawAnswers['command']>;
 }
 
-const defaults = ({ url, folder }: FakeNode): Readonly<Record<string, string>> => ({
+const defaults = ({ url, folder }: FakeNode) => ({
   name: 'es-1',
   cluster: 'one',
   here: url,
   others: '',
-  patience: '0',
+  recovery: '0',
   moving: '0',
   absence: '60',
   masters: 'es-1 es-2 es-3',
@@ -42,12 +46,31 @@ const defaults = ({ url, folder }: FakeNode): Readonly<Record<string, string>> =
   initial: 'cluster.initial_master_nodes',
   version: '8.19.21',
   login: '',
+  authority: '',
   home: join(folder, 'home'),
   account: userInfo().username,
   data: join(folder, 'data'),
   founding: join(folder, 'founding'),
   member_of: join(folder, 'member-of'),
   indices: join(folder, 'indices'),
+});
+
+type Variables = ReturnType<typeof defaults>;
+
+const settingsOf = (variables: Variables): NodeSettings => ({
+  name: variables.name,
+  cluster: variables.cluster,
+  product: 'elasticsearch',
+  url: variables.here,
+  peers: variables.others.split(' ').filter(Boolean),
+  ...(variables.authority === '' ? {} : { trust: { authorityFile: variables.authority, system: false } }),
+  recoveryMs: Number(variables.recovery) * 1000,
+  movingMs: Number(variables.moving) * 1000,
+  absenceMs: Number(variables.absence) * 1000,
+  masters: variables.masters.split(' ').length,
+  needsQuorum: variables.election === 'zen',
+  hasMappingTypes: false,
+  indexes: readdirSync(variables.indices).map((file) => basename(file, '.json')),
 });
 
 function serve(node: FakeNode): void {
@@ -73,6 +96,7 @@ function serve(node: FakeNode): void {
 
 /** Registers hooks that give each test of the file a fresh node. */
 export function fakeNode(): FakeNode {
+  let current: Variables;
   const node: FakeNode = {
     answers: {},
     put: [],
@@ -80,19 +104,23 @@ export function fakeNode(): FakeNode {
     folder: '',
     url: '',
     set(variables = {}) {
-      const lines = Object.entries({ ...defaults(node), ...variables }).map(([name, value]) => `${name}='${value}'\n`);
+      current = { ...defaults(node), ...variables };
+      const lines = Object.entries(current).map(([name, value]) => `${name}='${value}'\n`);
       writeFileSync(join(node.folder, 'member.conf'), lines.join(''));
     },
     run: ([program = '', ...args]) =>
       new Promise((resolve) => {
-        const local = args.map((arg) =>
-          arg.replaceAll(CONFIG, node.folder).replaceAll(/\/var\/lib|\/usr\/local\/sbin/g, node.folder),
-        );
+        const local = args.map((arg) => relocate(arg, node.folder));
         execFile(program, local, (error, stdout, stderr) =>
           resolve({ exitCode: typeof error?.code === 'number' ? error.code : Number(error !== null), stdout, stderr }),
         );
       }),
-    member: (...args) => node.run(['sh', '-c', MEMBER_PROGRAM, 'elasticsearch-member', ...args]),
+    member: (...args) =>
+      tasksOf(clusterProgram).has(args[0] ?? '')
+        ? runTask(clusterProgram, args, settingsOf(current), node.folder)
+        : node.run(['sh', '-c', MEMBER_PROGRAM, 'elasticsearch-member', ...args]),
+    snapshots: (task, options) =>
+      runTask(snapshotProgram, [task, JSON.stringify(options)], settingsOf(current), node.folder),
   };
   serve(node);
   beforeEach(() => {

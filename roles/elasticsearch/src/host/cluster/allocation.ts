@@ -1,0 +1,40 @@
+import { integer, optional } from '../api/decode.ts';
+import { orUnknown } from '../api/errors.ts';
+import type { Session } from '../session.ts';
+import { type ClusterSettings, changeSettings, readSettings } from './cluster-settings.ts';
+import { waitUntilHealthy } from './health.ts';
+
+export const ALLOCATION = 'cluster.routing.allocation.enable';
+export const HELD_UNTIL = 'cluster.metadata.rolecall_held_until';
+export const HELD_BY = 'cluster.metadata.rolecall_held_by';
+
+const unixTime = ({ clock }: Session): number => Math.floor(clock.date().getTime() / 1000);
+
+export const isPaused = (settings: ClusterSettings): boolean => settings.get(ALLOCATION) === 'primaries';
+
+/** Pauses replica allocation, and records which node paused it and when another node may resume it. */
+export const pauseAllocation = (session: Session): Promise<void> =>
+  changeSettings(session, {
+    [ALLOCATION]: 'primaries',
+    [HELD_UNTIL]: `${unixTime(session) + Math.ceil(session.settings.absenceMs / 1000)}`,
+    [HELD_BY]: session.settings.name,
+  });
+
+export const resumeAllocation = (session: Session): Promise<void> =>
+  changeSettings(session, { [ALLOCATION]: null, [HELD_UNTIL]: null, [HELD_BY]: null });
+
+/** A pause that is left from an earlier change would keep the cluster from becoming healthy. */
+export async function resumeAndWait(session: Session, nodes: number): Promise<void> {
+  const settings = await orUnknown(readSettings(session.client));
+  if (settings !== undefined && isPaused(settings)) await resumeAllocation(session);
+  await waitUntilHealthy(session, nodes);
+}
+
+/** Every node's timer runs this, so a node that cannot read the settings leaves it to the others. */
+export async function resumeIfOverdue(session: Session): Promise<void> {
+  const settings = await orUnknown(readSettings(session.client));
+  const deadline = optional(integer)(settings?.get(HELD_UNTIL), HELD_UNTIL);
+  if (deadline === undefined || unixTime(session) < deadline) return;
+  session.print('a stopped node has not returned in time, so the cluster now replaces its copies');
+  await resumeAllocation(session);
+}

@@ -1,0 +1,37 @@
+import type { SnapshotSession } from './api.ts';
+import { rangeText, totalOf } from './counts.ts';
+import type { Backup } from './description.ts';
+import { identifyCluster, positionOf } from './inventory.ts';
+import { sum } from './lists.ts';
+import { survey } from './survey.ts';
+
+/** Omits the server's own indexes, so that they cannot hide the loss of the users' documents. */
+const userIndexes = <T>(indexes: ReadonlyMap<string, T>): readonly T[] =>
+  [...indexes].filter(([name]) => !/^\.(?!ds-)|^\.ds-\.|^(\.ds-)?[is]lm-history-/.test(name)).map(([, index]) => index);
+
+export async function countUserDocuments(session: SnapshotSession): Promise<number> {
+  const { indexes } = await survey(session, await identifyCluster(session));
+  return sum(userIndexes(indexes).flatMap(({ measured }) => measured?.documents ?? []));
+}
+
+/** Has one total instead of a count for each index, because indexes that rotate would make retention hold every backup. */
+export async function manifestOf(
+  session: SnapshotSession,
+  { cluster, indexes, snapshot, bytes }: Backup,
+  storage: 'controller' | 'repository',
+): Promise<string> {
+  const documents = totalOf(userIndexes(indexes).flatMap(({ count }) => count ?? []));
+  return [
+    'format 1',
+    `identity ${cluster.uuid}`,
+    `position ${await positionOf(session, cluster)}`,
+    `count documents ${rangeText(documents, ' ')}`,
+    `note taken ${session.clock.date().toISOString().slice(0, 19)}Z`,
+    `note snapshot ${snapshot}`,
+    `note product ${cluster.product}`,
+    `note version ${cluster.version}`,
+    `note storage ${storage}`,
+    ...(bytes === undefined ? [] : [`note bytes ${bytes}`]),
+    '',
+  ].join('\n');
+}
