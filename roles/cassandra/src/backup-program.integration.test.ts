@@ -3,6 +3,7 @@ import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import { CQL, DATA, HELD_MANIFEST, NODETOOL, OUTGOING, SNAPSHOTS } from './paths.ts';
 import { BACKUP_PROGRAM } from './program-texts.ts';
+import { installAdmin } from './testing/admin.ts';
 import { FakeCassandraHost, version } from './testing/fake-host.ts';
 
 /** These tests run the backup script against a fake host in a temporary directory. */
@@ -187,6 +188,7 @@ describe('the schema of a backup', () => {
     return run('schema', host.inside(sealed));
   };
   beforeEach(() => {
+    installAdmin(host);
     host.write(`${snapshotOf('system_auth/roles-2')}/manifest.json`, '{}');
     hold();
     expect(run('seal', host.inside(sealed), 'a.tar', 'b.tar')).toEqual(success);

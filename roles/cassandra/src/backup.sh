@@ -26,42 +26,41 @@ if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 . /etc/cassandra/node.conf
 data=/var/lib/cassandra tag=rolecall-backup held=/var/backups/cassandra/held
 # Incoming files must be on the file system of the data, and in a directory that the server may write to.
-coming=$first_data/.coming
+staging=$first_data/.coming
 case "$first_data" in
-  "$data"/*) [ "$(stat -Lc %d "$first_data" 2>/dev/null)" != "$(stat -Lc %d "$data")" ] || coming=$data/coming ;;
+  "$data"/*) [ "$(stat -Lc %d "$first_data" 2>/dev/null)" != "$(stat -Lc %d "$data")" ] || staging=$data/coming ;;
 esac
 
-die() { echo "$*" >&2; exit 1; }
-tool() { /usr/local/bin/nodetool "$@"; }
+nodetool() { /usr/local/bin/nodetool "$@"; }
 cql() { /usr/local/lib/rolecall/cassandra-cql "$@"; }
-as_account() { runuser -u cassandra -- "$@"; }
-has() { case ",$lacks," in *",$1,"*) return 1 ;; esac; }
-need_room() {
+as_cassandra() { runuser -u cassandra -- "$@"; }
+has_feature() { case ",$lacks," in *",$1,"*) return 1 ;; esac }
+require_space() {
   free=$(df --output=avail -B 1 "$1" | tail -n 1)
   [ "$free" -gt "$2" ] || die "Not enough disk space in $1: $free bytes free, $2 needed."
 }
 
-hold() {
+take_snapshot() {
   [ ! -e "$data/restore-unfinished" ] ||
     die "A restore is unfinished on $name, so a backup would be incomplete. Rerun controller restore to finish it."
-  let_go
+  delete_snapshot
   umask 077
   mkdir -p "$held"
-  ! has describe || printf 'DESCRIBE SCHEMA WITH INTERNALS\0' | cql --zero >"$held/schema"
+  ! has_feature describe || printf 'DESCRIBE SCHEMA WITH INTERNALS\0' | cql --zero >"$held/schema"
   triggers=$(echo 'SELECT trigger_name FROM system_schema.triggers' | cql --consistency ONE)
   [ -z "$triggers" ] || echo "warning: the backup omits these triggers, so create them again after a restore: $(echo "$triggers" | paste -sd ' ')" >&2
-  tool snapshot -t "$tag" >/dev/null
+  nodetool snapshot -t "$tag" >/dev/null
   /usr/local/sbin/rolecall-data-cassandra describe >"$held/manifest"
-  has describe || /usr/local/lib/rolecall/cassandra-describe "$tag" >"$held/schema"
-  ran=$(tool version | sed -n 's/^ReleaseVersion: //p')
-  [ -n "$ran" ] || die "nodetool version failed on $name, so the backup could not record its version."
+  has_feature describe || /usr/local/lib/rolecall/cassandra-describe "$tag" >"$held/schema"
+  running_version=$(nodetool version | sed -n 's/^ReleaseVersion: //p')
+  [ -n "$running_version" ] || die "nodetool version failed on $name, so the backup could not record its version."
   list_snapshot >"$held/files"
   # Every member has at least the tables of system_auth, even if they are empty.
   [ -s "$held/files" ] || die "The snapshot $tag on $name contains no files. See journalctl -u cassandra."
   count_files >>"$held/manifest"
   # shellcheck disable=SC2046 # The paths contain no spaces.
   sync -f "$held" $(data_directories)
-  printf '%s\n' "member=$name" "datacenter=$datacenter" "version=$ran" "held=$(date -u +%Y%m%dT%H%M%SZ)" "mode=$(storage_mode)" >"$held/about.part"
+  printf '%s\n' "member=$name" "datacenter=$datacenter" "version=$running_version" "held=$(date -u +%Y%m%dT%H%M%SZ)" "mode=$(storage_mode)" >"$held/about.part"
   mv "$held/about.part" "$held/about"
 }
 # These are notes, not counts, because compaction changes them while the data stays the same.
@@ -79,12 +78,12 @@ count_files() {
     }' | sort
 }
 storage_mode() { sed -n 's/^storage_compatibility_mode: "\{0,1\}\([A-Z_0-9]*\).*/\1/p' /run/cassandra/cassandra.yaml 2>/dev/null || :; }
-let_go() {
+delete_snapshot() {
   rm -f "$held/about"
-  tool clearsnapshot -t "$tag" >/dev/null
+  nodetool clearsnapshot -t "$tag" >/dev/null
   rm -rf "$held"
 }
-is_held() { [ -e "$held/about" ] || die "The snapshot for this backup no longer exists on $name. Abandon this backup and start a new one."; }
+require_snapshot() { [ -e "$held/about" ] || die "The snapshot for this backup no longer exists on $name. Abandon this backup and start a new one."; }
 
 # Lists KEYSPACE/TABLE-ID/snapshots/TAG for all tables that Cassandra does not recreate itself. This includes users. If
 # the new cluster has the same superuser, its newer row wins.
@@ -104,10 +103,20 @@ list_snapshot() {
 # Lists the files of one part. Parts are in name order and about equal in size. An SSTable is never split, because
 # Cassandra imports it as a whole. Indexes are rebuilt instead.
 files() {
-  part=$1 parts=$2 perl -0 -ne 'chomp; my ($size, $path) = split / /, $_, 2;
-      my ($sstable) = $path =~ /^(.*?)(?:-[^-\/]*)?$/;
-      push @files, [$path, $sstable eq $last ? $files[-1][1] : $all]; $last = $sstable; $all += $size;
-      END { $all ||= 1; for (@files) { print "$_->[0]\0" if int($_->[1] / $all * $ENV{parts}) + 1 == $ENV{part} } }' "$held/files"
+  tr '\0' '\n' <"$held/files" | awk -v part="$1" -v parts="$2" '
+    {
+      sstable = path[NR] = substr($0, length($1) + 2)
+      sub(/-[^-\/]*$/, "", sstable)
+      offset[NR] = sstable == previous ? offset[NR - 1] : total
+      previous = sstable
+      total += $1
+    }
+    END {
+      for (i = 1; i <= NR; i++) {
+        number = total ? int(offset[i] / total * parts) + 1 : 1
+        if ((number > parts ? parts : number) == part) printf "%s%c", path[i], 0
+      }
+    }'
 }
 # Compares each SSTable with the CRC-32 that Cassandra wrote for it. gzip ends its output with the same checksum.
 verify_checksums() {
@@ -121,7 +130,8 @@ verify_checksums() {
 }
 # Appends the files of a part that are in one data directory to the archive, and verifies them by reading them back.
 add_files() {
-  files "$2" "$3" | top=$4/ perl -0 -ne 'print substr $_, length $ENV{top} if index($_, $ENV{top}) == 0' >"$held/batch"
+  files "$2" "$3" | tr '\0' '\n' |
+    awk -v top="$4/" 'index($0, top) == 1 { printf "%s%c", substr($0, length(top) + 1), 0 }' >"$held/batch"
   [ -s "$held/batch" ] || return 0
   # tar exits 1 if Cassandra removes its own hard link to a file meanwhile. The content never changes.
   tar -C "$4" -rf "$1" --transform="s,/snapshots/$tag,," --null -T "$held/batch" || [ $? -eq 1 ]
@@ -131,14 +141,14 @@ add_files() {
   [ -z "$changed" ] || die "The archive does not match the snapshot on $name: $changed"
 }
 pack() {
-  is_held
+  require_snapshot
   umask 077
   # Names only, because Cassandra rewrites index summaries in place.
   [ "$(list_snapshot | cut -z -d ' ' -f 2- | cksum)" = "$(cut -z -d ' ' -f 2- "$held/files" | cksum)" ] ||
     die "The snapshot $tag on $name has changed or was deleted since it was taken. Start another backup."
   verify_checksums "${2:-1}" "${3:-1}" ||
     die "$name has a corrupt SSTable, which no restore would accept. Run nodetool scrub and a repair there, then start another backup."
-  need_room "$(dirname "$1")" "$(files "${2:-1}" "${3:-1}" | xargs -0 -r stat -c %s | awk '{ sum += $1 } END { printf "%.0f", sum }')"
+  require_space "$(dirname "$1")" "$(files "${2:-1}" "${3:-1}" | xargs -0 -r stat -c %s | awk '{ sum += $1 } END { printf "%.0f", sum }')"
   rm -f "$1.part"
   for top in $(data_directories); do add_files "$1.part" "${2:-1}" "${3:-1}" "$top"; done
   tar -C "$held" -rf "$1.part" about
@@ -147,31 +157,27 @@ pack() {
 }
 
 seal() {
-  is_held
+  require_snapshot
   umask 077
   file=$1
   shift
-  { cat "$held/about"; echo "parts=$*"; } >"$held/whole"
+  {
+    cat "$held/about"
+    echo "parts=$*"
+  } >"$held/whole"
   tar -C "$held" -cf "$file.part" schema whole
   sync "$file.part"
   mv "$file.part" "$file"
 }
 
 schema() {
-  most=9999
-  case "$1" in --copies=*) most=${1#*=} && shift ;; esac
+  max_replicas=9999
+  case "$1" in --copies=*) max_replicas=${1#*=} && shift ;; esac
   folder=$(mktemp -d)
   trap 'rm -rf "$folder"' EXIT
   tar -C "$folder" -xf "$1" schema
-  # The statement is the fourth column. A table's dropped columns follow as separate statements.
-  most=$most lacks=$lacks perl -0ne 's/^[^\t]*\t[^\t]*\t[^\t]*\t//;
-    s/(?<=: \x27)(\d+)(?=\x27)/$1 > $ENV{most} ? $ENV{most} : $1/ge if /^CREATE KEYSPACE /;
-    s/^CREATE (KEYSPACE|TYPE|TABLE|FUNCTION|AGGREGATE|(?:CUSTOM )?INDEX|MATERIALIZED VIEW) /CREATE $1 IF NOT EXISTS /;
-    s/;\n(ALTER TABLE \S+ )(DROP|ADD) /";\0$1$2 " . ($ENV{lacks} =~ m,alter-if, ? "" : $2 eq "ADD" ? "IF NOT EXISTS " : "IF EXISTS ")/ge;
-    # 4.0 removed these options.
-    s/\n\s*AND (dclocal_)?read_repair_chance = [\d.E-]+//g unless $ENV{lacks} =~ /describe/;
-    print' "$folder/schema" >"$folder/statements"
-  if has alter-if; then cql --zero <"$folder/statements"; else cql --zero --repeated <"$folder/statements"; fi
+  /usr/local/lib/rolecall/cassandra-admin schema-statements "$max_replicas" <"$folder/schema" >"$folder/statements"
+  if has_feature alter-if; then cql --zero <"$folder/statements"; else cql --zero --repeated <"$folder/statements"; fi
 }
 
 # Only a member with the same storage mode loads the files of an upgraded 5.0. If the site sets a mode, that one stays.
@@ -180,49 +186,49 @@ adopt_storage_mode() {
   [ -n "$(storage_mode)" ] || /usr/local/lib/rolecall/cassandra-major set-mode NONE
 }
 begin_restore() {
-  as_account touch "$data/restore-unfinished"
+  as_cassandra touch "$data/restore-unfinished"
   sync "$data"
 }
-take_in() {
+import_archive() {
   adopt_storage_mode "$1"
-  need_room "${coming%/*}" "$(stat -c %s "$1")"
-  rm -rf "$coming"
-  as_account mkdir -m 700 "$coming"
+  require_space "${staging%/*}" "$(stat -c %s "$1")"
+  rm -rf "$staging"
+  as_cassandra mkdir -m 700 "$staging"
   # Compaction would purge expired tombstones, but a later part may still contain the rows they delete.
   # The marker keeps it disabled after a restart.
   begin_restore
-  tool disableautocompaction
-  as_account tar -C "$coming" -xf - <"$1"
-  for folder in "$coming"/*/*/; do
+  nodetool disableautocompaction
+  as_cassandra tar -C "$staging" -xf - <"$1"
+  for folder in "$staging"/*/*/; do
     folder=${folder%/}
     [ -d "$folder" ] || continue
     [ -n "$(find "$folder" -name '*-Data.db')" ] || continue
     keyspace=$(basename "$(dirname "$folder")") table=$(basename "$folder")
     /usr/local/lib/rolecall/cassandra-import "$keyspace" "${table%-*}" "$folder"
   done
-  left=$(find "$coming" -name '*-Data.db')
+  left=$(find "$staging" -name '*-Data.db')
   [ -z "$left" ] || die "Cassandra did not import these files: $left"
-  rm -rf "$coming" "$1"
+  rm -rf "$staging" "$1"
 }
-settle() {
-  tool cleanup
+finish_restore() {
+  nodetool cleanup
   rm -f "$data/restore-unfinished"
   sync "$data"
-  tool enableautocompaction
-  rm -rf "$coming" /var/backups/cassandra/incoming
+  nodetool enableautocompaction
+  rm -rf "$staging" /var/backups/cassandra/incoming
 }
 
 task=${1:-}
 [ "$#" -eq 0 ] || shift
 case "$task" in
-  hold) hold ;;
+  hold) take_snapshot ;;
   pack) pack "$@" ;;
   seal) seal "$@" ;;
-  let-go) let_go ;;
+  let-go) delete_snapshot ;;
   begin-restore) begin_restore ;;
   schema) schema "$@" ;;
   adopt-mode) adopt_storage_mode "$@" ;;
-  take-in) take_in "$@" ;;
-  settle) settle ;;
+  take-in) import_archive "$@" ;;
+  settle) finish_restore ;;
   *) die "usage: cassandra-backup TASK, see $0" ;;
 esac

@@ -41,7 +41,7 @@ describe('a backup', () => {
     ]);
     expect(steps.find(({ name }) => name === 'backup-keep-2-3-of-4')?.run?.[0]?.key).toMatch(/pack .* 3 4$/);
     expect(steps.map(({ name }) => name).slice(0, 3)).toEqual(['backup-healthy', 'backup-parts-2', 'backup-hold-1']);
-    expect(BACKUP_PROGRAM).toContain('ENV{parts}');
+    expect(BACKUP_PROGRAM).toContain('pack FILE [N OF]');
     expect(notes).toEqual([expect.stringContaining('128 GiB')]);
   });
 

@@ -78,7 +78,7 @@ const requirePartsSupport = (members: readonly Host[], { parts = {} }: Decision)
       ? []
       : step.require(`parts-${index + 1}`, `${host.name} supports multi-part backups`, {
           on: host,
-          ask: ask.command(['grep', '-qF', 'ENV{parts}', BACKUP], {
+          ask: ask.command(['grep', '-qF', 'pack FILE [N OF]', BACKUP], {
             until: ({ exitCode }) => exitCode === 0 || 'its scripts are from an older release: apply the site first',
           }),
         }),

@@ -14,8 +14,6 @@ data=/var/lib/cassandra
 # cassandra-node deletes this marker once the server accepts clients.
 pending=$data/skip-commitlog-damage
 
-die() { echo "$*" >&2; exit 1; }
-
 skip_damage() {
   ! systemctl is-active --quiet cassandra || die "Cassandra is running on $name, so its commit log was replayed. Nothing was changed."
   journalctl -q -o cat -u cassandra -n 5000 | grep '^ERROR' | tail -n 1 | grep -q 'error while processing commit log' ||

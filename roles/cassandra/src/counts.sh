@@ -9,11 +9,6 @@
 set -eu
 . /etc/cassandra/node.conf
 
-die() {
-  echo "$*" >&2
-  exit 1
-}
-
 identify() {
   info=$(/usr/local/bin/nodetool info)
   printf '%s\n' "$info" | sed -n 's/^ID *: *//p' | grep . || die "nodetool info printed no host ID on $name."

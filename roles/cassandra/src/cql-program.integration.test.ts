@@ -1,96 +1,87 @@
-import { execFile } from 'node:child_process';
-import { once } from 'node:events';
-import { createServer, type Server } from 'node:net';
-import { NODE_SETTINGS } from './paths.ts';
-import { CQL_PROGRAM } from './program-texts.ts';
-import { FakeCassandraHost } from './testing/fake-host.ts';
+import { TYPE } from './host/cql/format.ts';
+import { ACCEPTED_LOGIN, LOGIN } from './paths.ts';
+import { runAdmin, type StartedMember, startMember } from './testing/admin.ts';
+import { CONTRACT } from './testing/contract.ts';
+import { int, textRow } from './testing/fake-cassandra.ts';
 
-/**
- * These tests run the CQL client against a fake server that returns the next page for each query. See
- * native_protocol_v4.spec.
- */
-const QUERY = 7;
-const READY = 2;
-const RESULT = 8;
-const HAS_MORE = 2;
-const BLOB = 3;
-
-let host: FakeCassandraHost;
-let server: Server;
-let queries: Buffer[];
-afterEach(() => {
-  server.close();
-  host[Symbol.dispose]();
+let member: StartedMember;
+beforeEach(async () => {
+  member = await startMember();
 });
+afterEach(() => member[Symbol.dispose]());
 
-const int = (value: number): Buffer => {
-  const bytes = Buffer.alloc(4);
-  bytes.writeInt32BE(value);
-  return bytes;
-};
-const short = (value: number): Buffer => Buffer.from([value >> 8, value & 0xff]);
-const name = (text: string): Buffer => Buffer.concat([short(text.length), Buffer.from(text)]);
-const value = (text: string): Buffer => Buffer.concat([int(text.length), Buffer.from(text)]);
-const frame = (kind: number, body: Buffer): Buffer =>
-  Buffer.concat([Buffer.from([0x84, 0, 0, 0, kind]), int(body.length), body]);
+const cql = (input: string | Buffer, ...args: readonly string[]) => runAdmin(member.host, ['cql', ...args], input);
+const failure = (message: string) => ({ status: 1, stdout: '', stderr: expect.stringContaining(message) });
+const statement = 'SELECT key FROM system.local';
 
-interface Page {
-  readonly rows: readonly (readonly string[])[];
-  readonly next?: string;
-}
-function rowsOf({ rows, next }: Page): Buffer {
-  const columns = rows[0] ?? [];
-  const described = columns.flatMap((_, index) => [name('k'), name('t'), name(`c${index}`), short(BLOB)]);
-  const flags = next === undefined ? 0 : HAS_MORE;
-  return Buffer.concat([
-    ...[int(2), int(flags), int(columns.length), ...(next === undefined ? [] : [value(next)])],
-    ...described,
-    int(rows.length),
-    ...rows.flat().map(value),
-  ]);
-}
-
-async function serve(...pages: readonly Page[]): Promise<void> {
-  queries = [];
-  server = createServer((socket) => {
-    socket.on('data', (data: Buffer) => {
-      if (data[4] !== QUERY) return socket.write(frame(READY, Buffer.alloc(0)));
-      queries.push(data.subarray(9));
-      return socket.write(frame(RESULT, rowsOf(pages[queries.length - 1] ?? { rows: [] })));
-    });
-  }).listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  host = new FakeCassandraHost();
-  const { port } = server.address() as { readonly port: number };
-  host.write(NODE_SETTINGS, `address=127.0.0.1\nclient=${port}\n`);
-}
-
-const client = (statement: string, ...args: readonly string[]): Promise<string> =>
-  new Promise((resolve, reject) => {
-    const program = host.placed(CQL_PROGRAM);
-    const child = execFile('perl', ['-e', program, '--', ...args], (error, stdout) =>
-      error === null ? resolve(stdout) : reject(error),
-    );
-    child.stdin?.end(`${statement}\n`);
-  });
+test('the fake keeps the contract over a socket', async () => {
+  for (const { title, input, args = [], succeeds, output } of CONTRACT) {
+    const { status, stdout, stderr } = await cql(input, ...args);
+    expect([title, status === 0, stdout + stderr]).toEqual([title, succeeds, expect.stringMatching(output)]);
+  }
+}, 60_000);
 
 test('prints keys in SSTable format, across pages', async () => {
-  await serve({ rows: [['a'], ['bc']], next: 'page 2' }, { rows: [['d']] });
-  expect(await client('SELECT key FROM app.things', '--keys')).toBe('61\n6263\n64\n');
-  const options = queries.map((body) => body.subarray(4 + body.readInt32BE(0)));
-  expect(options).toEqual([
-    Buffer.concat([Buffer.from([0, 6, 4]), int(5000)]),
-    Buffer.concat([Buffer.from([0, 6, 12]), int(5000), value('page 2')]),
+  member.cassandra.tables.set(
+    'app.things',
+    [...'a'.repeat(4999), 'bc', 'd'].map((key) => textRow({ key })),
+  );
+  expect((await cql('SELECT key FROM app.things', '--keys')).stdout).toBe(`${'61\n'.repeat(4999)}6263\n64\n`);
+  expect(member.cassandra.queries).toMatchObject([
+    { consistency: 'LOCAL_QUORUM', pageSize: 5000, pageState: undefined },
+    { consistency: 'LOCAL_QUORUM', pageSize: 5000, pageState: int(5000) },
   ]);
 });
 
-test('prefixes each column of a composite key with its length', async () => {
-  await serve({ rows: [['a', 'bc']] });
-  expect(await client('SELECT a, b FROM app.things', '--keys')).toBe('000161000002626300\n');
+test.each([
+  [[], 'LOCAL_QUORUM'],
+  [['--consistency', 'ANY'], 'ANY'],
+])('with %j, sends nothing but one unpaged query at %s', async (args, consistency) => {
+  await cql(statement, ...args);
+  expect(member.cassandra.queries).toEqual([{ statement, consistency }]);
 });
 
-test('does not page queries without --keys', async () => {
-  await serve({ rows: [['a', 'bc']] });
-  await client('SELECT a, b FROM app.things');
-  expect(queries[0]?.subarray(-3)).toEqual(Buffer.from([0, 6, 0]));
+test('formats values', async () => {
+  const cases = [
+    [{ code: TYPE.bigint }, '7fffffffffffffff', '9223372036854775807'],
+    [{ code: TYPE.int }, 'ffffffff', '-1'],
+    [{ code: TYPE.int }, null, ''],
+    [{ code: TYPE.boolean }, '00', 'false'],
+    [{ code: TYPE.varchar }, 'c3a9', 'é'],
+    [{ code: TYPE.blob }, 'c3a9', 'c3a9'],
+    [{ code: TYPE.inet }, '0a000001', '10.0.0.1'],
+    [{ code: TYPE.inet }, '20010db8000000010000000000000001', '2001:db8:0:1::1'],
+    [{ code: TYPE.uuid }, '0123456789abcdef0123456789abcdef', '01234567-89ab-cdef-0123-456789abcdef'],
+    [{ code: TYPE.list, info: { code: TYPE.varchar } }, '0000000200000001610000000142', 'B a'],
+  ] as const;
+  const cells = cases.map(([type, hex]) => ({ type, bytes: hex && Buffer.from(hex, 'hex') }));
+  member.cassandra.tables.set('app.things', [Object.fromEntries(cells.entries())]);
+  expect((await cql('SELECT * FROM app.things')).stdout).toBe(`${cases.map(([, , shown]) => shown).join('\t')}\n`);
+});
+
+test('falls back to the previous password, unless it is given a login', async () => {
+  member.cassandra.password = 'the old=one';
+  expect(await cql(statement)).toEqual(failure('(0100)'));
+  member.host.write(ACCEPTED_LOGIN, 'user admin\npassword the old=one\n');
+  expect((await cql(statement)).stdout).toBe('local\n');
+  expect(await cql(statement, '--login', member.host.inside(LOGIN))).toEqual(failure('(0100)'));
+});
+
+test('does not repeat a statement after losing the connection', async () => {
+  let attempts = 0;
+  member.cassandra.handle = () => {
+    throw new Error(`crash ${++attempts}`);
+  };
+  expect([await cql(statement), attempts]).toEqual([failure('closed the connection'), 1]);
+});
+
+test('fails if the server is down', async () => {
+  member.server[Symbol.dispose]();
+  for (const args of [[], ['--ping']]) expect(await cql('', ...args)).toEqual(failure('cannot connect to 127.0.0.1'));
+});
+
+test('rejects invalid input', async () => {
+  expect(await cql(Buffer.from([0xe9]))).toEqual(failure('not valid UTF-8'));
+  expect(await cql('', '--host')).toEqual(failure('unknown option or missing value'));
+  expect(await cql('', '--consistency', 'MOST')).toEqual(failure('unknown consistency level MOST'));
 });

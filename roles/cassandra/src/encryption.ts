@@ -65,7 +65,7 @@ export function peerPorts(params: Params): readonly number[] {
   return hasTlsPort && tlsPort !== ports.peer ? [ports.peer, tlsPort] : [ports.peer];
 }
 
-/** Declares openssl if the scripts need it, for keystores or for TLS on the client port. */
+/** Declares openssl for keystores, and for the CQL client of 0.2.0, which a rollback restores. */
 export const openssl = (params: Params): readonly Declared[] =>
   (params.internodeTls && !readsPem(params)) || requiresClientTls(params) ? [pkg('openssl')] : [];
 

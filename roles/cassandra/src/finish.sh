@@ -17,8 +17,7 @@ replication=$data/replication
 # Markers written by cassandra-node after a replacement, and by cassandra-copies as lines of KEYSPACE=COPIES.
 replaced=$data/repair-all-due repair_due=$data/repair-due cleanup_due=$data/cleanup-due
 
-die() { echo "$*" >&2; exit 1; }
-tool() { /usr/local/bin/nodetool "$@"; }
+nodetool() { /usr/local/bin/nodetool "$@"; }
 others() {
   rows=$(echo 'SELECT peer, tokens FROM system.peers' | /usr/local/lib/rolecall/cassandra-cql --consistency ONE) ||
     die "Cannot list the members of the ring on $name. Check that Cassandra is running there."
@@ -51,22 +50,22 @@ is_done() {
   [ -e "$ring" ] && [ "$now" = "$(cat "$ring")" ] && [ -z "$(altered)" ]
 }
 
-await_whole() {
-  end=$(($(date +%s) + ${patience:-120}))
+await_healthy() {
+  end=$(($(date +%s) + ${wait_seconds:-120}))
   until /usr/local/lib/rolecall/cassandra-node whole 2>/dev/null; do
     [ "$(date +%s)" -lt "$end" ] || die "Repair and cleanup on $name need all members up, with one schema. See nodetool status."
     sleep 1
   done
 }
 repair() {
-  [ -z "$now" ] || tool repair --full "$@" ||
+  [ -z "$now" ] || nodetool repair --full "$@" ||
     die "The repair on $name failed, so reads may miss rows. Check that all members are up, then run the command again."
 }
 has_grown() { [ ! -e "$ring" ] || printf '%s\n' "$now" | grep -qvxFf "$ring"; }
 
 run() {
   /usr/local/lib/rolecall/cassandra-major unmixed
-  await_whole
+  await_healthy
   now=$(others)
   schema=$(keyspaces)
   if [ -e "$replaced" ]; then
@@ -74,11 +73,14 @@ run() {
     rm -f "$replaced"
   fi
   # Every member repairs the same keyspaces, so the primary ranges add up to the whole ring.
-  for keyspace in $({ altered; [ ! -e "$repair_due" ] || cut -d = -f 1 "$repair_due"; } | sort -u); do repair -pr "$keyspace"; done
+  for keyspace in $({
+    altered
+    [ ! -e "$repair_due" ] || cut -d = -f 1 "$repair_due"
+  } | sort -u); do repair -pr "$keyspace"; done
   save "$replication" "$schema"
   rm -f "$repair_due"
   if [ -n "$now" ] && { [ -e "$cleanup_due" ] || has_grown; }; then
-    tool cleanup || die "The cleanup on $name failed, so deleted rows may return later. Check the free disk space, then run the command again."
+    nodetool cleanup || die "The cleanup on $name failed, so deleted rows may return later. Check the free disk space, then run the command again."
   fi
   save "$ring" "$now"
   rm -f "$cleanup_due"

@@ -23,7 +23,7 @@ accepted=$data/downtime-accepted
 day=86400
 
 # The directory belongs to the cassandra user, so root must not write to an existing file in it.
-put() {
+write_file() {
   rm -f "$1.part"
   cat >"$1.part"
   mv -f "$1.part" "$1"
@@ -32,16 +32,16 @@ age() { echo $(($(date +%s) - $(stat -c %Y "$1"))); }
 days() { echo $(($1 / day)); }
 # Prints the shortest grace period of at least $1 seconds, or Cassandra's default of ten days. Tables with shorter ones
 # are assumed to hold rows that expire by TTL.
-least() {
+shortest_grace() {
   found=$({ cat "$graces" 2>/dev/null || :; } | awk -v least="$1" '$1 >= least { print $1; exit }')
   echo "${found:-$((10 * day))}"
 }
 # Weekly repairs cannot protect a table whose grace period is under a week.
-limit() { least $((7 * day)); }
+limit() { shortest_grace $((7 * day)); }
 
-note() {
+record_graces() {
   found=$(echo 'SELECT gc_grace_seconds, keyspace_name, table_name FROM system_schema.tables' | /usr/local/lib/rolecall/cassandra-cql) || return 0
-  printf '%s\n' "$found" | awk -F '\t' '$1 > 0 { print $1, $2 "." $3 }' | sort -n | put "$graces"
+  printf '%s\n' "$found" | awk -F '\t' '$1 > 0 { print $1, $2 "." $3 }' | sort -n | write_file "$graces"
 }
 
 # Cassandra has no heartbeat before 4.1, but even an idle server writes its size estimates every five minutes.
@@ -51,7 +51,7 @@ newest_write() {
     sort -n | tail -n 1 | cut -d ' ' -f 2-
 }
 
-away() {
+check_downtime() {
   # A single member cannot miss any writes.
   [ "$members" -gt 1 ] || return 0
   case "$(cat "$data/version" 2>/dev/null || echo "$version")" in
@@ -65,8 +65,8 @@ away() {
       override="remove $heartbeat"
       ;;
   esac
-  [ -e "$last_seen" ] && [ "$(age "$last_seen")" -gt "$(least "$day")" ] || return 0
-  echo "$name was down for more than $(days "$(least "$day")") days (gc_grace_seconds), so starting it would resurrect deleted rows:" \
+  [ -e "$last_seen" ] && [ "$(age "$last_seen")" -gt "$(shortest_grace "$day")" ] || return 0
+  echo "$name was down for more than $(days "$(shortest_grace "$day")") days (gc_grace_seconds), so starting it would resurrect deleted rows:" \
     "replace it (controller replace ${use:-cassandra}@$name). If all members were down for that whole time, $override instead"
 }
 overdue() {
@@ -84,23 +84,23 @@ checks() {
   fi
   # Never reject a member that was offline for less than a day, even if a new table has a shorter grace period.
   if [ ! -e "$heartbeat" ] || [ "$(age "$heartbeat")" -lt "$day" ]; then
-    but="\"excluded_keyspaces\": \"$(find "$first_data" -mindepth 1 -maxdepth 1 -type d -printf '%f\n' 2>/dev/null | sort | paste -sd, -)\""
+    exclusions="\"excluded_keyspaces\": \"$(find "$first_data" -mindepth 1 -maxdepth 1 -type d -printf '%f\n' 2>/dev/null | sort | paste -sd, -)\""
   else
-    but="\"excluded_tables\": \"$({ cat "$graces" 2>/dev/null || :; } | awk -v day="$day" '$1 < day { print $2 }' | paste -sd, -)\""
+    exclusions="\"excluded_tables\": \"$({ cat "$graces" 2>/dev/null || :; } | awk -v day="$day" '$1 < day { print $2 }' | paste -sd, -)\""
   fi
-  echo "startup_checks: {\"check_data_resurrection\": {\"enabled\": true, $but}}"
+  echo "startup_checks: {\"check_data_resurrection\": {\"enabled\": true, $exclusions}}"
 }
 
 case "${1:-}" in
-  note) note ;;
+  note) record_graces ;;
   limit) limit ;;
   since)
-    [ -e "$repaired" ] || { echo 'counted from here' | put "$repaired"; }
+    [ -e "$repaired" ] || { echo 'counted from here' | write_file "$repaired"; }
     age "$repaired"
     ;;
-  repaired) date -u | put "$repaired" ;;
-  away) away ;;
+  repaired) date -u | write_file "$repaired" ;;
+  away) check_downtime ;;
   overdue) overdue ;;
   checks) checks ;;
-  *) echo "usage: cassandra-graces TASK, see $0" >&2; exit 1 ;;
+  *) die "usage: cassandra-graces TASK, see $0" ;;
 esac

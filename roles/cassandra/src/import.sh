@@ -10,8 +10,7 @@ set -eu
 if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 . /etc/cassandra/node.conf
 
-die() { echo "$*" >&2; exit 1; }
-as_account() { runuser -u cassandra -- "$@"; }
+as_cassandra() { runuser -u cassandra -- "$@"; }
 sstables() { find "$@" -maxdepth 1 -name '*-Data.db'; }
 
 verify_checksums() {
@@ -29,13 +28,13 @@ free_generation() {
 }
 # Links or copies a file. It appears whole, and never replaces another.
 place() {
-  as_account ln "$1" "$2" 2>/dev/null ||
-    { as_account cp "$1" "$target/.copy" && sync "$target/.copy" && as_account ln "$target/.copy" "$2" && rm "$target/.copy"; }
+  as_cassandra ln "$1" "$2" 2>/dev/null ||
+    { as_cassandra cp "$1" "$target/.copy" && sync "$target/.copy" && as_cassandra ln "$target/.copy" "$2" && rm "$target/.copy"; }
 }
 # Data.db goes last, because the server ignores the other components at startup until it exists.
 stage() {
   name=$(basename "$1" | sed -E "s/-[0-9]+-/-$2-/")
-  echo "$name" | as_account tee "$target/.staging" >/dev/null || return
+  echo "$name" | as_cassandra tee "$target/.staging" >/dev/null || return
   for part in "$1"-*; do
     [ "$part" = "$1-Data.db" ] || place "$part" "$target/$name${part#"$1"}" || return
   done
@@ -44,14 +43,14 @@ stage() {
 # nodetool refresh fails on an SSTable that is only partly staged.
 clean_staging() {
   partial=$(grep -sxE '[a-z]+-[0-9]+-big' "$target/.staging") || partial=
-  [ -z "$partial" ] || [ -e "$target/$partial-Data.db" ] || as_account rm -f "$target/$partial"-*
+  [ -z "$partial" ] || [ -e "$target/$partial-Data.db" ] || as_cassandra rm -f "$target/$partial"-*
   rm -f "$target/.staging" "$target/.copy"
 }
 # 3.11 loads files from the table's own directory, and renumbers them. The originals stay until it has done so.
 refresh() {
   id=$(table_id)
   [ -n "$id" ] || die "The table $keyspace.$table does not exist."
-  target=$first_data/$keyspace/$table-$id staged='' began=$(date +%s)
+  target=$first_data/$keyspace/$table-$id staged='' started_at=$(date +%s)
   exec 9<"$target"
   flock -n 9 || die "Another import into $keyspace.$table is running. Try again once it has finished."
   for folder; do verify_checksums "$folder"; done
@@ -68,9 +67,9 @@ refresh() {
   sync -f "$target" && /usr/local/bin/nodetool refresh "$keyspace" "$table" || return
   # It logs the files that it cannot read, and exits with 0.
   for name in $staged; do [ ! -e "$target/$name-Data.db" ] || return; done
-  ! journalctl -q -o cat -u cassandra --since "@$began" | grep -E '^ERROR.*(Cannot read|Corrupt) sstable' >&2 || return
+  ! journalctl -q -o cat -u cassandra --since "@$started_at" | grep -E '^ERROR.*(Cannot read|Corrupt) sstable' >&2 || return
   for folder; do
-    for file in "$folder"/*-Data.db; do as_account rm -f "$file" "${file%-Data.db}"-*; done
+    for file in "$folder"/*-Data.db; do as_cassandra rm -f "$file" "${file%-Data.db}"-*; done
   done
 }
 table_id() {
@@ -101,7 +100,8 @@ left=$(for folder; do sstables "$folder/"; done)
 [ -n "$left" ] || exit 0
 case "$left" in
   */o?-*-Data.db* | */d?-*-Data.db*)
-    advice="They are in a format of Cassandra 5.0. Use 5.0 with settings: { storage_compatibility_mode: 'NONE' }, apply, and try again." ;;
+    advice="They are in a format of Cassandra 5.0. Use 5.0 with settings: { storage_compatibility_mode: 'NONE' }, apply, and try again."
+    ;;
   *) advice='Check that they belong to the user cassandra, and see journalctl -u cassandra.' ;;
 esac
 die "Cassandra did not load these files into $keyspace.$table: $(printf '%s\n' "$left" | head -n 5 | paste -sd ' ' -). $advice"

@@ -27,7 +27,8 @@ cluster() {
 case "$1" in
   schema)
     printf 'SELECT keyspace_name, %s\n' 'table_name, compaction FROM system_schema.tables' 'view_name, compaction, base_table_name FROM system_schema.views' \
-      'index_name, options FROM system_schema.indexes' | cql --consistency ONE ;;
+      'index_name, options FROM system_schema.indexes' | cql --consistency ONE
+    ;;
   ring) [ -e /etc/cassandra/node.conf ] && exec /usr/local/bin/nodetool status ;;
   cluster) cluster ;;
   keyspaces) echo 'SELECT keyspace_name, replication FROM system_schema.keyspaces' | cql --consistency ONE ;;

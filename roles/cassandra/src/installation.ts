@@ -1,4 +1,5 @@
 import { artifact, command, type Declared, directory, file, type Host, Secret, user } from '@rolecall/roles';
+import { ADMIN_COMMANDS, installAdmin } from './admin.ts';
 import * as config from './config.ts';
 import { openssl } from './encryption.ts';
 import { memberText, nodeSettings } from './node-settings.ts';
@@ -72,10 +73,9 @@ export const dataDirectories = ({ params }: Member): readonly Declared[] => [
 ];
 
 const PROGRAMS = [
-  [at.CQL, text.CQL_PROGRAM],
+  ...ADMIN_COMMANDS,
   [at.NODETOOL, text.NODETOOL_PROGRAM],
   [at.LEAVE, text.LEAVE_PROGRAM],
-  [at.COPIES, text.COPIES_PROGRAM],
   [at.GRACES, text.GRACES_PROGRAM],
   [at.UPKEEP, text.UPKEEP_PROGRAM],
   [at.UPGRADE, text.UPGRADE_PROGRAM],
@@ -84,12 +84,9 @@ const PROGRAMS = [
   [at.RUNTIME, text.RUNTIME_PROGRAM],
   [at.SUPERUSER, text.LOGIN_PROGRAM],
   [at.NODE, text.NODE_PROGRAM],
-  [at.DESCRIBE, text.DESCRIBE_PROGRAM],
   [at.BACKUP, text.BACKUP_PROGRAM],
   [at.COUNTS, text.COUNTS_PROGRAM],
-  [at.PROVE, text.PROVE_PROGRAM],
   [at.MEMBERSHIP_CHECK, text.MEMBERSHIP_PROGRAM],
-  [at.AWAIT_PEER, text.AWAIT_PEER_PROGRAM],
   [at.FINISH, text.FINISH_PROGRAM],
   [at.IMPORT, text.IMPORT_PROGRAM],
 ] as const;
@@ -108,7 +105,6 @@ export function programs(member: Member): readonly Declared[] {
   const login = `user ${params.user}\npassword ${params.password ?? ''}\n`;
   return [
     ...openssl(params),
-    directory(at.PROGRAMS),
     file(at.NODE_SETTINGS, { content: nodeSettings(use, host, peers, params, releaseDirectory(member)) }),
     file(at.SEEDS, { content: `${seeds(member).join(',')}\n` }),
     file(at.MEMBERSHIP, { content: memberText(host, params) }),
@@ -116,6 +112,7 @@ export function programs(member: Member): readonly Declared[] {
     file(at.LOGIN, { content: login, group: at.ACCOUNT, mode: 0o640 }),
     file(at.TOOL_OPTIONS, { content: config.toolOptionsText(params) }),
     file(at.TOOL_LOGBACK, { content: config.TOOL_LOGBACK_TEXT }),
+    ...installAdmin(host, peers, params, releaseDirectory(member)),
     ...PROGRAMS.map(([path, content]) => file(path, { content, owner: 'root', group: 'root', mode: 0o755 })),
   ];
 }

@@ -10,14 +10,16 @@ set -eu
 . /etc/cassandra/node.conf
 member=/var/lib/cassandra/member left=/var/lib/cassandra/left
 
-die() { echo "$*" >&2; exit 1; }
-tool() { /usr/local/bin/nodetool "$@" 2>&1; }
+nodetool() { /usr/local/bin/nodetool "$@" 2>&1; }
 is_starting() { [ "$(systemctl is-active cassandra)" = activating ]; }
-mode() { tool netstats | sed -n 's/^Mode: //p'; }
+mode() { nodetool netstats | sed -n 's/^Mode: //p'; }
 error() { printf '%s\n' "$1" | sed -n 's/^error: //p' | head -n 1; }
 
 others() {
-  { tool status | awk '$1 ~ /^[UD?][NLJM]$/ { print $2 }'; tr ',' '\n' </etc/cassandra/seeds; } |
+  {
+    nodetool status | awk '$1 ~ /^[UD?][NLJM]$/ { print $2 }'
+    tr ',' '\n' </etc/cassandra/seeds
+  } |
     sort -u | grep -vxF -e "$address" -e "$listed"
 }
 # Succeeds if at least one other member responds, and none of them lists this member as a peer.
@@ -40,7 +42,7 @@ forget_sent_ranges() {
 }
 
 [ ! -e "$left" ] || exit 0
-patience=${patience:-600} pause=${pause:-5} waited=0
+wait_seconds=${wait_seconds:-600} poll_seconds=${poll_seconds:-5} waited=0
 until is_gone; do
   now=$(mode)
   case "$now" in
@@ -48,19 +50,19 @@ until is_gone; do
       is_starting || die "Cassandra is not running on $name, which is still in the ring. Run systemctl start cassandra, then run the command again."
       ;;
     DECOMMISSIONED)
-      [ "$waited" -lt "$patience" ] || die "$name is decommissioned, but other members still list it or are not responding. Check nodetool status on them."
-      waited=$((waited + pause))
+      [ "$waited" -lt "$wait_seconds" ] || die "$name is decommissioned, but other members still list it or are not responding. Check nodetool status on them."
+      waited=$((waited + poll_seconds))
       ;;
     STARTING | JOINING) ;;
     *)
       [ "$now" != NORMAL ] || forget_sent_ranges || die "Cannot clear the progress of an earlier decommission on $name. Run the command again."
-      said=$(tool decommission) || case "$said" in
+      output=$(nodetool decommission) || case "$output" in
         *'still decommissioning'*) ;;
-        *) [ "$(mode)" = DECOMMISSIONED ] || die "Decommissioning $name failed, and it is still running: $(error "$said")" ;;
+        *) [ "$(mode)" = DECOMMISSIONED ] || die "Decommissioning $name failed, and it is still running: $(error "$output")" ;;
       esac
       ;;
   esac
-  sleep "$pause"
+  sleep "$poll_seconds"
 done
 systemctl stop cassandra
 mv "$member" "$left"

@@ -12,9 +12,8 @@ set -eu
 # The sync of uutils flushes every disk and ignores write errors.
 if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 . /etc/cassandra/node.conf
-login=/etc/cassandra/login accepted=/etc/cassandra/login.accepted first=/etc/cassandra/first-start
+login=/etc/cassandra/login accepted=/etc/cassandra/login.accepted first_start=/etc/cassandra/first-start
 
-die() { echo "$*" >&2; exit 1; }
 cql() { /usr/local/lib/rolecall/cassandra-cql "$@"; }
 user_of() { sed -n 's/^user //p' "$1"; }
 # Prints a statement that starts with $1. Passwords never appear in a command line.
@@ -28,9 +27,9 @@ can_log_in() { echo 'SELECT key FROM system.local' | cql --consistency ONE --log
 
 create() {
   can_log_in --host 127.0.0.1 && return 0
-  printf 'user cassandra\npassword cassandra\n' >"$first.login"
+  printf 'user cassandra\npassword cassandra\n' >"$first_start.login"
   if [ "$(user_of "$login")" = cassandra ]; then own_password; else statement 'CREATE ROLE IF NOT EXISTS'; fi |
-    cql --host 127.0.0.1 --login "$first.login"
+    cql --host 127.0.0.1 --login "$first_start.login"
   return 1
 }
 
@@ -68,7 +67,7 @@ set_password() {
 }
 # Members cache credentials for credentials_validity, 2 s by default.
 await_login() {
-  end=$(($(date +%s) + ${patience:-300}))
+  end=$(($(date +%s) + ${wait_seconds:-300}))
   until can_log_in 2>/dev/null; do
     [ "$(date +%s)" -lt "$end" ] || die "The password was changed, but $name does not accept it yet. Apply again after credentials_validity has passed."
     sleep 1

@@ -27,7 +27,7 @@ folders() {
   echo "${named:-$(dirname "$(dirname "$1")")/data/data}"
 }
 # Assume that an inaccessible directory contains data.
-holds() {
+may_hold_data() {
   [ ! -d "$1/system" ] || return 0
   up=$1
   while [ ! -e "$up" ]; do up=$(dirname "$up"); done
@@ -36,13 +36,13 @@ holds() {
 
 running=''
 for process in /proc/[0-9]*; do
-  words=$({ tr '\0' '\n' <"$process/cmdline"; } 2>/dev/null) || continue
+  arguments=$({ tr '\0' '\n' <"$process/cmdline"; } 2>/dev/null) || continue
   # Match a whole argument, so that a process that searches for this name does not count.
-  printf '%s\n' "$words" | grep -qxF org.apache.cassandra.service.CassandraDaemon || continue
+  printf '%s\n' "$arguments" | grep -qxF org.apache.cassandra.service.CassandraDaemon || continue
   # Skip processes in containers.
   awk '/^NSpid:/ { exit NF > 2 }' "$process/status" || continue
   echo "runs ${process#/proc/} $(stat -c %U "$process")"
-  running="$running $words"
+  running="$running $arguments"
 done
 {
   printf '%s\n' "$running"
@@ -50,6 +50,6 @@ done
   ls -d /opt/*/conf /usr/local/*/conf /srv/*/conf /opt/*/*/conf 2>/dev/null
   cat /etc/systemd/system/*assandra*.service /lib/systemd/system/*assandra*.service 2>/dev/null
 } | settings | sort -u | while read -r file; do
-  folders "$file" | while read -r folder; do ! holds "$folder" || echo "keeps $folder"; done
+  folders "$file" | while read -r folder; do ! may_hold_data "$folder" || echo "keeps $folder"; done
 done | sort -u
 [ ! -d /var/lib/cassandra/data/system ] || echo 'keeps /var/lib/cassandra/data'

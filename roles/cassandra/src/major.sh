@@ -11,9 +11,8 @@ set -eu
 . /etc/cassandra/node.conf
 data=/var/lib/cassandra
 
-die() { echo "$*" >&2; exit 1; }
 cql() { /usr/local/lib/rolecall/cassandra-cql "$@"; }
-node() { /usr/local/lib/rolecall/cassandra-node "$@"; }
+member_task() { /usr/local/lib/rolecall/cassandra-node "$@"; }
 
 unmixed() {
   rows=$(printf 'SELECT release_version, tokens FROM system.%s\n' local peers | cql --consistency ONE) ||
@@ -26,7 +25,10 @@ unmixed() {
 
 has_mode() {
   for mode; do
-    ! grep -qxF "storage_compatibility_mode: $mode" /run/cassandra/cassandra.yaml || { cql --ping; return; }
+    ! grep -qxF "storage_compatibility_mode: $mode" /run/cassandra/cassandra.yaml || {
+      cql --ping
+      return
+    }
   done
   return 1
 }
@@ -39,11 +41,11 @@ record_mode() {
 }
 set_mode() {
   unmixed_if_serving
-  node out "$version"
+  member_task out "$version"
   record_mode "$1"
   systemctl restart cassandra || die "Cassandra did not start on $name with storage_compatibility_mode $1. See journalctl -u cassandra."
-  end=$(($(date +%s) + ${patience:-600}))
-  until node whole 2>/dev/null; do
+  end=$(($(date +%s) + ${wait_seconds:-600}))
+  until member_task whole 2>/dev/null; do
     [ "$(date +%s)" -lt "$end" ] || die "The cluster is not healthy after $name restarted. See nodetool status."
     sleep 1
   done

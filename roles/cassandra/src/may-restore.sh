@@ -4,10 +4,6 @@
 # installed, so use, version, reads, datacenter, data_dirs and commitlog_dir come from the environment.
 # shellcheck disable=SC2154
 set -eu
-die() {
-  echo "$*" >&2
-  exit 1
-}
 nearest_directory() {
   path=$1
   while [ ! -d "$path" ]; do

@@ -1,10 +1,9 @@
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, rmSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
-import { join } from 'node:path';
 import { AWAIT_PEER, CQL, DATA, MEMBER } from './paths.ts';
 import { MEMBERSHIP_PROGRAM } from './program-texts.ts';
+import { installAdmin, runAdmin } from './testing/admin.ts';
 import { FakeCassandraHost } from './testing/fake-host.ts';
 
 let host: FakeCassandraHost;
@@ -91,6 +90,7 @@ describe('a replacement', () => {
 
 describe('waiting for a peer', () => {
   const [first, second, replaced] = ['127.0.0.11', '127.0.0.12', '127.0.0.13'];
+  beforeEach(() => installAdmin(host));
 
   async function freePorts(count: number): Promise<number[]> {
     const probes = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
@@ -101,9 +101,7 @@ describe('waiting for a peer', () => {
   }
 
   async function waits(own: string, ports: readonly number[], ...peers: readonly string[]) {
-    const program = join(import.meta.dirname, 'await-peer.pl');
-    const [status] = await once(spawn('perl', [program, own, ports.join(','), '4', ...peers]), 'exit');
-    return status;
+    return (await runAdmin(host, ['await-peer', own, ports.join(','), '4', ...peers])).status;
   }
 
   test('members confirm each other but not a replaced host', async () => {

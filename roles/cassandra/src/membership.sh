@@ -21,8 +21,10 @@ data=/var/lib/cassandra allowed=/run/cassandra-start-allowed guard=/usr/local/sb
 scope=${2:-}
 UNPROVEN=1 REMOVED=10 WAIT=75
 
-die() { echo "$*" >&2; exit 1; }
-answer() { echo "$2"; exit "$1"; }
+answer() {
+  echo "$2"
+  exit "$1"
+}
 has_data() { [ -e "$data/member" ] && [ -d "$first_data/system" ]; }
 others() { echo "$peers" | tr ',' '\n' | grep -vxF "$address" || :; }
 # Until it has shared a ring with another member, this may be the node that the others are waiting to join.
@@ -42,15 +44,24 @@ opinion_of() {
 }
 
 ask() {
-  opinions=$({ for other in $(others); do opinion_of "$other" & done; wait; } | sort -u | paste -sd ' ' -)
+  opinions=$({
+    for other in $(others); do opinion_of "$other" & done
+    wait
+  } | sort -u | paste -sd ' ' -)
   case "$opinions" in
-    member) rm -f "$allowed"; exit 0 ;;
+    member)
+      rm -f "$allowed"
+      exit 0
+      ;;
     removed) answer "$REMOVED" "the other members no longer list $address" ;;
     *replacing*) answer "$WAIT" "another host is replacing $address" ;;
     ?*) answer "$WAIT" "the other members disagree on whether $address is still a member" ;;
   esac
   has_met_others || exit "$UNPROVEN"
-  if is_allowed; then rm -f "$allowed"; exit "$UNPROVEN"; fi
+  if is_allowed; then
+    rm -f "$allowed"
+    exit "$UNPROVEN"
+  fi
   # No member accepts a login without a quorum, for example after a power cut.
   # shellcheck disable=SC2046 # One argument for each address.
   if timeout 18 /usr/local/lib/rolecall/cassandra-await-peer "$address" "$peer_ports" 12 $(others); then exit "$UNPROVEN"; fi

@@ -145,7 +145,7 @@ echo >>${host.folder}/asked
   });
 
   test('waits briefly for another member that has just returned', () => {
-    host.write(NODE_SETTINGS, `${host.read(NODE_SETTINGS)}patience=20\n`);
+    host.write(NODE_SETTINGS, `${host.read(NODE_SETTINGS)}wait_seconds=20\n`);
     const state = `$([ "$(grep -c status ${host.folder}/told)" -gt 1 ] && echo UN || echo DN)`;
     host.says(
       NODETOOL,

@@ -42,6 +42,7 @@ export const nodeSettings = (
     jmx: params.ports.jmx,
     passwords: yesOrNo(params.authenticator === 'PasswordAuthenticator'),
     internode_tls: yesOrNo(params.internodeTls),
+    // The CQL client of 0.2.0 reads this until the apply has replaced it.
     client_tls: yesOrNo(requiresClientTls(params)),
     data_dirs: params.directories.data.join(','),
     first_data: params.directories.data[0],

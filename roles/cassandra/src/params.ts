@@ -147,6 +147,21 @@ export const params = z.object({
   /** CA that signs the internode certificates. Defaults to the controller's CA. */
   authority: z.object({ certificate: z.union([secretParam(), z.string()]), key: secretParam() }).optional(),
   /**
+   * Makes the role verify the certificates in `settings.client_encryption_options` before it logs in.
+   * @example { ca: secret('cassandra/client-ca') }
+   */
+  clientTls: z
+    .strictObject({
+      /** The CA certificates, in PEM format. */
+      ca: z.union([secretParam(), z.string().min(1)]),
+      /**
+       * Whether a certificate must contain its member's address or host name.
+       * @default true
+       */
+      verifyHostname: z.boolean().default(true),
+    })
+    .nullish(),
+  /**
    * Replication factor of the system keyspaces, which hold users and view build status. Capped at the number of
    * members. If omitted, a cluster that was taken over keeps its own.
    * @default 3

@@ -15,6 +15,8 @@ export const TOOL_LOGBACK = `${SETTINGS}/logback-tools.xml`;
 export const LOGIN = `${SETTINGS}/login`;
 /** The last credentials that the cluster accepted. */
 export const ACCEPTED_LOGIN = `${LOGIN}.accepted`;
+/** The CA of the certificates on the client port, if the site names one. */
+export const CLIENT_CA = `${SETTINGS}/rolecall-client-ca.crt`;
 /** The configuration from before a takeover. */
 export const SAVED_SETTINGS = `${SETTINGS}/before-rolecall`;
 /** Exists while the role's scripts are installed next to a server that is not a member yet. */
@@ -48,6 +50,8 @@ export const manifestsOf = (sha256: string): string => `/var/backups/.cassandra-
 /** A drill's measurements of the backup. */
 export const MEASURED = `${SNAPSHOTS}/measured`;
 export const PROGRAMS = '/usr/local/lib/rolecall';
+/** The host program. */
+export const ADMIN = `${PROGRAMS}/cassandra-admin`;
 export const NODE = `${PROGRAMS}/cassandra-node`;
 export const LEAVE = `${PROGRAMS}/cassandra-leave`;
 export const COPIES = `${PROGRAMS}/cassandra-copies`;

@@ -1,5 +1,5 @@
 import { BACKUP, MEMBERSHIP_CHECK, NODE, NODETOOL, PROVE } from './paths.ts';
-import { INSPECT_PROGRAM, SURVEY_PROGRAM } from './program-texts.ts';
+import { INSPECT_PROGRAM, SURVEY_RING_PROGRAM, SURVEY_SETTINGS_PROGRAM } from './program-texts.ts';
 
 /** Timeout for nodetool. Its JVM alone takes seconds to start on a busy host. */
 export const NODETOOL_MS = 60_000;
@@ -10,7 +10,7 @@ export const task = (...args: readonly string[]): readonly [string, ...string[]]
 /** Returns the command line for a task of `backup.sh`. */
 export const backupTask = (...args: readonly string[]): readonly [string, ...string[]] => [BACKUP, ...args];
 
-/** Returns the command line for a task of `prove.pl`. */
+/** Returns the command line for a task of `cassandra-prove`. */
 export const proveTask = (...args: readonly string[]): readonly [string, ...string[]] => [PROVE, ...args];
 
 /** Returns the command line for a task of `membership.sh`. */
@@ -31,11 +31,11 @@ export const inspect = (query: 'keyspaces' | 'serving' | 'ring' | 'schema' | 'cl
   query,
 ];
 
-/** Returns the command line for a query of `survey.sh`. */
-export const survey = (...args: readonly string[]): readonly string[] => [
+/** Returns the command line for a query about a Cassandra that can be taken over. */
+export const survey = (query: 'settings' | 'ring', ...args: readonly string[]): readonly string[] => [
   'sh',
   '-c',
-  SURVEY_PROGRAM,
+  query === 'ring' ? SURVEY_RING_PROGRAM : SURVEY_SETTINGS_PROGRAM,
   'survey',
   ...args,
 ];

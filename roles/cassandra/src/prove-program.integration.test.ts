@@ -1,22 +1,23 @@
 import { spawnSync } from 'node:child_process';
-import { CQL, DATA, NODE_SETTINGS, TOOL_OPTIONS } from './paths.ts';
-import { PROVE_PROGRAM } from './program-texts.ts';
-import { FakeCassandraHost } from './testing/fake-host.ts';
+import { DATA, TOOL_OPTIONS } from './paths.ts';
+import { runAdmin, type StartedMember, startMember } from './testing/admin.ts';
+import { textRow } from './testing/fake-cassandra.ts';
+import type { FakeCassandraHost } from './testing/fake-host.ts';
 
-/** These tests run the verification script with fake SSTables that contain their own dump, and a stubbed cluster. */
+/** These tests run cassandra-prove with fake SSTables that contain their own dump, and a stubbed cluster. */
 let host: FakeCassandraHost;
-beforeEach(() => {
-  host = new FakeCassandraHost();
-  host.write(NODE_SETTINGS, `java=${host.folder}/java\nrelease=/opt/cassandra/current\n`);
+let member: StartedMember;
+beforeEach(async () => {
+  member = await startMember();
+  host = member.host;
   host.write(TOOL_OPTIONS, '-Xmx128M\n');
   host.write('java/bin/.keep', '');
   host.program('java/bin/java', 'cat "$7"');
 });
-afterEach(() => host[Symbol.dispose]());
+afterEach(() => member[Symbol.dispose]());
 
-const run = (...args: readonly string[]) => host.ran(['perl', '-'], PROVE_PROGRAM, args);
+const run = (...args: readonly string[]) => runAdmin(host, ['prove', ...args]);
 const ID = '1'.repeat(32);
-const hex = (text: string): string => Buffer.from(text).toString('hex');
 const LIVE = '"liveness_info":{"tstamp":"t"}';
 const DELETED = '"deletion_info":{"marked_deleted":"t","local_delete_time":"t"}';
 const row = (more: string, cells = '') => `{"type":"row","position":9,"clustering":["a"],${more}"cells":[${cells}]}`;
@@ -44,37 +45,43 @@ function measure(name: string, partitions: Readonly<Record<string, string>>, ski
 
 /** Stubs the cluster to return these keys, one per row. */
 function stubCluster(...keys: readonly string[]): void {
-  const schema = 'app\\tthings\\tpartition_key\\t0\\tkey\\napp\\tthings\\tregular\\t-1\\tvalue\\n';
-  const rows = keys.map((key) => `${hex(key)}\\n`).join('');
-  host.program(
-    CQL,
-    `echo "$*" >>${host.folder}/told; case "$*" in *--keys*) cat >>${host.folder}/told; printf '${rows}' ;; *) printf '${schema}' ;; esac`,
+  const table = { keyspace_name: 'app', table_name: 'things' };
+  member.cassandra.tables.set('system_schema.columns', [
+    textRow({ ...table, kind: 'partition_key', position: '0', column_name: 'key' }),
+    textRow({ ...table, kind: 'regular', position: '-1', column_name: 'value' }),
+  ]);
+  member.cassandra.tables.set(
+    'app.things',
+    keys.map((key) => textRow({ key })),
   );
 }
 
 const success = { status: 0, stdout: '', stderr: '' };
 const sample = { a: partition('a', [liveRow, liveRow]), b: partition('b', [liveRow]) };
 
-test('counts the partitions of all former members, read from all replicas', () => {
-  expect(measure('m-1', sample)).toEqual(success);
-  expect(measure('m-2', { c: partition('c', [liveRow]), a: partition('a', [liveRow]) }, 3)).toEqual(success);
+test('counts the partitions of all former members, read from all replicas', async () => {
+  expect(await measure('m-1', sample)).toEqual(success);
+  expect(await measure('m-2', { c: partition('c', [liveRow]), a: partition('a', [liveRow]) }, 3)).toEqual(success);
   stubCluster('b', 'a', 'c', 'a', 'later');
-  expect(run('all', 'm-1.tar', 'm-2.tar')).toEqual({
+  expect(await run('all', 'm-1.tar', 'm-2.tar')).toEqual({
     ...success,
     stdout: '3 partitions with 4 rows in 1 tables, of 2 former members, from all copies\n',
   });
-  expect(host.told()).toContain('--keys --consistency ALL');
-  expect(host.told()).toContain('SELECT "key" FROM "app"."things"');
+  expect(member.cassandra.queries).toContainEqual({
+    statement: 'SELECT "key" FROM "app"."things"',
+    consistency: 'ALL',
+    pageSize: 5000,
+  });
 });
 
 test.each<[string, readonly string[], RegExp]>([
   ['a partition', ['a', 'a'], /app\.things: the backup has 1 rows with the key 62, but the cluster has 0/],
   ['one row of a partition', ['a', 'b'], /app\.things: the backup has 2 rows with the key 61, but the cluster has 1/],
   ['everything', [], /2 partitions of the backup were not restored correctly/],
-])('fails if %s is missing', (_, keys, message) => {
-  measure('m-1', sample);
+])('fails if %s is missing', async (_, keys, message) => {
+  await measure('m-1', sample);
   stubCluster(...keys);
-  expect(run('all', 'm-1.tar')).toEqual({ ...success, status: 1, stderr: expect.stringMatching(message) });
+  expect(await run('all', 'm-1.tar')).toEqual({ ...success, status: 1, stderr: expect.stringMatching(message) });
 });
 
 test.each<[string, string]>([
@@ -82,38 +89,43 @@ test.each<[string, string]>([
   ['one of its rows', partition('b', [row(`${DELETED},`)])],
   ['a range of its rows', partition('b', [`{"type":"range_tombstone_bound","start":{"type":"inclusive",${DELETED}}}`])],
   ['the only value of a row without a clustering key', partition('b', [row('', `{"name":"x",${DELETED}}`)])],
-])('tolerates a missing partition if any member recorded that %s was deleted', (_, deleted) => {
-  measure('m-1', sample);
-  measure('m-2', { b: deleted });
+])('tolerates a missing partition if any member recorded that %s was deleted', async (_, deleted) => {
+  await measure('m-1', sample);
+  await measure('m-2', { b: deleted });
   stubCluster('a', 'a');
-  expect(run('all', 'm-1.tar', 'm-2.tar')).toEqual({
+  expect(await run('all', 'm-1.tar', 'm-2.tar')).toEqual({
     ...success,
     stdout:
       '1 partitions with 2 rows in 1 tables, of 2 former members, from all copies; 1 more were deleted, or have expired\n',
   });
 });
 
-test('tolerates a missing row with a TTL, but not one with only a deleted cell', () => {
+test('tolerates a missing row with a TTL, but not one with only a deleted cell', async () => {
   const ttl = row('"liveness_info":{"tstamp":"t","ttl":60,"expires_at":"t","expired":true},');
-  measure('m-1', { a: partition('a', [ttl]), b: partition('b', [row(`${LIVE},`, `{"name":"x",${DELETED}}`)]) });
+  await measure('m-1', { a: partition('a', [ttl]), b: partition('b', [row(`${LIVE},`, `{"name":"x",${DELETED}}`)]) });
   stubCluster('a');
-  expect(run('all', 'm-1.tar').stderr).toMatch(/^app\.things: the backup has 1 rows with the key 62/);
+  expect((await run('all', 'm-1.tar')).stderr).toMatch(/^app\.things: the backup has 1 rows with the key 62/);
 });
 
-test('ignores tombstone-like text inside values', () => {
+test('ignores tombstone-like text inside values', async () => {
   const value = JSON.stringify('"deletion_info":{"ttl":1},{"type":"row","cells":[');
-  measure('m-1', { a: partition('a', [row(`${LIVE},`, `{"name":"x","value":${value}}`)]) });
+  await measure('m-1', { a: partition('a', [row(`${LIVE},`, `{"name":"x","value":${value}}`)]) });
   stubCluster();
-  expect(run('all', 'm-1.tar').stderr).toContain('the backup has 1 rows with the key 61, but the cluster has 0');
+  expect((await run('all', 'm-1.tar')).stderr).toContain(
+    'the backup has 1 rows with the key 61, but the cluster has 0',
+  );
 });
 
-test('fails if a part was not measured', () => {
-  measure('m-1', sample);
+test('fails if a part was not measured', async () => {
+  await measure('m-1', sample);
   stubCluster('a', 'a', 'b');
-  expect(run('all', 'm-1.tar', 'm-2.tar').stderr).toBe('the backup of m-2.tar has not been measured\n');
+  expect((await run('all', 'm-1.tar', 'm-2.tar')).stderr).toBe('the backup of m-2.tar has not been measured\n');
 });
 
-test('rejects an index that does not match its data', () => {
+test('rejects an index that does not match its data', async () => {
   host.program('java/bin/java', 'head -n 1 "$7"');
-  expect(measure('m-1', sample)).toMatchObject({ status: 1, stderr: expect.stringContaining('has more partitions') });
+  expect(await measure('m-1', sample)).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('has more partitions'),
+  });
 });

@@ -126,7 +126,7 @@ describe('a drill', () => {
       replace: { 'db-4': '10.0.0.9' },
     };
     expect(drillParams(names, more)).toEqual({
-      ...{ seeds: names, replace: {}, settings: {} },
+      ...{ seeds: names, replace: {}, settings: {}, clientTls: null },
       keyspaces: { app: { replication: 2 }, small: { replication: 1 } },
     });
   });

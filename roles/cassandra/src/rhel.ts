@@ -25,6 +25,6 @@ export const rhelResources = (host: Host): readonly Declared[] =>
     rhel: [
       refuseRpm(),
       ...withSelinux(host, [scriptsContext()]),
-      ...prerequisites(host, 'perl', 'tar', 'diffutils', 'backups'),
+      ...prerequisites(host, 'tar', 'diffutils', 'backups'),
     ],
   });

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { secretParam } from '@rolecall/roles';
-import { BACKUP_PROGRAM, CQL_PROGRAM, NODE_PROGRAM, NODETOOL_PROGRAM } from './program-texts.ts';
+import { ADMIN_COMMANDS } from './admin.ts';
+import { BACKUP_PROGRAM, NODE_PROGRAM, NODETOOL_PROGRAM } from './program-texts.ts';
 import { call, hosts, params, peers, release } from './testing/site.ts';
 
 const founding = { founder: 'db-1', members: [], down: [], alive: false };
@@ -119,6 +120,20 @@ describe('cassandra role', () => {
     expect([warnings('db-1'), warnings('db-2')]).toEqual([[], concerns['db-2']]);
   });
 
+  test('with a CA, connects to the TLS port even if TLS is optional', () => {
+    const withCa = (settings: object) => resources('db-2', { params: params({ clientTls: { ca: 'PEM' }, settings }) });
+    const list = withCa({
+      client_encryption_options: { enabled: true, optional: true },
+      native_transport_port_ssl: 9142,
+    });
+    const { client } = JSON.parse(
+      `${found(list, 'file:/usr/local/lib/rolecall/programs/cassandra-admin.json')?.content}`,
+    );
+    expect(client).toMatchObject({ port: 9142, tls: true, verification: { verifyHostname: true } });
+    expect(found(list, `file:${client.verification.caFile}`)?.content).toBe('PEM');
+    expect(() => withCa({})).toThrow('clientTls needs TLS on the client port');
+  });
+
   test('rejects unsupported versions', () => {
     for (const version of ['3.0.30', '5.0', '5.1.0'])
       expect(() => params({ release: { ...release, version } })).toThrow('4.1');
@@ -129,7 +144,7 @@ describe('cassandra role', () => {
     ['sh', '-n', NODE_PROGRAM],
     ['sh', '-n', BACKUP_PROGRAM],
     ['sh', '-n', NODETOOL_PROGRAM],
-    ['perl', '-c', CQL_PROGRAM],
+    ...ADMIN_COMMANDS.map(([, text]): [string, string, string] => ['sh', '-n', text]),
   ])('ships a script that %s can parse', (program, flag, text) => {
     const checked = spawnSync(program, [flag], { input: text, encoding: 'utf8' });
     expect([checked.status, checked.stderr]).toEqual([0, expect.not.stringMatching(/error|warning/i)]);

@@ -10,7 +10,6 @@ import {
   type Host,
   service,
   sysctl,
-  timer,
   unit,
 } from '@rolecall/roles';
 import {
@@ -37,8 +36,8 @@ import { rackdc, rackOf } from './racks.ts';
 import { decommission, move, replace } from './recipes.ts';
 import { drill, restore } from './restore.ts';
 import { rhelResources } from './rhel.ts';
-import { repairSlot } from './slots.ts';
 import { readExisting, readExistingRing, readHostState } from './survey.ts';
+import { timers } from './timers.ts';
 import { type Decision, decide, isClusterHealthy, isUp, joinMode, order } from './topology.ts';
 import { askConfigured } from './unsafe-changes.ts';
 import { upgrade } from './upgrade.ts';
@@ -106,39 +105,6 @@ const concerns = ({ name }: Host, { concerns: all = {} }: Decision): readonly De
   (all[name] ?? []).map((warning, index) =>
     assert(`Cassandra warning (${index + 1})`, { path: at.DATA, warning, hint: warning }),
   );
-
-function timers(host: Host, peers: readonly Host[], given: Params): readonly Declared[] {
-  const snapshots = timer('cassandra-snapshot', {
-    argv: task('snapshot'),
-    calendar: given.snapshots.calendar,
-    spreadMs: HOUR_MS,
-    timeoutMs: 6 * HOUR_MS,
-    mutex: 'cassandra',
-    mutexWaitMs: 24 * HOUR_MS,
-  });
-  const repair = timer('cassandra-repair', {
-    argv: task('repair'),
-    calendar: repairSlot(host, peers),
-    catchUp: true,
-    timeoutMs: 72 * HOUR_MS,
-    mutex: 'cassandra',
-    mutexWaitMs: 6 * HOUR_MS,
-  });
-  // Runs daily, so that a failed weekly repair is retried without waiting another week.
-  const retryRepair = timer('cassandra-repair-again', {
-    argv: task('repair-again'),
-    calendar: repairSlot(host, peers).replace(/^\w+ /, ''),
-    catchUp: true,
-    timeoutMs: MAX_TIMEOUT_MS,
-    mutex: 'cassandra',
-    mutexWaitMs: 4 * DAY_MS,
-  });
-  return [
-    directory(at.SNAPSHOTS, { mode: 0o700 }),
-    snapshots,
-    ...(given.repair === 'weekly' ? [repair, retryRepair] : []),
-  ];
-}
 
 /** Returns the number of members that must be up, excluding hosts that have not joined yet or have left. */
 const expected = (peers: readonly Host[], decided: Decision | null): number =>
@@ -278,6 +244,7 @@ export const cassandra = defineRole({
     seeds: peers.slice(0, install.SEEDS).map(({ name }) => name),
     replace: {},
     // Spare hosts do not have the members' keystores.
+    clientTls: null,
     settings: Object.fromEntries(
       Object.entries(given.settings).filter(([key]) => !/^(server|client)_encryption_options$/.test(key)),
     ),

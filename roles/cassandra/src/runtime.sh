@@ -9,17 +9,17 @@ set -eu
 . /etc/cassandra/node.conf
 data=/var/lib/cassandra run=/run/cassandra tls=/etc/cassandra/tls config=/etc/cassandra/cassandra.yaml
 
-has() { case ",$lacks," in *",$1,"*) return 1 ;; esac; }
-way() { [ -e "$data/member" ] || [ ! -s /etc/cassandra/first-start ] || cat /etc/cassandra/first-start; }
+has_feature() { case ",$lacks," in *",$1,"*) return 1 ;; esac }
+start_mode() { [ -e "$data/member" ] || [ ! -s /etc/cassandra/first-start ] || cat /etc/cassandra/first-start; }
 publish() {
-  for made; do
-    chown cassandra:cassandra "$run/$made.part"
-    mv "$run/$made.part" "$run/$made"
+  for file; do
+    chown cassandra:cassandra "$run/$file.part"
+    mv "$run/$file.part" "$run/$file"
   done
 }
 
 seeds() {
-  case "$(way)" in
+  case "$(start_mode)" in
     found*) echo "$address" ;;
     # A seed does not bootstrap from other nodes, so a joining host must not list itself.
     ?*) tr ',' '\n' </etc/cassandra/seeds | grep -vxF "$address" | paste -sd, - ;;
@@ -43,7 +43,7 @@ keystores() {
   publish node.p12 ca.p12
 }
 keys() {
-  has pem || keystores
+  has_feature pem || keystores
   cat "$tls/node.key" "$tls/node.crt" >"$run/node.pem.part"
   cat "$tls/ca.crt" >"$run/ca.crt.part"
   publish node.pem ca.crt
@@ -56,14 +56,14 @@ site_settings() {
   if [ -e "$data/restore-unfinished" ]; then sed '/^autocompaction_on_startup_enabled:/d' "$config"; else cat "$config"; fi
 }
 settings() {
-  case "$(way)" in
+  case "$(start_mode)" in
     found*) sed 's/^rpc_address: .*/rpc_address: "127.0.0.1"/' "$config" ;;
     *) site_settings ;;
   esac
   seed_line
-  ! has heartbeat || /usr/local/lib/rolecall/cassandra-graces checks
+  ! has_feature heartbeat || /usr/local/lib/rolecall/cassandra-graces checks
   # Only read at the first start. It is added here so that changing it does not restart any member.
-  ! has local-allocation || echo "allocate_tokens_for_local_replication_factor: $evened_out"
+  ! has_feature local-allocation || echo "allocate_tokens_for_local_replication_factor: $evened_out"
   # 3.11 listens for TLS on this port, and 4.x connects to it while other members still run 3.11.
   case "$internode_tls $version" in 'yes 3.'* | 'yes 4.'*) unless_set ssl_storage_port "$peer_port" ;; esac
   [ ! -s "$data/storage-mode" ] || unless_set storage_compatibility_mode "$(grep -xE '[A-Z_0-9]+' "$data/storage-mode")"
@@ -84,5 +84,5 @@ current() {
 case "${1:-}" in
   prepare) prepare ;;
   current) current ;;
-  *) echo "usage: cassandra-runtime TASK, see $0" >&2; exit 1 ;;
+  *) die "usage: cassandra-runtime TASK, see $0" ;;
 esac

@@ -21,7 +21,7 @@ export interface Existing {
   readonly problem?: string;
 }
 
-/** Parses the output of `survey settings`. Returns undefined if no such server runs. */
+/** Parses the output of `survey-settings.sh`. Returns undefined if no such server runs. */
 export function readExisting(output: Output): Existing | undefined {
   const [unit] = fields(output, 'unit');
   if (unit === undefined) return undefined;
@@ -44,7 +44,7 @@ export interface ExistingRing {
   readonly ring: readonly RingMember[];
 }
 
-/** Parses the output of `survey ring`. Returns undefined if nodetool failed. */
+/** Parses the output of `survey-ring.sh`. Returns undefined if nodetool failed. */
 export function readExistingRing(output: Output): ExistingRing | undefined {
   const [version] = fields(output, 'ReleaseVersion:');
   const ring = readRing(output);

@@ -13,8 +13,6 @@ if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
 if command -v gnuinstall >/dev/null; then install() { gnuinstall "$@"; }; fi
 data=/var/lib/cassandra saved=/etc/cassandra/before-rolecall
 
-die() { echo "$*" >&2; exit 1; }
-
 save() {
   [ ! -e "$saved" ] || return 0
   mkdir -p /etc/cassandra
@@ -30,7 +28,7 @@ save() {
 }
 
 check() {
-  cat "$saved"/*.yaml | perl -0777 -ne 'for my $name (grep { /^SECRET_/ } keys %ENV) { $ENV{$name} !~ /["\\]/ && /:\s+["\x27]?\Q$ENV{$name}\E["\x27]?\s*(?:[,}#]|$)/m or exit 1 }' ||
+  cat "$saved"/*.yaml | /usr/local/lib/rolecall/cassandra-admin has-secrets ||
     die "A secret in \`settings\` differs from the password in the cassandra.yaml of $name, or contains a quote or a backslash. No member was stopped."
   /usr/local/bin/nodetool status >/dev/null || die "The role's nodetool cannot reach Cassandra on $name. No member was stopped."
   /usr/local/lib/rolecall/cassandra-login is-superuser ||
@@ -38,13 +36,16 @@ check() {
 }
 
 # The data directory belongs to the cassandra user, so root must not write to an existing path in it.
-put() {
+write_file() {
   rm -f "$data/$1.part"
   dd of="$data/$1.part" conv=excl,fsync status=none
   mv -fT "$data/$1.part" "$data/$1"
 }
 adopt() {
-  [ ! -e "$data/member" ] || { rm -f /etc/cassandra/taking-over; return 0; }
+  [ ! -e "$data/member" ] || {
+    rm -f /etc/cassandra/taking-over
+    return 0
+  }
   [ -d "$first_data/system" ] || die "$first_data on $name contains no Cassandra data. Check \`directories\`."
   # An update of the package would restart the member, regardless of the others.
   if [ "$(dpkg-query -W -f '${db:Status-Status}' cassandra 2>/dev/null)" = installed ]; then apt-mark hold cassandra; fi
@@ -53,10 +54,10 @@ adopt() {
     [ ! -f "$saved/$file" ] || [ -e "/etc/cassandra/$file" ] || install -m 644 "$saved/$file" /etc/cassandra/
   done
   [ ! -d "$saved/triggers" ] || cp -rnp "$saved/triggers" /etc/cassandra/
-  echo "$version" | put version
-  echo "$peers" | tr ',' '\n' | { grep -vxF "$address" || :; } | sort | put ring
+  echo "$version" | write_file version
+  echo "$peers" | tr ',' '\n' | { grep -vxF "$address" || :; } | sort | write_file ring
   /usr/local/lib/rolecall/cassandra-login remember
-  put member </etc/cassandra/member
+  write_file member </etc/cassandra/member
   sync "$data"
   rm -f /etc/cassandra/taking-over
   # Only the old unit knows how to stop a server that an init script has started.
@@ -66,7 +67,13 @@ adopt() {
 
 case "${1:-}" in
   save) save "$2" ;;
-  check) . /etc/cassandra/node.conf; check ;;
-  adopt) . /etc/cassandra/node.conf; adopt ;;
+  check)
+    . /etc/cassandra/node.conf
+    check
+    ;;
+  adopt)
+    . /etc/cassandra/node.conf
+    adopt
+    ;;
   *) exit 2 ;;
 esac

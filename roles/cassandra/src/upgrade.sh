@@ -9,7 +9,6 @@ set -eu
 . /etc/cassandra/node.conf
 data=/var/lib/cassandra
 
-die() { echo "$*" >&2; exit 1; }
 minor() { echo "$1" | cut -d . -f 1,2; }
 # An interrupted apply may have switched the release and not yet written node.conf.
 installed=$(find "$release/lib/" -name '*cassandra*.jar' 2>/dev/null |

@@ -11,16 +11,15 @@ set -eu
 snapshots=/var/backups/cassandra
 data_program=/usr/local/sbin/rolecall-data-cassandra
 
-die() { echo "$*" >&2; exit 1; }
-tool() { /usr/local/bin/nodetool "$@"; }
+nodetool() { /usr/local/bin/nodetool "$@"; }
 cql() { /usr/local/lib/rolecall/cassandra-cql; }
 graces() { /usr/local/lib/rolecall/cassandra-graces "$@"; }
 
 repair() {
-  seen=$(tool status) || die "Cannot determine which members are up: nodetool is not responding."
+  seen=$(nodetool status) || die "Cannot determine which members are up: nodetool is not responding."
   count=$(printf '%s\n' "$seen" | grep -c '^[UD?][NLJM] ') || die "nodetool status lists no members"
   [ "$count" -eq 1 ] || /usr/local/lib/rolecall/cassandra-major unmixed || return 1
-  [ "$count" -eq 1 ] || tool repair -pr --full || return 1
+  [ "$count" -eq 1 ] || nodetool repair -pr --full || return 1
   graces repaired
   # Clear earlier failures, so that plans stop warning about them.
   systemctl reset-failed cassandra-repair cassandra-repair-again 2>/dev/null || :
@@ -34,7 +33,7 @@ repair_again() {
 }
 
 delete_snapshot() {
-  tool clearsnapshot -t "${1%.part}"
+  nodetool clearsnapshot -t "${1%.part}"
   rm -rf "${snapshots:?}/$1" "$snapshots/.manifests/${1%.part}"
 }
 delete_expired() {
@@ -53,8 +52,8 @@ snapshot() {
   umask 077
   tag=rolecall-$(date -u +%Y%m%dT%H%M%SZ)
   mkdir -p "$snapshots/$tag.part" "$snapshots/.manifests"
-  tool info --tokens >"$snapshots/$tag.part/info"
-  tool snapshot -t "$tag"
+  nodetool info --tokens >"$snapshots/$tag.part/info"
+  nodetool snapshot -t "$tag"
   # The snapshot has flushed the memtables, whose partitions would be counted twice.
   "$data_program" describe >"$snapshots/.manifests/$tag" || rm "$snapshots/.manifests/$tag"
   # Without its schema the snapshot is still worth keeping, and old ones must still be deleted.
@@ -63,7 +62,7 @@ snapshot() {
     *,describe,*) /usr/local/lib/rolecall/cassandra-describe "$tag" >"$snapshots/$tag.part/schema" ;;
     *) echo 'DESCRIBE SCHEMA' | cql >"$snapshots/$tag.part/schema" ;;
   esac || status=1
-  perl -pi -e 'tr/\0/\n/' "$snapshots/$tag.part/schema"
+  sed -i 's/\x00/\n/g' "$snapshots/$tag.part/schema"
   graces note
   sync
   mv "$snapshots/$tag.part" "$snapshots/$tag"

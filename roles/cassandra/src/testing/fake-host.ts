@@ -24,7 +24,7 @@ export const DATA_PROGRAM = '/usr/local/sbin/rolecall-data-cassandra';
 const PROGRAMS = '/usr/local/lib/rolecall';
 /** Contents of the fake host's node.conf. */
 const NODE_CONF =
-  'use=cassandra\nname=db-2\naddress=10.0.0.2\nlisted=10.0.0.2\nmembers=3\npeers=10.0.0.1,10.0.0.2,10.0.0.3\npeer_port=7000\npeer_ports=7000\nrelease=/none\nevened_out=3\nrepair=weekly\ndatacenter=dc1\nversion=5.0.9\nclient=9042\nkeep=2\npatience=0\npause=0\nstart_within=5\njoin_within=3\n';
+  'use=cassandra\nname=db-2\naddress=10.0.0.2\nlisted=10.0.0.2\nmembers=3\npeers=10.0.0.1,10.0.0.2,10.0.0.3\npeer_port=7000\npeer_ports=7000\nrelease=/none\nevened_out=3\nrepair=weekly\ndatacenter=dc1\nversion=5.0.9\nclient=9042\nkeep=2\nwait_seconds=0\npoll_seconds=0\nstart_within=5\njoin_within=3\n';
 const LAYOUT = `lacks=\nreads=4.0,4.1,5.0\npasswords=yes\ninternode_tls=yes\ndata_dirs=${DATA}/data\nfirst_data=${DATA}/data\ncommitlog_dir=${DATA}/commitlog\nhints_dir=${DATA}/hints\ncaches_dir=${DATA}/saved_caches\ncdc_dir=${DATA}/cdc_raw\n`;
 
 /** The result of running a script. */

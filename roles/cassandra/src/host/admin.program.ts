@@ -1,0 +1,29 @@
+import { defineProgram, type ProgramContext } from '@rolecall/roles/program';
+import { awaitPeer } from './await-peer.ts';
+import { type Context, memberContext } from './context.ts';
+import { cql } from './cql/command.ts';
+import { prove } from './drill/prove.ts';
+import { hasSecrets } from './keystore-passwords.ts';
+import { copies } from './replication/copies.ts';
+import { describeSchema } from './schema/describe.ts';
+import { schemaStatements } from './schema/statements.ts';
+import type { Settings } from './settings.ts';
+
+const onMember =
+  <Result>(task: (context: Context) => Result) =>
+  (context: ProgramContext<Settings>): Result =>
+    task(memberContext(context));
+
+export default defineProgram({
+  queries: {
+    describe: onMember(describeSchema),
+    'schema-statements': onMember(schemaStatements),
+    'has-secrets': onMember(hasSecrets),
+  },
+  actions: {
+    cql: onMember(cql),
+    copies: onMember(copies),
+    prove: onMember(prove),
+    'await-peer': onMember(awaitPeer),
+  },
+});

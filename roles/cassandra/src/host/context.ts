@@ -1,0 +1,18 @@
+import type { ProgramContext } from '@rolecall/roles/program';
+import { connect } from './cql/connect.ts';
+import type { Session } from './cql/session.ts';
+import type { Settings } from './settings.ts';
+import { type Streams, systemStreams } from './streams.ts';
+
+/** What a task gets from its member. A fault sweep replaces all of it. */
+export interface Context extends ProgramContext<Settings> {
+  readonly streams: Streams;
+  /** Logs in as the superuser, by default to this member. */
+  connect(options?: { readonly host?: string; readonly login?: string }): Promise<Session>;
+}
+
+export const memberContext = (context: ProgramContext<Settings>): Context => ({
+  ...context,
+  streams: systemStreams,
+  connect: (options) => connect(context, options),
+});

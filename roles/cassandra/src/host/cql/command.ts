@@ -1,0 +1,57 @@
+import { parseArgs } from 'node:util';
+import { messageOf, ProgramError } from '@rolecall/roles/program';
+import type { Context } from '../context.ts';
+import { records } from '../records.ts';
+import { ping } from './ping.ts';
+import { execute, selectKeys } from './queries.ts';
+import { CONSISTENCY, type Consistency, ServerError } from './session.ts';
+
+const OPTIONS = {
+  host: { type: 'string' },
+  consistency: { type: 'string', default: 'LOCAL_QUORUM' },
+  login: { type: 'string' },
+  ping: { type: 'boolean' },
+  /** Statements and rows end with a NUL byte instead of a newline. */
+  zero: { type: 'boolean' },
+  /** Each row is a partition key, and is printed in SSTable encoding. Results are paged. */
+  keys: { type: 'boolean' },
+  /** An ALTER TABLE may fail because it has been done before. */
+  repeated: { type: 'boolean' },
+} as const;
+
+function parseOptions(args: readonly string[]) {
+  try {
+    return parseArgs({ args: [...args], options: OPTIONS }).values;
+  } catch (error) {
+    throw new ProgramError(`cassandra-cql: unknown option or missing value: ${messageOf(error)}`);
+  }
+}
+
+const isConsistency = (level: string): level is Consistency => Object.hasOwn(CONSISTENCY, level);
+
+const isAlreadyDone = (statement: string, error: unknown): boolean =>
+  statement.startsWith('ALTER TABLE ') &&
+  error instanceof ServerError &&
+  /was not found in table|conflicts with an existing column/.test(error.message);
+
+/** `cassandra-cql`: runs one statement per line of input, and prints tab-separated rows. Stops at the first error. */
+export async function cql({ args, settings, streams, connect }: Context): Promise<void> {
+  const { consistency, ...options } = parseOptions(args);
+  if (!isConsistency(consistency)) throw new ProgramError(`cassandra-cql: unknown consistency level ${consistency}`);
+  if (options.ping) return ping(settings.client, options.host);
+  const terminator = options.zero ? '\0' : '\n';
+  using session = await connect(options);
+  async function run(statement: string, level: Consistency): Promise<void> {
+    if (options.keys) {
+      for await (const keys of selectKeys(session, statement, level, terminator)) await streams.stdout(keys);
+    } else {
+      for (const row of await execute(session, statement, level)) await streams.stdout(row.join('\t') + terminator);
+    }
+  }
+  for await (const statement of records(streams.stdin(), terminator)) {
+    if (statement === '') continue;
+    await run(statement, consistency).catch((error: unknown) => {
+      if (!options.repeated || !isAlreadyDone(statement, error)) throw error;
+    });
+  }
+}

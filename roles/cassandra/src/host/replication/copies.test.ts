@@ -1,0 +1,60 @@
+import type { RunOptions } from '@rolecall/roles/program';
+import { type Simulation, simulate, sweepFaults } from '@rolecall/roles/sweep';
+import { NODE, NODETOOL } from '../../paths.ts';
+import { FakeCassandra, replicas, textRow } from '../../testing/fake-cassandra.ts';
+import { simulatedContext } from '../../testing/simulated-member.ts';
+import { copies } from './copies.ts';
+import { CLEANUP_DUE, REPAIR_DUE } from './markers.ts';
+
+const DESIRED = ['system_auth=3', 'growing=3', 'shrinking=1', 'fresh=2'];
+
+function setup({ files }: Simulation) {
+  const cassandra = new FakeCassandra();
+  for (const name of ['system_auth', 'growing', 'shrinking']) cassandra.keyspaces.set(name, replicas(2));
+  cassandra.tables.set('system_schema.tables', [textRow({ table_name: 'roles' })]).set('system_auth.roles', []);
+  const repairs: string[] = [];
+  function commands(argv: readonly string[], { input }: RunOptions) {
+    const target = argv.at(-1) ?? '';
+    if (argv.includes('tee')) files.set(target, (files.get(target) ?? '') + input);
+    if (argv[0] === NODETOOL) repairs.push(`${target}=${cassandra.keyspaces.get(target)?.dc1}`);
+    if (argv[0] === NODETOOL && target === 'system_auth') cassandra.hasEmptyAuthReplicas = false;
+    return {};
+  }
+  return { cassandra, files, commands, repairs };
+}
+
+test('no fault removes a replica before its repair, forgets a repair, or locks the superuser out', async () => {
+  await sweepFaults({
+    stall: '90s',
+    setup,
+    async run(member, attempt) {
+      const task = (name: string) => copies(simulatedContext(member, attempt, name, ...DESIRED));
+      // A job also runs if its check fails with an error.
+      if (!(await task('ready-to-replicate').catch(() => false))) await task('get-ready-to-replicate');
+      if (!(await task('replicated').catch(() => false))) await task('replicate');
+    },
+    check({ cassandra, files, repairs }, { status }) {
+      const done = [...cassandra.keyspaces]
+        .map(([name, { dc1 }]) => `${name}=${dc1}`)
+        .filter((entry) => DESIRED.includes(entry));
+      for (const entry of done) if (entry !== 'fresh=2') expect(files.get(REPAIR_DUE)).toContain(entry);
+      if (done.includes('shrinking=1')) {
+        expect(repairs).toContain('shrinking=2');
+        expect(files.get(CLEANUP_DUE)).toContain('shrinking=1');
+      }
+      if (status === 'succeeded') expect([done, cassandra.hasEmptyAuthReplicas]).toEqual([DESIRED, false]);
+    },
+  });
+});
+
+test('changes no further keyspace while the members disagree on the schema', async () => {
+  const { error, world } = await simulate({
+    setup: (simulation) => ({
+      ...setup(simulation),
+      commands: ([program]: readonly string[]) => ({ exitCode: program === NODE ? 1 : 0 }),
+    }),
+    run: (member, attempt) => copies(simulatedContext(member, attempt, 'replicate', 'growing=3', 'fresh=2')),
+  });
+  expect(error?.message).toBe('The members did not reach schema agreement after growing was changed.');
+  expect(world.cassandra.keyspaces.has('fresh')).toBe(false);
+});

@@ -1,0 +1,63 @@
+import { spawn } from 'node:child_process';
+import { createReadStream, createWriteStream, existsSync } from 'node:fs';
+import { rename } from 'node:fs/promises';
+import { constants } from 'node:os';
+import { pipeline } from 'node:stream/promises';
+import { ProgramError } from '@rolecall/roles/program';
+
+export type Chunks = AsyncIterable<Buffer>;
+
+/** The timeout of commands that read all of a member's data. */
+export const WHOLE_DATA_MS = 7 * 86_400_000;
+
+/** Input and output that may not fit in memory. */
+export interface Streams {
+  stdin(): Chunks;
+  stdout(text: string): Promise<void>;
+  exists(path: string): boolean;
+  read(path: string): Chunks;
+  /** The file appears only once it is complete. */
+  write(path: string, content: AsyncIterable<string>): Promise<void>;
+  /** Yields a command's output. If the command fails, throws an error with the message `failure`. */
+  outputOf(argv: readonly string[], failure: string): Chunks;
+}
+
+async function* outputOf([program = '', ...args]: readonly string[], failure: string): Chunks {
+  // In this locale, sort orders keys as JavaScript does.
+  const env = { ...process.env, LC_ALL: 'C' };
+  const signal = AbortSignal.timeout(WHOLE_DATA_MS);
+  const child = spawn(program, args, { env, signal, stdio: ['ignore', 'pipe', 'inherit'] });
+  const ended = new Promise<string | undefined>((resolve) => {
+    child.on('error', (error) => resolve(`${failure} (${error.message})`));
+    child.on('close', (code) => resolve(code === 0 ? undefined : failure));
+  });
+  try {
+    yield* child.stdout;
+    const message = await ended;
+    if (message !== undefined) throw new ProgramError(message);
+  } finally {
+    if (child.pid !== undefined) child.kill();
+  }
+}
+
+const stdout = (text: string): Promise<void> =>
+  new Promise((resolve, reject) => {
+    process.stdout.write(text, (error?: NodeJS.ErrnoException | null) => {
+      // Exit silently if the reader has seen enough, as other programs in a pipeline do.
+      if (error?.code === 'EPIPE') process.exit(128 + constants.signals.SIGPIPE);
+      if (error) reject(error);
+      else resolve();
+    });
+  });
+
+export const systemStreams: Streams = {
+  stdin: () => process.stdin,
+  stdout,
+  exists: existsSync,
+  read: (path) => createReadStream(path),
+  async write(path, content) {
+    await pipeline(content, createWriteStream(`${path}.part`, { flush: true }));
+    await rename(`${path}.part`, path);
+  },
+  outputOf,
+};
