@@ -62,7 +62,7 @@ test('switches without a restart, and then has nothing to do', async () => {
   expect(await operate(fleet, 'apply', await site(3))).not.toContain('take the member out of service');
   expect(await onEach('cat', CQL)).toEqual(HOSTS.map(() => expect.stringContaining('cassandra-admin')));
   expect(await invocations()).toEqual(before);
-  expect(await outputOf(fleet, 'plan', await site(3))).not.toMatch(/\d+ to (create|update|change|run|remove|delete)/);
+  expect(await outputOf(fleet, 'plan', await site(3))).toMatch(/^Plan: nothing to change, \d+ unchanged\.$/m);
 }, 900_000);
 
 test('the real service keeps the contract', async () => {

@@ -28,7 +28,7 @@ const systemNetwork: Network = {
 /**
  * `cassandra-await-peer`: succeeds once one of the peers connects to an internode port.
  *
- * A running Cassandra keeps connecting to the members that it sees as down, and never to one that it has replaced. Members
+ * A running Cassandra keeps connecting to the members that it sees as down, and never to a host that it has replaced. Members
  * that are waiting here do the same for each other. A connection therefore shows that a peer still counts this member,
  * without a login and without another port in the firewall. Nothing is read from it.
  */

@@ -4,7 +4,7 @@ import type { Session } from './cql/session.ts';
 import type { Settings } from './settings.ts';
 import { type Streams, systemStreams } from './streams.ts';
 
-/** What a task gets from its member. A fault sweep replaces all of it. */
+/** The context of a task on a member. A fault sweep replaces all of it. */
 export interface Context extends ProgramContext<Settings> {
   readonly streams: Streams;
   /** Logs in as the superuser, by default to this member. */

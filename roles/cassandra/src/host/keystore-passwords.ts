@@ -1,7 +1,7 @@
 import { text } from 'node:stream/consumers';
 import type { Context } from './context.ts';
 
-/** Whether `secret` is a whole value in `yaml`. The role cannot write one that has a double quote or a backslash. */
+/** Whether `secret` is a whole value in `yaml`. The role cannot write a secret with a double quote or a backslash. */
 export function containsValue(yaml: string, secret: string): boolean {
   if (/["\\]/.test(secret)) return false;
   const literal = secret.replace(/[$()*+.?[\]^{|}]/g, '\\$&');

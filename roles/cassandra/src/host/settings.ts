@@ -13,7 +13,7 @@ export interface ClientSettings {
   readonly verification?: Verification;
 }
 
-/** What the role tells its host program about the member. */
+/** The settings that the role installs with its host program. */
 export interface Settings {
   readonly name: string;
   readonly datacenter: string;

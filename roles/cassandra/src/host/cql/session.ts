@@ -1,6 +1,6 @@
 import { ProgramError } from '@rolecall/roles/program';
 
-/** The codes in this directory are those of Cassandra's native_protocol_v4.spec. */
+/** The codes in this directory come from Cassandra's native_protocol_v4.spec. */
 export const CONSISTENCY = {
   ANY: 0,
   ONE: 1,

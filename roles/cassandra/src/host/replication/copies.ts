@@ -31,7 +31,7 @@ async function repair({ settings, streams }: Context, keyspace: string): Promise
     await streams.stdout(progress.toString());
 }
 
-/** Runs on every member first. Repairs keyspaces that are about to lose replicas, and records what is due afterwards. */
+/** Runs on every member first. Repairs keyspaces that are about to lose replicas, and schedules the later repairs. */
 async function prepare(context: Context): Promise<boolean> {
   await recoverLogins(context);
   await refuseMixedVersions(context);

@@ -14,7 +14,7 @@ export async function copyLogins({ settings, run, connect }: Context): Promise<v
   for (const { table_name } of tables) await execute(session, `SELECT * FROM system_auth.${table_name}`, 'ALL');
 }
 
-/** A run that was interrupted between altering system_auth and copying it may have left nobody able to log in. */
+/** A run that was interrupted between altering system_auth and copying it may have locked the superuser out. */
 export async function recoverLogins(context: Context): Promise<void> {
   if (!(await dueRepairs(context)).some((marker) => marker.startsWith('system_auth='))) return;
   try {

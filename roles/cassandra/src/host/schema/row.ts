@@ -59,7 +59,7 @@ export class SchemaRow {
   }
 }
 
-/** Returns the rows of a table in system_schema, without those of Cassandra's own keyspaces. */
+/** Returns the rows of a table in system_schema, excluding Cassandra's own keyspaces. */
 export async function readSchema(session: Session, table: string): Promise<readonly SchemaRow[]> {
   const rows = await execute(session, `SELECT JSON * FROM system_schema.${table}`, 'ONE');
   return rows
