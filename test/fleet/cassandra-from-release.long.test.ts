@@ -93,7 +93,7 @@ test('restores the backup of 0.2.0 into a ring whose certificates it verifies', 
   await trust(certificates[1]);
   const { exitCode, stderr } = await first().exec([CQL], { input: '' });
   await trust(ca);
-  expect([exitCode, stderr]).toEqual([1, expect.stringContaining('cannot verify the certificate')]);
+  expect([exitCode, stderr]).toEqual([77, expect.stringContaining('cannot verify the certificate')]);
 }, 1_800_000);
 
 test('verifies the backup of 0.2.0 in a drill', async () => {

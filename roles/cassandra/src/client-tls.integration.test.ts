@@ -14,7 +14,8 @@ function issue(name: string, ...options: readonly string[]): void {
   });
 }
 beforeAll(() => {
-  issue('right');
+  issue('root');
+  issue('right', '-CA', 'root', '-CAkey', 'root.key');
   issue('wrong');
   issue('server', '-CA', 'right', '-CAkey', 'right.key', '-addext', 'subjectAltName=DNS:db-2,IP:127.0.0.2');
   keys.write('empty', '');
@@ -44,12 +45,12 @@ test.each([
 });
 
 test.each([
-  ['the wrong CA', trusting('wrong', { verifyHostname: false }), /cannot verify the certificate.*clientTls/],
-  ["another host's certificate", trusting('right'), /cannot verify the certificate.*does not match/],
-  ['an empty CA', trusting('empty'), /contains no PEM certificate/],
-  ['a missing CA', trusting('missing'), /No such file/],
-])('sends no password with %s', async (_, client, message) => {
-  expect(await query(client)).toEqual({ status: 1, stdout: '', stderr: expect.stringMatching(message), logins: 0 });
+  ['the wrong CA', trusting('wrong', { verifyHostname: false }), /cannot verify the certificate.*clientTls/, 77],
+  ["another host's certificate", trusting('right'), /cannot verify the certificate.*does not match/, 77],
+  ['an empty CA', trusting('empty'), /contains no PEM certificate/, 1],
+  ['a missing CA', trusting('missing'), /No such file/, 1],
+])('sends no password with %s', async (_, client, message, status) => {
+  expect(await query(client)).toEqual({ status, stdout: '', stderr: expect.stringMatching(message), logins: 0 });
 });
 
 test('the wrong CA does not fail the ping that a starting member waits for', async () => {

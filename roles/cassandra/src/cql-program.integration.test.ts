@@ -1,5 +1,5 @@
 import { TYPE } from './host/cql/format.ts';
-import { ACCEPTED_LOGIN, LOGIN } from './paths.ts';
+import { ACCEPTED_LOGIN, ADMIN, LOGIN } from './paths.ts';
 import { runAdmin, type StartedMember, startMember } from './testing/admin.ts';
 import { CONTRACT } from './testing/contract.ts';
 import { int, textRow } from './testing/fake-cassandra.ts';
@@ -78,6 +78,13 @@ test('does not repeat a statement after losing the connection', async () => {
 test('fails if the server is down', async () => {
   member.server[Symbol.dispose]();
   for (const args of [[], ['--ping']]) expect(await cql('', ...args)).toEqual(failure('cannot connect to 127.0.0.1'));
+});
+
+test('fails if only part of the last row fits in the output file', async () => {
+  const { host, cassandra } = member;
+  cassandra.tables.set('system.local', [textRow({ key: 'x'.repeat(3000) })]);
+  host.program(ADMIN, `ulimit -f 1\nexec >${host.inside('output')}\n${host.read(ADMIN)}`);
+  expect(await cql(statement)).toEqual(failure('EFBIG'));
 });
 
 test('rejects invalid input', async () => {

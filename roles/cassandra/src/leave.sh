@@ -9,6 +9,8 @@
 set -eu
 . /etc/cassandra/node.conf
 member=/var/lib/cassandra/member left=/var/lib/cassandra/left
+# The exit code of cassandra-cql for a certificate that it cannot verify.
+UNTRUSTED=77
 
 nodetool() { /usr/local/bin/nodetool "$@" 2>&1; }
 is_starting() { [ "$(systemctl is-active cassandra)" = activating ]; }
@@ -26,7 +28,10 @@ others() {
 is_gone() {
   answered=0
   for other in $(others); do
-    known=$(echo 'SELECT peer FROM system.peers' | /usr/local/lib/rolecall/cassandra-cql --host "$other" --consistency ONE 2>/dev/null) || continue
+    known=$(echo 'SELECT peer FROM system.peers' | /usr/local/lib/rolecall/cassandra-cql --host "$other" --consistency ONE 2>/dev/null) || {
+      [ "$?" != "$UNTRUSTED" ] || die "Cannot verify the certificate of $other. Check clientTls, apply, and run the command again."
+      continue
+    }
     ! printf '%s\n' "$known" | grep -qxF "$address" || return 1
     answered=1
   done

@@ -43,6 +43,14 @@ describe('before a start, a member', () => {
     expect(run('ask')).toBe(1);
   });
 
+  test('waits for an apply if it can verify the certificate of no running peer', () => {
+    host.program(AWAIT_PEER, ':');
+    peersSay('exit 77', LISTS_IT);
+    expect(run('ask')).toBe(0);
+    peersSay('exit 77', SILENT);
+    expect([run('ask'), run('allow-start'), run('ask')]).toEqual([75, 0, 1]);
+  });
+
   test('does not wait for peers that have never joined', () => {
     peersSay(SILENT, SILENT);
     host.write(`${DATA}/ring`, '\n');

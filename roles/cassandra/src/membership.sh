@@ -20,6 +20,8 @@ set -eu
 data=/var/lib/cassandra allowed=/run/cassandra-start-allowed guard=/usr/local/sbin/rolecall-guard-cassandra
 scope=${2:-}
 UNPROVEN=1 REMOVED=10 WAIT=75
+# The exit code of cassandra-cql for a certificate that it cannot verify.
+UNTRUSTED=77
 
 answer() {
   echo "$2"
@@ -32,9 +34,12 @@ has_met_others() { [ -n "$(others)" ] && others | grep -qsxFf - "$data/ring"; }
 is_allowed() { [ -n "$(find "$allowed" -mmin -15 2>/dev/null)" ]; }
 
 query() { echo "$2" | timeout 8 /usr/local/lib/rolecall/cassandra-cql --host "$1" --consistency ONE 2>/dev/null; }
-# Prints member, replacing or removed, or nothing if the query fails. A row without tokens is stale.
+# Prints member, replacing, removed or untrusted, or nothing if the query fails. A row without tokens is stale.
 opinion_of() {
-  rows=$(query "$1" 'SELECT peer, tokens FROM system.peers') || return 0
+  rows=$(query "$1" 'SELECT peer, tokens FROM system.peers') || {
+    [ "$?" != "$UNTRUSTED" ] || echo untrusted
+    return 0
+  }
   # This table resolves host names, so it can time out while the peer is healthy.
   states=$(query "$1" 'SELECT status_with_port FROM system_views.gossip_info') || states=''
   printf '%s\n' "$rows" "$states" | awk -F '\t' -v own="$address" -v listed="$listed" '
@@ -48,7 +53,8 @@ ask() {
     for other in $(others); do opinion_of "$other" & done
     wait
   } | sort -u | paste -sd ' ' -)
-  case "$opinions" in
+  case "${opinions% untrusted}" in
+    untrusted) ;;
     member)
       rm -f "$allowed"
       exit 0
@@ -62,6 +68,9 @@ ask() {
     rm -f "$allowed"
     exit "$UNPROVEN"
   fi
+  # These members are running, and may know of a replacement.
+  [ "$opinions" != untrusted ] ||
+    answer "$WAIT" "the certificates of the other members cannot be verified. Check clientTls, and run controller apply"
   # No member accepts a login without a quorum, for example after a power cut.
   # shellcheck disable=SC2046 # One argument for each address.
   if timeout 18 /usr/local/lib/rolecall/cassandra-await-peer "$address" "$peer_ports" 12 $(others); then exit "$UNPROVEN"; fi

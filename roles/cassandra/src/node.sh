@@ -102,11 +102,11 @@ cpu_time() { awk '{ sub(/.*\) /, ""); print $12 + $13 }' "/proc/${MAINPID:-$$}/s
 await_clients() {
   is_member || return 0
   idle=0 before=0
-  until cql --ping 2>/dev/null; do
+  until ping_error=$(cql --ping 2>&1); do
     now=$(cpu_time 2>/dev/null) || die "$(/usr/local/lib/rolecall/cassandra-commitlog explain)"
     [ $((now - before)) -ge 20 ] || idle=$((idle + 1))
     before=$now
-    [ "$idle" -lt "$start_within" ] || die "Cassandra is not responding on port $client and has been idle for $start_within seconds."
+    [ "$idle" -lt "$start_within" ] || die "Cassandra is not responding on port $client and has been idle for $start_within seconds.${ping_error:+ $ping_error}"
     sleep 1
   done
   record_version

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { createReadStream, createWriteStream, existsSync } from 'node:fs';
+import { createReadStream, createWriteStream, existsSync, fstatSync, writeFileSync } from 'node:fs';
 import { rename } from 'node:fs/promises';
 import { constants } from 'node:os';
 import { pipeline } from 'node:stream/promises';
@@ -40,7 +40,7 @@ async function* outputOf([program = '', ...args]: readonly string[], failure: st
   }
 }
 
-const stdout = (text: string): Promise<void> =>
+const writeToPipe = (text: string): Promise<void> =>
   new Promise((resolve, reject) => {
     process.stdout.write(text, (error?: NodeJS.ErrnoException | null) => {
       // Exit silently if the reader has seen enough, as other programs in a pipeline do.
@@ -52,7 +52,8 @@ const stdout = (text: string): Promise<void> =>
 
 export const systemStreams: Streams = {
   stdin: () => process.stdin,
-  stdout,
+  // With a file, process.stdout ignores a partial write, so a full disk would truncate the output without an error.
+  stdout: async (text) => (fstatSync(1).isFile() ? writeFileSync(1, text) : writeToPipe(text)),
   exists: existsSync,
   read: (path) => createReadStream(path),
   async write(path, content) {

@@ -30,6 +30,8 @@ async function verifyingTls(files: Files, verification: Verification, address: s
   return {
     ca,
     rejectUnauthorized: true,
+    // The CA may be an intermediate, as in a Java truststore.
+    allowPartialTrustChain: true,
     checkServerIdentity(_, certificate) {
       if (!verifyHostname) return undefined;
       return (

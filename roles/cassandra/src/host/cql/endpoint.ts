@@ -21,11 +21,15 @@ export const cannotConnect = ({ host, port }: Endpoint, cause: Error): Connectio
     cause,
   });
 
+/** `EX_NOPERM` in sysexits.h. It lets scripts tell an untrusted member from a stopped one. */
+const UNTRUSTED = 77;
+
 export function untrusted({ host }: Endpoint, cause: Error): ProgramError {
   // Node appends advice about its own flags.
   const [reason] = cause.message.split(';');
   return new ProgramError(
-    `cassandra-cql: cannot verify the certificate of ${host}: ${reason}. Check clientTls in the site.`,
+    `cassandra-cql: cannot verify the certificate of ${host}: ${reason}. Check clientTls.ca and clientTls.verifyHostname.`,
+    { exitCode: UNTRUSTED },
   );
 }
 

@@ -23,7 +23,7 @@ function setup({ files }: Simulation) {
   return { cassandra, files, commands, repairs };
 }
 
-test('no fault removes a replica before its repair, forgets a repair, or locks the superuser out', async () => {
+test('no fault removes a replica before its repair, forgets a repair, or locks out a replica of the superuser', async () => {
   await sweepFaults({
     stall: '90s',
     setup,
@@ -45,6 +45,14 @@ test('no fault removes a replica before its repair, forgets a repair, or locks t
       if (status === 'succeeded') expect([done, cassandra.hasEmptyAuthReplicas]).toEqual([DESIRED, false]);
     },
   });
+});
+
+test("advises a repair on every member if its own does not cover the superuser's row", async () => {
+  const { error } = await simulate({
+    setup: (simulation) => ({ ...setup(simulation), commands: () => ({}) }),
+    run: (member, attempt) => copies(simulatedContext(member, attempt, 'replicate', 'system_auth=3')),
+  });
+  expect(error?.message).toMatch(/incorrect.*repair --full system_auth on every member/);
 });
 
 test('changes no further keyspace while the members disagree on the schema', async () => {

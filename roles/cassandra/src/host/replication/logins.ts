@@ -1,4 +1,5 @@
-import { NODETOOL } from '../../paths.ts';
+import { messageOf, ProgramError } from '@rolecall/roles/program';
+import { NODE, NODETOOL } from '../../paths.ts';
 import type { Context } from '../context.ts';
 import { execute, select } from '../cql/queries.ts';
 import { isLoginRejected } from '../cql/session.ts';
@@ -8,7 +9,13 @@ import { dueRepairs } from './markers.ts';
 export async function copyLogins({ settings, run, connect }: Context): Promise<void> {
   // A login needs a quorum of replicas, and the new ones are empty. A repair needs no login.
   if (settings.memberCount > 1) await run([NODETOOL, 'repair', '--full', 'system_auth'], { timeout: '30m' });
-  using session = await connect();
+  using session = await connect().catch((error: unknown) => {
+    if (!isLoginRejected(error)) throw error;
+    // This member may not be a replica of the superuser's row.
+    throw new ProgramError(
+      `${messageOf(error)}. If the password is right, run nodetool repair --full system_auth on every member, and apply again.`,
+    );
+  });
   const tables = await select(session, ['table_name'], "system_schema.tables WHERE keyspace_name = 'system_auth'");
   // The repair covers only this member's ranges. Reading at ALL copies the rest.
   for (const { table_name } of tables) await execute(session, `SELECT * FROM system_auth.${table_name}`, 'ALL');
@@ -21,6 +28,8 @@ export async function recoverLogins(context: Context): Promise<void> {
     using _session = await context.connect();
   } catch (error) {
     if (!isLoginRejected(error)) throw error;
+    // The versions cannot be compared without a login, but members of different series have different schemas.
+    if ((await context.run([NODE, 'whole'], { check: false })).exitCode !== 0) throw error;
     await copyLogins(context);
   }
 }
