@@ -64,3 +64,9 @@ describe('a replica that follows another replica, although all sentinels know it
     expect(host.cluster.server(3).upstream).toBe(at(2));
   });
 });
+
+test.each(['agreed', 'agree'] as const)('%s fails if no sentinel responds', async (task) => {
+  const host = new FakeHost();
+  for (const sentinel of host.cluster.sentinels) sentinel.isRunning = false;
+  expect(await host.run(task)).toMatchObject({ status: 1, stderr: expect.stringContaining('no sentinel could be') });
+});

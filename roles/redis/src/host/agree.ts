@@ -14,11 +14,14 @@ const expectedCounts = ({ settings: { quorum, peers } }: Member): string =>
   `${quorum} ${peers.length - 1} ${peers.length - 1}`;
 
 /** Whether the sentinels know exactly the current members. One that is offline is updated by a later apply. */
-export const sentinelsKnowMembers = async (member: Member): Promise<boolean> =>
-  (await collectViews(member)).every((view) => countsOf(view) === expectedCounts(member));
+export const knowMembers = (member: Member, views: readonly View[]): boolean =>
+  views.every((view) => countsOf(view) === expectedCounts(member));
 
+/** Throws `NotYet` if no sentinel gives its view, for example because they all reject the password. */
 export async function isAgreed(member: Member): Promise<boolean> {
-  if (!(await sentinelsKnowMembers(member))) return false;
+  const views = await collectViews(member);
+  if (views.length === 0) throw new NotYet(`no sentinel could be queried: see ${member.settings.engine}-member state`);
+  if (!knowMembers(member, views)) return false;
   return (await chainedReplicas(member)).length === 0 || (await settledPrimary(member)) === undefined;
 }
 
@@ -51,21 +54,22 @@ async function hideDepartedMembers(member: Member): Promise<void> {
 
 async function correctSentinel(member: Member, address: string): Promise<void> {
   const { quorum, peers } = member.settings;
-  const { clock, retry } = member.context;
+  const { clock, retry, warn } = member.context;
   const sentinel = member.sentinel(address);
   const expected = expectedCounts(member);
   const whenUnchainIsDue = throttle(clock, { everyMs: 5_000 });
   const whenResetIsDue = throttle(clock, { everyMs: 20_000, firstAfterMs: 0 });
   let wasReset = false;
   const reset = async (): Promise<void> => {
-    await hideDepartedMembers(member.with({ timeoutMs: 2_000 }));
+    await hideDepartedMembers(member);
     wasReset = true;
     await optional(sentinel.reset());
   };
   const correct = async (): Promise<void> => {
     // After a reset, one missed reply must not count as "offline", or the next sentinel would be reset too early.
     const view = await optional(retry(() => sentinel.view(), { timeout: wasReset ? '30s' : 0 }));
-    if (view === undefined || countsOf(view) === expected) return;
+    if (view === undefined) return warn(`the sentinel on ${address} could not be queried: apply again once it is back`);
+    if (countsOf(view) === expected) return;
     await whenUnchainIsDue(() => unchainReplicas(member));
     if (view.quorum !== quorum) await optional(sentinel.set('quorum', quorum));
     if (Math.max(view.otherSentinels, view.replicas) >= peers.length) await whenResetIsDue(reset);
@@ -84,7 +88,7 @@ export async function correctMembership(member: Member): Promise<void> {
 
 export async function agree(member: Member): Promise<void> {
   const { engine, sentinelPort } = member.settings;
-  for (let round = 1; !(await isAgreed(member)); round++) {
+  for (let round = 1; !(await member.waitFor(() => isAgreed(member), { timeout: '1m' })); round++) {
     if (round > MAX_ROUNDS)
       throw new ProgramError(
         `the sentinels did not reach agreement: see ${engine}-cli -p ${sentinelPort} sentinel master ${MASTER}`,

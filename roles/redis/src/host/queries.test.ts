@@ -1,4 +1,5 @@
 import { UNSYNCED, USERS } from '../paths.ts';
+import { ReplyError } from './errors.ts';
 import { at, type FakeCluster } from './testing/fake-cluster.ts';
 import { FakeHost } from './testing/fake-host.ts';
 
@@ -49,6 +50,11 @@ describe('a replica is ready to be stopped', () => {
     expect(await host.run('make-ready')).toMatchObject({ status: 0, stderr: '' });
   });
 
+  test('unless the other replica lags too much to count', async () => {
+    cluster.server(3).lagSeconds = 11;
+    expect(await isReady()).toBe(false);
+  });
+
   test('if it is not connected to the primary', async () => {
     cluster.server(2).isRunning = false;
     expect(await isReady()).toBe(true);
@@ -80,6 +86,16 @@ test('a member answers until both its server and its sentinel are gone', async (
   expect((await host.run('answers', at(2))).status).toBe(0);
   cluster.sentinel(2).isRunning = false;
   expect((await host.run('answers', at(2))).status).toBe(1);
+});
+
+test.each([
+  ['LOADING', 0],
+  ['NOAUTH', 1],
+])('answers exits after the reply %s with %d', async (reply, status) => {
+  cluster.afterCommand = () => {
+    throw new ReplyError(reply);
+  };
+  expect((await host.run('answers', at(2))).status).toBe(status);
 });
 
 test('state prints every field, and leaves unknown ones empty', async () => {

@@ -1,11 +1,12 @@
 import { ProgramError } from '@rolecall/roles/program';
 import { MEMBER_DATA } from '../paths.ts';
-import { correctMembership, sentinelsKnowMembers } from './agree.ts';
+import { correctMembership, knowMembers } from './agree.ts';
 import { isMember } from './credentials.ts';
 import { optional } from './errors.ts';
 import { handOver } from './hand-over/hand-over.ts';
 import { WritePause } from './hand-over/write-pause.ts';
 import type { Member } from './member.ts';
+import { collectViews } from './survey.ts';
 import type { Context } from './types.ts';
 
 /** Exit codes of `systemctl is-active`. Any other failure is inconclusive. */
@@ -24,7 +25,7 @@ export async function mayStop(member: Member): Promise<boolean> {
   const { upstream } = await member.server().replication();
   if (upstream === null) {
     // Departed sentinels could elect another primary during a restart.
-    if (!member.isOnlyMember || !(await sentinelsKnowMembers(member))) return false;
+    if (!member.isOnlyMember || !knowMembers(member, await collectViews(member))) return false;
     return (await member.context.run([member.path(MEMBER_DATA), 'kept'], { check: false })).exitCode === 0;
   }
   if ((await WritePause.find(member)).isActive) return false;

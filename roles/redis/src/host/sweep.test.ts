@@ -44,8 +44,9 @@ const handedOverTo =
     for (const { address, upstream, config, isPaused, saved } of servers) {
       const expected = { upstream: address === primary ? null : primary, config: DEFAULT_CONFIG };
       equal({ upstream, config, isPaused }, { ...expected, isPaused: false });
-      // After a crash just before CONFIG REWRITE, the next run cannot tell that the file is outdated.
-      if (fault !== undefined) equal(saved, expected);
+      equal(saved?.upstream, expected.upstream);
+      // After a crash just before the last CONFIG REWRITE, the next run cannot tell that the file is outdated.
+      if (fault !== undefined) equal(saved?.config, DEFAULT_CONFIG);
     }
     for (const { epoch, options } of sentinels) equal([epoch, options['down-after-milliseconds']], [1, downAfterMs]);
   };

@@ -1,11 +1,12 @@
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { defineProgram, ProgramError } from '@rolecall/roles/program';
 import { ENGINES, renamer } from '../engines.ts';
 import { MEMBER_ASK, MEMBER_BACKUP, TLS } from '../paths.ts';
 import { agree, isAgreed } from './agree.ts';
 import type { Transport } from './client/transport.ts';
 import { readCredentials } from './credentials.ts';
-import { ReplyError, succeeds } from './errors.ts';
+import { ReplyError } from './errors.ts';
 import { handOver } from './hand-over/hand-over.ts';
 import { handOverTo } from './hand-over/successor.ts';
 import { Member } from './member.ts';
@@ -27,7 +28,10 @@ async function printPrimary(member: Member): Promise<boolean> {
 async function answers(member: Member): Promise<boolean> {
   const [address] = member.context.args;
   if (!address) throw new ProgramError('answers: expected an address', { exitCode: 2 });
-  return (await succeeds(member.server(address).ping())) || succeeds(member.sentinel(address).ping());
+  // A server that is loading or busy replies with an error. One that rejects the password is not part of the cluster.
+  const isFromMember = (error: unknown) => error instanceof ReplyError && !/^(NOAUTH|DENIED)/.test(error.message);
+  const isAnswered = (ping: Promise<void>) => ping.then(() => true, isFromMember);
+  return (await isAnswered(member.server(address).ping())) || isAnswered(member.sentinel(address).ping());
 }
 
 async function reloadCertificates(member: Member): Promise<void> {
@@ -48,8 +52,10 @@ async function reloadCertificates(member: Member): Promise<void> {
 /** Gives a script this program's input, output and exit code. `context.run` would buffer and decode its output. */
 async function delegate({ settings, args }: Context, script: string): Promise<void> {
   const path = renamer(settings.engine)(script);
-  const { status, signal, error } = spawnSync(path, args, { stdio: 'inherit', timeout: SCRIPT_TIMEOUT_MS });
-  if (status === null) throw new ProgramError(`${path} failed: ${error?.message ?? signal}`);
+  const child = spawn(path, args, { stdio: 'inherit', timeout: SCRIPT_TIMEOUT_MS });
+  for (const name of ['SIGHUP', 'SIGINT', 'SIGTERM'] as const) process.on(name, () => child.kill(name));
+  const [status, signal] = await once(child, 'exit');
+  if (status === null) throw new ProgramError(`${path} was killed by ${signal}`);
   process.exit(status);
 }
 
@@ -62,7 +68,7 @@ export function memberTasks(transport: Transport): MemberProgram {
       state: async (context: Context) => printState(await connect(context, 2_000)),
       ready: async (context) => (await hasNothingToDrain(context)) || mayStop(await connect(context)),
       primary: async (context) => printPrimary(await connect(context)),
-      agreed: async (context) => isAgreed(await connect(context, 1_000)),
+      agreed: async (context) => isAgreed(await connect(context, 2_000)),
       answers: async (context) => answers(await connect(context, 2_000)),
     },
     actions: {
@@ -74,7 +80,7 @@ export function memberTasks(transport: Transport): MemberProgram {
         const [target] = context.args;
         await (target ? handOverTo(member, target) : handOver(member));
       },
-      agree: async (context) => agree(await connect(context, 1_000)),
+      agree: async (context) => agree(await connect(context, 2_000)),
       'read-certificates': async (context) => reloadCertificates(await connect(context)),
       ask: (context) => delegate(context, MEMBER_ASK),
       backup: (context) => delegate(context, MEMBER_BACKUP),

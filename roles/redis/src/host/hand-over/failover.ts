@@ -1,6 +1,6 @@
-import { ProgramError } from '@rolecall/roles/program';
+import { messageOf, ProgramError } from '@rolecall/roles/program';
 import { MASTER, MEMBER } from '../../paths.ts';
-import { isTemporary, NotYet, optional, ReplyError } from '../errors.ts';
+import { isTemporary, NotYet, optional, ReplyError, succeeds } from '../errors.ts';
 import type { Member } from '../member.ts';
 import { type Survey, surveySentinels } from '../survey.ts';
 import type { DownAfter } from './down-after.ts';
@@ -26,24 +26,35 @@ export class Failover {
   readonly #member: Member;
   readonly #pause: WritePause;
   readonly #downAfter: DownAfter;
+  readonly #preferred: string | undefined;
   readonly #startedAt: number;
   /** The latest reason why it could not proceed. */
   #obstacle = SERVER_IS_SILENT;
 
-  constructor(member: Member, pause: WritePause, downAfter: DownAfter) {
+  constructor(member: Member, pause: WritePause, downAfter: DownAfter, preferred?: string) {
     this.#member = member;
     this.#pause = pause;
     this.#downAfter = downAfter;
+    this.#preferred = preferred;
     this.#startedAt = member.context.clock.now();
   }
 
   /** Returns the address that the server now follows. Writes may still be paused. */
   async run(): Promise<string> {
+    try {
+      return await this.#becomeReplica();
+    } catch (error) {
+      if (this.#pause.isActive) return this.#giveUp(messageOf(error));
+      throw error;
+    }
+  }
+
+  async #becomeReplica(): Promise<string> {
     for (;;) {
       const upstream = (await optional(this.#member.server().replication()))?.upstream;
       if (upstream) return upstream.address;
       if (!this.#pause.isActive && this.#elapsedMs >= START_MS) throw notStarted(this.#member, this.#obstacle);
-      if (this.#elapsedMs >= OUTCOME_MS) return this.#giveUp();
+      if (this.#elapsedMs >= OUTCOME_MS) throw new ProgramError(this.#obstacle);
       await this.#advance();
     }
   }
@@ -74,11 +85,11 @@ export class Failover {
     const member = this.#member;
     if (survey.confirmedPrimary === undefined) throw new NotYet('no majority of the sentinels names it as the primary');
     // This first check spares the clients a pause that would lead nowhere. Only the second one is conclusive.
-    await requireSafeFailover(member, survey);
+    await requireSafeFailover(member, survey, this.#preferred);
     if (this.#elapsedMs <= DISCOVERY_MS) await requireDiscoveredReplicas(member);
     await this.#downAfter.raise(survey);
     await this.#pause.hold(survey.responding);
-    await requireSafeFailover(member, survey);
+    await requireSafeFailover(member, survey, this.#preferred);
     try {
       await member.sentinel().failOver();
     } catch (error) {
@@ -97,12 +108,14 @@ export class Failover {
     await optional(member.waitFor(requireWritable, { timeout: '8s', interval: 100 }));
   }
 
-  async #giveUp(): Promise<never> {
+  async #giveUp(reason: string): Promise<never> {
     const { address, engine } = this.#member.settings;
-    await optional(this.#member.waitFor(() => this.#pause.holdForOperator(), { timeout: '30s' }));
+    const isHeld = await succeeds(this.#member.waitFor(() => this.#pause.holdForOperator(), { timeout: '30s' }));
     throw new ProgramError(
-      `the hand-over from ${address} did not finish, because ${this.#obstacle}. ` +
-        'Writes stay paused, since a late failover would lose them. ' +
+      `the hand-over from ${address} did not finish, because ${reason}. ` +
+        (isHeld
+          ? 'Writes stay paused, since a late failover would lose them. '
+          : 'Writes could not be kept paused, so a late failover may lose some. ') +
         `Restart the sentinel that is stuck (systemctl restart ${engine}-sentinel), ` +
         `then run on ${address}: ${this.#member.path(MEMBER)} hand-over`,
     );

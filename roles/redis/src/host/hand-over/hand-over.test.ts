@@ -82,3 +82,20 @@ test('gives up with writes paused if the outcome stays unknown, and finishes lat
   expect(await host.run('hand-over')).toEqual(SUCCESS);
   expect(cluster.server(1)).toMatchObject({ upstream: at(2), isPaused: false });
 });
+
+test('keeps writes paused after a malformed reply', async () => {
+  onceAfter('sentinel failover', () => Object.assign(cluster.sentinel(3).options, { quorum: Number.NaN }));
+  expect(await host.run('hand-over')).toMatchObject(failure('Writes stay paused'));
+  expect(cluster.server(1).pausedUntil - cluster.now).toBeGreaterThan(86_000_000);
+});
+
+test('requests no failover while the chosen member is away', async () => {
+  onceAfter('sentinel replicas', () => Object.assign(cluster.server(3), { isRunning: false }));
+  expect(await host.run('hand-over', at(3))).toMatchObject(failure('its replicas are missing or lagging'));
+  expect(cluster.server(1).acceptsWrites).toBe(true);
+});
+
+test('does not promote a member before its first sync is on disk', async () => {
+  cluster.server(3).config['replica-priority'] = '0';
+  expect(await host.run('hand-over', at(3))).toMatchObject(failure('its replica-priority is 0'));
+});

@@ -20,6 +20,8 @@ export async function saveConfiguration(member: Member, address?: string): Promi
 /** Disconnected clients ask the sentinels for the new primary. */
 async function releaseClients(member: Member, pause: WritePause): Promise<void> {
   const { retry } = member.context;
+  // Once the pause is released, the server counts as ready to restart. Its file must name the new primary by then.
+  await optional(member.server().saveConfiguration());
   await optional(retry(() => member.server().disconnectClients(), { timeout: '30s' }));
   await retry(() => pause.release(), { timeout: '30s' });
   await saveConfiguration(member);
@@ -53,7 +55,7 @@ function awaitDispensable(member: Member, primary: string): Promise<string> {
 }
 
 /** Makes another member the primary without losing an acknowledged write, and returns its address. */
-export async function handOver(member: Member): Promise<string> {
+export async function handOver(member: Member, preferred?: string): Promise<string> {
   if (member.isOnlyMember)
     throw new ProgramError(
       `no other member took over as primary from ${member.settings.address}, because it is the only member`,
@@ -68,7 +70,7 @@ export async function handOver(member: Member): Promise<string> {
       await optional(pause.hold(survey.responding));
       await downAfter.raise(survey);
     }
-    const primary = await new Failover(member, pause, downAfter).run();
+    const primary = await new Failover(member, pause, downAfter, preferred).run();
     if (pause.isActive) await releaseClients(member, pause);
     return await awaitDispensable(member, primary);
   } finally {

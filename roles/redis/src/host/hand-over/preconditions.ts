@@ -11,9 +11,11 @@ async function canSentinelAct(member: Member): Promise<boolean> {
 }
 
 /** Waits briefly until every replica that Sentinel may promote has all writes up to now. */
-async function replicasCatchUp(member: Member): Promise<boolean> {
+async function replicasCatchUp(member: Member, preferred?: string): Promise<boolean> {
   const { clock } = member.context;
-  const candidates = (await member.sentinel().replicas()).filter(({ isHealthy }) => isHealthy);
+  const replicas = await member.sentinel().replicas();
+  // Priority outranks offset, so the preferred replica would win even if it came back at the last moment.
+  const candidates = replicas.filter(({ address, isHealthy }) => isHealthy || address === preferred);
   const { offset: required } = await member.server().replication();
   const deadline = clock.now() + CATCH_UP_MS;
   for (const { address } of candidates) {
@@ -27,10 +29,10 @@ async function replicasCatchUp(member: Member): Promise<boolean> {
 }
 
 /** Throws `NotYet` unless a failover would start at once, and promote a replica that has all writes up to now. */
-export async function requireSafeFailover(member: Member, { responding }: Survey): Promise<void> {
+export async function requireSafeFailover(member: Member, { responding }: Survey, preferred?: string): Promise<void> {
   if (!responding.includes(member.settings.address) || !(await optional(canSentinelAct(member))))
     throw new NotYet('its sentinel is not responding or is in TILT mode');
-  if (!(await optional(replicasCatchUp(member.with({ timeoutMs: 2_000 }))))) throw new NotYet(LAGGING);
+  if (!(await optional(replicasCatchUp(member.with({ timeoutMs: 2_000 }), preferred)))) throw new NotYet(LAGGING);
 }
 
 /** A replica that Sentinel has not discovered would keep following the old primary. */

@@ -45,9 +45,11 @@ export async function handOverTo(member: Member, target: string): Promise<void> 
   const isResuming = primary === target && target !== address && (await readPriority()) === PREFERRED;
   if (!isResuming) await requireCandidate(member, primary, target);
   const priority = await readPriority();
+  if (priority === 0)
+    throw new ProgramError(`${target} cannot be promoted, because its ${PRIORITY} is 0: wait for its first sync`);
   try {
     if (!isResuming) await prefer(member, target);
-    const successor = await handOver(member);
+    const successor = await handOver(member, target);
     if (successor !== target)
       throw new ProgramError(`${successor} became the primary instead of ${target}, which was not in sync`);
   } finally {

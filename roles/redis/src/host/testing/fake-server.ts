@@ -3,6 +3,8 @@ import { ReplyError } from '../errors.ts';
 /** Beyond the precision of a number. */
 export const FIRST_OFFSET = 2n ** 62n;
 
+const HANDSHAKE_MS = 200;
+
 export const DEFAULT_CONFIG: Readonly<Record<string, string>> = {
   'min-replicas-to-write': '1',
   'repl-ping-replica-period': '10',
@@ -19,6 +21,7 @@ export class FakeServer {
   readonly config = { ...DEFAULT_CONFIG };
   isRunning = true;
   isLagging = false;
+  lagSeconds = 0;
   upstream: string | null = null;
   /** Grows by one with each write. */
   offset = FIRST_OFFSET;
@@ -27,6 +30,7 @@ export class FakeServer {
   /** What CONFIG REWRITE last wrote. */
   saved: { readonly upstream: string | null; readonly config: object } | undefined;
   readonly #cluster: Cluster;
+  #connectedAt = 0;
 
   constructor(cluster: Cluster, address: string) {
     this.#cluster = cluster;
@@ -38,11 +42,12 @@ export class FakeServer {
   }
 
   get source(): FakeServer | undefined {
+    if (this.#cluster.now < this.#connectedAt) return undefined;
     return this.#cluster.servers.find(({ address, isRunning }) => isRunning && address === this.upstream);
   }
 
   get replicas(): readonly FakeServer[] {
-    return this.#cluster.servers.filter(({ upstream, isRunning }) => isRunning && upstream === this.address);
+    return this.#cluster.servers.filter(({ source, isRunning }) => isRunning && source === this);
   }
 
   get acceptsWrites(): boolean {
@@ -52,7 +57,7 @@ export class FakeServer {
 
   /** Applies the transaction with which Sentinel changes a server's role. */
   reconfigure(upstream: string | null): void {
-    this.upstream = upstream;
+    this.#follow(upstream);
     this.hasClients = false;
     this.handle(['config', 'rewrite']);
   }
@@ -62,7 +67,7 @@ export class FakeServer {
     if (name === 'ping') return 'PONG';
     if (name === 'info') return this.#info().join('\r\n');
     if (command === 'config get') return key in this.config ? [key, this.config[key]] : [];
-    if (name === 'replicaof') this.upstream = subcommand === 'no' ? null : subcommand;
+    if (name === 'replicaof') this.#follow(subcommand === 'no' ? null : subcommand);
     else if (command === 'config set') this.config[key] = value;
     else if (command === 'config rewrite') this.saved = { upstream: this.upstream, config: { ...this.config } };
     else if (command === 'client pause') this.pausedUntil = Math.max(this.pausedUntil, this.#cluster.now + Number(key));
@@ -70,6 +75,11 @@ export class FakeServer {
     else if (command === 'client kill') this.hasClients = false;
     else throw new ReplyError(`ERR unknown command '${name}'`);
     return 'OK';
+  }
+
+  #follow(upstream: string | null): void {
+    if (upstream !== this.upstream) this.#connectedAt = this.#cluster.now + HANDSHAKE_MS;
+    this.upstream = upstream;
   }
 
   #info(): readonly string[] {
@@ -87,7 +97,8 @@ export class FakeServer {
       '# Replication',
       ...(this.upstream === null ? ['role:master'] : asReplica),
       ...this.replicas.map(
-        ({ address, offset }, index) => `slave${index}:ip=${address},port=6379,state=online,offset=${offset},lag=0`,
+        ({ address, offset, lagSeconds }, index) =>
+          `slave${index}:ip=${address},port=6379,state=online,offset=${offset},lag=${lagSeconds}`,
       ),
       `master_repl_offset:${this.offset}`,
       '',
