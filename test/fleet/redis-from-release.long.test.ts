@@ -40,7 +40,7 @@ async function primary() {
 
 const healthy = () =>
   until('every member reports a healthy cluster', async () =>
-    (await onAll(MEMBER, 'state')).every((state) => /online=2\n.*\nreplicas=2\nquorum=OK 3/.test(state)),
+    (await onAll(MEMBER, 'state')).every((state) => /replicas=2\nonline=2\nquorum=OK 3/.test(state)),
   );
 
 beforeAll(async () => {

@@ -102,13 +102,13 @@ test('state prints every field, and leaves unknown ones empty', async () => {
   const state = async () => (await host.run('state')).stdout.replaceAll('\n', ' ');
   cluster.server(1).pausedUntil = Number.POSITIVE_INFINITY;
   host.files.set(UNSYNCED, '');
-  const ofSentinels = `primary=${at(1)} replicas=2 quorum=OK 3 usable Sentinels`;
+  const quorum = 'quorum=OK 3 usable Sentinels';
   expect(await state()).toBe(
-    `role=master loading=0 loaded= toLoad= link= unsynced=-1 syncing= got= toGet= saving=-1 offset= primaryOffset=4611686018427387904 online=2 ${ofSentinels}`,
+    `role=master loading=0 loaded= toLoad= link= unsynced=-1 syncing= got= toGet= saving=-1 offset= primary=${at(1)} primaryOffset=4611686018427387904 replicas=2 online=2 ${quorum}`,
   );
   cluster.server(1).isRunning = false;
   host.files.delete(UNSYNCED);
   expect(await state()).toBe(
-    `role= loading= loaded= toLoad= link= syncing= got= toGet= saving= offset= primaryOffset= online=0 ${ofSentinels}`,
+    `role= loading= loaded= toLoad= link= syncing= got= toGet= saving= offset= primary=${at(1)} primaryOffset= replicas=2 online=0 ${quorum}`,
   );
 });

@@ -32,10 +32,10 @@ export async function printState(member: Member): Promise<void> {
     // A full sync starts with a snapshot on the primary, during which the replica receives nothing.
     saving: ofPrimary?.text('rdb_current_bgsave_time_sec'),
     offset: own?.get('slave_repl_offset'),
-    primaryOffset: ofPrimary?.text('master_repl_offset'),
-    online: ofPrimary ? attachedReplicas(ofPrimary).filter(({ isOnline }) => isOnline).length : 0,
     primary,
+    primaryOffset: ofPrimary?.text('master_repl_offset'),
     replicas: Math.max(0, ...views.map(({ replicas }) => replicas)),
+    online: ofPrimary ? attachedReplicas(ofPrimary).filter(({ isOnline }) => isOnline).length : 0,
     quorum: quorum.split('\n')[0],
   };
   for (const [name, value] of Object.entries(state)) print(`${name}=${value ?? ''}`);
