@@ -26,9 +26,9 @@ test.each([
 });
 
 test('error messages start in lowercase, so that they can follow a prefix', () => {
-  // The web UI shows its own messages without a prefix. The Elasticsearch role has not been converted.
+  // The web UI shows its own messages without a prefix.
   const files = globSync('{packages,roles}/*/src/**/*.ts', { cwd: ROOT }).filter(
-    (file) => !/\.test\.ts$|\/(generated|testing)\/|^(packages\/web|roles\/elasticsearch)\//.test(file),
+    (file) => !/\.test\.ts$|\/(generated|testing)\/|^packages\/web\//.test(file),
   );
   expect(files.length).toBeGreaterThan(1_000);
   const found = files.flatMap((file) =>

@@ -3,13 +3,10 @@ import { basename, dirname, join, relative } from 'node:path';
 
 const ROOT = join(import.meta.dirname, '../..');
 
-/** These roles are being ported to host programs. */
-const BEING_PORTED = /^roles\/(cassandra|elasticsearch|redis)\//;
-
 type Source = { readonly file: string; readonly text: string };
 
 const sources: readonly Source[] = globSync('{packages,roles}/*/src/**/*.{sh,ts}', { cwd: ROOT })
-  .filter((file) => !/\.test\.ts$|\/(generated|testing)\//.test(file) && !BEING_PORTED.test(file))
+  .filter((file) => !/\.test\.ts$|\/(generated|testing)\//.test(file))
   .map((file) => ({ file, text: readFileSync(join(ROOT, file), 'utf8') }));
 const scripts = sources.filter(({ file }) => file.endsWith('.sh'));
 const modules = sources
@@ -18,7 +15,6 @@ const modules = sources
 
 /** Matches a call's parentheses, with up to three more levels inside. */
 const ARGUMENTS = [1, 2, 3].reduce((inner) => String.raw`\((?:[^()]|${inner})*\)`, String.raw`\([^()]*\)`);
-const WITH_PRELUDE = new RegExp(`shellScript${ARGUMENTS}`, 'g');
 const EDIT = String.raw`\)*\s*\.(replace|replaceAll|slice|split)\(`;
 
 const matching = (list: readonly Source[], pattern: RegExp) => list.filter(({ text }) => pattern.test(text));
@@ -54,14 +50,33 @@ function usesOf(script: string, list: readonly Source[]) {
 const isRewritten = (script: string, list = packageOf(script)): boolean =>
   usesOf(script, list).some(({ code, pattern }) => new RegExp(pattern + EDIT).test(code));
 
+/** Returns `shellScript`, and the arrow functions that pass all their string parameters on to it. */
+function wrappersIn(list: readonly Source[]): readonly string[] {
+  const arrow = /^(?:export )?const (\w+) =\s*\(([^)]*)\)([^;]*=>[^;]*);/gm;
+  const functions = list.flatMap(({ text }) => [...text.matchAll(arrow)]);
+  // Elasticsearch's `inlineScripts` evaluates its arguments in a script that has the prelude.
+  const names = new Set(['shellScript', 'inlineScripts']);
+  for (const known of names) {
+    for (const [, name = '', parameters = '', body = ''] of functions) {
+      const calls = body.match(new RegExp(`\\b${known}${ARGUMENTS}`, 'g'))?.join() ?? '';
+      const texts = parameters.match(/^[\s.]*\w+(?=: readonly string)|\w+(?=: string)/g) ?? [];
+      if (texts.length > 0 && texts.every((parameter) => calls.includes(parameter.trim()))) names.add(name);
+    }
+  }
+  return [...names];
+}
+
 function lacksPrelude(script: string, list = packageOf(script)): boolean {
-  const outsideCalls = list.map(({ file, text }) => ({ file, text: text.replace(WITH_PRELUDE, '') }));
+  const withPrelude = new RegExp(`\\b(${wrappersIn(list).join('|')})${ARGUMENTS}`, 'g');
+  const outsideCalls = list.map(({ file, text }) => ({ file, text: text.replace(withPrelude, '') }));
   return usesOf(script, list).length === 0 || usesOf(script, outsideCalls).some(({ isFinal }) => isFinal);
 }
 
 test.each([
   ['run(shellScript(PART))', false, false],
   ['run(PART)', true, false],
+  ['const wrap = (part: string) => shellScript(part);\nrun(wrap(PART))', false, false],
+  ['const wrap = (part: string) => [part, shellScript()];\nrun(wrap(PART))', true, false],
   ['const ALL = [PART];\nrun(shellScript(...ALL));\nrun(ALL)', true, false],
   ["run(shellScript(PART.replace('a', 'b')))", false, true],
 ])('judges %j', (code, lacks, rewrites) => {

@@ -1,11 +1,11 @@
 import {
   act,
   ask,
-  type Exchange,
   type Host,
   type Leaving,
   type Recipe,
   type RecipeContext,
+  type Replacement,
   RoleError,
   type Step,
   step,
@@ -47,9 +47,9 @@ export const healthy = (members: readonly Host[], { down }: Decision): Step =>
   );
 
 /** Requires Java on the new host, because a recipe applies only this role and not its dependencies. */
-export const hasJava = (coming: Host, { params }: Context, name = 'java'): Step =>
-  step.require(name, `${coming.name} has the required Java runtime`, {
-    on: coming,
+export const hasJava = (joining: Host, { params }: Context, name = 'java'): Step =>
+  step.require(name, `${joining.name} has the required Java runtime`, {
+    on: joining,
     ask: ask.command([`${params.java.home}/bin/java`, '-version'], {
       until: ({ exitCode }) =>
         exitCode === 0 || `no Java found at ${params.java.home}: apply the java role to the host first`,
@@ -88,7 +88,7 @@ const cleanUp = (staying: readonly Host[]): readonly Step[] =>
   );
 
 /** Warns about rows that existed only on the lost member. */
-function lostRows({ params, decided, leaving }: Context & Exchange): readonly string[] {
+function lostRows({ params, decided, leaving }: Context & Replacement): readonly string[] {
   const declared = Object.keys(params.keyspaces).filter((name) => params.keyspaces[name]?.replication === 1);
   const keyspaces = decided.singleCopy ?? declared;
   const lost = `warning: keyspaces with one copy lose the rows that ${leaving.name} owned: ${keyspaces.join(', ')}. To keep them, bring ${leaving.name} back or restore a backup`;
@@ -130,9 +130,9 @@ function refuseDuringUpgrade({ use, decided }: Context): void {
 }
 
 /** Replaces a lost member. The new host streams its ranges from the other replicas. */
-export function replace(context: Context & Exchange): Recipe {
+export function replace(context: Context & Replacement): Recipe {
   refuseDuringUpgrade(context);
-  const { leaving, coming, staying } = context;
+  const { leaving, joining, staying } = context;
   const states = (judge: (stateOf: (host: Host) => string | undefined) => boolean | string) =>
     ask.command(nodetool('status'), {
       timeoutMs: NODETOOL_MS,
@@ -145,7 +145,7 @@ export function replace(context: Context & Exchange): Recipe {
       'cannot replace the only member of a cluster: there is no other copy of its data',
     );
   }
-  const overrides: Overrides = coming.name === leaving.name ? { rebuilding: true } : {};
+  const overrides: Overrides = joining.name === leaving.name ? { rebuilding: true } : {};
   return {
     notes: lostRows(context),
     steps: [
@@ -162,33 +162,33 @@ export function replace(context: Context & Exchange): Recipe {
           return down === undefined || `${down.name} is ${stateOf(down) ?? 'not in the ring'}`;
         }),
       }),
-      hasJava(coming, context),
-      step.apply(`replace ${leaving.name} with ${coming.name}`, coming, {
-        params: { replace: { [coming.name]: leaving.address }, ...overrides },
-        noReturn: `${coming.name} takes over the token ranges of ${leaving.name}, whose remaining data becomes obsolete`,
+      hasJava(joining, context),
+      step.apply(`replace ${leaving.name} with ${joining.name}`, joining, {
+        params: { replace: { [joining.name]: leaving.address }, ...overrides },
+        noReturn: `${joining.name} takes over the token ranges of ${leaving.name}, whose remaining data becomes obsolete`,
       }),
-      ...settle(staying, [...staying, coming]),
-      ...finish([coming, ...staying]),
-      ...(coming.name === leaving.name ? [] : [removeMember(leaving)]),
+      ...settle(staying, [...staying, joining]),
+      ...finish([joining, ...staying]),
+      ...(joining.name === leaving.name ? [] : [removeMember(leaving)]),
     ],
   };
 }
 
 /** Moves a member. The new host joins before the old one is decommissioned. */
-export function move(context: Context & Exchange): Recipe {
+export function move(context: Context & Replacement): Recipe {
   refuseDuringUpgrade(context);
-  const { leaving, coming, staying, begun } = context;
+  const { leaving, joining, staying, begun } = context;
   const params: Overrides = staying.length === 0 ? { extraSeed: leaving.address } : {};
   return {
     steps: [
       // Skip the health check when resuming, because there may be an extra member or the old one may be gone.
       ...(begun ? [] : [healthy([leaving, ...staying], context.decided)]),
-      hasJava(coming, context),
-      step.apply(`add ${coming.name} to the cluster`, coming, { params }),
+      hasJava(joining, context),
+      step.apply(`add ${joining.name} to the cluster`, joining, { params }),
       ...cleanUp(staying),
       leave(leaving),
-      ...(staying.length === 0 ? [] : settle(staying, [...staying, coming])),
-      ...finish([coming, ...staying]),
+      ...(staying.length === 0 ? [] : settle(staying, [...staying, joining])),
+      ...finish([joining, ...staying]),
       removeMember(leaving),
     ],
   };

@@ -96,7 +96,7 @@ export function readFound({ exitCode, stdout, stderr }: RawAnswers['command']): 
   const runs = lines.flatMap(([tag, user = '', ...unit]) => (tag === 'runs' ? [{ user, unit: unit.join(' ') }] : []));
   const rests = lines.flatMap(([tag, unit = '']) => (tag === 'rests' ? [unit] : []));
   if (exitCode > 1 || exitCode < 0) {
-    refuse(`The search for existing servers failed with exit code ${exitCode}: ${stderr.trim()}`, 'bad_answer');
+    refuse(`the search for existing servers failed with exit code ${exitCode}: ${stderr.trim()}`, 'bad_answer');
   }
   if (runs.length + rests.length === 0) return undefined;
   const [configDirectories, unreplicated] = [valuesOf(stdout, 'conf'), valuesOf(stdout, 'unreplicated')];

@@ -20,7 +20,7 @@ const stepNames = ({ steps, finally: last = [] }: Recipe): readonly string[] =>
 describe('a node', () => {
   test('that is lost is replaced by another host or in place', () => {
     const change = { ...context, leaving: third, staying: [first, second] };
-    expect(stepNames(replace({ ...change, coming: fourth }))).toEqual([
+    expect(stepNames(replace({ ...change, joining: fourth }))).toEqual([
       'lost',
       'majority',
       'add es-4 to the cluster as an empty node',
@@ -30,13 +30,13 @@ describe('a node', () => {
       'whole',
       'stop and remove the node es-3, keeping its data',
     ]);
-    const [, , inPlace] = replace({ ...change, coming: third }).steps;
+    const [, , inPlace] = replace({ ...change, joining: third }).steps;
     expect(inPlace).toMatchObject({ does: 'apply', params: { replace: ['es-3'] } });
-    expect(() => replace({ ...change, staying: [], coming: fourth })).toThrow('the only node');
+    expect(() => replace({ ...change, staying: [], joining: fourth })).toThrow('the only node');
   });
 
   test('is moved by joining the new host, and is emptied before it stops', () => {
-    const moving = { ...context, leaving: third, coming: fourth, staying: [first, second] };
+    const moving = { ...context, leaving: third, joining: fourth, staying: [first, second] };
     expect(stepNames(move(moving))).toEqual([
       'healthy',
       'add es-4 to the cluster',

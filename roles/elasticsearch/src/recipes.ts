@@ -1,12 +1,12 @@
 import {
   act,
   ask,
-  type Exchange,
   type Host,
   type Leaving,
   type RawAnswers,
   type Recipe,
   type RecipeContext,
+  type Replacement,
   RoleError,
   refuse,
   type Step,
@@ -56,9 +56,11 @@ function empty({ params }: Context, { leaving, staying }: Leaving): Step {
   });
 }
 
-function requireSameRoles({ params, leaving, coming }: Context & Exchange): void {
-  if ([isMasterEligible, holdsData].every((has) => has(leaving, params) === has(coming, params))) return;
-  refuse(`${coming.name} must have the same roles as ${leaving.name}: give both the same roles in the parameter nodes`);
+function requireSameRoles({ params, leaving, joining }: Context & Replacement): void {
+  if ([isMasterEligible, holdsData].every((has) => has(leaving, params) === has(joining, params))) return;
+  refuse(
+    `${joining.name} must have the same roles as ${leaving.name}: give both the same roles in the parameter nodes`,
+  );
 }
 
 /** Must run after `updateRemaining`, which updates the member script. */
@@ -109,14 +111,14 @@ const leave = (context: Context, change: Leaving, toUpdate: readonly Host[]): re
 ];
 
 /** Replaces a lost node, whose shards are rebuilt from the other copies. Fails if it had the only copy of a shard. */
-export function replace(context: Context & Exchange): Recipe {
-  const { leaving, coming, params } = context;
+export function replace(context: Context & Replacement): Recipe {
+  const { leaving, joining, params } = context;
   const staying = requireOthers(context.staying, 'replaced');
   requireSameRoles(context);
   if (mastersOf(staying, params).length === 0)
     refuse('the only master-eligible node cannot be replaced: restore a backup');
   const required = [
-    ...requireJava([coming], params),
+    ...requireJava([joining], params),
     step.require('lost', `${leaving.name} is no longer responding`, {
       on: staying,
       ask: question('lost', leaving.name, urlOf(leaving, params)),
@@ -126,17 +128,17 @@ export function replace(context: Context & Exchange): Recipe {
       ask: question('available'),
     }),
   ];
-  const title = `add ${coming.name} to the cluster as an empty node`;
-  const change = { leaving, staying: [...staying, coming] };
-  if (coming.name === leaving.name) {
+  const title = `add ${joining.name} to the cluster as an empty node`;
+  const change = { leaving, staying: [...staying, joining] };
+  if (joining.name === leaving.name) {
     const inPlace = {
-      params: { replace: [coming.name] },
-      noReturn: `the previous data on ${coming.name} is no longer used`,
+      params: { replace: [joining.name] },
+      noReturn: `the previous data on ${joining.name} is no longer used`,
     };
     return {
       steps: [
         ...required,
-        step.apply(title, coming, inPlace),
+        step.apply(title, joining, inPlace),
         updateRemaining(staying),
         waitHealthy(context, change.staying),
       ],
@@ -145,7 +147,7 @@ export function replace(context: Context & Exchange): Recipe {
   return {
     steps: [
       ...required,
-      step.apply(title, coming),
+      step.apply(title, joining),
       updateRemaining(staying),
       retire(change),
       // The lost node may have returned in the meantime, and taken shards.
@@ -157,18 +159,18 @@ export function replace(context: Context & Exchange): Recipe {
 }
 
 /** Moves a working node. It leaves only after the new one has joined and the others have all its shards. */
-export function move(context: Context & Exchange): Recipe {
-  const { leaving, coming, begun } = context;
+export function move(context: Context & Replacement): Recipe {
+  const { leaving, joining, begun } = context;
   const staying = requireOthers(context.staying, 'moved');
   requireSameRoles(context);
   if (mastersOf(staying, context.params).length === 0)
     refuse('the only master-eligible node cannot be moved: first add two more');
-  const change = { leaving, staying: [...staying, coming] };
+  const change = { leaving, staying: [...staying, joining] };
   return {
     steps: [
       ...(begun ? [] : [healthy(context, [leaving, ...staying])]),
-      ...requireJava([coming], context.params),
-      step.apply(`add ${coming.name} to the cluster`, coming),
+      ...requireJava([joining], context.params),
+      step.apply(`add ${joining.name} to the cluster`, joining),
       ...leave(context, change, staying),
     ],
     finally: [admit(context, change)],

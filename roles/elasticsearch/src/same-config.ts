@@ -114,7 +114,7 @@ function checkHidden(host: string, told: ExistingNodeInfo, { file = {} }: Found,
   const missing = Object.keys(file).filter((name) => !isKept(name));
   if (missing.length > 0)
     refuse(
-      `The settings file on ${host} has settings that are missing from the site: copy ${missing.join(', ')} from it`,
+      `the settings file on ${host} has settings that are missing from the site: copy ${missing.join(', ')} from it`,
     );
 }
 

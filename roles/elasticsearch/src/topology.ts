@@ -173,7 +173,7 @@ function withoutMaster(view: DecideInput, answering: readonly string[]): Decisio
   const voters = members.filter((member) => masters.some(({ name }) => name === member));
   if (voters.length * 2 <= masters.length) {
     refuse(
-      `The cluster has no master, and only ${voters.length} of its ${masters.length} ${masters.length < peers.length ? 'master-eligible ' : ''}nodes can be started (${voters.join(', ') || 'none'}). No new cluster is created, and nothing changes. Bring the other hosts back with their disks`,
+      `the cluster has no master, and only ${voters.length} of its ${masters.length} ${masters.length < peers.length ? 'master-eligible ' : ''}nodes can be started (${voters.join(', ') || 'none'}). No new cluster is created, and nothing changes. Bring the other hosts back with their disks`,
       'no_majority',
     );
   }

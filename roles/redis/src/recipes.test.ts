@@ -35,8 +35,8 @@ const about = (names: readonly string[], { recipe: recipeName, host, to, former 
   decided: { primary: '10.0.0.1', live: true },
   wish: { recipe: recipeName, use: 'redis', host: host ?? null, to: to ?? null, given: {}, ticket: 'a-ticket', former },
 });
-const recipe = (names: readonly string[], wish: RecipeRequest) =>
-  call({ call: 'recipe', ...about(names, wish) } as never) as unknown as {
+const recipe = (names: readonly string[], request: RecipeRequest) =>
+  call({ call: 'recipe', ...about(names, request) } as never) as unknown as {
     readonly steps: readonly Step[];
     readonly notes: readonly string[];
   };
@@ -77,7 +77,7 @@ describe('redis recipes', () => {
   });
 
   test.each(['move', 'decommission'])('resume a %s after an earlier run removed the member script', (recipeName) => {
-    const wish = {
+    const request = {
       recipe: recipeName,
       host: 'db-1',
       former: 'passed',
@@ -86,7 +86,7 @@ describe('redis recipes', () => {
     const gone = { is: 'absent', reason: 'program /usr/local/lib/rolecall/redis-member not found' };
     const judged = call({
       call: 'judgeStep',
-      ...about(hosts, wish),
+      ...about(hosts, request),
       step: `${recipeName}-hand-over`,
       answer: gone,
     } as never);

@@ -1,12 +1,12 @@
 import {
   act,
   ask,
-  type Exchange,
   type Host,
   type Leaving,
   type Members,
   type Recipe,
   type RecipeContext,
+  type Replacement,
   RoleError,
   type Step,
   step,
@@ -67,12 +67,12 @@ function requireOthers(staying: readonly Host[], action: string): readonly Host[
 }
 
 /** Moves a member. The new one has all data before the old one is removed. */
-export function move({ params: { engine }, leaving, coming, staying, begun, decided }: Context & Exchange): Recipe {
+export function move({ params: { engine }, leaving, joining, staying, begun, decided }: Context & Replacement): Recipe {
   refuseMismatch(decided);
   return {
     steps: [
       ...(begun ? [] : [requireQuorum(engine, requireOthers(staying, 'moved'))]),
-      step.apply(`add ${coming.name} as a replica and sync its data`, coming),
+      step.apply(`add ${joining.name} as a replica and sync its data`, joining),
       failOver(engine, leaving),
       retire(engine, leaving),
       ...settle(engine, staying),
@@ -81,7 +81,7 @@ export function move({ params: { engine }, leaving, coming, staying, begun, deci
 }
 
 /** Replaces a lost member with a new replica, since the others have all of its data. */
-export function replace({ params: { engine }, leaving, coming, staying }: Context & Exchange): Recipe {
+export function replace({ params: { engine }, leaving, joining, staying }: Context & Replacement): Recipe {
   const remaining = requireOthers(staying, 'replaced');
   const lost = step.require('lost', `${leaving.name} is no longer responding`, {
     on: remaining,
@@ -93,15 +93,15 @@ export function replace({ params: { engine }, leaving, coming, staying }: Contex
       },
     }),
   });
-  const inPlace = coming.name === leaving.name;
+  const inPlace = joining.name === leaving.name;
   return {
     steps: [
       lost,
       requireQuorum(engine, remaining),
       step.apply(
-        `add ${coming.name} as a replica and sync its data`,
-        coming,
-        inPlace ? { noReturn: `the previous data on ${coming.name} is no longer used` } : {},
+        `add ${joining.name} as a replica and sync its data`,
+        joining,
+        inPlace ? { noReturn: `the previous data on ${joining.name} is no longer used` } : {},
       ),
       ...(inPlace ? [] : [retire(engine, leaving)]),
       ...settle(engine, remaining),

@@ -22,19 +22,19 @@ export interface RecipeRequest {
   readonly former?: string;
 }
 
-const context = (names: readonly string[], wish: RecipeRequest) => ({
+const context = (names: readonly string[], request: RecipeRequest) => ({
   use: 'cassandra',
   params: params(),
   peers: peers(names),
   record: { founder: 'db-1', formed: true },
-  decided: { founder: null, members: names.filter((name) => name !== wish.to), down: [], alive: true },
-  wish: { use: 'cassandra', host: null, to: null, given: {}, ticket: 'a-ticket', former: 'none', ...wish },
+  decided: { founder: null, members: names.filter((name) => name !== request.to), down: [], alive: true },
+  wish: { use: 'cassandra', host: null, to: null, given: {}, ticket: 'a-ticket', former: 'none', ...request },
 });
 
 /** Evaluates a recipe for the given members, as the controller would. */
-export const recipe = (names: readonly string[], wish: RecipeRequest, decided: object = {}) => {
-  const request = context(names, wish);
-  return call({ call: 'recipe', ...request, decided: { ...request.decided, ...decided } } as never) as unknown as {
+export const recipe = (names: readonly string[], request: RecipeRequest, decided: object = {}) => {
+  const input = context(names, request);
+  return call({ call: 'recipe', ...input, decided: { ...input.decided, ...decided } } as never) as unknown as {
     readonly steps: readonly Step[];
     readonly locks: readonly { readonly lock: string }[];
     readonly notes: readonly string[];
@@ -46,10 +46,10 @@ export const stepSummaries = ({ steps }: { readonly steps: readonly Step[] }) =>
   steps.map(({ does, name, hosts: on }) => [does, name ?? on?.join() ?? ''].join(' ').trim());
 
 /** Evaluates a step's check against the output of a successful command. */
-export const judge = (names: readonly string[], wish: RecipeRequest, step: string, stdout: string) =>
+export const judge = (names: readonly string[], request: RecipeRequest, step: string, stdout: string) =>
   call({
     call: 'judgeStep',
-    ...context(names, wish),
+    ...context(names, request),
     step,
     answer: { is: 'value', value: { exitCode: 0, stdout, stderr: '' } },
   } as never);

@@ -24,7 +24,7 @@ export async function pendingChanges({ args, settings, connect }: Context): Prom
   if (rows.length === 0) throw new ProgramError(`Cassandra lists no keyspaces on ${settings.name}.`);
   return args.flatMap((argument): Change[] => {
     const [, keyspace, desired] = /^(\w+)=(\d+)$/.exec(argument) ?? [];
-    if (keyspace === undefined) throw new ProgramError(`Invalid argument "${argument}". Use, for example, app=3.`);
+    if (keyspace === undefined) throw new ProgramError(`invalid argument "${argument}". Use, for example, app=3.`);
     const factor = Number(desired);
     const row = rows.find(({ keyspace_name }) => keyspace_name === keyspace);
     if (row === undefined) return [{ keyspace, factor, kind: 'create' }];

@@ -63,6 +63,6 @@ test('changes no further keyspace while the members disagree on the schema', asy
     }),
     run: (member, attempt) => copies(simulatedContext(member, attempt, 'replicate', 'growing=3', 'fresh=2')),
   });
-  expect(error?.message).toBe('The members did not reach schema agreement after growing was changed.');
+  expect(error?.message).toBe('the members did not reach schema agreement after growing was changed.');
   expect(world.cassandra.keyspaces.has('fresh')).toBe(false);
 });

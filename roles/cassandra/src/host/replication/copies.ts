@@ -26,7 +26,7 @@ async function unpreparedChanges(context: Context): Promise<readonly Change[]> {
 /** Repairs all ranges, not just the primary ones, because the other members may have repaired theirs much earlier. */
 async function repair({ settings, streams }: Context, keyspace: string): Promise<void> {
   if (settings.memberCount <= 1) return;
-  const failure = `The repair of ${keyspace} on ${settings.name} failed, so its replication was not changed. Check that all members are up.`;
+  const failure = `the repair of ${keyspace} on ${settings.name} failed, so its replication was not changed. Check that all members are up.`;
   for await (const progress of streams.outputOf([NODETOOL, 'repair', '--full', keyspace], failure))
     await streams.stdout(progress.toString());
 }
@@ -57,7 +57,7 @@ async function applyChange(
     `${kind === 'create' ? 'CREATE' : 'ALTER'} KEYSPACE ${keyspace} WITH replication = ${replication}`,
   );
   await retry(() => run([NODE, 'whole']), { timeout: '2m', when: () => true }).catch((cause: unknown) => {
-    throw new ProgramError(`The members did not reach schema agreement after ${keyspace} was changed.`, { cause });
+    throw new ProgramError(`the members did not reach schema agreement after ${keyspace} was changed.`, { cause });
   });
 }
 

@@ -28,7 +28,7 @@ async function snapshotStatements({ settings, files }: Context, table: SchemaRow
   let text: string | undefined;
   for (const root of settings.dataDirectories)
     text ??= await files.read(`${root}/${directory}/snapshots/${tag}/schema.cql`);
-  if (!text) throw new ProgramError(`The snapshot ${tag} has no schema for ${title}.`);
+  if (!text) throw new ProgramError(`the snapshot ${tag} has no schema for ${title}.`);
   if (/(^|\n)\/\*/.test(text))
     throw new ProgramError(
       `${title} was created through Thrift and cannot be described in CQL, so it could not be restored.`,
