@@ -98,7 +98,8 @@ test('restores the backup of 0.2.0 into a ring whose certificates it verifies', 
 
 test('verifies the backup of 0.2.0 in a drill', async () => {
   const output = await operate(fleet, 'drill', 'cassandra', '--from', 'cassandra.backup', '--on', 'spare');
-  expect(output).toMatch(/restore verified: 39\d partitions/);
+  // Besides the 390 rows of data, system_auth has two roles and eight grants on seven resources.
+  expect(output).toContain('restore verified: 401 partitions with 408 rows in 5 tables');
 }, 1_800_000);
 
 test('boots and runs its timers without the agents', async () => {
