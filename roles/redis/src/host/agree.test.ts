@@ -13,7 +13,7 @@ describe('all sentinels converge', () => {
     expect(host.cluster.upstreams).toEqual([null, at(1), at(1), null, null]);
   });
 
-  test('if a returning member replicates from a former primary', async () => {
+  test('if a returning member replicates from a previous primary', async () => {
     const host = new FakeHost();
     host.cluster.server(3).upstream = at(2);
     for (const { replicas } of host.cluster.sentinels) replicas.delete(at(3));

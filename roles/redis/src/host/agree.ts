@@ -13,7 +13,7 @@ const countsOf = ({ quorum, otherSentinels, replicas }: View): string => `${quor
 const expectedCounts = ({ settings: { quorum, peers } }: Member): string =>
   `${quorum} ${peers.length - 1} ${peers.length - 1}`;
 
-/** Whether the sentinels know exactly the current members. One that is offline is updated by a later apply. */
+/** Whether the sentinels know exactly the current members. An offline sentinel is updated by a later apply. */
 export const knowMembers = (member: Member, views: readonly View[]): boolean =>
   views.every((view) => countsOf(view) === expectedCounts(member));
 

@@ -6,7 +6,7 @@ export interface Report extends View {
   readonly sentinel: string;
 }
 
-/** What the sentinels say together. A single one may be stalled or cut off. */
+/** The combined reports of the sentinels. A single one may be stalled or cut off. */
 export interface Survey {
   /** One for each sentinel that responded. */
   readonly reports: readonly Report[];

@@ -28,7 +28,7 @@ async function printPrimary(member: Member): Promise<boolean> {
 async function answers(member: Member): Promise<boolean> {
   const [address] = member.context.args;
   if (!address) throw new ProgramError('answers: expected an address', { exitCode: 2 });
-  // A server that is loading or busy replies with an error. One that rejects the password is not part of the cluster.
+  // A server that is loading or busy replies with an error. A server that rejects the password is not a member.
   const isFromMember = (error: unknown) => error instanceof ReplyError && !/^(NOAUTH|DENIED)/.test(error.message);
   const isAnswered = (ping: Promise<void>) => ping.then(() => true, isFromMember);
   return (await isAnswered(member.server(address).ping())) || isAnswered(member.sentinel(address).ping());

@@ -3,7 +3,7 @@ import { ReplyError } from '../errors.ts';
 import { asList, asText, Fields } from './replies.ts';
 import type { Command } from './transport.ts';
 
-/** What one sentinel knows about the cluster. */
+/** One sentinel's view of the cluster. */
 export interface View {
   /** During a failover, this is the old primary until all replicas are reconfigured. */
   readonly primary: string;

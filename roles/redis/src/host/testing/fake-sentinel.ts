@@ -4,7 +4,7 @@ import type { FakeServer } from './fake-server.ts';
 const TILT_TRIGGER_MS = 2_000;
 const TILT_MS = 30_000;
 const DISCOVERY_MS = 1_000;
-/** How long it lets a former primary keep that role. */
+/** How long it lets a previous primary keep that role. */
 const DEMOTION_MS = 10_000;
 const FAILOVER_STEP_MS = 100;
 

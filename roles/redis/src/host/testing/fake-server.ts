@@ -27,7 +27,7 @@ export class FakeServer {
   offset = FIRST_OFFSET;
   pausedUntil = 0;
   hasClients = true;
-  /** What CONFIG REWRITE last wrote. */
+  /** The state at the last CONFIG REWRITE. */
   saved: { readonly upstream: string | null; readonly config: object } | undefined;
   readonly #cluster: Cluster;
   #connectedAt = 0;
