@@ -111,7 +111,9 @@ longTest('restores the backup of 0.2.0', async () => {
 });
 
 longTest('the restored cluster takes a backup', async () => {
-  await controller('backup', 'elasticsearch', '--site', site, '--with', 'take-over=yes');
+  // A restore does not register the repository as writable.
+  await controller('apply', site);
+  await controller('backup', 'elasticsearch', '--with', 'take-over=yes');
   const { persistent } = await call(first, 'GET', '/_cluster/settings');
   expect(persistent.cluster.metadata).toEqual({ rolecall_retention: expect.stringContaining('count documents 549') });
 });
