@@ -5,7 +5,7 @@ import { checkOut } from '../../released/checkout.ts';
 import { BIN } from './controller-process.ts';
 import { type Fleet, type FleetOptions, startFleet, until } from './fleet.ts';
 
-/** A fleet whose controller, command line and agents are those of 0.2.0. */
+/** A fleet whose controller, command line and agents come from 0.2.0. */
 export interface ReleasedFleet extends Fleet {
   /** Writes a site that imports the roles of 0.2.0, and returns its path. */
   writeReleasedSite(text: string): string;

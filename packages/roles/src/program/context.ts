@@ -37,7 +37,7 @@ export interface Completed {
   readonly stderr: string;
 }
 
-/** What a task gets from its host. A fault sweep replaces all of it. */
+/** A task's access to its host. A fault sweep simulates all of it. */
 export interface ProgramContext<Settings = unknown> extends Waiting {
   /** The arguments after the task's name. */
   readonly args: readonly string[];

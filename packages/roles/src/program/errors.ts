@@ -15,7 +15,7 @@ export class ProgramError extends Error {
 /** A request that got no reply. Clients throw it so that `retry` and `until` try again. */
 export class ConnectionError extends ProgramError {
   override readonly name = 'ConnectionError';
-  /** If true, the server may have carried out the request, or may still do so. */
+  /** If true, the server may have executed the request, or may still do so. */
   readonly wasSent: boolean;
 
   constructor(message: string, { wasSent, ...options }: ErrorOptions & { readonly wasSent: boolean }) {

@@ -22,7 +22,7 @@ function redact(value: string): void {
   if (value.trim() !== '') secrets.add(value.trim());
 }
 
-/** The agent redacts what it runs, but the output of a timer goes straight to the journal. */
+/** The agent redacts the output of its commands, but a timer's output goes straight to the journal. */
 function printError(text: string): void {
   const longestFirst = [...secrets].sort((a, b) => b.length - a.length);
   process.stderr.write(`${longestFirst.reduce((rest, secret) => rest.replaceAll(secret, '[secret]'), text)}\n`);

@@ -60,7 +60,7 @@ export async function runCommand(argv: readonly string[], options: RunOptions = 
     if (exitCode === null) abort(`was killed by ${signal}`);
     else resolve({ exitCode, stdout: stdout(), stderr: stderr() });
   });
-  // A command may exit without reading its input. Its exit code says whether that is a failure.
+  // A command may exit without reading its input. Its exit code determines whether that is a failure.
   child.stdin.on('error', () => undefined).end(options.input);
   try {
     return checkExit(argv, await promise, options);

@@ -4,7 +4,7 @@ import { type Duration, toMilliseconds } from './duration.ts';
 import { ConnectionError, ProgramError } from './errors.ts';
 
 export interface WaitOptions {
-  /** No attempt starts after this time. One that has started is not interrupted, so clients need their own timeouts. */
+  /** No attempt starts after this time. A running attempt is not interrupted, so clients need their own timeouts. */
   readonly timeout: Duration;
   /** @default '1s' */
   readonly interval?: Duration;

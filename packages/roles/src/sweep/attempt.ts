@@ -91,7 +91,7 @@ export class Attempt {
     const reply = delayMs > 0 ? clock.sleep(delayMs).then(effect) : (async () => effect())();
     const isLost = kind === 'lost reply' || kind === 'crash' || delayMs >= toMilliseconds(timeout);
     if (!isLost) return reply.finally(() => this.#whileRunning());
-    // Nobody receives the reply, even if it is an error.
+    // The reply is discarded, even if it is an error.
     reply.catch(() => undefined);
     if (kind === 'crash') {
       this.end();

@@ -21,7 +21,7 @@ export interface Sweep<World> {
   run(world: World, attempt: Attempt): Promise<unknown>;
   /** Throws if an invariant is broken. Called after every run, however it ended. */
   check(world: World, outcome: Outcome): void | Promise<void>;
-  /** Tells a fake that it is frozen from now on, for `durationMs`. */
+  /** Notifies a fake that it is frozen from now on, for `durationMs`. */
   onStall?(world: World, target: string, durationMs: number): void;
   /** @default '20s' */
   readonly stall?: Duration;

@@ -103,6 +103,7 @@ export const subject: Subject = {
     seeds: 'One member is the only possible seed.',
     user: 'The previous superuser stays by design, so the result never equals a fresh installation.',
     authority: 'It issues only the certificates between members.',
+    clientTls: 'It changes only how the role connects, not the server. See cassandra-from-release.long.test.ts.',
     replication: 'One member allows only one replica.',
     keyspaces: 'They are never dropped, and one member allows only one replica. See cassandra-single.long.test.ts.',
     'snapshots/keep': 'Only later snapshots show it. See the data-safety suite.',
