@@ -120,6 +120,11 @@ describe('cassandra role', () => {
     expect([warnings('db-1'), warnings('db-2')]).toEqual([[], concerns['db-2']]);
   });
 
+  test('warns about client TLS without a CA', () => {
+    const list = resources('db-2', { params: params({ settings: { client_encryption_options: { enabled: true } } }) });
+    expect(list.flatMap(({ params }) => params.warning ?? [])).toEqual([expect.stringContaining('set clientTls.ca')]);
+  });
+
   test('with a CA, connects to the TLS port even if TLS is optional', () => {
     const withCa = (settings: object) => resources('db-2', { params: params({ clientTls: { ca: 'PEM' }, settings }) });
     const list = withCa({

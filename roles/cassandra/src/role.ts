@@ -22,7 +22,7 @@ import {
 } from './answers.ts';
 import { backup } from './backup.ts';
 import * as config from './config.ts';
-import { certificates } from './encryption.ts';
+import { certificates, requiresClientTls } from './encryption.ts';
 import { guardOf, memberData } from './guard.ts';
 import * as install from './installation.ts';
 import { jobs } from './jobs.ts';
@@ -106,6 +106,12 @@ const concerns = ({ name }: Host, { concerns: all = {} }: Decision): readonly De
     assert(`Cassandra warning (${index + 1})`, { path: at.DATA, warning, hint: warning }),
   );
 
+function warnIfUnverified(given: Params): readonly Declared[] {
+  if (given.clientTls || !requiresClientTls(given)) return [];
+  const warning = 'the role logs in without verifying the certificate on the client port: set clientTls.ca';
+  return [assert('Cassandra warning (client TLS)', { path: at.DATA, warning, hint: warning })];
+}
+
 /** Returns the number of members that must be up, excluding hosts that have not joined yet or have left. */
 const expected = (peers: readonly Host[], decided: Decision | null): number =>
   decided === null ? peers.length : peers.filter(({ name }) => decided.members.includes(name)).length;
@@ -141,6 +147,7 @@ function resources(member: install.Member): readonly Declared[] {
     ...conf,
     daemon,
     ...concerns(host, decided),
+    ...warnIfUnverified(given),
     ...guardOf(member),
     ...install.storageMode(member),
     ...running(host, given, decided, [server, ...conf, daemon, ...unreloadable]),
