@@ -80,6 +80,9 @@ export function move({ params: { engine }, leaving, joining, staying, begun, dec
   };
 }
 
+/** Matches a missing file or a stack trace. The script of 0.2.0 also prints errors when the member is down. */
+const LOCAL_FAILURE = /cannot be read|is missing:|^\s+at /m;
+
 /** Replaces a lost member with a new replica, since the others have all of its data. */
 export function replace({ params: { engine }, leaving, joining, staying }: Context & Replacement): Recipe {
   const remaining = requireOthers(staying, 'replaced');
@@ -89,7 +92,7 @@ export function replace({ params: { engine }, leaving, joining, staying }: Conte
       ...asMember(engine),
       until: ({ exitCode, stderr }) => {
         if (exitCode === 0) return 'it is still responding as a member: move it instead';
-        return (exitCode === 1 && !stderr.includes('cannot be read')) || `could not query it: ${stderr.trim()}`;
+        return (exitCode === 1 && !LOCAL_FAILURE.test(stderr)) || `could not query it: ${stderr.trim()}`;
       },
     }),
   });

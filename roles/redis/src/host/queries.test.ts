@@ -90,7 +90,8 @@ test('a member answers until both its server and its sentinel are gone', async (
 
 test.each([
   ['LOADING', 0],
-  ['NOAUTH', 1],
+  ['DENIED', 1],
+  ['NOAUTH', 2],
 ])('answers exits after the reply %s with %d', async (reply, status) => {
   cluster.afterCommand = () => {
     throw new ReplyError(reply);

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { defineProgram, ProgramError } from '@rolecall/roles/program';
+import { defineProgram, messageOf, ProgramError } from '@rolecall/roles/program';
 import { ENGINES, renamer } from '../engines.ts';
 import { MEMBER_ASK, MEMBER_BACKUP, TLS } from '../paths.ts';
 import { agree, isAgreed } from './agree.ts';
@@ -28,8 +28,15 @@ async function printPrimary(member: Member): Promise<boolean> {
 async function answers(member: Member): Promise<boolean> {
   const [address] = member.context.args;
   if (!address) throw new ProgramError('answers: expected an address', { exitCode: 2 });
-  // A server that is loading or busy replies with an error. A server that rejects the password is not a member.
-  const isFromMember = (error: unknown) => error instanceof ReplyError && !/^(NOAUTH|DENIED)/.test(error.message);
+  const isFromMember = (error: unknown): boolean => {
+    const reason = messageOf(error);
+    if (/^NOAUTH|certificate/i.test(reason))
+      throw new ProgramError(`a server on ${address} may still be a member (${reason}). Stop it first`, {
+        exitCode: 2,
+      });
+    // A member that is loading or busy replies with an error. Only an unconfigured server is in protected mode.
+    return error instanceof ReplyError && !reason.startsWith('DENIED');
+  };
   const isAnswered = (ping: Promise<void>) => ping.then(() => true, isFromMember);
   return (await isAnswered(member.server(address).ping())) || isAnswered(member.sentinel(address).ping());
 }

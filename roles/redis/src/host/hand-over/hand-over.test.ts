@@ -99,3 +99,10 @@ test('does not promote a member before its first sync is on disk', async () => {
   cluster.server(3).config['replica-priority'] = '0';
   expect(await host.run('hand-over', at(3))).toMatchObject(failure('its replica-priority is 0'));
 });
+
+test('does not fail over while a replica with a better priority is away', async () => {
+  cluster.server(3).config['replica-priority'] = '10';
+  cluster.server(3).isRunning = false;
+  expect(await host.run('hand-over')).toMatchObject(failure('its replicas are missing or lagging'));
+  expect(cluster.server(1)).toMatchObject({ upstream: null, isPaused: false });
+});

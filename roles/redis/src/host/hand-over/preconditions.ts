@@ -14,8 +14,11 @@ async function canSentinelAct(member: Member): Promise<boolean> {
 async function replicasCatchUp(member: Member, preferred?: string): Promise<boolean> {
   const { clock } = member.context;
   const replicas = await member.sentinel().replicas();
-  // Priority outranks offset, so the preferred replica would win even if it came back at the last moment.
-  const candidates = replicas.filter(({ address, isHealthy }) => isHealthy || address === preferred);
+  // Priority outranks offset, so a replica with a better one would win even if it came back at the last moment.
+  const best = Math.min(...replicas.flatMap(({ isHealthy, priority }) => (isHealthy && priority > 0 ? priority : [])));
+  const candidates = replicas.filter(
+    ({ address, isHealthy, priority }) => isHealthy || address === preferred || (priority > 0 && priority < best),
+  );
   const { offset: required } = await member.server().replication();
   const deadline = clock.now() + CATCH_UP_MS;
   for (const { address } of candidates) {
@@ -25,7 +28,7 @@ async function replicasCatchUp(member: Member, preferred?: string): Promise<bool
     };
     await member.waitFor(requireOffset, { timeout: deadline - clock.now(), interval: 100 });
   }
-  return candidates.length > 0;
+  return candidates.some(({ isHealthy }) => isHealthy);
 }
 
 /** Throws `NotYet` unless a failover would start at once, and promote a replica that has all writes up to now. */

@@ -54,6 +54,10 @@ export class FakeHost {
       settle: '1s',
     });
     this.cluster.catchUp();
-    return { status: status === 'succeeded' ? 0 : 1, stdout: output.join('\n'), stderr: error?.message ?? '' };
+    return {
+      status: status === 'succeeded' ? 0 : (error?.exitCode ?? 1),
+      stdout: output.join('\n'),
+      stderr: error?.message ?? '',
+    };
   }
 }
