@@ -1,6 +1,7 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Catalog, Change, RunEventOf, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { isProgramRuntime } from '@rolecall/protocol/host-programs';
+import { INSTALL_NODE_COMMAND, isProgramRuntime } from '@rolecall/protocol/host-programs';
 import { partsOfInstance, resourceId } from '@rolecall/protocol/id-parts';
 import { limitWarnings } from '@rolecall/protocol/limit-warnings';
 import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
@@ -74,6 +75,16 @@ async function planCatalog({ blobs, secrets, hub }: Services, { instance, host, 
   return { ...planned, changes: [...(await withEditedCheckouts(blobs, hash, planned))] };
 }
 
+/** Whether a change only updates the Node runtime of host programs, or restarts a service because of that. */
+function followsAgentUpgrade(change: Change): boolean {
+  const [difference, ...others] = change.differences;
+  const isOnlyRestart = others.length === 0 && difference?.how === 'value' && difference.property === 'owed';
+  return (
+    isProgramRuntime(change) ||
+    (isOnlyRestart && isDeepStrictEqual(difference.from, [`restart: command:${INSTALL_NODE_COMMAND}`]))
+  );
+}
+
 /** Filters changes down to drift: a declared resource differs, or a command's guard no longer passes. */
 export async function driftIn(
   { database, blobs }: Stores,
@@ -86,9 +97,9 @@ export async function driftIn(
   // A cluster's commands depend on its state when it was applied, such as which member was the primary.
   const isCluster = (await clusterRecord(database, site, partsOfInstance(instance).use)) !== null;
   return changes.filter((change) => {
+    if (followsAgentUpgrade(change)) return false;
     const params = declared.get(idOf(change))?.params;
     if (params === undefined || change.action !== 'run') return params !== undefined;
-    if (isProgramRuntime(change)) return false;
     return change.kind === 'command' && !isCluster && (params.unless ?? params.creates) !== undefined;
   });
 }
