@@ -104,10 +104,10 @@ function installation(name: string, sha256: string, options: InstallOptions<unkn
 }
 
 /**
- * Refers to a host program, which is bundled with its libraries when the site is loaded. Import only its type.
+ * Refers to a host program, which is bundled with its libraries when the site is loaded. Pass its type as `P`.
  *
  * @example
- *   const admin = hostProgram<typeof Admin>('ledger-admin', new URL('./admin.program.ts', import.meta.url))
+ *   const admin = hostProgram('ledger-admin', new URL('./admin.program.ts', import.meta.url))
  */
 export function hostProgram<P extends AnyProgram = Program<unknown>>(name: string, source: URL): HostProgram<P> {
   const at = placeOf(hostProgram);
