@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { CLIENT_CA, CQL } from '../../roles/cassandra/src/paths.ts';
+import { ADMIN, CLIENT_CA, CQL } from '../../roles/cassandra/src/paths.ts';
 import { CONTRACT } from '../../roles/cassandra/src/testing/contract.ts';
 import type { LabHost } from '../lab/lab.ts';
 import { HOSTS, ringOf } from './harness/cassandra-fleet.ts';
@@ -71,6 +71,12 @@ test('the real service keeps the contract', async () => {
     expect([title, exitCode === 0, stdout + stderr]).toEqual([title, succeeds, expect.stringMatching(output)]);
   }
 }, 300_000);
+
+test('its peers confirm a member, which is not among its own peers', async () => {
+  const ask = (...names: string[]) =>
+    out(first(), ADMIN, 'ask-peers', ...names.map((name) => fleet.host(name).address));
+  expect([await ask('db-2', 'db-3', 'spare'), await ask('db-1')]).toEqual(['member\n', 'removed\n']);
+}, 120_000);
 
 test('lowers the replication of a keyspace and of the logins', async () => {
   await operate(fleet, 'apply', await site(2, 'replication: 2'));

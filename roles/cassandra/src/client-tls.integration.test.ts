@@ -56,3 +56,11 @@ test.each([
 test('the wrong CA does not fail the ping that a starting member waits for', async () => {
   expect(await query(trusting('wrong'), '--ping')).toMatchObject({ status: 0, logins: 0 });
 });
+
+test('the start guard tells a peer with the wrong CA from one that is down', async () => {
+  using member = await startMember({ key: keys.read('server.key'), cert: keys.read('server') });
+  installAdmin(member.host, { client: { ...member.client, ...trusting('wrong') } });
+  expect(await runAdmin(member.host, ['ask-peers', '127.0.0.1'])).toMatchObject({ status: 0, stdout: 'untrusted\n' });
+  member.server[Symbol.dispose]();
+  expect(await runAdmin(member.host, ['ask-peers', '127.0.0.1'])).toMatchObject({ status: 0, stdout: '\n' });
+});

@@ -1,17 +1,15 @@
 import { once } from 'node:events';
 import { readdirSync, rmSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
-import { AWAIT_PEER, CQL, DATA, MEMBER } from './paths.ts';
+import { ADMIN, AWAIT_PEER, DATA, MEMBER } from './paths.ts';
 import { MEMBERSHIP_PROGRAM } from './program-texts.ts';
 import { installAdmin, runAdmin } from './testing/admin.ts';
 import { FakeCassandraHost } from './testing/fake-host.ts';
 
 let host: FakeCassandraHost;
 const run = (...args: readonly string[]) => host.run(MEMBERSHIP_PROGRAM, ...args).status;
-const LISTS_IT = "printf '10.0.0.2\\t-5 7\\n'";
-const SILENT = 'exit 1';
-const peersSay = (first: string, third: string) =>
-  host.program(CQL, `case "$2" in 10.0.0.1) ${first} ;; 10.0.0.3) ${third} ;; esac`);
+const peersSay = (opinions: string) =>
+  host.program(ADMIN, `[ "$*" = 'ask-peers 10.0.0.1 10.0.0.3' ] && echo ${opinions}`);
 
 beforeEach(() => {
   host = new FakeCassandraHost();
@@ -26,43 +24,43 @@ afterEach(() => host[Symbol.dispose]());
 
 describe('before a start, a member', () => {
   test.each([
-    ['starts if a peer lists it', LISTS_IT, SILENT, 0],
-    ['is removed if no responding peer lists it', "printf '10.0.0.20\\t1\\n'", SILENT, 10],
-    ['is removed if its row has no tokens', "printf '10.0.0.2\\t\\n'", SILENT, 10],
-    ['waits if the peers disagree', LISTS_IT, ':', 75],
-    ['waits while it is being replaced', `${LISTS_IT}; echo BOOT_REPLACE,10.0.0.2:7000`, LISTS_IT, 75],
-    ['waits if no peer responds', SILENT, SILENT, 75],
-  ])('%s', (_, first, third, status) => {
-    peersSay(first, third);
+    ['starts if a peer lists it', 'member', 0],
+    ['is removed if no responding peer lists it', 'removed', 10],
+    ['waits if the peers disagree', 'member removed', 75],
+    ['waits while it is being replaced', 'member replacing', 75],
+    ['waits if no peer responds', '', 75],
+    ['waits if the peers cannot be asked', 'member; exit 1', 75],
+  ])('%s', (_, opinions, status) => {
+    peersSay(opinions);
     expect(run('ask')).toBe(status);
   });
 
   test('starts once a peer connects, without overriding an earlier removal', () => {
-    peersSay(SILENT, SILENT);
+    peersSay('');
     host.program(AWAIT_PEER, ':');
     expect(run('ask')).toBe(1);
   });
 
   test('waits for an apply if it can verify the certificate of no running peer', () => {
     host.program(AWAIT_PEER, ':');
-    peersSay('exit 77', LISTS_IT);
+    peersSay('member untrusted');
     expect(run('ask')).toBe(0);
-    peersSay('exit 77', SILENT);
+    peersSay('untrusted');
     expect([run('ask'), run('allow-start'), run('ask')]).toEqual([75, 0, 1]);
   });
 
   test('does not wait for peers that have never joined', () => {
-    peersSay(SILENT, SILENT);
+    peersSay('');
     host.write(`${DATA}/ring`, '\n');
     expect([run('ask'), run('start-allowed')]).toEqual([1, 0]);
   });
 
   test('may start alone once after an apply, but not if it was removed', () => {
-    peersSay(SILENT, SILENT);
+    peersSay('');
     expect([run('start-allowed'), run('allow-start'), run('start-allowed')]).toEqual([1, 0, 0]);
     expect([run('ask'), run('ask')]).toEqual([1, 75]);
     run('allow-start');
-    peersSay(':', ':');
+    peersSay('removed');
     expect(run('ask')).toBe(10);
   });
 });

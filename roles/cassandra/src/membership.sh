@@ -20,8 +20,6 @@ set -eu
 data=/var/lib/cassandra allowed=/run/cassandra-start-allowed guard=/usr/local/sbin/rolecall-guard-cassandra
 scope=${2:-}
 UNPROVEN=1 REMOVED=10 WAIT=75
-# The exit code of cassandra-cql for a certificate that it cannot verify.
-UNTRUSTED=77
 
 answer() {
   echo "$2"
@@ -33,26 +31,9 @@ others() { echo "$peers" | tr ',' '\n' | grep -vxF "$address" || :; }
 has_met_others() { [ -n "$(others)" ] && others | grep -qsxFf - "$data/ring"; }
 is_allowed() { [ -n "$(find "$allowed" -mmin -15 2>/dev/null)" ]; }
 
-query() { echo "$2" | timeout 8 /usr/local/lib/rolecall/cassandra-cql --host "$1" --consistency ONE 2>/dev/null; }
-# Prints member, replacing, removed or untrusted, or nothing if the query fails. A row without tokens is stale.
-opinion_of() {
-  rows=$(query "$1" 'SELECT peer, tokens FROM system.peers') || {
-    [ "$?" != "$UNTRUSTED" ] || echo untrusted
-    return 0
-  }
-  # This table resolves host names, so it can time out while the peer is healthy.
-  states=$(query "$1" 'SELECT status_with_port FROM system_views.gossip_info') || states=''
-  printf '%s\n' "$rows" "$states" | awk -F '\t' -v own="$address" -v listed="$listed" '
-    $1 == own && $2 != "" { member = 1 }
-    index($1, "BOOT_REPLACE," listed ":") == 1 || index($1, "BOOT_REPLACE,[" listed "]:") == 1 { replacing = 1 }
-    END { print (replacing ? "replacing" : member ? "member" : "removed") }'
-}
-
 ask() {
-  opinions=$({
-    for other in $(others); do opinion_of "$other" & done
-    wait
-  } | sort -u | paste -sd ' ' -)
+  # shellcheck disable=SC2046 # One argument for each address.
+  opinions=$(/usr/local/lib/rolecall/cassandra-admin ask-peers $(others)) || opinions=''
   case "${opinions% untrusted}" in
     untrusted) ;;
     member)

@@ -139,6 +139,11 @@ test('the stamp is never written through a link', () => {
   expect(readFileSync(path('victim'), 'utf8')).toBe('untouched');
 });
 
+test('passes on a warning from the membership check', () => {
+  establish();
+  expect(guard('start', { isMember: exits(0, 'warning: slow') })).toEqual({ ...passes, stderr: 'warning: slow\n' });
+});
+
 test('a removed member stays down until the cluster confirms its membership again', () => {
   establish();
   expect(guard('start', { isMember: exits(10) })).toEqual(fails('has removed or replaced'));

@@ -190,6 +190,7 @@ ask_cluster() {
       save_record removed
       ;;
   esac
+  printf '%s\n' "$output" | sed -n '/^warning: /p' >&2
   [ "$state" != removed ] || verdict=removed problem='the cluster has removed or replaced this member'
 }
 

@@ -1,4 +1,5 @@
 import { defineProgram, type ProgramContext } from '@rolecall/roles/program';
+import { askPeers } from './ask-peers.ts';
 import { awaitPeer } from './await-peer.ts';
 import { type Context, memberContext } from './context.ts';
 import { cql } from './cql/command.ts';
@@ -16,6 +17,7 @@ const onMember =
 
 export default defineProgram({
   queries: {
+    'ask-peers': onMember(askPeers),
     describe: onMember(describeSchema),
     'schema-statements': onMember(schemaStatements),
     'has-secrets': onMember(hasSecrets),

@@ -33,7 +33,6 @@ export async function* byteByByte(content: string | Buffer): Chunks {
 /** Returns a task's context in which every query, command and file is subject to the faults of a sweep. */
 export function simulatedContext(member: SimulatedMember, attempt: Attempt, ...args: readonly string[]): Context {
   const context = attempt.context({ ...member, settings: MEMBER_SETTINGS, args });
-  const call = <T>(request: string, effect: () => T) => attempt.call('cassandra', request, effect, REPLY_TIMEOUT_MS);
   const streams: Streams = {
     stdin: () => byteByByte(member.stdin ?? ''),
     stdout: async (output) => context.print(output),
@@ -48,7 +47,8 @@ export function simulatedContext(member: SimulatedMember, attempt: Attempt, ...a
       if (exitCode !== 0) throw new ProgramError(failure);
     },
   };
-  const connect: Context['connect'] = async () => {
+  const connect: Context['connect'] = async ({ host = 'cassandra' } = {}) => {
+    const call = <T>(request: string, effect: () => T) => attempt.call(host, request, effect, REPLY_TIMEOUT_MS);
     await call('log in', () => member.cassandra.logIn());
     return {
       send: (query) => call(query.statement, () => member.cassandra.handle(query)),

@@ -22,7 +22,7 @@ export const cannotConnect = ({ host, port }: Endpoint, cause: Error): Connectio
   });
 
 /** `EX_NOPERM` in sysexits.h. It lets scripts tell an untrusted member from a stopped one. */
-const UNTRUSTED = 77;
+export const UNTRUSTED = 77;
 
 export function untrusted({ host }: Endpoint, cause: Error): ProgramError {
   // Node appends advice about its own flags.

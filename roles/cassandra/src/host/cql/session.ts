@@ -14,6 +14,7 @@ export const CONSISTENCY = {
 export type Consistency = keyof typeof CONSISTENCY;
 
 export const BAD_CREDENTIALS = 0x100;
+export const INVALID_QUERY = 0x2200;
 export const REPLY_TIMEOUT_MS = 60_000;
 
 export interface ColumnType {
