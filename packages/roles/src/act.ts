@@ -5,7 +5,8 @@ import type { Declared } from './declared.ts';
 import { START_TIMER, TRANSFER } from './generated/programs.ts';
 import { declaredAt, type Written } from './kind-function.ts';
 import { placeOf } from './place.ts';
-import { type Duration, millisecondsOf } from './size.ts';
+import { toMilliseconds } from './program/duration.ts';
+import type { Duration } from './size.ts';
 
 /** Maximum length of a command name. See the `command` kind. */
 const MAX_NAME = 200;
@@ -20,7 +21,7 @@ type Options = Written<Omit<InputOf<Kinds['command']>, 'argv' | 'name'>> & {
 };
 
 const timeoutOption = (deadline: Duration | undefined) =>
-  deadline === undefined ? {} : { timeoutMs: millisecondsOf(deadline) };
+  deadline === undefined ? {} : { timeoutMs: toMilliseconds(deadline) };
 
 /** Default timeout for file transfers. */
 const TRANSFER_MS = 6 * 3_600_000;
@@ -32,7 +33,7 @@ const transfer = (
 ) => ({
   argv: ['sh', '-c', TRANSFER, 'transfer', ...args],
   name,
-  timeoutMs: deadline === undefined ? TRANSFER_MS : millisecondsOf(deadline),
+  timeoutMs: deadline === undefined ? TRANSFER_MS : toMilliseconds(deadline),
 });
 
 /** Actions on a running service, for use in `drain`, `undrain` and jobs. Unlike `ask`, they may modify the host. */

@@ -1,6 +1,7 @@
 import { RolloutSettings, type SoakCheck, type Source } from '@rolecall/protocol';
+import { parseDuration } from '@rolecall/protocol/duration';
 import { RoleError } from './error.ts';
-import { type Duration, millisecondsOf } from './size.ts';
+import type { Duration } from './size.ts';
 
 type BatchSize = number | `${number}%`;
 
@@ -103,7 +104,7 @@ export function rolloutOf(input: RolloutInput | undefined, at: Source): { readon
   const parsed = RolloutSettings.safeParse({
     ...Object.fromEntries(Object.entries(others).filter(([, value]) => value !== undefined)),
     ...(batch === undefined ? {} : { batch: [batch].flat() }),
-    ...(soak === undefined ? {} : { soakMs: typeof soak === 'string' ? millisecondsOf(soak) : soak }),
+    ...(soak === undefined ? {} : { soakMs: typeof soak === 'string' ? (parseDuration(soak) ?? soak) : soak }),
   });
   if (parsed.success) return { rollout: parsed.data };
   const { path = [], message = '' } = parsed.error.issues[0] ?? {};

@@ -18,9 +18,6 @@ export type Duration = number | `${number}${keyof typeof MILLISECONDS_IN}`;
 
 export const bytesOf = (size: Size): number => (typeof size === 'number' ? size : parseSize(size));
 
-export const millisecondsOf = (span: Duration): number =>
-  typeof span === 'number' ? span : (parseDuration(span) ?? Number.NaN);
-
 const measure = <T extends Record<string, number>>(
   table: T,
   parse: (text: string) => number | undefined,

@@ -7,7 +7,8 @@ import { RoleError } from './error.ts';
 import { onceOnly } from './job.ts';
 import { placeOf } from './place.ts';
 import { plainObject } from './plain.ts';
-import { type Duration, millisecondsOf } from './size.ts';
+import { toMilliseconds } from './program/duration.ts';
+import type { Duration } from './size.ts';
 
 /** The host that runs a step. Given a list, the first connected host is used. */
 type On = Host | readonly Host[];
@@ -113,7 +114,7 @@ const WAIT_MS = 600_000;
 const DONE_MS = 120_000;
 
 const deadlineMs = (deadline: Duration | undefined, defaultMs: number): number =>
-  deadline === undefined ? defaultMs : millisecondsOf(deadline);
+  deadline === undefined ? defaultMs : toMilliseconds(deadline);
 
 function checkedName(name: string, source: Source): string {
   const parsed = JobName.safeParse(name);

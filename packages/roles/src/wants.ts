@@ -1,5 +1,6 @@
 import type { SiteMode, SiteRequirements } from '@rolecall/protocol';
-import { bytesOf, type Duration, millisecondsOf, type Size } from './size.ts';
+import { toMilliseconds } from './program/duration.ts';
+import { bytesOf, type Duration, type Size } from './size.ts';
 
 /** Minimum number and size of the hosts of one use. */
 export interface SizeInput {
@@ -104,7 +105,7 @@ export function wantsOf(input: WantsInput): { readonly wants?: object } {
       free: [...(network?.free ?? [])],
     },
     ...(os === undefined ? {} : { os: [...os] }),
-    ...(clockSpread === undefined ? {} : { clockSpreadMs: millisecondsOf(clockSpread) }),
+    ...(clockSpread === undefined ? {} : { clockSpreadMs: toMilliseconds(clockSpread) }),
     names: mapValues(names, (name) => ({ ...name })),
     certificates: mapValues(certificates, (certificate) => ({
       days: CERTIFICATE_DAYS,
