@@ -86,6 +86,8 @@ export class KindsHost {
     await host.copyTo(runtime.path, '/root/runtime.deb');
     await host.copyTo(bundle.path, '/opt/rolecall/kinds.cjs');
     await host.exec(['dpkg-deb', '-x', '/root/runtime.deb', '/']);
+    // At midnight, these would write files while a test checks that nothing changes.
+    await host.exec(['systemctl', 'mask', '--now', 'dpkg-db-backup.timer', 'logrotate.timer']);
     const kindsHost = new KindsHost(lab, host, `${runtimeFolder(runtime.id)}/node`);
     // The first run creates the agent's own files.
     await kindsHost.plan();
