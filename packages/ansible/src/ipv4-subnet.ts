@@ -1,8 +1,8 @@
-import ipaddr from 'ipaddr.js';
+// This is part of the pack for ansible.task, which has room for only the IPv4 half of the library.
+import { Netmask4Impl as Netmask } from 'netmask/dist/netmask4.js';
 
 /** Returns the subnet of an IPv4 address, in dotted notation. */
-export const subnetOf = (address: string, prefix: number) => ({
-  netmask: ipaddr.IPv4.subnetMaskFromPrefixLength(prefix).toString(),
-  network: ipaddr.IPv4.networkAddressFromCIDR(`${address}/${prefix}`).toString(),
-  broadcast: ipaddr.IPv4.broadcastAddressFromCIDR(`${address}/${prefix}`).toString(),
-});
+export function subnetOf(address: string, prefix: number) {
+  const { mask, base, broadcast, last } = new Netmask(`${address}/${prefix}`);
+  return { netmask: mask, network: base, broadcast: broadcast ?? last };
+}

@@ -1,35 +1,34 @@
-// This is part of the pack for ansible.task, which ipaddr.js would take over its size limit.
+import { subnetOf } from '../../ipv4-subnet.ts';
 import type { Applied } from '../engine.ts';
 import { JinjaError } from '../error.ts';
 import { assertKnown, isList, textOf } from '../values.ts';
 
 interface Network {
-  readonly address: number;
+  readonly address: string;
+  readonly netmask: string;
+  readonly network: string;
   readonly prefix: number;
-  readonly first: number;
-  readonly size: number;
 }
 
-const dotted = (value: number): string => [24, 16, 8, 0].map((bits) => Math.floor(value / 2 ** bits) % 256).join('.');
-
 const QUERIES: Readonly<Record<string, (network: Network) => unknown>> = {
-  address: ({ address, first, size }) => (size <= 2 || address !== first ? dotted(address) : null),
-  netmask: ({ size }) => dotted(2 ** 32 - size),
-  network: ({ first }) => dotted(first),
+  address: ({ address, network, prefix }) => (prefix >= 31 || address !== network ? address : null),
+  netmask: ({ netmask }) => netmask,
+  network: ({ network }) => network,
   prefix: ({ prefix }) => prefix,
-  size: ({ size }) => size,
-  subnet: ({ first, prefix }) => `${dotted(first)}/${prefix}`,
+  size: ({ prefix }) => 2 ** (32 - prefix),
+  subnet: ({ network, prefix }) => `${network}/${prefix}`,
 };
 
 export const isAddressQuery = (query: unknown): boolean => Object.hasOwn(QUERIES, String(query));
 
+const isOctet = (text: string): boolean => /^(0|[1-9]\d*)$/.test(text) && Number(text) <= 255;
+
 function networkOf(text: string): Network {
-  const [, ...parts] = /^(\d+)\.(\d+)\.(\d+)\.(\d+)(?:\/(\d+))?$/.exec(text) ?? [];
-  const [octets, prefix] = [parts.slice(0, 4), Number(parts[4] ?? 32)];
-  if (octets.length === 0 || prefix > 32 || octets.some((octet) => Number(octet) > 255 || /^0./.test(octet)))
+  const [, address = '', length = 32] = /^(\d+(?:\.\d+){3})(?:\/(\d+))?$/.exec(text) ?? [];
+  const prefix = Number(length);
+  if (prefix > 32 || !address.split('.').every(isOctet))
     throw new JinjaError('unsupported', `ipaddr only supports IPv4 addresses such as 10.0.0.1/24, not "${text}"`);
-  const [address, size] = [octets.reduce((sum, octet) => sum * 256 + Number(octet), 0), 2 ** (32 - prefix)];
-  return { address, prefix, size, first: address - (address % size) };
+  return { address, prefix, ...subnetOf(address, prefix) };
 }
 
 /** The most common queries of `ansible.utils.ipaddr`, for IPv4. */
