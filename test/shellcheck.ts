@@ -9,9 +9,6 @@ const NEEDED = { shellcheck: 'shellcheck', shfmt: 'shfmt' };
 /** Directories in which every `.sh` file is ours. */
 const FOLDERS = ['packages', 'roles', 'test', 'bench', 'examples', 'publish'];
 
-/** Any change to this script restarts kubernetes-pod-network on every node, so format it along with its next fix. */
-const UNFORMATTED = 'roles/kubelet/src/pod-network.sh';
-
 async function hasTools(): Promise<boolean> {
   if (process.getuid?.() === 0) await ensurePackages(NEEDED);
   return missingPackages(NEEDED).length === 0;
@@ -33,8 +30,7 @@ if (import.meta.main) {
     cwd: ROOT,
     exclude: ['**/node_modules/**', '**/dist/**'],
   }).toSorted();
-  const formatted = scripts.filter((script) => script !== UNFORMATTED);
-  const isFormatted = passes('shfmt', '-i', '2', '-ci', '-d', ...formatted);
+  const isFormatted = passes('shfmt', '-i', '2', '-ci', '-d', ...scripts);
   if (!isFormatted) process.stderr.write('To format a script, run: shfmt -i 2 -ci -w FILE\n');
   process.exitCode = passes('shellcheck', '--external-sources', ...scripts) && isFormatted ? 0 : 1;
 }

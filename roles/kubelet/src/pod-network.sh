@@ -14,13 +14,14 @@ kubeconfig=/etc/kubernetes/kubelet.conf
 saved=/run/kubernetes-pod-network.routes
 
 write_cni_config() {
-  desired=$(cat <<END
+  desired=$(
+    cat <<END
 {"cniVersion": "0.4.0", "name": "pods", "plugins": [
   {"type": "bridge", "bridge": "cni0", "isDefaultGateway": true, "ipMasq": false, "hairpinMode": true,
    "ipam": {"type": "host-local", "ranges": [[{"subnet": "$1"}]]}},
   {"type": "portmap", "capabilities": {"portMappings": true}}]}
 END
-)
+  )
   [ "$(cat "$config" 2>/dev/null)" != "$desired" ] || return 0
   mkdir -p "${config%/*}"
   printf '%s\n' "$desired" >"$config.part"
