@@ -106,3 +106,17 @@ test('does not fail over while a replica with a better priority is away', async 
   expect(await host.run('hand-over')).toMatchObject(failure('its replicas are missing or lagging'));
   expect(cluster.server(1)).toMatchObject({ upstream: null, isPaused: false });
 });
+
+test('refuses a chosen member while an interrupted hand-over still prefers another', async () => {
+  cluster.server(2).config['replica-priority'] = '1';
+  expect(await host.run('hand-over', at(3))).toMatchObject(failure(`${at(2)} could be promoted instead of ${at(3)}`));
+  cluster.server(2).isRunning = false;
+  expect(await host.run('hand-over', at(3))).toMatchObject(failure(`the sentinel could promote ${at(2)}`));
+  expect(cluster.server(1)).toMatchObject({ upstream: null, isPaused: false });
+});
+
+test('warns if the new primary cannot save its role', async () => {
+  onceAfter('client unpause', () => Object.assign(cluster.server(2), { isFileWritable: false }));
+  const stdout = expect.stringContaining(`warning: the server on ${at(2)} did not save its configuration`);
+  expect(await host.run('hand-over')).toEqual({ ...SUCCESS, stdout });
+});

@@ -71,7 +71,11 @@ export async function handOver(member: Member, preferred?: string): Promise<stri
       await downAfter.raise(survey);
     }
     const primary = await new Failover(member, pause, downAfter, preferred).run();
-    if (pause.isActive) await releaseClients(member, pause);
+    if (pause.isActive) {
+      await releaseClients(member, pause);
+      // Sentinel ignores a failed rewrite, after which the new primary would restart as a replica of this server.
+      await saveConfiguration(member, primary);
+    }
     return await awaitDispensable(member, primary);
   } finally {
     await downAfter.restore();

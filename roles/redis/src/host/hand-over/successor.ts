@@ -15,6 +15,19 @@ async function requireCandidate(member: Member, primary: string, target: string)
     throw new ProgramError(`${target} is not one of the other members: ${member.others.join(' ')}`);
   if (!(await optional(member.server(target).replication()))?.upstream?.isConnected)
     throw new ProgramError(`${target} is not in sync with the primary`);
+  await requireNoRival(member, target);
+}
+
+/** Sentinel could promote either of two replicas with the same priority. */
+async function requireNoRival(member: Member, target: string): Promise<void> {
+  const ask = `${member.settings.engine}-member ask server`;
+  for (const other of member.others) {
+    if (other === target || (await optional(member.server(other).setting(PRIORITY))) !== PREFERRED) continue;
+    throw new ProgramError(
+      `${other} could be promoted instead of ${target}, because its ${PRIORITY} is ${PREFERRED}, as after an interrupted hand-over. ` +
+        `Run on ${other}: ${ask} config set ${PRIORITY} ${DEFAULT_PRIORITY} && ${ask} config rewrite`,
+    );
+  }
 }
 
 /** Sentinel notices a new priority within ten seconds. */
@@ -24,6 +37,8 @@ async function prefer(member: Member, target: string): Promise<void> {
     const replicas = await optional(member.sentinel().replicas());
     if (!replicas?.some(({ address, priority }) => address === target && priority === PREFERRED))
       throw new NotYet(`the sentinel did not pick up the new priority of ${target} within 30 s`);
+    const rival = replicas.find(({ address, priority }) => address !== target && priority === PREFERRED);
+    if (rival) throw new NotYet(`the sentinel could promote ${rival.address}, whose ${PRIORITY} is also ${PREFERRED}`);
   };
   await member.waitFor(requireNoticed, { timeout: '30s', interval: 500 });
 }

@@ -27,6 +27,7 @@ export class FakeServer {
   offset = FIRST_OFFSET;
   pausedUntil = 0;
   hasClients = true;
+  isFileWritable = true;
   /** The state at the last CONFIG REWRITE. */
   saved: { readonly upstream: string | null; readonly config: object } | undefined;
   readonly #cluster: Cluster;
@@ -67,6 +68,8 @@ export class FakeServer {
     if (name === 'ping') return 'PONG';
     if (name === 'info') return this.#info().join('\r\n');
     if (command === 'config get') return key in this.config ? [key, this.config[key]] : [];
+    if (command === 'config rewrite' && !this.isFileWritable)
+      throw new ReplyError('ERR Rewriting config file: Permission denied');
     if (name === 'replicaof') this.#follow(subcommand === 'no' ? null : subcommand);
     else if (command === 'config set') this.config[key] = value;
     else if (command === 'config rewrite') this.saved = { upstream: this.upstream, config: { ...this.config } };
