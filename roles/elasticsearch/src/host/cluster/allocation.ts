@@ -1,4 +1,4 @@
-import { integer, optional } from '../api/decode.ts';
+import { anything, field, integer, mapOrEmpty, optional } from '../api/decode.ts';
 import { orUnknown } from '../api/errors.ts';
 import type { Session } from '../session.ts';
 import { type ClusterSettings, changeSettings, readSettings } from './cluster-settings.ts';
@@ -19,6 +19,16 @@ export const pauseAllocation = (session: Session): Promise<void> =>
     [HELD_UNTIL]: `${unixTime(session) + Math.ceil(session.settings.absenceMs / 1000)}`,
     [HELD_BY]: session.settings.name,
   });
+
+/** The upgrade guide of Elasticsearch 6.0 left a transient "all" behind, which outranks the pause. */
+export async function warnIfOverridden({ client, warn }: Session): Promise<void> {
+  const path = '/_cluster/settings?flat_settings=true&filter_path=transient&master_timeout=3s';
+  const value = (await orUnknown(client.get(path, field('transient', mapOrEmpty(anything)))))?.get(ALLOCATION);
+  if (value === undefined) return;
+  warn(
+    `the transient setting ${ALLOCATION}=${value} keeps the role from pausing and resuming allocation: set it to null`,
+  );
+}
 
 export const resumeAllocation = (session: Session): Promise<void> =>
   changeSettings(session, { [ALLOCATION]: null, [HELD_UNTIL]: null, [HELD_BY]: null });

@@ -1,7 +1,7 @@
 import { ConnectionError, ProgramError } from '@rolecall/roles/program';
 import { failureOf, hasStatus, orUnknown, succeeds } from '../api/errors.ts';
 import type { Session } from '../session.ts';
-import { pauseAllocation, resumeAndWait } from './allocation.ts';
+import { pauseAllocation, resumeAndWait, warnIfOverridden } from './allocation.ts';
 import { checkJoined, findLivePeer, listNodes } from './nodes.ts';
 
 /**
@@ -20,6 +20,7 @@ async function isOutOfCluster(session: Session): Promise<boolean> {
 }
 
 async function prepareToStop(session: Session, nodes: number): Promise<void> {
+  await warnIfOverridden(session);
   await resumeAndWait(session, nodes);
   await pauseAllocation(session);
   // Only speeds up the recovery.

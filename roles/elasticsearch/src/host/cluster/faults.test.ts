@@ -152,3 +152,12 @@ test('a server that keeps crashing is reported with its errors', async () => {
   });
   expect(error?.message).toBe('es-1 keeps crashing: Exception: unknown setting');
 });
+
+test('drain warns if a transient setting overrides its pause', async () => {
+  const outputWith = async (transient: object) => {
+    const prepare = ({ cluster }: World) => Object.assign(cluster, { transient });
+    return (await runScenario({ prepare, run: (session) => drain(session, 3) })).output;
+  };
+  expect(await outputWith({})).toEqual([]);
+  expect(await outputWith({ [ALLOCATION]: 'all' })).toEqual([expect.stringContaining(`setting ${ALLOCATION}=all`)]);
+});
