@@ -107,6 +107,20 @@ test('tolerates a missing row with a TTL, but not one with only a deleted cell',
   expect((await run('all', 'm-1.tar')).stderr).toMatch(/^app\.things: the backup has 1 rows with the key 62/);
 });
 
+test('tolerates a missing row only if it consisted of cells that were dropped with their column', async () => {
+  const drop = { keyspace_name: 'app', table_name: 'things', column_name: 'x', dropped_time: `${Date.UTC(2021, 0)}` };
+  member.cassandra.tables.set('system_schema.dropped_columns', [textRow(drop)]);
+  const cell = (name: string, year: number) => `{"name":"${name}","value":1,"tstamp":"${year}-01-01T00:00:00.000001Z"}`;
+  await measure('m-1', {
+    a: partition('a', [row('', cell('x', 2020))]),
+    b: partition('b', [row('', cell('x', 2022))]),
+    c: partition('c', [row('', `${cell('x', 2020)},${cell('y', 2020)}`)]),
+    d: partition('d', [row(`${LIVE},`, cell('x', 2020))]),
+  });
+  stubCluster();
+  expect((await run('all', 'm-1.tar')).stderr.match(/(?<=the key )\w+/g)).toEqual(['62', '63', '64']);
+});
+
 test('ignores tombstone-like text inside values', async () => {
   const value = JSON.stringify('"deletion_info":{"ttl":1},{"type":"row","cells":[');
   await measure('m-1', { a: partition('a', [row(`${LIVE},`, `{"name":"x","value":${value}}`)]) });

@@ -36,6 +36,7 @@ export class FakeCassandra {
   readonly keyspaces = new Map<string, Replication>();
   readonly tables = new Map<string, readonly Row[]>([
     ['system.local', [textRow({ key: 'local', data_center: 'dc1' })]],
+    ['system_schema.dropped_columns', []],
   ]);
 
   logIn(user = 'admin', password = this.password): void {

@@ -1,8 +1,9 @@
 import { ProgramError } from '@rolecall/roles/program';
 import { MEASURED, RUN, SETTINGS, TOOL_LOGBACK, TOOL_OPTIONS } from '../../paths.ts';
 import type { Context } from '../context.ts';
+import { select } from '../cql/queries.ts';
 import { WHOLE_DATA_MS } from '../streams.ts';
-import { dumpedPartitions } from './dump.ts';
+import { type DroppedColumns, dumpedPartitions } from './dump.ts';
 import { formatPartition, partitionsFile } from './partition.ts';
 import { indexKeys } from './partition-index.ts';
 
@@ -27,8 +28,22 @@ async function sstabledump({ settings, files }: Context, path: string): Promise<
   ];
 }
 
+type DroppedByTable = ReadonlyMap<string, DroppedColumns>;
+
+/** The restore has already created the backup's schema, with the original time of each drop. */
+async function readDroppedColumns(context: Context): Promise<DroppedByTable> {
+  using session = await context.connect();
+  const columns = ['keyspace_name', 'table_name', 'column_name', 'dropped_time'] as const;
+  const tables = new Map<string, DroppedColumns>();
+  for (const row of await select(session, columns, 'system_schema.dropped_columns')) {
+    const table = `${row.keyspace_name}.${row.table_name}`;
+    tables.set(table, new Map(tables.get(table)).set(row.column_name, Number(row.dropped_time)));
+  }
+  return tables;
+}
+
 /** sstabledump lists the partitions in the same order as the index, which has their exact keys. */
-async function* measureSstable(context: Context, path: string): AsyncIterable<string> {
+async function* measureSstable(context: Context, path: string, dropped: DroppedByTable): AsyncIterable<string> {
   const { streams } = context;
   const table = /([^/]+\/[^/]+)-[0-9a-f]{32}\/[^/]+$/.exec(path)?.[1]?.replace('/', '.');
   if (table === undefined) throw new ProgramError(`${path} does not belong to a table`);
@@ -37,7 +52,7 @@ async function* measureSstable(context: Context, path: string): AsyncIterable<st
     throw new ProgramError(`${path} has no partition index: a drill only supports Cassandra's big format`);
   const dump = streams.outputOf(await sstabledump(context, path), `cassandra-prove: sstabledump ${path} failed`);
   const keys = indexKeys(streams.read(index), index);
-  for await (const contents of dumpedPartitions(dump, path)) {
+  for await (const contents of dumpedPartitions(dump, path, dropped.get(table))) {
     const { value: key } = await keys.next();
     if (key === undefined) throw new ProgramError(`${index} has fewer partitions than its data file`);
     yield formatPartition({ table, key, ...contents });
@@ -46,7 +61,8 @@ async function* measureSstable(context: Context, path: string): AsyncIterable<st
 }
 
 async function* measureAll(context: Context, paths: readonly string[]): AsyncIterable<string> {
-  for (const path of paths) yield* measureSstable(context, path);
+  const dropped = await readDroppedColumns(context);
+  for (const path of paths) yield* measureSstable(context, path, dropped);
 }
 
 /** Lists the partitions in one archive of a backup. File integrity is left to the import, which verifies checksums. */
