@@ -1,7 +1,7 @@
 import { anything, field, integer, mapOrEmpty, optional } from '../api/decode.ts';
 import { orUnknown } from '../api/errors.ts';
 import type { Session } from '../session.ts';
-import { type ClusterSettings, changeSettings, readSettings } from './cluster-settings.ts';
+import { type Changes, type ClusterSettings, changeSettings, readSettings } from './cluster-settings.ts';
 import { waitUntilHealthy } from './health.ts';
 
 export const ALLOCATION = 'cluster.routing.allocation.enable';
@@ -12,9 +12,17 @@ const unixTime = ({ clock }: Session): number => Math.floor(clock.date().getTime
 
 export const isPaused = (settings: ClusterSettings): boolean => settings.get(ALLOCATION) === 'primaries';
 
+/** Replicas cannot recover after a restart while allocation is off, so the role cannot leave it off. */
+async function changeAllocation(session: Session, changes: Changes): Promise<void> {
+  const previous = (await orUnknown(readSettings(session.client)))?.get(ALLOCATION);
+  if (/^(none|new_primaries)$/i.test(`${previous}`))
+    session.warn(`removing the persistent setting ${ALLOCATION}=${previous}: set it again if you still need it`);
+  await changeSettings(session, changes);
+}
+
 /** Pauses replica allocation, and records which node paused it and when another node may resume it. */
 export const pauseAllocation = (session: Session): Promise<void> =>
-  changeSettings(session, {
+  changeAllocation(session, {
     [ALLOCATION]: 'primaries',
     [HELD_UNTIL]: `${unixTime(session) + Math.ceil(session.settings.absenceMs / 1000)}`,
     [HELD_BY]: session.settings.name,
@@ -31,7 +39,7 @@ export async function warnIfOverridden({ client, warn }: Session): Promise<void>
 }
 
 export const resumeAllocation = (session: Session): Promise<void> =>
-  changeSettings(session, { [ALLOCATION]: null, [HELD_UNTIL]: null, [HELD_BY]: null });
+  changeAllocation(session, { [ALLOCATION]: null, [HELD_UNTIL]: null, [HELD_BY]: null });
 
 /** A pause that is left from an earlier change would keep the cluster from becoming healthy. */
 export async function resumeAndWait(session: Session, nodes: number): Promise<void> {

@@ -20,7 +20,6 @@ async function isOutOfCluster(session: Session): Promise<boolean> {
 }
 
 async function prepareToStop(session: Session, nodes: number): Promise<void> {
-  await warnIfOverridden(session);
   await resumeAndWait(session, nodes);
   await pauseAllocation(session);
   // Only speeds up the recovery.
@@ -30,6 +29,7 @@ async function prepareToStop(session: Session, nodes: number): Promise<void> {
 /** Prepares to stop this node, once the cluster has this many nodes and all shard copies. */
 export async function drain(session: Session, nodes: number, { allowDowntime = false } = {}): Promise<void> {
   const failure = await failureOf(checkJoined(session.client));
+  if (failure === undefined) await warnIfOverridden(session);
   if (allowDowntime) return failure === undefined ? pauseAllocation(session) : undefined;
   if (failure?.message.includes('certificate has expired')) {
     throw new ProgramError(
@@ -45,5 +45,6 @@ export async function drainPrevious(session: Session, unit: string, nodes: numbe
   const client = (await succeeds(checkJoined(session.client))) ? session.client : await findLivePeer(session);
   if (client === undefined)
     throw new ProgramError(`no node reports a master, so it is unknown whether ${unit} may stop`);
+  await warnIfOverridden({ ...session, client });
   await prepareToStop({ ...session, client }, nodes);
 }

@@ -153,11 +153,19 @@ test('a server that keeps crashing is reported with its errors', async () => {
   expect(error?.message).toBe('es-1 keeps crashing: Exception: unknown setting');
 });
 
-test('drain warns if a transient setting overrides its pause', async () => {
+test.each([false, true])('drain warns of a transient setting (allowDowntime: %s)', async (allowDowntime) => {
   const outputWith = async (transient: object) => {
     const prepare = ({ cluster }: World) => Object.assign(cluster, { transient });
-    return (await runScenario({ prepare, run: (session) => drain(session, 3) })).output;
+    return (await runScenario({ prepare, run: (session) => drain(session, 3, { allowDowntime }) })).output;
   };
   expect(await outputWith({})).toEqual([]);
   expect(await outputWith({ [ALLOCATION]: 'all' })).toEqual([expect.stringContaining(`setting ${ALLOCATION}=all`)]);
+});
+
+test.each<Case>([
+  ['drain', (session) => drain(session, 3)],
+  ['undrain', resumeAllocation],
+])('%s warns before it removes a restriction that an operator has set', async (_, run) => {
+  const prepare = ({ cluster }: World) => Object.assign(cluster.persistent, { [ALLOCATION]: 'none' });
+  expect((await runScenario({ prepare, run })).output).toEqual([expect.stringContaining(`${ALLOCATION}=none`)]);
 });
