@@ -29,7 +29,7 @@ describe('before a start, a member', () => {
     ['waits if the peers disagree', 'member removed', 75],
     ['waits while it is being replaced', 'member replacing', 75],
     ['waits if no peer responds', '', 75],
-    ['waits if the peers cannot be asked', 'member; exit 1', 75],
+    ['waits if the peers cannot be queried', 'member; exit 1', 75],
   ])('%s', (_, opinions, status) => {
     peersSay(opinions);
     expect(run('ask')).toBe(status);

@@ -7,7 +7,7 @@ import { INVALID_QUERY, ServerError, type Session } from './cql/session.ts';
 
 interface Reply {
   readonly opinion: 'member' | 'removed' | 'replacing' | 'untrusted';
-  /** Why the peer could not say whether a replacement is under way. */
+  /** The error, if the check for a running replacement failed. */
   readonly doubt?: string;
 }
 
@@ -50,6 +50,6 @@ export async function askPeers(context: Context): Promise<void> {
   const replies = results.filter((reply) => reply !== undefined);
   const doubts = replies.filter(({ opinion }) => opinion === 'member').map(({ doubt }) => doubt);
   if (doubts.length > 0 && !doubts.includes(undefined))
-    context.warn(`could not check whether another host has begun to replace this member (${doubts[0]})`);
+    context.warn(`could not check whether another host is replacing this member (${doubts[0]})`);
   context.print([...new Set(replies.map(({ opinion }) => opinion))].sort().join(' '));
 }
