@@ -57,7 +57,7 @@ test('the wrong CA does not fail the ping that a starting member waits for', asy
   expect(await query(trusting('wrong'), '--ping')).toMatchObject({ status: 0, logins: 0 });
 });
 
-test('the start guard distinguishes a peer with the wrong CA from one that is down', async () => {
+test('the start guard distinguishes a peer with the wrong CA from a stopped peer', async () => {
   using member = await startMember({ key: keys.read('server.key'), cert: keys.read('server') });
   installAdmin(member.host, { client: { ...member.client, ...trusting('wrong') } });
   expect(await runAdmin(member.host, ['ask-peers', '127.0.0.1'])).toMatchObject({ status: 0, stdout: 'untrusted\n' });
