@@ -1,4 +1,5 @@
 import type { Facts } from '@rolecall/protocol';
+import type { ClusterBackups } from './backups/cluster-backups.ts';
 
 /** A host as seen by a role, based on the controller's stored data. */
 export interface Host {
@@ -38,6 +39,8 @@ export interface ClusterContext<Params, H extends Host = Host> {
   readonly peers: readonly H[];
   /** Null until the cluster has been bootstrapped. */
   readonly record: ClusterRecord | null;
+  /** Set if the role declares `backup`, and the site gives it a repository. */
+  readonly backups?: ClusterBackups | undefined;
 }
 
 /** Context for role functions that work on one host. */

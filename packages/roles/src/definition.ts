@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import type { Answers } from './agree.ts';
 import type { Asked } from './ask.ts';
+import type { BackupSource } from './backups/source.ts';
 import type { ClusterContext, Decided, HostContext, NetworkedHost } from './context.ts';
 import type { AnyKindInput } from './custom-kind.ts';
 import type { DataSet } from './data/data-set.ts';
@@ -169,6 +170,14 @@ export interface Definition<
   readonly data?: (
     context: HostContext<z.output<Params>, NetworkedHost> & Decided<Decision>,
   ) => DataSet | readonly DataSet[] | null;
+  /**
+   * Declares what to back up. Rolecall derives the timer, the retention and the catalog from it and the site's `backups`.
+   * Unless the role has a `restore` recipe, it also derives the restore and the drill.
+   *
+   * @example
+   *   backup: () => ({ dump: ['ledgerctl', 'dump'], load: ['ledgerctl', 'load'] })
+   */
+  readonly backup?: (context: HostContext<z.output<Params>, NetworkedHost> & Decided<Decision>) => BackupSource;
   /** Returns the resources for a host, in the order in which they are applied. */
   readonly resources: (
     context: HostContext<z.output<Params>, NetworkedHost> & Decided<Decision>,
@@ -236,6 +245,7 @@ export interface ErasedDefinition {
   readonly undrain?: Erased;
   readonly backends?: Erased;
   readonly data?: Erased;
+  readonly backup?: Erased;
   readonly resources: Erased;
   readonly probe?: Erased;
   readonly clusterProbe?: Erased;

@@ -25,6 +25,10 @@ export {
   type Until,
   type Warning,
 } from './ask.ts';
+export type { ClusterBackups } from './backups/cluster-backups.ts';
+export type { BackupsInput, UseBackupsInput } from './backups/input.ts';
+export type { BackupSource } from './backups/source.ts';
+export type { StoredBackup, StoredFile } from './backups/stored-backup.ts';
 export type { ClusterContext, ClusterRecord, Decided, Host, HostContext, NetworkedHost } from './context.ts';
 export { defineKind, type KindInput } from './custom-kind.ts';
 export { guardData } from './data/add-guards.ts';
@@ -116,7 +120,17 @@ export type { DiskInput, NeedsInput, PortInput, ReachInput } from './needs.ts';
 export { parallel } from './parallel.ts';
 export type { AtBackend, Passing } from './passing.ts';
 export { programText } from './program-text.ts';
-export type { Cannot, Exchange, Leaving, Members, Recipe, RecipeContext, Recipes, Replacement } from './recipe.ts';
+export type {
+  Cannot,
+  Exchange,
+  Leaving,
+  Members,
+  Recipe,
+  RecipeContext,
+  Recipes,
+  Replacement,
+  Restoring,
+} from './recipe.ts';
 export { reclaimData } from './reclaim-data.ts';
 export { releaseParam } from './release.ts';
 export { requireFact } from './require-fact.ts';

@@ -1,4 +1,5 @@
 import type { Given, UnsupportedOperation } from '@rolecall/protocol';
+import type { StoredBackup } from './backups/stored-backup.ts';
 import type { ClusterContext, Decided, Host, NetworkedHost } from './context.ts';
 import type { Lock } from './job.ts';
 import type { Step } from './step.ts';
@@ -37,6 +38,12 @@ export interface Members<H extends Host = Host> {
   readonly members: readonly H[];
 }
 
+/** Context for restoring a backup. */
+export interface Restoring {
+  /** Set if `--from` selects a backup in the cluster's repository. */
+  readonly stored?: StoredBackup | undefined;
+}
+
 /** Additional context for each recipe. */
 interface Subject {
   /** Moves a healthy member to another host. */
@@ -47,12 +54,12 @@ interface Subject {
   readonly upgrade: Members<NetworkedHost>;
   readonly backup: Members<NetworkedHost>;
   /** Bootstraps the cluster again from a backup. `members` are its future members. */
-  readonly restore: Members<NetworkedHost>;
+  readonly restore: Members<NetworkedHost> & Restoring;
   /**
    * Restores a backup onto throwaway hosts, as `restore` does. The last step must verify the data, and its last line of
    * output should report what it counted. The role's resources are removed automatically afterwards.
    */
-  readonly drill: Members<NetworkedHost>;
+  readonly drill: Members<NetworkedHost> & Restoring;
 }
 
 /** A short procedure, as a list of steps. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { UseBackupsInput } from './backups/input.ts';
 import type { ClusterInput, Definition, ErasedDefinition } from './definition.ts';
 import { RoleError } from './error.ts';
 import type { Job } from './job.ts';
@@ -45,6 +46,8 @@ export interface UseOptions {
   readonly tags?: readonly string[];
   /** Canaries, batches and soak for this use. Overrides the `rollout` of the role and the site, setting by setting. */
   readonly rollout?: RolloutInput;
+  /** Overrides the site's `backups`, setting by setting. False declares that this use needs no backups. */
+  readonly backups?: UseBackupsInput | false;
 }
 
 type Rest<Input> =
@@ -184,7 +187,7 @@ export function createRole(known: KnownRole): Role<object, unknown, unknown> {
     const name = options.as ?? role;
     const after = (options.after ?? []).map((use) => use.name);
     const effective = resolveInstead(known, params);
-    const { tags, rollout } = options;
+    const { tags, rollout, backups } = options;
     register(effective, {
       name,
       role: effective.definition.name,
@@ -193,6 +196,7 @@ export function createRole(known: KnownRole): Role<object, unknown, unknown> {
       after,
       tags,
       rollout,
+      backups,
       source,
     });
     return createUse(effective, name, where);

@@ -11,6 +11,9 @@ import {
 } from '@rolecall/protocol';
 import type { z } from 'zod';
 import { withBackends } from './backends.ts';
+import { attachBackups } from './backups/attach.ts';
+import { isDerived } from './backups/declaration.ts';
+import type { BackupsInput } from './backups/input.ts';
 import { broughtKind } from './custom-kind.ts';
 import type { ClusterInput, ErasedDefinition } from './definition.ts';
 import { enrolledOf } from './enrolled.ts';
@@ -72,12 +75,15 @@ export interface SiteInput<Parameters extends z.ZodObject = NoParameters> extend
   };
   /** Canaries, batches and soak for all roles. Without it, a role that is not a cluster changes all hosts at once. */
   readonly rollout?: RolloutInput;
+  /** Where and when to back up every role that declares `backup`. Use a function to refer to secrets or hosts. */
+  readonly backups?: BackupsInput | ((context: SiteContext<z.output<Parameters>>) => BackupsInput | undefined);
   /** Applies roles to hosts with `role.on(…)`. On one host, independent uses run in the order of these calls. */
   readonly use: (context: SiteContext<z.output<Parameters>>) => void;
 }
 
 /** A site definition with its parameter type erased. */
-type AnySiteInput = Omit<SiteInput, 'parameters' | 'use'> & {
+type AnySiteInput = Omit<SiteInput, 'parameters' | 'use' | 'backups'> & {
+  readonly backups?: BackupsInput | ((context: never) => BackupsInput | undefined);
   readonly parameters?: z.ZodObject;
   readonly use: (context: never) => void;
 };
@@ -140,6 +146,11 @@ function identityOf(paths: readonly string[], at: Source): string[] {
   });
 }
 
+function recipesOf(definition: ErasedDefinition): RecipeName[] {
+  const derived = [...(definition.backup ? ['backup'] : []), ...(isDerived(definition) ? ['restore', 'drill'] : [])];
+  return RecipeName.options.filter((name) => definition.recipes?.[name] !== undefined || derived.includes(name));
+}
+
 const roleDocument = ({ definition, source }: KnownRole) => ({
   name: definition.name,
   needs: needsOf(definition.needs ?? {}),
@@ -153,7 +164,7 @@ const roleDocument = ({ definition, source }: KnownRole) => ({
   ...((definition.storesData ?? definition.data !== undefined) ? { storesData: true } : {}),
   ...(definition.rotation && { rotation: definition.rotation }),
   has: definedParts(definition),
-  ...(definition.recipes && { recipes: RecipeName.options.filter((name) => definition.recipes?.[name] !== undefined) }),
+  ...((definition.recipes ?? definition.backup) && { recipes: recipesOf(definition) }),
   ...(definition.cannot && { cannot: { ...definition.cannot } }),
   ...(definition.kinds && { kinds: definition.kinds.map((kind) => broughtKind(kind, source)) }),
   source,
@@ -242,11 +253,17 @@ function hostsByName(names: readonly string[]): SiteContext['host'] {
   return host;
 }
 
+function declareUses({ input, source }: Site, context: SiteContext, collected: Collected): void {
+  input.use(context as never);
+  const backups = typeof input.backups === 'function' ? input.backups(context as never) : input.backups;
+  attachBackups(collected, { site: input.name, backups, moved: input.moved?.uses ?? {}, source });
+}
+
 /** Evaluates a site into the document for the controller and the role definitions that it can call. */
 export function buildSite(site: Site, given: GivenParameters = {}): BuiltSite {
   const parameters = parametersOf(site.input.parameters, given, site.source);
   const host = hostsByName(Object.keys(site.input.hosts));
-  const collected = withBackends(collect(site.input.use as (context: SiteContext) => void, { parameters, host }));
+  const collected = withBackends(collect((...args) => declareUses(site, ...args), { parameters, host }));
   const document = documentOf(site, collected);
   for (const use of document.uses) checkHosts(use, document);
   validateNetworkNames(site.input, document.uses);

@@ -145,6 +145,9 @@ function queryStep(does: 'require' | 'wait', defaultMs: number) {
   return make;
 }
 
+/** Makes a `step.run` run at the same time as the previous step. */
+export const alongside = (next: Step): Step => register({ ...next, concurrent: true } as Step);
+
 /** Builders for recipe steps. Names are scoped to the recipe. A title is a sentence without a full stop. */
 export const step = {
   /** A precondition. It is checked for the preview, and again once the locks are held. */
@@ -219,3 +222,9 @@ export const step = {
     return register({ does: 'remove', title, source: placeOf(step.remove), host, noReturn: noReturn ?? null });
   },
 } as const;
+
+/** Like `step.run`, but writes resources first. Nothing records them, so the recipe must remove them itself. */
+export function installStep(name: string, title: string, options: Running & { resources: readonly Declared[] }): Step {
+  const commands = step.run(name, title, options) as Extract<Step, { does: 'run' }>;
+  return register({ ...commands, run: [...options.resources, ...commands.run] } as Step);
+}

@@ -1,4 +1,5 @@
 import { type JsonObject, SecretName, type Selector, type SiteDocument, type Source } from '@rolecall/protocol';
+import type { UseBackupsInput } from './backups/input.ts';
 import type { ErasedDefinition } from './definition.ts';
 import { RoleError } from './error.ts';
 import { addressesTo, type Ref, withInterpolation } from './later.ts';
@@ -58,6 +59,7 @@ export interface KnownUse {
   readonly after: readonly string[];
   readonly tags?: readonly string[] | undefined;
   readonly rollout?: RolloutInput | undefined;
+  readonly backups?: UseBackupsInput | false | undefined;
   readonly source: Source;
 }
 
@@ -104,13 +106,13 @@ let collecting: Collected | undefined;
 
 /** Runs a site's `use` and returns what it declared. */
 export function collect(
-  use: (context: SiteContext) => void,
+  use: (context: SiteContext, collected: Collected) => void,
   context: Omit<SiteContext, 'secret' | 'addresses'>,
 ): Collected {
   const collected: Collected = { roles: new Map(), uses: new Map(), secrets: new Map() };
   collecting = collected;
   try {
-    withInterpolation(() => use({ secret, addresses, ...context }));
+    withInterpolation(() => use({ secret, addresses, ...context }, collected));
   } finally {
     collecting = undefined;
   }

@@ -111,7 +111,8 @@ const externalParameters: Plugin = {
     build.onResolve({ filter: /^rolecall:parameters$/ }, () => ({ path: `./${PARAMETERS_FILE}`, external: true })),
 };
 
-const WITHOUT_USES = '{ ...site, input: { ...site.input, parameters: undefined, use: () => undefined } }';
+const WITHOUT_USES =
+  '{ ...site, input: { ...site.input, parameters: undefined, backups: undefined, use: () => undefined } }';
 
 function archived(code: string, files: readonly LocalFile[]): Record<string, string> {
   const base64 = (content: string | Uint8Array) => Buffer.from(content).toString('base64');

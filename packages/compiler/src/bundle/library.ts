@@ -1,8 +1,10 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, dirname, extname, join, resolve } from 'node:path';
+import type { Plugin } from 'esbuild';
 import { ContentCache, cacheFolder, modulesFolders, packagesOf, writeFileAtomically } from '../content-cache.ts';
 import { ownFolder } from './installation.ts';
+import type { LocalFile } from './local-files.ts';
 
 /**
  * The modules that sites import from this installation, by output file name. `@rolecall/protocol` is not an entry,
@@ -35,7 +37,7 @@ export interface Library {
 
 /** Returns this installation's library, rebuilding it only if an input has changed. */
 export async function ownLibrary(): Promise<Library> {
-  const cache = new ContentCache<Library>(['library', '4', ownFolder, process.version]);
+  const cache = new ContentCache<Library>(['library', '5', ownFolder, process.version]);
   const cached = cache.find();
   if (cached?.files.every(({ path }) => existsSync(path)) === true) return cached;
   const started = Date.now();
@@ -44,7 +46,22 @@ export async function ownLibrary(): Promise<Library> {
   return library;
 }
 
+/** Bundles the SDK's own host program, and points its module at the result. */
+const backupProgram = (programs: LocalFile[]): Plugin => ({
+  name: 'backup-program',
+  setup: (build) =>
+    build.onLoad({ filter: /\/backups\/resources\.[jt]s$/ }, async ({ path }) => {
+      const source = './host/backup.program';
+      const { bundleHostProgram } = await import('./host-program.ts');
+      const program = await bundleHostProgram(resolve(dirname(path), `${source}${extname(path)}`), []);
+      programs.push(program);
+      const contents = readFileSync(path, 'utf8').replace(`new URL('${source}.ts'`, `new URL('./${program.name}'`);
+      return { contents, loader: 'ts' };
+    }),
+});
+
 async function makeLibrary(): Promise<Library> {
+  const programs: LocalFile[] = [];
   const { build } = await import('esbuild');
   const result = await build({
     entryPoints: ENTRIES,
@@ -66,20 +83,25 @@ async function makeLibrary(): Promise<Library> {
     tsconfigRaw: '{}',
     logLevel: 'silent',
     legalComments: 'none',
+    plugins: [backupProgram(programs)],
   });
   const hash = createHash('sha256');
   for (const { contents } of result.outputFiles) hash.update(contents);
   const dir = join(cacheFolder(), LIBRARY, hash.digest('hex'));
-  const files = result.outputFiles.map(({ path, contents }) => {
-    const name = basename(path);
-    writeFileAtomically(join(dir, name), contents);
+  const modules = result.outputFiles.map(({ path, contents }) => ({ name: basename(path), content: contents }));
+  const files = [...modules, ...programs].map(({ name, content }) => {
+    writeFileAtomically(join(dir, name), content);
     return { name, path: join(dir, name) };
   });
   const entries = Object.entries(result.metafile.outputs).flatMap(([output, { entryPoint }]) =>
     entryPoint === undefined ? [] : [[resolve(ownFolder, entryPoint), basename(output)] as const],
   );
   const inputs = Object.keys(result.metafile.inputs).map((input) => resolve(ownFolder, input));
-  return { byModule: Object.fromEntries(entries), files, inputs };
+  return {
+    byModule: Object.fromEntries(entries),
+    files,
+    inputs: [...inputs, ...programs.flatMap((program) => program.inputs)],
+  };
 }
 
 /** Returns the library's files as archive entries: base64 contents by name. */

@@ -23,7 +23,7 @@ count_bytes() {
   local path
   directories | while read -r path; do
     [ -e "$path" ] || continue
-    find "$path/" -ignore_readdir_race -type f ! -name '.rolecall-*' -printf '%s\n' || exit
+    find "$path/" -ignore_readdir_race -name '.rolecall-*' -prune -o -type f -printf '%s\n' || exit
   done | awk '{ bytes += $1 } END { printf "bytes %.0f\n", bytes }'
 }
 

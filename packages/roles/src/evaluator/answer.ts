@@ -5,17 +5,23 @@ import {
   type Json,
   type Parallel,
 } from '@rolecall/protocol';
+import { BACKUPS_PARAM } from '@rolecall/protocol/backups/settings';
 import { compileWhenHot } from '@rolecall/protocol/compile-when-hot';
 import type { z } from 'zod';
+import { RECIPE_PARAM } from '../backups/cluster-backups.ts';
+import { isDerived } from '../backups/declaration.ts';
+import { settingsSchema } from '../backups/input.ts';
+import { backupResources } from '../backups/resources.ts';
+import type { HostContext } from '../context.ts';
 import { addGuards } from '../data/add-guards.ts';
-import { type Declared, isDeclared } from '../declared.ts';
+import { type Declared, declare, isDeclared } from '../declared.ts';
 import { RoleError } from '../error.ts';
 import { formFields } from '../form-fields.ts';
 import { inheritDirectoryOwners } from '../inherit-owner.ts';
 import { type Located, locate } from '../networks.ts';
 import { Groups } from '../parallel.ts';
 import { plain, plainObject, revive } from '../plain.ts';
-import { withoutRepeats } from '../repeatable.ts';
+import { repeatable, withoutRepeats } from '../repeatable.ts';
 import type { BuiltSite } from '../site.ts';
 import { definitionOf, forCluster, forHost, run } from './context.ts';
 import { jobOutput, jobs, judgeJob } from './jobs.ts';
@@ -26,17 +32,23 @@ import { judgeStep, recipe } from './recipes.ts';
 const sourceOf = (site: BuiltSite, use: string) => site.document.uses.find((known) => known.use === use)?.source;
 
 function params(site: BuiltSite, call: EvaluatorCallOf<'params'>): Json {
+  const parse = (schema: z.ZodType<object>, value: Json, subject: string) => {
+    const known = schema.safeParse(revive(value));
+    if (known.success) return plainObject(known.data);
+    const issues = known.error.issues.map(({ path, message }) =>
+      path.length === 0 ? message : `${path.join('.')}: ${message}`,
+    );
+    throw new RoleError('bad_params', `invalid ${subject} for ${call.use}: ${issues.join('; ')}`, {
+      at: sourceOf(site, call.use),
+    });
+  };
   const schema = definitionOf(site, call.use).params;
-  // Default to strict, or a misspelt parameter would be dropped silently.
-  const strict = schema.def.catchall === undefined ? schema.strict() : schema;
-  const known = strict.safeParse(revive(call.params));
-  if (known.success) return plainObject(known.data);
-  const issues = known.error.issues.map(({ path, message }) =>
-    path.length === 0 ? message : `${path.join('.')}: ${message}`,
-  );
-  throw new RoleError('bad_params', `invalid parameters for ${call.use}: ${issues.join('; ')}`, {
-    at: sourceOf(site, call.use),
-  });
+  const { [BACKUPS_PARAM]: backups, ...own } = call.params;
+  return {
+    // Default to strict, or a misspelt parameter would be dropped silently.
+    ...parse(schema.def.catchall === undefined ? schema.strict() : schema, own, 'parameters'),
+    ...(backups !== undefined && { [BACKUPS_PARAM]: backups && parse(settingsSchema(), backups, '`backups`') }),
+  };
 }
 
 interface Listed {
@@ -68,11 +80,25 @@ function withGroups(list: readonly Declared[], part: string): readonly Listed[] 
 /** Calls that return a list of resources for one host. */
 type Listing = EvaluatorCallOf<'stage' | 'drain' | 'undrain' | 'resources'>;
 
+/** Adds what follows from the role's `data` and `backup`. */
+function withDataResources(site: BuiltSite, call: Listing, own: readonly Declared[]): readonly Declared[] {
+  const definition = definitionOf(site, call.use);
+  if ((definition.data ?? definition.backup) === undefined) return addGuards(withoutRepeats(own), null);
+  const context = forHost(call);
+  const data = definition.data ? run(definition.data, context, 'data') : null;
+  const isReplaced = data !== null && call.params[RECIPE_PARAM] === 'restore' && isDerived(definition);
+  const sets = isReplaced ? [data].flat().map((set) => ({ ...set, reset: true })) : data;
+  const { check, schedule } = backupResources(definition, context as HostContext<unknown>);
+  const atUse = (resource: Declared): Declared =>
+    repeatable(declare({ ...resource, source: sourceOf(site, call.use) ?? resource.source }));
+  return addGuards(withoutRepeats([...check.map(atUse), ...own, ...schedule.map(atUse)]), sets);
+}
+
 function declared(site: BuiltSite, call: Listing): readonly Declared[] {
   const [definition, context] = [definitionOf(site, call.use), forHost(call)];
   const own = declaredList(run(definition[call.call], context, call.call), call.call);
-  const data = call.call === 'resources' && definition.data ? run(definition.data, context, 'data') : null;
-  const listed = withGroups(addGuards(withoutRepeats(own), data), call.call);
+  const all = call.call === 'resources' ? withDataResources(site, call, own) : addGuards(withoutRepeats(own), null);
+  const listed = withGroups(all, call.call);
   const list = inheritDirectoryOwners(listed.map(({ resource }) => resource)).map((resource, index) => {
     const parallel = listed[index]?.parallel;
     return { ...resource, ...(parallel === undefined ? {} : { parallel }) };

@@ -1,5 +1,6 @@
 import type { Member, RoleContext } from '@rolecall/protocol';
 import { areWithheld, WITHHELD, WITHHELD_ADDRESS, withheldMessage } from '@rolecall/protocol/withheld';
+import { splitParams } from '../backups/cluster-backups.ts';
 import type { ErasedDefinition } from '../definition.ts';
 import { RoleError } from '../error.ts';
 import { revive } from '../plain.ts';
@@ -47,7 +48,7 @@ function membersOf(peers: readonly Member[]): Members {
 /** Builds the context for a cluster-level function, replacing secret markers with `Secret` objects. */
 export const forCluster = ({ use, params, peers, record, decided }: RoleContext) => ({
   use,
-  params: revive(params),
+  ...splitParams(params),
   // A copy, because roles sort it in place.
   peers: membersOf(peers).all.slice(),
   record,

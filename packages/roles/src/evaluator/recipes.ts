@@ -1,4 +1,9 @@
 import type { EvaluatorAnswer, EvaluatorCallOf, RecipeDocument, RecipeName, StepDocument } from '@rolecall/protocol';
+import { BACKUPS_PARAM } from '@rolecall/protocol/backups/settings';
+import { RECIPE_PARAM } from '../backups/cluster-backups.ts';
+import { isDerived } from '../backups/declaration.ts';
+import { chooseRecipe } from '../backups/recipes/choose.ts';
+import type { Operation } from '../backups/recipes/tools.ts';
 import type { Host } from '../context.ts';
 import { RoleError } from '../error.ts';
 import { type Lock, lockRequestsOf } from '../job.ts';
@@ -28,15 +33,23 @@ function subjectOf({ wish: request, peers }: Call): object {
   return { leaving: found(host), staying, joining, coming: joining };
 }
 
+/** Stands in until the controller has assigned a ticket. */
+const NO_TICKET = '00000000-000000-00000';
+
+function evaluate(site: BuiltSite, call: Call): Recipe {
+  const { recipe, use, given, former, ticket } = call.wish;
+  const definition = definitionOf(site, use);
+  const context = { ...forCluster(call), given, begun: former !== 'none', ...subjectOf(call) };
+  const own = (changes = {}) =>
+    run(definition.recipes?.[recipe], { ...context, ...changes }, `recipes.${recipe}`) as Recipe;
+  if (definition.backup === undefined || !['backup', 'restore', 'drill'].includes(recipe)) return own();
+  return chooseRecipe({ ...context, recipe, definition, ticket: ticket ?? NO_TICKET } as unknown as Operation, own);
+}
+
 /** Evaluates and validates the recipe for one call. */
 function recipeOf(site: BuiltSite, call: Call): Recipe {
-  const { recipe: name, use, given, former } = call.wish;
-  const part = definitionOf(site, use).recipes?.[name];
-  const result = run(
-    part,
-    { ...forCluster(call), given, begun: former !== 'none', ...subjectOf(call) },
-    `recipes.${name}`,
-  ) as Recipe;
+  const { recipe: name } = call.wish;
+  const result = evaluate(site, call);
   const all: readonly unknown[] = [...(result?.steps ?? []), ...(result?.finally ?? [])];
   if (all.length === 0 || !all.every(isStep)) {
     throw new RoleError('bad_role', `\`recipes.${name}\` must return { steps }, with steps such as step.run()`);
@@ -164,8 +177,15 @@ function skippedRequirements({ wish: request }: Call, { steps }: Recipe): readon
 export function recipe(site: BuiltSite, call: EvaluatorCallOf<'recipe'>): RecipeDocument {
   const result = recipeOf(site, call);
   const document = documentOf(call, result);
+  const hasBackups = Boolean(call.params[BACKUPS_PARAM]) || isDerived(definitionOf(site, call.use));
+  const named = (step: StepDocument): StepDocument =>
+    hasBackups && step.does === 'apply'
+      ? { ...step, params: { ...step.params, [RECIPE_PARAM]: call.wish.recipe } }
+      : step;
   return {
     ...document,
+    steps: document.steps.map(named),
+    finally: document.finally.map(named),
     notes: [
       ...document.notes,
       ...skippedRequirements(call, result),

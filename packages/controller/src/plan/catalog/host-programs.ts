@@ -5,8 +5,6 @@ import type { BlobGrants } from '../../contract/hub.ts';
 
 /** Stores each host program in a site's bundle as a blob, so that hosts can download it. Returns their checksums. */
 export async function storeHostPrograms(blobs: BlobGrants, bundle: Uint8Array): Promise<readonly Sha256[]> {
-  // Most bundles have none, and are not worth parsing again.
-  if (!Buffer.from(bundle.buffer, bundle.byteOffset, bundle.byteLength).includes('/main.cjs"')) return [];
   const stored: Sha256[] = [];
   for (const [name, content] of Object.entries(decodeArchive(bundle).files))
     if (programChecksum(name) !== undefined) stored.push(await blobs.put(Buffer.from(content, 'base64')));

@@ -1,0 +1,86 @@
+// Host programs bundle this module, so it does without zod.
+
+/** A manual backup has the ticket of its recipe. A scheduled one has the time at which it was due, and `-timer`. */
+export const BACKUP_ID = /^\d{8}-\d{6}-[0-9a-z]{5}$/;
+
+export const scheduledBackupId = (due: number): string =>
+  `${new Date(due).toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-')}-timer`;
+
+export const isScheduledBackup = (id: string): boolean => id.endsWith('-timer');
+
+/** One host's share of a backup, stored in the repository as `catalog/ID.HOST.json`. Times are Unix milliseconds. */
+export interface BackupPart {
+  readonly format: 1;
+  readonly id: string;
+  readonly host: string;
+  /** The hosts whose parts make up the backup. */
+  readonly members: readonly string[];
+  readonly state: 'running' | 'complete' | 'failed' | 'deleting';
+  readonly started: number;
+  /** When it ended, or last showed that it is running. */
+  readonly updated: number;
+  /** The directory of its restic repository. */
+  readonly store: string;
+  readonly snapshot?: string;
+  readonly bytes?: number;
+  readonly sentBytes?: number;
+  readonly error?: string;
+  /** Why retention keeps it beyond its time. */
+  readonly held?: string | undefined;
+}
+
+/** What a host last saw in the repository, for a controller that cannot read it. */
+export interface BackupReport {
+  readonly format: 1;
+  /** The location of the cluster's directory. */
+  readonly location: string;
+  /** When `parts` was read, or 0 if it never was. */
+  readonly listed: number;
+  readonly parts: readonly BackupPart[];
+  /** The last attempt's failure, which the repository may not have recorded. */
+  readonly failure?: { readonly id: string; readonly at: number; readonly message: string } | undefined;
+  /** Why old backups could not be deleted after the last backup. */
+  readonly retentionError?: string | undefined;
+}
+
+export const BACKUPS_DIRECTORY = '/var/lib/rolecall-backups';
+export const backupReportPath = (use: string): string => `${BACKUPS_DIRECTORY}/${use}.json`;
+
+type Check = (value: unknown) => boolean;
+const matches =
+  (pattern: RegExp): Check =>
+  (value) =>
+    typeof value === 'string' && pattern.test(value);
+const optional =
+  (check: Check): Check =>
+  (value) =>
+    value === undefined || check(value);
+const isCount: Check = (value) => Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) < 8e15;
+const isHost = matches(/^[a-z0-9][a-z0-9-]{0,62}$/);
+const isMessage = matches(/^.{0,2000}$/s);
+
+const FIELDS: Readonly<Record<keyof BackupPart, Check>> = {
+  format: (value) => value === 1,
+  id: matches(BACKUP_ID),
+  host: isHost,
+  members: (value) => Array.isArray(value) && value.length > 0 && value.every(isHost),
+  state: matches(/^(running|complete|failed|deleting)$/),
+  started: isCount,
+  updated: isCount,
+  store: matches(/^restic(-[a-z0-9-]{1,63})?$/),
+  snapshot: optional(matches(/^[0-9a-f]{8,64}$/)),
+  bytes: optional(isCount),
+  sentBytes: optional(isCount),
+  error: optional(isMessage),
+  held: optional(isMessage),
+};
+
+export function isBackupPart(value: unknown): value is BackupPart {
+  if (typeof value !== 'object' || value === null) return false;
+  const fields = value as Readonly<Record<string, unknown>>;
+  return (
+    Object.keys(fields).every((name) => Object.hasOwn(FIELDS, name)) &&
+    Object.entries(FIELDS).every(([name, check]) => check(fields[name])) &&
+    (fields.state !== 'complete' || fields.snapshot !== undefined)
+  );
+}

@@ -1,0 +1,84 @@
+import { type Json, type JsonObject, SecretName, type Source, secretMarker, UseName } from '@rolecall/protocol';
+import { BACKUPS_PARAM } from '@rolecall/protocol/backups/settings';
+import { RoleError } from '../error.ts';
+import { plainAt } from '../plain.ts';
+import type { Collected, KnownUse } from '../use.ts';
+import type { BackupsInput } from './input.ts';
+
+export interface SiteBackups {
+  readonly site: string;
+  readonly backups: BackupsInput | undefined;
+  /** Renamed uses, from old name to new. */
+  readonly moved: Readonly<Record<string, string>>;
+  readonly source: Source;
+}
+
+const SITE_KEYS = ['repository', 'schedule', 'keep', 'drill'];
+const USE_KEYS = [...SITE_KEYS, 'name', 'key'];
+const GENERATED_LENGTH = 48;
+
+const refuse = (message: string, at: Source): never => {
+  throw new RoleError('bad_site', message, { at });
+};
+
+/** The values are validated with the use's parameters, once their references are resolved. */
+function withKnownKeys(input: unknown, keys: readonly string[], at: Source): JsonObject {
+  if (input === undefined) return {};
+  if (typeof input !== 'object' || input === null) return refuse('`backups` must be an object', at);
+  const unknown = Object.keys(input).find((key) => !keys.includes(key));
+  if (unknown !== undefined)
+    refuse(`unknown property \`${unknown}\` in \`backups\`. The properties are: ${keys.join(', ')}`, at);
+  return plainAt(input, at);
+}
+
+function generate({ secrets }: Collected, path: string, source: Source): string {
+  const name = SecretName.safeParse(`backups/${path}`).data ?? refuse(`invalid site name in ${path}`, source);
+  if (!secrets.has(name)) secrets.set(name, { name, generate: GENERATED_LENGTH, source });
+  return secretMarker(name);
+}
+
+function settingsOf(collected: Collected, use: KnownUse, shared: JsonObject, { site, moved }: SiteBackups): JsonObject {
+  const { name, key, drill, ...rest } = { ...shared, ...withKnownKeys(use.backups, USE_KEYS, use.source) };
+  if (name !== undefined && !UseName.safeParse(name).success)
+    refuse(
+      '`name` in `backups` must be up to 63 lowercase letters, digits or "-", and start with a letter',
+      use.source,
+    );
+  const cluster = `${site}/${name ?? use.name}`;
+  const settings = { ...rest, cluster, ...(drill !== undefined && drill !== false && { drill }) };
+  if (rest.repository === undefined)
+    return (name ?? key) === undefined
+      ? settings
+      : refuse('`name` and `key` in `backups` need a `repository`', use.source);
+  const former = Object.keys(moved).find((old) => moved[old] === use.name);
+  if (former !== undefined && name === undefined)
+    refuse(`${use.name} was called ${former}: set \`backups: { name: '${former}' }\` to keep its backups`, use.source);
+  return {
+    ...settings,
+    key: key ?? generate(collected, `${cluster}/key`, use.source),
+    clusterId: generate(collected, `${cluster}/id`, use.source),
+  };
+}
+
+function parameterOf(collected: Collected, use: KnownUse, shared: JsonObject, site: SiteBackups): Json | undefined {
+  if (use.backups === false) return false;
+  if (collected.roles.get(use.role)?.definition.backup !== undefined)
+    return (use.backups ?? site.backups) === undefined ? undefined : settingsOf(collected, use, shared, site);
+  if (use.backups === undefined) return undefined;
+  return refuse(`${use.name} has \`backups\`, but the role ${use.role} does not declare a \`backup\``, use.source);
+}
+
+/** Adds the merged `backups` setting to the parameters of each use, where the controller resolves its references. */
+export function attachBackups(collected: Collected, site: SiteBackups): void {
+  const shared = withKnownKeys(site.backups, SITE_KEYS, site.source);
+  const names = new Set<string>();
+  for (const use of collected.uses.values()) {
+    const parameter = parameterOf(collected, use, shared, site);
+    if (parameter === undefined) continue;
+    const name = (use.backups || undefined)?.name ?? use.name;
+    if (parameter !== false && names.has(name))
+      refuse(`two uses store their backups under the name ${name}`, use.source);
+    if (parameter !== false) names.add(name);
+    collected.uses.set(use.name, { ...use, params: { ...use.params, [BACKUPS_PARAM]: parameter } });
+  }
+}

@@ -1,0 +1,133 @@
+import { createHash } from 'node:crypto';
+import { mkdir } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { groupParts } from '@rolecall/protocol/backups/group-parts';
+import { BACKUP_ID, type BackupPart, scheduledBackupId } from '@rolecall/protocol/backups/record';
+import { lastDue, parseBackupSchedule } from '@rolecall/protocol/backups/schedule';
+import { defineProgram } from '../../program/define.ts';
+import { messageOf, ProgramError } from '../../program/errors.ts';
+import { readCatalog } from '../repository/catalog.ts';
+import { adopt, checkWritable } from './check-repository.ts';
+import { runLong } from './commands.ts';
+import { exclusively, makeHome } from './lock.ts';
+import { compareCounts, putBack } from './put-back.ts';
+import { download, extract, findBackup, findPart, pipeFile, readManifest, verifyRepository } from './read-backup.ts';
+import { updateReport } from './report.ts';
+import { deleteBackup } from './retention.ts';
+import { type Context, nativeEnvironment, nowOf, openSession, type Session } from './session.ts';
+import { restoreMarker, takeBackup } from './take-backup.ts';
+import { exportBackup, importBackup } from './transfer.ts';
+
+type Work<Result = void> = (session: Session, ...args: string[]) => Promise<Result>;
+
+/** Defines a task. `usage` names its required arguments, and ends with "..." if more may follow. */
+const task =
+  <Result>(usage: string, work: Work<Result>) =>
+  async (context: Context): Promise<Result> => {
+    const extra = context.args.length - (usage.match(/[A-Z]+/g) ?? []).length;
+    if (extra < 0 || (extra > 0 && !usage.endsWith('...')))
+      throw new ProgramError(`expected ${usage || 'no arguments'}`);
+    return work(await openSession(context), ...context.args);
+  };
+
+const lockedTask = (usage: string, work: Work) =>
+  task(usage, (session, ...args) => exclusively(session, () => work(session, ...args)));
+
+const partTask = (usage: string, work: (session: Session, part: BackupPart, ...args: string[]) => Promise<void>) =>
+  task(`ID MEMBER ${usage}`.trim(), async (session, id, member, ...args) =>
+    work(session, await findPart(session, id, member), ...args),
+  );
+
+function backUpOnSchedule(session: Session): Promise<void> {
+  const schedule = parseBackupSchedule(session.settings.schedule || '');
+  if (schedule === undefined) throw new ProgramError('this cluster has no schedule: run controller backup');
+  // The id is chosen before any wait, so that all members choose the same.
+  const id = scheduledBackupId(lastDue(schedule, nowOf(session)));
+  return exclusively(session, () => takeBackup(session, id));
+}
+
+function backUpNow(session: Session, id: string): Promise<void> {
+  if (BACKUP_ID.test(id)) return takeBackup(session, id);
+  throw new ProgramError(`invalid backup id "${id}": run controller backup instead`);
+}
+
+const checkedFile = ({ settings }: Context): string => `${settings.home}/checked`;
+const fingerprint = ({ repository, key, clusterId }: Session): string =>
+  createHash('sha256')
+    .update(JSON.stringify([repository, key, clusterId]))
+    .digest('hex');
+
+async function check(session: Session): Promise<void> {
+  await makeHome(session);
+  await checkWritable(session);
+  // Credentials may allow reading only.
+  const probe = `probe.${session.settings.host}`;
+  await session.storage.write(probe, '\n');
+  await session.storage.remove(probe);
+  await updateReport(session);
+  await session.files.write(checkedFile(session), fingerprint(session));
+}
+
+async function list(session: Session): Promise<void> {
+  const { parts, unreadable } = await readCatalog(session.storage);
+  for (const path of unreadable) session.warn(`${path} is damaged or from a newer release`);
+  for (const { id, state, parts: own } of groupParts(parts, nowOf(session)))
+    session.print(`${id}  ${state}  ${own.map(({ host }) => host).join(',')}`);
+  await updateReport(session);
+}
+
+async function confirm(session: Session, id: string, ...members: string[]): Promise<void> {
+  const hosts = (await findBackup(session, id))
+    .map(({ host }) => host)
+    .sort()
+    .join(', ');
+  const expected = members.sort().join(', ') || hosts;
+  if (hosts !== expected) throw new ProgramError(`the backup ${id} has parts from ${hosts}, but expected ${expected}`);
+  session.print(`the backup ${id} in ${session.storage.location} is complete`);
+}
+
+export default defineProgram({
+  queries: {
+    'is-checked': task(
+      '',
+      async (session) => (await session.files.read(checkedFile(session))) === fingerprint(session),
+    ),
+  },
+  actions: {
+    check: task('', check),
+    'try-check': task('', (session) =>
+      check(session).catch((error: unknown) => session.warn(`backups will fail: ${messageOf(error)}`)),
+    ),
+    adopt: lockedTask('', adopt),
+    scheduled: task('', backUpOnSchedule),
+    'back-up': lockedTask('ID', backUpNow),
+    confirm: task('ID ...', confirm),
+    list: task('', list),
+    delete: lockedTask('ID', async (session, id) => {
+      await checkWritable(session);
+      await deleteBackup(session, id);
+      await updateReport(session);
+    }),
+    verify: task('ID', verifyRepository),
+    pause: lockedTask('', (session) => session.files.write(restoreMarker(session), '')),
+    resume: task('', (session) => session.files.remove(restoreMarker(session))),
+    manifest: partTask('TARGET', async (session, part, target) => {
+      await mkdir(dirname(target), { recursive: true });
+      await session.files.write(target, await readManifest(session, part));
+    }),
+    download: partTask('FILE TARGET', download),
+    extract: partTask('DIRECTORY ...', (session, part, target, ...patterns) =>
+      extract(session, part, target, patterns),
+    ),
+    pipe: partTask('FILE COMMAND ...', async (session, part, file, ...command) =>
+      session.print((await pipeFile(session, part, file, command)).trimEnd()),
+    ),
+    native: partTask('COMMAND ...', async (session, { id }, ...command) =>
+      session.print((await runLong(session, command, { ...nativeEnvironment(session), BACKUP_ID: id })).trimEnd()),
+    ),
+    'put-back': partTask('RECIPE', (session, part, recipe) => putBack(session, part, recipe === 'drill')),
+    compare: partTask('', compareCounts),
+    export: lockedTask('ID FILE', exportBackup),
+    import: lockedTask('FILE', importBackup),
+  },
+});

@@ -1,0 +1,134 @@
+import { rm } from 'node:fs/promises';
+import { parseManifest } from '@rolecall/protocol/backups/holds';
+import type { BackupPart } from '@rolecall/protocol/backups/record';
+import { messageOf, ProgramError } from '../../program/errors.ts';
+import { parseJson } from '../repository/catalog.ts';
+import { type Environment, piped, runLong } from './commands.ts';
+import { describeDirectories, GUARD_STAMP, LAYOUT_FILE, SET_ASIDE, STAGING } from './directories.ts';
+import { emptyDirectory } from './lock.ts';
+import { restic, withoutCredentials } from './restic.ts';
+import { nativeEnvironment, type Session } from './session.ts';
+
+export interface Captured {
+  readonly snapshot: string;
+  readonly bytes: number;
+  readonly sentBytes: number;
+  readonly manifest: string;
+}
+
+interface Summary {
+  readonly snapshot_id?: string;
+  readonly total_bytes_processed?: number;
+  readonly data_added?: number;
+}
+
+export const DUMP_FILE = '/dump';
+/** The start guard's stamp must not come back with a restore. */
+const NEVER_BACKED_UP = [`${GUARD_STAMP}*`, STAGING, `${SET_ASIDE}-*`];
+
+const filesOf = ({ settings }: Session): string => `${settings.home}/files`;
+const manifestOf = ({ settings }: Session): string => `${settings.home}/tmp/manifest`;
+
+async function listPaths(session: Session, environment: Environment): Promise<readonly string[]> {
+  const { paths } = session.settings.source;
+  if (paths === undefined) return [];
+  if ('printedBy' in paths) {
+    const printed = (await runLong(session, paths.printedBy, environment)).split('\n').filter((line) => line !== '');
+    if (printed.length > 0 && printed.every((path) => path.startsWith('/'))) return printed;
+    throw new ProgramError(`${paths.printedBy.join(' ')} must print at least one absolute path, and nothing else`);
+  }
+  const layout = await describeDirectories(session, paths);
+  await session.files.write(`${filesOf(session)}/${LAYOUT_FILE}`, JSON.stringify(layout));
+  return Object.values(layout.directories);
+}
+
+async function inputOptions(session: Session, environment: Environment): Promise<readonly string[]> {
+  const { dump, exclude = [], hardLinks } = session.settings.source;
+  if (dump !== undefined) return ['--stdin', '--stdin-filename', DUMP_FILE.slice(1)];
+  const list = `${session.settings.home}/tmp/paths`;
+  const paths = [filesOf(session), ...(await listPaths(session, environment))];
+  await session.files.write(list, paths.map((path) => `${path}\0`).join(''));
+  return [
+    ...['--files-from-raw', list],
+    ...[...NEVER_BACKED_UP, ...exclude].map((pattern) => `--exclude=${pattern}`),
+    ...(hardLinks ? ['--ignore-ctime'] : []),
+  ];
+}
+
+/** Returns the program of the data set that describes the backup. */
+export const describerOf = ({ settings: { data } }: Session) => data.find(({ hasCount }) => hasCount) ?? data[0];
+
+async function upload(session: Session, part: BackupPart, parent: string | undefined, environment: Environment) {
+  const { dump, writesManifest } = session.settings.source;
+  const describer = writesManifest ? undefined : describerOf(session);
+  const args = [
+    ...['backup', '--json', '--host', part.host, '--tag', part.id],
+    // restic finds the previous snapshot itself only if the list of paths is the same.
+    ...(parent === undefined || dump !== undefined ? [] : ['--parent', parent]),
+    ...(await inputOptions(session, environment)),
+  ];
+  const wrap = (argv: readonly string[]): readonly string[] => [
+    ...(describer === undefined ? [] : [describer.program, 'capture', manifestOf(session)]),
+    ...(dump === undefined ? argv : piped(withoutCredentials(dump), argv)),
+  ];
+  const output = await restic(session, part.store, args, { wrap, environment, lockTimeout: '12h' });
+  const summary = parseJson(/\{"message_type":"summary".*\}/.exec(output)?.[0] ?? '') as Summary | undefined;
+  const { snapshot_id: snapshot, total_bytes_processed: bytes = 0, data_added: sentBytes = 0 } = summary ?? {};
+  if (!snapshot) throw new ProgramError('restic did not report a snapshot');
+  if (bytes === 0) throw new ProgramError("the role's backup command produced no data");
+  return { snapshot, bytes, sentBytes };
+}
+
+async function readManifest(session: Session, bytes: number): Promise<string> {
+  const { source, data, cluster } = session.settings;
+  if (!source.writesManifest && data.length === 0) return `format 1\nidentity ${cluster}\ncount bytes ${bytes}\n`;
+  const manifest = (await session.files.read(manifestOf(session))) ?? '';
+  if (parseManifest(manifest).identity !== undefined) return `${manifest.trimEnd()}\n`;
+  throw new ProgramError("the role's backup command did not write a manifest to BACKUP_MANIFEST");
+}
+
+async function store(session: Session, part: BackupPart, parent: string | undefined, environment: Environment) {
+  const { before, expire } = session.settings.source;
+  if (before !== undefined) await runLong(session, before, environment);
+  const { snapshot, bytes, sentBytes } = await upload(session, part, parent, environment);
+  const manifest = await readManifest(session, bytes);
+  const native = (note: string): number =>
+    expire === undefined ? 0 : Number(new RegExp(`^note ${note} (\\d+)$`, 'm').exec(manifest)?.[1] ?? 0);
+  return {
+    snapshot,
+    bytes: bytes + native('bytes'),
+    sentBytes: sentBytes + native('sent'),
+    // A cluster of another name may restore it.
+    manifest: `${manifest}note backup-id ${part.id}\nnote backup-directory ${filesOf(session)}\n`,
+  };
+}
+
+/** Runs the role's commands, and stores their result as a restic snapshot. */
+export async function capture(session: Session, part: BackupPart, parent: string | undefined): Promise<Captured> {
+  const { source, data, home } = session.settings;
+  const environment = {
+    BACKUP_ID: part.id,
+    BACKUP_DIRECTORY: filesOf(session),
+    BACKUP_MANIFEST: manifestOf(session),
+    ...(source.expire && nativeEnvironment(session)),
+  };
+  const cleanUp = async (): Promise<void> => {
+    if (source.after !== undefined) await runLong(session, source.after, environment);
+  };
+  for (const { guard } of data) await runLong(session, [guard, 'intact']);
+  await Promise.all([filesOf(session), `${home}/tmp`].map(emptyDirectory));
+  // The signal stops the running command. With a listener, the program lives on to clean up.
+  const onCancel = (): void => session.warn('the backup was cancelled');
+  process.once('SIGTERM', onCancel);
+  try {
+    const captured = await store(session, part, parent, environment).catch(async (error: unknown) => {
+      await cleanUp().catch((second: unknown) => session.warn(`could not clean up: ${messageOf(second)}`));
+      throw error;
+    });
+    await cleanUp();
+    return captured;
+  } finally {
+    process.off('SIGTERM', onCancel);
+    await rm(filesOf(session), { recursive: true, force: true });
+  }
+}

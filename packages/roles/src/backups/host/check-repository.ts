@@ -1,0 +1,68 @@
+import { lookup } from 'node:dns/promises';
+import { stat } from 'node:fs/promises';
+import { messageOf, ProgramError } from '../../program/errors.ts';
+import { NATIVE_DIRECTORY } from '../program-settings.ts';
+import { ignoreMissing } from '../repository/directory.ts';
+import { belongsTo, hasKey, type Owner, readOwner, writeOwner } from '../repository/owner.ts';
+import { restic } from './restic.ts';
+import type { Session } from './session.ts';
+
+const INSIDE = 'is inside the cluster that it protects';
+
+async function refuseOwnDisk({ settings: { data, source, host } }: Session, path: string): Promise<void> {
+  // The dot triggers an automount.
+  const deviceOf = async (directory: string) => (await stat(`${directory}/.`).catch(ignoreMissing))?.dev;
+  const device = await deviceOf(path);
+  if (device === undefined) throw new ProgramError(`the repository ${path} does not exist on ${host}: mount it`);
+  const sources: readonly string[] = Array.isArray(source.paths) ? source.paths : [];
+  for (const own of ['/', ...data.flatMap(({ paths }) => paths), ...sources]) {
+    if (device === (await deviceOf(own)) || `${path}/`.startsWith(`${own}/`))
+      throw new ProgramError(`the repository ${path} ${INSIDE}, with ${own} on ${host}: mount other storage elsewhere`);
+  }
+}
+
+async function refuseOwnServer({ settings }: Session, endpoint: string): Promise<void> {
+  const name = new URL(endpoint).hostname.replace(/^\[|\]$/g, '');
+  const found = await lookup(name, { all: true }).catch((cause: unknown) => {
+    throw new ProgramError(`cannot reach the repository ${endpoint}: ${messageOf(cause)}`, { cause });
+  });
+  const own = [name, ...found.map(({ address }) => address)].find((address) => settings.addresses.includes(address));
+  if (own !== undefined)
+    throw new ProgramError(`the repository ${endpoint} ${INSIDE}, because ${own} is a member: use a server elsewhere`);
+}
+
+function requireKey({ storage, key }: Session, owner: Owner | undefined): void {
+  if (owner === undefined || hasKey(owner, key)) return;
+  throw new ProgramError(
+    `the repository ${storage.location} was encrypted with another key: set the original key again, or start afresh under another \`name\` in \`backups\``,
+  );
+}
+
+/** Any cluster may read a backup if it has the key. */
+export const checkReadable = async (session: Session): Promise<void> =>
+  requireKey(session, await readOwner(session.storage));
+
+/** Checks that the cluster may write to its directory in the repository, and claims an empty one. */
+export async function checkWritable(session: Session): Promise<void> {
+  const { storage, settings, clusterId, key } = session;
+  if (settings.repository?.type === 'directory') await refuseOwnDisk(session, settings.repository.path);
+  if (settings.repository?.type === 's3') await refuseOwnServer(session, settings.repository.endpoint);
+  const entries = (await storage.list('')).filter((name) => name !== NATIVE_DIRECTORY);
+  const owner = await readOwner(storage);
+  if (owner === undefined && entries.length === 0) return writeOwner(storage, clusterId, key);
+  if (owner !== undefined && belongsTo(owner, clusterId)) return requireKey(session, owner);
+  const problem = owner === undefined ? 'is not empty, and has no owner' : 'belongs to another cluster';
+  throw new ProgramError(
+    `the repository ${storage.location} ${problem}: set another \`name\` in \`backups\`. If this cluster replaces that one, run on ${settings.host}: ${settings.program} adopt`,
+  );
+}
+
+/** Makes this cluster the owner of backups that its key opens. */
+export async function adopt(session: Session): Promise<void> {
+  const { storage, clusterId, key } = session;
+  await checkReadable(session);
+  for (const store of (await storage.list('')).filter((name) => /^restic(-[a-z0-9-]+)?$/.test(name)))
+    await restic(session, store, ['cat', 'config', '--no-lock']);
+  await writeOwner(storage, clusterId, key);
+  session.print(`${storage.location} now belongs to this cluster, whose retention applies to the backups in it`);
+}

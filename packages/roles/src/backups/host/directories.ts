@@ -1,0 +1,53 @@
+import { realpath, stat } from 'node:fs/promises';
+import { ProgramError } from '../../program/errors.ts';
+import { ignoreMissing } from '../repository/directory.ts';
+import { piped, runLong } from './commands.ts';
+import type { Context } from './session.ts';
+
+/** What a restore needs to know about the backed-up directories. It is stored with them. */
+export interface Layout {
+  /** The real path of each directory, by its declared path. restic would back up only a link. */
+  readonly directories: Readonly<Record<string, string>>;
+  /** Names by number. restic restores the numbers, which differ between hosts. */
+  readonly users: Readonly<Record<string, string>>;
+  readonly groups: Readonly<Record<string, string>>;
+}
+
+export const LAYOUT_FILE = 'rolecall-layout.json';
+export const STAGING = '.rolecall-restore';
+export const SET_ASIDE = '.rolecall-before-restore';
+export const GUARD_STAMP = '.rolecall-member';
+
+async function resolveDirectory(path: string): Promise<readonly [string, string]> {
+  if ((await stat(path).catch(ignoreMissing))?.isDirectory()) return [path, await realpath(path)];
+  throw new ProgramError(`${path} is missing or not a directory, so it cannot be backed up`);
+}
+
+async function warnOfOutsideLinks(context: Context, links: readonly string[], roots: readonly string[]): Promise<void> {
+  const outside: string[] = [];
+  for (const link of links) {
+    const target = await realpath(link).catch(() => undefined);
+    if (target !== undefined && !roots.some((root) => `${target}/`.startsWith(`${root}/`))) outside.push(link);
+  }
+  if (outside.length === 0) return;
+  const named = `${outside.slice(0, 5).join(', ')}${outside.length > 5 ? ` and ${outside.length - 5} more` : ''}`;
+  context.warn(`the backup has these links, but not what they point to: ${named}. Add their targets to \`paths\``);
+}
+
+export async function describeDirectories(context: Context, paths: readonly string[]): Promise<Layout> {
+  const directories = Object.fromEntries(await Promise.all(paths.map(resolveDirectory)));
+  const roots = Object.values(directories);
+  const find = ['find', ...roots, '-ignore_readdir_race', '-printf', 'owner:%U:%u:%G:%g\\0', '-type', 'l', '-print0'];
+  const lines = (await runLong(context, piped(find, ['sort', '-zu']), { LC_ALL: 'C' })).split('\0');
+  const owners = lines.filter((line) => line.startsWith('owner:')).map((line) => line.split(':'));
+  await warnOfOutsideLinks(
+    context,
+    lines.filter((line) => line.startsWith('/')),
+    roots,
+  );
+  return {
+    directories,
+    users: Object.fromEntries(owners.map((fields) => fields.slice(1, 3))),
+    groups: Object.fromEntries(owners.map((fields) => fields.slice(3, 5))),
+  };
+}

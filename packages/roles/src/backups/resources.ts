@@ -1,0 +1,110 @@
+import { BACKUPS_DIRECTORY } from '@rolecall/protocol/backups/record';
+import { parseBackupSchedule } from '@rolecall/protocol/backups/schedule';
+import type { BackupRepository } from '@rolecall/protocol/backups/settings';
+import { PROGRAMS_DIRECTORY } from '@rolecall/protocol/host-programs';
+import type { HostContext } from '../context.ts';
+import { dataProgram, guardProgram } from '../data/data-set.ts';
+import type { Declared } from '../declared.ts';
+import type { ErasedDefinition } from '../definition.ts';
+import { scriptsContext, withSelinux } from '../distribution.ts';
+import { type HostProgram, hostProgram } from '../host-program.ts';
+import { command, directory, file, pkg, timer } from '../kinds.ts';
+import { repeatable } from '../repeatable.ts';
+import type { Secret } from '../secret.ts';
+import type { ClusterBackups } from './cluster-backups.ts';
+import { type Declaration, declarationOf } from './declaration.ts';
+import type Backups from './host/backup.program.ts';
+import { homeOf, type ProgramSettings } from './program-settings.ts';
+
+type Context = HostContext<unknown>;
+
+/** The longest that a timer or a step may run. */
+export const LONGEST_MS = 30 * 86_400_000;
+/** Debian gives a host's own name the second one. */
+const LOOPBACK = ['127.0.0.1', '127.0.1.1', '::1'];
+
+export const backupProgram = (name: string): HostProgram<typeof Backups> =>
+  hostProgram<typeof Backups>(name, new URL('./host/backup.program.ts', import.meta.url));
+
+/** The name of a use's installed program, and of its timer. */
+export const installedName = (use: string): string => `backups-${use}`;
+
+function secretsOf({ repository, key, clusterId }: ClusterBackups): Readonly<Record<string, Secret>> {
+  const own = { key, 'cluster-id': clusterId };
+  if (repository.type === 'directory') return own;
+  const { accessKey, secretKey } = repository;
+  return { ...own, 'secret-key': secretKey, ...(typeof accessKey !== 'string' && { 'access-key': accessKey }) };
+}
+
+function withoutSecrets(repository: BackupRepository<Secret>): BackupRepository {
+  if (repository.type === 'directory') return repository;
+  const accessKey = typeof repository.accessKey === 'string' ? repository.accessKey : '';
+  return { ...repository, authority: undefined, accessKey, secretKey: '' };
+}
+
+function settingsOf({ use, host, peers, backups }: Context, declaration: Declaration): ProgramSettings {
+  // The preferred members change with the cluster's state, which must not show as drift.
+  const { prefer: _, ...source } = declaration.source;
+  return {
+    program: backupProgram(installedName(use)).path,
+    cluster: backups?.cluster ?? 'backup',
+    repository: backups === undefined ? null : withoutSecrets(backups.repository),
+    schedule: backups?.schedule ?? false,
+    keep: backups?.keep ?? 1,
+    host: host.name,
+    members: backups === undefined ? [host.name] : peers.map(({ name }) => name).sort(),
+    addresses: [...peers.map(({ address }) => address).sort(), ...LOOPBACK],
+    home: homeOf(use),
+    source,
+    data: declaration.data.map(({ name, unit, paths, count }) => ({
+      unit,
+      paths: 'printedBy' in paths ? [] : paths,
+      guard: guardProgram(name),
+      program: dataProgram(name),
+      hasCount: count !== undefined,
+    })),
+  };
+}
+
+/** Installs restic, and the backup program under `name`. */
+export function installProgram(name: string, context: Context, declaration: Declaration): readonly Declared[] {
+  const { backups, host } = context;
+  const authority = backups?.repository.type === 's3' ? backups.repository.authority : undefined;
+  const authorityFile = `${PROGRAMS_DIRECTORY}/${name}.crt`;
+  const settings = { ...settingsOf(context, declaration), authorityFile: authority && authorityFile };
+  return [
+    ...[pkg('restic', { remove: 'keep' }), ...withSelinux(host, [scriptsContext()])].map(repeatable),
+    directory(BACKUPS_DIRECTORY, { remove: 'keep' }),
+    ...backupProgram(name).install({ settings, secrets: backups === undefined ? {} : secretsOf(backups) }),
+    ...(authority === undefined ? [] : [file(authorityFile, { content: authority })]),
+  ];
+}
+
+/**
+ * Returns what a member needs to back up to its repository. `check` must come before anything else that writes there, and
+ * `schedule` after the service.
+ */
+export function backupResources(
+  definition: ErasedDefinition,
+  context: Context,
+): Readonly<Record<'check' | 'schedule', readonly Declared[]>> {
+  const { backups, use } = context;
+  if (backups === undefined || backups.recipe === 'drill') return { check: [], schedule: [] };
+  const name = installedName(use);
+  const program = backupProgram(name);
+  const declaration = declarationOf(definition, context);
+  const calendar = parseBackupSchedule(backups.schedule || '')?.calendar;
+  const title = `check the backup repository of ${use}`;
+  // A repository that is down must not keep a recipe from repairing the cluster.
+  const check =
+    backups.recipe === undefined
+      ? command(title, { argv: program.argv('check'), unless: program.argv('is-checked'), onInterrupted: 'rerun' })
+      : program.act('try-check', { name: title });
+  return {
+    check: [...installProgram(name, context, declaration), check],
+    schedule:
+      calendar === undefined
+        ? []
+        : [timer(name, { argv: program.argv('scheduled'), calendar, catchUp: true, timeoutMs: LONGEST_MS })],
+  };
+}
