@@ -34,7 +34,7 @@ async function addRepository(fleet: Fleet, type: 's3' | 'directory') {
   const s3 = await startS3Server(fleet.host('store'));
   await succeed(fleet, ['secrets', 'set', 's3/secret-key'], { input: SECRET_KEY });
   const known = { type, endpoint: s3.endpoint, bucket: BUCKET, authority: s3.authority, accessKey: ACCESS_KEY };
-  return { s3, code: `{ ...${JSON.stringify(known)}, secretKey: secret('s3/secret-key') }` };
+  return { s3, code: `{ ${JSON.stringify(known).slice(1, -1)}, secretKey: secret('s3/secret-key') }` };
 }
 
 async function siteText(fleet: Fleet, placements: readonly Placement[], repository: string, backups: string) {

@@ -18,8 +18,9 @@ import { homeOf, type ProgramSettings } from './program-settings.ts';
 
 type Context = HostContext<unknown>;
 
-/** The longest that a timer or a step may run. */
-export const LONGEST_MS = 30 * 86_400_000;
+/** The longest that an agent lets a command run. */
+export const LONGEST_MS = 7 * 86_400_000;
+const LONGEST_TIMER_MS = 31 * 86_400_000;
 /** Debian gives a host's own name the second one. */
 const LOOPBACK = ['127.0.0.1', '127.0.1.1', '::1'];
 
@@ -105,6 +106,6 @@ export function backupResources(
     schedule:
       calendar === undefined
         ? []
-        : [timer(name, { argv: program.argv('scheduled'), calendar, catchUp: true, timeoutMs: LONGEST_MS })],
+        : [timer(name, { argv: program.argv('scheduled'), calendar, catchUp: true, timeoutMs: LONGEST_TIMER_MS })],
   };
 }

@@ -87,6 +87,12 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
     ),
   },
   {
+    title: 'Backups',
+    introduction:
+      "A site's `backups` and a role's `backup`. See [Back up, restore and drill](../how-to/backups-and-drills.md).",
+    names: names('BackupsInput UseBackupsInput BackupSource ClusterBackups Restoring StoredBackup StoredFile'),
+  },
+  {
     title: 'Jobs and actions',
     introduction: 'Jobs run once per cluster. See [Jobs and locks](../how-to/jobs-and-locks.md).',
     names: names('job JobInput check CheckInput Job Lock act'),
