@@ -44,8 +44,9 @@ function stepLines(views: readonly StepView[], style: Style): readonly string[] 
 
 function mark({ step, planned }: StepView, style: Style): string {
   if (step.does === 'require') return style.green('checked:');
-  const number = step.always ? 'finally:' : `${step.number}.`;
-  return step.does === 'run' && planned?.outcome === 'ok' ? `${number} already done:` : number;
+  // The steps before a clean-up have yet to create what it removes.
+  if (step.always) return 'finally:';
+  return step.does === 'run' && planned?.outcome === 'ok' ? `${step.number}. already done:` : `${step.number}.`;
 }
 
 const stepTitle = ({ does, title, limitMs }: StepNode): string =>

@@ -119,11 +119,13 @@ export async function compareCounts(session: Session, part: BackupPart): Promise
   const describer = describerOf(session);
   if (!describer?.hasCount) {
     session.warn("the role's `data` has no `count`, so the service was not asked for its data");
-    return session.print(`restored ${sizeText(part.bytes ?? 0)} with matching checksums`);
+    return session.print(`${sizeText(part.bytes ?? 0)} with matching checksums`);
   }
   const manifest = `${session.settings.home}/tmp/restored-manifest`;
   await session.files.write(manifest, await readManifest(session, part));
   const isStarting = (error: unknown): boolean => /could not count/.test((error as Error).message);
   const verify = () => runLong(session, [describer.program, 'verify', manifest]);
-  session.print((await session.retry(verify, { timeout: '10m', maxInterval: '30s', when: isStarting })).trim());
+  const summary = await session.retry(verify, { timeout: '10m', maxInterval: '30s', when: isStarting });
+  // The controller puts these words before a drill's last line.
+  session.print(summary.replace('restore verified: ', '').trim());
 }

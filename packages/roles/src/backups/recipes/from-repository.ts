@@ -2,9 +2,8 @@ import { HostName } from '@rolecall/protocol';
 import { refuse } from '../../error.ts';
 import type { Recipe } from '../../recipe.ts';
 import { type Step, step } from '../../step.ts';
-import { homeOf } from '../program-settings.ts';
 import type { StoredBackup } from '../stored-backup.ts';
-import { installTools, type Operation, onEach, removeTools, runTool, testPath, toolOf } from './tools.ts';
+import { installTools, type Operation, onEach, removeTools, runTool, toolOf } from './tools.ts';
 
 /** Returns the values of the `part-N` options that `--from` adds. */
 export const givenParts = ({ given }: Operation): readonly string[] =>
@@ -39,20 +38,15 @@ export function openingSteps(operation: Operation, { id, members: former }: Stor
 
 /** A scheduled backup of half-restored data would become the newest one. */
 function withBackupsPaused(operation: Operation, steps: readonly Step[]): readonly Step[] {
-  const marker = `${homeOf(operation.use)}/restoring`;
-  const onAll = (task: 'pause' | 'resume', done: ReturnType<typeof testPath>): readonly Step[] =>
+  const onAll = (task: 'pause' | 'resume'): readonly Step[] =>
     onEach(operation.members, (on, number) =>
       step.run(`${task}-backups-${number}`, `${task} the backups on ${on.name}`, {
         on,
         run: [runTool(operation, task)],
-        done,
       }),
     );
   const first = steps.findIndex((next) => next.does === 'apply' || ('noReturn' in next && next.noReturn !== null));
-  return [
-    ...steps.toSpliced(Math.max(first, 0), 0, ...onAll('pause', testPath('-e', marker))),
-    ...onAll('resume', testPath('!', '-e', marker)),
-  ];
+  return [...steps.toSpliced(Math.max(first, 0), 0, ...onAll('pause')), ...onAll('resume')];
 }
 
 /** Adds the backup tools to a restore or drill. `opening` runs once they are installed. */

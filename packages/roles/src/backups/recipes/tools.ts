@@ -24,7 +24,7 @@ export const toolOf = ({ use }: Operation): ReturnType<typeof backupProgram> => 
 
 type Action = Parameters<ReturnType<typeof backupProgram>['act']>[0];
 export const runTool = (operation: Operation, task: Action, ...args: readonly string[]): Declared<'command'> =>
-  toolOf(operation).act(task, { args, deadline: LONGEST_MS });
+  toolOf(operation).act(task, { args, name: [task, ...args].join(' ').slice(-200), deadline: LONGEST_MS });
 
 export const testPath = (...args: readonly string[]) => ask.command(['test', ...args], { reads: 'everything' });
 
