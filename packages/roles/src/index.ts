@@ -33,6 +33,7 @@ export type { ClusterContext, ClusterRecord, Decided, Host, HostContext, Network
 export { defineKind, type KindInput } from './custom-kind.ts';
 export { guardData } from './data/add-guards.ts';
 export { type DataSet, dataProgram, guardProgram } from './data/data-set.ts';
+export type { LocalCopies } from './data/local-copies.ts';
 export { withLocationCheck } from './data/scripts.ts';
 export { type StartGuard, type StartGuardInput, startGuard } from './data/start-guard.ts';
 export type { Declared } from './declared.ts';

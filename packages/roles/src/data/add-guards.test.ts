@@ -3,6 +3,12 @@ import { testRole } from '../evaluator/test-role.ts';
 import { type DataSet, defineRole, directory, guardData, parallel, service, unit } from '../index.ts';
 
 const DATA = { name: 'db', unit: 'db.service', paths: ['/srv/db'] };
+const COPIES = {
+  timers: { 'db-copy': { argv: ['dump'], calendar: 'daily' } },
+  directory: '/srv/copies',
+  pattern: '*',
+  keep: 1,
+};
 const CHECK = 'db has its data and may start';
 const RECORD = 'record db in its start guard';
 const GUARD = '/usr/local/sbin/rolecall-guard-db';
@@ -43,6 +49,11 @@ test('each data set gets a guard and a data program', () => {
   expect(keys.filter((key) => key.startsWith('/usr/local/sbin/'))).toHaveLength(4);
 });
 
+test('local copies get their report and their timer after the service', () => {
+  const keys = keysOf({ ...DATA, localCopies: COPIES }, () => [start()]);
+  expect(keys.slice(-2)).toEqual(['/var/lib/rolecall-backups/db.local', 'db-copy']);
+});
+
 test('a host without data gets no guard', () => {
   expect(keysOf(null, () => [guardData(), start()])).toEqual(['db']);
 });
@@ -52,6 +63,9 @@ test.each([
   [{ ...DATA, counts: ['wc'] }, 'unknown property `counts`'],
   [{ ...DATA, count: 'wc -l' }, '`count` must be an array'],
   [{ ...DATA, unit: 'database.service' }, 'has no service for database.service'],
+  [{ ...DATA, localCopies: { ...COPIES, keep: 0 } }, '`localCopies.keep`'],
+  [{ ...DATA, localCopies: { ...COPIES, list: ['ls'] } }, 'Unrecognized keys'],
+  [['db', 'log'].map((name) => ({ ...DATA, name, localCopies: COPIES })), 'only one data set'],
 ])('rejects %j', (data, message) => {
   expect(() => keysOf(data, () => [start()])).toThrow(message);
 });

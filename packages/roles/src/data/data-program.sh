@@ -12,7 +12,8 @@ usage: $0 TASK
   capture MANIFEST COMMAND...       run a backup command, and record what the backup holds
   verify MANIFEST [--allow NAME=N]... [--point-in-time] [--counts FILE]
                                     compare restored data with its backup
-  rotate DIRECTORY KEEP PATTERN     delete old backups
+  rotate DIRECTORY KEEP PATTERN [-- COMMAND...]
+                                    delete old backups, after running the command with the name of each
   expired DIRECTORY KEEP BACKUP...  print the backups that may be deleted; list the oldest first
   release DIRECTORY BACKUP          let retention delete a backup that it has held
 END
@@ -39,7 +40,7 @@ case ${1:-} in
   verify) [ $# -ge 2 ] || usage ;;
   capture | expired) [ $# -ge 3 ] || usage ;;
   release) [ $# -eq 3 ] || usage ;;
-  rotate) [ $# -eq 4 ] || usage ;;
+  rotate) [[ $# -eq 4 || ($# -gt 5 && $5 == --) ]] || usage ;;
   *) usage ;;
 esac
 "$@"

@@ -1,5 +1,6 @@
 import type { Source } from '@rolecall/protocol';
 import { RoleError } from '../error.ts';
+import { findCopiesProblem, type LocalCopies } from './local-copies.ts';
 
 /**
  * The data of one service on a host, as returned by a role's `data`. The commands run as root, also at boot and without
@@ -56,6 +57,19 @@ export interface DataSet {
    * @default true
    */
   readonly checkInPlan?: boolean;
+  /**
+   * Scheduled copies on the host's own disk. Rolecall installs the timers, deletes old copies, and lists the others in
+   * `controller backups`. Only one data set of a role may have them.
+   *
+   * @example
+   *   {
+   *     timers: { 'ledger-backup': { argv: ['ledger-backup'], calendar: 'daily' } },
+   *     directory: '/var/backups/ledger',
+   *     pattern: 'ledger-*.dump',
+   *     keep: 7,
+   *   }
+   */
+  readonly localCopies?: LocalCopies | undefined;
 }
 
 /** Returns the path of a data set's start guard. A script that replaces the data runs it with the argument `reset`. */
@@ -64,8 +78,10 @@ export const guardProgram = (name: string): string => `/usr/local/sbin/rolecall-
 /** Returns the path of the program that describes, rotates and verifies the backups of a data set. */
 export const dataProgram = (name: string): string => `/usr/local/sbin/rolecall-data-${name}`;
 
+export const copiesProgram = (name: string): string => `/usr/local/sbin/rolecall-copies-${name}`;
+
 const COMMANDS = ['hasData', 'identify', 'position', 'count', 'isMember', 'rejoin'] as const;
-const KEYS: readonly string[] = ['name', 'unit', 'paths', ...COMMANDS, 'advice', 'reset', 'checkInPlan'];
+const KEYS: readonly string[] = ['name', 'unit', 'paths', ...COMMANDS, 'advice', 'reset', 'checkInPlan', 'localCopies'];
 
 const isStrings = (value: unknown): value is readonly string[] =>
   Array.isArray(value) && value.length > 0 && value.every((item) => typeof item === 'string');
@@ -86,7 +102,7 @@ function findProblem(set: DataSet): string | undefined {
   if (!set.unit?.endsWith('.service')) return '`unit` must end with ".service"';
   const invalid = COMMANDS.find((key) => set[key] !== undefined && !isStrings(set[key]));
   if (invalid !== undefined) return `\`${invalid}\` must be an array with a program and its arguments`;
-  return findPathProblem(set.paths);
+  return findPathProblem(set.paths) ?? (set.localCopies === undefined ? undefined : findCopiesProblem(set.localCopies));
 }
 
 /** @throws RoleError `bad_role` if the data set is invalid */

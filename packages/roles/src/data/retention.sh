@@ -160,6 +160,7 @@ rotate() {
   deletable=$(expired "$directory" "$2" "${backups[@]}") || exit 1
   while IFS= read -r backup; do
     [ -n "$backup" ] || continue
+    [ $# -eq 3 ] || "${@:5}" "$backup" </dev/null || die "$name: could not delete the old backup $backup."
     rm -rf --one-file-system -- "${directory:?}/$backup" || die "$name: could not delete the old backup $directory/$backup."
     forget_backup "$backup"
   done <<<"$deletable"
@@ -170,5 +171,6 @@ release() {
   open_directory "$1"
   mv -fT -- "$manifests/$2.held" "$manifests/$2.released" || exit 1
   publish_holds "$(grep -svF -- "the backup $2 is kept" "$reports")"
+  [ ! -x "$copies_program" ] || "$copies_program" report
   echo "$2 now expires like any other backup."
 }

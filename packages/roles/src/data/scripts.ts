@@ -1,6 +1,16 @@
-import { DATA_PROGRAM, GUARD_VOLUMES, LOCATION, MANIFEST, RETENTION, START_GUARD } from '../generated/programs.ts';
+import { BACKUPS_DIRECTORY } from '@rolecall/protocol/backups/record';
+import {
+  DATA_PROGRAM,
+  GUARD_VOLUMES,
+  LOCAL_COPIES,
+  LOCATION,
+  MANIFEST,
+  RETENTION,
+  START_GUARD,
+} from '../generated/programs.ts';
 import { prependHelpers, shellScript } from '../shell-script.ts';
-import { type DataSet, guardProgram } from './data-set.ts';
+import { copiesProgram, type DataSet, dataProgram, guardProgram } from './data-set.ts';
+import type { LocalCopies } from './local-copies.ts';
 
 /** Timeouts of the role's commands. A plan allows a check 30 s, and systemd allows a start 90 s by default. */
 const TIMEOUT_SECONDS = {
@@ -11,6 +21,7 @@ const TIMEOUT_SECONDS = {
   print_identity: 300,
   print_position: 300,
   print_counts: 21_600,
+  print_copies: 120,
 } as const;
 
 const quote = (arg: string): string => `'${arg.replaceAll("'", `'\\''`)}'`;
@@ -59,6 +70,7 @@ export function dataScript(set: DataSet): string {
   const settings = [
     `name=${quote(set.name)}`,
     `guard=${guardProgram(set.name)}`,
+    `copies_program=${copiesProgram(set.name)}`,
     `has_position=${set.position === undefined ? 'no' : 'yes'}`,
     directoriesFunction(set),
     shellFunction('print_identity', set.identify, 'stored_identity'),
@@ -66,4 +78,25 @@ export function dataScript(set: DataSet): string {
     shellFunction('print_counts', set.count, 'count_bytes'),
   ];
   return shellScript(...settings, LOCATION, MANIFEST, RETENTION, DATA_PROGRAM);
+}
+
+export const copiesReport = (name: string): string => `${BACKUPS_DIRECTORY}/.${name}.copies`;
+
+export function copiesScript(name: string, copies: LocalCopies): string {
+  const storage =
+    'list' in copies
+      ? ["directory=''", shellFunction('print_copies', copies.list)]
+      : [
+          `directory=${quote(copies.directory)}`,
+          `pattern=${quote(copies.pattern)}`,
+          `keep=${copies.keep}`,
+          `delete=(${(copies.delete ?? []).map(quote).join(' ')})`,
+        ];
+  const settings = [
+    `name=${quote(name)}`,
+    `data_program=${dataProgram(name)}`,
+    `report=${copiesReport(name)}`,
+    `timers=(${Object.keys(copies.timers).map(quote).join(' ')})`,
+  ];
+  return shellScript(...settings, ...storage, LOCATION, LOCAL_COPIES);
 }

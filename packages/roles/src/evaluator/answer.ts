@@ -14,6 +14,8 @@ import { settingsSchema } from '../backups/input.ts';
 import { backupResources } from '../backups/resources.ts';
 import type { HostContext } from '../context.ts';
 import { addGuards } from '../data/add-guards.ts';
+import { copiesResources } from '../data/copies-resources.ts';
+import type { DataSet } from '../data/data-set.ts';
 import { type Declared, declare, isDeclared } from '../declared.ts';
 import { RoleError } from '../error.ts';
 import { formFields } from '../form-fields.ts';
@@ -91,7 +93,8 @@ function withDataResources(site: BuiltSite, call: Listing, own: readonly Declare
   const { check, schedule } = backupResources(definition, context as HostContext<unknown>);
   const atUse = (resource: Declared): Declared =>
     repeatable(declare({ ...resource, source: sourceOf(site, call.use) ?? resource.source }));
-  return addGuards(withoutRepeats([...check.map(atUse), ...own, ...schedule.map(atUse)]), sets);
+  const guarded = addGuards(withoutRepeats([...check.map(atUse), ...own, ...schedule.map(atUse)]), sets);
+  return [...guarded, ...copiesResources(call.use, [sets ?? []].flat() as DataSet[]).map(atUse)];
 }
 
 function declared(site: BuiltSite, call: Listing): readonly Declared[] {

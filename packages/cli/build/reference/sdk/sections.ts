@@ -83,7 +83,7 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
     introduction: "Helpers for a role's `decide` and `order`, and for [its data](../how-to/declare-data.md).",
     names: names(
       'agreed anyAnswered valuesByHost Answers Answered bootstrapNode replicasFirst',
-      'DataSet guardData guardProgram dataProgram reclaimData withLocationCheck',
+      'DataSet LocalCopies guardData guardProgram dataProgram reclaimData withLocationCheck',
     ),
   },
   {
