@@ -10,6 +10,7 @@ const part = (host: string, changes: Partial<BackupPart> = {}): BackupPart => ({
 
 test.each([
   ['all parts', [part('a'), part('b')], { state: 'complete' }],
+  ['parts that disagree', [part('a', { agreement: '1' }), part('b', { agreement: '2' })], { state: 'failed' }],
   ['a missing part', [part('a')], { state: 'failed', error: 'it has no part from b' }],
   ['a part that is about to start', [part('a', { started: NOW })], { state: 'running' }],
   ['a running part', [part('a'), part('b', { state: 'running', updated: NOW })], { state: 'running' }],

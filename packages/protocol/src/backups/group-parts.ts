@@ -39,6 +39,8 @@ function combine(id: string, parts: readonly BackupPart[], now: number): Reposit
   const backup = { id, parts, started: Math.min(...parts.map(({ started }) => started)) };
   if (parts.some(({ state }) => state === 'deleting')) return { ...backup, state: 'deleting' };
   const complete = completeSet(parts);
+  if (new Set(complete?.map(({ agreement }) => agreement)).size > 1)
+    return { ...backup, state: 'failed', error: 'the members disagreed on the topology, schema or version' };
   if (complete !== undefined) return { ...backup, state: 'complete', parts: complete };
   const awaitsOthers = parts.every(({ state }) => state === 'complete') && now - backup.started < SILENT_MS;
   if (awaitsOthers || parts.some((part) => isRunning(part, now))) return { ...backup, state: 'running' };

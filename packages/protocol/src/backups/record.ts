@@ -22,6 +22,8 @@ export interface BackupPart {
   /** The directory of its restic repository. */
   readonly store: string;
   readonly snapshot?: string;
+  /** A hash of what must be the same for all parts, such as the distribution of the data. */
+  readonly agreement?: string;
   readonly bytes?: number;
   readonly sentBytes?: number;
   readonly error?: string;
@@ -69,6 +71,7 @@ const FIELDS: Readonly<Record<keyof BackupPart, Check>> = {
   updated: isCount,
   store: matches(/^restic(-[a-z0-9-]{1,63})?$/),
   snapshot: optional(matches(/^[0-9a-f]{8,64}$/)),
+  agreement: optional(matches(/^[0-9a-f]{16}$/)),
   bytes: optional(isCount),
   sentBytes: optional(isCount),
   error: optional(isMessage),

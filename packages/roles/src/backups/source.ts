@@ -2,7 +2,7 @@ type Argv = readonly string[];
 
 /**
  * What to back up on a host, as returned by a role's `backup`. The commands run as root, also without the controller.
- * They get the backup's id in `BACKUP_ID`.
+ * They get the backup's id in `BACKUP_ID`, and in `BACKUP_PREVIOUS` that of the backup whose unchanged files are reused.
  */
 export interface BackupSource {
   /** The directories to back up, or a command that prints files and directories, one on each line. */
@@ -34,6 +34,7 @@ export interface BackupSource {
   readonly hardLinks?: boolean;
   /**
    * Set this if `before` or `dump` writes the manifest to `BACKUP_MANIFEST`. Otherwise it comes from the role's `data`.
+   * A backup fails if its members' manifests differ in the line `note agreement TEXT`.
    */
   readonly writesManifest?: boolean;
   /**

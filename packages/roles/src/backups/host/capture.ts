@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { parseManifest } from '@rolecall/protocol/backups/holds';
 import type { BackupPart } from '@rolecall/protocol/backups/record';
@@ -11,6 +12,7 @@ import { nativeEnvironment, type Session } from './session.ts';
 
 export interface Captured {
   readonly snapshot: string;
+  readonly agreement?: string;
   readonly bytes: number;
   readonly sentBytes: number;
   readonly manifest: string;
@@ -94,8 +96,10 @@ async function store(session: Session, part: BackupPart, parent: string | undefi
   const manifest = await readManifest(session, bytes);
   const native = (note: string): number =>
     expire === undefined ? 0 : Number(new RegExp(`^note ${note} (\\d+)$`, 'm').exec(manifest)?.[1] ?? 0);
+  const agreed = /^note agreement (.+)$/m.exec(manifest)?.[1];
   return {
     snapshot,
+    ...(agreed && { agreement: createHash('sha256').update(agreed).digest('hex').slice(0, 16) }),
     bytes: bytes + native('bytes'),
     sentBytes: sentBytes + native('sent'),
     // A cluster of another name may restore it.
@@ -104,10 +108,11 @@ async function store(session: Session, part: BackupPart, parent: string | undefi
 }
 
 /** Runs the role's commands, and stores their result as a restic snapshot. */
-export async function capture(session: Session, part: BackupPart, parent: string | undefined): Promise<Captured> {
+export async function capture(session: Session, part: BackupPart, parent: BackupPart | undefined): Promise<Captured> {
   const { source, data, home } = session.settings;
   const environment = {
     BACKUP_ID: part.id,
+    BACKUP_PREVIOUS: parent?.id ?? '',
     BACKUP_DIRECTORY: filesOf(session),
     BACKUP_MANIFEST: manifestOf(session),
     ...(source.expire && nativeEnvironment(session)),
@@ -121,7 +126,7 @@ export async function capture(session: Session, part: BackupPart, parent: string
   const onCancel = (): void => session.warn('the backup was cancelled');
   process.once('SIGTERM', onCancel);
   try {
-    const captured = await store(session, part, parent, environment).catch(async (error: unknown) => {
+    const captured = await store(session, part, parent?.snapshot, environment).catch(async (error: unknown) => {
       await cleanUp().catch((second: unknown) => session.warn(`could not clean up: ${messageOf(second)}`));
       throw error;
     });

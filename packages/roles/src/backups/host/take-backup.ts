@@ -22,8 +22,8 @@ async function refuseDuringRestore(session: Session): Promise<void> {
   );
 }
 
-/** Creates the part's restic repository if it is new. Returns the snapshot to compare files with. */
-async function prepareStore(session: Session, { store, host }: BackupPart): Promise<string | undefined> {
+/** Creates the part's restic repository if it is new. Returns the part to compare files with. */
+async function prepareStore(session: Session, { store, host }: BackupPart): Promise<BackupPart | undefined> {
   const { storage } = session;
   const snapshots = await storage.list(`${store}/snapshots`);
   const earlier = (await readCatalog(storage)).parts.filter(
@@ -40,7 +40,8 @@ async function prepareStore(session: Session, { store, host }: BackupPart): Prom
     await restic(session, store, ['init']);
   }
   const [previous] = earlier.filter((part) => part.host === host).sort((a, b) => b.started - a.started);
-  return snapshots.find((name) => previous?.snapshot !== undefined && name.startsWith(previous.snapshot));
+  const snapshot = snapshots.find((name) => previous?.snapshot !== undefined && name.startsWith(previous.snapshot));
+  return previous && snapshot ? { ...previous, snapshot } : undefined;
 }
 
 async function withHeartbeat(session: Session, part: BackupPart, work: () => Promise<Captured>): Promise<Captured> {
