@@ -116,6 +116,8 @@ export const RULES: { readonly [Method in ApiMethod]?: Rule | readonly Rule[] } 
   'runs.summary': rule(VIEWERS, ({ applied }) => ({ run: applied })),
   'runs.activity': rule(ANYONE, { times: [0, 2 ** 50] }),
   'runs.backups': rule(ANYONE),
+  'backups.list': rule(ANYONE),
+  'backups.ofSite': rule(PLANNERS, ({ bundle }) => ({ bundle })),
   'sites.held': rule(ANYONE),
   'sites.list': rule(ANYONE),
   'sites.show': rule(VIEWERS, { site: 'production' }),

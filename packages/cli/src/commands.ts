@@ -132,6 +132,11 @@ export const commands: readonly Listed[] = [
     },
     { name: 'backup', summary: "back up a cluster's data", load: () => import('./commands/backup.ts') },
     {
+      name: 'backups',
+      summary: 'list backups with their age, size, state and last drill',
+      load: () => import('./commands/backups.ts'),
+    },
+    {
       name: 'restore',
       summary: 'recreate a cluster from a backup',
       load: () => import('./commands/restore.ts'),

@@ -2,12 +2,13 @@ import type { Fault } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { DISK_FULL, isDiskFullError } from './disk-full.ts';
 
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
 /** Converts an error for storing in a run. Unexpected errors are labeled as internal errors of the controller. */
 export function faultOf(error: unknown): Fault {
   if (error instanceof ControllerError) return error.toFault();
   if (isDiskFullError(error)) return DISK_FULL;
-  const message = error instanceof Error ? error.message : String(error);
-  return { code: 'internal', message: `internal controller error: ${message}` };
+  return { code: 'internal', message: `internal controller error: ${messageOf(error)}` };
 }
 
 /** Converts an error for an API response. The details of unexpected errors are withheld. */

@@ -8,6 +8,7 @@ const RUNBOOK_METHODS =
 const AUTHORIZED_AS: ReadonlyMap<string, string> = new Map([
   ['site.deploy', 'runs.start'],
   ['site.rollback', 'runs.start'],
+  ['backups.ofSite', 'runs.start'],
   ['site.history', 'site.versions'],
   ['runs.summary', 'runs.events'],
   ['hosts.discover', 'command.run'],

@@ -1,6 +1,6 @@
 import type { HostName } from '@rolecall/protocol';
 import type { Define } from '../define.ts';
-import { type RecipeOptions, recipeOptions, runRecipe, withBackup } from '../runs/run-recipe.ts';
+import { type RecipeOptions, recipeOptions, runRecipe } from '../runs/run-recipe.ts';
 
 interface DrillOptions extends RecipeOptions {
   readonly from: string;
@@ -11,13 +11,11 @@ interface DrillOptions extends RecipeOptions {
 export const define: Define = (command, context) => {
   recipeOptions(command)
     .argument('<use>', 'the cluster whose backup to test, for example etcd')
-    .requiredOption('--from <backup>', 'the backup, as an artifact name (latest version) or a checksum')
+    .requiredOption('--from <backup>', 'the backup: its id, "latest", or an artifact name or checksum')
     .requiredOption(
       '--on <hosts>',
       'comma-separated throwaway hosts, enrolled but not in the cluster',
       (text: string) => text.split(',').map((name) => name.trim() as HostName),
     )
-    .action(async (what: string, options: DrillOptions) =>
-      runRecipe('drill', context)({ what }, await withBackup(context, what, options)),
-    );
+    .action((what: string, options: DrillOptions) => runRecipe('drill', context)({ what }, options));
 };

@@ -76,7 +76,7 @@ export const define: Define = (command, context) => {
     from: options.from,
     on: options.on,
   }))
-    .requiredOption('--from <backup>', "the backup's artifact name")
+    .option('--from <backup>', 'the backup: "latest" or an artifact name', 'latest')
     .requiredOption('--on <hosts>', 'comma-separated throwaway hosts', splitList)
     .option(...SITE)
     .option(...WITH);

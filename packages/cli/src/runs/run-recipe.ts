@@ -1,5 +1,5 @@
-import type { HostName, RecipeName, RecipeRequest, UseName } from '@rolecall/protocol';
-import { backupParts } from '@rolecall/protocol/backup-parts';
+import type { HostName, RecipeName, RecipeRequest, Sha256, UseName } from '@rolecall/protocol';
+import { withBackup } from '@rolecall/protocol/backups/choose-backup';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { recipeTitle } from '@rolecall/protocol/recipe-title';
 import { type Command, InvalidArgumentError } from 'commander';
@@ -51,18 +51,20 @@ export const runRecipe =
     process.exitCode = await executeRecipe(context, buildRequest(recipe, args, options), options);
   };
 
-/**
- * Resolves `from` to a backup's checksum, and adds the backup's other parts to the options.
- * @throws ControllerError `no_backup`
- */
-export async function withBackup(
-  context: Context,
-  use: string,
-  options: RecipeOptions & { readonly from: string },
-): Promise<RecipeOptions> {
-  const { artifacts } = await openClient(context).call('artifacts.list', {});
-  const { from, parts } = backupParts(artifacts, use, options.from);
-  return { ...options, from, with: { ...parts, ...options.with } };
+/** Returns the recipe's options, with the backup that `--from` selects. */
+async function givenFor(
+  client: Client,
+  { recipe, use, host, given }: RecipeRequest,
+  bundle: Sha256,
+  { from, site }: RecipeOptions,
+): Promise<RecipeArguments> {
+  if (from === undefined || (recipe !== 'restore' && recipe !== 'drill')) return given;
+  const { artifacts } = await client.call('artifacts.list', {});
+  const list = async () =>
+    site === undefined
+      ? client.call('backups.list', { use, site: (await client.call('site.applied', { use, host })).site })
+      : client.call('backups.ofSite', { use, bundle });
+  return withBackup({ artifacts, list }, use, from, given);
 }
 
 function buildRequest(recipe: RecipeName, { what, to, more = [] }: Positionals, options: RecipeOptions): RecipeRequest {
@@ -98,7 +100,7 @@ async function executeRecipe(context: Context, spec: RecipeRequest, options: Rec
   const git = options.site === undefined ? undefined : await gitOriginOf(siteFile(options.site), context);
   const request = { bundle, git, limit: null, resumes: null, simulate: false, ...overridesOf(options) };
   const planned = await planRun(client, context, {
-    intent: { is: 'recipe', ...spec },
+    intent: { is: 'recipe', ...spec, given: await givenFor(client, spec, bundle, options) },
     ...request,
     ...parametersOf(options),
   });

@@ -85,7 +85,7 @@ async function drillOverrides(
   return evaluator.ask({ call: 'drillParams', ...context });
 }
 
-async function paramsOf(
+export async function paramsOf(
   deps: PlanDeps,
   evaluator: Evaluator,
   known: UseInputs,

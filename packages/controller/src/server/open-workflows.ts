@@ -1,5 +1,6 @@
 import type { AllHandlers, Parts } from '../api/parts.ts';
 import type { CiRules } from '../auth/oidc/ci.ts';
+import { BackupCatalog } from '../backup-catalog/catalog.ts';
 import type { Handler } from '../contract/handler.ts';
 import type { Integrations } from '../contract/integrations.ts';
 import { isDiskFullError } from '../disk-full.ts';
@@ -54,10 +55,11 @@ export function openWorkflows(
     notify: outbox.notify,
     methods,
   };
+  const backups = new BackupCatalog(planning, now);
   const follower = new Follower(deps);
   return {
     notify: outbox.notify,
-    handlers: { ...follower.handlers, ...scheduleHandlers(deps, now), ...rotationHandlers(deps) },
+    handlers: { ...follower.handlers, ...backups.handlers, ...scheduleHandlers(deps, now), ...rotationHandlers(deps) },
     /** Wraps the handler, so that a commit is not approved after its branch has moved on. */
     withFreshBranch:
       (approve: Handler<'approvals.approve'>): Handler<'approvals.approve'> =>

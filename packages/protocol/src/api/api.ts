@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { Fault } from '../outcome.ts';
 import { approvalRoutes } from './approvals.ts';
 import { artifactRoutes } from './artifacts.ts';
+import { backupRoutes } from './backups.ts';
 import { changeRoutes } from './changes.ts';
 import { clusterRoutes } from './cluster.ts';
 import { controllerRoutes } from './controller.ts';
@@ -40,6 +41,7 @@ export const api = {
   ...tokenRoutes,
   ...sessionRoutes,
   ...artifactRoutes,
+  ...backupRoutes,
   ...offlineRoutes,
   ...jobRoutes,
   ...identityRoutes,

@@ -160,6 +160,8 @@ export const HOST_LIMITS: { readonly [V in ApiMethod]?: HostLimit<V> } = {
   'runs.summary': onRun,
   'runs.activity': selfScoped,
   'runs.backups': selfScoped,
+  'backups.list': selfScoped,
+  'backups.ofSite': selfScoped,
   'runs.events': onRun,
   'runs.waits': onRun,
   'runs.logs': onRun,

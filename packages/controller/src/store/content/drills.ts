@@ -39,3 +39,9 @@ const drillRows = defineLookup(
 /** Returns the latest drill that restored this backup, or null if there is none. */
 export const lastDrillOf = async (reader: Reader, backup: string): Promise<ArtifactRow['drilled']> =>
   (await drillRows(reader, backup)).map(({ backup: _, ...drill }) => drill)[0] ?? null;
+
+/** Returns when each backup of a use last passed a drill. */
+export async function drillsOfUse({ query }: Reader, site: string, use: UseName): Promise<ReadonlyMap<string, number>> {
+  const rows = await query.selectFrom('drill').selectAll().where('site', '=', site).where('use', '=', use).execute();
+  return new Map(rows.map(({ backup, at }) => [backup, at]));
+}

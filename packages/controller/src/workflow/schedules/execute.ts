@@ -1,5 +1,5 @@
 import type { Input, RunId, Schedule, ScheduledTask } from '@rolecall/protocol';
-import { backupParts } from '@rolecall/protocol/backup-parts';
+import { withBackup } from '@rolecall/protocol/backups/choose-backup';
 import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { driftVerdict } from '@rolecall/protocol/drift-summary';
@@ -80,12 +80,11 @@ async function requestOf(
 ): Promise<Input<'runs.start'>> {
   if (task.is === 'patch') return patchRequest(task);
   if (task.is !== 'drill') return recipeRequest(deps, task, caller.operator);
-  const { from, parts } = backupParts(
-    (await deps.methods['artifacts.list']({}, caller)).artifacts,
-    task.use,
-    task.from,
-  );
-  return recipeRequest(deps, { ...task, given: { ...parts, ...task.given, from } }, caller.operator);
+  const { site, use, from } = task;
+  const { artifacts } = await deps.methods['artifacts.list']({}, caller);
+  const list = () => deps.methods['backups.list']({ site, use }, caller);
+  const given = await withBackup({ artifacts, list }, use, from, task.given);
+  return recipeRequest(deps, { ...task, given }, caller.operator);
 }
 
 async function planTask(

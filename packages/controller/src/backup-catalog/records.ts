@@ -1,0 +1,60 @@
+import type { HostName, RunId } from '@rolecall/protocol';
+import type { BackupStatus } from '@rolecall/protocol/api/backups';
+import type { BackupPart } from '@rolecall/protocol/backups/record';
+import { type BackupSettings, repositoryLocation, subRepository } from '@rolecall/protocol/backups/settings';
+import type { Owner } from '@rolecall/roles/backup-repository';
+import type { Services } from '../contract/services.ts';
+import { isDiskFullError } from '../disk-full.ts';
+import { commit, type StoreWrite } from '../store/core/commit.ts';
+import { Records } from '../store/records.ts';
+
+/** The resolved `backups` setting of each applied use, by `SITE/USE`. It has markers in place of secrets. */
+export const backupSettings = new Records<{
+  readonly name: string;
+  readonly deployment: RunId | null;
+  readonly settings: BackupSettings;
+  readonly isLimited: boolean;
+  readonly since: number;
+}>('backup-settings');
+
+/** What is known about a use's directory in a repository. */
+export interface Listing {
+  readonly name: string;
+  /** The members at the time, which decide who may see it. */
+  readonly hosts: readonly HostName[];
+  /** The secrets that have been the use's key. */
+  readonly keys: readonly string[];
+  /** When the controller last tried to update it. */
+  readonly checked: number;
+  readonly listed: BackupStatus['listed'];
+  /** Why it may be out of date. */
+  readonly error?: string | undefined;
+  readonly owner?: Owner | undefined;
+  readonly parts: readonly BackupPart[];
+  readonly unreadable: readonly string[];
+  /** When each backup last passed a drill, by id. */
+  readonly drills: Readonly<Record<string, number>>;
+  readonly failures: readonly {
+    readonly host: string;
+    readonly id: string;
+    readonly at: number;
+    readonly message: string;
+  }[];
+  readonly retentionError?: string | undefined;
+}
+
+/** A listing outlives its use, as the backups do. */
+export const listings = new Records<Listing>('backup-listing');
+
+export const locationOf = (settings: BackupSettings | undefined): string | null =>
+  settings?.repository ? repositoryLocation(subRepository(settings.repository, settings.cluster)) : null;
+
+export const listingName = (site: string, use: string, settings: BackupSettings | undefined): string =>
+  `${site}/${use} in ${locationOf(settings)}`;
+
+/** Backups must be listed even while the controller's disk is full. */
+export async function saveIfPossible({ database }: Pick<Services, 'database'>, write: StoreWrite): Promise<void> {
+  await commit(database, write).catch((error: unknown) => {
+    if (!isDiskFullError(error)) throw error;
+  });
+}

@@ -1,0 +1,122 @@
+import type { HostName, Sha256, SiteDocument, UseName } from '@rolecall/protocol';
+import { BACKUPS_PARAM, type BackupSettings } from '@rolecall/protocol/backups/settings';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { flatMapAsync } from '../async-arrays.ts';
+import type { Caller } from '../contract/handler.ts';
+import { messageOf } from '../fault.ts';
+import { PastApplies } from '../plan/history/past-applies.ts';
+import { withinOf } from '../plan/history/site-version.ts';
+import { checkSite, isOfDrill, type PlanDeps, withEnrolledHosts, withScopes } from '../plan/index.ts';
+import { confinedTo } from '../plan/scope/confined.ts';
+import { type AppliedState, appliedStates, newestFirst, sitesOnHosts } from '../store/applied/applied-state.ts';
+import { backupSettings, saveIfPossible } from './records.ts';
+import { resolveSettings } from './resolve-settings.ts';
+
+const MAX_CACHED_BUNDLES = 1_000;
+
+/** A use that stores data, or that can be backed up. */
+export interface StatefulUse {
+  readonly site: string;
+  readonly use: UseName;
+  readonly hosts: readonly HostName[];
+  readonly setting: 'set' | 'unset' | 'off';
+  readonly canBackUp: boolean;
+  readonly settings?: BackupSettings;
+  /** Why `settings` is unknown. */
+  readonly error?: string;
+  /** A limited operator wrote the settings, so the controller must not open the repository with its own rights. */
+  readonly isLimited?: boolean;
+  /** Since when the schedule has been applied. */
+  readonly since?: number;
+}
+
+type Declared = Pick<StatefulUse, 'use' | 'setting' | 'canBackUp'>;
+
+const declaredIn = ({ uses, roles }: SiteDocument): readonly Declared[] =>
+  uses.flatMap(({ use, role: name, params }): Declared[] => {
+    const role = roles.find((other) => other.name === name);
+    const canBackUp = role?.recipes?.includes('backup') ?? false;
+    const given = params[BACKUPS_PARAM];
+    if (given) return [{ use, canBackUp, setting: 'set' }];
+    return canBackUp || role?.storesData ? [{ use, canBackUp, setting: given === false ? 'off' : 'unset' }] : [];
+  });
+
+/** Finds the stateful uses and their `backups` settings. */
+export class StatefulUses {
+  readonly #planning: PlanDeps;
+  /** Opening an evaluator for every site on each call would evict the evaluators of running plans. */
+  readonly #declared = new Map<Sha256, readonly Declared[]>();
+
+  constructor(planning: PlanDeps) {
+    this.#planning = planning;
+  }
+
+  /** Returns each use as it was last applied to any of its members. */
+  async applied(): Promise<readonly StatefulUse[]> {
+    const { database } = this.#planning.services;
+    const found: StatefulUse[] = [];
+    for (const site of (await sitesOnHosts(database)).filter((name) => !isOfDrill(name))) {
+      const states = await appliedStates(database, site);
+      for (const [use, members] of Map.groupBy(states, ({ instance }) => partsOfInstance(instance).use)) {
+        const hosts = members.map(({ instance }) => partsOfInstance(instance).host);
+        const unknown: StatefulUse = { site, use, hosts, setting: 'unset', canBackUp: false };
+        const evaluated = await this.#evaluate(unknown, newestFirst(members)[0]).catch((error: unknown) => ({
+          ...unknown,
+          error: messageOf(error),
+        }));
+        if (evaluated !== undefined) found.push(evaluated);
+      }
+    }
+    return found;
+  }
+
+  async inSite(bundle: Sha256, { scopes = [], reach }: Caller): Promise<readonly StatefulUse[]> {
+    const deps = withScopes(this.#planning, scopes);
+    const evaluator = deps.evaluatorOf(await withEnrolledHosts(deps, bundle));
+    const { site, graph } = await checkSite(deps, evaluator);
+    reach?.check(Object.keys(site.hosts));
+    return flatMapAsync(declaredIn(site), async (declared): Promise<StatefulUse[]> => {
+      const hosts = graph.hosts.get(declared.use) ?? [];
+      const use = { ...declared, site: site.name, hosts, isLimited: scopes.length > 0 };
+      if (declared.setting !== 'set') return [use];
+      return resolveSettings(deps, evaluator, declared.use).then(
+        (settings) => [{ ...use, settings }],
+        (error: unknown) => [{ ...use, error: messageOf(error) }],
+      );
+    });
+  }
+
+  async #evaluate(use: StatefulUse, state: AppliedState | undefined): Promise<StatefulUse | undefined> {
+    if (state?.bundle == null) throw new Error('its applied version is not known, so apply it again');
+    const declared = (await this.#declaredIn(state.bundle)).find((other) => other.use === use.use);
+    if (declared?.setting !== 'set') return declared && { ...use, ...declared };
+    const { settings, isLimited, since } = await this.#settingsOf(use, state);
+    return { ...use, ...declared, settings, isLimited, since };
+  }
+
+  /** The result is stored, because the hosts that it refers to may be gone when it is needed most. */
+  async #settingsOf({ site, use, hosts }: StatefulUse, { deployment, at }: AppliedState) {
+    const { services } = this.#planning;
+    const name = `${site}/${use}`;
+    const stored = await backupSettings.get(services.database, name);
+    if (stored !== undefined && stored.deployment === deployment) return stored;
+    const apply = await new PastApplies(services.database).get(deployment);
+    if (apply === undefined) throw new Error('its applied version is not known, so apply it again');
+    const { source, created, decided } = apply;
+    const deps = confinedTo(this.#planning, source, new Set(hosts));
+    const settings = await resolveSettings(deps, deps.evaluatorOf(created.bundle), use, decided);
+    const isLimited = (source.scopes ?? []).length > 0 || withinOf(source) !== undefined;
+    const since = stored?.settings.schedule === settings.schedule ? stored.since : at;
+    const record = { name, deployment, settings, isLimited, since };
+    await saveIfPossible(services, backupSettings.put(record));
+    return record;
+  }
+
+  async #declaredIn(bundle: Sha256): Promise<readonly Declared[]> {
+    const declared =
+      this.#declared.get(bundle) ?? declaredIn(await this.#planning.evaluatorOf(bundle).ask({ call: 'site' }));
+    if (this.#declared.size >= MAX_CACHED_BUNDLES) this.#declared.clear();
+    this.#declared.set(bundle, declared);
+    return declared;
+  }
+}
