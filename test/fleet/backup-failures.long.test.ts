@@ -95,15 +95,21 @@ test.each<[string, () => string[] | Promise<string[]>, RegExp]>([
   LONG_MS,
 );
 
-longTest('a restore with a wrong key changes nothing', async () => {
-  await apply();
-  const wrong = await site('', "key: secret('wrong')");
-  expect(await failureOf(fleet, 'restore', 'ledger', '--from', 'latest', '--site', wrong, '-y')).toMatch(/another key/);
-  expect(await subject.count(fleet, ['db'])).toEqual(['100 5050']);
-  await subject.change(fleet, ['db']);
-  await outputOf(fleet, 'restore', 'ledger', '--from', 'latest', '--site', await site(), '-y');
-  expect(await subject.count(fleet, ['db'])).toEqual(['100 5050']);
-});
+longTest(
+  'a restore with a wrong key changes nothing, and one with the right key repairs a crashed service',
+  async () => {
+    await apply();
+    const wrong = await site('', "key: secret('wrong')");
+    expect(await failureOf(fleet, 'restore', 'ledger', '--from', 'latest', '--site', wrong, '-y')).toMatch(
+      /another key/,
+    );
+    expect(await subject.count(fleet, ['db'])).toEqual(['100 5050']);
+    await subject.change(fleet, ['db']);
+    await shell(`touch ${LEDGER}/corrupt; ! systemctl restart ledger`);
+    await outputOf(fleet, 'restore', 'ledger', '--from', 'latest', '--site', await site(), '-y');
+    expect(await subject.count(fleet, ['db'])).toEqual(['100 5050']);
+  },
+);
 
 longTest('a killed backup is never complete, and the next one succeeds', async () => {
   const before = await completeIds();
@@ -138,6 +144,13 @@ longTest('a drill notices one changed byte in the repository', async () => {
   await out(s3.host, 'perl', '-0777', '-pi', '-e', 'substr($_, 20, 1) ^= "\\1"', '/root/pack');
   await s3.mc('cp', '/root/pack', pack);
   expect(await failureOf(fleet, ...DRILL)).toContain('is damaged');
+});
+
+longTest('a backup fails if the repository has lost data, or is gone', async () => {
+  await s3.mc('rm', '--recursive', '--force', `${OWN}/restic-db/data`);
+  expect(await failureOf(fleet, ...BACKUP)).toContain('is damaged');
+  await s3.mc('rm', '--recursive', '--force', `${OWN}/`);
+  expect(await failureOf(fleet, ...BACKUP)).toContain('has become empty');
 });
 
 longTest('a full repository fails the backup, and keeps the previous one', async () => {

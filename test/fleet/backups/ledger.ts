@@ -15,11 +15,14 @@ export const ledger = defineRole({
   backup: ({ params }) =>
     params.dumps
       ? { from: 'one', dump: ['sh', '-c', `cd ${LEDGER} && tar -c entry-*`], load: ['tar', '-xC', LEDGER] }
-      : { paths: [LEDGER] },
+      : // The pattern is also the name of a directory above the data.
+        { paths: [LEDGER], exclude: ['lib'] },
   resources: () => [
     user('ledger', { system: true }),
     directory(LEDGER, { owner: 'ledger' }),
-    unit('ledger.service', { content: '[Service]\nExecStart=sleep infinity\n[Install]\nWantedBy=multi-user.target\n' }),
+    unit('ledger.service', {
+      content: `[Service]\nExecStartPre=test ! -e ${LEDGER}/corrupt\nExecStart=sleep infinity\n[Install]\nWantedBy=multi-user.target\n`,
+    }),
     service('ledger', { enabled: true, running: true }),
   ],
 });

@@ -1,6 +1,7 @@
 /** As in retention.sh, a backup is held if the next one has less than this share of a count, until the newest has recovered. */
 const MUCH_SMALLER = 0.5;
 const RECOVERED = 0.9;
+const SMALLER = 'has less than half as much data';
 const OLDER = 'has older data';
 
 /** The fields of a backup's manifest that retention compares. */
@@ -40,8 +41,11 @@ function findRegression(backup: Measured, next: Measured, share: number): string
     const successors = next.manifests.filter((manifest) => manifest.identity === identity);
     if (successors.length === 0) return 'is from another data set';
     if (successors.every((manifest) => (manifest.position ?? position) < position)) return OLDER;
+    // A data set that is only one of several would be lost in the total.
+    const own = backup.manifests.filter((manifest) => manifest.identity === identity);
+    if (isSmaller({ ...next, manifests: successors }, { ...backup, manifests: own }, share)) return SMALLER;
   }
-  return isSmaller(next, backup, share) ? 'has less than half as much data' : undefined;
+  return isSmaller(next, backup, share) ? SMALLER : undefined;
 }
 
 function isSmaller(next: Measured, backup: Measured, share: number): boolean {

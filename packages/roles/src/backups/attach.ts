@@ -37,6 +37,9 @@ function generate({ secrets }: Collected, path: string, source: Source): string 
   return secretMarker(name);
 }
 
+/** The names of its programs have a prefix, and at most 63 characters. */
+const MAX_USE_LENGTH = 55;
+
 function settingsOf(collected: Collected, use: KnownUse, shared: JsonObject, { site, moved }: SiteBackups): JsonObject {
   const { name, key, drill, ...rest } = { ...shared, ...withKnownKeys(use.backups, USE_KEYS, use.source) };
   if (name !== undefined && !UseName.safeParse(name).success)
@@ -44,6 +47,8 @@ function settingsOf(collected: Collected, use: KnownUse, shared: JsonObject, { s
       '`name` in `backups` must be up to 63 lowercase letters, digits or "-", and start with a letter',
       use.source,
     );
+  if (use.name.length > MAX_USE_LENGTH)
+    refuse(`a use with backups needs a name of at most ${MAX_USE_LENGTH} characters`, use.source);
   const cluster = `${site}/${name ?? use.name}`;
   const settings = { ...rest, cluster, ...(drill !== undefined && drill !== false && { drill }) };
   if (rest.repository === undefined)

@@ -11,8 +11,8 @@ export interface Declaration {
   readonly data: readonly DataSet[];
 }
 
-/** Each member reads the catalog entries of all others. */
-const MAX_MEMBERS = 128;
+/** Each member reads the catalog entries of all others, and adds a dozen steps to a restore. */
+const MAX_MEMBERS = 64;
 
 function sourceSchema() {
   const argv = z.array(z.string()).min(1);
@@ -22,7 +22,7 @@ function sourceSchema() {
   return z
     .strictObject({
       paths: z.union([z.array(directory).min(1), z.strictObject({ printedBy: argv })]),
-      exclude: z.array(z.string().min(1)),
+      exclude: z.array(z.string().regex(/^[^/!]/, 'expected a pattern that is relative to `paths`')),
       ...{ dump: argv, load: argv, before: argv, after: argv, when: argv, expire: argv },
       from: z.enum(['each', 'one']),
       prefer: z.array(z.string()),

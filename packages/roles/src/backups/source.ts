@@ -7,7 +7,7 @@ type Argv = readonly string[];
 export interface BackupSource {
   /** The directories to back up, or a command that prints files and directories, one on each line. */
   readonly paths?: readonly string[] | { readonly printedBy: Argv };
-  /** Patterns of files to leave out, as for `restic backup --exclude`. */
+  /** Names or patterns of files to leave out, at any depth below `paths`, such as `cache` or `*.log`. */
   readonly exclude?: readonly string[];
   /** Writes the data to standard output. Use it instead of `paths`. */
   readonly dump?: Argv;

@@ -1,17 +1,18 @@
-import { createHash } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
+import { uptime } from 'node:os';
 import { dirname } from 'node:path';
 import { groupParts } from '@rolecall/protocol/backups/group-parts';
 import { BACKUP_ID, type BackupPart, scheduledBackupId } from '@rolecall/protocol/backups/record';
 import { lastDue, parseBackupSchedule } from '@rolecall/protocol/backups/schedule';
 import { defineProgram } from '../../program/define.ts';
-import { messageOf, ProgramError } from '../../program/errors.ts';
+import { ConnectionError, messageOf, ProgramError } from '../../program/errors.ts';
 import { readCatalog } from '../repository/catalog.ts';
-import { adopt, checkWritable } from './check-repository.ts';
+import { adopt, checkWritable, isChecked, markChecked } from './check-repository.ts';
 import { runLong } from './commands.ts';
+import { compareCounts } from './compare-counts.ts';
 import { exclusively, makeHome } from './lock.ts';
-import { compareCounts, putBack } from './put-back.ts';
-import { download, extract, findBackup, findPart, pipeFile, readManifest, verifyRepository } from './read-backup.ts';
+import { type PutBack, prepare, putBack, startServices, stopServices } from './put-back.ts';
+import { confirm, download, extract, findPart, pipeFile, readManifest, verifyRepository } from './read-backup.ts';
 import { updateReport } from './report.ts';
 import { deleteBackup } from './retention.ts';
 import { type Context, nativeEnvironment, nowOf, openSession, type Session } from './session.ts';
@@ -38,24 +39,26 @@ const partTask = (usage: string, work: (session: Session, part: BackupPart, ...a
     work(session, await findPart(session, id, member), ...args),
   );
 
+const putBackTask = (work: (session: Session, request: PutBack) => Promise<void>) =>
+  partTask('TICKET PHASE', (session, part, ticket, phase) => work(session, { part, ticket, phase }));
+
+/** A timer that catches up after a boot may run before the network, a mount or the service is there. */
+const BOOT_SECONDS = 600;
+
 function backUpOnSchedule(session: Session): Promise<void> {
   const schedule = parseBackupSchedule(session.settings.schedule || '');
   if (schedule === undefined) throw new ProgramError('this cluster has no schedule: run controller backup');
   // The id is chosen before any wait, so that all members choose the same.
   const id = scheduledBackupId(lastDue(schedule, nowOf(session)));
-  return exclusively(session, () => takeBackup(session, id));
+  const when = (error: unknown): boolean => error instanceof ConnectionError || uptime() < BOOT_SECONDS;
+  const attempt = () => exclusively(session, () => takeBackup(session, id));
+  return session.retry(attempt, { timeout: '15m', interval: '30s', maxInterval: '4m', when });
 }
 
 function backUpNow(session: Session, id: string): Promise<void> {
   if (BACKUP_ID.test(id)) return takeBackup(session, id);
   throw new ProgramError(`invalid backup id "${id}": run controller backup instead`);
 }
-
-const checkedFile = ({ settings }: Context): string => `${settings.home}/checked`;
-const fingerprint = ({ repository, key, clusterId }: Session): string =>
-  createHash('sha256')
-    .update(JSON.stringify([repository, key, clusterId]))
-    .digest('hex');
 
 async function check(session: Session): Promise<void> {
   await makeHome(session);
@@ -65,7 +68,7 @@ async function check(session: Session): Promise<void> {
   await session.storage.write(probe, '\n');
   await session.storage.remove(probe);
   await updateReport(session);
-  await session.files.write(checkedFile(session), fingerprint(session));
+  await markChecked(session);
 }
 
 async function list(session: Session): Promise<void> {
@@ -76,23 +79,24 @@ async function list(session: Session): Promise<void> {
   await updateReport(session);
 }
 
-async function confirm(session: Session, id: string, ...members: string[]): Promise<void> {
-  const hosts = (await findBackup(session, id))
-    .map(({ host }) => host)
-    .sort()
-    .join(', ');
-  const expected = members.sort().join(', ') || hosts;
-  if (hosts !== expected) throw new ProgramError(`the backup ${id} has parts from ${hosts}, but expected ${expected}`);
-  session.print(`the backup ${id} in ${session.storage.location} is complete`);
+async function pause(session: Session): Promise<void> {
+  await makeHome(session);
+  await session.files.write(restoreMarker(session), '');
+  await exclusively(session, async () => session.print('no backup is running'));
 }
 
+/** The output of `load` is dropped, because a line for each row would exceed the limit of `run`. */
+const load = async (session: Session, part: BackupPart): Promise<void> =>
+  void (await pipeFile(session, part, '', [
+    'sh',
+    '-c',
+    'exec "$@" >/dev/null',
+    'load',
+    ...(session.settings.source.load ?? ['false']),
+  ]));
+
 export default defineProgram({
-  queries: {
-    'is-checked': task(
-      '',
-      async (session) => (await session.files.read(checkedFile(session))) === fingerprint(session),
-    ),
-  },
+  queries: { 'is-checked': task('', isChecked) },
   actions: {
     check: task('', check),
     'try-check': task('', (session) =>
@@ -109,7 +113,7 @@ export default defineProgram({
       await updateReport(session);
     }),
     verify: task('ID', verifyRepository),
-    pause: lockedTask('', (session) => session.files.write(restoreMarker(session), '')),
+    pause: task('', pause),
     resume: task('', (session) => session.files.remove(restoreMarker(session))),
     manifest: partTask('TARGET', async (session, part, target) => {
       await mkdir(dirname(target), { recursive: true });
@@ -125,7 +129,11 @@ export default defineProgram({
     native: partTask('COMMAND ...', async (session, { id }, ...command) =>
       session.print((await runLong(session, command, { ...nativeEnvironment(session), BACKUP_ID: id })).trimEnd()),
     ),
-    'put-back': partTask('RECIPE', (session, part, recipe) => putBack(session, part, recipe === 'drill')),
+    prepare: putBackTask(prepare),
+    stop: putBackTask(stopServices),
+    'put-back': putBackTask(putBack),
+    start: putBackTask(startServices),
+    load: partTask('', load),
     compare: partTask('', compareCounts),
     export: lockedTask('ID FILE', exportBackup),
     import: lockedTask('FILE', importBackup),

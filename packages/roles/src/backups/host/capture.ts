@@ -1,13 +1,14 @@
 import { createHash } from 'node:crypto';
-import { rm } from 'node:fs/promises';
+import { lstat, rm } from 'node:fs/promises';
 import { parseManifest } from '@rolecall/protocol/backups/holds';
 import type { BackupPart } from '@rolecall/protocol/backups/record';
 import { messageOf, ProgramError } from '../../program/errors.ts';
 import { parseJson } from '../repository/catalog.ts';
-import { type Environment, piped, runLong } from './commands.ts';
+import { ignoreMissing } from '../repository/directory.ts';
+import { type Environment, LONGEST, piped, runLong } from './commands.ts';
 import { describeDirectories, GUARD_STAMP, LAYOUT_FILE, SET_ASIDE, STAGING } from './directories.ts';
 import { emptyDirectory } from './lock.ts';
-import { restic, withoutCredentials } from './restic.ts';
+import { literalPattern, restic, withoutCredentials } from './restic.ts';
 import { nativeEnvironment, type Session } from './session.ts';
 
 export interface Captured {
@@ -44,15 +45,25 @@ async function listPaths(session: Session, environment: Environment): Promise<re
   return Object.values(layout.directories);
 }
 
-async function inputOptions(session: Session, environment: Environment): Promise<readonly string[]> {
+/** restic would store a link instead of its target, and version 0.18 ignores files that vanish. */
+async function requireFiles(paths: readonly string[]): Promise<void> {
+  for (const path of paths) {
+    const found = await lstat(path).catch(ignoreMissing);
+    if (found === undefined) throw new ProgramError(`${path} has disappeared, so the backup is incomplete`);
+    if (found.isSymbolicLink()) throw new ProgramError(`${path} is a link: \`printedBy\` must print its target`);
+  }
+}
+
+async function inputOptions(session: Session, paths: readonly string[]): Promise<readonly string[]> {
   const { dump, exclude = [], hardLinks } = session.settings.source;
   if (dump !== undefined) return ['--stdin', '--stdin-filename', DUMP_FILE.slice(1)];
   const list = `${session.settings.home}/tmp/paths`;
-  const paths = [filesOf(session), ...(await listPaths(session, environment))];
-  await session.files.write(list, paths.map((path) => `${path}\0`).join(''));
+  await session.files.write(list, [filesOf(session), ...paths].map((path) => `${path}\0`).join(''));
+  // Unless it is anchored, `cache` would also exclude all of /var/cache/app.
+  const anchored = paths.flatMap((path) => exclude.map((pattern) => `${literalPattern(path)}/**/${pattern}`));
   return [
     ...['--files-from-raw', list],
-    ...[...NEVER_BACKED_UP, ...exclude].map((pattern) => `--exclude=${pattern}`),
+    ...[...NEVER_BACKED_UP, ...anchored].map((pattern) => `--exclude=${pattern}`),
     ...(hardLinks ? ['--ignore-ctime'] : []),
   ];
 }
@@ -63,17 +74,23 @@ export const describerOf = ({ settings: { data } }: Session) => data.find(({ has
 async function upload(session: Session, part: BackupPart, parent: string | undefined, environment: Environment) {
   const { dump, writesManifest } = session.settings.source;
   const describer = writesManifest ? undefined : describerOf(session);
+  const paths = await listPaths(session, environment);
   const args = [
     ...['backup', '--json', '--host', part.host, '--tag', part.id],
     // restic finds the previous snapshot itself only if the list of paths is the same.
     ...(parent === undefined || dump !== undefined ? [] : ['--parent', parent]),
-    ...(await inputOptions(session, environment)),
+    ...(await inputOptions(session, paths)),
   ];
   const wrap = (argv: readonly string[]): readonly string[] => [
     ...(describer === undefined ? [] : [describer.program, 'capture', manifestOf(session)]),
     ...(dump === undefined ? argv : piped(withoutCredentials(dump), argv)),
   ];
-  const output = await restic(session, part.store, args, { wrap, environment, lockTimeout: '12h' });
+  const attempt = () => restic(session, part.store, args, { wrap, environment, lockTimeout: '12h' });
+  // A running service deletes files while restic scans them. The next attempt has little left to send.
+  let retries = Array.isArray(session.settings.source.paths) ? 2 : 0;
+  const when = (error: unknown): boolean => /exit code 3: /.test(messageOf(error)) && retries-- > 0;
+  const output = await session.retry(attempt, { timeout: LONGEST, when });
+  await requireFiles(paths);
   const summary = parseJson(/\{"message_type":"summary".*\}/.exec(output)?.[0] ?? '') as Summary | undefined;
   const { snapshot_id: snapshot, total_bytes_processed: bytes = 0, data_added: sentBytes = 0 } = summary ?? {};
   if (!snapshot) throw new ProgramError('restic did not report a snapshot');
@@ -82,8 +99,10 @@ async function upload(session: Session, part: BackupPart, parent: string | undef
 }
 
 async function readManifest(session: Session, bytes: number): Promise<string> {
-  const { source, data, cluster } = session.settings;
-  if (!source.writesManifest && data.length === 0) return `format 1\nidentity ${cluster}\ncount bytes ${bytes}\n`;
+  const { source, data, cluster, host } = session.settings;
+  // With one identity for each member, retention notices if one of them has lost its data.
+  const identity = source.from === 'one' ? cluster : host;
+  if (!source.writesManifest && data.length === 0) return `format 1\nidentity ${identity}\ncount bytes ${bytes}\n`;
   const manifest = (await session.files.read(manifestOf(session))) ?? '';
   if (parseManifest(manifest).identity !== undefined) return `${manifest.trimEnd()}\n`;
   throw new ProgramError("the role's backup command did not write a manifest to BACKUP_MANIFEST");
@@ -94,6 +113,8 @@ async function store(session: Session, part: BackupPart, parent: string | undefi
   if (before !== undefined) await runLong(session, before, environment);
   const { snapshot, bytes, sentBytes } = await upload(session, part, parent, environment);
   const manifest = await readManifest(session, bytes);
+  // restic trusts its index, and would not send data again that has gone missing. This reads no data.
+  await restic(session, part.store, ['check', '--no-lock', '--with-cache', '--quiet']);
   const native = (note: string): number =>
     expire === undefined ? 0 : Number(new RegExp(`^note ${note} (\\d+)$`, 'm').exec(manifest)?.[1] ?? 0);
   const agreed = /^note agreement (.+)$/m.exec(manifest)?.[1];
@@ -123,10 +144,14 @@ export async function capture(session: Session, part: BackupPart, parent: Backup
   for (const { guard } of data) await runLong(session, [guard, 'intact']);
   await Promise.all([filesOf(session), `${home}/tmp`].map(emptyDirectory));
   // The signal stops the running command. With a listener, the program lives on to clean up.
-  const onCancel = (): void => session.warn('the backup was cancelled');
+  const cancellation = Promise.withResolvers<never>();
+  const onCancel = (): void => cancellation.reject(new ProgramError('the backup was cancelled'));
   process.once('SIGTERM', onCancel);
   try {
-    const captured = await store(session, part, parent?.snapshot, environment).catch(async (error: unknown) => {
+    const captured = await Promise.race([
+      store(session, part, parent?.snapshot, environment),
+      cancellation.promise,
+    ]).catch(async (error: unknown) => {
       await cleanUp().catch((second: unknown) => session.warn(`could not clean up: ${messageOf(second)}`));
       throw error;
     });

@@ -1,22 +1,26 @@
+import { createHash } from 'node:crypto';
 import { lookup } from 'node:dns/promises';
 import { stat } from 'node:fs/promises';
-import { messageOf, ProgramError } from '../../program/errors.ts';
+import { ConnectionError, messageOf, ProgramError } from '../../program/errors.ts';
 import { NATIVE_DIRECTORY } from '../program-settings.ts';
 import { ignoreMissing } from '../repository/directory.ts';
 import { belongsTo, hasKey, type Owner, readOwner, writeOwner } from '../repository/owner.ts';
+import { checkLocation } from './directories.ts';
 import { restic } from './restic.ts';
 import type { Session } from './session.ts';
 
 const INSIDE = 'is inside the cluster that it protects';
 
-async function refuseOwnDisk({ settings: { data, source, host } }: Session, path: string): Promise<void> {
+async function refuseOwnDisk(session: Session, path: string): Promise<void> {
+  const { data, source, host } = session.settings;
   // The dot triggers an automount.
   const deviceOf = async (directory: string) => (await stat(`${directory}/.`).catch(ignoreMissing))?.dev;
   const device = await deviceOf(path);
   if (device === undefined) throw new ProgramError(`the repository ${path} does not exist on ${host}: mount it`);
+  await checkLocation(session, path);
   const sources: readonly string[] = Array.isArray(source.paths) ? source.paths : [];
-  for (const own of ['/', ...data.flatMap(({ paths }) => paths), ...sources]) {
-    if (device === (await deviceOf(own)) || `${path}/`.startsWith(`${own}/`))
+  for (const own of ['/', '/var', ...data.flatMap(({ paths }) => paths), ...sources]) {
+    if (device === (await deviceOf(own)) || (own !== '/var' && `${path}/`.startsWith(`${own}/`)))
       throw new ProgramError(`the repository ${path} ${INSIDE}, with ${own} on ${host}: mount other storage elsewhere`);
   }
 }
@@ -24,7 +28,10 @@ async function refuseOwnDisk({ settings: { data, source, host } }: Session, path
 async function refuseOwnServer({ settings }: Session, endpoint: string): Promise<void> {
   const name = new URL(endpoint).hostname.replace(/^\[|\]$/g, '');
   const found = await lookup(name, { all: true }).catch((cause: unknown) => {
-    throw new ProgramError(`cannot reach the repository ${endpoint}: ${messageOf(cause)}`, { cause });
+    throw new ConnectionError(`cannot reach the repository ${endpoint}: ${messageOf(cause)}`, {
+      wasSent: false,
+      cause,
+    });
   });
   const own = [name, ...found.map(({ address }) => address)].find((address) => settings.addresses.includes(address));
   if (own !== undefined)
@@ -42,14 +49,34 @@ function requireKey({ storage, key }: Session, owner: Owner | undefined): void {
 export const checkReadable = async (session: Session): Promise<void> =>
   requireKey(session, await readOwner(session.storage));
 
+const checkedFile = ({ settings }: Session): string => `${settings.home}/checked`;
+const fingerprint = ({ repository, key, clusterId }: Session): string =>
+  createHash('sha256')
+    .update(JSON.stringify([repository, key, clusterId]))
+    .digest('hex');
+
+/** Whether this host has written to the repository with its present settings. */
+export const isChecked = async (session: Session): Promise<boolean> =>
+  (await session.files.read(checkedFile(session))) === fingerprint(session);
+export const markChecked = (session: Session): Promise<void> =>
+  session.files.write(checkedFile(session), fingerprint(session));
+
+async function claimEmpty(session: Session): Promise<void> {
+  const { storage, settings, clusterId, key } = session;
+  if (!(await isChecked(session))) return writeOwner(storage, clusterId, key);
+  throw new ProgramError(
+    `the repository ${storage.location} has become empty: mount or restore it. To start afresh there, run on ${settings.host}: ${settings.program} adopt`,
+  );
+}
+
 /** Checks that the cluster may write to its directory in the repository, and claims an empty one. */
 export async function checkWritable(session: Session): Promise<void> {
-  const { storage, settings, clusterId, key } = session;
+  const { storage, settings, clusterId } = session;
   if (settings.repository?.type === 'directory') await refuseOwnDisk(session, settings.repository.path);
   if (settings.repository?.type === 's3') await refuseOwnServer(session, settings.repository.endpoint);
   const entries = (await storage.list('')).filter((name) => name !== NATIVE_DIRECTORY);
+  if (entries.length === 0) return claimEmpty(session);
   const owner = await readOwner(storage);
-  if (owner === undefined && entries.length === 0) return writeOwner(storage, clusterId, key);
   if (owner !== undefined && belongsTo(owner, clusterId)) return requireKey(session, owner);
   const problem = owner === undefined ? 'is not empty, and has no owner' : 'belongs to another cluster';
   throw new ProgramError(

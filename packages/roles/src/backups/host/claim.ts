@@ -44,6 +44,8 @@ async function tryClaim(session: Session, id: string): Promise<BackupPart | 'tak
   await closeInterrupted(session, parts);
   if (isTaken(parts)) return 'taken';
   if (isBusy(parts)) return false;
+  // The cluster may have changed during the wait.
+  if (!(await isEligible(session, id))) return 'taken';
   const part = newPart(session, id);
   await writePart(storage, part);
   if (settings.source.from !== 'one') return part;
@@ -57,7 +59,6 @@ async function tryClaim(session: Session, id: string): Promise<BackupPart | 'tak
 export async function claim(session: Session, id: string): Promise<BackupPart | undefined> {
   const { host, members, source } = session.settings;
   const delayMs = source.from === 'one' ? members.indexOf(host) * STAGGER_MS : 0;
-  if (!(await isEligible(session, id))) return undefined;
   if (isScheduledBackup(id) && source.when === undefined) await session.clock.sleep(delayMs);
   const options = { timeout: '24d', interval: STAGGER_MS + delayMs, maxInterval: 60_000 + delayMs } as const;
   // `until` would wait as long for a repository that is down.

@@ -1,4 +1,5 @@
 import { realpath, stat } from 'node:fs/promises';
+import { LOCATION } from '../../generated/programs.ts';
 import { ProgramError } from '../../program/errors.ts';
 import { ignoreMissing } from '../repository/directory.ts';
 import { piped, runLong } from './commands.ts';
@@ -34,9 +35,28 @@ async function warnOfOutsideLinks(context: Context, links: readonly string[], ro
   context.warn(`the backup has these links, but not what they point to: ${named}. Add their targets to \`paths\``);
 }
 
+export async function mountPoints(context: Context): Promise<readonly string[]> {
+  const output = await runLong(context, ['findmnt', '--json', '--list', '--output', 'TARGET']);
+  return (JSON.parse(output) as { filesystems: readonly { target: string }[] }).filesystems.map(({ target }) => target);
+}
+
+/** Fails if a path leads through a dangling link, or a volume that is not mounted. */
+export async function checkLocation({ run }: Context, path: string): Promise<void> {
+  const { exitCode, stderr } = await run(['sh', '-c', `${LOCATION}\ncheck_location "$1"`, 'check', path], {
+    check: false,
+  });
+  if (exitCode !== 0) throw new ProgramError(stderr.trim());
+}
+
 export async function describeDirectories(context: Context, paths: readonly string[]): Promise<Layout> {
+  for (const path of paths) await checkLocation(context, path);
   const directories = Object.fromEntries(await Promise.all(paths.map(resolveDirectory)));
   const roots = Object.values(directories);
+  const inner = (await mountPoints(context)).filter((mount) => roots.some((root) => mount.startsWith(`${root}/`)));
+  if (inner.length > 0)
+    context.warn(
+      `a restore cannot put files back on the inner volumes ${inner.join(', ')}: mount them outside, and add them to \`paths\``,
+    );
   const find = ['find', ...roots, '-ignore_readdir_race', '-printf', 'owner:%U:%u:%G:%g\\0', '-type', 'l', '-print0'];
   const lines = (await runLong(context, piped(find, ['sort', '-zu']), { LC_ALL: 'C' })).split('\0');
   const owners = lines.filter((line) => line.startsWith('owner:')).map((line) => line.split(':'));

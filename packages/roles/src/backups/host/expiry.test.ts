@@ -24,3 +24,13 @@ test.each<[string, History, string, string]>([
   const decision = decideExpiry(backupsOf(history), 2);
   expect([decision.expired.join(' '), [...decision.held.keys()].join(' ')]).toEqual([expired, held]);
 });
+
+test('retention holds the last backup before one of three members has lost its data', () => {
+  const backups = backupsOf([0, 0]).map((backup, index) => ({
+    ...backup,
+    manifests: [100, 100, index === 0 ? 100 : 0].map((rows, member) =>
+      parseManifest(`identity ${member}\ncount rows ${rows}`),
+    ),
+  }));
+  expect(decideExpiry(backups, 1).expired).toEqual([]);
+});

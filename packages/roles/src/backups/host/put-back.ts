@@ -1,131 +1,109 @@
-import { chmod, chown, mkdir, realpath, rename, rm, rmdir, stat } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { mkdir, realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { BackupPart } from '@rolecall/protocol/backups/record';
-import { sizeText } from '@rolecall/protocol/byte-size';
 import { ProgramError } from '../../program/errors.ts';
-import { ignoreMissing } from '../repository/directory.ts';
-import { describerOf } from './capture.ts';
 import { runLong } from './commands.ts';
-import { GUARD_STAMP, LAYOUT_FILE, type Layout, SET_ASIDE, STAGING } from './directories.ts';
+import { LAYOUT_FILE, type Layout, mountPoints, STAGING } from './directories.ts';
 import { emptyDirectory } from './lock.ts';
 import { restoreOwners } from './owners.ts';
-import { extract, pipeFile, readFile, readManifest } from './read-backup.ts';
+import { extract, readFile } from './read-backup.ts';
 import { literalPattern } from './restic.ts';
 import type { Session } from './session.ts';
+import { type Staged, swap } from './swap.ts';
 
-/** A directory, and its restored contents on the same file system. */
-interface Staged {
-  readonly directory: string;
-  readonly restored: string;
-  readonly isMountPoint: boolean;
+// Restores the `paths` of a role without a `restore` recipe. A host that has the role gets them `early`, before the role
+// is applied, because its service may not start on the present data. A blank host needs the role's accounts and volumes first.
+
+export interface PutBack {
+  readonly part: BackupPart;
+  /** The recipe's ticket. */
+  readonly ticket: string;
+  /** `early`, or after the apply, the name of the recipe. */
+  readonly phase: string;
 }
 
-async function mountPoints(session: Session): Promise<readonly string[]> {
-  const output = await runLong(session, ['findmnt', '--json', '--list', '--output', 'TARGET']);
-  return (JSON.parse(output) as { filesystems: readonly { target: string }[] }).filesystems.map(({ target }) => target);
+interface Progress {
+  readonly staged?: readonly Staged[];
+  readonly isDone?: true;
 }
 
-async function stage(session: Session, part: BackupPart, layout: Layout, directory: string, former: string) {
-  const mounts = await mountPoints(session);
-  const inner = mounts.find((mount) => mount.startsWith(`${directory}/`));
-  if (inner !== undefined)
-    throw new ProgramError(
-      `${inner} is a volume inside ${directory}, so it cannot be set aside: unmount it for the restore`,
-    );
-  const staging = join(directory, STAGING);
-  await emptyDirectory(staging);
-  await extract(session, part, staging, [literalPattern(former)]);
-  const restored = join(staging, former);
-  if ((await stat(restored).catch(ignoreMissing)) === undefined)
-    throw new ProgramError(`the backup does not contain ${former}`);
-  await restoreOwners(session, restored, layout);
-  return { directory, restored, isMountPoint: mounts.includes(directory) };
+const pathsOf = ({ settings }: Session): readonly string[] => settings.source.paths as readonly string[];
+const progressFile = ({ settings }: Session): string => `${settings.home}/put-back.json`;
+
+const readProgress = async (session: Session, { ticket }: PutBack): Promise<Progress> =>
+  JSON.parse((await session.files.read(progressFile(session))) ?? '{}')[ticket] ?? {};
+const writeProgress = (session: Session, { ticket }: PutBack, progress: Progress): Promise<void> =>
+  session.files.write(progressFile(session), JSON.stringify({ [ticket]: progress }));
+
+async function isDue(session: Session, request: PutBack): Promise<boolean> {
+  const guards = session.settings.data.map(({ guard }) => guard);
+  const hasRole = guards.length > 0 && [...guards, ...pathsOf(session)].every((path) => existsSync(path));
+  return (hasRole || request.phase !== 'early') && !(await readProgress(session, request)).isDone;
 }
 
-function moveContents(session: Session, from: string, to: string): Promise<string> {
-  const staying = [STAGING, `${SET_ASIDE}-*`].flatMap((name) => ['!', '-name', name]);
-  return runLong(session, [
-    'find',
-    from,
-    '-mindepth',
-    '1',
-    '-maxdepth',
-    '1',
-    ...staying,
-    '-exec',
-    'mv',
-    '-t',
-    to,
-    '{}',
-    '+',
-  ]);
-}
-
-async function swap(session: Session, { directory, restored, isMountPoint }: Staged, isDrill: boolean): Promise<void> {
-  const time = session.clock
-    .date()
-    .toISOString()
-    .replace(/[-:]|\.\d+/g, '');
-  const aside = isMountPoint ? join(directory, `${SET_ASIDE}-${time}`) : `${directory}.before-restore-${time}`;
-  await mkdir(aside, { mode: 0o700 });
-  // Without its stamp, the start guard keeps the service from starting on half of the files.
-  await rename(join(directory, GUARD_STAMP), join(aside, GUARD_STAMP)).catch(ignoreMissing);
-  await moveContents(session, directory, aside);
-  await moveContents(session, restored, directory);
-  const { uid, gid, mode } = await stat(restored);
-  await chown(directory, uid, gid);
-  await chmod(directory, mode);
-  await runLong(session, ['sync', '-f', directory]);
-  // A drill has checked that the directory was empty before the role was applied.
-  if (isDrill) await rm(aside, { recursive: true });
-  else await rmdir(aside).catch(() => session.warn(`the previous contents of ${directory} are in ${aside}`));
-}
-
-async function replaceDirectories(session: Session, part: BackupPart, paths: readonly string[], isDrill: boolean) {
-  const { data, home } = session.settings;
+async function readLayout(session: Session, part: BackupPart): Promise<Layout> {
   const layout = JSON.parse(await readFile(session, part, LAYOUT_FILE)) as Layout;
-  const [stored, declared] = [Object.keys(layout.directories), paths].map((list) => list.toSorted().join(', '));
-  if (stored !== declared)
-    throw new ProgramError(
-      `the backup has ${stored}, but the role declares ${declared}: restore it with the former \`paths\``,
-    );
-  if (isDrill) await session.files.write(`${home}/drilled`, paths.map((path) => `${path}\n`).join(''));
-  try {
-    const staged: Staged[] = [];
-    for (const [path, former] of Object.entries(layout.directories)) {
-      await mkdir(path, { recursive: true });
-      staged.push(await stage(session, part, layout, await realpath(path), former));
-    }
-    for (const { unit } of data) await runLong(session, ['systemctl', 'stop', '--', unit]);
-    for (const directory of staged) await swap(session, directory, isDrill);
-  } finally {
-    for (const path of paths) await rm(join(path, STAGING), { recursive: true, force: true });
-  }
-  for (const { guard } of data) await runLong(session, [guard, 'reset']);
-  for (const { unit } of data) await runLong(session, ['systemctl', 'start', '--', unit]);
+  const [stored, declared] = [Object.keys(layout.directories), pathsOf(session)].map((list) =>
+    list.toSorted().join(', '),
+  );
+  if (stored === declared) return layout;
+  throw new ProgramError(
+    `the backup has ${stored}, but the role declares ${declared}: restore it with the former \`paths\``,
+  );
 }
 
-/** Restores a role that has no `restore` recipe of its own. */
-export async function putBack(session: Session, part: BackupPart, isDrill: boolean): Promise<void> {
-  const { load, paths } = session.settings.source;
-  if (load === undefined) return replaceDirectories(session, part, paths as readonly string[], isDrill);
-  // A damaged dump must fail before `load` has replaced anything.
-  await pipeFile(session, part, '', ['wc', '-c']);
-  await pipeFile(session, part, '', load);
+async function stage(session: Session, { part, phase }: PutBack): Promise<readonly Staged[]> {
+  const layout = await readLayout(session, part);
+  const mounts = await mountPoints(session);
+  const staged: Staged[] = [];
+  // remove-tools.sh reads these lists.
+  const list = `${session.settings.home}/${phase === 'drill' ? 'drilled' : 'staged'}`;
+  await session.files.write(list, `${pathsOf(session).join('\n')}\n`);
+  for (const [path, former] of Object.entries(layout.directories)) {
+    await mkdir(path, { recursive: true });
+    const directory = await realpath(path);
+    const inner = mounts.find((mount) => mount.startsWith(`${directory}/`));
+    if (inner !== undefined)
+      throw new ProgramError(
+        `${inner} is a volume inside ${directory}: unmount it, restore, and then move its restored files onto it`,
+      );
+    const staging = join(directory, STAGING);
+    await emptyDirectory(staging);
+    await extract(session, part, staging, [literalPattern(former)]);
+    const restored = join(staging, former);
+    if (!existsSync(restored)) throw new ProgramError(`the backup does not contain ${former}`);
+    await restoreOwners(session, restored, layout);
+    await runLong(session, ['sync', '-f', staging]);
+    staged.push({ directory, restored, isMountPoint: mounts.includes(directory) });
+  }
+  return staged;
 }
 
-/** Compares the restored data with the backup's counts. */
-export async function compareCounts(session: Session, part: BackupPart): Promise<void> {
-  const describer = describerOf(session);
-  if (!describer?.hasCount) {
-    session.warn("the role's `data` has no `count`, so the service was not asked for its data");
-    return session.print(`${sizeText(part.bytes ?? 0)} with matching checksums`);
-  }
-  const manifest = `${session.settings.home}/tmp/restored-manifest`;
-  await session.files.write(manifest, await readManifest(session, part));
-  const isStarting = (error: unknown): boolean => /could not count/.test((error as Error).message);
-  const verify = () => runLong(session, [describer.program, 'verify', manifest]);
-  const summary = await session.retry(verify, { timeout: '10m', maxInterval: '30s', when: isStarting });
-  // The controller puts these words before a drill's last line.
-  session.print(summary.replace('restore verified: ', '').trim());
+/** Downloads the backup next to the present data, while the service still runs. */
+export async function prepare(session: Session, request: PutBack): Promise<void> {
+  if (await isDue(session, request)) await writeProgress(session, request, { staged: await stage(session, request) });
+  else await readLayout(session, request.part);
+}
+
+export async function stopServices(session: Session, request: PutBack): Promise<void> {
+  if (!(await isDue(session, request))) return;
+  for (const { unit } of session.settings.data) await runLong(session, ['systemctl', 'stop', '--', unit]);
+}
+
+export async function putBack(session: Session, request: PutBack): Promise<void> {
+  if (!(await isDue(session, request))) return;
+  const { staged: prepared } = await readProgress(session, request);
+  // An interrupted attempt has used up some of the staged files, so the next one must download them again.
+  await writeProgress(session, request, {});
+  const staged = prepared?.every(({ restored }) => existsSync(restored)) ? prepared : await stage(session, request);
+  // A resumed recipe skips the step that has stopped them.
+  await stopServices(session, request);
+  for (const directory of staged) await swap(session, directory, request.phase === 'drill');
+  for (const { guard } of session.settings.data) await runLong(session, [guard, 'reset']);
+  await writeProgress(session, request, { isDone: true });
+}
+
+export async function startServices(session: Session): Promise<void> {
+  for (const { unit } of session.settings.data) await runLong(session, ['systemctl', 'start', '--', unit]);
 }

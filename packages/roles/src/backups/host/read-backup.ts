@@ -2,6 +2,7 @@ import { mkdir, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { groupParts } from '@rolecall/protocol/backups/group-parts';
 import type { BackupPart } from '@rolecall/protocol/backups/record';
+import { durationText } from '@rolecall/protocol/duration';
 import { ProgramError } from '../../program/errors.ts';
 import { IMPORTED } from '../program-settings.ts';
 import { manifestPath, readCatalog } from '../repository/catalog.ts';
@@ -81,7 +82,31 @@ export async function download(session: Session, part: BackupPart, file: string,
 /** Restores files below `target`, under their original absolute paths. */
 export async function extract(session: Session, part: BackupPart, target: string, patterns: readonly string[]) {
   await mkdir(target, { recursive: true, mode: 0o700 });
-  await read(session, part, 'restore', ['--target', target, ...patterns.map((pattern) => `--include=${pattern}`)]);
+  const args = ['--target', target, ...patterns.map((pattern) => `--include=${pattern}`)];
+  // Retention may have repacked the data since restic read the index.
+  await read(session, part, 'restore', args).catch(() => read(session, part, 'restore', args));
+}
+
+const MAX_SPREAD_MS = 3_600_000;
+
+/** Checks that a backup consists of these members' parts, and that the key opens each. */
+export async function confirm(session: Session, id: string, ...members: string[]): Promise<void> {
+  const parts = await findBackup(session, id);
+  const hosts = parts
+    .map(({ host }) => host)
+    .sort()
+    .join(', ');
+  const expected = members.sort().join(', ') || hosts;
+  if (hosts !== expected) throw new ProgramError(`the backup ${id} has parts from ${hosts}, but expected ${expected}`);
+  for (const part of parts) {
+    await readManifest(session, part);
+    await restic(session, part.store, ['cat', '--no-lock', 'snapshot', part.snapshot ?? '']);
+  }
+  const times = parts.map(({ started }) => started);
+  const spreadMs = Math.max(...times) - Math.min(...times);
+  if (spreadMs > MAX_SPREAD_MS)
+    session.warn(`the members took their parts of ${id} ${durationText(spreadMs)} apart, so their data may not match`);
+  session.print(`the backup ${id} in ${session.storage.location} is complete`);
 }
 
 /** Reads all data of the restic repositories that a backup uses, including that of other backups. */

@@ -1,3 +1,4 @@
+import { hostname } from 'node:os';
 import { DEFAULT_REGION, repositoryLocation } from '@rolecall/protocol/backups/settings';
 import type { Completed } from '../../program/context.ts';
 import type { Duration } from '../../program/duration.ts';
@@ -15,7 +16,7 @@ export interface ResticOptions {
   readonly lockTimeout?: Duration;
 }
 
-const SKIPPED = /^(ignoring error for|unable to remove) | does not exist, skipping$/m;
+const SKIPPED = /^(ignoring error for \/|unable to remove \S+ from the repository|\/.* does not exist, skipping$)/m;
 
 class Locked extends ProgramError {}
 
@@ -31,7 +32,10 @@ export const withoutCredentials = (argv: readonly string[]): readonly string[] =
 const PROBLEMS: readonly (readonly [output: RegExp, problem: string])[] = [
   [/wrong password or no key found/, 'was encrypted with another key'],
   [/Save\(.*(no space left|quota exceeded|minimum free (drive|disk) threshold)/i, 'is full: add space there'],
-  [/ciphertext verification failed|repository contains errors|not found in (repository|index)/, 'is damaged'],
+  [
+    /ciphertext verification failed|repository contains errors|not found in (repository|index)|invalid data returned/,
+    'is damaged: repair it with restic, or start afresh under another `name` in `backups`',
+  ],
 ];
 
 function commandLine({ repository, settings }: Session, store: string, args: readonly string[]): readonly string[] {
@@ -43,7 +47,20 @@ function commandLine({ repository, settings }: Session, store: string, args: rea
   const authority = settings.authorityFile === undefined ? [] : ['--cacert', settings.authorityFile];
   // /tmp may be in memory. A low frame rate keeps the output of a long backup small.
   const variables = [`TMPDIR=${settings.home}/tmp`, 'RESTIC_PROGRESS_FPS=0.01', 'GOMEMLIMIT=350MiB'];
-  return ['env', ...variables, 'restic', ...target, ...authority, '--cache-dir', `${settings.home}/cache`, ...args];
+  // restic judges a lock by the kernel's host name, which cloned machines share.
+  const renamed =
+    hostname() === settings.host ? [] : ['unshare', '--uts', 'sh', '-c', 'hostname "$0"; exec "$@"', settings.host];
+  return [
+    ...renamed,
+    'env',
+    ...variables,
+    'restic',
+    ...target,
+    ...authority,
+    '--cache-dir',
+    `${settings.home}/cache`,
+    ...args,
+  ];
 }
 
 const credentialsOf = ({ repository, key }: Session): Environment => ({
@@ -81,12 +98,15 @@ async function runOnce(session: Session, store: string, args: readonly string[],
 
 /**
  * Removes the locks of killed processes. restic tests for a lock's process by sending it SIGHUP, and after a reboot that
- * number may belong to a service. In a namespace of its own it finds none, which is right if no other restic runs here.
+ * number may belong to a service. In a namespace of its own it finds none, which is right unless a local restic uses this store.
  */
 async function removeStaleLocks(session: Session, store: string): Promise<void> {
-  const { exitCode } = await session.run(['pidof', 'restic'], { check: false });
-  if (exitCode === 1)
-    await runOnce(session, store, ['unlock'], { wrap: (argv) => ['unshare', '--pid', '--fork', ...argv] });
+  const { stdout } = await session.run(['pidof', 'restic'], { check: false });
+  for (const pid of stdout.match(/\d+/g) ?? []) {
+    const argv = (await session.files.read(`/proc/${pid}/cmdline`)) ?? '--repo';
+    if (!argv.includes('--repo') || argv.includes(`${session.settings.cluster}/${store}`)) return;
+  }
+  await runOnce(session, store, ['unlock'], { wrap: (argv) => ['unshare', '--pid', '--fork', ...argv] });
 }
 
 /** Runs restic on one of the cluster's restic repositories, and returns its output. */

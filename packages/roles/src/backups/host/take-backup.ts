@@ -88,7 +88,8 @@ async function storePart(session: Session, part: BackupPart): Promise<void> {
 
 async function tryRetention(session: Session, id: string): Promise<string | undefined> {
   try {
-    await applyRetention(session, id);
+    // A restore that has begun since may be waiting for the oldest backup.
+    if ((await session.files.read(restoreMarker(session))) === undefined) await applyRetention(session, id);
     return undefined;
   } catch (error) {
     session.warn(`old backups were not deleted: ${messageOf(error)}`);

@@ -1,10 +1,9 @@
-import { BACKUP_ID } from '@rolecall/protocol/backups/record';
 import { refuse } from '../../error.ts';
 import type { Recipe, RecipeContext, Restoring } from '../../recipe.ts';
 import { isDerived } from '../declaration.ts';
 import { backUpToController, backUpToRepository } from './backup.ts';
 import { derivedRestore, restoreFromController } from './derived-restore.ts';
-import { openingSteps, storedBackup, withTools } from './from-repository.ts';
+import { backupIdOf, openingSteps, storedBackup, withTools } from './from-repository.ts';
 import type { Operation } from './tools.ts';
 
 /** Evaluates the role's own recipe, with changes to its context. */
@@ -25,10 +24,9 @@ function backup(operation: Operation, own: OwnRecipe): Recipe {
 }
 
 function restore(operation: Operation, own: OwnRecipe): Recipe {
-  const { backups, definition, given, use, recipe } = operation;
+  const { backups, definition, use, recipe } = operation;
   const isOwn = definition.recipes?.[recipe] !== undefined;
-  // Not looked up by name, so that the evaluator still notices a role's recipe that ignores `--from`.
-  const id = Object.entries(given).find(([key, value]) => key === 'from' && BACKUP_ID.test(value))?.[1];
+  const id = backupIdOf(operation);
   if (id === undefined) {
     if (!isOwn) return restoreFromController(operation);
     return backups !== undefined && recipe === 'restore' ? withTools(operation, own()) : own();

@@ -4,14 +4,14 @@ import type { Host } from '../../context.ts';
 import { withLocationCheck } from '../../data/scripts.ts';
 import { refuse } from '../../error.ts';
 import type { Recipe } from '../../recipe.ts';
-import { type Step, step } from '../../step.ts';
+import { alongside, type Step, step } from '../../step.ts';
 import { declarationOf } from '../declaration.ts';
 import { homeOf, IMPORTED } from '../program-settings.ts';
 import { LONGEST_MS } from '../resources.ts';
 import type { BackupSource } from '../source.ts';
 import { archiveOf, sealOf } from './backup.ts';
 import { givenParts, withTools } from './from-repository.ts';
-import { type Operation, runTool, testPath } from './tools.ts';
+import { type Action, type Operation, runTool, testPath } from './tools.ts';
 
 /** A host, and the backed-up member whose data it gets. */
 interface Pair {
@@ -51,8 +51,12 @@ function pairUp(operation: Operation, former: readonly string[]): readonly Pair[
 }
 
 function requirementsOf(operation: Operation, { host, number }: Pair): readonly Step[] {
-  const paths = sourceOn(operation, host).paths as readonly string[] | undefined;
-  if (paths === undefined) return [];
+  const { source, data } = declarationOf(operation.definition, { ...operation, host });
+  const paths = [source, ...data].flatMap((set): readonly string[] => (Array.isArray(set.paths) ? set.paths : []));
+  if (paths.length === 0 && operation.recipe === 'drill')
+    refuse(
+      `a drill cannot tell whether \`load\` would overwrite data on ${host.name}: list the directories in the role's \`data\``,
+    );
   const require = (name: string, title: string, script: string): Step =>
     step.require(`${name}-${number}`, title, {
       on: host,
@@ -68,6 +72,46 @@ function requirementsOf(operation: Operation, { host, number }: Pair): readonly 
   ];
 }
 
+/** Every member finishes a step before any begins the next, so that none replicates its old data to a restored one. */
+function restoringSteps(operation: Operation, id: string, pairs: readonly Pair[]): readonly Step[] {
+  const { members, use, recipe, ticket } = operation;
+  const onAll = (name: string, title: string, [task, ...args]: readonly [Action, ...string[]], options = {}) =>
+    pairs.map(({ host, member, number }) => {
+      const work = { on: host, run: [runTool(operation, task, id, member, ...args)], ...(number === 1 && options) };
+      const next = step.run(
+        `${name}-${number}`,
+        `${title}${member === host.name ? '' : `, in place of ${member}`}`,
+        work,
+      );
+      return number === 1 ? next : alongside(next);
+    });
+  const border = (fate: string) =>
+    recipe === 'restore' ? { noReturn: `${use} goes back to the backup, and its present data is ${fate}` } : {};
+  const compare = onAll('compare', 'compare the data with the backup', ['compare']);
+  if (sourceOn(operation, members[0] as Host).load)
+    return [
+      ...onAll('read', 'check that the dump is whole', ['pipe', '', 'wc', '-c']),
+      step.apply(`set up ${use}`, members, border('overwritten')),
+      ...onAll('load', 'load the dump', ['load']),
+      ...compare,
+    ];
+  const replace = (phase: string, condition: string, options = {}): readonly Step[] => [
+    ...onAll(`stop-${phase}`, `stop ${use}${condition}`, ['stop', ticket, phase], options),
+    ...onAll(`put-back-${phase}`, `put the data back${condition}`, ['put-back', ticket, phase]),
+  ];
+  const early = [
+    ...onAll('prepare', 'download the backup if the host has the role', ['prepare', ticket, 'early']),
+    ...replace('early', ' if the host has the role', border('moved aside')),
+  ];
+  return [
+    ...(recipe === 'restore' ? early : []),
+    step.apply(`set up ${use}`, members),
+    ...replace(recipe, recipe === 'restore' ? ' if the host is new' : ''),
+    ...onAll('start', `start ${use}`, ['start', ticket, recipe]),
+    ...compare,
+  ];
+}
+
 /** Restores or drills a role from what its `backup` declares. `fetch` returns the steps that get a member's backup. */
 export function derivedRestore(
   operation: Operation,
@@ -77,27 +121,22 @@ export function derivedRestore(
   const { members, use, recipe } = operation;
   const pairs = pairUp(operation, former);
   const skipped = former.filter((name) => !pairs.some(({ member }) => member === name));
-  const present = sourceOn(operation, members[0] as Host).load ? 'overwritten' : 'moved aside';
-  const noReturn = `${use} goes back to the backup, and its present data is ${present}`;
-  const forEach = (task: 'put-back' | 'compare', verb: string, ...args: readonly string[]): readonly Step[] =>
-    pairs.map(({ host, member, number }) =>
-      step.run(`${task}-${number}`, `${verb} the data of ${member} on ${host.name}`, {
-        on: host,
-        run: [runTool(operation, task, id, member, ...args)],
-      }),
-    );
+  const { source, data } = declarationOf(operation.definition, { ...operation, host: members[0] as Host });
+  const isUnattended = recipe === 'restore' && source.load === undefined && data.length === 0;
   return {
     steps: [
       ...pairs.flatMap((pair) => requirementsOf(operation, pair)),
       ...pairs.flatMap(fetch),
-      step.apply(`set up ${use}`, members, recipe === 'restore' ? { noReturn } : {}),
-      ...forEach('put-back', 'restore', recipe),
-      ...forEach('compare', 'count'),
+      ...restoringSteps(operation, id, pairs),
     ],
-    notes:
-      skipped.length === 0
-        ? []
-        : [`warning: for lack of hosts, this does not restore ${skipped.join(', ')}`.slice(0, 500)],
+    notes: [
+      ...(skipped.length > 0
+        ? [`warning: for lack of hosts, this does not restore ${skipped.join(', ')}`.slice(0, 500)]
+        : []),
+      ...(isUnattended
+        ? [`warning: ${use} declares no \`data\`, so no service is stopped. Restart whatever uses its files`]
+        : []),
+    ],
   };
 }
 

@@ -1,4 +1,5 @@
 import { HostName } from '@rolecall/protocol';
+import { BACKUP_ID } from '@rolecall/protocol/backups/record';
 import { refuse } from '../../error.ts';
 import type { Recipe } from '../../recipe.ts';
 import { type Step, step } from '../../step.ts';
@@ -8,6 +9,10 @@ import { installTools, type Operation, onEach, removeTools, runTool, toolOf } fr
 /** Returns the values of the `part-N` options that `--from` adds. */
 export const givenParts = ({ given }: Operation): readonly string[] =>
   Object.entries(given).flatMap(([key, value]) => (/^part-\d+$/.test(key) ? value : []));
+
+/** It does not look `from` up by name, so that the evaluator still notices a role's recipe that ignores it. */
+export const backupIdOf = ({ given }: Operation): string | undefined =>
+  Object.entries(given).find(([key, value]) => key === 'from' && BACKUP_ID.test(value))?.[1];
 
 export function storedBackup(operation: Operation, id: string): StoredBackup {
   const members = givenParts(operation).toSorted();
@@ -38,11 +43,14 @@ export function openingSteps(operation: Operation, { id, members: former }: Stor
 
 /** A scheduled backup of half-restored data would become the newest one. */
 function withBackupsPaused(operation: Operation, steps: readonly Step[]): readonly Step[] {
+  // The backup that `pause` has waited for may have been deleting this one.
+  const id = backupIdOf(operation);
+  const confirm = id === undefined ? [] : [runTool(operation, 'confirm', id)];
   const onAll = (task: 'pause' | 'resume'): readonly Step[] =>
     onEach(operation.members, (on, number) =>
       step.run(`${task}-backups-${number}`, `${task} the backups on ${on.name}`, {
         on,
-        run: [runTool(operation, task)],
+        run: [runTool(operation, task), ...(task === 'pause' ? confirm : [])],
       }),
     );
   const first = steps.findIndex((next) => next.does === 'apply' || ('noReturn' in next && next.noReturn !== null));

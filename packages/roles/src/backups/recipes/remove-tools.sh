@@ -8,6 +8,14 @@ home=$2
 
 rm -rf "${launchers:?}/programs/$name" "$launchers/programs/$name".*
 rm -rf "$home/transfer" "$home"/archive*
+if [ -e "$home/staged" ]; then
+  while IFS= read -r directory; do
+    # The rename keeps a resumed restore from using half-deleted files.
+    [ ! -e "$directory/.rolecall-restore" ] || mv "$directory/.rolecall-restore" "$directory/.rolecall-restore.$$"
+    rm -rf "$directory"/.rolecall-restore.*
+  done <"$home/staged"
+  rm "$home/staged"
+fi
 if [ "$3" = drill ] && [ -e "$home/drilled" ]; then
   while IFS= read -r directory; do
     [ ! -d "$directory" ] || find "$directory/" -xdev -mindepth 1 -ignore_readdir_race -delete

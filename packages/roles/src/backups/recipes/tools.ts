@@ -22,7 +22,7 @@ export interface Operation extends RecipeContext<unknown, unknown>, Members {
 const toolName = (use: string): string => `recipe-${use}`;
 export const toolOf = ({ use }: Operation): ReturnType<typeof backupProgram> => backupProgram(toolName(use));
 
-type Action = Parameters<ReturnType<typeof backupProgram>['act']>[0];
+export type Action = Parameters<ReturnType<typeof backupProgram>['act']>[0];
 export const runTool = (operation: Operation, task: Action, ...args: readonly string[]): Declared<'command'> =>
   toolOf(operation).act(task, { args, name: [task, ...args].join(' ').slice(-200), deadline: LONGEST_MS });
 
