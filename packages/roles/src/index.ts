@@ -131,6 +131,7 @@ export type {
   Recipes,
   Replacement,
   Restoring,
+  Upgrading,
 } from './recipe.ts';
 export { reclaimData } from './reclaim-data.ts';
 export { releaseParam } from './release.ts';

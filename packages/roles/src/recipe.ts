@@ -44,6 +44,12 @@ export interface Restoring {
   readonly stored?: StoredBackup | undefined;
 }
 
+/** Context for an upgrade. */
+export interface Upgrading {
+  /** Returns the steps of `controller backup`. Set if the cluster has a repository. */
+  readonly repositoryBackup?: (() => readonly Step[]) | undefined;
+}
+
 /** Additional context for each recipe. */
 interface Subject {
   /** Moves a healthy member to another host. */
@@ -51,7 +57,7 @@ interface Subject {
   /** Rebuilds a lost member. */
   readonly replace: Replacement<NetworkedHost> & Exchange<NetworkedHost>;
   readonly decommission: Leaving<NetworkedHost>;
-  readonly upgrade: Members<NetworkedHost>;
+  readonly upgrade: Members<NetworkedHost> & Upgrading;
   readonly backup: Members<NetworkedHost>;
   /** Bootstraps the cluster again from a backup. `members` are its future members. */
   readonly restore: Members<NetworkedHost> & Restoring;

@@ -42,7 +42,7 @@ function evaluate(site: BuiltSite, call: Call): Recipe {
   const context = { ...forCluster(call), given, begun: former !== 'none', ...subjectOf(call) };
   const own = (changes = {}) =>
     run(definition.recipes?.[recipe], { ...context, ...changes }, `recipes.${recipe}`) as Recipe;
-  if (definition.backup === undefined || !['backup', 'restore', 'drill'].includes(recipe)) return own();
+  if (definition.backup === undefined || !['backup', 'restore', 'drill', 'upgrade'].includes(recipe)) return own();
   return chooseRecipe({ ...context, recipe, definition, ticket: ticket ?? NO_TICKET } as unknown as Operation, own);
 }
 

@@ -11,9 +11,9 @@ import { declarationOf, isDerived } from '../declaration.ts';
 import { homeOf } from '../program-settings.ts';
 import { backupProgram, installProgram, LONGEST_MS } from '../resources.ts';
 
-/** One evaluation of a backup, restore or drill. */
+/** One evaluation of a backup, restore, drill or upgrade. */
 export interface Operation extends RecipeContext<unknown, unknown>, Members {
-  readonly recipe: 'backup' | 'restore' | 'drill';
+  readonly recipe: 'backup' | 'restore' | 'drill' | 'upgrade';
   readonly definition: ErasedDefinition;
   readonly ticket: string;
 }
