@@ -62,6 +62,7 @@ import { pluginComments, plugins } from './plugins.ts';
 import { labelData, ownData } from './reinstalled.ts';
 import { checkReleaseOrder } from './release-order.ts';
 import { seriesOf } from './series.ts';
+import { checkBackupDirectory, withBackupAccess } from './snapshots/backups-setting.ts';
 import { repositoryDirectories, s3Access } from './snapshots/resources.ts';
 import type { Decision } from './topology.ts';
 import { requireUpgradeRecipe } from './version.ts';
@@ -208,7 +209,7 @@ const quorum = ({ server }: Params, { recovering }: Decision): readonly Declared
 
 /** Returns a node's resources, in order. */
 export function resources(shared: Context): readonly Declared[] {
-  const context = { ...shared, params: paramsOn(shared.host, shared.params) };
+  const context = { ...shared, params: paramsOn(shared.host, withBackupAccess(shared)) };
   const { params, host, peers, decided } = context;
   requireUpgradeRecipe(context);
   const installed = programs(params);
@@ -228,6 +229,7 @@ export function resources(shared: Context): readonly Declared[] {
     directory(params.data, { owner: params.user, group: ACCOUNT, mode: 0o700, ...parents }),
     directory(LOGS, { owner: params.user, group: ACCOUNT, mode: 0o750 }),
     ...repositoryDirectories(params.snapshots),
+    ...checkBackupDirectory(context),
     ...conf,
     ...supportFiles(host, peers, params),
     copyConfig(host, decided),

@@ -34,6 +34,7 @@ import { findReinstalled, reinstallWarnings } from './reinstalled.ts';
 import { checkReleaseOrder } from './release-order.ts';
 import { programs, resources } from './resources.ts';
 import { adviceForRemoved, seriesOf, titleOf } from './series.ts';
+import { allSnapshots, backupSource, withBackupAccess } from './snapshots/backups-setting.ts';
 import { backup, drill, restore } from './snapshots/recipes.ts';
 import { checkRepositories, repositoryChecks } from './snapshots/resources.ts';
 import { ADOPTED_UNITS, previousServers, takeOver } from './take-over.ts';
@@ -113,11 +114,11 @@ export const elasticsearch = defineRole({
     dataProgram: () => ask.file(dataProgram('elasticsearch'), { parse: exists }),
     founding: () => ask.file(FOUNDING, { parse: exists }),
   },
-  decide: ({ use, params, peers, record, answers }): Decision => {
+  decide: ({ use, params, peers, record, answers, backups }): Decision => {
     checkProduct(use, params.server, valuesByHost(answers.node));
     for (const host of peers) checkSettings(paramsOn(host, params));
     for (const host of peers) checkHeap([host], paramsOn(host, params));
-    checkRepositories(peers, params);
+    checkRepositories(peers, withBackupAccess({ params, backups }));
     const members = valuesByHost(answers.origin).map(([host]) => host);
     checkTransportPort(answers.seeds, members, params.ports.transport);
     const unused = checkNodes(peers, params);
@@ -195,6 +196,7 @@ export const elasticsearch = defineRole({
         ]
       : [],
   data,
+  backup: backupSource,
   resources: (context) => [
     ...prerequisites(context.host, 'tar', 'backups'),
     ...withSelinux(context.host, [scriptsContext()]),
@@ -217,7 +219,7 @@ export const elasticsearch = defineRole({
       ],
     }),
     ...(context.decided.recovering === undefined ? [] : [health(expectedNodeCount(context))]),
-    ...repositoryChecks(context.params.snapshots),
+    ...repositoryChecks(allSnapshots(context)),
   ],
   recipes: { upgrade, replace, move, decommission, backup, restore, drill },
   // Throwaway hosts have neither an entry in `nodes` nor existing certificates.

@@ -1,4 +1,4 @@
-import { type Members, type Recipe, type RecipeContext, refuse, step } from '@rolecall/roles';
+import { type Members, type Recipe, type RecipeContext, refuse, step, type Upgrading } from '@rolecall/roles';
 import { requireJava } from './java.ts';
 import { rolesOf } from './nodes.ts';
 import type { Params } from './params.ts';
@@ -8,7 +8,7 @@ import { seriesOf, titleOf } from './series.ts';
 import { BACKUP_ARGUMENTS, backupNotes, backupSteps } from './snapshots/recipes.ts';
 import type { Decision } from './topology.ts';
 
-type Context = RecipeContext<Params, Decision> & Members;
+type Context = RecipeContext<Params, Decision> & Members & Upgrading;
 
 /** The options of `controller upgrade --with`, each with its only value. */
 const OPTIONS: Readonly<Record<string, string>> = { backup: 'none', deprecations: 'ignore' };
@@ -34,6 +34,22 @@ function lostRoles({ members, params, decided }: Context): readonly string[] {
     : [`warning: no node will have the role ${missing.join(' or ')}. If you use that feature, add it to roles`];
 }
 
+/** Chooses the destination as `controller backup` does. */
+function backupBefore(context: Context): Recipe {
+  const { given, repositoryBackup } = context;
+  const { to = 'repository', ...others } = given;
+  if (repositoryBackup === undefined || to !== 'repository') {
+    const own = repositoryBackup !== undefined && to === 'controller' ? { ...context, given: others } : context;
+    return { steps: backupSteps(own), notes: backupNotes(own) };
+  }
+  const unused = BACKUP_ARGUMENTS.find((name) => name in others);
+  if (unused !== undefined) refuse(`--with ${unused} does not apply to the repository in \`backups\`: omit it`);
+  return {
+    steps: repositoryBackup(),
+    notes: ['the backup expires like any other. To be able to go back for longer, raise `keep` in `backups`'],
+  };
+}
+
 /** Checks the cluster, backs it up, and upgrades one node at a time. */
 export function upgrade(context: Context): Recipe {
   const { members, params, decided, given } = context;
@@ -43,6 +59,7 @@ export function upgrade(context: Context): Recipe {
   // Once a node has the new version, the way back is the backup from the first attempt.
   const isFirstAttempt = decided.upgrade?.started === false;
   const backsUp = decided.upgrade?.started !== true && given.backup === undefined;
+  const backup = backsUp ? backupBefore(context) : undefined;
   const ready = step.require('ready', `the indexes and settings work with ${target}`, {
     on: members,
     ask: askIfReady(params, given.deprecations !== undefined),
@@ -52,7 +69,7 @@ export function upgrade(context: Context): Recipe {
       ...requireJava(members, params),
       ...(decided.upgrade?.started === true ? [] : [healthy(context, members)]),
       ...(isFirstAttempt ? [ready] : []),
-      ...(backsUp ? backupSteps(context) : []),
+      ...(backup?.steps ?? []),
       step.apply(`upgrade the nodes to ${params.server.version}, one at a time, the master last`, members, {
         params: { upgrading: true },
         noReturn: `a node that has run ${params.server.version} cannot be downgraded, so going back means restoring the backup`,
@@ -61,7 +78,7 @@ export function upgrade(context: Context): Recipe {
     ],
     notes: [
       ...lostRoles(context),
-      ...(backsUp ? backupNotes(context) : []),
+      ...(backup?.notes ?? []),
       ...(given.backup === undefined ? [] : ['warning: no backup is taken, so make sure that you have a current one']),
     ],
   };

@@ -1,5 +1,7 @@
 // usage: elasticsearch-snapshots TASK [OPTIONS]
+//        elasticsearch-snapshots store|expire [USER]
 import { defineProgram } from '@rolecall/roles/program';
+import { ACCOUNT } from '../paths.ts';
 import { task, taskWithCleanup } from './session.ts';
 import { type SnapshotSession, withRetries } from './snapshots/api.ts';
 import { backUp, checkReady } from './snapshots/backup.ts';
@@ -10,6 +12,7 @@ import { changePassword, checkPassword } from './snapshots/password.ts';
 import { checkRegistered, register } from './snapshots/repositories.ts';
 import { restore } from './snapshots/restore.ts';
 import { prune } from './snapshots/retention.ts';
+import { expire, store } from './snapshots/stored.ts';
 
 type Procedure = (session: SnapshotSession, options: Options) => Promise<unknown>;
 
@@ -17,6 +20,8 @@ const query = (procedure: Procedure) =>
   task((session) => procedure(withRetries(session, 0), parseOptions(session.args[0])));
 const action = (procedure: Procedure) =>
   taskWithCleanup((session) => procedure(withRetries(session), parseOptions(session.args[0])));
+const backupAction = (procedure: typeof store) =>
+  taskWithCleanup((session) => procedure(withRetries(session), session.args[0] ?? ACCOUNT, process.env));
 
 export default defineProgram({
   queries: {
@@ -31,6 +36,8 @@ export default defineProgram({
     count: action(async (session) => session.print(`documents ${await countUserDocuments(session)}`)),
     backup: action(backUp),
     prune: action(prune),
+    store: backupAction(store),
+    expire: backupAction(expire),
     restore: action((session, options) => restore(session, options, 'restore')),
     drill: action((session, options) => restore(session, options, 'drill')),
     'set-password': action(changePassword),

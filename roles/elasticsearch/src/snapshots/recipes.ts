@@ -6,6 +6,7 @@ import {
   programText,
   type Recipe,
   type RecipeContext,
+  type Restoring,
   refuse,
   type Step,
   shellScript,
@@ -17,18 +18,18 @@ import { paramsOn } from '../nodes.ts';
 import type { Params } from '../params.ts';
 import { LONGEST_MS, MEMBER_OF, WORK } from '../paths.ts';
 import type { Decision } from '../topology.ts';
+import { allSnapshots } from './backups-setting.ts';
+import { artifactOf, incomingDescription, incomingManifest } from './incoming.ts';
 import { snapshotTask, type TaskOptions } from './program.ts';
 import { QUERY, successOrReason } from './resources.ts';
 
-type Context = RecipeContext<Params, Decision> & Members;
+type Context = RecipeContext<Params, Decision> & Members & Restoring;
 
 const IF_INSTALLED = programText(new URL('./if-installed.sh', import.meta.url));
 const RESTORABLE = shellScript(new URL('./restorable.sh', import.meta.url));
 const OUTGOING = `${WORK}/outgoing`;
-const INCOMING = `${WORK}/incoming`;
 const LONGEST = { deadline: LONGEST_MS } as const;
 
-const artifactOf = (use: string): string => `${use}.snapshot`;
 const manifestOf = (use: string): string => `${use}.manifest`;
 
 /** Returns whether `--with NAME=VALUE` was given, and rejects any other value. */
@@ -136,8 +137,8 @@ export function backup(context: Context): Recipe {
 
 /** Checks the version and the space. The space of several nodes is added up later, by the new cluster. */
 function checkRestorable(context: Context): readonly Step[] {
-  const { members, given, params } = context;
-  const [manifest] = Object.values(given).flatMap((part) => /\.manifest=([0-9a-f]{64})$/.exec(part)?.[1] ?? []);
+  const { members, params } = context;
+  const manifest = incomingManifest(context);
   if (manifest === undefined) return [];
   const on = firstOf(context);
   const local = Object.values(params.snapshots.repositories).flatMap((repository) =>
@@ -145,26 +146,23 @@ function checkRestorable(context: Context): readonly Step[] {
   );
   const directories = members.length === 1 ? [paramsOn(on, params).data, WORK, ...local] : [];
   const { product, version } = params.server;
-  const path = `${INCOMING}.manifest`;
-  const check = act.command(['sh', '-c', RESTORABLE, 'restorable', path, product, version, ...directories], {
+  const check = act.command(['sh', '-c', RESTORABLE, 'restorable', manifest.path, product, version, ...directories], {
     name: "check the backup's version and size",
   });
   return [
-    step.run(`check-${manifest.slice(0, 12)}`, 'check that the backup can be restored here', {
+    step.run(`check-${manifest.id}`, 'check that the backup can be restored here', {
       on,
-      run: [act.fetch(manifest, path), check],
-      fetches: [manifest],
+      run: [manifest.download, check],
+      fetches: manifest.fetches,
     }),
   ];
 }
 
 /** Creates an empty cluster, restores the snapshot into it, and compares the result with the backup's description. */
 function recreate(context: Context, kind: 'restore' | 'drill', noReturn?: string): readonly Step[] {
-  const { members, given, use, params, decided } = context;
+  const { members, use, decided } = context;
   checkArguments(context, ['from']);
-  const from =
-    /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0] ??
-    refuse(`specify the backup to restore ${use} from: --from ${artifactOf(use)}, or a checksum`);
+  const from = incomingDescription(context);
   const [running] = decided.adopts ?? [];
   if (running !== undefined) refuse(`${running} already runs a server, and a ${kind} needs hosts without data`);
   const [reinstalled] = Object.keys(decided.reinstalled ?? {});
@@ -183,17 +181,17 @@ function recreate(context: Context, kind: 'restore' | 'drill', noReturn?: string
     ),
     ...checkRestorable(context),
     step.apply(`create ${use} as an empty cluster`, members, noReturn === undefined ? {} : { noReturn }),
-    // With the checksum in its name, the step runs again if the recipe is resumed with another backup.
-    step.run(`load-${from.slice(0, 12)}`, 'restore the snapshot, and compare the document count of every index', {
+    // With the backup in its name, the step runs again if the recipe is resumed with another backup.
+    step.run(`load-${from.id}`, 'restore the snapshot, and compare the document count of every index', {
       on: firstOf(context),
       run: [
-        act.fetch(from, INCOMING, LONGEST),
-        act.command(snapshotTask(kind, params.snapshots, { file: INCOMING }), {
+        from.download,
+        act.command(snapshotTask(kind, allSnapshots(context), { file: from.path }), {
           name: 'restore and verify the snapshot',
           ...LONGEST,
         }),
       ],
-      fetches: [from],
+      fetches: from.fetches,
     }),
   ];
 }

@@ -19,6 +19,7 @@ export async function manifestOf(
   session: SnapshotSession,
   { cluster, indexes, snapshot, bytes }: Backup,
   storage: 'controller' | 'repository',
+  sent?: number,
 ): Promise<string> {
   const documents = totalOf(userIndexes(indexes).flatMap(({ count }) => count ?? []));
   return [
@@ -32,6 +33,7 @@ export async function manifestOf(
     `note version ${cluster.version}`,
     `note storage ${storage}`,
     ...(bytes === undefined ? [] : [`note bytes ${bytes}`]),
+    ...(sent === undefined ? [] : [`note sent ${sent}`]),
     '',
   ].join('\n');
 }

@@ -1,4 +1,5 @@
 import { ProgramError } from '@rolecall/roles/program';
+import { BACKUPS } from '../../snapshots/registration.ts';
 import { escapeName } from '../api/client.ts';
 import { mapOf } from '../api/decode.ts';
 import { failureOf, hasStatus, ifRequestFails, orUnknown } from '../api/errors.ts';
@@ -11,14 +12,18 @@ import { adviceFor, isRegisteredAs, isWritable, Registration, withoutSecrets } f
 
 /** A second, read-only registration. Unlike a writable one, it sees what other clusters have written. */
 export const READER = 'rolecall-reader';
+/** The writable registration for the `backups` setting. `--to` cannot select it, which would skip the check of its owner. */
+export const WRITER = 'rolecall-writer';
 
 export const repositoryPath = (name: string): string => `/_snapshot/${escapeName(name)}`;
 
 export const unusable = (name: string, repository: Registration, { message }: Error): ProgramError =>
   new ProgramError(`cannot use the repository ${name}. ${adviceFor(repository)}. ${message}`);
 
-async function listRepositories({ api }: SnapshotSession): Promise<ReadonlyMap<string, Registration>> {
-  return new Map([...(await api.get('/_snapshot', mapOf(Registration)))].filter(([name]) => name !== READER));
+const listAll = ({ api }: SnapshotSession) => api.get('/_snapshot', mapOf(Registration));
+
+async function listRepositories(session: SnapshotSession): Promise<ReadonlyMap<string, Registration>> {
+  return new Map([...(await listAll(session))].filter(([name]) => name !== READER && name !== WRITER));
 }
 
 export async function checkRegistered(session: SnapshotSession, { repositories }: Options): Promise<void> {
@@ -27,21 +32,29 @@ export async function checkRegistered(session: SnapshotSession, { repositories }
   if (name !== undefined) throw new ProgramError(`the repository ${name} is not registered as declared`);
 }
 
-export async function register(session: SnapshotSession, { repositories }: Options): Promise<void> {
+/** Other users can read it, because the server of a drill may have another user ID. */
+export async function createDirectory({ run }: SnapshotSession, { type, settings }: Registration): Promise<void> {
+  if (type === 'fs') await run(['mkdir', '-p', '-m', '755', `${settings.location}`]);
+}
+
+export async function registerOne(session: SnapshotSession, name: string, declared: Registration): Promise<void> {
   const { api, print } = session;
-  const found = await listRepositories(session);
-  for (const [name, { local: _, ...declared }] of repositories) {
-    const [previous, path] = [found.get(name), repositoryPath(name)];
-    if (isRegisteredAs(declared, previous)) continue;
-    if (previous !== undefined) print(`${name} was registered as ${canonicalJson(withoutSecrets(previous))}`);
-    await api.change('PUT', path, declared).catch(async (error: Error) => {
-      // The server keeps a repository that fails its verification, which would then look finished to the next apply.
-      const undo = () => (previous ? api.change('PUT', `${path}?verify=false`, previous) : api.change('DELETE', path));
-      await orUnknown(uninterrupted(undo));
-      throw unusable(name, declared, error);
-    });
-    print(`registered the repository ${name}`);
-  }
+  const [previous, path] = [(await listAll(session)).get(name), repositoryPath(name)];
+  if (isRegisteredAs(declared, previous)) return;
+  if (previous !== undefined) print(`${name} was registered as ${canonicalJson(withoutSecrets(previous))}`);
+  // The server does not create the directory of a read-only repository.
+  if (name === BACKUPS) await createDirectory(session, declared);
+  await api.change('PUT', path, declared).catch(async (error: Error) => {
+    // The server keeps a repository that fails its verification, which would then look finished to the next apply.
+    const undo = () => (previous ? api.change('PUT', `${path}?verify=false`, previous) : api.change('DELETE', path));
+    await orUnknown(uninterrupted(undo));
+    throw unusable(name, declared, error);
+  });
+  print(`registered the repository ${name}`);
+}
+
+export async function register(session: SnapshotSession, { repositories }: Options): Promise<void> {
+  for (const [name, { local: _, ...declared }] of repositories) await registerOne(session, name, declared);
 }
 
 function onlyWritable(
@@ -78,24 +91,25 @@ export async function chooseRepository(session: SnapshotSession, { repositories,
   return { name, registration, local: declared?.local };
 }
 
-async function unregisterReader({ api }: SnapshotSession): Promise<void> {
-  const failure = await failureOf(api.change('DELETE', repositoryPath(READER)));
+export async function unregister({ api }: SnapshotSession, name: string): Promise<void> {
+  const failure = await failureOf(api.change('DELETE', repositoryPath(name)));
   if (failure !== undefined && !hasStatus(failure, 404))
-    throw new ProgramError(`cannot unregister the repository ${READER}: ${failure.message}`);
+    throw new ProgramError(`cannot unregister the repository ${name}: ${failure.message}`);
 }
 
-/** Runs `work` while the repository is registered as `READER`. */
+/** Runs `work` while the repository is registered read-only as `name`. */
 export async function withReader<T>(
   session: SnapshotSession,
   { type, settings }: Registration,
   work: () => Promise<T>,
+  name = READER,
 ): Promise<T> {
   const reader = { type, settings: { ...settings, readonly: 'true' } };
   let result: T;
   try {
     // Registering the same settings again would keep the cache of an interrupted run.
-    await orUnknown(session.api.change('DELETE', repositoryPath(READER)));
-    await session.api.change('PUT', repositoryPath(READER), reader).catch(
+    await orUnknown(session.api.change('DELETE', repositoryPath(name)));
+    await session.api.change('PUT', repositoryPath(name), reader).catch(
       ifRequestFails(({ message }) => {
         throw new ProgramError(`cannot read the repository. ${adviceFor(reader)}. ${message}`);
       }),
@@ -103,9 +117,9 @@ export async function withReader<T>(
     result = await work();
   } catch (error) {
     // Does not wait, because a restore that is still running keeps the repository in use.
-    await orUnknown(session.client.send('DELETE', repositoryPath(READER)));
+    await orUnknown(session.client.send('DELETE', repositoryPath(name)));
     throw error;
   }
-  await unregisterReader(session);
+  await unregister(session, name);
   return result;
 }

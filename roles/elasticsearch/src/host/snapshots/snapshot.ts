@@ -107,16 +107,16 @@ export async function takeSnapshot(
   });
 }
 
-/** Returns undefined if the server does not report it in time, which is not a reason to discard the snapshot. */
-export async function sizeOf(
-  { api, print }: SnapshotSession,
-  repository: string,
-  name: string,
-): Promise<number | undefined> {
-  const path = `${snapshotPath(repository, name)}/_status?filter_path=snapshots.stats.total`;
-  const bytes = await orUnknown(api.get(path, ofSnapshot(field('stats.total', Size))));
-  if (bytes === undefined) print('warning: the size of the snapshot is unknown, so a restore cannot check for space');
-  return bytes;
+/**
+ * Returns the snapshot's size, and how much of it the repository lacked. They are undefined if the server does not report
+ * them in time, which is not a reason to discard the snapshot.
+ */
+export async function sizesOf({ api, print }: SnapshotSession, repository: string, name: string) {
+  const path = `${snapshotPath(repository, name)}/_status?filter_path=snapshots.stats`;
+  const stats = await orUnknown(api.get(path, ofSnapshot(field('stats', shape({ total: Size, incremental: Size })))));
+  if (stats?.total === undefined)
+    print('warning: the size of the snapshot is unknown, so a restore cannot check for space');
+  return { bytes: stats?.total, sent: stats?.incremental };
 }
 
 export async function deleteSnapshots(

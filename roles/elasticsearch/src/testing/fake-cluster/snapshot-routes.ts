@@ -47,14 +47,19 @@ function restore(cluster: FakeCluster, call: Call): void {
   if (request.include_global_state) cluster.persistent = { ...snapshot.persistent };
 }
 
+const runningSnapshots = ({ snapshots, now }: FakeCluster) =>
+  [...snapshots].flatMap(([snapshot, { repository, endsAt }]) => (now() < endsAt ? { snapshot, repository } : []));
+
 export const SNAPSHOT_ROUTES: Routes = {
   'GET /_snapshot': ({ repositories }) => Object.fromEntries(repositories),
+  'GET /_snapshot/_status': (cluster) => ({ snapshots: runningSnapshots(cluster) }),
   'PUT /_snapshot/*': (cluster, call) => {
     cluster.repositories.set(call.names[0], JSON.parse(call.body));
     if (call.query.get('verify') !== 'false') verify(cluster, call);
   },
   'DELETE /_snapshot/*': (cluster, { names: [name] }) => {
-    if ([...cluster.indexes.values()].some((index) => cluster.isRestoring(index)))
+    const isWriting = runningSnapshots(cluster).some(({ repository }) => repository === name);
+    if (isWriting || [...cluster.indexes.values()].some((index) => cluster.isRestoring(index)))
       reject(409, 'repository_conflict_exception');
     if (!cluster.repositories.delete(name)) reject(404, 'repository_missing_exception');
   },
@@ -68,7 +73,7 @@ export const SNAPSHOT_ROUTES: Routes = {
     checkWritable(cluster, call);
     if (snapshots.has(call.names[1])) reject(400, 'snapshot_name_already_in_use_exception');
     const contents = { indexes: [...indexes.values()].map(cloneIndex), persistent: { ...persistent }, password };
-    snapshots.set(call.names[1], { ...contents, endsAt: now() + cluster.snapshotMs });
+    snapshots.set(call.names[1], { ...contents, repository: call.names[0], endsAt: now() + cluster.snapshotMs });
   },
   'GET /_snapshot/*/*': (cluster, call) => ({
     snapshots: [describeSnapshot(cluster, call.names[1], snapshotOf(cluster, call))],

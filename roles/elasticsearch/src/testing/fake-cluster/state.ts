@@ -21,6 +21,8 @@ export interface FakeIndex {
 }
 
 export interface FakeSnapshot {
+  /** The registration that it was taken through. */
+  readonly repository?: string;
   readonly indexes: readonly FakeIndex[];
   readonly persistent: Record<string, string>;
   readonly password: string | undefined;

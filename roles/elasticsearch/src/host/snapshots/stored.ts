@@ -1,0 +1,58 @@
+// The tasks behind the `backups` setting. The SDK runs them only after checking that the cluster owns the repository.
+import { ProgramError } from '@rolecall/roles/program';
+import { STORED_DESCRIPTION } from '../../paths.ts';
+import { BACKUPS } from '../../snapshots/registration.ts';
+import type { SnapshotSession } from './api.ts';
+import { formatBackup } from './description.ts';
+import { identifyCluster } from './inventory.ts';
+import { manifestOf } from './manifest.ts';
+import { WRITER } from './repositories.ts';
+import { listBackups } from './snapshot.ts';
+import { checkCluster, printCounts, takeVerifiedSnapshot } from './verified-snapshot.ts';
+import { closeWriter, deleteSnapshot, openWriter } from './writer.ts';
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** A backup with `--to` may be using the usual reader at the same time. */
+const VERIFIER = 'rolecall-verifier';
+
+function variable(environment: Environment, name: string): string {
+  const value = environment[name];
+  if (!value) throw new ProgramError(`${name} is not set: run controller backup instead of this task`);
+  return value;
+}
+
+/** Each attempt at a backup has its own snapshot, so that it never replaces one that another node has described. */
+const prefixOf = (environment: Environment): string => `rolecall-${variable(environment, 'BACKUP_ID')}_`;
+
+/** The SDK discards the standard output. */
+const withWarnings = (session: SnapshotSession): SnapshotSession => ({
+  ...session,
+  print: (line) => (line.startsWith('warning: ') ? session.warn(line.slice('warning: '.length)) : session.print(line)),
+});
+
+/** Takes the snapshot of a backup, and leaves its description and manifest for the SDK. `user` runs the server. */
+export async function store(plain: SnapshotSession, user: string, environment: Environment): Promise<void> {
+  const session = withWarnings(plain);
+  const snapshot = `${prefixOf(environment)}${session.clock.date().getTime()}`;
+  const cluster = await identifyCluster(session);
+  await checkCluster(session, cluster, 'required');
+  await closeWriter(session);
+  const registration = await openWriter(session, user, variable(environment, 'BACKUP_REPOSITORY'));
+  const target = { name: WRITER, registration, reader: VERIFIER, snapshot };
+  const { backup, sent } = await takeVerifiedSnapshot(session, cluster, target, 'required');
+  const manifest = await manifestOf(session, backup, 'repository', sent);
+  // A restore looks this name up in the site, so the repository may have moved by then.
+  const description = formatBackup({ ...backup, repository: { ...backup.repository, name: BACKUPS } }, manifest);
+  await session.files.write(`${variable(environment, 'BACKUP_DIRECTORY')}/${STORED_DESCRIPTION}`, description);
+  await session.files.write(variable(environment, 'BACKUP_MANIFEST'), manifest);
+  printCounts(session, backup);
+}
+
+/** Deletes the snapshots of a backup. The server keeps the files that other snapshots need. */
+export async function expire(session: SnapshotSession, user: string, environment: Environment): Promise<void> {
+  const prefix = prefixOf(environment);
+  await openWriter(session, user, variable(environment, 'BACKUP_REPOSITORY'));
+  for (const { name } of await listBackups(session, WRITER))
+    if (name.startsWith(prefix)) await deleteSnapshot(session, name);
+}

@@ -1,0 +1,55 @@
+import { ProgramError } from '@rolecall/roles/program';
+import { ACCOUNT, LONGEST_MS } from '../../paths.ts';
+import { asServer, BACKUPS, registration, toSnapshotRepository } from '../../snapshots/registration.ts';
+import { field, listOrEmpty, shape, text } from '../api/decode.ts';
+import { failureOf, ReplyError } from '../api/errors.ts';
+import type { SnapshotSession } from './api.ts';
+import { Registration } from './registration.ts';
+import { createDirectory, registerOne, unregister, WRITER } from './repositories.ts';
+import { snapshotPath } from './snapshot.ts';
+
+const RunningSnapshots = field('snapshots', listOrEmpty(shape({ snapshot: text, repository: text })));
+
+/** Also aborts a snapshot that is still running. */
+export async function deleteSnapshot({ client }: SnapshotSession, name: string): Promise<void> {
+  const path = `${snapshotPath(WRITER, name)}?master_timeout=4m`;
+  const failure = await failureOf(client.send('DELETE', path, { timeoutMs: LONGEST_MS }));
+  const isGone = failure instanceof ReplyError && failure.body.includes('snapshot_missing_exception');
+  if (failure !== undefined && !isGone) throw failure;
+}
+
+/**
+ * Aborts what a killed backup has left running, and makes the server forget the repository's contents. Another cluster
+ * may have owned it in the meantime.
+ */
+export async function closeWriter(session: SnapshotSession): Promise<void> {
+  const path = '/_snapshot/_status?filter_path=snapshots.snapshot,snapshots.repository';
+  for (const { snapshot, repository } of await session.api.get(path, RunningSnapshots)) {
+    if (repository !== WRITER) continue;
+    await deleteSnapshot(session, snapshot);
+    session.warn(`aborted the snapshot ${snapshot}, which an interrupted backup had left running`);
+  }
+  await unregister(session, WRITER);
+}
+
+/** On new hosts, the server's user may have another ID than the one that wrote the files. */
+async function makeWritable({ run }: SnapshotSession, user: string, directory: string): Promise<void> {
+  if ((await run(asServer(user, 'test', '-w', directory), { check: false })).exitCode === 0) return;
+  // The top directory comes last, so that an interrupted change is repeated.
+  const chown = ['find', directory, '-depth', '-execdir', 'chown', '-h', `${user}:${ACCOUNT}`, '{}', '+'];
+  const { exitCode, stderr } = await run(chown, { check: false, timeout: LONGEST_MS });
+  if (exitCode === 0) return;
+  throw new ProgramError(
+    `cannot make ${user} the owner of ${directory}: ${stderr.split('\n', 1)}. Change the owner on the file server`,
+  );
+}
+
+/** Registers the repository in `BACKUP_REPOSITORY` as `WRITER`, which makes the server verify it on every node. */
+export async function openWriter(session: SnapshotSession, user: string, json: string): Promise<Registration> {
+  const declared = toSnapshotRepository(JSON.parse(json));
+  const writer = Registration(registration(BACKUPS, declared), 'BACKUP_REPOSITORY');
+  await createDirectory(session, writer);
+  if (declared.type === 'fs') await makeWritable(session, user, declared.location);
+  await registerOne(session, WRITER, writer);
+  return writer;
+}

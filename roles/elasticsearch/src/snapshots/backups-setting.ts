@@ -1,0 +1,44 @@
+import { type BackupSource, type ClusterContext, command, type Decided, type Declared, refuse } from '@rolecall/roles';
+import { snapshotProgram } from '../host-programs.ts';
+import type { Params } from '../params.ts';
+import type { Decision } from '../topology.ts';
+import type { SnapshotParams } from './params.ts';
+import { asServer, BACKUPS, toSnapshotRepository } from './registration.ts';
+
+type Context = Pick<ClusterContext<Params>, 'params' | 'backups'>;
+
+function withRepository({ params: { snapshots }, backups }: Context, which: 'native' | 'repository'): SnapshotParams {
+  if (backups === undefined) return snapshots;
+  const added = { ...toSnapshotRepository(backups[which]), readonly: true };
+  return { ...snapshots, repositories: { ...snapshots.repositories, [BACKUPS]: added } };
+}
+
+/** Returns the site's `snapshots`, plus the cluster's directory in the repository of `backups`, which is read-only. */
+export const allSnapshots = (context: Context): SnapshotParams => withRepository(context, 'native');
+
+/**
+ * Returns parameters that give the server access to the repository of `backups`. `path.repo` lists its top directory,
+ * because a mount point still exists while the storage is down, and the server does not start without it.
+ */
+export const withBackupAccess = (context: Context): Params => ({
+  ...context.params,
+  snapshots: withRepository(context, 'repository'),
+});
+
+/** Must precede the server's settings, because it does not start if it cannot read a directory in `path.repo`. */
+export function checkBackupDirectory({ params: { user }, backups }: Context): readonly Declared[] {
+  if (backups?.repository.type !== 'directory') return [];
+  const { path } = backups.repository;
+  if (/^(\/var)?\/tmp(\/|$)/.test(path))
+    refuse(`the server has a private /tmp and /var/tmp, so it cannot use the repository ${path}: mount it elsewhere`);
+  const argv = asServer(user, 'ls', `${path}/.`);
+  return [command(`check that the user ${user} can read ${path}`, { argv, unless: argv, onInterrupted: 'rerun' })];
+}
+
+export const backupSource = ({ params, decided }: Context & Decided<Decision>): BackupSource => ({
+  from: 'one',
+  prefer: decided.nodes,
+  before: snapshotProgram.argv('store', params.user),
+  expire: snapshotProgram.argv('expire', params.user),
+  writesManifest: true,
+});
