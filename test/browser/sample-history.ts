@@ -61,7 +61,18 @@ export async function samplePages(fleet: LiveFleet): Promise<Readonly<Record<str
   );
   const plan = await planVersion(fleet, '9.2', { limit: 'web-3,web-4' });
   fleet.host('worker-1').cut();
-  const lists = ['changes', 'runs', 'hosts', 'sites', 'vulnerabilities', 'runbooks', 'schedules', 'terminal', 'admin'];
+  const lists = [
+    'changes',
+    'runs',
+    'hosts',
+    'sites',
+    'vulnerabilities',
+    'runbooks',
+    'schedules',
+    'backups',
+    'terminal',
+    'admin',
+  ];
   const tabs = ['software', 'services', 'users', 'unmanaged', 'timeline', 'facts'];
   return {
     dashboard: '/?by=label.tier',

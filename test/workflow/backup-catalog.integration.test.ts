@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { withBackup } from '@rolecall/protocol/backups/choose-backup';
 import { backupReportPath } from '@rolecall/protocol/backups/record';
+import { openStorage } from '@rolecall/roles/backup-repository';
+import { writeOwner } from '../../packages/roles/src/backups/repository/owner.ts';
 import { Environments, STAGING } from '../access/environments.ts';
 import { answerWith, HOUR_MS, partAt, uploadWith, writeParts } from './backup-site.ts';
 
@@ -30,7 +32,12 @@ const kinds = async () => (await list()).uses.flatMap(({ problems }) => problems
 
 async function controller(...args: readonly string[]): Promise<string> {
   const env = { ...process.env, NODE_OPTIONS: '' };
-  return (await promisify(execFile)(process.execPath, [CLI, '--data', fleet.controller.data, ...args], { env })).stdout;
+  const { stdout, stderr } = await promisify(execFile)(
+    process.execPath,
+    [CLI, '--data', fleet.controller.data, ...args],
+    { env },
+  );
+  return stdout + stderr;
 }
 
 test("the controller does not open the repository of a limited operator's site", async () => {
@@ -60,10 +67,22 @@ test('--from selects only complete backups', async () => {
 
 test('a passed drill is listed, and stored in the repository', async () => {
   const output = await controller('drill', 'ledger', '--from', 'latest', '--on', 'prod-1', '--yes');
-  expect(output).toContain('restore verified');
+  expect(output).toMatch(/uses the backup .*-timer, taken on .* UTC \(2/);
+  expect(output).toContain(`To use that one, pass --from ${held.id}`);
   expect(await controller('backups', 'ledger')).toMatch(/-timer +2 h +2.* complete +repository +\d+ s ago/);
   const { at } = JSON.parse(readFileSync(join(path, `shop/ledger/drills/${complete.id}.json`), 'utf8'));
   expect((await list()).backups.map(({ drilled }) => drilled)).toEqual([null, at, null]);
+});
+
+test('the key of stored backups is replaced or removed only with force', async () => {
+  const name = 'backups/shop/ledger/key';
+  const { value } = await fleet.call('secrets.show', { name });
+  await writeOwner(openStorage({ type: 'directory', path }, 'shop/ledger'), 'another cluster', atob(value));
+  expect(await kinds()).toEqual(['failed', 'held', 'foreign']);
+  await expect(fleet.call('secrets.remove', { name })).rejects.toThrow('--force');
+  await expect(fleet.call('secrets.set', { name, value: btoa('other') })).rejects.toThrow('--force');
+  await fleet.call('secrets.set', { name, value: btoa('other'), force: true });
+  expect(await fleet.call('secrets.set', { name, value })).toEqual({ version: 3 });
 });
 
 test('a limited token sees nothing of other hosts', async () => {

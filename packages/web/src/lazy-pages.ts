@@ -1,4 +1,5 @@
 export { default as AdminPage } from './pages/admin/admin-page.tsx';
+export { default as BackupsPage } from './pages/backups/backups-page.tsx';
 export { default as ChangesPage } from './pages/changes/changes-page.tsx';
 export { default as HostPage } from './pages/host/host-page.tsx';
 export { default as PlanPage } from './pages/plan/plan-page.tsx';

@@ -30,6 +30,7 @@ export const pages = [
   { path: '/patch', component: lazyPage('PatchPage') },
   { path: '/runbooks', component: RunbooksPage },
   { path: '/schedules', component: lazyPage('SchedulesPage') },
+  { path: '/backups', component: lazyPage('BackupsPage') },
   { path: '/terminal', component: TerminalPage },
   { path: '/admin/:part?', component: lazyPage('AdminPage') },
 ] as const;

@@ -9,8 +9,9 @@ const ledger = defineRole({
 export default defineSite({
   name: 'shop',
   hosts: { 'staging-1': {} },
-  parameters: z.object({ backups: z.string().optional() }),
-  use: ({ parameters: { backups } }) => {
-    ledger.on('staging-1', {}, backups === undefined ? {} : { backups: JSON.parse(atob(backups)) });
+  parameters: z.object({ backups: z.string() }),
+  use: ({ secret, parameters }) => {
+    const withSecret = (key: string, value: string) => (key === 'secretKey' ? secret(value, { generate: 16 }) : value);
+    ledger.on('staging-1', {}, { backups: JSON.parse(atob(parameters.backups), withSecret) });
   },
 });

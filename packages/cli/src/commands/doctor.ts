@@ -4,6 +4,7 @@ import type { Client } from '../client/client.ts';
 import { RefusedError } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
+import { examineBackups } from '../doctor/backups.ts';
 import { findDataProblems, findStoreDamage } from '../doctor/data.ts';
 import { examine, type Finding } from '../doctor/doctor.ts';
 import { examineFactGaps, fetchFactGaps } from '../doctor/facts.ts';
@@ -23,7 +24,7 @@ export const define: Define = (command, context) => {
       context.stderr.write("The controller's store was not checked: data.status is not available.\n");
     // The other checks read the store, so they would fail or mislead.
     if (data?.check?.damage != null) return report(context, findStoreDamage(data), options);
-    const [status, overview, held, locks, drift, guards, gaps] = await Promise.all([
+    const [status, overview, held, locks, drift, guards, gaps, backupList] = await Promise.all([
       ifAvailable(client.call('status', {})),
       ifAvailable(client.call('overview', {})),
       ifAvailable(client.call('sites.held', {})),
@@ -31,9 +32,12 @@ export const define: Define = (command, context) => {
       client.call('drift.list', {}),
       guardReports(client),
       fetchFactGaps(client),
+      ifAvailable(client.call('backups.list', {})),
     ]);
     const backedUp = data?.store?.backedUp;
     if (backedUp === undefined) context.stderr.write("The controller's backups were not checked.\n");
+    if (backupList === undefined) context.stderr.write('Backups were not checked: backups.list is not available.\n');
+    const backups = examineBackups(backupList?.uses ?? []);
     const facts = examineFactGaps(gaps);
     // Must follow the start guard query, which makes each agent report the state of its disk.
     const hosts = await client.call('hosts.list', {});
@@ -49,6 +53,7 @@ export const define: Define = (command, context) => {
         backedUp,
         guards: guards ?? [],
       }),
+      ...backups.findings,
       ...facts.findings,
     ];
     for (const note of facts.notes) context.stderr.write(`${printable(note)}\n`);
@@ -59,12 +64,22 @@ export const define: Define = (command, context) => {
       context.stderr.write("The controller's disk was not checked: this token may not use status.\n");
     if (guards === undefined && status?.disk?.state !== 'full')
       context.stderr.write('Start guards were not checked: this token may not use query.live.\n');
-    report(context, [...findings, ...findDataProblems(data)], options);
+    report(context, [...findings, ...findDataProblems(data)], options, backups.warnings);
   });
 };
 
-function report({ stdout }: Context, findings: readonly Finding[], { json }: { readonly json?: boolean }): void {
-  if (json === true) stdout.write(`${JSON.stringify({ schema: 'rolecall/doctor/1', findings })}\n`);
+function report(
+  { stdout, stderr }: Context,
+  findings: readonly Finding[],
+  { json }: { readonly json?: boolean },
+  warnings: readonly Finding[] = [],
+): void {
+  for (const { what, todo } of json === true ? [] : warnings)
+    stderr.write(`warning: ${printable(what)}\n  → ${todo}\n`);
+  if (json === true)
+    stdout.write(
+      `${JSON.stringify({ schema: 'rolecall/doctor/1', findings, ...(warnings.length > 0 && { warnings }) })}\n`,
+    );
   else if (findings.length === 0) stdout.write('no problems found\n');
   else for (const { what, todo } of findings) stdout.write(`${printable(what)}\n  → ${printable(todo)}\n`);
   if (findings.length > 0) process.exitCode = EXIT.changed;

@@ -23,11 +23,13 @@ export const define: Define = (command, context) => {
     .command('set <name>')
     .description('store a value from standard input, stripping any byte order mark and one trailing newline')
     .option('--raw', 'store the input unchanged')
-    .action(async (name: string, { raw = false }: { readonly raw?: boolean }) => {
+    .option('--force', 'replace it even if backups are encrypted with it')
+    .action(async (name: string, { raw = false, force }: { readonly raw?: boolean; readonly force?: boolean }) => {
       const value = await valueFromInput(raw);
       const { version } = await openClient(context).call('secrets.set', {
         name: name as SecretName,
         value: value.toString('base64'),
+        force,
       });
       context.stdout.write(`stored ${name} (version ${version})\n`);
     });
@@ -78,8 +80,9 @@ export const define: Define = (command, context) => {
   command
     .command('remove <name>')
     .description('delete a secret')
-    .action(async (name: string) => {
-      const { removed } = await openClient(context).call('secrets.remove', { name: name as SecretName });
+    .option('--force', 'delete it even if backups are encrypted with it')
+    .action(async (name: string, { force }: { readonly force?: boolean }) => {
+      const { removed } = await openClient(context).call('secrets.remove', { name: name as SecretName, force });
       if (!removed)
         throw new ControllerError('not_found', `there is no secret named ${name}.`, {
           hint: 'list them: controller secrets list',

@@ -12,8 +12,11 @@ import type { Parts } from './parts.ts';
 type SecretMethod = 'secrets.set' | 'secrets.list' | 'secrets.show' | 'secrets.writeOnly' | 'secrets.remove';
 
 /** API methods for secrets. */
-export const secretHandlers = ({ database, secrets, audit, externalSecrets }: Parts): Handlers<SecretMethod> => ({
-  'secrets.set': async ({ name, value }, { operator }) => {
+export const secretHandlers = (
+  { database, secrets, audit, externalSecrets }: Parts,
+  protectBackupKey: (name: string, value?: string) => Promise<void>,
+): Handlers<SecretMethod> => ({
+  'secrets.set': async ({ name, value, force }, { operator }) => {
     await refuseManagedSecret({ database, externalSecrets }, name, 'set');
     const bytes = Buffer.from(value, 'base64');
     if (!isUtf8(bytes)) {
@@ -25,6 +28,7 @@ export const secretHandlers = ({ database, secrets, audit, externalSecrets }: Pa
             : `it looks like ${encoding}: iconv -f ${encoding} -t UTF-8 FILE | controller secrets set ${name}`,
       });
     }
+    if (!force) await protectBackupKey(name, bytes.toString('utf8'));
     const auditEntry = (version: number) => ({
       operator,
       verb: 'secrets.set',
@@ -59,8 +63,9 @@ export const secretHandlers = ({ database, secrets, audit, externalSecrets }: Pa
       await commit(database, makeWriteOnly(), recordAuditEntry(auditEntry));
     return { since: (await writeOnlySince(database)) ?? Date.now() };
   },
-  'secrets.remove': async ({ name }, { operator }) => {
+  'secrets.remove': async ({ name, force }, { operator }) => {
     await refuseManagedSecret({ database }, name, 'remove');
+    if (!force) await protectBackupKey(name);
     await audit.record({ operator, verb: 'secrets.remove', subject: name });
     return { removed: await secrets.remove(name) };
   },

@@ -1,3 +1,4 @@
+import type { ArtifactRow } from '@rolecall/protocol';
 import type { BackupList } from '@rolecall/protocol/api/backups';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../contract/handler.ts';
@@ -5,17 +6,26 @@ import type { Services } from '../contract/services.ts';
 import type { PlanDeps } from '../plan/deps.ts';
 import { mapWithConcurrency } from '../plan/map-with-concurrency.ts';
 import type { Reach } from '../query/reach.ts';
-import { drillsOfUse } from '../store/content/drills.ts';
+import { listArtifacts } from '../store/content/artifacts.ts';
+import { scheduleProblems } from './declared-schedules.ts';
+import { diskBackups, withLastRun } from './disk-backups.ts';
+import { type LocalCopies, NOT_ASKED, readLocalCopies } from './local-copies.ts';
+import { findProblems } from './problems.ts';
+import { protectKey } from './protect-key.ts';
 import { RepositoryReader } from './read-repository.ts';
 import { type Listing, listings, locationOf, saveIfPossible } from './records.ts';
-import { repositoryRows } from './repository-rows.ts';
+import { type Row, repositoryRows } from './repository-rows.ts';
 import { type StatefulUse, StatefulUses } from './stateful-uses.ts';
 import { emptyListing, updateListing } from './update-listing.ts';
+
+/** Finding the uses reads all applied instances, which is too slow for each scrape of the metrics. */
+const CACHED_USES_MS = 60_000;
 
 interface ListOptions {
   readonly cached?: boolean | undefined;
   /** Keeps a limited operator's unapplied site from changing what others see. */
   readonly readOnly?: boolean;
+  readonly isUnapplied?: boolean;
   readonly reach?: Reach | undefined;
 }
 
@@ -34,6 +44,7 @@ export class BackupCatalog {
   readonly #services: Services;
   readonly #reader: RepositoryReader;
   readonly #now: () => number;
+  readonly #localCopies = new Map<string, LocalCopies>();
 
   constructor(planning: PlanDeps, now: () => number) {
     this.uses = new StatefulUses(planning);
@@ -44,37 +55,65 @@ export class BackupCatalog {
 
   readonly handlers: Handlers<'backups.list' | 'backups.ofSite'> = {
     'backups.list': async ({ site, use, cached }, { reach }) => {
-      const uses = (await this.uses.applied()).filter(
+      const uses = (await this.uses.applied(cached ? CACHED_USES_MS : 0)).filter(
         (one) => one.site === (site ?? one.site) && covers(reach, one.hosts),
       );
       return this.list(select(uses, use, 'if its site is not applied, add: --site site.ts'), { cached, reach });
     },
     'backups.ofSite': async ({ bundle, use }, caller) => {
       const uses = select(await this.uses.inSite(bundle, caller), use, 'check its name in the site');
-      return this.list(uses, { reach: caller.reach, readOnly: uses.some(({ isLimited }) => isLimited) });
+      return this.list(uses, {
+        reach: caller.reach,
+        isUnapplied: true,
+        readOnly: uses.some(({ isLimited }) => isLimited),
+      });
     },
   };
 
+  readonly protectKey = (name: string, value?: string): Promise<void> =>
+    protectKey(this.#services, this.uses, name, value);
+
   async list(uses: readonly StatefulUse[], options: ListOptions = {}): Promise<BackupList> {
-    const lists = await mapWithConcurrency(uses, (use) => this.#listUse(use, options));
+    const artifacts = uses.length === 0 ? [] : await listArtifacts(this.#services.database);
+    const lists = await mapWithConcurrency(uses, (use) => this.#listUse(use, artifacts, options));
     return {
       backups: lists.flatMap(({ backups }) => backups).sort((a, b) => b.started - a.started),
       uses: lists.flatMap((list) => list.uses),
     };
   }
 
-  async #listUse(stateful: StatefulUse, options: ListOptions): Promise<BackupList> {
-    const { site, use, settings } = stateful;
-    const listing = settings?.repository && (await this.#listingOf(stateful, options));
-    const rows = listing ? repositoryRows(listing, await drillsOfUse(this.#services.database, site, use)) : [];
-    const message = stateful.error ?? listing?.error;
-    const problems = message === undefined ? [] : [{ kind: listing?.listed ? 'stale' : 'unknown', message } as const];
+  async #listUse(stateful: StatefulUse, artifacts: readonly ArtifactRow[], options: ListOptions): Promise<BackupList> {
+    const services = this.#services;
+    const { site, use, settings, setting, canBackUp } = stateful;
+    const [listing, local, onDisk] = await Promise.all([
+      settings?.repository && this.#listingOf(stateful, options),
+      this.#localCopiesOf(stateful, options),
+      canBackUp ? diskBackups(services, stateful, artifacts) : [],
+    ]);
+    const stored = [...(listing ? repositoryRows(listing) : []), ...onDisk.map(({ row }) => row)];
+    const remote = options.readOnly ? stored : await withLastRun(services, stateful, stored);
+    const isVisible = ({ storage, members }: Row): boolean =>
+      storage !== 'controller' || members.every((host) => options.reach?.has(host) ?? true);
+    const rows = [...remote.filter(isVisible), ...local.rows].sort((a, b) => b.started - a.started);
     const status = {
-      location: locationOf(settings),
+      ...{ site, use, configured: setting === 'set', location: locationOf(settings) },
       schedule: settings?.schedule || null,
       listed: listing?.listed ?? null,
+      problems: [
+        ...findProblems({ use: stateful, rows, listing, now: this.#now() }),
+        ...(await scheduleProblems(services.database, stateful)),
+        ...local.problems,
+      ],
     };
-    return { backups: rows.map((row) => ({ site, use, ...row })), uses: [{ site, use, ...status, problems }] };
+    return { backups: rows.map((row) => ({ site, use, ...row })), uses: [status] };
+  }
+
+  async #localCopiesOf(use: StatefulUse, { cached, isUnapplied }: ListOptions): Promise<LocalCopies> {
+    const name = `${use.site}/${use.use}`;
+    if (cached) return this.#localCopies.get(name) ?? NOT_ASKED;
+    const copies = await readLocalCopies(this.#services, use);
+    if (!isUnapplied) this.#localCopies.set(name, copies);
+    return copies;
   }
 
   async #listingOf(use: StatefulUse, { cached, readOnly, reach }: ListOptions): Promise<Listing> {

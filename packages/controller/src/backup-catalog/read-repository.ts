@@ -1,7 +1,13 @@
-import { BACKUP_ID } from '@rolecall/protocol/backups/record';
 import type { BackupRepository } from '@rolecall/protocol/backups/settings';
-import { fillSecrets } from '@rolecall/protocol/secret-marker';
-import { openStorage, parseJson, readCatalog, readOwner, type Storage } from '@rolecall/roles/backup-repository';
+import { fillSecrets, secretsIn } from '@rolecall/protocol/secret-marker';
+import {
+  belongsTo,
+  openStorage,
+  parseJson,
+  readCatalog,
+  readOwner,
+  type Storage,
+} from '@rolecall/roles/backup-repository';
 import { z } from 'zod';
 import type { Services } from '../contract/services.ts';
 import { drillsOfUse } from '../store/content/drills.ts';
@@ -11,11 +17,11 @@ import type { StatefulUse } from './stateful-uses.ts';
 
 const TIMEOUT_MS = 45_000;
 
-export type Contents = Pick<Listing, 'owner' | 'parts' | 'unreadable' | 'drills'>;
+type Contents = Pick<Listing, 'owner' | 'isForeign' | 'parts' | 'unreadable' | 'drills'>;
 
 const StoredDrill = z.object({ format: z.literal(1), at: Time });
 
-export const reveal = ({ secrets }: Services, text: string): string =>
+const reveal = ({ secrets }: Services, text: string): string =>
   fillSecrets(text, (name) => {
     const value = secrets.look(name, (known) => known);
     if (value === undefined) throw new Error(`the secret ${name} is not set`);
@@ -47,7 +53,7 @@ async function exchangeDrills(
   }
   try {
     for (const [id, at] of await drillsOfUse(services.database, site, use))
-      if (BACKUP_ID.test(id) && ids.has(id) && at > (drills[id] ?? 0))
+      if (ids.has(id) && at > (drills[id] ?? 0))
         await storage.write(`drills/${id}.json`, `${JSON.stringify({ format: 1, at })}\n`);
   } catch (err) {
     // The controller's account often cannot write to a mounted directory.
@@ -65,7 +71,9 @@ async function readContents(services: Services, use: StatefulUse, repository: Ba
   const unreadable = [...catalog.unreadable];
   const owner = await readOwner(storage).catch(() => void unreadable.push('cluster.json'));
   const drills = await exchangeDrills(services, use, storage, new Set(catalog.parts.map(({ id }) => id)));
-  return { parts: catalog.parts, unreadable, owner, drills };
+  const [idSecret = ''] = secretsIn(use.settings?.clusterId ?? '');
+  const isForeign = owner !== undefined && services.secrets.look(idSecret, (id) => belongsTo(owner, id)) === false;
+  return { parts: catalog.parts, unreadable, owner, isForeign, drills };
 }
 
 /** Reads repositories with the controller's own access to files and the network. */

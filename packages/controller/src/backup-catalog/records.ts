@@ -1,4 +1,4 @@
-import type { HostName, RunId } from '@rolecall/protocol';
+import type { HostName, RunId, UseName } from '@rolecall/protocol';
 import type { BackupStatus } from '@rolecall/protocol/api/backups';
 import type { BackupPart } from '@rolecall/protocol/backups/record';
 import { type BackupSettings, repositoryLocation, subRepository } from '@rolecall/protocol/backups/settings';
@@ -7,6 +7,14 @@ import type { Services } from '../contract/services.ts';
 import { isDiskFullError } from '../disk-full.ts';
 import { commit, type StoreWrite } from '../store/core/commit.ts';
 import { Records } from '../store/records.ts';
+
+/** The use whose backups are listed. */
+export interface Subject {
+  readonly site: string;
+  readonly use: UseName;
+  readonly hosts: readonly HostName[];
+  readonly settings?: BackupSettings | undefined;
+}
 
 /** The resolved `backups` setting of each applied use, by `SITE/USE`. It has markers in place of secrets. */
 export const backupSettings = new Records<{
@@ -30,6 +38,7 @@ export interface Listing {
   /** Why it may be out of date. */
   readonly error?: string | undefined;
   readonly owner?: Owner | undefined;
+  readonly isForeign?: boolean;
   readonly parts: readonly BackupPart[];
   readonly unreadable: readonly string[];
   /** When each backup last passed a drill, by id. */

@@ -5,6 +5,18 @@ import type { Listing } from './records.ts';
 
 export type Row = Omit<BackupRow, 'site' | 'use'>;
 
+export const EMPTY_ROW = {
+  scheduled: false,
+  members: [],
+  bytes: null,
+  sentBytes: null,
+  drilled: null,
+  held: null,
+  error: null,
+};
+
+export const dateText = (time: number): string => `${new Date(time).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+
 function backupsIn({ parts, listed, checked, error }: Listing): readonly RepositoryBackup[] {
   if (listed === null) return [];
   if (listed.by === 'controller' || error !== undefined) return groupParts(parts, listed.at);
@@ -16,7 +28,7 @@ function backupsIn({ parts, listed, checked, error }: Listing): readonly Reposit
 }
 
 /** Returns the backups in a repository, and the attempts that never reached it. */
-export function repositoryRows(listing: Listing, drills: ReadonlyMap<string, number> = new Map()): readonly Row[] {
+export function repositoryRows(listing: Listing): readonly Row[] {
   const rowOf = ({ id, state, started, parts, error }: RepositoryBackup): Row => {
     const total = (field: 'bytes' | 'sentBytes'): number | null =>
       state === 'complete' && parts.every((part) => part[field] !== undefined)
@@ -27,7 +39,7 @@ export function repositoryRows(listing: Listing, drills: ReadonlyMap<string, num
       members: parts.map(({ host }) => host).sort(),
       bytes: total('bytes'),
       sentBytes: total('sentBytes'),
-      drilled: Math.max(drills.get(id) ?? 0, listing.drills[id] ?? 0) || null,
+      drilled: listing.drills[id] ?? null,
       held: parts.find(({ held }) => held !== undefined)?.held ?? null,
       error: error ?? null,
     };

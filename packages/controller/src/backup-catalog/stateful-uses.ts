@@ -1,5 +1,5 @@
-import type { HostName, Sha256, SiteDocument, UseName } from '@rolecall/protocol';
-import { BACKUPS_PARAM, type BackupSettings } from '@rolecall/protocol/backups/settings';
+import type { Sha256, SiteDocument } from '@rolecall/protocol';
+import { BACKUPS_PARAM } from '@rolecall/protocol/backups/settings';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { flatMapAsync } from '../async-arrays.ts';
 import type { Caller } from '../contract/handler.ts';
@@ -9,19 +9,15 @@ import { withinOf } from '../plan/history/site-version.ts';
 import { checkSite, isOfDrill, type PlanDeps, withEnrolledHosts, withScopes } from '../plan/index.ts';
 import { confinedTo } from '../plan/scope/confined.ts';
 import { type AppliedState, appliedStates, newestFirst, sitesOnHosts } from '../store/applied/applied-state.ts';
-import { backupSettings, saveIfPossible } from './records.ts';
+import { backupSettings, locationOf, type Subject, saveIfPossible } from './records.ts';
 import { resolveSettings } from './resolve-settings.ts';
 
 const MAX_CACHED_BUNDLES = 1_000;
 
 /** A use that stores data, or that can be backed up. */
-export interface StatefulUse {
-  readonly site: string;
-  readonly use: UseName;
-  readonly hosts: readonly HostName[];
+export interface StatefulUse extends Subject {
   readonly setting: 'set' | 'unset' | 'off';
   readonly canBackUp: boolean;
-  readonly settings?: BackupSettings;
   /** Why `settings` is unknown. */
   readonly error?: string;
   /** A limited operator wrote the settings, so the controller must not open the repository with its own rights. */
@@ -46,13 +42,15 @@ export class StatefulUses {
   readonly #planning: PlanDeps;
   /** Opening an evaluator for every site on each call would evict the evaluators of running plans. */
   readonly #declared = new Map<Sha256, readonly Declared[]>();
+  #last: { readonly at: number; readonly uses: readonly StatefulUse[] } | undefined;
 
   constructor(planning: PlanDeps) {
     this.#planning = planning;
   }
 
   /** Returns each use as it was last applied to any of its members. */
-  async applied(): Promise<readonly StatefulUse[]> {
+  async applied(maxAgeMs = 0): Promise<readonly StatefulUse[]> {
+    if (this.#last !== undefined && performance.now() - this.#last.at < maxAgeMs) return this.#last.uses;
     const { database } = this.#planning.services;
     const found: StatefulUse[] = [];
     for (const site of (await sitesOnHosts(database)).filter((name) => !isOfDrill(name))) {
@@ -67,6 +65,7 @@ export class StatefulUses {
         if (evaluated !== undefined) found.push(evaluated);
       }
     }
+    this.#last = found.length > 0 ? { at: performance.now(), uses: found } : undefined;
     return found;
   }
 
@@ -90,8 +89,10 @@ export class StatefulUses {
     if (state?.bundle == null) throw new Error('its applied version is not known, so apply it again');
     const declared = (await this.#declaredIn(state.bundle)).find((other) => other.use === use.use);
     if (declared?.setting !== 'set') return declared && { ...use, ...declared };
-    const { settings, isLimited, since } = await this.#settingsOf(use, state);
-    return { ...use, ...declared, settings, isLimited, since };
+    return this.#settingsOf(use, state).then(
+      ({ settings, isLimited, since }) => ({ ...use, ...declared, settings, isLimited, since }),
+      (error: unknown) => ({ ...use, ...declared, error: messageOf(error) }),
+    );
   }
 
   /** The result is stored, because the hosts that it refers to may be gone when it is needed most. */
@@ -106,7 +107,10 @@ export class StatefulUses {
     const deps = confinedTo(this.#planning, source, new Set(hosts));
     const settings = await resolveSettings(deps, deps.evaluatorOf(created.bundle), use, decided);
     const isLimited = (source.scopes ?? []).length > 0 || withinOf(source) !== undefined;
-    const since = stored?.settings.schedule === settings.schedule ? stored.since : at;
+    const since =
+      stored?.settings.schedule === settings.schedule && locationOf(stored.settings) === locationOf(settings)
+        ? stored.since
+        : at;
     const record = { name, deployment, settings, isLimited, since };
     await saveIfPossible(services, backupSettings.put(record));
     return record;

@@ -2,6 +2,7 @@ import { secretsIn } from '@rolecall/protocol';
 import type { BackupPart } from '@rolecall/protocol/backups/record';
 import type { Services } from '../contract/services.ts';
 import { messageOf } from '../fault.ts';
+import { drillsOfUse } from '../store/content/drills.ts';
 import { type HostReport, readReports } from './host-reports.ts';
 import type { RepositoryReader } from './read-repository.ts';
 import { type Listing, listingName, locationOf } from './records.ts';
@@ -23,7 +24,7 @@ function partsOf(newest: HostReport, reports: readonly HostReport[]): readonly B
 }
 
 /** Lists a use's repository. Failing that, it relies on what the members last saw there, and then on the previous list. */
-export async function updateListing(
+async function readListing(
   services: Services,
   reader: RepositoryReader,
   use: StatefulUse,
@@ -35,7 +36,6 @@ export async function updateListing(
     readReports(services, use.hosts, use.use, locationOf(use.settings)),
   ]);
   const [newest] = reports.filter(({ listed }) => listed > 0).sort((a, b) => b.listed - a.listed);
-  const answered = new Set<string>(reports.map(({ host }) => host));
   const listing: Listing = {
     ...previous,
     hosts: use.hosts.length > 0 ? use.hosts : previous.hosts,
@@ -46,7 +46,7 @@ export async function updateListing(
       ...previous.failures.filter(({ host }) => silent.has(host)),
     ],
     retentionError:
-      answered.size > 0
+      reports.length > 0
         ? reports.find(({ retentionError }) => retentionError)?.retentionError
         : previous.retentionError,
   };
@@ -62,4 +62,20 @@ export async function updateListing(
     listed: { by: 'hosts', at: Math.min(newest.listed, now) },
     error: silence && error,
   };
+}
+
+/** Returns the new listing. It keeps the time of each drill, because the store forgets old drills. */
+export async function updateListing(
+  services: Services,
+  reader: RepositoryReader,
+  use: StatefulUse,
+  previous: Listing,
+  now: number,
+): Promise<Listing> {
+  const listing = await readListing(services, reader, use, previous, now);
+  const passed = await drillsOfUse(services.database, use.site, use.use);
+  const drills = listing.parts.map(
+    ({ id }) => [id, Math.max(listing.drills[id] ?? 0, previous.drills[id] ?? 0, passed.get(id) ?? 0)] as const,
+  );
+  return { ...listing, drills: Object.fromEntries(drills.filter(([, at]) => at > 0)) };
 }

@@ -54,6 +54,8 @@ const NoticeEvent = z.enum([
   'schedule-skipped',
   'rotation-failed',
   'rotation-waiting',
+  'backup-late',
+  'backup-failed',
 ]);
 
 const Endpoint = z.strictObject({

@@ -93,7 +93,7 @@ export async function openServices(
     ...clusterHandlers(parts),
     ...controllerHandlers(parts),
     ...dataHandlers(parts, maintenance),
-    ...secretHandlers(parts),
+    ...secretHandlers(parts, workflows.protectBackupKey),
     ...authorityHandlers(parts),
     ...tokenHandlers(parts),
     ...sessionHandlers(parts),

@@ -10,6 +10,7 @@ import { destinationOf } from '../run/notify/endpoints.ts';
 import { sendToProgram } from '../run/notify/notify.ts';
 import { Outbox } from '../run/notify/outbox.ts';
 import { backfillResults } from '../store/runs/run-backfill.ts';
+import { BackupMonitor } from '../workflow/backups/monitor.ts';
 import type { WorkflowDeps } from '../workflow/deps.ts';
 import { Follower } from '../workflow/git/follower.ts';
 import { beginRecordingDeliveries, rotationHandlers } from '../workflow/rotation/rotator.ts';
@@ -56,6 +57,7 @@ export function openWorkflows(
     methods,
   };
   const backups = new BackupCatalog(planning, now);
+  const backupMonitor = new BackupMonitor(deps, backups);
   const follower = new Follower(deps);
   return {
     notify: outbox.notify,
@@ -67,6 +69,7 @@ export function openWorkflows(
         await follower.refreshBeforeApproval(request.plan, caller.signal);
         return approve(request, caller);
       },
+    protectBackupKey: backups.protectKey,
     routes: workflowRoutes(follower, ci),
     async start(handlers: AllHandlers, opened: AsyncDisposableStack): Promise<void> {
       Object.assign(methods, handlers);
@@ -76,7 +79,9 @@ export function openWorkflows(
       if (parts.standalone) return addressNotices(parts.database, outbox).catch(ignoreFullDisk);
       opened.defer(outbox.start(parts.seams?.repeat));
       opened.adopt(new LiveDrift({ ...deps, services: parts }), (liveDrift) => liveDrift.stop());
-      opened.defer(startWorkflows(deps, { follower, driftEveryMs, notifies: destinations.length > 0, now }));
+      opened.defer(
+        startWorkflows(deps, { follower, backupMonitor, driftEveryMs, notifies: destinations.length > 0, now }),
+      );
     },
   };
 }

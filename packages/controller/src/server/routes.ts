@@ -70,7 +70,7 @@ const routesFor = (
       artifacts: { PATCH: patchArtifact },
       kept: recipeUploadRoutes(keptFor),
       data: backupRoute(),
-      metrics: { GET: metrics },
+      metrics: { GET: (parts, request, response) => metrics(parts, handlers, request, response) },
       ...pageRoutes,
       manual: manualRoute(),
       session: sessionRoutes,

@@ -4,6 +4,7 @@ import { checkDriftIfDue, resumeRepairs } from '../run/drift/watch.ts';
 import { addressNotices } from '../run/notify/address-notices.ts';
 import { announceCertificates } from '../run/notify/certificates.ts';
 import { listHosts } from '../store/hosts/hosts.ts';
+import type { BackupMonitor } from './backups/monitor.ts';
 import type { WorkflowDeps } from './deps.ts';
 import type { Follower } from './git/follower.ts';
 import { advanceRotation } from './rotation/rotator.ts';
@@ -15,6 +16,7 @@ const RECONNECT_MS = 60_000;
 
 export interface WorkflowOptions {
   readonly follower: Follower;
+  readonly backupMonitor: BackupMonitor;
   readonly driftEveryMs: number | undefined;
   /** Whether notifications have any destination. */
   readonly notifies: boolean;
@@ -32,7 +34,7 @@ async function awaitReconnects({ database, hub }: WorkflowDeps, signal: AbortSig
 /** Starts the background work, from the positions in the store. Returns a function that stops it. */
 export function startWorkflows(
   deps: WorkflowDeps,
-  { follower, driftEveryMs, notifies, now }: WorkflowOptions,
+  { follower, backupMonitor, driftEveryMs, notifies, now }: WorkflowOptions,
 ): () => Promise<void> {
   const { database, outbox, log, seams } = deps;
   const loop = seams?.repeat ?? repeat;
@@ -49,7 +51,9 @@ export function startWorkflows(
     tasks.start('repairs', signal, () => resumeRepairs(deps, signal));
     tasks.start('rotation', signal, (retry) => advanceRotation(deps, signal, retry));
     await follower.tick(tasks, signal);
-    await tickSchedules(deps, tasks, now(), signal);
+    const time = now();
+    backupMonitor.tick(tasks, time, signal);
+    await tickSchedules(deps, tasks, time, signal);
   };
   const stops = [loop(TICK_MS, tick, onError), loop(TICK_MS / 4, () => addressNotices(database, outbox), onError)];
   return async () => {

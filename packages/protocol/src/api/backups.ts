@@ -8,7 +8,8 @@ export const BackupRow = z.strictObject({
   use: UseName,
   id: z.string(),
   state: z.enum(['running', 'complete', 'failed', 'deleting']),
-  storage: z.enum(['repository', 'controller', 'host']),
+  /** `external` is a destination in the role's own parameters. Only its last run is known. */
+  storage: z.enum(['repository', 'controller', 'host', 'external']),
   started: z.number(),
   scheduled: z.boolean(),
   members: z.array(z.string()),
@@ -19,12 +20,30 @@ export const BackupRow = z.strictObject({
   /** Why retention keeps it beyond its time. */
   held: z.string().nullable(),
   error: z.string().nullable(),
+  /** On the controller's disk: the file that a recipe gets as `from`. */
+  artifact: Sha256.optional(),
 });
 export type BackupRow = z.infer<typeof BackupRow>;
 
 export const BackupProblem = z.strictObject({
-  kind: z.enum(['unknown', 'stale', 'late', 'failed', 'missing', 'held', 'retention', 'unreadable', 'foreign']),
+  kind: z.enum([
+    'unknown',
+    'stale',
+    'late',
+    'failed',
+    'missing',
+    'held',
+    'retention',
+    'unreadable',
+    'foreign',
+    'schedule',
+    'unchecked',
+  ]),
   message: z.string(),
+  /** These identify the backup that is concerned: by its id, or by its time and host. */
+  backup: z.string().optional(),
+  at: z.number().optional(),
+  host: z.string().optional(),
 });
 export type BackupProblem = z.infer<typeof BackupProblem>;
 
@@ -32,6 +51,8 @@ export type BackupProblem = z.infer<typeof BackupProblem>;
 export const BackupStatus = z.strictObject({
   site: z.string(),
   use: UseName,
+  /** Whether the site sets `backups` for it. */
+  configured: z.boolean(),
   /** The use's directory in its repository, if it has one. */
   location: z.string().nullable(),
   schedule: z.string().nullable(),

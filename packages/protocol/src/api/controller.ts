@@ -25,7 +25,7 @@ export const controllerRoutes = {
   /** The value is base64-encoded. */
   'secrets.set': answers(
     'admin',
-    z.strictObject({ name: SecretName, value: z.base64().max(262_144) }),
+    z.strictObject({ name: SecretName, value: z.base64().max(262_144), force: z.boolean().optional() }),
     z.strictObject({ version: z.int() }),
   ),
   'secrets.list': answers(
@@ -41,7 +41,11 @@ export const controllerRoutes = {
   ),
   /** Permanently disables `secrets.show`. This can't be undone through the API. */
   'secrets.writeOnly': answers('admin', z.strictObject({}), z.strictObject({ since: z.number() })),
-  'secrets.remove': answers('admin', z.strictObject({ name: SecretName }), z.strictObject({ removed: z.boolean() })),
+  'secrets.remove': answers(
+    'admin',
+    z.strictObject({ name: SecretName, force: z.boolean().optional() }),
+    z.strictObject({ removed: z.boolean() }),
+  ),
   /** Lists the generations of the service CA, newest first. `trusted` is PEM. */
   'authority.show': answers(
     'view',

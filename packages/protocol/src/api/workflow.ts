@@ -121,6 +121,8 @@ const ScheduleSettings = z.strictObject({
 
 /** Times are milliseconds since the epoch. */
 export const Schedule = ScheduleSettings.extend({
+  /** Set if it comes from `backups` in a site. */
+  declared: z.literal(true).optional(),
   next: z.number(),
   /** Set when the controller is restored from a backup. */
   paused: z.literal(true).optional(),

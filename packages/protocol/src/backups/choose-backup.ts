@@ -61,6 +61,12 @@ export async function withBackup(sources: Sources, use: string, reference: strin
   const list = await sources.list();
   // The hosts check these parts against the repository before they change anything.
   if (isId && 'part-1' in given && doubtAbout(list) !== undefined) return { ...given, from: reference };
-  const { id, members } = isId ? findById(list, use, reference) : findLatest(list, use);
+  const { id, members, storage, artifact } = isId ? findById(list, use, reference) : findLatest(list, use);
+  if (storage === 'external')
+    refuse(`the backup ${id} is in the role's own storage`, `see the role's manual for how to select it`);
+  if (storage === 'controller')
+    return ofArtifact(
+      artifact ?? refuse(`the backup ${id} has several files`, 'pass the main one from: controller artifacts list'),
+    );
   return { ...Object.fromEntries(members.map((host, index) => [`part-${index + 1}`, host])), ...given, from: id };
 }

@@ -16,6 +16,7 @@ const PAGES = [
   ['/vulnerabilities', 'Vulnerabilities', 'M8 1.5l5.5 2V8c0 3-2.5 5.5-5.5 6.5C5 13.5 2.5 11 2.5 8V3.5z'],
   ['/runbooks', 'Runbooks', 'M2 4h1M6 4h8M2 8h1M6 8h8M2 12h1M6 12h8'],
   ['/schedules', 'Schedules', 'M2 3h12v11H2zM2 7h12M5 1.5v3M11 1.5v3'],
+  ['/backups', 'Backups', 'M2 2h12v4H2zM3 6v8h10V6M6.5 9h3'],
   ['/terminal', 'Terminal', 'M2 4l4 4-4 4M8 12h6'],
   ['/admin', 'Admin', 'M2 5h12M2 11h12M6 3v4M10 9v4'],
   ['/manual/', 'Manual', 'M8 4L2 2.5v10L8 14l6-1.5v-10zv10'],

@@ -91,7 +91,7 @@ export async function prepareRecipe(deps: PlanDeps, input: RecipeInput): Promise
     decisions,
     instances: scopeLocks(own, instances),
     notes: [
-      ...(await backupNotes(services.database, request)),
+      ...(await backupNotes(services, request, { site: site.name, hosts: applied, params: context.params })),
       ...roleWarnings(decisions.filter(({ use }) => use === request.use)),
       ...roleNotes(request, document),
       ...notes,

@@ -25,6 +25,12 @@ export type Notice =
     }
   | { readonly event: 'schedule-failed' | 'schedule-skipped'; readonly schedule: string; readonly why: string }
   | { readonly event: 'rotation-failed' | 'rotation-waiting'; readonly secret: string; readonly why: string }
+  | {
+      readonly event: 'backup-late' | 'backup-failed';
+      readonly site: string;
+      readonly use: string;
+      readonly why: string;
+    }
   | { readonly event: 'expiry-blocked'; readonly why: string }
   | RunWaitingNotice
   | { readonly event: 'notifications-dropped'; readonly count: number; readonly why: string }

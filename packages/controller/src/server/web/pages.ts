@@ -15,6 +15,7 @@ const PAGES = [
   'patch',
   'runbooks',
   'schedules',
+  'backups',
   'terminal',
   'admin',
 ] as const;

@@ -2,14 +2,34 @@ import type { RunEventOf } from '@rolecall/protocol';
 import type { Reader } from '../core/reader.ts';
 import { overwrite } from '../core/sql.ts';
 import type { Transaction } from '../core/transaction.ts';
+import { applyWrite } from '../core/write.ts';
+import { Records } from '../records.ts';
 import type { Tables } from '../tables/tables.ts';
 
 type Created = RunEventOf<'created'>;
 
-export async function recordRecipeStart({ query }: Transaction, { run, site, mode, intent }: Created): Promise<void> {
+/** The origin of each backup, by its ticket. Its files name only the use, which several sites may have. */
+export const backupTickets = new Records<{
+  readonly name: string;
+  readonly site: string;
+  readonly use: string;
+  readonly scheduled: boolean;
+  readonly at: number;
+}>('backup-ticket');
+
+export async function recordRecipeStart(
+  transaction: Transaction,
+  { run, site, mode, intent, cause }: Created,
+): Promise<void> {
+  const { query } = transaction;
   if (mode !== 'apply' || intent.is !== 'recipe') return;
   const { ticket, use, recipe: kind, former } = intent;
   if (ticket) await query.insertInto('unfinished_recipe').values({ run, ticket }).execute();
+  if (ticket && kind === 'backup')
+    await applyWrite(
+      transaction,
+      backupTickets.put({ name: ticket, site, use, scheduled: cause === 'schedule', at: Date.now() }),
+    );
   // A drill that follows an unfinished one only cleans up.
   if (kind === 'backup' || (kind === 'drill' && former === 'none'))
     await query

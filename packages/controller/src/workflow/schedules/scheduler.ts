@@ -1,4 +1,5 @@
 import type { Schedule } from '@rolecall/protocol';
+import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../../contract/handler.ts';
 import { Mutex } from '../../mutex.ts';
@@ -14,6 +15,12 @@ import { advance, complete, nextOccurrence } from './timetable.ts';
 
 const MAX_SCHEDULES = 500;
 
+const declaredBySite = (name: string): ControllerError =>
+  new ControllerError(
+    'bad_schedule',
+    `the schedule ${name} comes from \`backups\` in its site. Change it there, and apply.`,
+  );
+
 export const scheduleHandlers = (
   deps: WorkflowDeps,
   now: () => number,
@@ -26,7 +33,10 @@ export const scheduleHandlers = (
       const { database } = deps;
       const { name, cron, timeZone, task } = settings;
       const schedule = { ...settings, next: nextOccurrence(settings, now()) };
-      refuseAmbiguousZone(timeZone, (await schedules.get(database, name))?.timeZone);
+      const known = await schedules.get(database, name);
+      // Setting it unchanged resumes it.
+      if (known?.declared && canonical({ ...known, ...settings }) !== canonical(known)) throw declaredBySite(name);
+      refuseAmbiguousZone(timeZone, known?.timeZone);
       await checkTask(deps, task, caller);
       const entry = recordAuditEntry({
         operator,
@@ -45,7 +55,9 @@ export const scheduleHandlers = (
       return schedule;
     }),
   'schedules.remove': async ({ name }, { operator }) => {
-    if ((await schedules.get(deps.database, name)) === undefined)
+    const known = await schedules.get(deps.database, name);
+    if (known?.declared) throw declaredBySite(name);
+    if (known === undefined)
       throw new ControllerError('not_found', `no schedule is named ${name}. List them with: controller schedules`);
     await commit(
       deps.database,

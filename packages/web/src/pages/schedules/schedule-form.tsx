@@ -68,7 +68,9 @@ function TaskFields({ is, task }: { readonly is: string; readonly task: Schedule
     <>
       <Field label={is === 'runbook' ? 'Runbook' : 'Cluster'} name="use" value={use} required />
       <Field label="Site" name="site" value={site} hint="Only needed if several sites have it" />
-      {is === 'drill' && <Field label="Backup" name="from" value={from} required hint="Its artifact name" />}
+      {is === 'drill' && (
+        <Field label="Backup" name="from" value={from ?? 'latest'} required hint="“latest”, or an artifact name" />
+      )}
       {is === 'drill' && <Field label="Throwaway hosts" name="on" value={on?.join(', ')} required />}
       <Field
         label="Parameters"

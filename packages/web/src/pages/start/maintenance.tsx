@@ -1,5 +1,5 @@
-import type { Fault, RunRow } from '@rolecall/protocol';
-import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
+import type { Fault } from '@rolecall/protocol';
+import { type BackupSummary, summariseBackups } from '@rolecall/protocol/backups/summary';
 import { useApiQuery } from '../../link/use.ts';
 import { Ago } from '../../parts/ago.tsx';
 import { Card, EmptyState } from '../../parts/card.tsx';
@@ -77,31 +77,34 @@ export function Maintenance() {
   );
 }
 
-function Attempt({ run }: { readonly run: RunRow | null }) {
-  if (run === null) return <span class="quiet">none on record</span>;
-  const succeeded = isOkOrChanged(run.outcome);
+const When = ({ at, isUncertain }: { readonly at: number | null | undefined; readonly isUncertain: boolean }) =>
+  at == null ? <span class="quiet">{isUncertain ? 'unknown' : 'none on record'}</span> : <Ago at={at} />;
+
+function LastBackup({ newest, problems, isUncertain }: BackupSummary) {
+  const word = problems.find(({ kind }) => kind !== 'unchecked')?.kind ?? newest?.state;
   return (
-    <a href={`/runs/${run.run}`}>
-      <StatusLabel word={succeeded ? 'succeeded' : (run.outcome ?? 'running')} /> <Ago at={run.started} />
+    <a href="/backups">
+      {word && <StatusLabel word={word} />}{' '}
+      {(newest || !word) && <When at={newest?.started} isUncertain={isUncertain} />}
     </a>
   );
 }
 
 export const Backups = () => (
   <Card title="Backups and drills">
-    <Known answer={useApiQuery('runs.backups', {}, 60_000)}>
-      {(rows) =>
-        rows.length === 0 ? (
+    <Known answer={useApiQuery('backups.list', { cached: true }, 60_000)}>
+      {(list) =>
+        list.uses.length === 0 ? (
           <EmptyState title="Nothing to back up" manual="backups-and-drills">
             Clusters appear here if their role supports backups.
           </EmptyState>
         ) : (
           <Table
-            rows={rows}
+            rows={summariseBackups(list)}
             columns={{
               Cluster: ({ site, use }) => `${site} / ${use}`,
-              'Last backup': ({ backup }) => <Attempt run={backup} />,
-              'Last restore drill': ({ drill }) => <Attempt run={drill} />,
+              'Last backup': LastBackup,
+              'Last restore drill': ({ drilled, isUncertain }) => <When at={drilled} isUncertain={isUncertain} />,
             }}
           />
         )

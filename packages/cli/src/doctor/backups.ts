@@ -1,0 +1,35 @@
+import type { BackupProblem, BackupStatus } from '@rolecall/protocol/api/backups';
+import type { Finding } from './doctor.ts';
+
+const ACCESS = 'give the controller access to the repository, or reconnect the hosts';
+
+const adviceFor = ({ use, configured }: BackupStatus): Readonly<Record<BackupProblem['kind'], string>> => ({
+  unknown: ACCESS,
+  stale: ACCESS,
+  late: `check controller backups ${use}, then run: controller backup ${use}`,
+  failed: `fix the cause, then run: controller backup ${use}`,
+  missing: configured ? `controller backup ${use}` : 'set `backups` in the site, or `backups: false` if it needs none',
+  held: 'if data is missing, restore that backup; otherwise delete it',
+  retention: 'fix the cause; the next backup tries again',
+  unreadable: 'upgrade the controller if a newer release wrote them; otherwise repair or delete them',
+  foreign: 'set another `name` in `backups`, or adopt them if this cluster replaces that one',
+  schedule: 'controller schedules',
+  unchecked: 'on the host: journalctl -u rolecall-agent',
+});
+
+/** Only `findings` change the exit code, so that a site without `backups` does not start to fail a check. */
+export function examineBackups(uses: readonly BackupStatus[]): Record<'findings' | 'warnings', readonly Finding[]> {
+  const findings: Finding[] = [];
+  const warnings: Finding[] = [];
+  for (const status of uses) {
+    for (const { kind, message } of status.problems) {
+      // A first backup that does not arrive is reported as late.
+      const isMinor = !status.configured || kind === 'unchecked' || (kind === 'missing' && status.schedule !== null);
+      (isMinor ? warnings : findings).push({
+        what: `${status.site}/${status.use}: ${message}`,
+        todo: adviceFor(status)[kind],
+      });
+    }
+  }
+  return { findings, warnings };
+}

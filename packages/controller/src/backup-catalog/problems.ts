@@ -1,0 +1,97 @@
+import type { BackupProblem } from '@rolecall/protocol/api/backups';
+import { lastDue, parseBackupSchedule } from '@rolecall/protocol/backups/schedule';
+import type { Listing } from './records.ts';
+import { dateText, type Row } from './repository-rows.ts';
+import type { StatefulUse } from './stateful-uses.ts';
+
+const HOUR_MS = 3_600_000;
+const MAX_CLOCK_SKEW_MS = 300_000;
+/** The leader updates each listing three times in this period. */
+const MAX_LISTING_AGE_MS = 900_000;
+
+interface Evidence {
+  readonly use: StatefulUse;
+  /** Newest first. */
+  readonly rows: readonly Row[];
+  readonly listing: Listing | undefined;
+  readonly now: number;
+}
+
+type Check = (evidence: Evidence) => BackupProblem | undefined;
+
+const doubt: Check = ({ use, listing, now }) => {
+  if (use.error !== undefined) return { kind: 'unknown', message: `its \`backups\` setting is unknown: ${use.error}` };
+  if (listing === undefined) return undefined;
+  if (listing.listed === null) return { kind: 'unknown', message: `its backups are unknown: ${listing.error}` };
+  const reason = listing.error ?? (now - listing.checked > MAX_LISTING_AGE_MS ? 'it has not been updated' : undefined);
+  if (reason === undefined) return undefined;
+  return {
+    kind: 'stale',
+    message: `the list is from ${dateText(listing.listed.at)}, and may be out of date: ${reason}`,
+  };
+};
+
+/** Returns the backups at the use's usual destination. One from a wrong clock must not hide the later ones. */
+const regularRows = ({ rows, listing, now }: Evidence): readonly Row[] =>
+  rows.filter(
+    ({ storage, started }) =>
+      (listing ? storage === 'repository' : storage !== 'host') && started <= now + MAX_CLOCK_SKEW_MS,
+  );
+
+const late: Check = (evidence) => {
+  const { use, listing, now } = evidence;
+  const schedule = parseBackupSchedule(use.settings?.schedule || '');
+  if (schedule === undefined || use.since === undefined) return undefined;
+  const rows = regularRows(evidence);
+  const last = rows.find(({ state }) => state === 'complete');
+  const due = lastDue(schedule, Math.max(use.since, last?.started ?? 0)) + schedule.periodMs;
+  const isRunning = rows.some(({ state, started }) => state === 'running' && started > (last?.started ?? 0));
+  const durations = listing?.parts.filter(({ id }) => id === last?.id).map((part) => part.updated - part.started) ?? [];
+  // A backup that hangs still sends heartbeats, so a running one only gets more time.
+  const grace = Math.max(Math.min(schedule.periodMs, (isRunning ? 12 : 1) * HOUR_MS), 2 * Math.max(0, ...durations));
+  if ((listing?.checked ?? now) <= due + grace) return undefined;
+  const detail = isRunning ? 'one is still running' : 'none is known to have completed since';
+  return { kind: 'late', message: `the backup due at ${dateText(due)} is late: ${detail}`, at: due };
+};
+
+const failed: Check = (evidence) => {
+  const last = regularRows(evidence).find(({ state }) => state === 'complete' || state === 'failed');
+  if (last?.state !== 'failed') return undefined;
+  return { kind: 'failed', message: `the backup ${last.id} failed: ${last.error}`, backup: last.id };
+};
+
+const missing: Check = (evidence) => {
+  const { use, rows } = evidence;
+  const complete = rows.filter(({ state }) => state === 'complete');
+  if (use.setting === 'off' || doubt(evidence) || complete.some(({ storage }) => storage !== 'host')) return undefined;
+  if (complete.length > 0) return { kind: 'missing', message: 'it has no known backup, only copies on its own hosts' };
+  return {
+    kind: 'missing',
+    message: use.canBackUp ? 'it has no known backup' : 'it stores data, but its role has no `backup`',
+  };
+};
+
+const held: Check = ({ rows }) => {
+  const row = rows.find((other) => other.held !== null);
+  return row && { kind: 'held', message: `the backup ${row.id} is held, because ${row.held}`, backup: row.id };
+};
+
+const retention: Check = ({ listing }) =>
+  listing?.retentionError
+    ? { kind: 'retention', message: `old backups were not deleted: ${listing.retentionError}` }
+    : undefined;
+
+const unreadable: Check = ({ listing }) => {
+  const [first, ...more] = listing?.unreadable ?? [];
+  if (first === undefined) return undefined;
+  const others = more.length > 0 ? ` and ${more.length} more` : '';
+  return { kind: 'unreadable', message: `the repository has unreadable entries: ${first}${others}` };
+};
+
+const foreign: Check = ({ listing }) =>
+  listing?.isForeign
+    ? { kind: 'foreign', message: 'the backups in its repository belong to another cluster' }
+    : undefined;
+
+export const findProblems = (evidence: Evidence): readonly BackupProblem[] =>
+  [doubt, late, failed, missing, held, retention, unreadable, foreign].flatMap((check) => check(evidence) ?? []);

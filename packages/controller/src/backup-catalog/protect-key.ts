@@ -1,0 +1,38 @@
+import { secretsIn } from '@rolecall/protocol';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import { hasKey } from '@rolecall/roles/backup-repository';
+import type { Services } from '../contract/services.ts';
+import { listingName, listings } from './records.ts';
+import type { StatefulUses } from './stateful-uses.ts';
+
+/**
+ * Refuses to replace a secret with `value`, or to remove it, if backups are encrypted with it.
+ * @throws ControllerError `backup_key`
+ */
+export async function protectKey(
+  { database, secrets }: Services,
+  uses: StatefulUses,
+  name: string,
+  value?: string,
+): Promise<void> {
+  if (secrets.look(name, (current) => current === value) !== false) return;
+  // A timer may have taken the first backup since the repository was listed.
+  const applied = (await uses.applied())
+    .filter(({ settings }) => secretsIn(settings?.key ?? '').some((key) => key === name))
+    .map(({ site, use, settings }) => listingName(site, use, settings));
+  const stored = await listings.list(database);
+  const former = stored.filter(({ keys, parts }) => keys.includes(name) && parts.length > 0);
+  // Putting the original key back loses nothing.
+  const isLost = (listing: string): boolean => {
+    const owner = stored.find((other) => other.name === listing)?.owner;
+    return owner === undefined || value === undefined || !hasKey(owner, value.trim());
+  };
+  if (![...new Set([...applied, ...former.map((listing) => listing.name)])].some(isLost)) return;
+  throw new ControllerError(
+    'backup_key',
+    `backups are encrypted with the secret ${name}, and cannot be restored without it`,
+    {
+      hint: `keep a copy (controller secrets show ${name}), then repeat the command with --force`,
+    },
+  );
+}

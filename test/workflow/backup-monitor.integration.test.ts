@@ -1,0 +1,169 @@
+import { createHash } from 'node:crypto';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Sha256 } from '@rolecall/protocol';
+import { withBackup } from '@rolecall/protocol/backups/choose-backup';
+import { localCopiesPath } from '@rolecall/protocol/backups/local-copies';
+import type { BackupPart } from '@rolecall/protocol/backups/record';
+import { examineBackups } from '../../packages/cli/src/doctor/backups.ts';
+import { addArtifact } from '../../packages/controller/src/store/content/artifacts.ts';
+import { commit } from '../../packages/controller/src/store/core/commit.ts';
+import { Environments, STAGING } from '../access/environments.ts';
+import { until } from '../fleet/harness/fleet.ts';
+import { answerWith, HOUR_MS, partAt, uploadWith } from './backup-site.ts';
+import { type Receiver, startReceiver } from './receiver.ts';
+
+const DAY_MS = 24 * HOUR_MS;
+const firstDue = (Math.floor(Date.now() / HOUR_MS) + 6) * HOUR_MS;
+const schedule = new Date(firstDue).toISOString().slice(11, 16);
+const directory = mkdtempSync(join(tmpdir(), 'rolecall-backups-'));
+const files = new Map<string, string>();
+const loops: ((signal: AbortSignal) => Promise<void>)[] = [];
+const tasks: Promise<void>[] = [];
+let now = Date.now();
+let parts: readonly BackupPart[] = [];
+let fleet: Environments;
+let webhook: Receiver;
+let s3: Receiver;
+
+function serveCatalog({ pathname, searchParams }: URL): string {
+  const keyOf = ({ id, host }: BackupPart) => `shop/ledger/catalog/${id}.${host}.json`;
+  const prefix = searchParams.get('prefix');
+  const keys = parts.map(keyOf).filter((key) => key.startsWith(prefix ?? ''));
+  if (prefix !== null) return `<IsTruncated>false</IsTruncated>${keys.map((key) => `<Key>${key}</Key>`).join('')}`;
+  const owner = { format: 1, cluster: createHash('sha256').update('cluster-id').digest('hex'), salt: '', keyCheck: '' };
+  return JSON.stringify(parts.find((part) => pathname.endsWith(keyOf(part))) ?? owner);
+}
+
+beforeAll(async () => {
+  [webhook, s3] = await Promise.all([startReceiver(), startReceiver()]);
+  s3.reply = serveCatalog;
+  const integrations = join(directory, 'integrations.json');
+  writeFileSync(integrations, JSON.stringify({ notifications: [{ name: 'ops', type: 'webhook', url: webhook.url }] }));
+  fleet = await Environments.open({
+    integrations,
+    now: () => now,
+    seams: {
+      repeat(_, work) {
+        loops.push(work);
+        return async () => {};
+      },
+      runTask(work) {
+        const task = work();
+        tasks.push(task);
+        return task;
+      },
+    },
+  });
+  fleet.hosts['staging-1'].agent.behaviour.answer = answerWith(files);
+  await fleet.call('secrets.set', { name: 'backups/shop/ledger/id', value: btoa('cluster-id') });
+});
+afterAll(async () => {
+  await fleet?.close();
+  webhook?.close();
+  s3?.close();
+  rmSync(directory, { recursive: true });
+});
+
+async function runAt(time: number): Promise<void> {
+  now = time;
+  for (const loop of loops) await loop(new AbortController().signal);
+  await Promise.all(tasks.splice(0));
+}
+
+async function notices(count: number): Promise<readonly object[]> {
+  await until('the notices have arrived', async () => {
+    await runAt(now);
+    return webhook.bodies.length >= count;
+  });
+  return webhook.bodies.map((body) => JSON.parse(body));
+}
+
+const list = () => fleet.call('backups.list', {});
+const kinds = async () => (await list()).uses.flatMap(({ problems }) => problems.map(({ kind }) => kind));
+const repository = () => ({ type: 's3', endpoint: s3.url, bucket: 'backups', accessKey: 'shop', secretKey: 's3/key' });
+
+test('copies on the host do not count, and a first backup that is not due only warns', async () => {
+  files.set(localCopiesPath('ledger'), 'format\t1\ncopy\tmonday\t1700000000\t10\t\n');
+  await fleet.apply(await uploadWith(fleet, { repository: repository(), schedule }));
+  await runAt(firstDue + HOUR_MS / 2);
+  const { backups, uses } = await list();
+  expect(backups).toMatchObject([{ id: 'monday', storage: 'host', members: ['staging-1'] }]);
+  expect(examineBackups(uses)).toMatchObject({
+    findings: [],
+    warnings: [{ what: expect.stringContaining('only copies') }],
+  });
+  files.clear();
+});
+
+test('a backup that hangs becomes late, and each late or failed backup is announced once', async () => {
+  const hangFor = (hours: number) => {
+    parts = [partAt(firstDue, { state: 'running', updated: firstDue + hours * HOUR_MS })];
+    return runAt(firstDue + hours * HOUR_MS);
+  };
+  await hangFor(2);
+  expect(await kinds()).toEqual(['missing']);
+  await hangFor(13);
+  await hangFor(14);
+  const headers = { authorization: `Bearer ${fleet.controller.operator}` };
+  const { text } = await fleet.controller.ask('GET', '/metrics', { headers });
+  expect(text).toContain('rolecall_backup_problems{site="shop",use="ledger",kind="late"} 1');
+  const { uses } = await list();
+  expect(examineBackups(uses).findings).toMatchObject([{ what: expect.stringContaining('is late') }]);
+  expect(examineBackups(uses.map((use) => ({ ...use, configured: false }))).findings).toEqual([]);
+
+  await runAt(now + HOUR_MS);
+  await runAt(now + HOUR_MS);
+  parts = [...parts, partAt(now)];
+  expect(await kinds()).toEqual([]);
+  await runAt(firstDue + DAY_MS + 2 * HOUR_MS);
+  expect(await notices(3)).toMatchObject([
+    { event: 'backup-late', site: 'shop', use: 'ledger', why: expect.stringContaining('still running') },
+    { event: 'backup-failed', why: expect.stringContaining(partAt(firstDue).id) },
+    { event: 'backup-late', why: expect.stringContaining('none is known') },
+  ]);
+});
+
+test("the controller runs the site's drill", async () => {
+  await fleet.apply(await uploadWith(fleet, { repository: repository(), drill: { schedule, on: ['prod-1'] } }));
+  await runAt(now + HOUR_MS);
+  await runAt(firstDue + 2 * DAY_MS);
+  const schedules = await fleet.call('schedules.list', {});
+  expect(schedules).toMatchObject([{ task: { is: 'drill' }, last: { outcome: 'changed' } }]);
+  expect((await list()).backups[0]?.drilled).toEqual(expect.any(Number));
+  await expect(fleet.call('schedules.remove', { name: schedules[0]?.name })).rejects.toThrow('Change it there');
+});
+
+test('without a repository, the controller backs up to its disk, and deletes what is neither held nor older than the setting', async () => {
+  const upload = async (version: string, size: number): Promise<Sha256> => {
+    const sha256 = createHash('sha256').update(version).digest('hex') as Sha256;
+    const file = { sha256, name: 'ledger.backup', version, size, added: Date.now(), operator: 'host staging-1' };
+    await fleet.controller.inStore((database) => commit(database, addArtifact(file)));
+    return sha256;
+  };
+  let from = await upload('20200101-000000-older', 1000);
+  await fleet.apply(await uploadWith(fleet, { schedule, keep: 1 }));
+  await runAt(now + HOUR_MS);
+  for (const [day, size] of [1001, 1002, 13, 14, 15].entries()) {
+    await runAt(firstDue + (3 + day) * DAY_MS);
+    from = await upload((await list()).backups[0]?.id ?? '', size);
+  }
+  await runAt(now + HOUR_MS);
+  expect((await list()).backups).toMatchObject([
+    { bytes: 15, storage: 'controller', state: 'complete', scheduled: true },
+    { bytes: 13, held: null },
+    { bytes: 1002, held: expect.stringContaining('less than half') },
+    { bytes: 1000, scheduled: false },
+  ]);
+  const { artifacts } = await fleet.call('artifacts.list', {});
+  expect(await withBackup({ artifacts, list }, 'ledger', 'latest', {})).toEqual({ from });
+});
+
+test("a limited operator's site gets no schedules", async () => {
+  const token = await fleet.token('staging', { access: 'operate', where: STAGING });
+  await fleet.apply(await uploadWith(fleet, { schedule, drill: { schedule, on: ['prod-1'] } }), token);
+  await runAt(now + HOUR_MS);
+  expect(await fleet.call('schedules.list', {})).toEqual([]);
+  expect(await kinds()).toContain('schedule');
+});
