@@ -38,7 +38,7 @@ beforeAll(async () => {
 afterAll(() => lab?.[Symbol.asyncDispose]());
 
 longTest('a snapshot that an earlier backup left running does not block the next one', async () => {
-  // A backup of this size ends too soon to be killed, so a throttled snapshot stands in for what it would leave.
+  // A backup of this size ends too soon to be killed, so a throttled snapshot simulates its remains.
   await shell(node(), `chown elasticsearch ${CLUSTER}/native`);
   const settings = { location: `${CLUSTER}/native`, max_snapshot_bytes_per_sec: '500b', io_buffer_size: '8kb' };
   await request(node(), 'PUT', '/_snapshot/rolecall-writer', { type: 'fs', settings });

@@ -29,10 +29,12 @@ async function whyUnassigned(
   { api }: SnapshotSession,
   { index, shard, unassigned_info: info }: ShardCopy,
 ): Promise<string> {
+  // The root cause, such as a wrong checksum, comes last.
   if (info?.failed_attempts && info.details)
     return info.details
       .replace(/\n\s+at .*/g, '')
       .replace(/\s+/g, ' ')
+      .replace(/^.* (Caused by|nested): /, '')
       .slice(0, 1000);
   const reply = await api.json('POST', '/_cluster/allocation/explain', Explanation, { index, shard, primary: true });
   const reasons = sortedUnique(reply.node_allocation_decisions.flat().map(({ explanation }) => explanation));

@@ -22,7 +22,7 @@ function variable(environment: Environment, name: string): string {
   return value;
 }
 
-/** Each attempt at a backup has its own snapshot, so that it never replaces one that another node has described. */
+/** Each attempt has its own snapshot, because another node may still complete the backup with an earlier snapshot. */
 const prefixOf = (environment: Environment): string => `rolecall-${variable(environment, 'BACKUP_ID')}_`;
 
 /** The SDK discards the standard output. */

@@ -19,7 +19,7 @@ export async function deleteSnapshot({ client }: SnapshotSession, name: string):
 }
 
 /**
- * Aborts what a killed backup has left running, and makes the server forget the repository's contents. Another cluster
+ * Aborts the snapshot of a killed backup, and makes the server forget the repository's contents. Another cluster
  * may have owned it in the meantime.
  */
 export async function closeWriter(session: SnapshotSession): Promise<void> {
@@ -32,7 +32,7 @@ export async function closeWriter(session: SnapshotSession): Promise<void> {
   await unregister(session, WRITER);
 }
 
-/** On new hosts, the server's user may have another ID than the one that wrote the files. */
+/** On new hosts, the server's user may have a different ID from the files' owner. */
 async function makeWritable({ run }: SnapshotSession, user: string, directory: string): Promise<void> {
   if ((await run(asServer(user, 'test', '-w', directory), { check: false })).exitCode === 0) return;
   // The top directory comes last, so that an interrupted change is repeated.
