@@ -7,6 +7,7 @@
 # own. This works for any number of hosts, and needs no repair because every replica of a row reaches every owner. The
 # cost is disk space: each member holds all data until the end. sstableloader would send rows only to their owners, but
 # it needs a login on its command line, a member's key, and a driver that some releases lack.
+# A restore from a repository imports less if it can: see host/repository/select-files.ts.
 #
 # usage: cassandra-backup TASK
 # Every task is idempotent.
@@ -19,6 +20,8 @@
 #                      creates the sealed schema with at most MAX replicas
 #   adopt-mode FILE    switches to the storage mode that one member's archive needs
 #   take-in FILE       imports one member's archive
+#   stage BYTES        prints an empty directory with room for a download
+#   load DIR           imports the tables in DIR/KEYSPACE/TABLE-ID
 #   settle             drops the rows that this member does not own, enables compaction and ends the restore
 set -eu
 # The sync of uutils flushes every disk and ignores write errors.
@@ -189,26 +192,39 @@ begin_restore() {
   as_cassandra touch "$data/restore-unfinished"
   sync "$data"
 }
+prepare_staging() {
+  rm -rf "$staging"
+  require_space "${staging%/*}" "$1"
+  as_cassandra mkdir -m 700 "$staging"
+}
+# Only root can read a download in progress. Cassandra's startup checks skip directories that are called backups.
+prepare_download() {
+  prepare_staging "$1"
+  as_cassandra mkdir "$staging/backups"
+  echo "$staging/backups"
+}
 import_archive() {
   adopt_storage_mode "$1"
-  require_space "${staging%/*}" "$(stat -c %s "$1")"
-  rm -rf "$staging"
-  as_cassandra mkdir -m 700 "$staging"
+  prepare_staging "$(stat -c %s "$1")"
+  as_cassandra tar -C "$staging" -xf - <"$1"
+  import_tables "$staging"
+  rm -f "$1"
+}
+import_tables() {
   # Compaction would purge expired tombstones, but a later part may still contain the rows they delete.
   # The marker keeps it disabled after a restart.
   begin_restore
   nodetool disableautocompaction
-  as_cassandra tar -C "$staging" -xf - <"$1"
-  for folder in "$staging"/*/*/; do
+  for folder in "$1"/*/*/; do
     folder=${folder%/}
     [ -d "$folder" ] || continue
     [ -n "$(find "$folder" -name '*-Data.db')" ] || continue
     keyspace=$(basename "$(dirname "$folder")") table=$(basename "$folder")
     /usr/local/lib/rolecall/cassandra-import "$keyspace" "${table%-*}" "$folder"
   done
-  left=$(find "$staging" -name '*-Data.db')
+  left=$(find "$1" -name '*-Data.db')
   [ -z "$left" ] || die "Cassandra did not import these files: $left"
-  rm -rf "$staging" "$1"
+  rm -rf "$staging"
 }
 finish_restore() {
   nodetool cleanup
@@ -229,6 +245,8 @@ case "$task" in
   schema) schema "$@" ;;
   adopt-mode) adopt_storage_mode "$@" ;;
   take-in) import_archive "$@" ;;
+  stage) prepare_download "$1" ;;
+  load) import_tables "$1" ;;
   settle) finish_restore ;;
   *) die "usage: cassandra-backup TASK, see $0" ;;
 esac

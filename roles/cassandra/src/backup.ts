@@ -1,6 +1,7 @@
 import {
   act,
   ask,
+  type BackupSource,
   type Declared,
   type Host,
   type Members,
@@ -10,7 +11,7 @@ import {
   step,
 } from '@rolecall/roles';
 import { PART_BYTES } from './parts.ts';
-import { BACKUP, HELD_MANIFEST, OUTGOING } from './paths.ts';
+import { ADMIN, BACKUP, HELD_MANIFEST, OUTGOING } from './paths.ts';
 import { backupTask } from './programs.ts';
 import { type Context, healthy } from './recipes.ts';
 import type { Decision } from './topology.ts';
@@ -33,6 +34,17 @@ export function firstOf(members: readonly Host[], use: string): Host {
   const [first] = members;
   if (first !== undefined) return first;
   throw new RoleError('bad_params', `${use} is not assigned to any host`);
+}
+
+/** For a repository, restic reads each member's snapshot in place. */
+export function backupSource({ host, peers }: { readonly host: Host; readonly peers: readonly Host[] }): BackupSource {
+  const others = peers.filter(({ name }) => name !== host.name).map(({ address }) => address);
+  return {
+    paths: { printedBy: [ADMIN, 'take-snapshot', ...others] },
+    after: [ADMIN, 'clear-snapshot'],
+    hardLinks: true,
+    writesManifest: true,
+  };
 }
 
 /** One member's work in a step. */

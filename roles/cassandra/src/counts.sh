@@ -40,7 +40,7 @@ may_have_compacted() {
   esac
 }
 
-# Until a restore settles, a member has the SSTables of all backed-up members, and compacts none, even if they have expired.
+# Until a restore settles, a member has all the SSTables that it imported, and compacts none, even if they have expired.
 compare() {
   [ -d "$1" ] || die "The backup's manifests are missing from $1 on $name, so the restore cannot be verified."
   set -- "$1"/*.manifest

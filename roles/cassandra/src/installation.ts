@@ -177,3 +177,14 @@ export const storageMode = ({ decided: { storageMode: mode } }: Member): readonl
           onInterrupted: 'rerun',
         }),
       ];
+
+export const restoredTokens = ({ params: { tokensFile } }: Member): readonly Declared[] =>
+  tokensFile === undefined
+    ? []
+    : [
+        command("use the backup's tokens if the ring has the same shape", {
+          argv: ['cp', tokensFile, at.FIRST_TOKENS],
+          creates: at.MEMBER,
+          onInterrupted: 'rerun',
+        }),
+      ];

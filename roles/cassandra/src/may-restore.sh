@@ -37,7 +37,7 @@ check_empty() {
   done
 }
 
-# A member holds all parts until the restore settles.
+# A member holds all the parts that it imports until the restore settles.
 check_space() {
   if [ ! -e "$1" ]; then
     echo 'warning: this backup does not record its size, so the disk space is checked as each part is imported.' >&2
@@ -49,7 +49,7 @@ check_space() {
     echo "$(stat -c %d "$target") $(df --output=avail -B 1 "$target" | tail -n 1)"
   done | awk '!seen[$1]++ { total += $2 } END { printf "%.0f", total }')
   [ "$free" -gt "$needed" ] ||
-    die "Not enough disk space in $data_dirs: $free bytes free, $needed needed. Each member needs room for the whole backup."
+    die "Not enough disk space in $data_dirs: $free bytes free, $needed needed. Each member needs room for all the parts that it imports."
 }
 
 seal=$1

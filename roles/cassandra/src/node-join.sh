@@ -59,7 +59,7 @@ become_member() {
   sync "$member.part"
   mv "$member.part" "$member"
   sync "$data"
-  rm -f "$first_start" "$first_start.login"
+  rm -f "$first_start" "$first_start.login" "$first_start.tokens"
 }
 
 # Prints the log lines of this start that match $1, each with the next two lines, which explain the failure.

@@ -216,6 +216,8 @@ export interface Overrides {
   readonly upgrading?: true;
   /** The data comes from a backup, so the start guard forgets what the host had before. */
   readonly restoring?: true;
+  /** A file with the tokens for the member's first start. If it is empty, Cassandra chooses them. */
+  readonly tokensFile?: string;
   /** The member replaces itself, so its data is set aside even if it looks intact. */
   readonly rebuilding?: true;
   /** The address of a member that is about to leave, for a successor that has no other seed. */

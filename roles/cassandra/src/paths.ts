@@ -24,6 +24,8 @@ export const TAKING_OVER = `${SETTINGS}/taking-over`;
 export const NODE_SETTINGS = `${SETTINGS}/node.conf`;
 /** Records how a host without data joins. Deleted once the host is a member. */
 export const FIRST_START = `${SETTINGS}/first-start`;
+/** The tokens that a restored member takes over. Deleted with `FIRST_START`. */
+export const FIRST_TOKENS = `${FIRST_START}.tokens`;
 export const DATA = '/var/lib/cassandra';
 /** Template for `MEMBER`, copied into the data directory when the host becomes a member. */
 export const MEMBERSHIP = `${SETTINGS}/member`;
@@ -45,8 +47,12 @@ export const OUTGOING = `${SNAPSHOTS}/outgoing.tar`;
 export const INCOMING = `${SNAPSHOTS}/incoming`;
 /** The manifest of the snapshot that a backup is uploading. */
 export const HELD_MANIFEST = `${SNAPSHOTS}/held/manifest`;
-/** Holds a backup's seal and manifests during a restore, which reads them before it installs the role. */
-export const manifestsOf = (sha256: string): string => `/var/backups/.cassandra-${sha256.slice(0, 12)}`;
+/**
+ * Holds a backup's seal and manifests during a restore, which reads them before it installs the role.
+ * `backup` is an id, or a checksum, which is shortened.
+ */
+export const manifestsOf = (backup: string): string =>
+  `/var/backups/.cassandra-${backup.replace(/^(\w{12})\w+$/, '$1')}`;
 /** A drill's measurements of the backup. */
 export const MEASURED = `${SNAPSHOTS}/measured`;
 export const PROGRAMS = '/usr/local/lib/rolecall';

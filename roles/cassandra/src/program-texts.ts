@@ -30,3 +30,4 @@ export const IS_SERIES_PROGRAM = programText(new URL('./is-series.sh', import.me
 export const STOP_REPAIRS_PROGRAM = programText(new URL('./stop-repairs.sh', import.meta.url));
 export const COUNTS_PROGRAM = shellScript(new URL('./counts.sh', import.meta.url));
 export const MAY_RESTORE_PROGRAM = withLocationCheck(shellScript(new URL('./may-restore.sh', import.meta.url)));
+export const FETCH_MANIFESTS_PROGRAM = shellScript(new URL('./fetch-manifests.sh', import.meta.url));

@@ -20,7 +20,7 @@ import {
   readRing,
   readSingleCopy,
 } from './answers.ts';
-import { backup } from './backup.ts';
+import { backup, backupSource } from './backup.ts';
 import * as config from './config.ts';
 import { certificates, requiresClientTls } from './encryption.ts';
 import { guardOf, memberData } from './guard.ts';
@@ -150,6 +150,7 @@ function resources(member: install.Member): readonly Declared[] {
     ...warnIfUnverified(given),
     ...guardOf(member),
     ...install.storageMode(member),
+    ...install.restoredTokens(member),
     ...running(host, given, decided, [server, ...conf, daemon, ...unreloadable]),
     ...settingsInEffect(member),
     ...timers(host, peers, given),
@@ -230,6 +231,7 @@ export const cassandra = defineRole({
     }),
   ],
   data: memberData,
+  backup: backupSource,
   resources: (context) => [...rhelResources(context.host), ...resources(context)],
   probe: ({ host, params: given, decided }) =>
     // Before a takeover, the role's scripts are missing. The cluster probe covers the rest.

@@ -55,12 +55,17 @@ unless_set() { grep -q "^$1:" "$config" || echo "$1: $2"; }
 site_settings() {
   if [ -e "$data/restore-unfinished" ]; then sed '/^autocompaction_on_startup_enabled:/d' "$config"; else cat "$config"; fi
 }
+restored_tokens() {
+  file=/etc/cassandra/first-start.tokens
+  case "$(start_mode)" in found* | join) [ ! -s "$file" ] || unless_set initial_token "\"$(cat "$file")\"" ;; esac
+}
 settings() {
   case "$(start_mode)" in
     found*) sed 's/^rpc_address: .*/rpc_address: "127.0.0.1"/' "$config" ;;
     *) site_settings ;;
   esac
   seed_line
+  restored_tokens
   ! has_feature heartbeat || /usr/local/lib/rolecall/cassandra-graces checks
   # Only read at the first start. It is added here so that changing it does not restart any member.
   ! has_feature local-allocation || echo "allocate_tokens_for_local_replication_factor: $evened_out"

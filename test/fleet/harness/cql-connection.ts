@@ -10,7 +10,7 @@ export interface CqlConnection extends Disposable {
   /** Runs a statement and returns its rows, with each value as a string. Rejects on a server error or a timeout. */
   query(
     statement: string,
-    values: readonly string[],
+    values: readonly (string | Buffer)[],
     consistency: Consistency,
   ): Promise<readonly (readonly string[])[]>;
 }
@@ -37,7 +37,7 @@ const int = (value: number): Buffer => {
   return bytes;
 };
 const shortText = (text: string): Buffer => Buffer.concat([short(Buffer.byteLength(text)), Buffer.from(text)]);
-const longText = (text: string): Buffer => Buffer.concat([int(Buffer.byteLength(text)), Buffer.from(text)]);
+const longText = (text: string | Buffer): Buffer => Buffer.concat([int(Buffer.byteLength(text)), Buffer.from(text)]);
 
 interface Frame {
   readonly is: number;

@@ -6,6 +6,8 @@ import { cql } from './cql/command.ts';
 import { prove } from './drill/prove.ts';
 import { hasSecrets } from './keystore-passwords.ts';
 import { copies } from './replication/copies.ts';
+import { restore } from './repository/restore.ts';
+import { clearSnapshot, takeSnapshot } from './repository/snapshot.ts';
 import { describeSchema } from './schema/describe.ts';
 import { schemaStatements } from './schema/statements.ts';
 import type { Settings } from './settings.ts';
@@ -26,6 +28,9 @@ export default defineProgram({
     cql: onMember(cql),
     copies: onMember(copies),
     prove: onMember(prove),
+    'take-snapshot': onMember(takeSnapshot),
+    'clear-snapshot': onMember(clearSnapshot),
+    restore: onMember(restore),
     'await-peer': onMember(awaitPeer),
   },
 });

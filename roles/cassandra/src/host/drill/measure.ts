@@ -65,13 +65,20 @@ async function* measureAll(context: Context, paths: readonly string[]): AsyncIte
   for (const path of paths) yield* measureSstable(context, path, dropped);
 }
 
+/** Lists the partitions in `directory/KEYSPACE/TABLE-ID`, for a later comparison under `name`. */
+export async function measureDirectory(context: Context, directory: string, name: string): Promise<void> {
+  const run = (...argv: string[]) => context.run(argv, { timeout: WHOLE_DATA_MS });
+  await run('mkdir', '-p', MEASURED);
+  const found = await run('find', directory, '-mindepth', '3', '-maxdepth', '3', '-name', '*-Data.db');
+  await context.streams.write(partitionsFile(name), measureAll(context, linesOf(found.stdout).sort()));
+}
+
 /** Lists the partitions in one archive of a backup. File integrity is left to the import, which verifies checksums. */
 export async function measure(context: Context, archive: string): Promise<void> {
   const run = (...argv: string[]) => context.run(argv, { timeout: WHOLE_DATA_MS });
   await run('rm', '-rf', UNPACKED);
   await run('mkdir', '-p', '-m', '700', UNPACKED);
   await run('tar', '-C', UNPACKED, '-xf', archive);
-  const found = await run('find', UNPACKED, '-mindepth', '3', '-maxdepth', '3', '-name', '*-Data.db');
-  await context.streams.write(partitionsFile(archive), measureAll(context, linesOf(found.stdout).sort()));
+  await measureDirectory(context, UNPACKED, archive);
   await run('rm', '-rf', UNPACKED);
 }

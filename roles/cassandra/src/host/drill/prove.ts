@@ -29,7 +29,7 @@ async function countPartitions(context: Context, archives: readonly string[]) {
   return totals;
 }
 
-async function verify(context: Context, archives: readonly string[]): Promise<void> {
+export async function verify(context: Context, archives: readonly string[]): Promise<void> {
   const unmeasured = archives.find((archive) => !context.streams.exists(partitionsFile(archive)));
   if (unmeasured !== undefined) throw new ProgramError(`the backup of ${unmeasured} has not been measured`);
   const { tables, partitions, rows, deleted, missing, examples } = await countPartitions(context, archives);
@@ -37,7 +37,7 @@ async function verify(context: Context, archives: readonly string[]): Promise<vo
     throw new ProgramError([...examples, `${missing} partitions of the backup were not restored correctly`].join('\n'));
   if (partitions + deleted === 0) throw new ProgramError('the backup is empty');
   // The backup of a large member has several parts.
-  const members = new Set(archives.map((archive) => archive.replace(/\.\d+-of-\d+\.tar$/, '.tar')));
+  const members = new Set(archives.map((archive) => archive.replace(/\.\d+-of-\d+(\.tar)?$/, '.tar')));
   const summary = `${partitions} partitions with ${rows} rows in ${tables.size} tables, of ${members.size} former members, from all copies`;
   context.print(deleted > 0 ? `${summary}; ${deleted} more were deleted, or have expired` : summary);
 }

@@ -1,0 +1,54 @@
+import { existsSync, readdirSync, statSync } from 'node:fs';
+
+/** Backups to the controller use another tag, so both kinds can run at once. */
+export const TAG = 'rolecall-repository';
+
+/** Cassandra recreates these itself. system_auth has the users, so it is backed up. */
+export const isBackedUp = (keyspace: string): boolean =>
+  !['system', 'system_schema', 'system_traces', 'system_distributed'].includes(keyspace);
+
+/** A table's snapshot in one data directory. */
+export interface TableSnapshot {
+  /** The data directory. */
+  readonly root: string;
+  readonly keyspace: string;
+  readonly table: string;
+  /** `TABLE-ID`. */
+  readonly directoryName: string;
+  readonly path: string;
+}
+
+export interface SnapshotFile {
+  readonly snapshot: TableSnapshot;
+  readonly path: string;
+  readonly bytes: number;
+  /** Changes whenever restic would read the file again. */
+  readonly stamp: string;
+}
+
+/** Follows links, because operators move large tables to other disks. */
+const subdirectories = (path: string): readonly string[] =>
+  readdirSync(path).filter(
+    (name) => !name.startsWith('.') && statSync(`${path}/${name}`, { throwIfNoEntry: false })?.isDirectory(),
+  );
+
+/** Lists the snapshots of all keyspaces in a data directory. */
+export const findSnapshots = (root: string): readonly TableSnapshot[] =>
+  subdirectories(root).flatMap((keyspace) =>
+    subdirectories(`${root}/${keyspace}`).flatMap((directoryName) => {
+      const path = `${root}/${keyspace}/${directoryName}/snapshots/${TAG}`;
+      return existsSync(path) ? { root, keyspace, table: directoryName.replace(/-.*/, ''), directoryName, path } : [];
+    }),
+  );
+
+/** Omits the hidden directories of indexes, which a restore rebuilds. */
+export const filesOf = (snapshot: TableSnapshot): readonly SnapshotFile[] =>
+  readdirSync(snapshot.path)
+    .filter((name) => !name.startsWith('.'))
+    .map((name) => {
+      const path = `${snapshot.path}/${name}`;
+      const { size, ino, mtimeMs } = statSync(path);
+      return { snapshot, path, bytes: size, stamp: `${path} ${ino} ${size} ${mtimeMs}` };
+    });
+
+export const isSstable = ({ path }: SnapshotFile): boolean => path.endsWith('-Data.db');

@@ -1,0 +1,72 @@
+import { randomBytes } from 'node:crypto';
+import { artifact } from '../../../artifacts/artifact.ts';
+import { SMALL, VERSIONS } from '../../harness/cassandra-fleet.ts';
+import { addArtifacts, succeed } from '../../harness/commands.ts';
+import { CONSISTENCY, type CqlConnection, cqlConnection } from '../../harness/cql-connection.ts';
+import { type Fleet, out, until } from '../../harness/fleet.ts';
+import type { BackupSubject } from '../subject.ts';
+
+const LOGIN = { user: 'admin', password: 'password-of-the-backup-tests' };
+const JAVA = 'openjdk-17-jre-headless';
+const ROWS = 200;
+/** With one replica, a member that restores another one's part loses rows. */
+const TABLES = ['single.entries', 'app.entries'];
+
+export const connect = (fleet: Fleet, [host = '']: readonly string[]): Promise<CqlConnection> =>
+  cqlConnection(fleet.host(host).address, LOGIN, 60_000);
+
+async function insert(connection: CqlConnection, table: string, key: string): Promise<void> {
+  const value = randomBytes(20_000).toString('base64');
+  await connection.query(`INSERT INTO ${table} (key, value) VALUES (?, ?)`, [key, value], CONSISTENCY.all);
+}
+
+export const subject: BackupSubject = {
+  use: 'cassandra',
+  size: 2,
+  packages: [JAVA],
+  async prepare(fleet, hosts) {
+    await addArtifacts(fleet, (await artifact('cassandra-5.0')).path);
+    await succeed(fleet, ['secrets', 'set', 'cassandra/admin'], { input: LOGIN.password });
+    // A recipe applies only its own role, so hosts need their Java beforehand.
+    const script = `apt-get install -qy --no-install-recommends ${JAVA} && ln -sfn /usr/lib/jvm/java-17-openjdk-* /opt/java-17`;
+    for (const host of hosts) await out(fleet.host(host), 'sh', '-c', script);
+  },
+  site: async (_, hosts) => ({
+    imports: ["import { cassandra } from '@rolecall/cassandra';"],
+    use: `cassandra.on(${JSON.stringify(hosts)}, {
+      release: { version: '${VERSIONS['5.0']}', sha256: '${(await artifact('cassandra-5.0')).sha256}' },
+      java: { home: '/opt/java-17', version: 17 },
+      password: secret('cassandra/admin'),
+      keyspaces: { single: { replication: 1 }, app: { replication: ${Math.min(2, hosts.length)} } },
+      ${SMALL}
+    });`,
+  }),
+  async fill(fleet, hosts) {
+    using connection = await connect(fleet, hosts);
+    for (const table of TABLES) {
+      await connection.query(`CREATE TABLE ${table} (key text PRIMARY KEY, value text)`, [], CONSISTENCY.all);
+      const read = () => connection.query(`SELECT key FROM ${table}`, [], CONSISTENCY.all);
+      await until(`all members have ${table}`, () => read().then(() => true));
+      for (let key = 0; key < ROWS; key++) await insert(connection, table, `${key}`);
+    }
+    await connection.query('CREATE ROLE reader', [], CONSISTENCY.all);
+  },
+  async change(fleet, hosts) {
+    using connection = await connect(fleet, hosts);
+    for (const table of TABLES) {
+      await connection.query(`DELETE FROM ${table} WHERE key IN ('1', '2')`, [], CONSISTENCY.all);
+      await insert(connection, table, 'new');
+    }
+  },
+  async count(fleet, hosts) {
+    using connection = await connect(fleet, hosts);
+    const count = async (query: string) => (await connection.query(query, [], CONSISTENCY.one)).length;
+    return {
+      single: await count('SELECT key FROM single.entries'),
+      app: await count('SELECT key FROM app.entries'),
+      roles: await count("SELECT role FROM system_auth.roles WHERE role = 'reader'"),
+    };
+  },
+  filled: { single: ROWS, app: ROWS, roles: 1 },
+  drilled: /restore verified: 40\d partitions with 4\d\d rows/,
+};
