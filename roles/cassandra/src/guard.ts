@@ -2,6 +2,7 @@ import { command, type DataSet, type Declared, guardData, type Host } from '@rol
 import type { Overrides, Params } from './params.ts';
 import { COUNTS, DATA } from './paths.ts';
 import { membershipTask } from './programs.ts';
+import { localSnapshots } from './timers.ts';
 import type { Decision } from './topology.ts';
 
 /** Moving a commit log to another file system takes time. */
@@ -10,7 +11,7 @@ const SET_ASIDE_MS = 3_600_000;
 interface Member {
   readonly use: string;
   readonly host: Host;
-  readonly params: Overrides & Pick<Params, 'replace' | 'directories'>;
+  readonly params: Overrides & Pick<Params, 'replace' | 'directories' | 'snapshots'>;
   readonly decided: Decision;
 }
 
@@ -46,6 +47,7 @@ export const memberData = (member: Member): DataSet => ({
   reset: isBeingReplaced(member) || member.params.restoring === true,
   identify: [COUNTS, 'identify'],
   count: [COUNTS, 'partitions'],
+  localCopies: localSnapshots(member.params.snapshots),
 });
 
 /** Returns a member's start guard, with the commands that let an apply or a recipe override it. */

@@ -52,6 +52,7 @@ export const nodeSettings = (
     cdc_dir: params.directories.cdc,
     start_within: Math.ceil(params.startWithin / SECONDS),
     join_within: Math.ceil(params.joinWithin / SECONDS),
+    // Without this, the snapshot script of 0.2.0 would delete all snapshots after a rollback.
     keep: params.snapshots.keep,
     repair: params.repair,
   });

@@ -1,4 +1,4 @@
-import { type Declared, directory, type Host, timer } from '@rolecall/roles';
+import { type DataSet, type Declared, directory, type Host, timer } from '@rolecall/roles';
 import type { Params } from './params.ts';
 import * as at from './paths.ts';
 import { task } from './programs.ts';
@@ -7,16 +7,25 @@ import { repairSlot } from './slots.ts';
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 
-/** Declares the scheduled snapshots and repairs. */
+export const localSnapshots = ({ calendar, keep }: Params['snapshots']): DataSet['localCopies'] => ({
+  timers: {
+    'cassandra-snapshot': {
+      argv: task('snapshot'),
+      calendar,
+      spreadMs: HOUR_MS,
+      timeoutMs: 6 * HOUR_MS,
+      mutex: 'cassandra',
+      mutexWaitMs: 24 * HOUR_MS,
+    },
+  },
+  directory: at.SNAPSHOTS,
+  pattern: 'rolecall-*Z',
+  keep,
+  delete: [at.NODETOOL, 'clearsnapshot', '-t'],
+});
+
+/** Declares the scheduled repairs, and the directory of the snapshots. */
 export function timers(host: Host, peers: readonly Host[], given: Params): readonly Declared[] {
-  const snapshots = timer('cassandra-snapshot', {
-    argv: task('snapshot'),
-    calendar: given.snapshots.calendar,
-    spreadMs: HOUR_MS,
-    timeoutMs: 6 * HOUR_MS,
-    mutex: 'cassandra',
-    mutexWaitMs: 24 * HOUR_MS,
-  });
   const repair = timer('cassandra-repair', {
     argv: task('repair'),
     calendar: repairSlot(host, peers),
@@ -34,9 +43,5 @@ export function timers(host: Host, peers: readonly Host[], given: Params): reado
     mutex: 'cassandra',
     mutexWaitMs: 4 * DAY_MS,
   });
-  return [
-    directory(at.SNAPSHOTS, { mode: 0o700 }),
-    snapshots,
-    ...(given.repair === 'weekly' ? [repair, retryRepair] : []),
-  ];
+  return [directory(at.SNAPSHOTS, { mode: 0o700 }), ...(given.repair === 'weekly' ? [repair, retryRepair] : [])];
 }

@@ -64,16 +64,18 @@ test('an empty list of members does not count as a repair', () => {
   expect([run('repair').status, age() > 8 * DAY]).toEqual([1, true]);
 });
 
-test('deletes only failed and expired snapshots', () => {
+test('deletes failed snapshots, and records the size of the new one', () => {
   host.program('/usr/local/bin/sync', ':');
   for (const name of ['rolecall-1Z', 'rolecall-2Z', 'rolecall-20Z.part', 'rolecall-3Z.part']) {
     host.write(`${SNAPSHOTS}/${name.replace('-', '-0')}/schema`, '');
   }
-  host.says(DATA_PROGRAM, 'expired) echo rolecall-02Z ;;');
+  const copy = host.inside(`${DATA}/data/app/things-1/snapshots/$3`);
+  host.says(NODETOOL, `snapshot) mkdir -p ${copy} && echo rows >${copy}/nb-1-big-Data.db ;;`);
   expect(run('snapshot').status).toBe(0);
   const [latest] = readdirSync(host.inside(`${SNAPSHOTS}/.manifests`));
-  expect(readdirSync(host.inside(SNAPSHOTS)).sort()).toEqual(['.manifests', 'rolecall-01Z', latest]);
-  expect(host.told()).toContainEqual(expect.stringMatching(`expired \\S+ 2 rolecall-01Z rolecall-02Z ${latest}$`));
+  expect(readdirSync(host.inside(SNAPSHOTS)).sort()).toEqual(['.manifests', 'rolecall-01Z', 'rolecall-02Z', latest]);
+  expect(host.told()).toContain('nodetool clearsnapshot -t rolecall-03Z');
+  expect(host.read(`${SNAPSHOTS}/.manifests/${latest}`)).toContain('note bytes 5\n');
 });
 
 test('a snapshot that cannot be counted is kept, and reported', () => {

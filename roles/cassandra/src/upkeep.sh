@@ -5,7 +5,7 @@
 # Scheduled maintenance. Every task is idempotent.
 #   repair         repairs this member's primary ranges
 #   repair-again   repairs only if the last successful repair is too old to wait another week
-#   snapshot       takes a snapshot and deletes the oldest ones
+#   snapshot       takes a snapshot; rolecall-copies-cassandra then deletes the oldest ones
 set -eu
 . /etc/cassandra/node.conf
 snapshots=/var/backups/cassandra
@@ -32,19 +32,18 @@ repair_again() {
     "Check that all members are up, then run systemctl start cassandra-repair"
 }
 
-delete_snapshot() {
-  nodetool clearsnapshot -t "${1%.part}"
-  rm -rf "${snapshots:?}/$1" "$snapshots/.manifests/${1%.part}"
-}
-delete_expired() {
-  # Failed attempts do not count towards `keep`, or they would push out the good snapshots.
+delete_failed() {
   failed=$(find "$snapshots/" -maxdepth 1 -name 'rolecall-*.part' -printf '%f\n')
-  complete=$(find "$snapshots/" -maxdepth 1 -name 'rolecall-*Z' -printf '%f\n' | sort)
-  # shellcheck disable=SC2086 # Tags contain no spaces.
-  expired=$("$data_program" expired "$snapshots" "$keep" $complete)
-  for old in $failed $expired; do
-    delete_snapshot "$old"
+  for old in $failed; do
+    nodetool clearsnapshot -t "${old%.part}"
+    rm -rf "${snapshots:?}/$old" "$snapshots/.manifests/${old%.part}"
   done
+}
+describe_snapshot() {
+  "$data_program" describe || return
+  for top in $(echo "$data_dirs" | tr ',' ' '); do
+    find "$top/" -ignore_readdir_race -path "*/snapshots/$tag/*" -type f -printf '%s\n'
+  done | awk '{ bytes += $1 } END { printf "note bytes %.0f\n", bytes }'
 }
 
 snapshot() {
@@ -55,7 +54,7 @@ snapshot() {
   nodetool info --tokens >"$snapshots/$tag.part/info"
   nodetool snapshot -t "$tag"
   # The snapshot has flushed the memtables, whose partitions would be counted twice.
-  "$data_program" describe >"$snapshots/.manifests/$tag" || rm "$snapshots/.manifests/$tag"
+  describe_snapshot >"$snapshots/.manifests/$tag" || rm "$snapshots/.manifests/$tag"
   # Without its schema the snapshot is still worth keeping, and old ones must still be deleted.
   status=0
   case ",$lacks," in
@@ -67,7 +66,7 @@ snapshot() {
   sync
   mv "$snapshots/$tag.part" "$snapshots/$tag"
   [ -e "$snapshots/.manifests/$tag" ] || die "The snapshot $tag was taken, but could not be counted, so no older one was deleted."
-  delete_expired
+  delete_failed
   [ "$status" = 0 ] || die "The snapshot $tag was taken, but its schema could not be saved."
 }
 
