@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { out } from '../../test/fleet/harness/fleet.ts';
+import { sentBytes } from '../../test/fleet/harness/sent-bytes.ts';
 import type { LabHost } from '../../test/lab/lab.ts';
 
 /** What a command cost a host. Sizes are in bytes. */
@@ -48,11 +49,6 @@ async function diskUsage(host: LabHost): Promise<number> {
   const total = /^(\d+)\ttotal$/m.exec(stdout)?.[1];
   if (total === undefined) throw new Error(`du failed: ${stderr}`);
   return Number(total);
-}
-
-async function sentBytes(host: LabHost): Promise<number> {
-  const rows = (await out(host, 'cat', '/proc/net/dev')).split('\n').map((line) => line.trim().split(/[:\s]+/));
-  return rows.slice(2).reduce((sum, row) => (row[0] === 'lo' ? sum : sum + Number(row[9] ?? 0)), 0);
 }
 
 /** Runs `work`, and watches the process on the host that has `argument` in its command line. */

@@ -54,6 +54,7 @@ describe.each(SUBJECTS)('%s', (name) => {
   });
 
   longTest('restores it on new hosts, including what was deleted since', async () => {
+    const check = await subject.watchRestore?.(fleet, (await backups()).find(({ id }) => id === first)?.bytes ?? 0);
     await loseHosts(fleet, hosts('old'));
     site = await lab.writeSite([[subject, hosts('new')]], 'keep: 2');
     await outputOf(
@@ -68,6 +69,7 @@ describe.each(SUBJECTS)('%s', (name) => {
       ...(subject.restoreArgs ?? []),
     );
     expect(await subject.count(fleet, hosts('new'))).toEqual(subject.filled);
+    await check?.();
   });
 
   longTest('goes on with its backups there', async () => {

@@ -22,6 +22,8 @@ export interface BackupSubject {
   readonly filled: object;
   /** Matches the output of a drill of that data on one host. */
   readonly drilled: RegExp;
+  /** Runs before the restore of a backup of this size. Returns a check to run afterwards. */
+  watchRestore?(fleet: Fleet, bytes: number): Promise<() => Promise<void>>;
   /** More arguments for `controller restore`. */
   readonly restoreArgs?: readonly string[];
 }

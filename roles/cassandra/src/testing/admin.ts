@@ -19,9 +19,14 @@ export function installAdmin(host: FakeCassandraHost, settings: Partial<Settings
   host.program(ADMIN, `exec ${process.execPath} ${host.folder}/admin.cjs ${host.folder}/admin "$@"`);
 }
 
-export const runAdmin = (host: FakeCassandraHost, args: readonly string[], input: string | Buffer = ''): Promise<Ran> =>
+export const runAdmin = (
+  host: FakeCassandraHost,
+  args: readonly string[],
+  input: string | Buffer = '',
+  variables: object = {},
+): Promise<Ran> =>
   new Promise((resolve) => {
-    const env = { PATH: `${host.inside('/usr/local/bin')}:${process.env.PATH}` };
+    const env = { ...variables, PATH: `${host.inside('/usr/local/bin')}:${process.env.PATH}` };
     const child = execFile(host.inside(ADMIN), args, { env }, (_, stdout, stderr) =>
       resolve({ status: child.exitCode, stdout, stderr }),
     );

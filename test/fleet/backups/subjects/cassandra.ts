@@ -4,6 +4,7 @@ import { SMALL, VERSIONS } from '../../harness/cassandra-fleet.ts';
 import { addArtifacts, succeed } from '../../harness/commands.ts';
 import { CONSISTENCY, type CqlConnection, cqlConnection } from '../../harness/cql-connection.ts';
 import { type Fleet, out, until } from '../../harness/fleet.ts';
+import { sentBytes } from '../../harness/sent-bytes.ts';
 import type { BackupSubject } from '../subject.ts';
 
 const LOGIN = { user: 'admin', password: 'password-of-the-backup-tests' };
@@ -65,6 +66,14 @@ export const subject: BackupSubject = {
       single: await count('SELECT key FROM single.entries'),
       app: await count('SELECT key FROM app.entries'),
       roles: await count("SELECT role FROM system_auth.roles WHERE role = 'reader'"),
+    };
+  },
+  // restic compresses the data to three quarters. If both members downloaded both parts, the share would be 1.5.
+  async watchRestore(fleet, bytes) {
+    const before = await sentBytes(fleet.host('store'));
+    return async () => {
+      const share = ((await sentBytes(fleet.host('store'))) - before) / bytes;
+      if (!(share > 0.7 && share < 1.2)) throw new Error(`the restore downloaded ${share} times the backup's size`);
     };
   },
   filled: { single: ROWS, app: ROWS, roles: 1 },
