@@ -8,7 +8,7 @@ import { inspect, NODETOOL_MS, nodetool } from './programs.ts';
 import { CONVERGE_DEADLINE, type Context, clusterHealthCheck, hasJava, healthy } from './recipes.ts';
 import { findSeries, seriesOf } from './versions.ts';
 
-type Upgrade = Context & Members;
+type Upgrade = Context & Members & { readonly repositoryBackup?: (() => readonly Step[]) | undefined };
 
 const perMember = (members: readonly Host[], make: (host: Host, number: number) => Step): readonly Step[] =>
   members.map((host, index) => make(host, index + 1));
@@ -64,6 +64,18 @@ const schemaFits = ({ members, params, decided }: Upgrade): Step =>
     }),
   });
 
+/** Backs up to the repository if there is one, and otherwise to the controller. */
+function backupBefore(context: Upgrade): Recipe {
+  const { use, decided, repositoryBackup } = context;
+  if (!takesBackup(context))
+    return { steps: [], notes: ['warning: no backup is taken. Without one of your own, there is no way back'] };
+  const wayBack = (name: string): string => `the way back is a restore of ${name} with ${decided.upgrade?.from}`;
+  if (repositoryBackup !== undefined)
+    return { steps: repositoryBackup(), notes: [`${wayBack('this backup')}, until it expires like any other`] };
+  const { steps, notes = [] } = backup(context);
+  return { steps: steps.filter(({ does }) => does !== 'require'), notes: [wayBack(sealOf(use)), ...notes] };
+}
+
 /** Returns the steps before the first member changes. Only these can be abandoned without consequences. */
 function preparation(context: Upgrade): readonly Step[] {
   const { members, decided } = context;
@@ -71,11 +83,13 @@ function preparation(context: Upgrade): readonly Step[] {
   if (crontab !== undefined) {
     refuse(`${crontab} runs repairs, which must not happen while members run different versions: remove that cron job`);
   }
+  const { steps } = backupBefore(context);
   return [
     schemaFits(context),
+    ...steps.filter(({ does }) => does === 'require'),
     // A series reads the files of its predecessors only, so none may be left from an earlier upgrade.
     ...rewrite(members, 'rewrite-old', 'rewrite any SSTables from before the current version'),
-    ...(takesBackup(context) ? backup(context).steps.filter(({ does }) => does !== 'require') : []),
+    ...steps.filter(({ does }) => does !== 'require'),
     ...perMember(members, (host, number) =>
       step.run(`stop-repairs-${number}`, `stop any running repair on ${host.name}`, {
         on: host,
@@ -116,12 +130,9 @@ const completion = (context: Upgrade): readonly Step[] => [
 ];
 
 function notesOf(context: Upgrade): readonly string[] {
-  const { use, decided } = context;
-  if (decided.upgrade?.mixed !== false) return [];
-  const saved = takesBackup(context)
-    ? [`the way back is a restore of ${sealOf(use)} with ${decided.upgrade.from}`, ...(backup(context).notes ?? [])]
-    : ['warning: no backup is taken. Without one of your own, there is no way back'];
-  return [...saved, 'applications must not change the schema until the upgrade has finished'];
+  if (context.decided.upgrade?.mixed !== false) return [];
+  const { notes = [] } = backupBefore(context);
+  return [...notes, 'applications must not change the schema until the upgrade has finished'];
 }
 
 /**

@@ -32,8 +32,8 @@ const context = (names: readonly string[], request: RecipeRequest) => ({
 });
 
 /** Evaluates a recipe for the given members, as the controller would. */
-export const recipe = (names: readonly string[], request: RecipeRequest, decided: object = {}) => {
-  const input = context(names, request);
+export const recipe = (names: readonly string[], request: RecipeRequest, decided: object = {}, more: object = {}) => {
+  const input = { ...context(names, request), params: params(more) };
   return call({ call: 'recipe', ...input, decided: { ...input.decided, ...decided } } as never) as unknown as {
     readonly steps: readonly Step[];
     readonly locks: readonly { readonly lock: string }[];
