@@ -8,7 +8,7 @@ import { etcd } from './recipes/etcd.ts';
 import { helmBuilds } from './recipes/helm.ts';
 import { javaBuilds } from './recipes/java.ts';
 import { kubernetes } from './recipes/kubernetes.ts';
-import { latestMc, mc, minio } from './recipes/minio.ts';
+import { latestMc, mc, minio, rclone } from './recipes/minio.ts';
 import { nofile } from './recipes/nofile.ts';
 import { redisBuilds } from './recipes/redis.ts';
 import { temporal } from './recipes/temporal.ts';
@@ -20,6 +20,7 @@ export const recipes = {
   minio,
   mc,
   'mc-2025-08': latestMc,
+  rclone,
   ...redisBuilds,
   'cassandra-3.11': cassandra311,
   'cassandra-4.0': cassandra40,

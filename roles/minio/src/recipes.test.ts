@@ -114,13 +114,5 @@ describe('a rebuilt host', () => {
 
 test('explains each unsupported recipe', () => {
   const { roles } = call({ call: 'site' }) as unknown as { readonly roles: readonly { readonly cannot?: object }[] };
-  expect(Object.keys(roles[0]?.cannot ?? {}).sort()).toEqual([
-    'backup',
-    'decommission',
-    'drill',
-    'move',
-    'restore',
-    'successor',
-    'upgrade',
-  ]);
+  expect(Object.keys(roles[0]?.cannot ?? {}).sort()).toEqual(['decommission', 'move', 'successor', 'upgrade']);
 });

@@ -112,8 +112,4 @@ export const cannot: Cannot = {
     'hosts cannot be removed from a MinIO pool: only a whole pool can be decommissioned (mc admin decommission), which Rolecall does not support',
   upgrade:
     'set the new release in the site and apply: it is installed on all hosts first, and then all members restart together',
-  backup: 'Rolecall does not back up objects: mirror the buckets to another location (mc mirror)',
-  drill:
-    'Rolecall does not back up objects, so there is no backup to test: mirror the buckets to another location (mc mirror), and read them there',
-  restore: 'Rolecall does not back up objects: copy the buckets back from your mirror (mc mirror)',
 };

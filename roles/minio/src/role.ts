@@ -21,6 +21,8 @@ import {
 } from '@rolecall/roles';
 import { accessChecks, askClient } from './access.ts';
 import { isAlive, readPools } from './answers.ts';
+import { backup, backupTools } from './backups/program.ts';
+import { drill, drillParams, restore } from './backups/recipes.ts';
 import { bootText, clientKeys, dnsCacheText, isAlone, peersText, poolsText, sharedText, unitText } from './config.ts';
 import { askRelease, refuseDowngrade } from './downgrade.ts';
 import { askDeployments, chownAdoptedDrives, drives, formatOn, guards } from './drives.ts';
@@ -208,7 +210,9 @@ export const minio = defineRole({
   ],
   drain: (cluster) => (hasOthers(cluster) ? drainCommands(cluster) : []),
   data,
-  resources: ({ params, host, peers, decided }) => {
+  backup,
+  resources: (context) => {
+    const { params, host, peers, decided } = context;
     const pools = poolsOf(params, peers);
     const [server, ...others] = programs(params, true);
     const [authority, ...certificates] = tls(host, params);
@@ -235,6 +239,7 @@ export const minio = defineRole({
       ...drives(host, pools, params),
       directory('/usr/local/lib/rolecall'),
       file(MEMBER, { content: MEMBER_PROGRAM, mode: 0o755 }),
+      ...backupTools(context),
       poolsFile,
       file(PEERS, { content: peersText(peers) }),
       shared,
@@ -267,7 +272,8 @@ export const minio = defineRole({
   probe: () => askClient(['ping', '--count', '1', ROOT_ALIAS], isAlive),
   clusterProbe: ({ params, peers }) => askWhole(params, peers),
   jobs: ({ params, peers }) => [...accessChecks(params), ...(peers.length > 1 ? [healedCheck()] : [])],
-  recipes: { replace },
+  recipes: { replace, restore, drill },
+  drillParams,
   cannot,
   outputs: ({ params, host }) => ({
     address: host.address,

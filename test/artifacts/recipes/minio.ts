@@ -26,3 +26,12 @@ export const latestMc: Recipe = {
   programs: { mc: '4c9927bee626bec3ce5da4136b64b394fbdf5fc238e34cba4b5c7075ece10140' },
   top: 'bin',
 };
+
+/** A recent rclone, for MinIO's backups. Lab hosts have their distribution's older one. */
+export const rclone: Recipe = {
+  from: 'conda',
+  file: 'rclone-1.73.3.tar.gz',
+  packages: ['rclone=1.73.3=h519d9b9_0'],
+  programs: { rclone: 'abc51ffe154898416ab54bf766c14f2b81f3e0fc282a6daca4f16e9feddaf6fe' },
+  top: 'bin',
+};

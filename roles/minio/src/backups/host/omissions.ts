@@ -1,0 +1,55 @@
+import { existsSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { messageOf } from '@rolecall/roles/program';
+import { ROOT_ALIAS } from '../../paths.ts';
+import { mc } from './mc.ts';
+import type { Context } from './model.ts';
+import { outputLines } from './processes.ts';
+import type { MinioServer } from './server.ts';
+import { Tally } from './transfers.ts';
+
+/** MinIO serves `a/b`, but does not list it while `a` is an object too. Only the drives show such objects. */
+async function findHidden({ settings }: Context): Promise<string> {
+  const hidden = new Tally();
+  for (const drive of settings.drives) {
+    const objects = ['-path', `${drive}/.minio.sys`, '-prune', '-o', '-name', 'xl.meta', '-printf', '%P\\0'];
+    const argv = ['find', `${drive}/`, '-ignore_readdir_race', ...objects];
+    const isInObject = (path: string): boolean =>
+      path.includes('/') && (existsSync(`${drive}/${path}/xl.meta`) || isInObject(dirname(path)));
+    for await (const path of outputLines(argv, { separator: '\0' }))
+      if (isInObject(dirname(dirname(path)))) hidden.add(JSON.stringify(dirname(path)));
+  }
+  return `${hidden}`;
+}
+
+async function findVersioned(server: MinioServer): Promise<string> {
+  const found: string[] = [];
+  for (const bucket of await server.buckets()) if (await server.hasOldVersions(bucket)) found.push(bucket);
+  return found.join(', ');
+}
+
+/** Returns only the names of the subsystems, because their values may be secret. */
+async function findConfigured(context: Context): Promise<string> {
+  const { entries } = JSON.parse(await mc(context, ['admin', 'config', 'history', ROOT_ALIAS]));
+  const names = ((entries ?? []) as { targets: string }[]).map(({ targets }) => /\w+/.exec(targets)?.[0]);
+  return [...new Set(names)].join(', ');
+}
+
+async function findTiers(context: Context): Promise<string> {
+  const output = await mc(context, ['ilm', 'tier', 'ls', ROOT_ALIAS]);
+  return [...new Set(output.match(/(?<="Name": ?")[^"]+/g))].join(', ');
+}
+
+/** Warns about everything in the cluster that a backup leaves out. */
+export async function warnAboutOmissions(context: Context, server: MinioServer): Promise<void> {
+  const checks = {
+    'old versions of objects': () => findVersioned(server),
+    'objects that MinIO hides below the key of another object': () => findHidden(context),
+    'settings made with mc admin config': () => findConfigured(context),
+    'the settings of remote tiers': () => findTiers(context),
+  };
+  for (const [subject, find] of Object.entries(checks)) {
+    const found = await find().catch((error: unknown) => `could not check for any (${messageOf(error)})`);
+    if (found !== '') context.warn(`${subject} are not backed up: ${found}`);
+  }
+}
