@@ -79,7 +79,7 @@ const tidy = (context: Context): Step =>
 
 export const restore = (context: Context): Recipe => ({
   steps: [
-    ...recreate(context, { noReturn: `${context.use} is recreated without what was written after the backup` }),
+    ...recreate(context, { noReturn: `${context.use} is recreated without the objects written after the backup` }),
     finish(context),
   ],
   finally: [tidy(context)],

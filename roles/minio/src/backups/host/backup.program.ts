@@ -50,7 +50,7 @@ async function backUp(session: Session): Promise<void> {
     copyObjects({ ...session, context, server }, buckets),
     warnAboutOmissions(context, server),
   ]);
-  // rclone does not flush what it writes.
+  // rclone does not flush its files to disk.
   if (repository.type === 'directory') await context.run(['sync', '--file-system', repository.path], { timeout: '1d' });
   const listing = listingName({ id, host: context.settings.host });
   const summary: Summary = { format: 1, listing, objects, buckets, root, warnings };
@@ -92,7 +92,7 @@ async function restore(session: Session): Promise<void> {
   if (imported.status === 'rejected') throw imported.reason;
   const { users, policies, svcaccts } = imported.value;
   if (root !== summary.root && [...svcaccts.values()].some(({ parent }) => parent === summary.root))
-    context.warn('the access keys of the former root account will not work, because root.user has changed');
+    context.warn('the access keys of the previous root account will not work, because root.user has changed');
   for (const warning of summary.warnings) context.warn(`the backup reported: ${warning}`);
   context.print(
     `restore verified: ${summary.objects} objects, ${summary.buckets.length} buckets, ${users.size} users, ${policies.size} policies`,

@@ -21,7 +21,7 @@ export const versionOf = ({ bucket, key, size, etag, modified }: ObjectInfo): st
 
 export const versionIn = (file: string): string => file.slice(-VERSION_LENGTH);
 
-/** Returns `BUCKET/KEY~VERSION`. The version makes it unique, so an awkward key can be simplified or left out. */
+/** Returns `BUCKET/KEY~VERSION`. The version makes it unique, so an awkward key can be simplified or omitted. */
 export function fileNameOf(object: ObjectInfo): string {
   const names = [object.bucket, ...object.key.split('/')]
     .map((name) => name.replace(/[^\p{L}\p{N}._-]/gu, '_'))

@@ -11,7 +11,7 @@ interface Entity {
   readonly policy?: string;
 }
 
-/** The files in MinIO's export, and what each of their entries is. */
+/** The files in MinIO's export, with a label for their entries. */
 const KINDS = {
   users: 'the user',
   groups: 'the group',

@@ -24,7 +24,7 @@ export interface ObjectInfo {
   readonly modified: string;
   /** The request headers that recreate its metadata and tags. */
   readonly headers: Headers;
-  /** The Expires header, which MinIO sends with the content but leaves out of listings. */
+  /** The Expires header, which MinIO sends with the content but omits from listings. */
   readonly expires?: string | undefined;
 }
 
@@ -45,7 +45,7 @@ export type Body = AsyncIterable<Uint8Array>;
 export interface Server {
   buckets(): Promise<readonly string[]>;
   list(bucket: string): AsyncIterable<ObjectInfo>;
-  /** Reads what is under the key now, which may be newer than `object`. Returns undefined if it has been deleted. */
+  /** Reads the current object, which may be newer than `object`. Returns undefined if it has been deleted. */
   read<T>(object: ObjectInfo, use: (body: Body, current: ObjectInfo) => Promise<T>): Promise<T | undefined>;
   /** Fails if the key exists. */
   create(object: ObjectInfo, body: Body): Promise<void>;
@@ -90,7 +90,7 @@ export interface FileIndex {
   ): (Pick<ListedObject, 'file' | 'expires'> & { readonly isMarked: boolean }) | undefined;
 }
 
-/** What a backup, a restore or a deletion works with. */
+/** The inputs of a backup, a restore or a deletion. */
 export interface Job {
   readonly context: Context;
   readonly server: Server;

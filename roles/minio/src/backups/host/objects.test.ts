@@ -52,7 +52,7 @@ for (const order of ['mon tue', 'mon wed', 'tue mon', 'tue wed', 'wed mon', 'wed
     expect(site.files.size).toBe(4);
   });
 
-scenario('sends only what is new, or missing in the repository', async (site, attempt) => {
+scenario('sends only objects that are new, or missing in the repository', async (site, attempt) => {
   expect(await site.backUp(attempt, 'thu', { ...DAYS.wed, more: 'g' })).toBe(1);
   site.files.delete(site.fileWith('aaa'));
   expect(await site.backUp(attempt, 'fri', DAYS.wed)).toBe(3);

@@ -40,7 +40,7 @@ async function findTiers(context: Context): Promise<string> {
   return [...new Set(output.match(/(?<="Name": ?")[^"]+/g))].join(', ');
 }
 
-/** Warns about everything in the cluster that a backup leaves out. */
+/** Warns about everything in the cluster that a backup omits. */
 export async function warnAboutOmissions(context: Context, server: MinioServer): Promise<void> {
   const checks = {
     'old versions of objects': () => findVersioned(server),

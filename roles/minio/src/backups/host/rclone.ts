@@ -4,7 +4,7 @@ import { ProgramError } from '@rolecall/roles/program';
 import type { Context } from './model.ts';
 import { startChild } from './processes.ts';
 
-// Ubuntu 22.04 has rclone 1.53. Options are passed as variables, because it ignores those that it does not know.
+// Ubuntu 22.04 has rclone 1.53. Options are passed as variables, because it ignores unknown ones.
 
 export type Environment = Readonly<Record<string, string>>;
 export const REMOTE = 'encrypted:';

@@ -124,7 +124,7 @@ export class FakeSite {
     return objects;
   }
 
-  /** Returns what a backup's listing refers to. */
+  /** Returns the contents that a backup's listing refers to. */
   contentsOf(id: string): Partial<Contents> {
     const listing: ListedObject[] = JSON.parse(this.files.get(listingFile(`${id}.m-1`)) ?? '');
     return Object.fromEntries(listing.map(({ key, file }) => [key, this.files.get(file)]));
