@@ -22,7 +22,8 @@ export function kubernetes(
   const cluster = controlPlane.on(
     where,
     { ...CONTROL_PLANE, ...RANGES, taints: [], etcd: { endpoints: kept.etcd.cluster.endpoints } },
-    { as: 'kubernetes', after },
+    // The backups of etcd contain its objects.
+    { as: 'kubernetes', after, backups: false },
   );
   return externalDatabases.on(where, kept.places, { after: [cluster, kept.migrations, ...calls] });
 }

@@ -3,6 +3,7 @@ import { restund } from '@rolecall/restund';
 import { defineSite, type HostInput, label, type Site } from '@rolecall/roles';
 import { sft } from '@rolecall/sft';
 import { timeSync } from '@rolecall/time-sync';
+import { backups } from './backups.ts';
 import { kubernetes, RANGES } from './cluster.ts';
 import { databases, SAMPLES } from './databases.ts';
 import { CALLS } from './releases.ts';
@@ -82,6 +83,7 @@ export const wire = ({ name, domain, front, relays, callers, time: servers, admi
       },
     },
     hosts: hostsOf(relays),
+    backups,
     use: (context) => {
       const { secret } = context;
       const all = label('installation', 'wire');

@@ -251,6 +251,7 @@ export const RULES: { readonly [Method in ApiMethod]?: Rule | readonly Rule[] } 
   'cluster.status': rule(ANYONE),
   'cluster.handover': rule(ADMINS),
   'data.status': rule(ANYONE),
+  'data.fingerprint': rule(ANYONE),
   'data.retain': rule(ADMINS, { keepMs: 86_400_000 }),
   'data.confirm': rule(ADMINS),
   'data.prune': rule(ADMINS),

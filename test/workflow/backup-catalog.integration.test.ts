@@ -26,7 +26,7 @@ beforeAll(async () => {
 afterAll(() => fleet?.close());
 
 const upload = (keep = 7) => uploadWith(fleet, { repository: { type: 'directory', path }, keep });
-const list = (token?: string) => fleet.call('backups.list', {}, token);
+const list = () => fleet.call('backups.list', { use: 'ledger' });
 const choose = (from: string) => withBackup({ artifacts: [], list }, 'ledger', from, {});
 const kinds = async () => (await list()).uses.flatMap(({ problems }) => problems.map(({ kind }) => kind));
 
@@ -87,7 +87,7 @@ test('the key of stored backups is replaced or removed only with force', async (
 
 test('a limited token sees nothing of other hosts', async () => {
   const token = await fleet.token('production', { access: 'view', where: 'host = prod-1' });
-  expect(await list(token)).toEqual({ backups: [], uses: [] });
+  expect(await fleet.call('backups.list', {}, token)).toEqual({ backups: [], uses: [] });
 });
 
 test('an empty mount point makes the list stale, not empty', async () => {

@@ -80,7 +80,7 @@ async function notices(count: number): Promise<readonly object[]> {
   return webhook.bodies.map((body) => JSON.parse(body));
 }
 
-const list = () => fleet.call('backups.list', {});
+const list = () => fleet.call('backups.list', { use: 'ledger' });
 const kinds = async () => (await list()).uses.flatMap(({ problems }) => problems.map(({ kind }) => kind));
 const repository = () => ({ type: 's3', endpoint: s3.url, bucket: 'backups', accessKey: 'shop', secretKey: 's3/key' });
 

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { ControllerBackupSettings } from './backups/controller-backup.ts';
 import { HostName, Tag, UseName, UseOrJob } from './ids.ts';
 import { Json, JsonObject } from './json.ts';
 import { Needs } from './needs.ts';
@@ -185,6 +186,7 @@ export const SiteDocument = z.strictObject({
     )
     .max(1_000),
   wants: SiteRequirements.optional(),
+  controllerBackup: ControllerBackupSettings.optional(),
   rollout: RolloutSettings.optional(),
   source: Source,
 });

@@ -26,7 +26,7 @@ export {
   type Warning,
 } from './ask.ts';
 export type { ClusterBackups } from './backups/cluster-backups.ts';
-export type { BackupsInput, UseBackupsInput } from './backups/input.ts';
+export type { BackupsInput, SiteBackupsInput, UseBackupsInput } from './backups/input.ts';
 export type { BackupSource } from './backups/source.ts';
 export type { StoredBackup, StoredFile } from './backups/stored-backup.ts';
 export type { ClusterContext, ClusterRecord, Decided, Host, HostContext, NetworkedHost } from './context.ts';

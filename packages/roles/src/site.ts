@@ -12,8 +12,9 @@ import {
 import type { z } from 'zod';
 import { withBackends } from './backends.ts';
 import { attachBackups } from './backups/attach.ts';
+import { controllerBackupOf } from './backups/controller-backup.ts';
 import { isDerived } from './backups/declaration.ts';
-import type { BackupsInput } from './backups/input.ts';
+import type { SiteBackupsInput } from './backups/input.ts';
 import { broughtKind } from './custom-kind.ts';
 import type { ClusterInput, ErasedDefinition } from './definition.ts';
 import { enrolledOf } from './enrolled.ts';
@@ -76,14 +77,14 @@ export interface SiteInput<Parameters extends z.ZodObject = NoParameters> extend
   /** Canaries, batches and soak for all roles. Without it, a role that is not a cluster changes all hosts at once. */
   readonly rollout?: RolloutInput;
   /** Where and when to back up every role that declares `backup`. Use a function to refer to secrets or hosts. */
-  readonly backups?: BackupsInput | ((context: SiteContext<z.output<Parameters>>) => BackupsInput | undefined);
+  readonly backups?: SiteBackupsInput | ((context: SiteContext<z.output<Parameters>>) => SiteBackupsInput | undefined);
   /** Applies roles to hosts with `role.on(…)`. On one host, independent uses run in the order of these calls. */
   readonly use: (context: SiteContext<z.output<Parameters>>) => void;
 }
 
 /** A site definition with its parameter type erased. */
 type AnySiteInput = Omit<SiteInput, 'parameters' | 'use' | 'backups'> & {
-  readonly backups?: BackupsInput | ((context: never) => BackupsInput | undefined);
+  readonly backups?: SiteBackupsInput | ((context: never) => SiteBackupsInput | undefined);
   readonly parameters?: z.ZodObject;
   readonly use: (context: never) => void;
 };
@@ -224,7 +225,7 @@ function sourceOfIssue(path: readonly PropertyKey[], site: Site, { roles, uses }
   return items[Number(index)]?.source ?? site.source;
 }
 
-function documentOf(site: Site, collected: Collected): SiteDocument {
+function documentOf(site: Site, collected: Collected, backups: SiteBackupsInput | undefined): SiteDocument {
   const known = SiteDocument.safeParse({
     name: site.input.name,
     hosts: hostDocuments(site),
@@ -234,6 +235,7 @@ function documentOf(site: Site, collected: Collected): SiteDocument {
     moved: { uses: { ...site.input.moved?.uses }, hosts: { ...site.input.moved?.hosts } },
     secrets: [...collected.secrets.values()],
     ...wantsOf(site.input),
+    ...controllerBackupOf(backups, site.source),
     ...rolloutOf(site.input.rollout, site.source),
     source: site.source,
   });
@@ -253,18 +255,28 @@ function hostsByName(names: readonly string[]): SiteContext['host'] {
   return host;
 }
 
-function declareUses({ input, source }: Site, context: SiteContext, collected: Collected): void {
+/** Returns the site's `backups`. */
+function declareUses(
+  { input, source }: Site,
+  context: SiteContext,
+  collected: Collected,
+): SiteBackupsInput | undefined {
   input.use(context as never);
   const backups = typeof input.backups === 'function' ? input.backups(context as never) : input.backups;
   attachBackups(collected, { site: input.name, backups, moved: input.moved?.uses ?? {}, source });
+  return backups;
 }
 
 /** Evaluates a site into the document for the controller and the role definitions that it can call. */
 export function buildSite(site: Site, given: GivenParameters = {}): BuiltSite {
   const parameters = parametersOf(site.input.parameters, given, site.source);
   const host = hostsByName(Object.keys(site.input.hosts));
-  const collected = withBackends(collect((...args) => declareUses(site, ...args), { parameters, host }));
-  const document = documentOf(site, collected);
+  let backups: SiteBackupsInput | undefined;
+  const declare = (context: SiteContext, collecting: Collected): void => {
+    backups = declareUses(site, context, collecting);
+  };
+  const collected = withBackends(collect(declare, { parameters, host }));
+  const document = documentOf(site, collected, backups);
   for (const use of document.uses) checkHosts(use, document);
   validateNetworkNames(site.input, document.uses);
   const definitions = new Map([...collected.roles.values()].map(({ definition }) => [definition.name, definition]));

@@ -7,7 +7,7 @@ import { shareDirectory } from '../harness/shared-directory.ts';
 import { ACCESS_KEY, BUCKET, type S3Server, SECRET_KEY, startS3Server } from './s3-server.ts';
 import type { BackupSubject } from './subject.ts';
 
-const CACHE = join(import.meta.dirname, '../../../.cache');
+export const CACHE = join(import.meta.dirname, '../../../.cache');
 export const SITE = 'shop';
 export const MOUNT = '/mnt/backups';
 
@@ -25,9 +25,9 @@ export interface BackupFleet extends AsyncDisposable {
 }
 
 /** A daily time that is hours away, so that timers run only when a test starts them. */
-const distantTime = (): string => new Date(Date.now() + 12 * 3_600_000).toISOString().slice(11, 16);
+export const distantTime = (): string => new Date(Date.now() + 12 * 3_600_000).toISOString().slice(11, 16);
 
-async function addRepository(fleet: Fleet, type: 's3' | 'directory') {
+export async function addRepository(fleet: Fleet, type: 's3' | 'directory') {
   if (type === 'directory')
     return { shared: await shareDirectory(fleet, MOUNT), code: `{ type: 'directory', path: '${MOUNT}' }` };
   await fleet.lab.addHosts(['store']);
@@ -37,7 +37,7 @@ async function addRepository(fleet: Fleet, type: 's3' | 'directory') {
   return { s3, code: `{ ${JSON.stringify(known).slice(1, -1)}, secretKey: secret('s3/secret-key') }` };
 }
 
-async function siteText(fleet: Fleet, placements: readonly Placement[], repository: string, backups: string) {
+export async function siteText(fleet: Fleet, placements: readonly Placement[], repository: string, backups: string) {
   const parts = await Promise.all(placements.map(([subject, hosts]) => subject.site(fleet, hosts)));
   const hosts = placements.flatMap(([, names]) => names.map((name) => [name, { labels: { server: name } }]));
   return `import { defineSite } from '@rolecall/roles';

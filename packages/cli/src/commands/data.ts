@@ -3,8 +3,10 @@ import type { Context } from '../context.ts';
 import type { BackupOptions } from '../data/backup.ts';
 import type { OpenOptions } from '../data/keys.ts';
 import type { MigrateOptions } from '../data/migrate.ts';
+import type { RestoreOptions } from '../data/restore.ts';
 import type { Define } from '../define.ts';
-import { addDatabaseOptions, type DatabaseOptions } from '../options/database-options.ts';
+import { addDatabaseOptions } from '../options/database-options.ts';
+import { parameterOptions } from '../options/site-parameters.ts';
 
 type WithData<Options> = Options & { readonly data?: string };
 
@@ -30,10 +32,15 @@ export const define: Define = (command, context) => {
   addDatabaseOptions(withKeys(command.command('restore <file>')))
     .description('restore a data directory from a backup, for a controller on a new machine (- for standard input)')
     .option('--data <directory>', 'the target directory; must be empty or not exist')
-    .action(async (file: string, options: WithData<OpenOptions & DatabaseOptions>) => {
+    .option('--new-hosts', 'all hosts are lost too: revoke them, and forget their addresses')
+    .action(async (file: string, options: WithData<RestoreOptions>) => {
       const { restoreData } = await import('../data/restore.ts');
       await restoreData(withDataOption(context, options.data), file, options);
     });
+  command
+    .command('keygen <file>')
+    .description("create a recovery key for the controller's backups in a site's repository")
+    .action(async (file: string) => (await import('../data/keygen.ts')).generateKey(context, file));
   addDatabaseOptions(command.command('migrate'))
     .description(
       'move all data from SQLite to PostgreSQL or back, and verify the copy; all controllers must be stopped',
@@ -70,8 +77,9 @@ const defineRetention: Define = (command, context) => {
 };
 
 const withKeys = (command: Command): Command =>
-  command
-    .option('--identity <file>', 'decrypt with this identity file from age-keygen')
+  parameterOptions(command)
+    .option('--site <file>', 'read from this site\'s repository; the argument is then "latest" or a backup\'s id')
+    .option('--identity <file>', 'decrypt with this key file from data keygen or age-keygen')
     .option('--passphrase-file <file>', 'decrypt with the passphrase in this file');
 
 const collect = (value: string, previous: readonly string[] = []): readonly string[] => [...previous, value];

@@ -1,13 +1,16 @@
 import type { Keys, SealedFor } from '@rolecall/controller/backup';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { decodeSavedText, readAtMost, trimSavedValue } from '@rolecall/protocol/saved-text';
+import type { ParameterOptions } from '../options/site-parameters.ts';
 
 export interface SealOptions {
   readonly recipient?: readonly string[];
   readonly passphraseFile?: string;
 }
 
-export interface OpenOptions {
+export interface OpenOptions extends ParameterOptions {
+  /** The site whose repository has the backup. */
+  readonly site?: string;
   readonly identity?: string;
   readonly passphraseFile?: string;
 }
@@ -55,8 +58,10 @@ function passphrasesToTry(file: string): readonly string[] {
   }
 }
 
+export const readKeyFile = (file: string): string => textOf(file, read(file));
+
 function readIdentities(file: string): readonly string[] {
-  const found = textOf(file, read(file)).match(/^AGE-SECRET-KEY-\S+/gm) ?? [];
+  const found = readKeyFile(file).match(/^AGE-SECRET-KEY-\S+/gm) ?? [];
   if (found.length > 0) return found;
   throw new ControllerError('usage', `no age secret key found in ${file}`, {
     hint: 'use the file created by age-keygen',

@@ -9,28 +9,36 @@ import { type DatabaseOptions, databaseUrl } from '../options/database-options.t
 import { contentsOf, withProgress } from './backup.ts';
 import { keysFrom, type OpenOptions } from './keys.ts';
 
+export interface RestoreOptions extends OpenOptions, DatabaseOptions {
+  readonly newHosts?: boolean;
+}
+
 /** Restores a backup into a data directory and prints the next steps. */
-export async function restoreData(
-  context: Context,
-  file: string,
-  options: OpenOptions & DatabaseOptions,
-): Promise<void> {
+export async function restoreData(context: Context, file: string, options: RestoreOptions): Promise<void> {
   const database = databaseUrl(options, context.environment);
   const data = dataFolder(context.options.data, context.environment);
-  const reading = progressLine(context, `reading ${file}`);
-  const source = decryptIfSealed(file, withProgress(readInput(file), reading.on), keysFrom(options));
-  const restored = await restoreBackup(data, file, source, database).finally(reading.end);
-  context.stdout.write(
-    restoredText(data, restored, database === undefined ? '' : ` --database-file ${options.databaseFile ?? 'FILE'}`),
-  );
+  const { name, source, checkOrigin, end } = await openBackup(context, file, options);
+  const { newHosts = false } = options;
+  const restored = await restoreBackup(data, name, source, database, { checkOrigin, newHosts }).finally(end);
+  const databaseFlag = database === undefined ? '' : ` --database-file ${options.databaseFile ?? 'FILE'}`;
+  context.stdout.write(restoredText(data, restored, databaseFlag, newHosts));
 }
 
 /** Verifies a backup and the store in it. */
 export async function checkBackup(context: Context, file: string, options: OpenOptions): Promise<void> {
-  const reading = progressLine(context, `reading ${file}`);
-  const source = decryptIfSealed(file, withProgress(readInput(file), reading.on), keysFrom(options));
-  const manifest = await verifyBackup(file, source).finally(reading.end);
-  context.stdout.write(`${file} is intact: ${formatTime(manifest.at)}; ${contentsOf(manifest)}\n`);
+  const { name, source, checkOrigin, end } = await openBackup(context, file, options);
+  const manifest = await verifyBackup(name, source, checkOrigin).finally(end);
+  context.stdout.write(`${name} is intact: ${formatTime(manifest.at)}; ${contentsOf(manifest)}\n`);
+}
+
+async function openBackup(context: Context, file: string, options: OpenOptions) {
+  const isInRepository = options.site !== undefined;
+  const keys = { ...keysFrom(options), required: isInRepository };
+  const { name, content, checkOrigin } = isInRepository
+    ? await (await import('./from-repository.ts')).findInRepository(context, file, options)
+    : { name: file, content: readInput(file), checkOrigin: undefined };
+  const { on, end } = progressLine(context, `reading ${file}`);
+  return { name, source: decryptIfSealed(name, withProgress(content, on), keys), checkOrigin, end };
 }
 
 async function* readInput(file: string): AsyncGenerator<Uint8Array> {
@@ -45,7 +53,12 @@ const formatTime = (at: number): string => new Date(at).toISOString().replace(/\
 
 const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-function restoredText(data: string, { manifest, hosts, ended, missing }: Restored, databaseFlag: string): string {
+function restoredText(
+  data: string,
+  { manifest, hosts, ended, missing }: Restored,
+  databaseFlag: string,
+  newHosts: boolean,
+): string {
   const { at, url } = manifest;
   const address = url === null ? undefined : new URL(url);
   const serve =
@@ -64,8 +77,12 @@ function restoredText(data: string, { manifest, hosts, ended, missing }: Restore
         ]),
     'make sure that the old controller can never start again, then run:',
     `  controller --data ${data} serve${serve}${databaseFlag}`,
-    `hosts will connect to ${url === null ? 'the previous address' : url}; if the address has changed, run this on each host:`,
-    `  ${repointAgentCommand('https://NEW:PORT')}`,
+    ...(newHosts
+      ? ['all hosts are revoked; enroll each new one under its old name: controller enroll --host NAME']
+      : [
+          `hosts will connect to ${url === null ? 'the previous address' : url}; if the address has changed, run this on each host:`,
+          `  ${repointAgentCommand('https://NEW:PORT')}`,
+        ]),
     '',
   ].join('\n');
 }

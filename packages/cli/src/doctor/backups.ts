@@ -1,4 +1,5 @@
 import type { BackupProblem, BackupStatus } from '@rolecall/protocol/api/backups';
+import { CONTROLLER_USE, SET_RECOVERY_KEY } from '@rolecall/protocol/backups/controller-backup';
 import type { Finding } from './doctor.ts';
 
 const ACCESS = 'give the controller access to the repository, or reconnect the hosts';
@@ -17,6 +18,14 @@ const adviceFor = ({ use, configured }: BackupStatus): Readonly<Record<BackupPro
   unchecked: 'on the host: journalctl -u rolecall-agent',
 });
 
+const controllerAdvice = ({ configured }: BackupStatus): Partial<ReturnType<typeof adviceFor>> => ({
+  stale: 'give the controller access to the repository',
+  late: "check the controller's log, and its access to the repository",
+  failed: 'fix the cause; the controller tries again every five minutes',
+  missing: configured ? 'wait for the first backup' : SET_RECOVERY_KEY,
+  schedule: 'apply the site as an unrestricted admin',
+});
+
 /** Only `findings` change the exit code, so that a site without `backups` does not start to fail a check. */
 export function examineBackups(uses: readonly BackupStatus[]): Record<'findings' | 'warnings', readonly Finding[]> {
   const findings: Finding[] = [];
@@ -27,7 +36,7 @@ export function examineBackups(uses: readonly BackupStatus[]): Record<'findings'
       const isMinor = !status.configured || kind === 'unchecked' || (kind === 'missing' && status.schedule !== null);
       (isMinor ? warnings : findings).push({
         what: `${status.site}/${status.use}: ${message}`,
-        todo: adviceFor(status)[kind],
+        todo: (status.use === CONTROLLER_USE && controllerAdvice(status)[kind]) || adviceFor(status)[kind],
       });
     }
   }

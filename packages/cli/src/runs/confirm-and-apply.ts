@@ -1,4 +1,5 @@
 import type { RunId } from '@rolecall/protocol';
+import { CONTROLLER_BACKUP_CHANGE } from '@rolecall/protocol/backups/settings';
 import type { RunView } from '@rolecall/protocol/run-view';
 import type { Client } from '../client/client.ts';
 import { confirm } from '../confirm.ts';
@@ -52,7 +53,9 @@ export async function confirmAndApply(
     context.stderr.write(failedPlanText(view, styleFor(context.stderr)));
     return { code: exitCodeOf(view, detailed) };
   }
-  const changes = [...view.instances.values()].some(({ planned }) => planned?.outcome === 'changed');
+  const changes =
+    [...view.instances.values()].some(({ planned }) => planned?.outcome === 'changed') ||
+    view.notes.some(({ about }) => about === CONTROLLER_BACKUP_CHANGE);
   if ((changes || view.finished?.fault != null) && options.json !== true) {
     // With --detach, standard output must contain only the run id.
     printPlan(view, options.detach === true ? { ...context, stdout: context.stderr } : context, options);

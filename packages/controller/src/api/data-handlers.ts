@@ -1,5 +1,6 @@
 import type { Output } from '@rolecall/protocol';
 import type { Maintenance } from '../content/maintenance/maintenance.ts';
+import { controllerFingerprint } from '../content/recovery/fingerprint.ts';
 import type { Handlers } from '../contract/handler.ts';
 import { recordAuditEntry } from '../store/access/audit.ts';
 import { requiredFiles } from '../store/content/blobs.ts';
@@ -13,7 +14,7 @@ import type { Parts } from './parts.ts';
 export const dataHandlers = (
   parts: Parts,
   maintenance: Maintenance,
-): Handlers<'data.status' | 'data.confirm' | 'data.retain' | 'data.prune'> => ({
+): Handlers<'data.status' | 'data.confirm' | 'data.fingerprint' | 'data.retain' | 'data.prune'> => ({
   'data.status': async () => {
     const check = (await maintenance.monitor?.current()) ?? null;
     const store = check?.damage == null ? await describeStore(parts) : null;
@@ -24,6 +25,7 @@ export const dataHandlers = (
     await commit(parts.database, recordBackup(Date.now()), entry);
     return {};
   },
+  'data.fingerprint': async () => ({ fingerprint: await controllerFingerprint(parts.data) }),
   'data.retain': async ({ keepMs }, { operator }) => {
     const subject = keepMs === null ? 'forever' : `${keepMs / 86_400_000} days`;
     await commit(parts.database, setRetention(keepMs), recordAuditEntry({ operator, verb: 'data.retain', subject }));

@@ -1,5 +1,6 @@
 import type { ArtifactRow } from '@rolecall/protocol';
 import type { BackupList } from '@rolecall/protocol/api/backups';
+import { CONTROLLER_USE } from '@rolecall/protocol/backups/controller-backup';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../contract/handler.ts';
 import type { Services } from '../contract/services.ts';
@@ -7,6 +8,7 @@ import type { PlanDeps } from '../plan/deps.ts';
 import { mapWithConcurrency } from '../plan/map-with-concurrency.ts';
 import type { Reach } from '../query/reach.ts';
 import { listArtifacts } from '../store/content/artifacts.ts';
+import { listControllerBackups } from './controller-backups.ts';
 import { scheduleProblems } from './declared-schedules.ts';
 import { diskBackups, withLastRun } from './disk-backups.ts';
 import { type LocalCopies, NOT_ASKED, readLocalCopies } from './local-copies.ts';
@@ -38,6 +40,11 @@ function select(uses: readonly StatefulUse[], name: string | undefined, hint: st
   throw new ControllerError('not_found', `no stateful use is named ${name}`, { hint });
 }
 
+const merge = (lists: readonly BackupList[]): BackupList => ({
+  backups: lists.flatMap(({ backups }) => backups).sort((a, b) => b.started - a.started),
+  uses: lists.flatMap(({ uses }) => uses),
+});
+
 /** Lists the backups of all uses, wherever they are stored. */
 export class BackupCatalog {
   readonly uses: StatefulUses;
@@ -58,7 +65,10 @@ export class BackupCatalog {
       const uses = (await this.uses.applied(cached ? CACHED_USES_MS : 0)).filter(
         (one) => one.site === (site ?? one.site) && covers(reach, one.hosts),
       );
-      return this.list(select(uses, use, 'if its site is not applied, add: --site site.ts'), { cached, reach });
+      const own = await this.#listController(site, use, reach);
+      if (use !== undefined && own.uses.length > 0 && !uses.some((one) => one.use === use)) return own;
+      const hint = 'if its site is not applied, add: --site site.ts';
+      return merge([await this.list(select(uses, use, hint), { cached, reach }), own]);
     },
     'backups.ofSite': async ({ bundle, use }, caller) => {
       const uses = select(await this.uses.inSite(bundle, caller), use, 'check its name in the site');
@@ -75,11 +85,14 @@ export class BackupCatalog {
 
   async list(uses: readonly StatefulUse[], options: ListOptions = {}): Promise<BackupList> {
     const artifacts = uses.length === 0 ? [] : await listArtifacts(this.#services.database);
-    const lists = await mapWithConcurrency(uses, (use) => this.#listUse(use, artifacts, options));
-    return {
-      backups: lists.flatMap(({ backups }) => backups).sort((a, b) => b.started - a.started),
-      uses: lists.flatMap((list) => list.uses),
-    };
+    return merge(await mapWithConcurrency(uses, (use) => this.#listUse(use, artifacts, options)));
+  }
+
+  async #listController(site: string | undefined, use = CONTROLLER_USE, reach?: Reach): Promise<BackupList> {
+    if (use !== CONTROLLER_USE || reach !== undefined) return merge([]);
+    const { backups, uses } = await listControllerBackups(this.#services.database, this.#now());
+    const isWanted = (one: { readonly site: string }): boolean => one.site === (site ?? one.site);
+    return { backups: backups.filter(isWanted), uses: uses.filter(isWanted) };
   }
 
   async #listUse(stateful: StatefulUse, artifacts: readonly ArtifactRow[], options: ListOptions): Promise<BackupList> {

@@ -21,14 +21,14 @@ type Contents = Pick<Listing, 'owner' | 'isForeign' | 'parts' | 'unreadable' | '
 
 const StoredDrill = z.object({ format: z.literal(1), at: Time });
 
-const reveal = ({ secrets }: Services, text: string): string =>
+const reveal = ({ secrets }: Pick<Services, 'secrets'>, text: string): string =>
   fillSecrets(text, (name) => {
     const value = secrets.look(name, (known) => known);
     if (value === undefined) throw new Error(`the secret ${name} is not set`);
     return value;
   });
 
-const withCredentials = (services: Services, repository: BackupRepository): BackupRepository =>
+export const withCredentials = (services: Pick<Services, 'secrets'>, repository: BackupRepository): BackupRepository =>
   repository.type === 'directory'
     ? repository
     : {

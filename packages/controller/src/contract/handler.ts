@@ -18,6 +18,8 @@ export interface Caller {
   /** The operator's name, as recorded in runs and the audit log. */
   readonly operator: string;
   readonly access: Access;
+  /** Set for an admin without any limits. `owner` is the controller's own token. */
+  readonly unrestricted?: 'admin' | 'owner' | undefined;
   /** For an apply that needed approval: the operator who approved it. */
   readonly approvedBy?: string | undefined;
   readonly unattended?: Unattended | undefined;

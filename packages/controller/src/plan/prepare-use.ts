@@ -6,6 +6,7 @@ import type { PlanDeps } from './deps.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
 import { formsCluster } from './graph/forms-cluster.ts';
 import type { Graph } from './graph/graph.ts';
+import { isOnNewHosts } from './history/lost-cluster.ts';
 import { jobsOf } from './jobs/jobs.ts';
 import { mapWithConcurrency } from './map-with-concurrency.ts';
 import { fillOutputs, type LastGiven, NotKnownYet } from './outputs.ts';
@@ -27,6 +28,8 @@ export interface UseInputs {
   readonly like: HostName | null;
   /** The use whose cluster is being bootstrapped again. */
   readonly anew?: UseName | undefined;
+  /** Returns whether the run covers a use. By default, it covers all. */
+  readonly isChosen?: (use: UseName) => boolean;
   /** The use that a drill is testing. */
   readonly throwaway?: UseName | undefined;
   /**
@@ -70,6 +73,10 @@ export async function prepareUse(
     });
     return { ...base, ...settled, jobs: await jobsOf(evaluator, { role, ...settled }), why: null };
   } catch (error) {
+    // A role refuses to plan a lost cluster, but the roles that its restore needs must be applied first.
+    const isSkipped = error instanceof ControllerError && known.isChosen?.(name) === false;
+    if (isSkipped && (await isOnNewHosts(deps.services.database, site.name, base)))
+      return { ...base, why: error.toFault() };
     return { ...base, why: faultFor(error) };
   }
 }

@@ -29,6 +29,7 @@ import type { Evaluator } from './evaluator/evaluator.ts';
 import { buildGraph } from './graph/build-graph.ts';
 import { formsCluster } from './graph/forms-cluster.ts';
 import type { Graph } from './graph/graph.ts';
+import { lostClusterNotes } from './history/lost-cluster.ts';
 import { moveFindings, presentName } from './history/moved-names.ts';
 import { formerInstances, type PreviousInstances } from './history/previous-instances.ts';
 import { prepareJobs, refuseUnknownJobs } from './jobs/jobs.ts';
@@ -107,6 +108,7 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const known = {
     site,
     graph,
+    isChosen,
     uses,
     given: lastGiven(services.database, site.name, request.isAway ?? ((host) => !services.hub.isLinked(host))),
     recorded: request.recorded,
@@ -154,7 +156,8 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const all = await handOverResources(services, site.name, claims, [...instances, ...gone]);
   const chosen = [...uses.values()].filter(({ use }) => isChosen(use));
   const siteNotes = [former.notes, declaredOnly(site, graph), unlistedHostNotes(services, site)].flat();
-  const notes = [...siteNotes, ...roleWarnings(decisions), ...limitNotes(chosen, limited)];
+  const lost = await lostClusterNotes(services.database, site, chosen);
+  const notes = [...siteNotes, ...lost, ...roleWarnings(decisions), ...limitNotes(chosen, limited)];
   const unselectedPackages = unselected.packages ?? new Map();
   return { site, graph, evaluator, uses, decisions, notes, unselectedPackages, instances: scopeLocks(site, all) };
 }

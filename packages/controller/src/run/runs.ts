@@ -22,6 +22,7 @@ import { membersToVerify } from './drive/verify-clusters.ts';
 import { WAIT_REPORT_DELAY_MS } from './drive/wait-reporter.ts';
 import { HostPresence } from './host-presence.ts';
 import { beginApply } from './prepare/begin-apply.ts';
+import { grantControllerBackup } from './prepare/controller-backup.ts';
 import { prepareRun } from './prepare/prepare-run.ts';
 import { createApply, planFor } from './prepare/start.ts';
 import { startPlan } from './prepare/start-plan.ts';
@@ -175,6 +176,7 @@ export class Runs implements HubListener {
   async #startApply(request: Request, operator: string, limits: Limits): Promise<RunId> {
     const planned = await planFor(this.#services, request);
     const origin = authorizeApply(planned, request, operator, limits);
+    await grantControllerBackup(this.#planning, planned.created, operator, limits);
     const run = await createApply(this.#services, planned, origin, () => admit(this.#planning, planned, limits));
     this.#launchApply(await this.logOf(run), planned);
     return run;

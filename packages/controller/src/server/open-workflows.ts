@@ -13,6 +13,7 @@ import { backfillResults } from '../store/runs/run-backfill.ts';
 import { BackupMonitor } from '../workflow/backups/monitor.ts';
 import type { WorkflowDeps } from '../workflow/deps.ts';
 import { Follower } from '../workflow/git/follower.ts';
+import { startControllerBackups } from '../workflow/recovery/when-due.ts';
 import { beginRecordingDeliveries, rotationHandlers } from '../workflow/rotation/rotator.ts';
 import { scheduleHandlers } from '../workflow/schedules/scheduler.ts';
 import { startWorkflows } from '../workflow/workflows.ts';
@@ -78,6 +79,7 @@ export function openWorkflows(
       // There are no destinations, so this discards the notices of earlier commands.
       if (parts.standalone) return addressNotices(parts.database, outbox).catch(ignoreFullDisk);
       opened.defer(outbox.start(parts.seams?.repeat));
+      opened.defer(startControllerBackups(parts));
       opened.adopt(new LiveDrift({ ...deps, services: parts }), (liveDrift) => liveDrift.stop());
       opened.defer(
         startWorkflows(deps, { follower, backupMonitor, driftEveryMs, notifies: destinations.length > 0, now }),

@@ -38,6 +38,8 @@ export const dataRoutes = {
   ),
   /** Records that the client has stored a backup from `GET /data/unconfirmed`, so that `doctor` counts it. */
   'data.confirm': answers('admin', z.strictObject({}), z.strictObject({})),
+  /** Returns the SHA-256 of the host CA's public key, by which a recovery key recognizes this controller's backups. */
+  'data.fingerprint': answers('view', z.strictObject({}), z.strictObject({ fingerprint: z.string() })),
   'data.retain': answers('admin', z.strictObject({ keepMs: KeepMs }), z.strictObject({})),
   /** Runs a pruning pass now, and returns how many runs and blobs it deleted. */
   'data.prune': answers('admin', z.strictObject({}), z.strictObject({ runs: z.int(), blobs: z.int() })),

@@ -49,3 +49,6 @@ export const repositoryLocation = (repository: BackupRepository<unknown>): strin
   repository.type === 'directory'
     ? repository.path
     : [repository.endpoint, repository.bucket, ...(repository.prefix ? [repository.prefix] : [])].join('/');
+
+/** The subject of a plan's note that announces a change to the controller's own backups. */
+export const CONTROLLER_BACKUP_CHANGE = 'controller backups';

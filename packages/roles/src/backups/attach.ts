@@ -3,18 +3,19 @@ import { BACKUPS_PARAM } from '@rolecall/protocol/backups/settings';
 import { RoleError } from '../error.ts';
 import { plainAt } from '../plain.ts';
 import type { Collected, KnownUse } from '../use.ts';
-import type { BackupsInput } from './input.ts';
+import type { SiteBackupsInput } from './input.ts';
 
 export interface SiteBackups {
   readonly site: string;
-  readonly backups: BackupsInput | undefined;
+  readonly backups: SiteBackupsInput | undefined;
   /** Renamed uses, from old name to new. */
   readonly moved: Readonly<Record<string, string>>;
   readonly source: Source;
 }
 
-const SITE_KEYS = ['repository', 'schedule', 'keep', 'drill'];
-const USE_KEYS = [...SITE_KEYS, 'name', 'key'];
+const SHARED_KEYS = ['repository', 'schedule', 'keep', 'drill'];
+const SITE_KEYS = [...SHARED_KEYS, 'recoveryKey'];
+const USE_KEYS = [...SHARED_KEYS, 'name', 'key'];
 const GENERATED_LENGTH = 48;
 
 const refuse = (message: string, at: Source): never => {
@@ -75,7 +76,7 @@ function parameterOf(collected: Collected, use: KnownUse, shared: JsonObject, si
 
 /** Adds the merged `backups` setting to the parameters of each use, where the controller resolves its references. */
 export function attachBackups(collected: Collected, site: SiteBackups): void {
-  const shared = withKnownKeys(site.backups, SITE_KEYS, site.source);
+  const { recoveryKey: _, ...shared } = withKnownKeys(site.backups, SITE_KEYS, site.source);
   const names = new Set<string>();
   for (const use of collected.uses.values()) {
     const parameter = parameterOf(collected, use, shared, site);

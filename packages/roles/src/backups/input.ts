@@ -22,6 +22,15 @@ export interface BackupsInput {
   readonly drill?: { readonly schedule: string; readonly on: readonly string[] } | false;
 }
 
+/** The `backups` setting of a site. */
+export interface SiteBackupsInput extends BackupsInput {
+  /**
+   * The public key from `controller data keygen`. The controller then backs itself up to `repository`, with the keys of
+   * all other backups. It takes effect when an unrestricted admin applies the site.
+   */
+  readonly recoveryKey?: string;
+}
+
 /** The `backups` option of one use. */
 export interface UseBackupsInput extends BackupsInput {
   /** The cluster's directory in the repository, below that of the site. Defaults to the name of the use. */

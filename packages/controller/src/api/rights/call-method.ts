@@ -1,6 +1,6 @@
 import { type ApiMethod, api, type Grant, type Route } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { grantsFor, highest } from '../../auth/operators/access.ts';
+import { grantsFor, highest, mayEverywhere } from '../../auth/operators/access.ts';
 import type { Operator } from '../../auth/operators/operators.ts';
 import { reachOf } from '../../auth/operators/reach.ts';
 import { Rights, scopesFor } from '../../auth/operators/rights.ts';
@@ -70,6 +70,7 @@ function callWithGrants(
   const caller: Caller = {
     operator: operator.name,
     access: highest(grantsOnHost(database, operator.name, method, grants, input)),
+    ...(mayEverywhere(operator, 'admin') && { unrestricted: operator.isOwner ? 'owner' : 'admin' }),
     reach,
     visible: rights.visible,
     // A granted runbook has the limits of the operator who applied it.

@@ -246,6 +246,7 @@ export const HOST_LIMITS: { readonly [V in ApiMethod]?: HostLimit<V> } = {
   'cluster.status': unscoped,
   'cluster.handover': fleetWide,
   'data.status': unscoped,
+  'data.fingerprint': unscoped,
   'data.retain': fleetWide,
   'data.confirm': fleetWide,
   'data.prune': fleetWide,

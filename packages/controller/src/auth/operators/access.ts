@@ -97,7 +97,7 @@ export function checkAccess(operator: Principal, required: Access, what: string)
 }
 
 /** Returns whether an unrestricted grant includes the required access. */
-const mayEverywhere = ({ access, grants = [{ access }] }: Principal, required: Access): boolean =>
+export const mayEverywhere = ({ access, grants = [{ access }] }: Principal, required: Access): boolean =>
   grants.some((grant) => !isLimited(grant, required) && includes(grant.access, required));
 
 /**

@@ -1,3 +1,4 @@
+import { controllerBackupStatus, controllerBackups } from '../../store/controller-backups.ts';
 import type { StoreWrite } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
 import { followedSites, rotationRequests, rotations, schedules } from '../../store/records.ts';
@@ -17,5 +18,10 @@ export async function pauseWorkflows(database: Database): Promise<readonly Store
       ...open.map((rotation) => records.put({ ...rotation, error: 'The controller was restored from a backup' })),
     );
   }
+  for (const { approved, ...record } of await controllerBackups.list(database))
+    writes.push(
+      controllerBackups.put({ ...record, approved: approved && { ...approved, paused: true } }),
+      controllerBackupStatus.drop(record.name),
+    );
   return writes;
 }

@@ -1,11 +1,17 @@
 import { createHash } from 'node:crypto';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { CA_KEY } from '../../auth/secrets/shared-keys.ts';
 import { BLOCK, paddingOf, readTarHeader } from '../tar/header.ts';
 import { ChunkReader } from './chunk-reader.ts';
 import { AnyManifest, BackupManifest, MANIFEST, MAX_MANIFEST, type Part } from './manifest.ts';
 
 /** Consumes one part of a backup. The part's checksum is verified only after its content has been fully read. */
 export type TakePart = (part: Part, content: AsyncIterable<Uint8Array>) => Promise<void>;
+
+/** Throws unless the expected controller wrote a backup. It is called before the store is opened. */
+export type CheckOrigin = (manifest: BackupManifest, caKey: Buffer) => void;
+
+const MAX_KEY_BYTES = 65_536;
 
 /**
  * Reads and verifies an entire backup, passing each part to `take`.
@@ -15,14 +21,24 @@ export async function readBackup(
   name: string,
   source: AsyncIterable<Uint8Array>,
   take: TakePart,
+  checkOrigin?: CheckOrigin,
 ): Promise<BackupManifest> {
   const reader = new ChunkReader(source);
+  let caKey: Buffer | undefined;
+  const takeKey: TakePart = async (part, content) => {
+    caKey = await new ChunkReader(content).exactly(part.size);
+    await take(part, ReadableStream.from([caKey]));
+  };
   try {
     const manifest = await readManifest(name, reader);
-    for (const part of manifest.parts) await readPart(name, reader, part, take);
+    for (const part of manifest.parts)
+      await readPart(name, reader, part, part.path === CA_KEY && part.size < MAX_KEY_BYTES ? takeKey : take);
     if (!(await reader.exactly(2 * BLOCK)).every((byte) => byte === 0))
       throw damaged(name, 'the end-of-archive marker is missing');
     if (!(await reader.isOver())) throw damaged(name, 'it contains data that is not listed in its manifest');
+    if (checkOrigin === undefined) return manifest;
+    if (caKey === undefined) throw damaged(name, `it does not contain ${CA_KEY}`);
+    checkOrigin(manifest, caKey);
     return manifest;
   } catch (error) {
     throw reader.isCut ? damaged(name, 'the file is truncated') : error;

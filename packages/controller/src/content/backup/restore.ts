@@ -6,13 +6,19 @@ import { lockData } from '../../store/disk/data-lock.ts';
 import { syncDirectory } from '../../store/disk/write-file.ts';
 import type { BackupManifest } from './manifest.ts';
 import { checkEmptyDatabase, importDirectory } from './postgres.ts';
-import { readBackup, type TakePart } from './read.ts';
+import { type CheckOrigin, readBackup, type TakePart } from './read.ts';
 import { type Settled, settleStore } from './settle-store.ts';
 import { verifyContents } from './verify.ts';
 import { writeAll } from './write-all.ts';
 
 export interface Restored extends Settled {
   readonly manifest: BackupManifest;
+}
+
+interface RestoreOptions {
+  readonly checkOrigin?: CheckOrigin | undefined;
+  /** Whether all hosts were lost too. */
+  readonly newHosts?: boolean | undefined;
 }
 
 /**
@@ -25,6 +31,7 @@ export async function restoreBackup(
   name: string,
   source: AsyncIterable<Uint8Array>,
   database?: string,
+  { checkOrigin, newHosts }: RestoreOptions = {},
 ): Promise<Restored> {
   const dir = resolve(data);
   checkFree(dir);
@@ -34,9 +41,9 @@ export async function restoreBackup(
   await rm(stagingDir, { recursive: true, force: true });
   try {
     for (const subdir of ['', 'ca', 'services-ca', 'blobs']) await mkdir(join(stagingDir, subdir), { mode: 0o700 });
-    const manifest = await readBackup(name, source, writeInto(stagingDir));
+    const manifest = await readBackup(name, source, writeInto(stagingDir), checkOrigin);
     verifyContents(name, manifest, stagingDir);
-    const settled = await settleStore(stagingDir, manifest);
+    const settled = await settleStore(stagingDir, manifest, newHosts);
     if (database !== undefined) await importDirectory(stagingDir, database, () => rmSync(join(stagingDir, 'store.db')));
     for (const subdir of ['ca', 'services-ca', 'blobs', '']) syncDirectory(join(stagingDir, subdir));
     // A controller may have been started there in the meantime.

@@ -17,6 +17,8 @@ export interface Keys {
   readonly passphrases?: readonly string[];
   /** `AGE-SECRET-KEY-1…` */
   readonly identities?: readonly string[];
+  /** Whether to reject a backup that is not encrypted. */
+  readonly required?: boolean;
 }
 
 /** Magic prefix of an age file. */
@@ -78,6 +80,7 @@ export async function* decryptIfSealed(
   })();
   const isSealed =
     first.done !== true && Buffer.from(first.value).toString('latin1', 0, AGE_MAGIC.length) === AGE_MAGIC;
+  if (!isSealed && keys.required) throw damaged(name, 'it is not encrypted');
   if (!isSealed) yield* all;
   else yield* decrypted(name, all, keys);
 }

@@ -2,10 +2,11 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunId } from '@rolecall/protocol';
 import { recordAuditEntry } from '../../store/access/audit.ts';
+import { forgetFrozen } from '../../store/applied/applied.ts';
 import { listArtifacts, removeArtifact } from '../../store/content/artifacts.ts';
 import { commit, type StoreWrite } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
-import { listHosts } from '../../store/hosts/hosts.ts';
+import { listHosts, loseHost } from '../../store/hosts/hosts.ts';
 import { recordBackup } from '../../store/last-backup.ts';
 import { advanceTermAfterRestore } from '../../store/runs/leases.ts';
 import { appendEvents, openRuns } from '../../store/runs/runs.ts';
@@ -22,8 +23,11 @@ export interface Settled {
   readonly missing: readonly { readonly name: string; readonly size: number }[];
 }
 
-/** Prepares a store that was extracted from a backup for use. */
-export async function settleStore(dir: string, { at, release }: BackupManifest): Promise<Settled> {
+/**
+ * Prepares a store that was extracted from a backup for use. Cluster records stay even with `newHosts`, so that no apply
+ * founds an empty cluster.
+ */
+export async function settleStore(dir: string, { at, release }: BackupManifest, newHosts = false): Promise<Settled> {
   const database = await openSqlite(join(dir, 'store.db'));
   try {
     const missing = (await listArtifacts(database)).filter(({ sha256 }) => !existsSync(join(dir, 'blobs', sha256)));
@@ -34,6 +38,7 @@ export async function settleStore(dir: string, { at, release }: BackupManifest):
       subject,
       Date.now(),
       recordBackup(at),
+      ...(newHosts ? [forgetFrozen(), ...listHosts(database).map(({ name }) => loseHost(name))] : []),
       ...missing.map(({ sha256 }) => removeArtifact(sha256)),
     );
     return { hosts: listHosts(database).length, ended, missing };

@@ -28,7 +28,7 @@ import { exportDirectory } from './postgres.ts';
  */
 export const SNAPSHOT = 'snapshot';
 /** Hard links cannot leave a file system, and blobs/ may have its own. As a draft, this is removed at startup. */
-const LINKED_BLOBS = join('blobs', `${DRAFT}snapshot`);
+const linkedBlobs = (directory = SNAPSHOT): string => join('blobs', `${DRAFT}${directory}`);
 const KEY_DIRECTORIES = ['ca', 'services-ca'] as const;
 const DIRECTORIES = [...KEY_DIRECTORIES, 'blobs'] as const;
 const FILES = ['secrets.key', 'operator.token'] as const;
@@ -44,6 +44,8 @@ export interface SnapshotOptions {
   readonly allowIncomplete?: boolean;
   /** Blobs that this release can rebuild, which need no backup. */
   readonly madeAgain: ReadonlySet<Sha256>;
+  /** The name of the staging directory. Concurrent backups need different ones. */
+  readonly directory?: string;
 }
 
 /** A point-in-time copy of everything that goes into a backup. */
@@ -59,8 +61,8 @@ interface ExcludedBlobs {
 
 /** Captures all data that cannot be regenerated, while the controller is running. Both databases give the same files. */
 export async function takeSnapshot(data: string, options: SnapshotOptions): Promise<Snapshot> {
-  const folder = join(data, SNAPSHOT);
-  await removeSnapshot(data);
+  const folder = join(data, options.directory ?? SNAPSHOT);
+  await removeSnapshot(data, options.directory);
   for (const name of ['', ...KEY_DIRECTORIES]) await mkdir(join(folder, name), { recursive: true, mode: 0o700 });
   const { release, url, database } = options;
   const { hashes, artifactBytes: left } = await (database === undefined
@@ -75,8 +77,8 @@ export async function takeSnapshot(data: string, options: SnapshotOptions): Prom
   return { folder, manifest: { schema: 'rolecall/data/1', release, at: Date.now(), url, left, parts } };
 }
 
-export async function removeSnapshot(data: string): Promise<void> {
-  for (const path of [SNAPSHOT, LINKED_BLOBS]) await rm(join(data, path), { recursive: true, force: true });
+export async function removeSnapshot(data: string, directory = SNAPSHOT): Promise<void> {
+  for (const path of [directory, linkedBlobs(directory)]) await rm(join(data, path), { recursive: true, force: true });
 }
 
 async function copyPostgres(
@@ -104,8 +106,8 @@ async function copySqlite(data: string, folder: string, options: SnapshotOptions
   const copy = join(folder, 'store.db');
   // Only the store needs space. The other files are hard-linked.
   checkDisk(data, (await stat(join(data, 'store.db'))).size, { quota: DEFAULT_QUOTA });
-  await mkdir(join(data, LINKED_BLOBS), { mode: 0o700 });
-  await symlink(resolve(data, LINKED_BLOBS), join(folder, 'blobs'));
+  await mkdir(join(data, linkedBlobs(options.directory)), { mode: 0o700 });
+  await symlink(resolve(data, linkedBlobs(options.directory)), join(folder, 'blobs'));
   // Link both before and after copying, so that every blob the store references is present even if it was added or
   // removed during the copy.
   await linkBlobs(data, folder);

@@ -4,7 +4,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { findDamage } from '../../store/disk/integrity.ts';
 import { largeTmpdir } from './large-tmpdir.ts';
 import type { BackupManifest } from './manifest.ts';
-import { discardPart, readBackup } from './read.ts';
+import { type CheckOrigin, discardPart, readBackup, type TakePart } from './read.ts';
 import { writeAll } from './write-all.ts';
 
 const REQUIRED_PARTS = ['store.db', 'secrets.key', 'ca/ca.key'];
@@ -14,15 +14,20 @@ const REQUIRED_PARTS = ['store.db', 'secrets.key', 'ca/ca.key'];
  * temporary directory. Keys are never written to disk.
  * @throws ControllerError `damaged`, `other_format`
  */
-export async function verifyBackup(name: string, source: AsyncIterable<Uint8Array>): Promise<BackupManifest> {
+export async function verifyBackup(
+  name: string,
+  source: AsyncIterable<Uint8Array>,
+  checkOrigin?: CheckOrigin,
+): Promise<BackupManifest> {
   const dir = await mkdtemp(join(await largeTmpdir(), 'rolecall-check-'));
   try {
     const path = join(dir, 'store.db');
-    const manifest = await readBackup(name, source, async (part, content) => {
+    const take: TakePart = async (part, content) => {
       if (part.path !== 'store.db') return discardPart(part, content);
       await using file = await open(path, 'w', 0o600);
       await writeAll(file, path, content);
-    });
+    };
+    const manifest = await readBackup(name, source, take, checkOrigin);
     verifyContents(name, manifest, dir);
     return manifest;
   } finally {

@@ -29,7 +29,7 @@ export async function* streamBackup(data: string, options: SnapshotOptions): Asy
     }
     yield TAR_END;
   } finally {
-    await removeSnapshot(data);
+    await removeSnapshot(data, options.directory);
   }
 }
 

@@ -11,6 +11,7 @@ import type { StoreWrite } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
 import { type SiteHost, setSiteHosts, siteHostsOf } from '../../store/hosts/host-roles.ts';
 import type { RunState } from '../state/state.ts';
+import { controllerBackupChanges } from './controller-backup.ts';
 
 type Loaded = Pick<Prepared, 'site' | 'graph'>;
 type Run = Pick<RunState, 'created' | 'instances'>;
@@ -40,6 +41,7 @@ export async function siteChanges(
     setSiteHosts(site.name, [...kept, ...updated.filter(({ host }) => covers?.(host) ?? true)]),
     ...(setsMode ? [recordSiteMode(site.name, mode)] : []),
     ...(await returningMemberChanges(database, site, covers)),
+    ...(await controllerBackupChanges(database, run.created, site)),
   ];
 }
 

@@ -1,6 +1,7 @@
 import type { HostName, Input, RunId } from '@rolecall/protocol';
 import { type PlanDeps, withoutApproval } from '../../plan/index.ts';
 import type { RunLog } from '../state/run-log.ts';
+import { controllerBackupNotes } from './controller-backup.ts';
 import { gitOriginOf } from './git-origin.ts';
 import { readPlan } from './read-plan.ts';
 import { createPlan, hostsOf } from './start.ts';
@@ -36,6 +37,7 @@ export async function startPlan(
   });
   const { request, prepared } = made;
   unapproved ||= needsApproval?.(prepared.instances.flatMap(hostsOf)) === true;
+  const notes = [...prepared.notes, ...(await controllerBackupNotes(deps.services, request, prepared.site, limits))];
   const git = await gitOriginOf(database, prepared, request);
   const scope = { within: limits.reach?.where, scopes: limits.scopes };
   const run = await createPlan(
@@ -52,5 +54,8 @@ export async function startPlan(
     operator,
     scope,
   );
-  return { run, read: (log) => readPlan(planningOf(planning, log.state), log, made) };
+  return {
+    run,
+    read: (log) => readPlan(planningOf(planning, log.state), log, { ...made, prepared: { ...prepared, notes } }),
+  };
 }

@@ -23,6 +23,7 @@ export type Limits = Pick<
   Caller,
   | 'approvedBy'
   | 'reach'
+  | 'unrestricted'
   | 'needsApproval'
   | 'scopes'
   | 'repeats'

@@ -260,3 +260,8 @@ export const appliedSince = (
     .where('started', '>', roundDown(since))
     .orderBy('instance')
     .execute();
+
+/** Forgets the frozen settings of all instances, which may contain the addresses of lost hosts. */
+export const forgetFrozen = defineStatement(({ query }: Transaction) =>
+  query.updateTable('applied').set({ frozen: null }),
+);

@@ -144,6 +144,9 @@ export const setLabels = defineHostUpdate((_row, labels: Labels) => ({ labels: J
 /** Returns false if the host doesn't exist or is already revoked. */
 export const revokeHost = defineHostUpdate(({ revoked }) => (revoked === null ? { revoked: Date.now() } : undefined));
 
+/** Revokes a host, and lets its replacement have another address. */
+export const loseHost = defineHostUpdate(({ revoked }) => ({ revoked: revoked ?? Date.now(), address: null }));
+
 /** Returns the boot ID that the host reported when it last connected. */
 export const bootOf = ({ hosts }: Database, name: HostName): string | undefined =>
   hosts.byName.get(name)?.row.boot ?? undefined;

@@ -25,8 +25,9 @@ export async function announceProblems(
   if (news.length === 0) return;
   const writes = news.flatMap(({ kind, message, backup, host }) => {
     if (kind === 'late') return outbox.writesFor({ event: 'backup-late', site, use, why: message });
+    const unnamed = host === undefined ? 'the last backup' : `a local copy on ${host}`;
     // A host's error may quote its files.
-    const why = `${backup ? `the backup ${backup}` : `a local copy on ${host}`} failed (see controller backups ${use})`;
+    const why = `${backup ? `the backup ${backup}` : unnamed} failed (see controller backups ${use})`;
     return outbox.writesFor({ event: 'backup-failed', site, use, why });
   });
   const remembered = [...new Set([...current.map(idOf), ...seen.slice(0, MAX_REMEMBERED)])];

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import type { BackupCatalog } from '../../backup-catalog/catalog.ts';
+import { listControllerBackups } from '../../backup-catalog/controller-backups.ts';
 import { backupSettings } from '../../backup-catalog/records.ts';
 import type { StatefulUse } from '../../backup-catalog/stateful-uses.ts';
 import { artifactsOfVersion } from '../../store/content/artifacts.ts';
@@ -62,6 +63,7 @@ export class BackupMonitor {
     if (!isDue && lastApply === this.#lastApply) return;
     this.#lastApply = lastApply;
     if (isDue) this.#refreshed = now;
+    for (const status of (await listControllerBackups(database, now)).uses) await announceProblems(this.#deps, status);
     const uses = await this.#catalog.uses.applied();
     await syncSchedules(database, uses, now);
     const list = await unlessAborted(

@@ -1,0 +1,59 @@
+import { bundleSite } from '@rolecall/compiler/bundle-site';
+import {
+  fingerprintInKey,
+  openArchive,
+  readSite,
+  type SelectedBackup,
+  selectBackup,
+} from '@rolecall/controller/recovery';
+import type { BackupRepository } from '@rolecall/protocol/backups/settings';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import { secretsIn } from '@rolecall/protocol/secret-marker';
+import type { Context } from '../context.ts';
+import { mergeSiteParameters } from '../options/site-parameters.ts';
+import { printFindings, siteFile } from '../site.ts';
+import { type OpenOptions, readKeyFile } from './keys.ts';
+
+const UNVERIFIED =
+  'warning: the key file names no controller, so anyone who can write to the repository could have made this backup\n';
+
+/** The site only names its secrets, and their values are in the backup. */
+function withCredentials({ environment }: Context, repository: BackupRepository): BackupRepository {
+  if (repository.type === 'directory') return repository;
+  const read = (variable: string, written: string): string => {
+    const [secret] = secretsIn(written);
+    const value = environment[variable] || (secret === undefined ? written : undefined);
+    if (value !== undefined) return value;
+    throw new ControllerError('usage', `set ${variable} to the value of the secret ${secret} to read the repository`);
+  };
+  return {
+    ...repository,
+    accessKey: read('AWS_ACCESS_KEY_ID', repository.accessKey),
+    secretKey: read('AWS_SECRET_ACCESS_KEY', repository.secretKey),
+  };
+}
+
+/** Finds a backup of the controller in a site's repository. It needs no running controller. */
+export async function findInRepository(
+  context: Context,
+  wanted: string,
+  options: OpenOptions,
+): Promise<SelectedBackup> {
+  if (options.identity === undefined)
+    throw new ControllerError('usage', '--site needs the recovery key: pass --identity FILE');
+  const fingerprint = fingerprintInKey(readKeyFile(options.identity));
+  const path = siteFile(options.site);
+  const bundled = await bundleSite(path, mergeSiteParameters(options));
+  if (!bundled.ok) {
+    printFindings(bundled.findings, context);
+    throw new ControllerError('bad_site', `cannot read the site ${path}`);
+  }
+  const { name, controllerBackup } = await readSite(await bundled.content());
+  if (controllerBackup === undefined)
+    throw new ControllerError('no_backup', `the site ${name} has no \`recoveryKey\` in \`backups\``);
+  const archive = openArchive(withCredentials(context, controllerBackup.repository), name);
+  const backup = await selectBackup(archive, wanted, fingerprint);
+  context.stderr.write(`reading ${backup.name}\n${backup.others && `other backups: ${backup.others}\n`}`);
+  if (fingerprint === undefined) context.stderr.write(UNVERIFIED);
+  return backup;
+}

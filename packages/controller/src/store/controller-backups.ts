@@ -1,0 +1,66 @@
+import type { RunId } from '@rolecall/protocol';
+import type { ControllerBackupSettings } from '@rolecall/protocol/backups/controller-backup';
+import type { Reader } from './core/reader.ts';
+import { numberFrom } from './core/statements.ts';
+import { Records } from './records.ts';
+
+/** A setting that an unrestricted admin has applied. */
+export interface ApprovedBackup {
+  readonly settings: ControllerBackupSettings;
+  /** Whether the controller's own token applied it. */
+  readonly byOwner: boolean;
+  readonly since: number;
+  /** Set by a restore, so that a rehearsal cannot displace the real controller's backups. */
+  readonly paused?: boolean;
+}
+
+/** The controller's backups that each site asks for. Only applies write these. */
+export const controllerBackups = new Records<{
+  readonly name: string;
+  readonly approved?: ApprovedBackup | undefined;
+  /** Whether the site was last applied with another setting, by someone who may not change it. */
+  readonly awaitsAdmin: boolean;
+}>('controller-backup');
+
+/** For each site, the plan that an unrestricted admin has asked to apply. */
+export const controllerBackupGrants = new Records<{
+  readonly name: string;
+  readonly plan: RunId;
+  readonly byOwner: boolean;
+}>('controller-backup-grant');
+
+/** The state of the controller's backups in one site's repository. Times are in epoch milliseconds. */
+export interface ControllerBackupStatus {
+  readonly name: string;
+  /** `contents` identifies the settings, secrets and applies that the attempt covered. */
+  readonly attempt?: {
+    readonly started: number;
+    readonly ended: number;
+    readonly contents: string;
+    readonly error?: string;
+  };
+  /** An unfinished multipart upload, whose parts take up space until it is aborted. */
+  readonly upload?: { readonly key: string; readonly id: string } | undefined;
+  /** The backups that were in `location` at the time `listed`, newest first. */
+  readonly stored?: {
+    readonly location: string;
+    readonly listed: number;
+    readonly listError?: string | undefined;
+    readonly backups: readonly { readonly id: string; readonly at: number; readonly bytes: number | null }[];
+    readonly retentionError?: string | undefined;
+  };
+}
+export const controllerBackupStatus = new Records<ControllerBackupStatus>('controller-backup-status');
+
+/** Returns numbers that change when a secret is set or removed, and when a deployment ends. */
+export const changeCounters = ({ query }: Reader): Promise<readonly number[]> =>
+  Promise.all([
+    numberFrom(query.selectFrom('secret').select(({ fn }) => fn.countAll<number>().as('value'))),
+    numberFrom(query.selectFrom('secret').select(({ fn }) => fn.count<number>('ciphertext').as('value'))),
+    numberFrom(
+      query
+        .selectFrom('deployment')
+        .innerJoin('run', 'run.id', 'deployment.run')
+        .select(({ fn }) => fn.max('run.finished').as('value')),
+    ),
+  ]);

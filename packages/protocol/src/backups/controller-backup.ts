@@ -1,0 +1,32 @@
+import { z } from 'zod';
+import type { UseName } from '../ids.ts';
+import { parseBackupSchedule } from './schedule.ts';
+
+/** The name under which the catalog lists the controller's own backups. */
+export const CONTROLLER_USE = 'rolecall-controller' as UseName;
+
+export const SET_RECOVERY_KEY = "run `controller data keygen FILE`, and set `recoveryKey` in the site's `backups`";
+
+const Text = z.string().max(500);
+
+/** A site's settings for the controller's own backups. Credentials are secret markers. */
+export const ControllerBackupSettings = z.strictObject({
+  /** A public age key. */
+  recoveryKey: z.string().max(2_000),
+  repository: z.discriminatedUnion('type', [
+    z.strictObject({ type: z.literal('directory'), path: Text }),
+    z.strictObject({
+      type: z.literal('s3'),
+      endpoint: Text,
+      bucket: Text,
+      prefix: Text.optional(),
+      region: Text.optional(),
+      authority: z.string().max(1_000_000).optional(),
+      accessKey: Text,
+      secretKey: Text,
+    }),
+  ]),
+  schedule: z.union([z.literal(false), Text.refine((text) => parseBackupSchedule(text) !== undefined)]),
+  keep: z.int().min(1).max(1_000),
+});
+export type ControllerBackupSettings = z.infer<typeof ControllerBackupSettings>;
