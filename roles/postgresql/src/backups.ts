@@ -1,21 +1,27 @@
-import { act, ask, check, command, type Declared, directory, file, type Job, timer } from '@rolecall/roles';
+import { act, ask, check, command, type Declared, directory, file, type Job } from '@rolecall/roles';
 import type { Backups } from './params.ts';
 import { task } from './program.ts';
+import { ifOwner, stanzaOf, type Use } from './repository/program.ts';
 import { backupConfig, type Server } from './settings.ts';
 
 export const BACKUP_DEADLINE_MS = 86_400_000;
+/** With the site's repository, copying the data may take as long as an agent allows. */
+export const deadlineOf = ({ backups }: Use): number => (backups === undefined ? 1 : 7) * BACKUP_DEADLINE_MS;
 const OWNER = { owner: 'postgres', group: 'postgres' } as const;
 
 /** Whether the repository is a directory on the host. */
 export const isLocal = ({ options }: Backups): boolean =>
   options['repo1-host'] === undefined && ['posix', 'cifs'].includes(`${options['repo1-type'] ?? 'posix'}`);
 
-interface Archived {
-  readonly use: string;
+export interface Archived extends Use {
   readonly decided: { readonly data: string; readonly port: number };
 }
 
-function configText({ use, decided }: Archived, { path, keep, options }: Backups): string {
+export function configText(
+  server: Archived,
+  { path, keep, options }: Pick<Backups, 'path' | 'keep' | 'options'>,
+): string {
+  const { decided } = server;
   const all = {
     'repo1-path': path,
     'repo1-retention-full': keep,
@@ -32,46 +38,51 @@ function configText({ use, decided }: Archived, { path, keep, options }: Backups
     ...(options.exclude === undefined ? [] : [options.exclude]),
   ];
   const backup = `[global:backup]\nexpire-auto=n\n${excluded.map((name) => `exclude=${name}\n`).join('')}`;
-  return `[global]\n${lines.join('')}\n${backup}\n[${use}]\npg1-path=${decided.data}\npg1-port=${decided.port}\n`;
+  return `[global]\n${lines.join('')}\n${backup}\n[${stanzaOf(server)}]\npg1-path=${decided.data}\npg1-port=${decided.port}\n`;
 }
+
+export const configFile = (use: string, content: string): Declared =>
+  file(backupConfig(use), { content, ...OWNER, mode: 0o600 });
 
 /** Returns what the server needs before it can archive or restore anything. */
 export const repositoryResources = (server: Archived, backups: Backups): readonly Declared[] => [
   directory('/etc/pgbackrest'),
-  file(backupConfig(server.use), { content: configText(server, backups), ...OWNER, mode: 0o600 }),
+  configFile(server.use, configText(server, backups)),
   ...(isLocal(backups) ? [directory(backups.path, { ...OWNER, mode: 0o750 })] : []),
 ];
 
-/** Schedules the backups. `argvOf` returns the command for a type of backup. */
-export const backupTimers = (
-  use: string,
-  { full, differential }: Backups,
-  argvOf: (type: string) => string[],
-): readonly Declared[] =>
-  Object.entries({ full, diff: differential }).map(([type, calendar]) =>
-    timer(`${use}-backup-${type}`, {
-      ...{ argv: argvOf(type), calendar, spreadMs: 1_800_000, catchUp: true },
-      ...{ mutex: `${use}-backup`, mutexWaitMs: BACKUP_DEADLINE_MS / 2 },
-    }),
-  );
+/** Schedules the backups of the `backups` parameter. `taskOf` returns a command of the role's program. */
+export function localCopies(use: string, { full, differential }: Backups, taskOf: (...args: string[]) => string[]) {
+  const options = { spreadMs: 1_800_000, catchUp: true, mutex: `${use}-backup`, mutexWaitMs: BACKUP_DEADLINE_MS / 2 };
+  return {
+    timers: {
+      [`${use}-backup-full`]: { ...options, argv: taskOf('backup', 'full'), calendar: full },
+      [`${use}-backup-diff`]: { ...options, argv: taskOf('backup', 'diff'), calendar: differential },
+    },
+    list: taskOf('list-copies'),
+  };
+}
 
-/** Returns the resources that start archiving, and schedule the backups. */
-export const scheduleResources = (server: Server, backups: Backups): readonly Declared[] => [
-  command('create the backup repository', {
-    argv: task(
-      server,
-      'create-stanza',
-      server.decided.mayBeEmpty || server.params.upgrading || server.params.restoring ? 'may-be-empty' : 'had-data',
-    ),
+/** Archiving fails until this has run. */
+export function createStanza(server: Server): Declared {
+  const { upgrading, restoring } = server.params;
+  const mayBeEmpty = server.decided.mayBeEmpty || upgrading || restoring;
+  const argv = task(server, 'create-stanza', mayBeEmpty ? 'may-be-empty' : 'had-data');
+  return command('create the backup repository', {
+    argv: restoring ? ifOwner(server, argv) : argv,
     unless: task(server, 'has-stanza'),
-  }),
-  ...backupTimers(server.use, backups, (type) => task(server, 'backup', type)),
-];
+  });
+}
+
+export const fullBackup = (context: Use, argv: readonly string[]): Declared<'command'> =>
+  context.backups === undefined
+    ? act.startTimer(`${context.use}-backup-full`, { deadline: BACKUP_DEADLINE_MS })
+    : act.command(argv, { name: 'take a full backup', deadline: deadlineOf(context) });
 
 /** Archived WAL is useless without a backup, so the first one does not wait for the schedule. */
 export const firstBackup = (server: Server): Job =>
   check('first-backup', {
     lock: 'heavy',
     done: ask.command(task(server, 'has-backup'), { reads: 'everything', timeoutMs: 30_000 }),
-    run: [act.startTimer(`${server.use}-backup-full`, { deadline: BACKUP_DEADLINE_MS })],
+    run: [fullBackup(server, task(server, 'backup', 'full'))],
   });

@@ -1,5 +1,6 @@
 import { type Host, refuse } from '@rolecall/roles';
 import type { Params } from './params.ts';
+import type { Use } from './repository/program.ts';
 
 /** The lines that inspect.sh printed, each split into words. */
 export type Found = readonly (readonly string[])[];
@@ -11,8 +12,7 @@ export interface Cluster {
   readonly data: string;
 }
 
-export interface Situation {
-  readonly use: string;
+export interface Situation extends Use {
   readonly params: Params;
   readonly host: Host;
   readonly appliedOn: readonly string[];

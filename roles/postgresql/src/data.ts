@@ -1,6 +1,8 @@
 import type { DataSet } from '@rolecall/roles';
+import { localCopies } from './backups.ts';
 import { layoutOf } from './layout.ts';
 import { task } from './program.ts';
+import { hasBackups } from './repository/program.ts';
 import { refusalOf } from './resources.ts';
 import type { Server } from './settings.ts';
 
@@ -8,7 +10,7 @@ export function data(server: Server): DataSet | null {
   if (refusalOf(server) !== undefined) return null;
   const { use, params, decided } = server;
   const { unit } = layoutOf(server);
-  const restore = params.backups === undefined ? '' : ` If the disk is lost, run "controller restore ${use}".`;
+  const restore = hasBackups(server) ? ` If the disk is lost, run "controller restore ${use}".` : '';
   return {
     // A host can have several uses. postgresql.sh derives the same name.
     name: use === 'postgresql' ? use : `postgresql-${use.slice(0, 37)}`,
@@ -21,5 +23,9 @@ export function data(server: Server): DataSet | null {
     advice: `Mount the data disk again, and then apply the site or start ${unit}.${restore}`,
     // The program resets the guard once the new data is in place, so a resumed run cannot accept any other.
     checkInPlan: params.restoring === undefined && !decided.isReplaced,
+    ...(params.backups &&
+      !params.restoring?.isDrill && {
+        localCopies: localCopies(use, params.backups, (...args) => task(server, ...args)),
+      }),
   };
 }

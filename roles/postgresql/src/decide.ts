@@ -1,5 +1,6 @@
 import { type Answered, distributionOf, refuse } from '@rolecall/roles';
 import { type Cluster, existingCluster, type Found, linesOf, type Situation, unconfiguredCluster } from './clusters.ts';
+import { OPT_OUT, refuseConflicts, switchWarnings } from './repository/decide.ts';
 import { defaultVersionOn, RHEL_DATA, refuseUnsupportedOnRhel } from './rhel.ts';
 
 export interface Decision extends Cluster {
@@ -39,7 +40,7 @@ function upgraded({ params: { version, data }, host }: Situation, old: Cluster):
   return { ...old, version, data: data ?? (renamed === old.data ? `${old.data}-${version}` : renamed) };
 }
 
-function refuseTakeOver({ params, host }: Situation, cluster: Cluster, has: (fact: string) => boolean): void {
+function refuseTakeOver({ params, host, backups }: Situation, cluster: Cluster, has: (fact: string) => boolean): void {
   const where = `PostgreSQL ${cluster.version}/${cluster.name} on ${host.name}`;
   if (!(cluster.version >= MIN_VERSION)) refuse(`${where} is too old. This role needs version ${MIN_VERSION} or later`);
   if (has('standby')) refuse(`${where} is a standby. This role manages only a primary`);
@@ -49,9 +50,9 @@ function refuseTakeOver({ params, host }: Situation, cluster: Cluster, has: (fac
       `${where} has the ${key === 'data' ? 'data directory' : key} ${cluster[key]}, not ${params[key]}. Change it on the host first, or omit \`${key}\``,
     );
   }
-  if (params.backups !== undefined && has('archives')) {
+  if ((backups ?? params.backups) !== undefined && has('archives')) {
     refuse(
-      `${where} already archives its WAL, which \`backups\` would end. Remove its archive_command, or omit \`backups\``,
+      `${where} already archives its WAL, which \`backups\` would end. Remove its archive_command, or ${backups ? OPT_OUT : 'omit `backups`'}`,
     );
   }
 }
@@ -88,6 +89,7 @@ export function decide(situation: Situation, answer: Answered<Found> | undefined
   const { use, params, host, appliedOn } = situation;
   if (answer?.is !== 'value')
     return refuse(`cannot inspect PostgreSQL on ${host.name}: ${answer?.reason ?? 'it did not respond'}`);
+  refuseConflicts(situation);
   refuseOtherArchiving(situation);
   const found = answer.value;
   const [foreign] = linesOf(found, 'foreign');
@@ -101,6 +103,8 @@ export function decide(situation: Situation, answer: Answered<Found> | undefined
     linesOf(found, word).find(([version, name]) => version === `${cluster.version}` && name === cluster.name);
   const has = (word: string): boolean => factOf(word) !== undefined;
   const target = existing && upgraded(situation, existing);
+  if (isRhel && situation.backups !== undefined)
+    refuse(`${host.name} is of the RHEL family, where ${use} cannot use the site's \`backups\`: ${OPT_OUT}`);
   if (isRhel) refuseUnsupportedOnRhel(host, params, target !== undefined);
   if (existing !== undefined) refuseTakeOver(situation, { ...existing, data: (target ?? existing).data }, has);
   const hbaFile = factOf('hba_file')?.[2] || `${isRhel ? cluster.data : configOf(cluster)}/pg_hba.conf`;
@@ -117,9 +121,11 @@ export function decide(situation: Situation, answer: Answered<Found> | undefined
     isReplaced: existing === undefined && params.replace.includes(host.name),
     mayBeEmpty,
     isHalfRestored: has('restoring'),
-    warnings:
-      cluster.version <= 14 && target === undefined
+    warnings: [
+      ...switchWarnings(situation, found.flat()),
+      ...(cluster.version <= 14 && target === undefined
         ? [`Upstream no longer maintains PostgreSQL ${cluster.version}, which ${use} runs`]
-        : [],
+        : []),
+    ],
   };
 }

@@ -36,6 +36,7 @@ if command -v pg_lsclusters >/dev/null; then
       # An archive command may contain credentials.
       case $setting:$value in
         archive_*: | archive_command:*/etc/pgbackrest/rolecall-* | 'archive_command:(disabled)') ;;
+        archive_command:/usr/local/lib/rolecall/pgbackrest-*' push %p') ;;
         archive_*) echo "archives $version $name" ;;
         *) echo "$setting $version $name ${value// /}" ;;
       esac

@@ -2,6 +2,7 @@ import { byFamily, type Declared, service } from '@rolecall/roles';
 import { configOf } from './decide.ts';
 import { packageResources } from './packages.ts';
 import { PROGRAM_TEXT, RHEL_PROGRAM_TEXT } from './program.ts';
+import { hasBackups } from './repository/program.ts';
 import { includeDirectory, rhelPackages } from './rhel.ts';
 import type { Server } from './settings.ts';
 
@@ -17,14 +18,14 @@ interface Layout {
   services(options: Parameters<typeof service>[1]): readonly Declared[];
 }
 
-function debian({ params, decided }: Server): Layout {
+function debian({ params, decided, backups }: Server): Layout {
   const unit = `postgresql@${decided.version}-${decided.name}`;
   return {
     bin: `/usr/lib/postgresql/${decided.upgradeFrom?.version ?? decided.version}/bin`,
     config: configOf(decided),
     unit,
     program: PROGRAM_TEXT,
-    packages: packageResources(decided.version, params.backups !== undefined),
+    packages: packageResources(decided.version, hasBackups({ params, backups })),
     setup: [],
     services: (options) => [
       service('postgresql', { enabled: true, remove: 'keep' }),

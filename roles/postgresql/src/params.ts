@@ -52,6 +52,13 @@ export const backups = z.strictObject({
 });
 export type Backups = z.output<typeof backups>;
 
+export const restoring = z.strictObject({
+  time: z.string(),
+  archive: z.string(),
+  isDrill: z.boolean(),
+  unarchived: z.enum(['keep', 'discard']).optional(),
+});
+
 /** These have parameters of their own, or belong to Debian's tools. */
 const RESERVED = /^(port|data_directory|config_file|hba_file|ident_file|external_pid_file|include.*)$/;
 
@@ -86,7 +93,7 @@ const shape = {
     .default({}),
   /** More lines for pg_hba.conf. */
   hba: z.array(singleLine).default([]),
-  /** Archives changes and takes backups with pgBackRest. `{}` uses the defaults. */
+  /** A pgBackRest repository to use instead of the site's `backups`. `{}` uses the defaults. */
   backups: backups.optional(),
   /** Runs the Prometheus exporter on port 9187. */
   metrics: z.boolean().default(false),
@@ -95,7 +102,7 @@ const shape = {
   /** Set by `controller upgrade`. */
   upgrading: z.boolean().optional(),
   /** Set by `controller restore` and `drill`. */
-  restoring: z.strictObject({ time: z.string(), archive: z.string(), isDrill: z.boolean() }).optional(),
+  restoring: restoring.optional(),
 };
 
 /** The parameters that a single server and a Patroni cluster share. */

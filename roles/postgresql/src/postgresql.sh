@@ -8,6 +8,7 @@ use=$1 version=$2 cluster=$3 port=$4 data=$5 task=$6
 shift 6
 set_layout
 backup_config=/etc/pgbackrest/rolecall-$use.conf
+stanza=$(print_stanza)
 # As in data.ts.
 data_set=postgresql-${use:0:37}
 [ "$use" != postgresql ] || data_set=postgresql
@@ -51,6 +52,7 @@ create_without_data() {
 # After an upgrade or a fresh start, the repository belongs to another cluster. Retention holds its last backup.
 create_stanza() {
   local counts
+  require_owner
   reclaim_repository
   if ! backrest stanza-create; then
     counts=$(print_counts)
@@ -110,8 +112,10 @@ case $task in
   # Older backups may be followed by a gap in the archive.
   has-backup) [ "$(newest stop)" -ge "$(stat -c %Y "$backup_config")" ] 2>/dev/null ;;
   backup) take_backup "$@" ;;
+  list-copies) list_copies ;;
   pack) pack "$@" ;;
   check-restore) check_restore "$@" ;;
+  check-latest-wal) check_latest_wal ;;
   set-aside) set_aside "$@" ;;
   restored) [ ! -e "$restoring" ] && [ -e "$data/PG_VERSION" ] ;;
   restore) restore "$@" ;;

@@ -10,6 +10,7 @@ export const SHARED_FUNCTIONS = [
   programText(new URL('./shared/previous-data.sh', import.meta.url)),
   withLocationCheck(programText(new URL('./shared/check-restore.sh', import.meta.url))),
 ].join('\n');
+export const INSPECT_REPOSITORIES = programText(new URL('./repository/inspect.sh', import.meta.url));
 const SERVER_FUNCTIONS = [
   SHARED_FUNCTIONS,
   programText(new URL('./check-settings.sh', import.meta.url)),

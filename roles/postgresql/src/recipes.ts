@@ -14,14 +14,23 @@ import {
   shellScript,
   step,
 } from '@rolecall/roles';
-import { BACKUP_DEADLINE_MS, isLocal } from './backups.ts';
+import { BACKUP_DEADLINE_MS, deadlineOf, isLocal } from './backups.ts';
 import type { Decision } from './decide.ts';
 import type { Backups, Params } from './params.ts';
 import { inlineTask, task } from './program.ts';
+import { archiveProgram, hasBackups, ifOwner } from './repository/program.ts';
+import { expectedHeader, refuseControllerCopy, restoreNotes, type Stored, withManifest } from './repository/steps.ts';
 import type { Server } from './settings.ts';
 
-type Context = RecipeContext<Params, Decision> & Members;
+type Context = RecipeContext<Params, Decision> & Members & Stored;
 
+/** The drill's cluster has a name and a port of its own, so that it never collides with an existing cluster. */
+export const DRILL_CLUSTER = {
+  cluster: 'rolecall_drill',
+  port: 54_320,
+  data: '/var/lib/postgresql/rolecall_drill',
+  tune: false,
+};
 export const DRILL_REPOSITORY = '/var/lib/pgbackrest-drill';
 export const RESTORABLE = shellScript(new URL('./restorable.sh', import.meta.url));
 const HAS_ROOM = programText(new URL('./has-room.sh', import.meta.url));
@@ -29,27 +38,26 @@ const LABEL = /^\d{8}-\d{6}F(_\d{8}-\d{6}[DI])?$/;
 const TIME = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:\.\d{1,6})?)(Z|[+-]\d\d(?::\d\d)?)$/;
 
 /** Returns the server that has the data now, even if the site asks for a later version. */
-const serverOf = ({ use, params, members, decided }: Context): Server => ({
-  ...{ use, params, host: bootstrapNode(members) },
+const serverOf = ({ use, params, backups, members, decided }: Context): Server => ({
+  ...{ use, params, backups, host: bootstrapNode(members) },
   decided: { ...decided, ...decided.upgradeFrom },
 });
 const backupsOf = ({ use, params }: Context): Backups =>
-  params.backups ?? refuse(`${use} has no \`backups\` in the site`);
+  params.backups ??
+  refuse(`${use} has no \`backups\` in the site. Set the role's parameter, or a \`repository\` in the site's setting`);
 const archiveOf = ({ use }: Context): string => `/var/lib/postgresql/${use}-backups.tar`;
 
-const takeBackup = (server: Server, name = 'backup', ...options: readonly string[]): Step =>
+const withoutExpiry = (server: Server): readonly string[] => task(server, 'backup', 'full', '--no-expire-auto');
+
+const takeBackup = (server: Server, name = 'backup', argv: readonly string[] = task(server, 'backup', 'full')): Step =>
   step.run(name, 'take a full backup', {
     on: server.host,
-    run: [
-      act.command(task(server, 'backup', 'full', ...options), {
-        name: 'take a full backup',
-        deadline: BACKUP_DEADLINE_MS,
-      }),
-    ],
+    run: [act.command(argv, { name: 'take a full backup', deadline: deadlineOf(server) })],
   });
 
 /** Takes a full backup. A repository on the host is also copied to the controller. */
 export function backup(context: Context): Recipe {
+  refuseControllerCopy(context);
   const [server, backups, archive] = [serverOf(context), backupsOf(context), archiveOf(context)];
   const on = server.host;
   const long = { name: 'pack the repository', deadline: BACKUP_DEADLINE_MS };
@@ -89,10 +97,12 @@ export function timeOf({ given }: Pick<Context, 'given'>): string {
   return `${day} ${time}${zone === 'Z' ? '+00' : zone}`;
 }
 
-/** Returns where the recovery ends: at a time, at the backup with this label, or '' for the end of the archive. */
-export function recoveryTargetOf({ given }: Pick<Context, 'given'>): string {
+/** Returns where the recovery ends: at a time, at the backup with this label or id, or '' for the end of the archive. */
+export function recoveryTargetOf({ given, stored }: Pick<Context, 'given' | 'stored'>): string {
   const time = timeOf({ given });
-  if (given.backup === undefined) return time;
+  if (stored !== undefined && (given.time ?? given.backup) !== undefined)
+    refuse('--from restores exactly that backup. Omit it to use --with time or --with backup');
+  if (given.backup === undefined) return stored?.id ?? time;
   if (time !== '') refuse('use either --with time or --with backup');
   return LABEL.test(given.backup)
     ? given.backup
@@ -126,19 +136,40 @@ function refuseUnready({ decided, members }: Context): void {
     refuse(`${name} still has data in ${decided.data}. Apply the site to start it, or move it away before you restore`);
 }
 
+/** Returns the checksum of the copy on the controller's disk that --from names. */
+function copyOf(context: Context, isDrill: boolean): string | undefined {
+  const { use, given, stored, backups } = context;
+  if (stored !== undefined) return undefined;
+  if (given.from) {
+    refuseControllerCopy(context);
+    return /^[0-9a-f]{64}$/.exec(given.from)?.[0] ?? refuse('--from must name a backup');
+  }
+  if (isDrill && backups === undefined && isLocal(backupsOf(context)))
+    refuse(`use --from to name a copy that \`controller backup ${use}\` has made`);
+  return undefined;
+}
+
+const checkRepository = (server: Server): Step =>
+  step.run('read-archive', 'check the other backups and the WAL for damage', {
+    on: server.host,
+    run: [
+      archiveProgram(server.use).act('verify', { name: 'read every file', deadline: deadlineOf(server) }),
+      act.command(task(server, 'check-latest-wal'), { name: 'look for gaps in the WAL', deadline: deadlineOf(server) }),
+    ],
+  });
+
 function restoreSteps(context: Context, isDrill: boolean): readonly Step[] {
-  const [server, backups, until] = [serverOf(context), backupsOf(context), recoveryTargetOf(context)];
-  const { use, given, decided } = context;
+  const { use, backups, decided } = context;
+  const path = backups === undefined ? backupsOf(context).path : '';
+  const [server, until] = [serverOf(context), recoveryTargetOf(context)];
   refuseUnready(context);
   const on = server.host;
-  const from = given.from && (/^[0-9a-f]{64}$/.exec(given.from)?.[0] ?? refuse('--from must name a backup'));
-  if (!from && isLocal(backups) && isDrill)
-    refuse(`use --from to name a copy that \`controller backup ${use}\` has made`);
+  const from = copyOf(context, isDrill);
   const archive = from ? archiveOf(context) : '';
   const unarchived = unarchivedOf(context);
   const target = targetId(until, from);
   const verify = (name: string, label: string) =>
-    act.command(task(server, name, until, archive, unarchived), { name: label, deadline: BACKUP_DEADLINE_MS });
+    act.command(task(server, name, until, archive, unarchived), { name: label, deadline: deadlineOf(server) });
   const setAside = step.run(`set-aside-${target}`, 'stop the server, and move its data aside', {
     on,
     run: [
@@ -147,7 +178,7 @@ function restoreSteps(context: Context, isDrill: boolean): readonly Step[] {
     noReturn: `${use} goes back to ${until || 'the end of its archive'}. The present data stays in ${decided.data}.before-restore-DATE`,
   });
   return [
-    restorable(context, on, backups.path, timeOf(context), archive),
+    restorable(context, on, path, timeOf(context), archive, expectedHeader(context)),
     ...(from
       ? [
           step.run(`fetch-${from.slice(0, 12)}`, 'download the backup', {
@@ -160,50 +191,55 @@ function restoreSteps(context: Context, isDrill: boolean): readonly Step[] {
     step.run(`check-${target}`, 'check the version, the archive, space and memory', {
       on,
       run: [
-        act.command(inlineTask(server, 'check-restore', until, archive, backups.path, unarchived), {
+        act.command(inlineTask(server, 'check-restore', until, archive, path, unarchived), {
           name: 'check the backup',
           deadline: '1h',
         }),
       ],
     }),
     ...(isDrill ? [] : [setAside]),
-    step.apply(`restore ${use}`, on, { params: { restoring: { time: until, archive, isDrill } } }),
+    step.apply(`restore ${use}`, on, { params: { restoring: { time: until, archive, isDrill, unarchived } } }),
     tidy(context),
     step.run(`verify-${target}`, 'check the result', { on, run: [verify('verify-restore', 'check the result')] }),
     // The operator may want to try another time, which needs the older backups.
-    ...(isDrill ? [] : [takeBackup(server, `backup-${target}`, '--no-expire-auto')]),
+    ...(isDrill ? [] : [takeBackup(server, `backup-${target}`, ifOwner(server, withoutExpiry(server)))]),
+    ...(isDrill && backups !== undefined ? [checkRepository(server)] : []),
     step.run('count', 'read every table', { on, run: [verify('finish-restore', 'count the rows')] }),
   ];
 }
 
-export const restore = (context: Context): Recipe => ({ steps: restoreSteps(context, false) });
+export const restore = (context: Context): Recipe =>
+  withManifest(context, { steps: restoreSteps(context, false), notes: restoreNotes(context) });
 
-export const drill = (context: Context): Recipe => ({
-  steps: restoreSteps(context, true),
-  finally: [
-    step.run('drop', 'delete the restored cluster', {
-      on: context.members,
-      run: [
-        act.command(['rm', '-f', archiveOf(context)]),
-        act.command(inlineTask(serverOf(context), 'drop-drill', DRILL_REPOSITORY), {
-          name: 'delete the cluster',
-          deadline: '1h',
-        }),
-      ],
-    }),
-  ],
-});
+export const drill = (context: Context): Recipe =>
+  withManifest(context, {
+    steps: restoreSteps(context, true),
+    finally: [
+      step.run('drop', 'delete the restored cluster', {
+        on: context.members,
+        run: [
+          act.command(['rm', '-f', archiveOf(context)]),
+          act.command(inlineTask(serverOf(context), 'drop-drill', DRILL_REPOSITORY), {
+            name: 'delete the cluster',
+            deadline: '1h',
+          }),
+        ],
+      }),
+    ],
+  });
 
 /** Copies the data into a cluster of the site's major version. The old cluster stays on the host, stopped. */
-export function upgrade(context: Context): Recipe {
-  const { use, params, decided, begun } = context;
+export function upgrade(
+  context: Context & { readonly repositoryBackup?: (() => readonly Step[]) | undefined },
+): Recipe {
+  const { use, decided, begun } = context;
   const [old, from] = [serverOf(context), decided.upgradeFrom];
   if (from === null && !begun)
     refuse(
       `${use} already has PostgreSQL ${decided.version}. Raise \`version\`, or run controller patch for a minor upgrade`,
     );
   const [on, server] = [old.host, { ...old, decided }];
-  const hasBackups = params.backups !== undefined;
+  const backupBefore = context.repositoryBackup?.() ?? (hasBackups(context) ? [takeBackup(old, 'backup-before')] : []);
   const hasRoom = step.require('room', 'the disk has room for a copy of the data', {
     on,
     ask: ask.command(['bash', '-c', HAS_ROOM, 'has-room', old.decided.data, decided.data], {
@@ -214,7 +250,7 @@ export function upgrade(context: Context): Recipe {
   });
   return {
     steps: [
-      ...(from === null ? [] : [hasRoom, ...(hasBackups ? [takeBackup(old, 'backup-before')] : [])]),
+      ...(from === null ? [] : [hasRoom, ...backupBefore]),
       step.apply(`upgrade ${use} to PostgreSQL ${decided.version}`, on, {
         params: { upgrading: true },
         noReturn: `${use} is down while its data is copied. Later writes go only to PostgreSQL ${decided.version}`,
@@ -225,7 +261,7 @@ export function upgrade(context: Context): Recipe {
           act.command(task(server, name, 'upgrade'), { name, deadline: BACKUP_DEADLINE_MS }),
         ),
       }),
-      ...(hasBackups ? [takeBackup(server, 'backup-after', '--no-expire-auto')] : []),
+      ...(hasBackups(context) ? [takeBackup(server, 'backup-after', withoutExpiry(server))] : []),
     ],
     notes:
       from === null

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import {
   afterRemoval,
+  ask,
   assert,
   command,
   type Declared,
@@ -10,12 +11,14 @@ import {
   requireFact,
   unit,
 } from '@rolecall/roles';
-import { BACKUP_DEADLINE_MS, repositoryResources, scheduleResources } from './backups.ts';
+import { BACKUP_DEADLINE_MS, createStanza, deadlineOf, repositoryResources } from './backups.ts';
 import { exporterResources } from './exporter.ts';
 import { layoutOf } from './layout.ts';
 import { liveSettingsResources } from './live-settings.ts';
 import { objectResources } from './objects.ts';
 import { PROGRAM, task } from './program.ts';
+import { hasBackups } from './repository/program.ts';
+import { siteRepositoryResources } from './repository/resources.ts';
 import { withTemporaryLogins } from './rotation.ts';
 import { hbaLines, type Server, settingLines, settingsOf } from './settings.ts';
 
@@ -77,7 +80,7 @@ function serverResources(server: Server): readonly Declared[] {
   ];
   const verify = task(server, 'verify-settings', `${lines.restart.length + lines.reload.length}`);
   // A server with archive_mode and no archive_command would keep its WAL forever.
-  const action = params.backups === undefined ? 'try-reload-or-restart' : 'try-restart';
+  const action = hasBackups(server) ? 'try-restart' : 'try-reload-or-restart';
   return [
     ...afterRemoval(`${server.use}-after-removal`, ['systemctl', '--no-block', action, layout.unit]),
     // Removal goes in reverse order, so the guard is gone before that restart. On RHEL, the files below are in the data.
@@ -102,11 +105,18 @@ function serverResources(server: Server): readonly Declared[] {
 
 function restoreResources(server: Server): readonly Declared[] {
   const { restoring, backups } = server.params;
-  if (backups === undefined) return [];
+  if (!hasBackups(server)) return [];
   // It stays declared, or the plan after a restore would list it as no longer managed.
   if (restoring === undefined) return [command('restore the backup', { argv: ['true'], unless: ['true'] })];
-  const argv = task(server, 'restore', restoring.time, restoring.archive, backups.path);
-  return [command('restore the backup', { argv, unless: task(server, 'restored'), timeoutMs: BACKUP_DEADLINE_MS })];
+  const argv = task(
+    server,
+    'restore',
+    restoring.time,
+    restoring.archive,
+    backups?.path ?? '',
+    restoring.unarchived ?? 'keep',
+  );
+  return [command('restore the backup', { argv, unless: task(server, 'restored'), timeoutMs: deadlineOf(server) })];
 }
 
 /** Returns a failing assertion if the server must not be applied as it is. */
@@ -136,13 +146,17 @@ export function resources(server: Server): readonly Declared[] {
   const running = [
     ...installResources(server),
     ...(backups ? repositoryResources(server, backups) : []),
+    ...siteRepositoryResources(server, { backUp: task(server, 'backup'), reclaims: true }),
     ...serverResources(server),
   ];
   if (restoring?.isDrill) return running;
   return [
     ...running,
-    ...(backups ? scheduleResources(server, backups) : []),
+    ...(hasBackups(server) ? [createStanza(server)] : []),
     ...objectResources(params, { port: decided.port }, 'always'),
     ...(params.metrics ? exporterResources(decided.port, { port: decided.port }) : []),
   ];
 }
+
+export const probe = (server: Server) =>
+  ask.command([`${layoutOf(server).bin}/pg_isready`, `--port=${server.decided.port}`, '--username=postgres']);

@@ -1,9 +1,10 @@
 #!/bin/bash
-# usage: restorable USE DATA REPOSITORY TIME ARCHIVE
+# usage: restorable USE DATA REPOSITORY TIME ARCHIVE HEADER
 #
 # The checks of a restore's preview, which runs unprivileged. shared/check-restore.sh has the others.
+# HEADER is the line that names the site's repository in pgBackRest's configuration, or empty.
 set -eu -o pipefail
-use=$1 data=$2 repository=$3 time=$4 archive=$5
+use=$1 data=$2 repository=$3 time=$4 archive=$5 header=$6
 config=/etc/pgbackrest/rolecall-$use.conf
 
 ! mountpoint -q "$data" || die "$data is a mount point, so it cannot be moved aside. Mount the disk elsewhere, and link to a directory on it."
@@ -16,7 +17,9 @@ fi
 if [ -n "$archive" ]; then
   [ ! -e "$repository/backup/$use" ] || [ -e "$data.restoring" ] ||
     die "This host has its own backups. Restore without --from, or move $repository away."
-elif [ -e "$config" ]; then
+elif [ -e "$config" ] && [ "$(sed -n '/^# Repository: /p' "$config")" != "$header" ]; then
+  die "This host is set up for another backup repository. Apply the site first, or restore on a blank host."
+elif [ -e "$config" ] && [ -z "$header" ]; then
   first=$(pgbackrest --config="$config" --stanza="$use" --output=json info | grep -oE '"stop":[0-9]+' | sed -n '1s/.*://p') ||
     die 'There is no backup yet.'
   [ -z "$time" ] || [ "$seconds" -gt "$first" ] || die "The oldest backup is from $(date -u -d "@$first" +%FT%TZ)."

@@ -11,6 +11,8 @@ check_restore() {
     ! has_data || die "This host cannot read the repository yet, so the backup cannot be checked. Apply the site first, or move $data away."
     return
   fi
+  # A failed attempt on a blank host may have left wrong credentials, which only the apply replaces.
+  if is_site_repository && [ -e "$restoring" ] && [ ! -e "$replaced" ] && ! has_data; then return; fi
   choose_backup "$1"
   check_links
   [ "$4" = discard ] || check_volumes
@@ -19,6 +21,17 @@ check_restore() {
   if [ -e "$restoring" ] && ! has_data; then remains=$data; fi
   check_space "$3" "$remains"
   check_memory
+}
+
+# pgBackRest's own check accepts gaps in the archive.
+check_latest_wal() {
+  local newest archive reach result last
+  newest=$(list_backups | tail -n 1)
+  archive=$(read_section backup.info db:history | grep "^$(field db-id "$newest")=")
+  reach=$(list_segments "$(field db-version "$archive")-${archive%%=*}" | follow_segments "$(field backup-archive-start "$newest")")
+  read -r result last _ <<<"$reach"
+  [[ $result == end && -n $last ]] ||
+    die "The repository is damaged: WAL is missing after ${last:-${newest%%=*}}, so later changes cannot be restored. Take a new backup."
 }
 
 check_timeline() {
@@ -103,7 +116,7 @@ unpack_copy() {
   as_postgres tar -x -C "$2" <"$1"
 }
 
-# usage: restore TARGET ARCHIVE REPOSITORY
+# usage: restore TARGET ARCHIVE REPOSITORY keep|discard
 restore() {
   local directory gap=''
   if has_data || [ ! -e "$restoring" ]; then die "$data was not moved aside. Start a new restore."; fi
@@ -112,14 +125,19 @@ restore() {
   reclaim_repository
   choose_backup "$1"
   recovery_options "$1"
-  save_manifest
+  save_manifest "$1"
   read_replaced
+  # A blank host could not read the repository until now.
+  if is_site_repository && [ -z "$aside" ]; then
+    check_archive "$1" "$4"
+    check_space '' "$data"
+  fi
   directory=$(realpath -m "$data")
   rm -rf --one-file-system "$directory"
   if [ -n "$wal" ]; then detach_wal; fi
   install -d -o postgres -g postgres -m 700 "$directory"
   # Each restore is followed by a full backup, so the last backup before a time is on the timeline that was live then.
-  is_label "$1" || options+=(--target-timeline=current)
+  is_backup "$1" || options+=(--target-timeline=current)
   # A hot standby refuses to recover if settings such as max_connections are lower than they were.
   # Given a link, pgBackRest would try to hand files to the link's owner.
   backrest --pg1-path="$directory" --recovery-option=hot_standby=off "${options[@]}" restore

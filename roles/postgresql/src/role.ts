@@ -5,15 +5,15 @@ import type { Found } from './clusters.ts';
 import { data } from './data.ts';
 import { decide } from './decide.ts';
 import { EXPORTER_PORT } from './exporter.ts';
-import { layoutOf } from './layout.ts';
 import { params } from './params.ts';
-import { backup, DRILL_REPOSITORY, drill, restore, upgrade } from './recipes.ts';
-import { resources } from './resources.ts';
+import { INSPECT_REPOSITORIES } from './program.ts';
+import { backup, DRILL_CLUSTER, DRILL_REPOSITORY, drill, restore, upgrade } from './recipes.ts';
+import { backupSource, hasBackups } from './repository/program.ts';
+import { probe, resources } from './resources.ts';
 import { INSPECT_ON_RHEL } from './rhel.ts';
 import { loginsOf, ROTATION } from './rotation.ts';
 
-const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
-const DRILL_PORT = 54_320;
+const INSPECT = [INSPECT_REPOSITORIES, programText(new URL('./inspect.sh', import.meta.url))].join('\n');
 
 /** Runs one PostgreSQL server from the distribution's packages, with its databases, users and backups. */
 export const postgresql = defineRole({
@@ -39,13 +39,12 @@ export const postgresql = defineRole({
   },
   data,
   resources,
-  probe: (server) =>
-    ask.command([`${layoutOf(server).bin}/pg_isready`, `--port=${server.decided.port}`, '--username=postgres']),
-  jobs: (server) => (server.params.backups === undefined ? [] : [firstBackup(server)]),
+  probe,
+  jobs: (server) => (hasBackups(server) ? [firstBackup(server)] : []),
+  backup: backupSource,
   recipes: { backup, restore, drill, upgrade },
-  // The drill's cluster has a name and a port of its own, so that it never collides with an existing cluster.
   drillParams: ({ params: { backups } }) => ({
-    ...{ cluster: 'rolecall_drill', port: DRILL_PORT, data: '/var/lib/postgresql/rolecall_drill', tune: false },
+    ...DRILL_CLUSTER,
     ...(backups && isLocal(backups) && { backups: { ...backups, path: DRILL_REPOSITORY } }),
   }),
   cannot: {

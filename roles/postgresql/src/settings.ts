@@ -1,9 +1,9 @@
 import type { Host } from '@rolecall/roles';
 import type { Decision } from './decide.ts';
 import type { Common, Params } from './params.ts';
+import { archiveProgram, hasBackups, type Use } from './repository/program.ts';
 
-export interface Server {
-  readonly use: string;
+export interface Server extends Use {
   readonly params: Params;
   readonly host: Host;
   readonly decided: Decision;
@@ -31,9 +31,12 @@ const needsRestart = (name: string): boolean => NEEDS_RESTART.has(name) || name.
 
 export const backupConfig = (use: string): string => `/etc/pgbackrest/rolecall-${use}.conf`;
 
-export const archiveSettings = (use: string): Settings => ({
+export const archiveSettings = ({ use, backups }: Use): Settings => ({
   archive_mode: 'on',
-  archive_command: `pgbackrest --config=${backupConfig(use)} --stanza=${use} archive-push %p`,
+  archive_command:
+    backups === undefined
+      ? `pgbackrest --config=${backupConfig(use)} --stanza=${use} archive-push %p`
+      : archiveProgram(use).argv('push', '%p').join(' '),
   archive_timeout: '1min',
 });
 
@@ -53,12 +56,13 @@ export function tunedSettings(totalBytes: number, maxConnections: number): Setti
 const hasClients = ({ databases, users, hba }: Params): boolean =>
   hba.length > 0 || [...Object.values(databases), ...Object.values(users)].some(({ clients }) => clients.length > 0);
 
-export function settingsOf({ use, params, decided }: Server, memoryBytes: number | undefined): Settings {
-  const archives = params.backups !== undefined && params.restoring?.isDrill !== true;
+export function settingsOf(server: Server, memoryBytes: number | undefined): Settings {
+  const { params, decided } = server;
+  const archives = hasBackups(server) && params.restoring?.isDrill !== true;
   return {
     ...(memoryBytes !== undefined && tunedSettings(memoryBytes, Number(params.settings.max_connections) || 100)),
     ...(hasClients(params) && !decided.isReachable && { listen_addresses: '*' }),
-    ...(archives && archiveSettings(use)),
+    ...(archives && archiveSettings(server)),
     ...params.settings,
   };
 }

@@ -39,7 +39,9 @@ export async function addRepository(fleet: Fleet, type: 's3' | 'directory') {
 
 export async function siteText(fleet: Fleet, placements: readonly Placement[], repository: string, backups: string) {
   const parts = await Promise.all(placements.map(([subject, hosts]) => subject.site(fleet, hosts)));
-  const hosts = placements.flatMap(([, names]) => names.map((name) => [name, { labels: { server: name } }]));
+  const hosts = placements.flatMap(([{ otherHosts = [] }, names]) =>
+    [...names, ...otherHosts].map((name) => [name, { labels: { server: name } }]),
+  );
   return `import { defineSite } from '@rolecall/roles';
 ${[...new Set(parts.flatMap(({ imports }) => imports))].join('\n')}
 

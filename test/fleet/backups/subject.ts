@@ -6,6 +6,8 @@ export interface BackupSubject {
   readonly use: string;
   /** The number of members. */
   readonly size: number;
+  /** More hosts that the site uses. `prepare` adds them to the fleet. */
+  readonly otherHosts?: readonly string[];
   /** Debian packages to cache, besides restic. */
   readonly packages?: readonly string[];
   /** @default 's3' */

@@ -1,4 +1,5 @@
 import { type Host, type HostContext, hostPort, requireFact } from '@rolecall/roles';
+import { hasBackups, stanzaOf } from '../repository/program.ts';
 import { archiveSettings, backupConfig, hbaLines, type Settings, tunedSettings } from '../settings.ts';
 import type { Decision } from './decide.ts';
 import type { Params } from './params.ts';
@@ -17,12 +18,12 @@ export const isShared = (name: string): boolean => SHARED.test(name);
 
 const TLS_CLIENT = { sslmode: 'verify-full', sslrootcert: TLS.authority, sslcert: TLS.certificate, sslkey: TLS.key };
 
-export const settingsOf = ({ use, params, host }: Member): Settings => ({
+export const settingsOf = ({ use, params, host, backups }: Member): Settings => ({
   ...(params.tune && tunedSettings(requireFact(host.facts.mem).total, Number(params.settings.max_connections) || 100)),
   ...{ ssl: 'on', ssl_ca_file: TLS.authority, ssl_cert_file: TLS.certificate, ssl_key_file: TLS.key },
   // The replication slot of a member that stays down would fill the disk.
   max_slot_wal_keep_size: '10GB',
-  ...(params.backups !== undefined && archiveSettings(use)),
+  ...(hasBackups({ params, backups }) && archiveSettings({ use, backups })),
   ...params.settings,
 });
 
@@ -36,24 +37,30 @@ const memberSlots = (members: readonly Host[]): object =>
  * Lets a replica read WAL that the primary no longer has. The time limit keeps an unreachable repository from blocking a
  * promotion. PostgreSQL 13 would need a restart for this setting, so it relies on the slots.
  */
-const archiveRecovery = (use: string, { backups, version }: Params): object =>
-  backups === undefined || version < 14
+const archiveRecovery = ({ use, params, backups }: Pick<Member, 'use' | 'params' | 'backups'>): object =>
+  !hasBackups({ params, backups }) || params.version < 14
     ? {}
     : {
         recovery_conf: {
-          restore_command: `timeout 15 pgbackrest --config=${backupConfig(use)} --stanza=${use} archive-get %f %p`,
+          restore_command: `timeout 15 pgbackrest --config=${backupConfig(use)} --stanza=${stanzaOf({ use, backups })} archive-get %f %p`,
         },
       };
 
 /** Returns the configuration that Patroni keeps in etcd. 20 s is the shortest lease that Patroni allows. */
-export const dynamicConfig = ({ use, peers, params, params: { synchronous, settings, patroni } }: Member): object => ({
+export const dynamicConfig = ({
+  use,
+  peers,
+  backups,
+  params,
+  params: { synchronous, settings, patroni },
+}: Member): object => ({
   ...{ ttl: 20, loop_wait: 2, retry_timeout: 8, failsafe_mode: true },
   ...{ synchronous_mode: synchronous, synchronous_mode_strict: synchronous },
   ...patroni,
   slots: { ...memberSlots(peers), ...(typeof patroni.slots === 'object' && patroni.slots) },
   postgresql: {
     use_pg_rewind: true,
-    ...archiveRecovery(use, params),
+    ...archiveRecovery({ use, params, backups }),
     parameters: {
       wal_level: 'replica',
       ...Object.fromEntries(Object.entries(settings).filter(([name]) => isShared(name))),

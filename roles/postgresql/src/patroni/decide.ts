@@ -1,4 +1,5 @@
 import { type Answers, bootstrapNode, type ClusterContext, refuse, valuesByHost } from '@rolecall/roles';
+import { refuseConflicts, switchWarnings } from '../repository/decide.ts';
 import type { Params } from './params.ts';
 
 export interface Decision {
@@ -23,6 +24,7 @@ export const directoryOf = ({ use, params }: Pick<ClusterContext<Params>, 'use' 
 /** Decides from the lines that inspect.sh printed on each member. */
 export function decide(context: ClusterContext<Params>, answers: Answers<readonly string[]>): Decision {
   const { params, peers, record } = context;
+  refuseConflicts(context);
   const found = valuesByHost(answers);
   const hostsWith = (fact: string): readonly string[] =>
     found.flatMap(([host, lines]) => (lines.includes(fact) ? host : []));
@@ -44,9 +46,15 @@ export function decide(context: ClusterContext<Params>, answers: Answers<readonl
     isHalfRestored: hostsWith('restoring').length > 0,
     admitting: hostsWith('has-data').length < found.length ? hostsWith('was-member') : [],
     linked: hostsWith('linked'),
-    warnings: hostsWith('other-volume').map(
-      (host) =>
-        `${host} has WAL or a tablespace on a separate volume. The start guard notices if that volume is missing, but not if it is reverted to a snapshot`,
-    ),
+    warnings: [
+      ...switchWarnings(
+        context,
+        found.flatMap(([, lines]) => lines),
+      ),
+      ...hostsWith('other-volume').map(
+        (host) =>
+          `${host} has WAL or a tablespace on a separate volume. The start guard notices if that volume is missing, but not if it is reverted to a snapshot`,
+      ),
+    ],
   };
 }

@@ -1,5 +1,5 @@
 import { z } from '@rolecall/roles';
-import { backups, common, DISTINCT_USERS, hasDistinctUsers, path } from '../params.ts';
+import { backups, common, DISTINCT_USERS, hasDistinctUsers, path, restoring } from '../params.ts';
 
 /** Patroni sets these itself, and would ignore the site's values. */
 const RESERVED =
@@ -46,10 +46,10 @@ export const params = common
         'use `settings` and `synchronous`',
       )
       .default({}),
-    /** Archives changes and takes backups with pgBackRest, in a repository that all members share. */
+    /** A pgBackRest repository to use instead of the site's `backups`. All members must share it. */
     backups: backups.optional(),
-    /** Set by `controller restore`. */
-    restoring: z.literal(true).optional(),
+    /** Set by `controller restore` and `drill`. */
+    restoring: z.union([z.literal(true), restoring]).optional(),
   })
   .refine(hasDistinctUsers, DISTINCT_USERS)
   .refine(({ settings }) => !Object.keys(settings).some((key) => RESERVED.test(key)), {

@@ -8,6 +8,7 @@ bin=/usr/lib/postgresql/$version/bin
 config=/etc/patroni
 data_set=patroni
 backup_config=/etc/pgbackrest/rolecall-$use.conf
+stanza=$(print_stanza)
 # Exists on the member that restores, until it has recovered.
 restoring=$data.restoring
 # Until the restore has been verified, describes the previous data.
@@ -165,12 +166,20 @@ backup() {
   local recovering
   recovering=$(sql 'SELECT pg_is_in_recovery()')
   if [ "$recovering" != f ]; then
-    report_holds
+    is_site_repository || report_holds
     return
   fi
+  require_owner
   has_stanza || backrest stanza-create
   take_backup "$@"
 }
+
+# `unless-blank TASK` skips a step of a restore on a new host.
+if [ "$task" = unless-blank ]; then
+  [ -e "$config/dynamic.json" ] || has_data || exit 0
+  task=$1
+  shift
+fi
 
 case $task in
   validate) validate "$@" ;;
@@ -209,11 +218,18 @@ case $task in
   revoke-write) sql "$(write_access "$@")" "service=$use dbname=$2" ;;
   backup) backup "$@" ;;
   backup-primary) { is_primary || die 'This member is no longer the primary. Try again.'; } && backup "$@" ;;
+  may-back-up) [ ! -e "$data/standby.signal" ] || exit 10 ;;
+  # The members share the repository, so only the primary lists it.
+  list-copies) [ -e "$data/standby.signal" ] || list_copies ;;
   has-backup) has_stanza && [ -n "$(newest stop)" ] ;;
   check-restore) check_restore "$@" ;;
   archive) archive_everything "$@" ;;
   set-aside) set_aside ;;
   restore) restore "$1" "$2" ;;
+  check-and-restore)
+    check_restore "$1" "$2" recovers
+    restore "$1" "$2"
+    ;;
   prepare-replica) prepare_replica "$@" ;;
   release) rm -f "$restoring" ;;
   verify-replaced) verify_replaced && rm -f "$replaced" ;;

@@ -1,5 +1,5 @@
 import { programText, shellScript } from '@rolecall/roles';
-import { SHARED_FUNCTIONS } from '../program.ts';
+import { INSPECT_REPOSITORIES, SHARED_FUNCTIONS } from '../program.ts';
 import { directoryOf } from './decide.ts';
 import type { Params } from './params.ts';
 
@@ -12,7 +12,7 @@ export const PROGRAM_TEXT = shellScript(
   new URL('./restore.sh', import.meta.url),
   new URL('./patroni.sh', import.meta.url),
 );
-const INSPECT = programText(new URL('./inspect.sh', import.meta.url));
+const INSPECT = [INSPECT_REPOSITORIES, programText(new URL('./inspect.sh', import.meta.url))].join('\n');
 
 const argumentsOf = (context: Context): readonly string[] => [
   ...[context.use, `${context.params.version}`, `${context.params.port}`, `${directoryOf(context)}/data`],

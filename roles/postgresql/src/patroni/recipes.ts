@@ -10,33 +10,48 @@ import {
   type Step,
   step,
 } from '@rolecall/roles';
-import { BACKUP_DEADLINE_MS } from '../backups.ts';
+import { deadlineOf } from '../backups.ts';
 import { RESTORABLE, recoveryTargetOf, targetId, timeOf, unarchivedOf } from '../recipes.ts';
+import { ifOwner } from '../repository/program.ts';
+import { expectedHeader, restoreNotes, type Stored, withManifest } from '../repository/steps.ts';
 import type { Decision } from './decide.ts';
 import type { Params } from './params.ts';
 import { inlineTask, task } from './program.ts';
 
-type Context = RecipeContext<Params, Decision> & Members;
+export type Context = RecipeContext<Params, Decision> & Members & Stored;
 
 const run = (context: Context, name: string, ...args: readonly string[]) =>
-  act.command(task(context, name, ...args), { name, deadline: BACKUP_DEADLINE_MS });
+  act.command(task(context, name, ...args), { name, deadline: deadlineOf(context) });
 
 /** For the steps that come before a member is applied. */
 const runInline = (context: Context, name: string, ...args: readonly string[]) =>
-  act.command(inlineTask(context, name, ...args), { name, deadline: BACKUP_DEADLINE_MS });
+  act.command(inlineTask(context, name, ...args), { name, deadline: deadlineOf(context) });
 
-function requireBackups({ use, params, given }: Context): string {
-  if (given.from !== undefined) refuse(`${use} restores from its own repository. Omit --from`);
+/** With the site's repository, a restore also sets up new hosts. */
+const unlessBlank = (context: Context, name: string, ...args: readonly string[]) =>
+  context.backups === undefined
+    ? runInline(context, name, ...args)
+    : act.command(inlineTask(context, 'unless-blank', name, ...args), { name, deadline: deadlineOf(context) });
+
+function requireBackups({ use, params, given, backups, stored }: Context): string {
+  if (given.from !== undefined && stored === undefined) refuse(`${use} restores from its own repository. Omit --from`);
+  if (backups !== undefined) return '';
   return params.backups?.path ?? refuse(`${use} has no \`backups\` in the site`);
 }
 
 const takeBackup = (context: Context, on: Host, name = 'backup', ...options: readonly string[]): Step =>
   step.run(name, `take a full backup on ${on.name}`, {
     on,
-    run: [run(context, 'backup-primary', 'full', ...options)],
+    run: [
+      act.command(ifOwner(context, task(context, 'backup-primary', 'full', ...options)), {
+        name: 'backup-primary',
+        deadline: deadlineOf(context),
+      }),
+    ],
   });
 
 export function backup(context: Context): Recipe {
+  if (context.backups !== undefined) refuse(`${context.use} cannot be backed up to the controller's disk. Omit --to`);
   requireBackups(context);
   const primary = context.members.find(({ name }) => name === context.decided.primary);
   return { steps: [takeBackup(context, primary ?? refuse(`${context.use} has no primary`))] };
@@ -56,7 +71,18 @@ const checkSteps = (context: Context, repository: string, until: string): readon
   step.require('restorable', 'the backup can be restored', {
     on: context.members,
     ask: ask.command(
-      ['bash', '-c', RESTORABLE, 'restorable', context.use, context.decided.data, repository, timeOf(context), ''],
+      [
+        'bash',
+        '-c',
+        RESTORABLE,
+        'restorable',
+        context.use,
+        context.decided.data,
+        repository,
+        timeOf(context),
+        '',
+        expectedHeader(context),
+      ],
       {
         ...{ reads: 'everything', timeoutMs: 30_000 },
         until: ({ exitCode, stderr }) => exitCode === 0 || stderr.trim(),
@@ -67,7 +93,7 @@ const checkSteps = (context: Context, repository: string, until: string): readon
     step.run(`check-${index + 1}-${targetId(until)}`, `check the version, space and memory on ${on.name}`, {
       on,
       run: [
-        runInline(
+        unlessBlank(
           context,
           'check-restore',
           until,
@@ -89,29 +115,34 @@ export function restore(context: Context): Recipe {
   const stopping = [...members.filter((host) => host !== primary), ...(primary === undefined ? [] : [primary])];
   const noReturn = `${use} goes back to ${until || 'the end of its archive'}. The present data stays in ${decided.data}.before-restore-DATE`;
   const target = targetId(until);
-  return {
+  const recovery = { time: until, archive: '', isDrill: false, unarchived: unarchivedOf(context) };
+  return withManifest(context, {
+    notes: restoreNotes(context),
     steps: [
       ...checkSteps(context, repository, until),
       ...archiveSteps(context, primary, until),
       ...stopping.map((on) =>
         step.run(`stop-${members.indexOf(on) + 1}-${target}`, `stop ${on.name}, and move its data aside`, {
           on,
-          run: [runInline(context, 'set-aside')],
+          run: [unlessBlank(context, 'set-aside')],
           noReturn,
         }),
       ),
       step.run(`recover-${target}`, `restore the backup on ${first.name}`, {
         on: first,
-        run: [runInline(context, 'restore', until, unarchivedOf(context))],
+        run: [unlessBlank(context, 'restore', until, unarchivedOf(context))],
       }),
       ...members.map((on, index) =>
-        step.run(`release-${index + 1}-${target}`, `let ${on.name} start`, { on, run: [run(context, 'release')] }),
+        step.run(`release-${index + 1}-${target}`, `let ${on.name} start`, {
+          on,
+          run: [unlessBlank(context, 'release')],
+        }),
       ),
-      step.apply(`start ${first.name}`, first, { params: { restoring: true } }),
+      step.apply(`start ${first.name}`, first, { params: { restoring: context.backups === undefined || recovery } }),
       ...others.map((on, index) =>
         step.run(`prepare-${index + 1}-${target}`, `compare the result with the previous data of ${on.name}`, {
           on,
-          run: [runInline(context, 'prepare-replica', until, unarchivedOf(context), first.address)],
+          run: [unlessBlank(context, 'prepare-replica', until, unarchivedOf(context), first.address)],
         }),
       ),
       step.apply('copy the data to the other members', others, { params: { restoring: true } }),
@@ -124,5 +155,5 @@ export function restore(context: Context): Recipe {
       }),
       step.run('count', 'read every table', { on: first, run: [run(context, 'count-rows', until)] }),
     ],
-  };
+  });
 }

@@ -14,10 +14,12 @@ import {
   timer,
   unit,
 } from '@rolecall/roles';
-import { BACKUP_DEADLINE_MS, backupTimers, repositoryResources } from '../backups.ts';
+import { deadlineOf, localCopies, repositoryResources } from '../backups.ts';
 import { exporterResources } from '../exporter.ts';
 import { objectResources } from '../objects.ts';
 import { packageResources } from '../packages.ts';
+import { hasBackups } from '../repository/program.ts';
+import { siteRepositoryResources } from '../repository/resources.ts';
 import { settingLines } from '../settings.ts';
 import {
   CONFIG,
@@ -41,7 +43,7 @@ const PRIVATE = { ...OWNER, mode: 0o600 } as const;
 const jsonText = (value: object): string => `${JSON.stringify(value, null, 2)}\n`;
 
 const installation = (member: Member): readonly Declared[] => [
-  ...packageResources(member.params.version, member.params.backups !== undefined),
+  ...packageResources(member.params.version, hasBackups(member)),
   pkg('python3-etcd'),
   // Earlier versions have no failsafe mode, and would demote the primary while etcd is down.
   pkg('patroni', { start: false, atLeast: '3.0' }),
@@ -54,6 +56,10 @@ const installation = (member: Member): readonly Declared[] => [
     ? []
     : [directory(directoryOf(member), { ...OWNER, mode: 0o700 })]),
   ...(member.params.backups === undefined ? [] : repositoryResources(member, member.params.backups)),
+  ...siteRepositoryResources(member, {
+    backUp: task(member, 'backup-primary'),
+    reclaims: typeof member.params.restoring === 'object',
+  }),
 ];
 
 const hbaFile = (member: Member): Declared =>
@@ -109,6 +115,11 @@ function settingsResources(member: Member): Record<'restartOn' | 'reloadOn', rea
 function creation(member: Member): readonly Declared[] {
   const { host, peers, params, decided } = member;
   if (host.name !== bootstrapNode(peers).name) return [];
+  // A blank host can only recover once it has its configuration.
+  if (typeof params.restoring === 'object') {
+    const argv = task(member, 'check-and-restore', params.restoring.time, params.restoring.unarchived ?? 'keep');
+    return [command('create the cluster', { argv, unless: task(member, 'has-data'), timeoutMs: deadlineOf(member) })];
+  }
   const mayCreate = decided.creator === host.name && params.restoring === undefined;
   const unless = mayCreate ? task(member, 'has-data') : ['true'];
   return [command('create the cluster', { argv: mayCreate ? task(member, 'create') : ['true'], unless })];
@@ -146,11 +157,11 @@ function serverResources(member: Member): readonly Declared[] {
       ...{ enabled: true, running: true, restartOn: settings.restartOn },
       ...{ reloadOn: [...tls, ...settings.reloadOn, ...access], reloadCommand: task(member, 'reload') },
     }),
-    guarded('wait until the member serves', 'await-member', 'is-serving', BACKUP_DEADLINE_MS),
+    guarded('wait until the member serves', 'await-member', 'is-serving', deadlineOf(member)),
     command('wait until the member has caught up with the primary', {
       argv: task(member, 'await-replication', host.name, slotOf(host)),
       unless: task(member, 'is-replicating', host.name),
-      timeoutMs: BACKUP_DEADLINE_MS,
+      timeoutMs: deadlineOf(member),
     }),
     guarded('check that the settings are in effect', 'verify-settings', 'verify-settings'),
   ];
@@ -194,11 +205,14 @@ export function data(member: Member): DataSet | null {
     rejoin: task(member, 'may-rejoin'),
     advice: `Mount its data disk again. Or stop patroni, move ${member.decided.data} away and reset the guard, so that it copies the primary.`,
     reset: member.params.restoring !== undefined,
+    ...(member.params.backups && {
+      localCopies: localCopies(member.use, member.params.backups, (...args) => task(member, ...args)),
+    }),
   };
 }
 
 export function resources(member: Member): readonly Declared[] {
-  const { use, params, decided } = member;
+  const { use, decided } = member;
   if (needsRestore(member)) {
     const hint = `Run "controller restore ${use}"${decided.isLost ? ', or mount the data disks again' : ' again'}.`;
     return [
@@ -211,7 +225,6 @@ export function resources(member: Member): readonly Declared[] {
   return [
     ...installation(member),
     ...serverResources(member),
-    ...(params.backups === undefined ? [] : backupTimers(use, params.backups, (type) => task(member, 'backup', type))),
     timer(`${use}-renew-slot`, {
       argv: task(member, 'renew-slot', slotOf(member.host)),
       calendar: '*:0/5',

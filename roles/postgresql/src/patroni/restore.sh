@@ -42,7 +42,7 @@ set_aside() {
 # usage: timeline_at TIME
 # Every promotion starts a timeline and archives its history file. The latest timeline may come from a later restore.
 timeline_at() {
-  as_postgres pgbackrest --config="$backup_config" --repo="$repository_number" repo-ls "archive/$use/$version-${chosen_cluster%%=*}" \
+  as_postgres pgbackrest --config="$backup_config" --repo="$repository_number" repo-ls "archive/$stanza/$version-${chosen_cluster%%=*}" \
     --recurse --filter='\.history$' --output=json | python3 -c '
 import json, sys
 files = json.load(sys.stdin).items()
@@ -53,13 +53,13 @@ print(max(begun, default="current"))' "$(date -d "$1" +%s)"
 # usage: check_ancestry TARGET    Fails unless the timeline to recover branched off after the chosen backup.
 check_ancestry() {
   local timeline own branch stop
-  ! is_label "$1" || return 0
+  ! is_backup "$1" || return 0
   timeline=$(timeline_at "${1:-tomorrow}")
   own=$(field backup-archive-stop "$chosen")
   own=$((16#${own:0:8}))
   [[ $timeline != current && $timeline -gt $own ]] || return 0
   branch=$(as_postgres pgbackrest --config="$backup_config" --repo="$repository_number" \
-    repo-get "archive/$use/$version-${chosen_cluster%%=*}/$(printf %08X "$timeline").history" | awk -v own="$own" '$1 == own { print $2 }')
+    repo-get "archive/$stanza/$version-${chosen_cluster%%=*}/$(printf %08X "$timeline").history" | awk -v own="$own" '$1 == own { print $2 }')
   stop=$(field backup-lsn-stop "$chosen")
   if [ -z "$branch" ] || is_before "$branch" "${stop:-0/0}"; then
     die "Timeline $timeline does not continue the backup $chosen_label. Choose another time, or restore that backup alone with --with backup=$chosen_label."
@@ -72,7 +72,7 @@ recover() {
   local timeline
   choose_backup "$2"
   recovery_options "$2"
-  save_manifest
+  save_manifest "$2"
   if is_time "$2"; then
     timeline=$(timeline_at "$2")
     options+=(--target-timeline="$timeline")

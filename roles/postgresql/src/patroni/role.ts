@@ -1,8 +1,12 @@
 import { act, ask, check, defineRole, hostPort, type Job, replicasFirst } from '@rolecall/roles';
-import { BACKUP_DEADLINE_MS } from '../backups.ts';
+import { fullBackup } from '../backups.ts';
+import { data as serverData } from '../data.ts';
 import { EXPORTER_PORT } from '../exporter.ts';
+import { backupSource, hasBackups } from '../repository/program.ts';
+import { probe as serverProbe, resources as serverResources } from '../resources.ts';
 import { type Member, TLS } from './config.ts';
 import { decide, directoryOf } from './decide.ts';
+import { drill, unlessDrill } from './drill.ts';
 import { params } from './params.ts';
 import { inspection, task } from './program.ts';
 import { backup, restore } from './recipes.ts';
@@ -41,10 +45,7 @@ function checkCluster({ host, params: { synchronous } }: Member, text: string): 
 }
 
 function jobs(member: Member): readonly Job[] {
-  const {
-    params: { backups },
-    peers,
-  } = member;
+  const { peers } = member;
   const settings = check('settings', {
     lock: 'maintenance',
     done: ask.command(task(member, 'is-settled'), QUERY),
@@ -55,12 +56,12 @@ function jobs(member: Member): readonly Job[] {
       }),
     ],
   });
-  if (backups === undefined) return [settings];
+  if (!hasBackups(member)) return [settings];
   const done = ask.command(task(member, 'has-backup'), {
     ...QUERY,
     until: ({ exitCode }) => exitCode === 0 || `this member sees no backup. All members must share the repository`,
   });
-  const run = [act.startTimer(`${member.use}-backup-full`, { deadline: BACKUP_DEADLINE_MS })];
+  const run = [fullBackup(member, task(member, 'backup', 'full'))];
   // The primary goes first. The others then prove that they see its backup, as they must after a failover.
   const names = replicasFirst(
     peers.map(({ name }) => name),
@@ -106,7 +107,7 @@ export const patroni = defineRole({
     port: context.params.port,
     'API port': context.params.apiPort,
   }),
-  stage,
+  stage: unlessDrill(stage, () => []),
   drain: (member) =>
     member.record?.formed === true && member.params.restoring === undefined
       ? [
@@ -116,19 +117,29 @@ export const patroni = defineRole({
           }),
         ]
       : [],
-  data,
-  resources,
-  probe: (member) =>
-    ask.command(api(member, '/health'), {
-      until: ({ stdout, stderr }) => {
-        const { state = stderr.trim() }: Status = JSON.parse(stdout || '{}');
-        return state === 'running' || `PostgreSQL is not running: ${state}`;
-      },
-    }),
-  clusterProbe: (member) =>
-    ask.command(api(member, '/cluster'), { until: ({ stdout }) => checkCluster(member, stdout) }),
-  jobs,
-  recipes: { backup, restore },
+  data: unlessDrill(data, serverData),
+  resources: unlessDrill(resources, serverResources),
+  probe: unlessDrill(
+    (member) =>
+      ask.command(api(member, '/health'), {
+        until: ({ stdout, stderr }) => {
+          const { state = stderr.trim() }: Status = JSON.parse(stdout || '{}');
+          return state === 'running' || `PostgreSQL is not running: ${state}`;
+        },
+      }),
+    serverProbe,
+  ),
+  clusterProbe: unlessDrill(
+    (member) => ask.command(api(member, '/cluster'), { until: ({ stdout }) => checkCluster(member, stdout) }),
+    serverProbe,
+  ),
+  jobs: unlessDrill(jobs, () => []),
+  backup: (member) => ({
+    ...backupSource(member),
+    when: task(member, 'may-back-up'),
+    prefer: member.decided.primary === null ? [] : [member.decided.primary],
+  }),
+  recipes: { backup, restore, drill },
   cannot: {
     upgrade: 'create a cluster with the new version, and move the data with pg_dump or logical replication',
     move: 'add the new host to the site and apply, then remove the old one and apply',

@@ -50,21 +50,41 @@ print_notes() {
   done | sort -u
 }
 
+# usage: export_manifest LABEL FILE    Passes the manifest and the sizes to the catalog.
+export_manifest() {
+  local backup
+  backup=$(list_backups | grep "^$1=")
+  printf 'note %s\n' "bytes $(field backup-info-size "$backup")" "sent $(field backup-info-repo-size-delta "$backup")" >>"$2"
+  cp "$2" "$BACKUP_MANIFEST"
+  cp "$2" "$BACKUP_DIRECTORY/manifest"
+}
+
 # usage: take_backup TYPE [--no-expire-auto]
 take_backup() {
   local notes label file unlogged
   guard intact
+  require_owner
+  if is_site_repository; then
+    # The timer may fire during the first backup, or during an upgrade's.
+    exec 9<"$backup_config"
+    flock -w 604800 9
+  fi
   unlogged=$(list_unlogged_tables)
   [ -z "$unlogged" ] || warn "The backup omits the rows of unlogged tables: $unlogged. To include them, use ALTER TABLE ... SET LOGGED."
   scratch=$(mktemp -d)
   trap 'rm -rf "$scratch"' EXIT
   notes=$(print_notes)
-  data_program capture "$scratch/manifest" runuser -u postgres -- pgbackrest --config="$backup_config" --stanza="$use" \
+  data_program capture "$scratch/manifest" runuser -u postgres -- pgbackrest --config="$backup_config" --stanza="$stanza" \
     --log-level-console=info --type="$1" --no-expire-auto backup
   label=$(list_backups | sed -n '$s/=.*//p')
   printf '%s\n' "note label $label" "$notes" >>"$scratch/manifest"
   # A backup always advances the position, which would allow a margin even for counts that did not change.
   sed -Ei 's/^(count \S+ )([0-9]+) \2$/\1\2/' "$scratch/manifest"
+  if is_site_repository; then
+    annotate "$label" rolecall-manifest "$scratch/manifest"
+    [ -z "${BACKUP_MANIFEST:-}" ] || export_manifest "$label" "$scratch/manifest"
+    return
+  fi
   file=$(manifest_store)/.manifests/$label
   install -m 644 -T "$scratch/manifest" "$file"
   annotate "$label" rolecall-manifest "$file"
@@ -155,4 +175,16 @@ report_holds() {
   backups=$(list_backups | sed '${/rolecall-manifest/!d}')
   outdated=$(list_outdated)
   list_replaced "$store" "$backups" "$outdated" >/dev/null
+}
+
+# Prints the label, time, size and hold of each backup, for `controller backups`.
+list_copies() {
+  local info store backup hold
+  info=$(backrest --output=json info)
+  [[ $info != *'"missing stanza path"'* ]] || return 0
+  store=$(manifest_store)
+  list_backups | while read -r backup; do
+    hold=$store/.manifests/${backup%%=*}.held
+    echo "${backup%%=*} $(field backup-timestamp-stop "$backup") $(field backup-info-size "$backup") $([ ! -e "$hold" ] || head -n 1 "$hold")"
+  done
 }

@@ -1,9 +1,13 @@
 # shellcheck shell=bash disable=SC2154
 # Checks a restore before the server is stopped, and compares its result with the backup.
-# A TARGET is a time, the label of a backup, or empty for the end of the archive.
+# A TARGET is a time, a backup's label or its id in the catalog, or empty for the end of the archive.
 
-is_label() { [[ $1 =~ ^[0-9]{8}-[0-9]{6}F ]]; }
-is_time() { [ -n "$1" ] && ! is_label "$1"; }
+is_id() { [[ $1 =~ ^[0-9]{8}-[0-9]{6}- ]]; }
+is_backup() { is_id "$1" || [[ $1 =~ ^[0-9]{8}-[0-9]{6}F ]]; }
+is_time() { [ -n "$1" ] && ! is_backup "$1"; }
+
+# usage: stored_manifest ID    Prints the manifest that the recipe has downloaded.
+stored_manifest() { cat "/var/lib/rolecall-pgbackrest/$use.$1"; }
 
 # usage: find_backup TARGET BACKUP-LINES
 find_backup() {
@@ -11,7 +15,7 @@ find_backup() {
   chosen=''
   [ -n "$2" ] || return 0
   while read -r backup; do
-    if is_label "$1"; then
+    if is_backup "$1"; then
       [ "${backup%%=*}" != "$1" ] || chosen=$backup
     elif [ -z "$1" ] || [ "$(field backup-timestamp-stop "$backup")" -lt "$(date -d "$1" +%s)" ]; then
       chosen=$backup
@@ -22,7 +26,12 @@ find_backup() {
 # usage: choose_backup TARGET
 # Sets `chosen` to the backup's line in the repository, `chosen_label`, and `chosen_cluster` to its line in the history.
 choose_backup() {
-  local backups found others=''
+  local backups found label others=''
+  if is_id "$1"; then
+    label=$(stored_manifest "$1" | sed -n 's/^note label //p')
+    is_backup "$label" || die "The backup $1 is not from PostgreSQL. Choose another one."
+    set -- "$label"
+  fi
   [ -n "$copy" ] || others=$(other_repositories)
   for repository_number in 1 $others; do
     backups=$(list_backups) || backups=''
@@ -176,7 +185,7 @@ check_volumes() {
 # usage: recovery_options TARGET    Sets `options` to the arguments of `pgbackrest restore`.
 recovery_options() {
   options=(--log-level-console=info --repo="$repository_number" --set="$chosen_label")
-  if is_label "$1"; then
+  if is_backup "$1"; then
     options+=(--type=immediate --target-action=promote)
   elif [ -n "$1" ]; then
     options+=(--type=time --target="$1" --target-action=promote)
@@ -194,12 +203,15 @@ reserve_timelines() {
   for ((timeline = 16#${start:0:8} + 1; timeline <= 16#${highest:0:8}; timeline++)); do
     as_postgres touch "$1/pg_wal/$(printf %08X "$timeline").history"
   done
-  ! is_label "$2" || echo "recovery_target_timeline = 'current'" >>"$1/postgresql.auto.conf"
+  ! is_backup "$2" || echo "recovery_target_timeline = 'current'" >>"$1/postgresql.auto.conf"
 }
 release_timelines() { find "$1/pg_wal/" -maxdepth 1 -name '*.history' -empty -delete; }
 
+# usage: save_manifest TARGET
 # Keeps the manifest for compare_with_backup, because the restore takes another backup first.
-save_manifest() { print_manifest "$chosen" | install -m 600 -T /dev/stdin "$data.manifest"; }
+save_manifest() {
+  if is_id "$1"; then stored_manifest "$1"; else print_manifest "$chosen"; fi | install -m 600 -T /dev/stdin "$data.manifest"
+}
 
 # Reads the warnings of `verify`. Prints every shortfall, and then the first increases.
 summarize_differences() {
@@ -237,7 +249,7 @@ compare_with_backup() {
   state=$(exact_state)
   if [ -n "$state" ] && grep -qxF "note state $state" "$manifest"; then
     tolerance=()
-  elif is_label "$1"; then
+  elif is_backup "$1"; then
     # Nothing later was replayed, but rows may be estimates, or may have come and gone during the backup.
     mapfile -t tolerance < <(awk '$1 == "count" && $2 ~ /\.rows$/ { printf "--allow\n%s=%.0f\n", $2, $3 / 2 + 100 }' "$manifest")
   fi

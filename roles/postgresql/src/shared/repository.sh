@@ -5,7 +5,19 @@ repository_number=1
 copy=''
 copy_index=''
 
-backrest() { as_postgres pgbackrest --config="$backup_config" --stanza="$use" "$@"; }
+# The repository comes either from the site's `backups` setting, or from the role's parameter.
+is_site_repository() { grep -qs '^# Repository: ' "$backup_config"; }
+require_owner() { ! is_site_repository || "/usr/local/lib/rolecall/pgbackrest-${use:0:52}" check-owner; }
+
+print_stanza() {
+  if is_site_repository; then
+    sed -n 's/^\[\(.*\)\]$/\1/p' "$backup_config" | tail -n 1
+  else
+    echo "$use"
+  fi
+}
+
+backrest() { as_postgres pgbackrest --config="$backup_config" --stanza="$stanza" "$@"; }
 backup_option() { sed -n "/^\[global\]/,/^\$/s/^$1=//p" "$backup_config"; }
 other_repositories() { sed -nE '/^repo1-/d; s/^repo([0-9]+)-.*/\1/p' "$backup_config" | sort -nu; }
 
@@ -13,7 +25,8 @@ other_repositories() { sed -nE '/^repo1-/d; s/^repo([0-9]+)-.*/\1/p' "$backup_co
 newest() { backrest --output=json info | grep -oE "\"$1\":[0-9]+" | sed -n '$s/.*://p'; }
 has_stanza() { [ "$(newest system-id)" = "$(print_identity)" ]; }
 
-reclaim_repository() { reclaim "$(backup_option repo1-path)"/{archive,backup,rolecall}; }
+# archive.program.ts does this for the site's repository, which a drill must not change.
+reclaim_repository() { is_site_repository || reclaim "$(backup_option repo1-path)"/{archive,backup,rolecall}; }
 
 # usage: field NAME TEXT    Prints a string or number from one line of JSON, or nothing.
 field() {
@@ -39,7 +52,7 @@ read_section() {
   elif [ -n "$copy" ]; then
     pgbackrest --config="$backup_config" --repo1-path="$copy_index" repo-get "backup/$use/$1"
   else
-    as_postgres pgbackrest --config="$backup_config" --repo="$repository_number" repo-get "backup/$use/$1"
+    as_postgres pgbackrest --config="$backup_config" --repo="$repository_number" repo-get "backup/$stanza/$1"
   fi | sed -n "/^\[$2\]/,/^\$/{/=/p}"
 }
 
@@ -51,7 +64,7 @@ list_segments() {
   if [ -n "$copy" ]; then
     tar -tvf "$copy" --full-time --utc | sed -nE "s|.* (\S+ \S+) +archive/$use/$1/.*/([0-9A-F]{24})-.*|\2 \1 UTC|p"
   else
-    as_postgres pgbackrest --config="$backup_config" --repo="$repository_number" repo-ls "archive/$use/$1" --recurse --output=json | tr '}' '\n' |
+    as_postgres pgbackrest --config="$backup_config" --repo="$repository_number" repo-ls "archive/$stanza/$1" --recurse --output=json | tr '}' '\n' |
       sed -nE 's|.*/([0-9A-F]{24})-.*"time":([0-9]+).*|\1 @\2|p'
   fi
 }
