@@ -1,7 +1,8 @@
 import { localCopiesPath } from '@rolecall/protocol/backups/local-copies';
+import { BACKUPS_DIRECTORY } from '@rolecall/protocol/backups/record';
 import type { Declared } from '../declared.ts';
 import { RoleError } from '../error.ts';
-import { command, file, link, timer } from '../kinds.ts';
+import { command, directory, file, link, timer } from '../kinds.ts';
 import { copiesProgram, type DataSet } from './data-set.ts';
 import { copiesReport, copiesScript } from './scripts.ts';
 
@@ -16,6 +17,7 @@ export function copiesResources(use: string, sets: readonly DataSet[]): readonly
   const program = copiesProgram(set.name);
   const script = file(program, { content: copiesScript(set.name, set.localCopies), mode: 0o755 });
   return [
+    directory(BACKUPS_DIRECTORY, { remove: 'keep' }),
     script,
     command(`list the local copies of ${set.name}`, {
       argv: [program, 'report'],

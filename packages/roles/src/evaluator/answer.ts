@@ -94,7 +94,7 @@ function withDataResources(site: BuiltSite, call: Listing, own: readonly Declare
   const atUse = (resource: Declared): Declared =>
     repeatable(declare({ ...resource, source: sourceOf(site, call.use) ?? resource.source }));
   const guarded = addGuards(withoutRepeats([...check.map(atUse), ...own, ...schedule.map(atUse)]), sets);
-  return [...guarded, ...copiesResources(call.use, [sets ?? []].flat() as DataSet[]).map(atUse)];
+  return withoutRepeats([...guarded, ...copiesResources(call.use, [sets ?? []].flat() as DataSet[]).map(atUse)]);
 }
 
 function declared(site: BuiltSite, call: Listing): readonly Declared[] {
