@@ -49,7 +49,12 @@ describe('retention', () => {
   async function backUp(host: RedisSandbox) {
     // Backups are named by the second.
     await pause(1_000);
-    const result = host.script('redis-backup');
+    const result = host.script(
+      'redis-copies',
+      'take',
+      'redis-backup',
+      host.path('/usr/local/lib/rolecall/redis-backup'),
+    );
     const files = readdirSync(host.path('/var/backups/redis')).filter((name) => name.endsWith('.rdb'));
     return { ...result, kept: files.length };
   }
@@ -85,6 +90,20 @@ describe('retention', () => {
     await host.start();
     expect(await backUp(host)).toMatchObject(held('another data set'));
   });
+});
+
+test.each([
+  [0, '32', { ...SUCCESS, stdout: 'restore verified: 10001 keys, of which 0 have expired\n' }],
+  [0, '16', failure(/missing loadmodule or databases/)],
+  [TOO_LITTLE_MEMORY, '32', failure(/but maxMemory is 5 MiB/)],
+])('a drill with maxMemory %d and %s databases runs the checks of a restore', async (maxMemory, databases, outcome) => {
+  await using host = await serverWith(KEYS, maxMemory);
+  await host.kill();
+  await host.start('--databases', '32');
+  host.ask('-n', '20', 'set', 'key', 'value');
+  const file = host.path('/var/drilled.rdb');
+  expect(host.script('redis-backup', file)).toMatchObject(SUCCESS);
+  expect(host.script('redis-data', 'drill', file, host.path('/var/drill'), databases)).toMatchObject(outcome);
 });
 
 describe('a restore', () => {

@@ -24,6 +24,9 @@ const GUARD_LINK = 'created /etc/systemd/system/multi-user.target.wants/rolecall
 /** The code and the runtime of host programs come from an artifact and a command, which the plan lists as unknown. */
 const HOST_PROGRAMS = /^created \/usr\/local\/lib\/rolecall\/(node\/|programs\/[a-z-]+(\/|$))/;
 
+/** This comes from a command too. */
+const COPIES_REPORT = /^created \/var\/lib\/rolecall-backups\/\.redis\.copies(\.lock)?$/;
+
 let fleet: Fleet;
 
 beforeAll(async () => {
@@ -42,7 +45,10 @@ test('a simulated plan of the Redis and Prometheus example lists every file and 
   expect(await out(host, 'sh', '-c', 'dpkg -l | grep -c redis || true')).toBe('0\n');
   expect(effects(before, await tree(host))).toEqual([]);
   await applySite(fleet, REDIS);
-  const real = effects(before, await tree(host)).filter((effect) => !HOST_PROGRAMS.test(effect));
+  const real = effects(before, await tree(host)).filter(
+    (effect) => !HOST_PROGRAMS.test(effect) && !COPIES_REPORT.test(effect),
+  );
+  expect(plan.unknown).toContain('command:list the local copies of redis was not simulated');
   expect(plan.unknown).toContain('command:install Node for host programs was not simulated');
   expect(plan.unknown).toContain('artifact:/usr/local/lib/rolecall/programs/redis-member was not simulated');
   const withoutServiceFiles = (all: readonly string[]) => all.filter((effect) => !WRITTEN_BY_SERVICES.test(effect));

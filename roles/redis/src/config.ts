@@ -187,6 +187,7 @@ export const memberSettings = (host: Host, peers: readonly Host[], params: Settl
     `sentinel_port=${params.sentinel.port}`,
     `quorum=${quorumOf(params, peers.length)}`,
     `down_after=${Math.ceil(params.sentinel.downAfterMs / 1000)}`,
+    // The script of 0.2.0 would delete all backups without this, if it ran during an upgrade or a rollback.
     `keep=${params.backups.keep}`,
     `maxmemory=${params.maxMemory}`,
     `tls='${params.tls ? `--tls --cacert ${renamer(params.engine)(TLS.authority)}` : ''}'`,

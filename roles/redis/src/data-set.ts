@@ -1,6 +1,8 @@
-import type { DataSet } from '@rolecall/roles';
+import type { BackupSource, DataSet, Host, LocalCopies } from '@rolecall/roles';
 import { type Engine, renamer } from './engines.ts';
-import { MEMBER_DATA, MEMBER_START } from './paths.ts';
+import { DATA_MS, HOUR_MS, task } from './member.ts';
+import type { Params } from './params.ts';
+import { BACKUPS, MEMBER_BACKUP, MEMBER_DATA, MEMBER_START } from './paths.ts';
 
 /**
  * Describes a member's data. One path covers it: Redis renames files from there into the append-only directory, so both
@@ -25,3 +27,21 @@ export function dataSet(engine: Engine, members: number): DataSet {
         : 'Mount its data disk again, or destroy it and restore a backup.',
   };
 }
+
+export const localCopies = (engine: Engine, { calendar, keep }: Params['backups']): LocalCopies => ({
+  timers: { [`${engine}-backup`]: { argv: task(engine, 'backup'), calendar, spreadMs: HOUR_MS, timeoutMs: DATA_MS } },
+  directory: renamer(engine)(BACKUPS),
+  pattern: `${engine}-*.rdb`,
+  keep,
+});
+
+export const primaryFirst = (members: readonly Host[], primary: string): readonly Host[] =>
+  members.toSorted((a, b) => Number(b.address === primary) - Number(a.address === primary));
+
+/** Any member may take a backup, because the script refuses to copy stale data. */
+export const backupSource = (engine: Engine, members: readonly Host[], primary: string): BackupSource => ({
+  dump: [renamer(engine)(MEMBER_BACKUP), '--stream'],
+  writesManifest: true,
+  from: 'one',
+  prefer: primaryFirst(members, primary).map(({ name }) => name),
+});

@@ -10,7 +10,6 @@ import {
   service,
   servicesAuthority,
   sysctl,
-  timer,
   unit,
 } from '@rolecall/roles';
 import {
@@ -35,7 +34,6 @@ import { packagingOn } from './packaging.ts';
 import type { Params } from './params.ts';
 import {
   ACCOUNT,
-  BACKUPS,
   CONFIG,
   CONFIG_FOLDER,
   FOLDER,
@@ -64,7 +62,7 @@ import {
 import { isRotating } from './rotation.ts';
 import { sentinelUsers, users } from './users.ts';
 
-const HOUR_MS = 3_600_000;
+export const HOUR_MS = 3_600_000;
 /** Timeout for operations on the whole dataset, which may be large. */
 export const DATA_MS = 24 * HOUR_MS;
 /** The same ownership as in Debian's packages, because Redis and Sentinel rewrite these files. */
@@ -255,10 +253,4 @@ export const kernel = (): readonly Declared[] => [
     command: ['sh', '-c', BACKLOG_CHECK_PROGRAM, 'backlog', String(BACKLOG)],
     hint: `Set net.core.somaxconn to at least ${BACKLOG}. Otherwise, clients that open many connections at once are refused.`,
   }),
-];
-
-/** Schedules backups, each of which is verified before it is kept. */
-export const backups = ({ engine, backups: { calendar } }: Params): readonly Declared[] => [
-  directory(renamer(engine)(BACKUPS), { mode: 0o700 }),
-  timer(`${engine}-backup`, { argv: task(engine, 'backup'), calendar, spreadMs: HOUR_MS, timeoutMs: DATA_MS }),
 ];

@@ -14,7 +14,7 @@ export const SERVER_LOG = '/var/log/redis/redis-server.log';
 export const SENTINEL_LOG = '/var/log/redis/redis-sentinel.log';
 export const BACKUPS = '/var/backups/redis';
 /** The backup that a restore starts from. */
-export const restoredPath = (sha256: string): string => `/var/backups/redis-restored-${sha256.slice(0, 12)}.rdb`;
+export const restoredPath = (id: string): string => `/var/backups/redis-restored-${id}.rdb`;
 export const FOLDER = '/usr/local/lib/rolecall';
 export const MEMBER = `${FOLDER}/redis-member`;
 export const MEMBER_SETTINGS = `${FOLDER}/redis-member.conf`;

@@ -13,6 +13,7 @@ import {
 } from '@rolecall/roles';
 import { agree } from './agree.ts';
 import { readState } from './answers.ts';
+import { primaryFirst } from './data-set.ts';
 import { ENGINES, type Engine, renamer } from './engines.ts';
 import { task } from './member.ts';
 import { refuseMismatch } from './mismatch.ts';
@@ -140,7 +141,7 @@ export { restore } from './restore.ts';
 export function backup({ params, members, use, decided }: Context & Members): Recipe {
   const { engine } = params;
   const file = `${renamer(engine)(BACKUPS)}/.kept.rdb`;
-  const on = members.toSorted((a, b) => Number(b.address === decided.primary) - Number(a.address === decided.primary));
+  const on = primaryFirst(members, decided.primary);
   return {
     steps: [
       requireQuorum(engine, members),

@@ -5,6 +5,7 @@ import {
   type Members,
   type Recipe,
   type RecipeContext,
+  type Restoring,
   RoleError,
   type Step,
   step,
@@ -18,12 +19,14 @@ import type { Params } from './params.ts';
 import { MEMBER_DATA, restoredPath, USERS } from './paths.ts';
 import type { Decision } from './topology.ts';
 
+export type RestoreContext = RecipeContext<Params, Decision> & Members & Restoring;
+
 const QUERY_TIMEOUT_MS = 15_000;
 /** Deadline for the replicas' full sync. */
 const CATCH_UP = '1d';
 
 /** Requires a host that is not a member and runs no Redis, so that a restore never stops a server or destroys data. */
-const requireUnused = (engine: Engine, host: Host, index: number): readonly Step[] => [
+export const requireUnused = (engine: Engine, host: Host, index: number): readonly Step[] => [
   step.require(`free-${index + 1}`, `${host.name} is not a member`, {
     on: host,
     ask: ask.file(renamer(engine)(USERS), {
@@ -61,21 +64,49 @@ const waitForReplicas = (engine: Engine, members: readonly Host[]): Step =>
     }),
   });
 
-/** Starts one host from the backup, and makes the others its replicas. Their existing data is moved aside. */
-export function restore({
-  params: { engine },
-  members,
-  given,
-  use,
-  decided,
-}: RecipeContext<Params, Decision> & Members): Recipe {
-  const from = /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0];
+interface Download {
+  /** The host that gets the backup. */
+  readonly first: Host;
+  /** The path of its copy. */
+  readonly restored: string;
+  readonly fetch: Step;
+  readonly tidy: Step;
+}
+
+export function downloadBackup({ params, members, given, use, decided, stored }: RestoreContext): Download {
+  const from = stored?.id ?? /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0];
   if (from === undefined)
-    throw new RoleError('bad_params', `specify the backup to restore ${use} from: pass --from with a checksum`);
+    throw new RoleError(
+      'bad_params',
+      `specify the backup to restore ${use} from: pass --from, and see controller backups`,
+    );
   const first = members.find(({ address }) => address === decided.primary) ?? members[0];
   if (first === undefined) throw new RoleError('bad_params', `${use} is not assigned to any host`);
+  const restored = renamer(params.engine)(restoredPath(stored?.id ?? from.slice(0, 12)));
+  return {
+    first,
+    restored,
+    fetch: step.run('fetch', `download the backup to ${first.name}`, {
+      on: first,
+      run: [stored?.download(restored) ?? act.fetch(from, restored)],
+      // A failed run removes the copy, so a resumed run must fetch it again.
+      done: testPath('-e', restored),
+      fetches: stored ? [] : [from],
+    }),
+    tidy: step.run('tidy', 'remove the copy of the backup', {
+      on: first,
+      run: [act.command(['rm', '-f', restored, `${restored}.part`])],
+      done: testPath('!', '-e', restored, '-a', '!', '-e', `${restored}.part`),
+    }),
+  };
+}
+
+/** Starts one host from the backup, and makes the others its replicas. Their existing data is moved aside. */
+export function restore(context: RestoreContext): Recipe {
+  const { members, use } = context;
+  const { engine } = context.params;
+  const { first, restored, fetch, tidy } = downloadBackup(context);
   const others = members.filter(({ name }) => name !== first.name);
-  const restored = renamer(engine)(restoredPath(from));
   const verify = (phase: 'new' | 'in-use') => ({
     on: first,
     run: [act.command([renamer(engine)(MEMBER_DATA), 'verify', restored, phase], { deadline: CATCH_UP })],
@@ -83,13 +114,7 @@ export function restore({
   return {
     steps: [
       ...members.flatMap((host, index) => requireUnused(engine, host, index)),
-      step.run('fetch', `download the backup to ${first.name}`, {
-        on: first,
-        run: [act.fetch(from, restored)],
-        // A failed run removes the copy, so a resumed run must fetch it again.
-        done: testPath('-e', restored),
-        fetches: [from],
-      }),
+      fetch,
       step.apply(`recreate ${use} from the backup`, first, {
         params: { restoring: restored },
         noReturn: `${use} is recreated: everything written after the backup is lost`,
@@ -101,12 +126,6 @@ export function restore({
       // Replication takes memory too, so the primary may have evicted keys since.
       ...(others.length === 0 ? [] : [step.run('recount', 'compare the keys with the backup again', verify('in-use'))]),
     ],
-    finally: [
-      step.run('tidy', 'remove the copy of the backup', {
-        on: first,
-        run: [act.command(['rm', '-f', restored, `${restored}.part`])],
-        done: testPath('!', '-e', restored, '-a', '!', '-e', `${restored}.part`),
-      }),
-    ],
+    finally: [tidy],
   };
 }

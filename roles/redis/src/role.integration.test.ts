@@ -301,7 +301,7 @@ describe('redis role', () => {
       loadmodule: '/opt/redisbloom.so',
     });
     const text = JSON.stringify(list.map(({ key, params: { format: _, ...rest } }) => [key, rest]));
-    const kept = /redis\/password|redisbloom|prometheus-redis-exporter|rediss:/g;
+    const kept = /redis\/password|redis\.local|redisbloom|prometheus-redis-exporter|rediss:/g;
     expect(text.replace(kept, '').match(/.{0,20}redis.{0,20}/g)).toBeNull();
   });
 

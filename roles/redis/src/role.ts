@@ -6,6 +6,7 @@ import {
   type Decided,
   type Declared,
   defineRole,
+  directory,
   type HostContext,
   pkg,
   type RawAnswers,
@@ -23,13 +24,13 @@ import {
 } from './answers.ts';
 import { minReplicasFor, quorumOf, readLimit, type Settled } from './config.ts';
 import { bindWarnings, configWarnings } from './config-warnings.ts';
-import { dataSet } from './data-set.ts';
+import { backupSource, dataSet, localCopies } from './data-set.ts';
+import { drill, isDrill } from './drill.ts';
 import { type Engine, minPackageVersion, renamer } from './engines.ts';
 import { EXPORTER, EXPORTER_PORT, exporter } from './exporter.ts';
 import { askInstallation } from './installation.ts';
 import { serverSettings } from './live-settings.ts';
 import {
-  backups,
   DATA_MS,
   kernel,
   memberProgram,
@@ -47,7 +48,7 @@ import { addModules, decideModules, requireModuleFiles, requireNoExtraModules } 
 import type { Observed, View } from './observed.ts';
 import { packagingOn } from './packaging.ts';
 import { type Params, params } from './params.ts';
-import { DATA, MASTER, MEMBER_SETTINGS } from './paths.ts';
+import { BACKUPS, DATA, MASTER, MEMBER_SETTINGS } from './paths.ts';
 import { backup, decommission, move, replace, restore } from './recipes.ts';
 import { loadPasswords, ROTATION, withRotatedPasswords } from './rotation.ts';
 import { checkRedisHealth, type Decision, decide, order, replicationSource } from './topology.ts';
@@ -134,7 +135,7 @@ function resources({
   const packaging = packagingOn(host);
   const isRunning = record?.formed === true && decided.live;
   const member = { host, members: peers.length, given: params, shown: redisTlsFiles(host, params) };
-  return [
+  const tools = [
     ...requireNoMismatch(decided),
     ...requireModuleFiles(host, decided),
     requireNoUpgrade(
@@ -146,9 +147,13 @@ function resources({
       packaging,
     ),
     ...packaging.resources(host, params),
-    ...(params.metrics ? [pkg(EXPORTER, { start: false })] : []),
+    ...(params.metrics && !isDrill(given) ? [pkg(EXPORTER, { start: false })] : []),
     ...memberProgram(host, peers, params),
     requireVersion(engine, decided, packaging),
+  ];
+  if (isDrill(given)) return tools;
+  return [
+    ...tools,
     ...requireNoExtraModules(params, host, decided),
     addModules(params, decided),
     takeOver(engine, primary, restoring),
@@ -159,7 +164,7 @@ function resources({
     ...sentinel(member, { primary: primary ?? host.address }),
     ...loadPasswords(params),
     ...(params.metrics ? exporter(params) : []),
-    ...backups(params),
+    directory(renamer(engine)(BACKUPS), { mode: 0o700 }),
     serverSettings(host, peers.length, params),
   ];
 }
@@ -247,15 +252,19 @@ const defineEngine = (engine: Engine, instead: (params: Readonly<Record<string, 
     // Stage the scripts first, so that a drain uses their current version.
     stage: ({ params, host, peers, decided }) => memberProgram(host, peers, settled(params, decided)),
     drain: ({ record, decided }) => (record?.formed === true ? failOver(engine, decided) : []),
-    data: ({ peers }) => dataSet(engine, peers.length),
+    data: ({ params, peers }) =>
+      isDrill(params) ? null : { ...dataSet(engine, peers.length), localCopies: localCopies(engine, params.backups) },
+    backup: ({ peers, decided }) => backupSource(engine, peers, decided.primary),
     resources,
-    probe: ({ params }) => ask.tcp(params.port),
-    clusterProbe: ({ host, peers, record, decided }) =>
-      ask.command(task(engine, 'state'), {
-        group: engine,
-        timeoutMs: QUERY_TIMEOUT_MS,
-        until: (answer) => checkRedisHealth(readState(answer), { host, peers, record, decided }),
-      }),
+    probe: ({ params }) => (isDrill(params) ? null : ask.tcp(params.port)),
+    clusterProbe: ({ params, host, peers, record, decided }) =>
+      isDrill(params)
+        ? null
+        : ask.command(task(engine, 'state'), {
+            group: engine,
+            timeoutMs: QUERY_TIMEOUT_MS,
+            until: (answer) => checkRedisHealth(readState(answer), { host, peers, record, decided }),
+          }),
     jobs: () => [
       // Sentinel never forgets departed members and counts them towards its majority, even with a single server.
       check('sentinels', {
@@ -265,7 +274,7 @@ const defineEngine = (engine: Engine, instead: (params: Readonly<Record<string, 
       }),
     ],
     rotation: ROTATION,
-    recipes: { move, replace, decommission, backup, restore },
+    recipes: { move, replace, decommission, backup, restore, drill },
     outputs: ({ params, host }) => ({
       address: host.address,
       port: params.port,

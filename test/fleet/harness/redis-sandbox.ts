@@ -4,8 +4,8 @@ import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, wr
 import { tmpdir, userInfo } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { dataScript, guardScript } from '../../../packages/roles/src/data/scripts.ts';
-import { dataSet } from '../../../roles/redis/src/data-set.ts';
+import { copiesScript, dataScript, guardScript } from '../../../packages/roles/src/data/scripts.ts';
+import { dataSet, localCopies } from '../../../roles/redis/src/data-set.ts';
 import { type Engine, renamer } from '../../../roles/redis/src/engines.ts';
 import { backupScript, DEBIAN_SCRIPTS, startScript } from '../../../roles/redis/src/programs.ts';
 import { artifact } from '../../artifacts/artifact.ts';
@@ -47,7 +47,7 @@ export class RedisSandbox implements AsyncDisposable {
     this.#env = { PATH: `${root}/bin:${process.env.PATH}`, SOCKET: join(this.#directory, 'socket') };
     for (const path of ['/var/lib/redis', '/var/backups/redis', '/run/'])
       mkdirSync(this.path(path), { recursive: true });
-    const settings = `address=127.0.0.1\npeers=127.0.0.1\nport=0\nkeep=1\nmaxmemory=${maxMemory}\n`;
+    const settings = `address=127.0.0.1\npeers=127.0.0.1\nport=0\nmaxmemory=${maxMemory}\n`;
     this.write(`${SCRIPTS}/redis-member.conf`, settings);
     this.write(`${SCRIPTS}/redis-ask`, '#!/bin/sh\nshift\nexec redis-cli -e -s "$SOCKET" "$@"\n');
     this.write(
@@ -62,6 +62,7 @@ export class RedisSandbox implements AsyncDisposable {
     this.write(`${SCRIPTS}/redis-start`, startScript(engine));
     this.write('/usr/local/sbin/rolecall-guard-redis', guardScript(dataSet(engine, 1)));
     this.write('/usr/local/sbin/rolecall-data-redis', dataScript(dataSet(engine, 1)));
+    this.write(`${SCRIPTS}/redis-copies`, copiesScript(engine, localCopies(engine, { calendar: 'daily', keep: 1 })));
   }
 
   /** Moves the host's paths in `text` into the sandbox. */

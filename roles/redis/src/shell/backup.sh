@@ -1,7 +1,7 @@
 #!/bin/sh
-# usage: ENGINE-backup [FILE]
-# Copies the data of an up-to-date member, and verifies the copy. With FILE, the manifest is FILE.manifest, and no old
-# backup is deleted. The variables come from common.sh.
+# usage: ENGINE-backup [FILE | --stream]
+# Copies the data of an up-to-date member, and verifies the copy. With FILE, the manifest is FILE.manifest. With --stream,
+# the data goes to standard output, and the manifest to BACKUP_MANIFEST. The variables come from common.sh.
 # shellcheck disable=SC2015,SC2154
 set -u
 umask 077
@@ -70,6 +70,12 @@ write_manifest() {
   [ -z "${2:-}" ] || description=$(printf '%s\n' "$description" | grep -v '^\(identity\|position\) ' && echo "identity $2")
   write_file "$1" "$(printf '%s\n' "$description" | grep -v '^count ')" "count keys $keys"
 }
+# The controller and the repository compare the backups of different members, whose lineages are unrelated.
+write_cluster_manifest() {
+  identity=
+  [ "$peers" = "$address" ] || identity=$(cluster_identity) || die "could not read the ids of the sentinels from $sentinel_conf"
+  write_manifest "$1" "$identity"
+}
 publish() { sync "$part" && mv "$part" "$backup" || die "could not write $backup"; }
 
 # The timer and `controller backup` share the temporary file.
@@ -92,24 +98,32 @@ await_idle
 [ "$(field "$info" rdb_saves)" -gt "$before" ] && [ "$(field "$info" rdb_last_bgsave_status)" = ok ] ||
   die "$product could not write a snapshot: check /var/log/$engine/$engine-server.log and the free disk space"
 locate_data
-part=$backup_dir/.part
-trap 'rm -f "$part"' EXIT
-cp "$dir/$dump" "$part" || die "could not copy $dir/$dump to $backup_dir"
+if [ "${1:-}" = --stream ]; then
+  # Redis replaces its dump by renaming, so the open file never changes.
+  exec 8<"$dir/$dump"
+  part=/dev/fd/8
+else
+  part=$backup_dir/.part
+  trap 'rm -f "$part"' EXIT
+  cp "$dir/$dump" "$part" || die "could not copy $dir/$dump to $backup_dir"
+fi
 keys=$(count_keys_in_dump "$part") || die "the copy of $dir/$dump is damaged: $("$engine-check-rdb" "$part" 2>&1 | grep -A 1 'ERROR DETECTED' | tail -n 1)"
 # Allow for keys that were written or expired between the two counts.
 drift=$((keys_before > keys_after ? keys_before - keys_after : keys_after - keys_before))
 difference=$((keys > keys_after ? keys - keys_after : keys_after - keys))
 [ "$difference" -le $((drift * 2 + keys_after / 100)) ] || die "the copy of $dir/$dump was rejected: it has $keys keys, but the server has $keys_after"
+if [ "${1:-}" = --stream ]; then
+  write_cluster_manifest "$BACKUP_MANIFEST"
+  # A slow repository must not hold up the local copies.
+  exec cat <&8 9>&-
+fi
 backup=${1:-$backup_dir/$engine-$(timestamp).rdb}
 if [ ! -x "$data_program" ]; then
   # An apply updates this script on all members before it installs that program on each.
   echo "warning: $data_program is missing, so this backup has no manifest and no old one is deleted: apply the site" >&2
   publish
 elif [ -n "${1:-}" ]; then
-  # The controller compares the backups of different members, whose lineages are unrelated.
-  identity=
-  [ "$peers" = "$address" ] || identity=$(cluster_identity) || die "could not read the ids of the sentinels from $sentinel_conf"
-  write_manifest "$backup.manifest" "$identity"
+  write_cluster_manifest "$backup.manifest"
   publish
 else
   advance_lineage
@@ -117,6 +131,5 @@ else
   write_manifest "$backup_dir/.manifests/${backup##*/}"
   publish
   write_file "$backed_up" "$(lineage)"
-  "$data_program" rotate "$backup_dir" "$keep" "$engine-*.rdb" || exit 1
 fi
 echo "$keys keys"

@@ -7,6 +7,7 @@
 #     join ADDRESS          replicate from another server; local data is moved aside, never deleted
 #   kept, keep              checks that the running server has all its data in the append-only file; writes it
 #   check FILE              checks that a backup could be restored here, without stopping the server
+#   drill FILE DIRECTORY DATABASES MODULE…    checks the same in a new directory, with these settings
 #   verify FILE new|in-use  compares the running server with the backup that it was restored from
 #   identity, position, count    describe the data set for a backup's manifest
 #   has-modules DATABASES MODULE…, add-modules SEED DATABASES MODULE…    checks that the configuration has these; adds them
@@ -185,11 +186,12 @@ case "${1:-}" in
   kept) is_persisted ;;
   keep) persist ;;
   check) locate_data && rehearse "${2:?specify the backup file}" && echo "the backup has $expected keys, and can be restored here" ;;
+  drill) shift && drill "$@" ;;
   verify) verify "$2" "$3" ;;
   identity) locate_data && current=$(lineage) && echo "${current% *}" ;;
   position) locate_data && current=$(lineage) && echo "${current#* }" ;;
   count) read_info && [ "$(field "$info" loading)" = 0 ] && keys=$(count_keys_in_info "$info") && echo "keys $keys" ;;
   has-modules) shift && has_modules "$@" ;;
   add-modules) shift && add_modules "$@" ;;
-  *) die "usage: $engine-data taken|take|kept|keep|check|verify|identity|position|count|has-modules|add-modules" ;;
+  *) die "usage: $engine-data taken|take|kept|keep|check|drill|verify|identity|position|count|has-modules|add-modules" ;;
 esac

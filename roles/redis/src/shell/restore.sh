@@ -71,6 +71,22 @@ rehearse() {
   stage_backup "$1"
 }
 
+# Like a restore, this adds the site's modules and databases to the host's own, but in a copy of the configuration.
+drill() {
+  file=$1 dir=$2 count=$3
+  shift 3
+  dump=dump.rdb aof_dir=appendonlydir manifest=$dir/appendonlydir/appendonly.aof.manifest
+  (umask 077 && mkdir -p "$dir") && {
+    [ ! -e "$conf" ] || cat "$conf"
+    echo
+    has_databases "$count" || echo "databases $count"
+    missing_modules "$@" | sed 's/^/loadmodule /'
+  } >"$dir/conf" || die "could not write $dir/conf: is the disk full?"
+  conf=$dir/conf
+  rehearse "$file"
+  echo "restore verified: $expected keys, of which $expired have expired"
+}
+
 restore() {
   rehearse "$1"
   systemctl stop "$engine-server" 2>/dev/null

@@ -58,7 +58,7 @@ async function observe({ host }: Server): Promise<Observation> {
     sentinelUsers: await usersAt(host.address, SENTINEL),
     discovery: await findPrimary(host.address, { user: 'app', password: PASSWORDS.one }).catch(String),
     calendar: (await out(host, 'systemctl', 'show', '-P', 'TimersCalendar', 'redis-backup.timer')).replace(/;.*/s, ''),
-    keep: await out(host, 'grep', '^keep=', '/usr/local/lib/rolecall/redis-member.conf'),
+    keep: await out(host, 'grep', '^keep=', '/usr/local/sbin/rolecall-copies-redis'),
     exporter:
       (await host.exec(['curl', '-s', 'http://127.0.0.1:9121/metrics'])).stdout.match(/^redis_up .*/m)?.[0] ?? 'none',
   };
