@@ -44,7 +44,6 @@ beforeEach(() => {
     DATA_PROGRAM,
     `case $1 in
       describe) printf 'identity 1\\ncount keys 7\\n' ;;
-      rotate) echo "$3 $4" >rotated ;;
       verify) cat "$2" "$4" >compared ;;
     esac`,
   );
@@ -69,7 +68,6 @@ test('the timer counts the snapshot itself, and leaves all deletions to retentio
   expect(run('backup', 'snapshot')).toEqual(passes);
   expect(stored()).toEqual(['.manifests', ...oldBackups, expect.stringMatching(/^kubernetes-\d{8}T\d{6}Z\.tar$/)]);
   expect(read(`/var/backups/kubernetes/.manifests/${stored().at(-1)}`)).toBe('identity 1\ncount keys 500\n');
-  expect(read('rotated')).toBe('12 kubernetes-*Z.tar\n');
 });
 
 test.each<[string, () => void, string]>([

@@ -2,7 +2,8 @@
 # usage: kubernetes-backup TASK
 # Backs up and restores a cluster whose etcd runs on the control planes.
 #   keep FILE     saves an etcd snapshot together with the cluster's CAs and keys, and FILE.manifest
-#   snapshot      saves the same to a local directory, which keeps the last twelve
+#   snapshot      saves the same to a local directory
+#   stream        writes the same to standard output, and its manifest to BACKUP_MANIFEST
 #   unpack FILE   restores both on an empty host, before the cluster is recreated
 #   unpack-keys FILE   restores only the CAs and keys
 #   compare FILE  compares the restored etcd with the backup's manifest
@@ -82,7 +83,13 @@ store_backup() {
 snapshot() {
   file=kubernetes-$(date -u +%Y%m%dT%H%M%SZ).tar
   store_backup "$backups/$file" "$backups/.snapshot" "$backups/.manifests/$file"
-  "$data_program" rotate "$backups" 12 'kubernetes-*Z.tar'
+}
+
+stream() {
+  file=$backups/.outgoing.tar
+  trap 'rm -f "$file"' EXIT
+  (store_backup "$file" "$file.part" "$BACKUP_MANIFEST") >/dev/null
+  cat "$file"
 }
 
 # Watchers ignore revisions below the last one they saw, which may come from an earlier restore. The restored cluster
@@ -166,6 +173,7 @@ count() {
 case ${1:-} in
   keep) store_backup "$2" "$2.part" "$2.manifest" ;;
   snapshot) snapshot ;;
+  stream) stream ;;
   unpack) unpack "$2" ;;
   unpack-keys) unpack_keys "$2" ;;
   compare) compare "$2" ;;

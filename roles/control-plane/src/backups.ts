@@ -2,17 +2,20 @@ import {
   act,
   artifact,
   ask,
+  type BackupSource,
   type Declared,
   directory,
   file,
   type Host,
+  type LocalCopies,
   type Members,
   type Recipe,
   type RecipeContext,
+  type Restoring,
   RoleError,
+  refuse,
   type Step,
   step,
-  timer,
 } from '@rolecall/roles';
 import type { Decision } from './decide.ts';
 import type { Params } from './params.ts';
@@ -36,13 +39,27 @@ import {
 } from './programs.ts';
 import { checkCommand } from './recipes.ts';
 
-type Context = RecipeContext<Params, Decision> & Members;
+type Context = RecipeContext<Params, Decision> & Members & Restoring;
 
 const HOUR_MS = 3_600_000;
 /** Long enough to snapshot etcd's maximum of 8 GiB on a slow disk. */
 const SNAPSHOT_DEADLINE = '1h';
 
-/** Declares the backup scripts, and a timer that takes a backup on every control plane every six hours. */
+export const LOCAL_COPIES: LocalCopies = {
+  timers: {
+    'kubernetes-snapshot': {
+      argv: [BACKUP, 'snapshot'],
+      calendar: '*-*-* 00/6:00',
+      spreadMs: HOUR_MS,
+      timeoutMs: HOUR_MS,
+    },
+  },
+  directory: BACKUPS,
+  pattern: 'kubernetes-*Z.tar',
+  keep: 12,
+};
+
+/** Declares the backup scripts and their tools. */
 export function backups({ etcdRelease }: Params): readonly Declared[] {
   if (etcdRelease === undefined) return [];
   return [
@@ -50,12 +67,6 @@ export function backups({ etcdRelease }: Params): readonly Declared[] {
     file(VERIFY_BACKUP, { content: VERIFY_BACKUP_PROGRAM, mode: 0o755 }),
     file(BACKUP, { content: BACKUP_PROGRAM, mode: 0o755 }),
     directory(BACKUPS, { mode: 0o700 }),
-    timer('kubernetes-snapshot', {
-      argv: [BACKUP, 'snapshot'],
-      calendar: '*-*-* 00/6:00',
-      spreadMs: HOUR_MS,
-      timeoutMs: HOUR_MS,
-    }),
   ];
 }
 
@@ -73,11 +84,35 @@ function checkCanBackUp({ params: { etcd, etcdRelease }, use }: Context): void {
   );
 }
 
+const withData = (hosts: readonly Host[], { lostData = [], emptied = [] }: Decision): readonly Host[] =>
+  hosts.filter(({ name }) => !lostData.includes(name) && !emptied.includes(name));
+
+export function backupSource({
+  params,
+  use,
+  peers,
+  decided,
+}: Pick<Context, 'params' | 'use' | 'peers' | 'decided'>): BackupSource {
+  const optOut = 'pass `{ backups: false }` as the third argument of controlPlane.on()';
+  if (params.etcd !== undefined)
+    refuse(
+      `${use} stores its data in an external etcd: back up that etcd and /etc/kubernetes/pki, and ${optOut}`,
+      'bad_params',
+    );
+  if (params.etcdRelease === undefined)
+    refuse(`${use} needs \`etcdRelease\` for its backups: set it, or ${optOut}`, 'bad_params');
+  return {
+    dump: [BACKUP, 'stream'],
+    writesManifest: true,
+    from: 'one',
+    prefer: withData(peers, decided).map(({ name }) => name),
+  };
+}
+
 export function backup(context: Context): Recipe {
   const { use, decided } = context;
   checkCanBackUp(context);
-  const unfit = [...(decided.lostData ?? []), ...(decided.emptied ?? [])];
-  const members = context.members.filter(({ name }) => !unfit.includes(name));
+  const members = withData(context.members, decided);
   if (members.length === 0) {
     throw new RoleError(
       'bad_params',
@@ -162,14 +197,17 @@ function restoreRecipe(
   then: (first: Host, path: string) => readonly Step[],
   last: (first: Host) => readonly Step[] = () => [],
 ): Recipe {
-  const { given, use, record, params, keepsData = false } = context;
+  const { given, use, record, params, stored, keepsData = false } = context;
   checkCanBackUp(context);
-  const from = /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0];
+  const from = stored?.id ?? /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0];
   const first = members.find(({ name }) => name === record?.founder) ?? members[0];
   if (from === undefined || first === undefined) {
-    throw new RoleError('bad_params', `specify the backup to restore ${use} from: pass --from with a checksum`);
+    throw new RoleError(
+      'bad_params',
+      `specify the backup to restore ${use} from: pass --from, and see controller backups`,
+    );
   }
-  const path = restoredPath(from);
+  const path = restoredPath(stored?.id ?? from.slice(0, 16));
   const unverified = `${path}.unverified`;
   const minor = `v${params.release.version.split('.').slice(0, 2).join('.')}`;
   return {
@@ -178,7 +216,7 @@ function restoreRecipe(
       step.run('fetch', `download the backup to ${first.name} and verify it`, {
         on: first,
         run: [
-          act.fetch(from, unverified),
+          stored?.download(unverified) ?? act.fetch(from, unverified),
           act.command(['sh', '-c', VERIFY_BACKUP_PROGRAM, 'verify-backup', unverified, minor], {
             name: 'verify the backup',
             deadline: SNAPSHOT_DEADLINE,
@@ -188,7 +226,7 @@ function restoreRecipe(
         ],
         // A failed run removes the copy, so a resumed run must fetch it again.
         done: testPath('the backup is missing', '-e', path),
-        fetches: [from],
+        fetches: stored ? [] : [from],
       }),
       ...then(first, path),
     ],

@@ -125,7 +125,7 @@ function hostStates(
 }
 
 /** Decides for a cluster that has existed, but has no control plane on any host. */
-function recover(use: string, knownBy: string, known: readonly (Found & { readonly name: string })[]): Decision {
+function recover(restore: string, knownBy: string, known: readonly (Found & { readonly name: string })[]): Decision {
   const withData = known.filter(({ hasData }) => hasData);
   const [first] = withData;
   if (first === undefined) {
@@ -137,7 +137,6 @@ function recover(use: string, knownBy: string, known: readonly (Found & { readon
   const problem =
     `/etc/kubernetes has no control plane on ${withData.map(({ name }) => name).join(', ')}, but ${DATA} still has data. ` +
     'Do not run kubeadm reset, which deletes it.';
-  const restore = `controller restore ${use} --from ${use}.tar --site SITE`;
   if (known.length > 1) {
     refuse(
       `${problem} Put /etc/kubernetes back on each host, and apply. ` +
@@ -154,6 +153,10 @@ function recover(use: string, knownBy: string, known: readonly (Found & { readon
   return { founder: first.name, founds: true, knownBy, reusesData: true, ...hostStates(known) };
 }
 
+/** Once the site has a repository, the backups on the controller become outdated. */
+export const restoreCommand = ({ use, backups }: { readonly use: string; readonly backups?: unknown }): string =>
+  `controller restore ${use} --from ${backups ? 'latest' : `${use}.tar`} --site SITE`;
+
 /**
  * Locates the cluster from the hosts' responses. Bootstraps a new one only if every host reports that it has none.
  * @throws RoleError `bad_params`
@@ -163,7 +166,7 @@ export function decide(
   record: ClusterRecord | null,
   found: Answers<Found>,
   desired: ImmutableClusterSettings & { readonly version: string },
-  use = 'control-plane',
+  restore = restoreCommand({ use: 'control-plane' }),
 ): Decision {
   const knownBy = record?.founder ?? peers[0]?.name ?? '';
   const known = peers.flatMap(({ name }) => {
@@ -191,7 +194,7 @@ export function decide(
         'bring it back online, or remove it from the site',
     );
   }
-  if (record?.formed === true && unresponsive === undefined) return recover(use, knownBy, known);
+  if (record?.formed === true && unresponsive === undefined) return recover(restore, knownBy, known);
   const listed = peers.find(({ name }) => name === knownBy) ?? peers[0];
   return { founder: listed?.name ?? '', founds: unresponsive === undefined, knownBy, ...hostStates(known) };
 }

@@ -1,5 +1,6 @@
 import {
   assert,
+  type ClusterBackups,
   type DataSet,
   type Declared,
   guardData,
@@ -9,7 +10,8 @@ import {
   service,
   unit,
 } from '@rolecall/roles';
-import type { Decision } from './decide.ts';
+import { LOCAL_COPIES } from './backups.ts';
+import { type Decision, restoreCommand } from './decide.ts';
 import type { Restoring } from './params.ts';
 import { DATA, ETCD, KEEPING_RESET } from './paths.ts';
 import { HOLDS_CLUSTER_PROGRAM } from './programs.ts';
@@ -23,6 +25,7 @@ interface GuardInput {
   readonly peers: readonly Host[];
   readonly params: Restoring;
   readonly decided: Decision;
+  readonly backups?: ClusterBackups | undefined;
 }
 
 const isGuarded = ({ params }: GuardInput): boolean => params.etcd === undefined && params.tries !== true;
@@ -37,8 +40,8 @@ const isInRecipe = ({ params }: GuardInput): boolean => params.restoring !== und
 const startsAfresh = (input: GuardInput): boolean =>
   !reusesData(input) && (isInRecipe(input) || input.decided.emptied?.includes(input.host.name) === true);
 
-function adviceFor({ use, host, peers }: GuardInput): string {
-  const restore = `run "${KEEPING_RESET}" and move ${DATA}/member out of ${DATA} on every control plane, and then: controller restore ${use} --from ${use}.tar --site SITE`;
+function adviceFor({ use, host, peers, backups }: GuardInput): string {
+  const restore = `run "${KEEPING_RESET}" and move ${DATA}/member out of ${DATA} on every control plane, and then: ${restoreCommand({ use, backups })}`;
   const mount = `Mount the right disk on ${DATA} again.`;
   if (peers.length === 1) return `${mount} If the data is lost, ${restore}.`;
   return `${mount} If the data is lost, run: controller replace ${use}@${host.name}. If most control planes have lost theirs, ${restore}.`;
@@ -89,6 +92,7 @@ export function etcdData(input: GuardInput): DataSet | null {
     identify: [ETCD, 'identify'],
     position: [ETCD, 'position'],
     count: [ETCD, 'count'],
+    localCopies: input.params.etcdRelease && LOCAL_COPIES,
   };
 }
 

@@ -12,7 +12,7 @@ export const KEEPING_RESET = 'kubeadm reset --skip-phases=remove-etcd-member';
 export const ETCD_RELEASE = '/opt/kubernetes-etcd';
 export const BACKUPS = '/var/backups/kubernetes';
 /** The restore's copy of a backup. Each backup has its own name, so an interrupted restore cannot continue with another. */
-export const restoredPath = (sha256: string): string => `/var/backups/.kubernetes-${sha256.slice(0, 16)}.tar`;
+export const restoredPath = (id: string): string => `/var/backups/.kubernetes-${id}.tar`;
 export const CERTIFICATES = '/usr/local/lib/rolecall/kubernetes-certificates';
 export const SETTINGS = '/etc/kubernetes/control-plane.conf';
 /** Server certificate of the token service for joining hosts. */

@@ -24,7 +24,7 @@ import {
   timer,
   unit,
 } from '@rolecall/roles';
-import { backup, backups, drill, restore } from './backups.ts';
+import { backup, backupSource, backups, drill, restore } from './backups.ts';
 import {
   drillEndpoint,
   endpointOf,
@@ -34,7 +34,7 @@ import {
   NODE_RBAC_MANIFESTS,
   settingsText,
 } from './config.ts';
-import { checkEtcdPlacement, type Decision, decide, readFound } from './decide.ts';
+import { checkEtcdPlacement, type Decision, decide, readFound, restoreCommand } from './decide.ts';
 import { etcdData, etcdGuard, reusesData } from './guard.ts';
 import { settingsInEffect } from './live-settings.ts';
 import { API_PORT, ETCD_PORTS, JOIN_PORT, KUBELET_PORT } from './network.ts';
@@ -141,12 +141,13 @@ export const controlPlane = defineRole({
       }),
   },
   whenBlank: () => ({ found: { is: 'nothing' as const } }),
-  decide: ({ params, peers, record, answers, use }) => {
+  decide: (context) => {
+    const { params, peers, record, answers, use } = context;
     const { pods, services, release } = params;
     refuseTaken(peers, { pods, services });
     const desired = { endpoint: endpointOf(params, use), pods, services, version: release.version };
     checkEtcdPlacement(answers.found, params.etcd === undefined ? 'local' : 'external');
-    return decide(peers, record, answers.found, desired, use);
+    return decide(peers, record, answers.found, desired, restoreCommand(context));
   },
   // The bootstrap node goes first, because the others join it.
   order: ({ decided, instances }) =>
@@ -163,7 +164,9 @@ export const controlPlane = defineRole({
     return [...brought({ host, params, cluster, part: 'control-plane' }), ...ownImages(params)];
   },
   data: etcdData,
-  resources: ({ params, host, peers, use, decided }) => {
+  backup: backupSource,
+  resources: (context) => {
+    const { params, host, peers, use, decided } = context;
     const cluster = { use, peers, knownBy: decided.knownBy };
     const own = joinOf(params, cluster, 'control-plane', host);
     const bootstrap = [
@@ -175,7 +178,7 @@ export const controlPlane = defineRole({
       file(PROGRAM, { content: CONTROL_PLANE_PROGRAM, mode: 0o755 }),
       file(ETCD, { content: ETCD_PROGRAM, mode: 0o755 }),
       ...backups(params),
-      ...etcdGuard({ use, host, peers, params, decided }),
+      ...etcdGuard(context),
       command('come into the cluster', {
         argv: task(...joinArgs(host, params, decided)),
         unless: task('is-in'),

@@ -1,11 +1,43 @@
-import { act, ask, type Host, type Members, type Recipe, RoleError, type Step, step } from '@rolecall/roles';
+import {
+  act,
+  ask,
+  type BackupSource,
+  type Host,
+  type LocalCopies,
+  type Members,
+  type Recipe,
+  type Restoring,
+  RoleError,
+  type Step,
+  step,
+} from '@rolecall/roles';
 import { task } from './config.ts';
 import { AS_CLIENT, etcdctl } from './etcdctl.ts';
 import { MAY_RESTORE_PROGRAM } from './member-program.ts';
+import type { Params } from './params.ts';
 import { DATA, RESTORED, SNAPSHOTS } from './paths.ts';
 import { answering, type Context, SNAPSHOT_DEADLINE, waitUntilHealthy } from './steps.ts';
 
 const DATABASE = `${DATA}/member/snap/db`;
+const HOUR_MS = 3_600_000;
+
+type RestoreContext = Context & Members & Restoring;
+
+export const localCopies = ({ calendar, keep }: Params['snapshots']): LocalCopies => ({
+  timers: {
+    'etcd-snapshot': { argv: task('snapshot'), calendar, spreadMs: HOUR_MS, timeoutMs: HOUR_MS, mutex: 'etcd' },
+  },
+  directory: SNAPSHOTS,
+  pattern: 'etcd-*.db',
+  keep,
+});
+
+export const backupSource = (context: Pick<Context, 'peers' | 'decided'>): BackupSource => ({
+  dump: task('stream'),
+  writesManifest: true,
+  from: 'one',
+  prefer: answering(context, context.peers).map(({ name }) => name),
+});
 
 /** Takes a snapshot on one member, since every member has all data. This works even if the quota is exhausted. */
 export function backup(context: Context & Members): Recipe {
@@ -39,7 +71,7 @@ export function backup(context: Context & Members): Recipe {
 }
 
 /** The copy of the snapshot is kept after a failure, because a resumed restore does not fetch it again. */
-export function restore(context: Context & Members): Recipe {
+export function restore(context: RestoreContext): Recipe {
   const noReturn = `${context.use} is recreated: everything written after the snapshot is lost`;
   return {
     steps: [...recreate(context, { noReturn }), tidy(context)],
@@ -48,7 +80,7 @@ export function restore(context: Context & Members): Recipe {
 }
 
 /** A restore on throwaway hosts. */
-export const drill = (context: Context & Members): Recipe => ({ steps: recreate(context), finally: [tidy(context)] });
+export const drill = (context: RestoreContext): Recipe => ({ steps: recreate(context), finally: [tidy(context)] });
 
 function firstOf({ members, record, use }: Context & Members): Host {
   const first = members.find(({ name }) => name === record?.founder) ?? members[0];
@@ -62,10 +94,12 @@ const mayRestore = ({ params }: Context, ...args: readonly string[]) =>
   });
 
 /** Bootstraps one host from the snapshot, joins the others, and compares all of them with the snapshot. */
-function recreate(context: Context & Members, options: { readonly noReturn?: string } = {}): readonly Step[] {
-  const { members, given, use } = context;
-  const from = /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0];
+function recreate(context: RestoreContext, options: { readonly noReturn?: string } = {}): readonly Step[] {
+  const { members, given, use, stored } = context;
+  const from = stored?.id ?? /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0];
   if (from === undefined) throw new RoleError('bad_params', `use --from to specify the backup to restore ${use} from`);
+  const download = stored?.download(RESTORED) ?? act.fetch(from, RESTORED);
+  const fetches = stored ? [] : [from];
   const first = firstOf(context);
   const others = members.filter(({ name }) => name !== first.name);
   // Their start guards remember the cluster that was lost.
@@ -77,17 +111,17 @@ function recreate(context: Context & Members, options: { readonly noReturn?: str
         ask: ask.file(DATABASE, { absent: 'holds', until: () => `stop etcd there and move ${DATA}/member away` }),
       }),
     ),
-    // With the checksum in its name, the step runs again if the recipe is resumed with another backup.
-    step.run(`fetch-${from.slice(0, 12)}`, `download the snapshot to ${first.name}`, {
+    // With the backup in its name, the step runs again if the recipe is resumed with another backup.
+    step.run(`fetch-${stored?.id ?? from.slice(0, 12)}`, `download the snapshot to ${first.name}`, {
       on: first,
-      run: [act.fetch(from, RESTORED), mayRestore(context, 'compares')],
-      fetches: [from],
+      run: [download, mayRestore(context, 'compares')],
+      fetches,
     }),
     ...others.map((host, index) =>
       step.run(`fits-${index + 1}`, `check that the snapshot fits on ${host.name}`, {
         on: host,
-        run: [act.fetch(from, RESTORED), mayRestore(context)],
-        fetches: [from],
+        run: [download, mayRestore(context)],
+        fetches,
       }),
     ),
     step.apply(`recreate ${use} from the snapshot`, first, { params: { restoring: RESTORED }, ...options }),

@@ -110,6 +110,7 @@ export const memberSettings = (host: Host, peers: readonly Pick<Host, 'name' | '
       .map((peer) => clientUrl(peer, params))
       .join(',')}`,
     `token=${params.token}`,
+    // The script of 0.2.0 would delete all backups without this, if it ran during an upgrade or a rollback.
     `keep=${params.snapshots.keep}`,
     '',
   ].join('\n');

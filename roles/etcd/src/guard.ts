@@ -1,4 +1,13 @@
-import { assert, command, type DataSet, type Declared, guardData, type Host } from '@rolecall/roles';
+import {
+  assert,
+  type ClusterBackups,
+  command,
+  type DataSet,
+  type Declared,
+  guardData,
+  type Host,
+} from '@rolecall/roles';
+import { localCopies } from './backups.ts';
 import { task } from './config.ts';
 import { type StepParams, startsOver } from './joining.ts';
 import { HAS_DATA_PROGRAM, OWN_DATA_PROGRAM } from './member-program.ts';
@@ -8,9 +17,9 @@ import type { Decision } from './topology.ts';
 /** Exits with 0 if the member has a raft log. */
 export const HAS_DATA: readonly string[] = ['sh', '-c', HAS_DATA_PROGRAM, 'sh', DATA];
 
-const adviceFor = (use: string, { name }: Host, size: number): string =>
-  size === 1
-    ? `Mount the right disk on ${DATA}. If it is lost, move ${DATA}/member away and run: controller restore ${use} --from ${use}.db (later writes are lost).`
+const adviceFor = ({ use, host: { name }, peers, backups }: Context): string =>
+  peers.length === 1
+    ? `Mount the right disk on ${DATA}. If it is lost, move ${DATA}/member away and run: controller restore ${use} --from ${backups ? 'latest' : `${use}.db`} (later writes are lost).`
     : `Mount the right disk on ${DATA}. If it is lost, run: controller replace ${use}@${name} (or, during an unfinished recipe, on ${name}: ${MEMBER} rejoin). If the member was removed, apply the site.`;
 
 /** The context of the role's functions for one member. */
@@ -20,6 +29,7 @@ export interface Context {
   readonly host: Host;
   readonly peers: readonly Host[];
   readonly decided: Decision;
+  readonly backups?: ClusterBackups | undefined;
 }
 
 /**
@@ -28,24 +38,26 @@ export interface Context {
  * The guard's own `reset` would let systemd start on the old data before the member script has moved it aside. So the
  * guard stays active, and the member script resets it.
  */
-export const memberData = ({ use, params, host, peers, decided }: Context): DataSet => ({
+export const memberData = (context: Context): DataSet => ({
   name: 'etcd',
   unit: 'etcd.service',
   paths: [DATA, `${DATA}/member/wal`, `${DATA}/member/snap`],
   hasData: HAS_DATA,
   isMember: task('is-member'),
-  advice: adviceFor(use, host, peers.length),
-  ...(startsOver(host, params, decided) && { checkInPlan: false }),
+  advice: adviceFor(context),
+  ...(startsOver(context.host, context.params, context.decided) && { checkInPlan: false }),
   identify: task('identify'),
   position: task('position'),
   count: task('count'),
+  localCopies: localCopies(context.params.snapshots),
 });
 
 /** Returns the start guard and the role's own checks, which must precede the first start. */
-export function memberGuard({ use, params, host, peers, decided }: Context): readonly Declared[] {
+export function memberGuard(context: Context): readonly Declared[] {
+  const { params, host, decided } = context;
   const accepted = assert('the cluster accepts the data of this etcd member', {
     command: ['test', '!', '-e', REJECTED],
-    hint: `${DATA} is an older copy, or belongs to a removed member. ${adviceFor(use, host, peers.length)}`,
+    hint: `${DATA} is an older copy, or belongs to a removed member. ${adviceFor(context)}`,
   });
   return [...(startsOver(host, params, decided) ? [] : [accepted]), guardData()];
 }

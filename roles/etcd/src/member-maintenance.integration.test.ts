@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { CONFIG, DATA, PROGRAMS, SNAPSHOTS } from './paths.ts';
 import { createMember, etcdctl, etcdctlCalls, inside, program, removeMember, run } from './testing/fake-member.ts';
 
@@ -48,7 +48,7 @@ describe('a snapshot', () => {
     program(`${PROGRAMS}/etcdutl`, 'exit 0');
     program(
       DATA_PROGRAM,
-      `[ "$1" = capture ] || exec echo "$*" >${inside('rotated')}
+      `[ "$1" = capture ] || exit 1
       echo 'count keys 1' >"$2"
       shift 2
       exec "$@"`,
@@ -61,7 +61,6 @@ describe('a snapshot', () => {
     expect(run('snapshot')).toEqual({ status: 0, stderr: '' });
     expect(kept()).toEqual([...OLD, expect.anything()]);
     expect(readdirSync(inside(`${SNAPSHOTS}/.manifests`))).toEqual(kept().slice(2));
-    expect(readFileSync(inside('rotated'), 'utf8')).toBe(`rotate ${inside(SNAPSHOTS)} 2 etcd-*.db\n`);
   });
 
   test('is not kept if the data cannot be described', () => {

@@ -21,7 +21,7 @@ import {
   withSelinux,
 } from '@rolecall/roles';
 import { readMembers, readOrigin, readStatuses } from './answers.ts';
-import { backup, drill, restore } from './backups.ts';
+import { backup, backupSource, drill, restore } from './backups.ts';
 import {
   clientUrl,
   configKeys,
@@ -136,7 +136,7 @@ const restartIfStarting = (runOn: readonly Declared[]): Declared =>
     onInterrupted: 'rerun',
   });
 
-function resources({ use, params, host, peers, decided }: Context): readonly Declared[] {
+function resources({ use, params, host, peers, decided, backups }: Context): readonly Declared[] {
   const restartOn = settings(host, params);
   const joinArgs = takePartArgs(host, params, decided);
   const longRunning = { timeoutMs: TAKE_PART_MS, onInterrupted: 'rerun' } as const;
@@ -148,7 +148,7 @@ function resources({ use, params, host, peers, decided }: Context): readonly Dec
     ...links(decided.taken?.[host.name] ?? []),
     unit(START_ASSISTANT, { content: startAssistantUnit }),
     unit('etcd.service', { dropIn: 'rolecall', content: unitSupplement }),
-    ...memberGuard({ use, params, host, peers, decided }),
+    ...memberGuard({ use, params, host, peers, decided, backups }),
     repairOwnership(),
     command('bootstrap or join the etcd cluster', {
       argv: task('take-part', ...joinArgs),
@@ -162,23 +162,10 @@ function resources({ use, params, host, peers, decided }: Context): readonly Dec
       ...longRunning,
     }),
     labelData(),
-    ...timers(params),
-  ];
-}
-
-function timers(given: Params): readonly Declared[] {
-  return [
     directory(SNAPSHOTS, { mode: 0o700 }),
-    timer('etcd-snapshot', {
-      argv: task('snapshot'),
-      calendar: given.snapshots.calendar,
-      spreadMs: HOUR_MS,
-      timeoutMs: HOUR_MS,
-      mutex: 'etcd',
-    }),
     timer('etcd-defragment', {
       argv: task('defragment'),
-      calendar: given.defragment.calendar,
+      calendar: params.defragment.calendar,
       spreadMs: HOUR_MS,
       timeoutMs: 6 * HOUR_MS,
       mutex: 'etcd',
@@ -259,6 +246,7 @@ export const etcd = defineRole({
         ]
       : [],
   data: memberData,
+  backup: backupSource,
   resources: (context) => [
     ...prerequisites(context.host, 'backups'),
     ...withSelinux(context.host, [scriptsContext()]),

@@ -14,7 +14,7 @@ export const SNAPSHOT_DEADLINE = '1h';
 /**
  * Returns the hosts whose member responded, because a step runs on the first connected host even if its member is down.
  */
-export function answering({ decided }: Context, hosts: readonly Host[]): readonly Host[] {
+export function answering({ decided }: Pick<Context, 'decided'>, hosts: readonly Host[]): readonly Host[] {
   const found = hosts.filter(({ name }) => !decided.silent?.includes(name));
   return found.length > 0 ? found : hosts;
 }

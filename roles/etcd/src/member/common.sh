@@ -4,7 +4,7 @@
 set -eu
 # The sync of uutils flushes every disk and ignores write errors.
 if command -v gnusync >/dev/null; then sync() { gnusync "$@"; }; fi
-name='' peer='' here='' others='' token='' keep=''
+name='' peer='' here='' others='' token=''
 # shellcheck source=/dev/null
 . /etc/etcd/member.conf
 config=/etc/etcd/etcd.yaml data=/var/lib/etcd snapshots=/var/backups/etcd guard=/usr/local/sbin/rolecall-guard-etcd

@@ -14,6 +14,7 @@
 #   retire                   stops a removed member and moves its data aside
 #   follows, step-down       checks that another member is the leader; transfers leadership
 #   keep FILE                saves a current, verified snapshot, and FILE.manifest
+#   stream                   writes one to standard output, and its manifest to BACKUP_MANIFEST
 #   identify, position, count    describe the data for a manifest
 #   is-labeled, label        checks that the data names this member; writes that label
 #   owns-files, own-files    checks that the data belongs to the user etcd; changes its owner
@@ -31,6 +32,7 @@ case "${1:-}" in
   follows) ! is_leader ;;
   step-down) step_down ;;
   keep) store_snapshot "$2" ;;
+  stream) stream_snapshot ;;
   identify) identify ;;
   position) position ;;
   count) count_keys ;;

@@ -30,7 +30,14 @@ snapshot() {
   mv "$snapshots/.part.manifest" "$snapshots/.manifests/$file"
   mv "$snapshots/.part" "$snapshots/$file"
   sync "$snapshots/.manifests" "$snapshots"
-  "$data_program" rotate "$snapshots" "$keep" 'etcd-*.db'
+}
+
+stream_snapshot() {
+  file=$snapshots/.outgoing
+  trap 'rm -f "$file" "$file".*' EXIT
+  store_snapshot "$file" >/dev/null
+  cp "$file.manifest" "$BACKUP_MANIFEST"
+  cat "$file"
 }
 
 # Revisions continue far beyond those that clients have seen, so that no watch misses a change.

@@ -19,7 +19,7 @@ export function createMember(): void {
   }
   writeFileSync(
     inside(MEMBER_SETTINGS),
-    `name=kv-2\npeer=${PEER}\nhere=https://127.0.0.1:2379\nothers=https://10.0.0.1:2379\ntoken=one\nkeep=2\n`,
+    `name=kv-2\npeer=${PEER}\nhere=https://127.0.0.1:2379\nothers=https://10.0.0.1:2379\ntoken=one\n`,
   );
   writeFileSync(inside(CONFIG), 'initial-cluster-token: one\ninitial-cluster-state: existing\ninitial-cluster: ""\n');
   for (const name of ['systemctl', 'sleep', 'sync']) program(`/bin/${name}`, 'exit 0');

@@ -9,7 +9,7 @@ import type { Row, Server } from '../row.ts';
 const ARTIFACTS = ['kubernetes-node', 'kubernetes-node-images', 'kubernetes-control-plane-images', 'etcd'] as const;
 const checksum = async (name: (typeof ARTIFACTS)[number]): Promise<string> => (await artifact(name)).sha256;
 
-const KUBECTL = ['kubectl', '--kubeconfig=/etc/kubernetes/admin.conf', '--request-timeout=20s'];
+export const KUBECTL = ['kubectl', '--kubeconfig=/etc/kubernetes/admin.conf', '--request-timeout=20s'];
 
 /** Static pods outlive kubelet. */
 const STOP = `systemctl stop kubelet
@@ -20,6 +20,14 @@ const STOP = `systemctl stop kubelet
 
 const restore = ({ controller, site }: Server, ...args: readonly string[]): Promise<string> =>
   controller('restore', 'control-plane', '--from', 'control-plane.tar', '--site', site, '-y', ...args);
+
+export const controlPlaneParams = async (): Promise<string> => `{
+  ${NODE} ${PROXY}
+  release: { version: '1.34.3', sha256: '${await checksum('kubernetes-node')}' },
+  images: { sha256: '${await checksum('kubernetes-node-images')}' },
+  controlPlaneImages: { sha256: '${await checksum('kubernetes-control-plane-images')}' },
+  etcdRelease: { version: '3.6.16', sha256: '${await checksum('etcd')}' },
+}`;
 
 export const row: Row = {
   unit: 'kubelet.service',
@@ -33,13 +41,7 @@ export const row: Row = {
     siteText(
       ['h1'],
       "import { controlPlane } from '@rolecall/control-plane';",
-      `controlPlane.on(members, {
-        ${NODE} ${PROXY}
-        release: { version: '1.34.3', sha256: '${await checksum('kubernetes-node')}' },
-        images: { sha256: '${await checksum('kubernetes-node-images')}' },
-        controlPlaneImages: { sha256: '${await checksum('kubernetes-control-plane-images')}' },
-        etcdRelease: { version: '3.6.16', sha256: '${await checksum('etcd')}' },
-      });`,
+      `controlPlane.on(members, ${await controlPlaneParams()});`,
     ),
   stop: ({ host }) => out(host, 'sh', '-ec', STOP),
   write({ host }, first, last) {
