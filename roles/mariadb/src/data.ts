@@ -1,4 +1,4 @@
-import { assert, type DataSet, type Declared, guardProgram } from '@rolecall/roles';
+import { assert, type DataSet, type Declared, guardProgram, type LocalCopies } from '@rolecall/roles';
 import type { Server } from './decide.ts';
 import { task } from './program.ts';
 
@@ -16,6 +16,18 @@ export function refusalOf({ use, params, host, decided }: Server): Declared | un
   return assert(`${host.name} has the data of ${use}`, { command: ['false'], hint });
 }
 
+function localCopies(server: Server): LocalCopies | undefined {
+  if (server.params.backups === undefined) return undefined;
+  const { path, calendar, keep } = server.params.backups;
+  const argv = task(server, 'scheduled-backup', path);
+  return {
+    timers: { [`${server.use}-backup`]: { argv, calendar, spreadMs: 1_800_000, catchUp: true } },
+    directory: path,
+    pattern: 'mariadb-[0-9]*Z.xb.zst',
+    keep,
+  };
+}
+
 /** MariaDB has no id for its data, so the data set gets the SDK's random one. */
 export function data(server: Server): DataSet | null {
   const { use, params, host, decided } = server;
@@ -28,6 +40,7 @@ export function data(server: Server): DataSet | null {
     hasData: task(server, 'has-data'),
     position: task(server, 'position'),
     count: task(server, 'count'),
+    localCopies: localCopies(server),
     advice: `Mount the data volume again and apply the site, or run "controller restore ${use}".`,
     // A restore resets the guard itself, once the data is in place.
     checkInPlan: !isRestore,

@@ -30,7 +30,8 @@ export interface Decision {
 
 export interface Server {
   readonly use: string;
-  readonly params: Params;
+  /** During a restore from the repository, `reader` pipes the backup into the command that follows it. */
+  readonly params: Params & { readonly reader?: readonly string[] };
   readonly host: Host;
   readonly decided: Decision;
 }
@@ -59,7 +60,13 @@ function addressWarnings({ settings }: Params, host: Host): readonly string[] {
 }
 
 /** Finds the server's data directory and port, and refuses an unsafe take-over. */
-export function decide(params: Params, host: Host, wasApplied: boolean, answer: Answered<Found> | undefined): Decision {
+export function decide(
+  params: Params,
+  host: Host,
+  wasApplied: boolean,
+  answer: Answered<Found> | undefined,
+  hasRepository = false,
+): Decision {
   if (answer?.is !== 'value')
     return refuse(`cannot inspect MariaDB on ${host.name}: ${answer?.reason ?? 'it did not respond'}`);
   const fact = (...words: readonly string[]) =>
@@ -77,7 +84,7 @@ export function decide(params: Params, host: Host, wasApplied: boolean, answer: 
     declaredValue(params.settings, 'skip_networking') ?? (has('no-network') && !owns('skip_networking'));
   if (isOn(skipsNetworking) && hasRemoteClients(params))
     refuse(`${where} has skip-networking, so \`clients\` cannot reach it. Remove that option`);
-  if (has('scattered') && (params.backups ?? params.restoring) !== undefined)
+  if (has('scattered') && (hasRepository || (params.backups ?? params.restoring) !== undefined))
     refuse(`${where} keeps InnoDB files outside its data directory, which \`backups\` cannot restore`);
   const [data = params.data ?? DEFAULT_DATA, port = params.port ?? 3306] = fact('server') ?? [];
   if ((params.data ?? data) !== data)

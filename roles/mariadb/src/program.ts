@@ -25,6 +25,8 @@ export const PROGRAM_TEXT = shellScript(
   new URL('./program/tasks.sh', import.meta.url),
 );
 export const BACKUP_DEADLINE_MS = 86_400_000;
+/** The longest that an agent lets a command run. */
+export const RESTORE_DEADLINE_MS = 7 * 86_400_000;
 /** A backup on its way to or from the controller. /var/tmp would let other users plant a link. */
 export const ARCHIVE = '/var/backups/mariadb-transfer.xb.zst';
 

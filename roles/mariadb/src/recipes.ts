@@ -4,15 +4,16 @@ import {
   type Members,
   type Recipe,
   type RecipeContext,
+  type Restoring,
   refuse,
   type Step,
   step,
 } from '@rolecall/roles';
 import type { Decision, Server } from './decide.ts';
 import type { Params } from './params.ts';
-import { ARCHIVE, BACKUP_DEADLINE_MS, task } from './program.ts';
+import { ARCHIVE, BACKUP_DEADLINE_MS, RESTORE_DEADLINE_MS, task } from './program.ts';
 
-type Context = RecipeContext<Params, Decision> & Members;
+type Context = RecipeContext<Params, Decision> & Members & Restoring;
 
 const LONG = { deadline: BACKUP_DEADLINE_MS };
 
@@ -53,9 +54,15 @@ export function backup(context: Context): Recipe {
   };
 }
 
-function fetch({ given, members, use }: Context): Step {
+/** A backup in the repository is unpacked as it is read, so it needs no space for an archive. */
+const readerOf = ({ stored }: Context): readonly string[] =>
+  stored === undefined ? [] : [stored.program, 'pipe', stored.id, ...stored.members.slice(0, 1), ''];
+
+function fetch({ given, members, use, stored }: Context): Step {
   const unknown = Object.keys(given).find((key) => !/^(from|relocate|part-\d+)$/.test(key));
   if (unknown !== undefined) refuse(`unknown option --with ${unknown}. MariaDB restores only whole backups`);
+  if (stored !== undefined)
+    return step.run('fetch', "download the backup's manifest", { on: members, run: [stored.manifest(ARCHIVE)] });
   const from =
     /^[0-9a-f]{64}$/.exec(given.from ?? '')?.[0] ?? refuse(`use --from to name a backup, such as ${use}.xb.zst`);
   return step.run('fetch', 'download the backup', {
@@ -74,10 +81,15 @@ export function restore(context: Context): Recipe {
   return {
     steps: [
       fetch(context),
-      step.apply(`restore ${context.use}`, server.host, { params: { restoring }, noReturn }),
+      step.apply(`restore ${context.use}`, server.host, { params: { restoring, reader: readerOf(context) }, noReturn }),
       step.run('count', 'read every table, and compare the counts with the backup', {
         on: server.host,
-        run: [act.command(task(server, 'verify-restore', ARCHIVE), { name: 'count the rows', ...LONG })],
+        run: [
+          act.command(task(server, 'verify-restore', ARCHIVE), {
+            name: 'count the rows',
+            deadline: RESTORE_DEADLINE_MS,
+          }),
+        ],
       }),
     ],
   };
@@ -91,7 +103,12 @@ export function drill(context: Context): Recipe {
       step.apply('install MariaDB', server.host, { params: { restoring: 'drill' } }),
       step.run('count', 'restore the backup into a temporary server, and read every table', {
         on: server.host,
-        run: [act.command(task(server, 'drill', ARCHIVE), { name: 'count the rows', ...LONG })],
+        run: [
+          act.command(task(server, 'drill', ARCHIVE, ...readerOf(context)), {
+            name: 'count the rows',
+            deadline: RESTORE_DEADLINE_MS,
+          }),
+        ],
       }),
     ],
     finally: [tidy(context)],

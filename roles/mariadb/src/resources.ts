@@ -10,7 +10,6 @@ import {
   pkg,
   requireFact,
   service,
-  timer,
   unit,
 } from '@rolecall/roles';
 import { DRILL_RULES } from './apparmor.ts';
@@ -19,7 +18,7 @@ import type { Server } from './decide.ts';
 import { liveSettingsResources } from './live-settings.ts';
 import { objectResources } from './objects.ts';
 import { declaredValue, isOn } from './option-values.ts';
-import { ARCHIVE, BACKUP_DEADLINE_MS, PROGRAM, PROGRAM_TEXT, task } from './program.ts';
+import { ARCHIVE, PROGRAM, PROGRAM_TEXT, RESTORE_DEADLINE_MS, task } from './program.ts';
 import { OPTION_FILE, settingLines } from './settings.ts';
 
 const EXPORTER = 'prometheus-mysqld-exporter';
@@ -71,9 +70,9 @@ function serverResources(server: Server): readonly Declared[] {
         ]
       : [
           command('restore the MariaDB backup', {
-            argv: task(server, 'restore', ARCHIVE, params.restoring),
+            argv: task(server, 'restore', ARCHIVE, params.restoring, ...(params.reader ?? [])),
             unless: task(server, 'restored', ARCHIVE),
-            timeoutMs: BACKUP_DEADLINE_MS,
+            timeoutMs: RESTORE_DEADLINE_MS,
             onInterrupted: 'rerun',
           }),
         ];
@@ -99,16 +98,6 @@ function serverResources(server: Server): readonly Declared[] {
       ...(isOn(declaredValue(params.settings, 'skip_networking')) && { mayStop: [`tcp/${decided.port}`] }),
     }),
     ...liveSettingsResources(server),
-  ];
-}
-
-function backupResources(server: Server): readonly Declared[] {
-  const { backups } = server.params;
-  if (backups === undefined) return [];
-  const argv = task(server, 'scheduled-backup', backups.path, `${backups.keep}`);
-  return [
-    directory(backups.path, { mode: 0o700, ...KEPT }),
-    timer(`${server.use}-backup`, { argv, calendar: backups.calendar, spreadMs: 1_800_000, catchUp: true }),
   ];
 }
 
@@ -139,7 +128,7 @@ export function resources(server: Server): readonly Declared[] {
   return [
     ...toolResources(server),
     ...serverResources(server),
-    ...backupResources(server),
+    ...(params.backups === undefined ? [] : [directory(params.backups.path, { mode: 0o700, ...KEPT })]),
     ...objectResources(params),
     ...(params.metrics ? exporterResources() : []),
   ];

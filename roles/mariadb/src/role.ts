@@ -38,11 +38,12 @@ export const mariadb = defineRole({
       }),
   },
   whenBlank: () => ({ setup: [] }),
-  decide: ({ params: options, peers, answers, appliedOn }) => {
+  decide: ({ params: options, peers, answers, appliedOn, backups }) => {
     const host = bootstrapNode(peers);
-    return decide(options, host, appliedOn.length > 0, answers.setup?.[host.name]);
+    return decide(options, host, appliedOn.length > 0, answers.setup?.[host.name], backups !== undefined);
   },
   data,
+  backup: (server) => ({ dump: task(server, 'dump'), writesManifest: true, from: 'one' }),
   resources,
   // The server answers a ping even if it rejects the login.
   probe: ({ params: { restoring } }) =>

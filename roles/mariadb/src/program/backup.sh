@@ -10,12 +10,11 @@ mark_hidden_directories() {
   done < <(find "$data" -ignore_readdir_race -mindepth 1 -maxdepth 1 -name '.*' -xtype d)
 }
 
-# usage: stream FILE
 stream() {
   local log hidden=' Streaming (\./)?(\.[^./][^/ ]*)/'
   raise_file_limit
   mark_hidden_directories
-  log=$({ mariadb-backup --backup --stream=xbstream --target-dir=/tmp | zstd -q >"$1"; } 2>&1) || die "$(tail -n 20 <<<"$log")"
+  { log=$(mariadb-backup --backup --stream=xbstream --target-dir=/tmp 2>&1 >&3); } 3>&1 || die "$(tail -n 20 <<<"$log")"
   [[ ! $log =~ $hidden ]] || die "A backup with $data/${BASH_REMATCH[2]} in it could not be restored. Move that directory away."
   grep -iwE 'warning|error' <<<"$log" >&2 || true
 }
@@ -28,20 +27,25 @@ refine_counts() {
     { print }'
 }
 
-# usage: backup FILE MANIFEST
-# The archive also ends with a copy of the manifest, so it is complete wherever it is copied.
-backup() {
-  local before after file
+# Two backups would compete for the server's backup lock, and for mariadb-backup's temporary files.
+begin_backup() {
   umask 077
-  "$guard" intact
+  exec 9>/run/rolecall-mariadb-backup.lock
+  flock -w 86400 9 || die 'Another backup of this server has been running for a day. Wait for it, or stop it.'
+  scratch=$(mktemp -d) partial=''
+  trap 'rm -rf "$partial" "$scratch"' EXIT
+}
+
+# Writes an uncompressed archive to standard output, and its manifest to the scratch directory.
+# The archive also ends with a copy of the manifest, so it is complete wherever it is copied.
+write_archive() {
+  local before after file
+  "$guard" intact >&2
   require_own_server
   file=$(option file_key_management_filename)
   [ -z "$file" ] || echo "warning: the backup does not include $file, which a restore needs. Keep a copy of it on another host." >&2
-  partial=$1.part
-  scratch=$(mktemp -d)
-  trap 'rm -rf "$partial" "$scratch"' EXIT
   before=$(removals)
-  "$data_program" capture "$scratch/captured" "$0" "$declared" stream "$partial"
+  "$data_program" capture "$scratch/captured" "$0" "$declared" stream
   after=$(removals)
   {
     refine_counts <"$scratch/captured"
@@ -53,7 +57,21 @@ backup() {
     done
     outside_entries | sed 's/^/note outside /'
   } >"$scratch/$MANIFEST"
-  env -C "$scratch" mbstream -c "$MANIFEST" | zstd -q >>"$partial"
+  env -C "$scratch" mbstream -c "$MANIFEST"
+}
+
+# This is not compressed, so that the repository stores only what has changed. A restore needs the size in advance.
+dump() {
+  begin_backup
+  { write_archive | tee /dev/fd/3 | wc -c >"$scratch/bytes"; } 3>&1
+  echo "note archive-bytes $(<"$scratch/bytes")" | cat "$scratch/$MANIFEST" - >"$BACKUP_MANIFEST"
+}
+
+# usage: backup FILE MANIFEST
+backup() {
+  begin_backup
+  partial=$1.part
+  write_archive | zstd -q >"$partial"
   mkdir -p "${2%/*}"
   cp "$scratch/$MANIFEST" "$2"
   sync "$partial" "$2"
@@ -61,11 +79,10 @@ backup() {
   sync "${1%/*}"
 }
 
-# usage: scheduled_backup DIRECTORY KEEP
+# usage: scheduled_backup DIRECTORY
 scheduled_backup() {
   local name
   name=mariadb-$(date -u +%Y%m%dT%H%M%SZ).xb.zst
   rm -f "$1"/mariadb-*.xb.zst.part
   backup "$1/$name" "$1/.manifests/$name"
-  "$data_program" rotate "$1" "$2" 'mariadb-[0-9]*Z.xb.zst'
 }

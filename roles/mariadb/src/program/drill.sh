@@ -18,12 +18,12 @@ compare_copy() {
   done < <(shortfalls "$1" "$2")
 }
 
-# usage: drill ARCHIVE
+# usage: drill ARCHIVE [READER…]
 drill() {
   local counts
   copy=/var/lib/mysql-drill
   trap 'kill $(jobs -p) 2>/dev/null || true; wait; rm -rf --one-file-system "$copy"' EXIT
-  unpack "$1" "$copy" "$SPARE_BYTES"
+  unpack "$1" "$copy" "$SPARE_BYTES" "${@:2}"
   chown -R "mysql:$(id -g mysql)" "$copy"
   mariadbd --defaults-file="$copy/backup-my.cnf" --user=mysql --datadir="$copy" --socket="$copy/socket" --pid-file="$copy/pid" \
     --skip-networking --skip-grant-tables --skip-slave-start --log-error="$copy/log" >/dev/null 2>&1 &

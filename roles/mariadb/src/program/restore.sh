@@ -104,7 +104,7 @@ exchange() {
   rm "$restoring"
 }
 
-# usage: restore ARCHIVE [relocate]
+# usage: restore ARCHIVE [restore|relocate [READER…]]
 restore() {
   local unpacked log_size file version
   check_directories
@@ -115,7 +115,7 @@ restore() {
   add_place "$data"
   unpacked=$(work_path "$data" unpacked)
   log_size=$(option innodb_log_file_size)
-  unpack "$1" "$unpacked" $(($(bytes_of "${log_size:-96M}") + SPARE_BYTES))
+  unpack "$1" "$unpacked" $(($(bytes_of "${log_size:-96M}") + SPARE_BYTES)) "${@:3}"
   check_settings "$unpacked"
   [ "${2:-}" = relocate ] || check_places "$unpacked"
   carry_over "$unpacked"

@@ -10,13 +10,14 @@ case $task in
   has-data) has_data ;;
   position) server_status Innodb_lsn_current ;;
   count) count_for_backup ;;
-  stream) stream "$1" ;;
+  stream) stream ;;
+  dump) dump ;;
   backup) backup "$1" "$1.manifest" ;;
-  scheduled-backup) scheduled_backup "$@" ;;
+  scheduled-backup) scheduled_backup "$1" ;;
   has-backup) compgen -G "$1/mariadb-*Z.xb.zst" >/dev/null ;;
   restore) restore "$@" ;;
   restored) [ ! -e "$1" ] && has_data ;;
   verify-restore) verify_restore "$1" ;;
-  drill) drill "$1" ;;
+  drill) drill "$@" ;;
   *) exit 64 ;;
 esac

@@ -22,15 +22,30 @@ require_space() {
     refuse "The backup needs $(($2 >> 20)) MiB in $1, but only $((free >> 20)) MiB are free. Free some space, or enlarge the disk."
 }
 
-# usage: unpack ARCHIVE DIRECTORY SPARE-BYTES    Also sets linked_tables.
+# usage: extract ARCHIVE DIRECTORY SPARE-BYTES [READER…]
+# READER pipes a backup from the repository into the command that follows it. ARCHIVE is then only its manifest.
+extract() {
+  local bytes
+  if [ $# -eq 3 ]; then
+    bytes=$(zstd -dc "$1" | wc -c) || refuse 'The backup is damaged.'
+    require_space "$2" $((bytes + $3))
+    zstd -dc "$1" | mbstream -x -C "$2" || refuse 'The backup is damaged, or the disk is full.'
+  else
+    bytes=$(note "$1" archive-bytes)
+    [[ $bytes =~ ^[1-9][0-9]{0,17}$ ]] || refuse 'The backup is damaged: its manifest has no size.'
+    require_space "$2" $((bytes + $3))
+    "${@:4}" mbstream -x -C "$2" || refuse 'Could not read the backup from the repository.'
+    [ -s "$2/$MANIFEST" ] || refuse 'The backup is incomplete.'
+  fi
+}
+
+# usage: unpack ARCHIVE DIRECTORY SPARE-BYTES [READER…]    Also sets linked_tables.
 unpack() {
-  local bytes from to log
+  local from to log
   raise_file_limit
   rm -rf --one-file-system "$2"
   install -d -m 750 "$2"
-  bytes=$(zstd -dc "$1" | wc -c) || refuse 'The backup is damaged.'
-  require_space "$2" $((bytes + $3))
-  zstd -dc "$1" | mbstream -x -C "$2" || refuse 'The backup is damaged, or the disk is full.'
+  extract "$@"
   from=$(grep -h '^server_version' "$2"/*backup_info | series) || refuse 'The backup is damaged: it does not name its version.'
   to=$(mariadbd --version | series)
   [ "$from" = "$to" ] || refuse "The backup is from MariaDB $from, but this host has $to. Restore it with $from, and upgrade afterwards."

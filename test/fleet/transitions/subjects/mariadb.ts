@@ -70,7 +70,7 @@ export const subject: Subject = {
     backups: {
       a: { path: '/srv/first', keep: 2, calendar: '*-06-01' },
       b: { path: '/srv/second', keep: 3, calendar: '*-07-01' },
-      shows: ['schedule', 'backup command'],
+      shows: ['schedule', 'backup command', 'backups kept'],
       batch: 'objects',
     },
     metrics: { a: false, b: true, shows: ['metrics'], batch: 'objects' },
@@ -131,6 +131,7 @@ export const subject: Subject = {
       reports: await accessOf(server, 'reports'),
       schedule: await calendarsOf(server, 'mariadb-backup*.timer'),
       'backup command': /scheduled-backup [^;]*/.exec(backupUnit)?.[0] ?? '',
+      'backups kept': (await server.host.exec(['grep', '^keep=', '/usr/local/sbin/rolecall-copies-mariadb'])).stdout,
       metrics: await metricOf(server, 9104, 'mysql_up'),
     };
   },
