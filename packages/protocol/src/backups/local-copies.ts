@@ -8,7 +8,7 @@ export interface LocalCopy {
   /** Unix milliseconds. */
   readonly taken: number;
   readonly bytes: number | null;
-  /** Why retention will not delete it. */
+  /** The reason for its hold, if any. */
   readonly held: string | null;
 }
 

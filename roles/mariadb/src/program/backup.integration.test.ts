@@ -1,0 +1,54 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { shellScript } from '@rolecall/roles';
+
+const FUNCTIONS = shellScript(
+  new URL('./common.sh', import.meta.url),
+  new URL('./backup.sh', import.meta.url),
+  new URL('./unpack.sh', import.meta.url),
+).replace('/run/', './');
+const STUBS = `cd "$data"
+guard=true data_program=capture BACKUP_MANIFEST=manifest
+capture() { stream; echo 'count tables 1' >"$2"; }
+for stub in require_own_server option removals sql outside_entries sync; do eval "$stub() { :; }"; done
+mariadb-backup() { echo pages; echo progress >&2; }
+env() { echo trailer; }
+zstd() { cat; }
+mbstream() { echo format 1 >"$3/$MANIFEST"; }`;
+
+let root: string;
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'mariadb-backup-'));
+});
+afterEach(() => rmSync(root, { recursive: true }));
+
+const run = (script: string) =>
+  spawnSync('bash', ['-c', [FUNCTIONS, STUBS, script].join('\n'), 'mariadb', root, 'task'], { encoding: 'utf8' });
+
+test.each(['dump | cat', 'backup ./archive ./manifest; cat archive'])('`%s` writes only the archive', (script) => {
+  expect(run(script)).toMatchObject({ status: 0, stdout: 'pages\ntrailer\n', stderr: '' });
+});
+
+test('the manifest of a dump has its counts and its size', () => {
+  run('dump | cat');
+  expect(readFileSync(join(root, 'manifest'), 'utf8')).toMatch(/^count tables 1\n.*^note archive-bytes 14$/ms);
+});
+
+test.each(['dump | cat', 'backup ./archive ./manifest'])('`%s` fails if mariadb-backup does', (script) => {
+  const failure = 'mariadb-backup() { echo pages; echo corrupt >&2; return 1; }';
+  expect(run(`${failure}; ${script}`)).toMatchObject({ status: 1, stderr: 'corrupt\n' });
+  expect(['archive', 'archive.part', 'manifest'].filter((name) => existsSync(join(root, name)))).toEqual([]);
+});
+
+test.each([
+  ['14', 'eval', 0, /^$/],
+  ['14', 'false', 1, /Could not read the backup/],
+  ['14', 'true', 1, /is incomplete/],
+  ['', 'eval', 1, /has no size/],
+  ['9'.repeat(17), 'eval', 1, /MiB are free/],
+])('unpacking a backup of "%s" bytes with the reader %s exits with %d', (bytes, reader, status, message) => {
+  const result = run(`echo note archive-bytes ${bytes} >manifest; extract manifest . 0 ${reader}`);
+  expect(result).toMatchObject({ status, stderr: expect.stringMatching(message) });
+});
