@@ -90,7 +90,9 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
     title: 'Backups',
     introduction:
       "A site's `backups` and a role's `backup`. See [Back up, restore and drill](../how-to/backups-and-drills.md).",
-    names: names('BackupsInput UseBackupsInput BackupSource ClusterBackups Restoring StoredBackup StoredFile'),
+    names: names(
+      'BackupsInput SiteBackupsInput UseBackupsInput BackupSource ClusterBackups Restoring Upgrading StoredBackup StoredFile',
+    ),
   },
   {
     title: 'Jobs and actions',
