@@ -135,7 +135,7 @@ test("the controller runs the site's drill", async () => {
   await expect(fleet.call('schedules.remove', { name: schedules[0]?.name })).rejects.toThrow('Change it there');
 });
 
-test('without a repository, the controller backs up to its disk, and deletes what is neither held nor older than the setting', async () => {
+test('without a repository, the controller backs up to its disk, and keeps held and earlier manual backups', async () => {
   const upload = async (version: string, size: number): Promise<Sha256> => {
     const sha256 = createHash('sha256').update(version).digest('hex') as Sha256;
     const file = { sha256, name: 'ledger.backup', version, size, added: Date.now(), operator: 'host staging-1' };

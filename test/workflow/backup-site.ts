@@ -21,7 +21,7 @@ export function writeParts(repository: string, ...parts: readonly BackupPart[]):
   for (const part of parts) writeFileSync(join(catalog, `${part.id}.${part.host}.json`), JSON.stringify(part));
 }
 
-/** Answers queries like a host that has these files. */
+/** Simulates a host that has these files. */
 export const answerWith =
   (files: ReadonlyMap<string, string>) =>
   (ask: Ask): Answer => {

@@ -21,7 +21,7 @@ async function upload(client: Client, context: Context, options: Options): Promi
   throw new ControllerError('bad_site', `cannot load ${options.site}`);
 }
 
-/** `controller backups [USE]`: lists backups, and what is wrong with them. */
+/** `controller backups [USE]`: lists backups and their problems. */
 export const define: Define = (command, context) => {
   parameterOptions(command)
     .argument('[use]', 'the cluster whose backups to list (default: all)')

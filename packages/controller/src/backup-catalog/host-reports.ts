@@ -50,7 +50,7 @@ export async function readHostFile(services: Services, host: HostName, path: str
   return text;
 }
 
-/** Reads something from each host that is still enrolled. `silent` has those that failed, with the reason. */
+/** Reads something from each host that is still enrolled. `silent` has the hosts that failed, with the reason. */
 export async function fromHosts<T>(
   { database }: Services,
   hosts: readonly HostName[],

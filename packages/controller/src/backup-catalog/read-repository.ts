@@ -38,7 +38,7 @@ export const withCredentials = (services: Pick<Services, 'secrets'>, repository:
         authority: repository.authority && reveal(services, repository.authority),
       };
 
-/** Returns the drills in the repository, and adds those that only this controller knows. */
+/** Returns the drills in the repository, and adds any that only this controller knows. */
 async function exchangeDrills(
   services: Services,
   { site, use }: StatefulUse,

@@ -25,7 +25,7 @@ export const backupSettings = new Records<{
   readonly since: number;
 }>('backup-settings');
 
-/** What is known about a use's directory in a repository. */
+/** The last known contents of a use's directory in a repository. */
 export interface Listing {
   readonly name: string;
   /** The members at the time, which decide who may see it. */
@@ -35,7 +35,7 @@ export interface Listing {
   /** When the controller last tried to update it. */
   readonly checked: number;
   readonly listed: BackupStatus['listed'];
-  /** Why it may be out of date. */
+  /** The reason why it may be out of date. */
   readonly error?: string | undefined;
   readonly owner?: Owner | undefined;
   readonly isForeign?: boolean;

@@ -8,6 +8,7 @@ import { PastApplies } from '../plan/history/past-applies.ts';
 import { withinOf } from '../plan/history/site-version.ts';
 import { checkSite, isOfDrill, type PlanDeps, withEnrolledHosts, withScopes } from '../plan/index.ts';
 import { confinedTo } from '../plan/scope/confined.ts';
+import { refreshSecrets } from '../plan/secrets/refresh-secrets.ts';
 import { type AppliedState, appliedStates, newestFirst, sitesOnHosts } from '../store/applied/applied-state.ts';
 import { backupSettings, locationOf, type Subject, saveIfPossible } from './records.ts';
 import { resolveSettings } from './resolve-settings.ts';
@@ -18,7 +19,7 @@ const MAX_CACHED_BUNDLES = 1_000;
 export interface StatefulUse extends Subject {
   readonly setting: 'set' | 'unset' | 'off';
   readonly canBackUp: boolean;
-  /** Why `settings` is unknown. */
+  /** The reason why `settings` is unknown. */
   readonly error?: string;
   /** A limited operator wrote the settings, so the controller must not open the repository with its own rights. */
   readonly isLimited?: boolean;
@@ -69,11 +70,13 @@ export class StatefulUses {
     return found;
   }
 
-  async inSite(bundle: Sha256, { scopes = [], reach }: Caller): Promise<readonly StatefulUse[]> {
+  async inSite(bundle: Sha256, { scopes = [], reach, operator }: Caller): Promise<readonly StatefulUse[]> {
     const deps = withScopes(this.#planning, scopes);
     const evaluator = deps.evaluatorOf(await withEnrolledHosts(deps, bundle));
     const { site, graph } = await checkSite(deps, evaluator);
     reach?.check(Object.keys(site.hosts));
+    // A new controller has not read the repository's credentials from an external store yet.
+    await refreshSecrets(deps, { bundle }, operator);
     return flatMapAsync(declaredIn(site), async (declared): Promise<StatefulUse[]> => {
       const hosts = graph.hosts.get(declared.use) ?? [];
       const use = { ...declared, site: site.name, hosts, isLimited: scopes.length > 0 };

@@ -17,7 +17,7 @@ export const BackupRow = z.strictObject({
   sentBytes: z.number().nullable(),
   /** When it last passed a drill. */
   drilled: z.number().nullable(),
-  /** Why retention keeps it beyond its time. */
+  /** The reason why retention keeps it beyond its time. */
   held: z.string().nullable(),
   error: z.string().nullable(),
   /** On the controller's disk: the file that a recipe gets as `from`. */
@@ -56,7 +56,7 @@ export const BackupStatus = z.strictObject({
   /** The use's directory in its repository, if it has one. */
   location: z.string().nullable(),
   schedule: z.string().nullable(),
-  /** Who read the repository for this list, and when. */
+  /** The source and time of the repository's listing. */
   listed: z.strictObject({ by: z.enum(['controller', 'hosts']), at: z.number() }).nullable(),
   problems: z.array(BackupProblem),
 });

@@ -18,7 +18,7 @@ export async function pruneDisk(deps: WorkflowDeps, use: StatefulUse, signal: Ab
   );
   if (expired.length === 0) return;
   const caller: Caller = { operator: 'schedule', access: 'admin', signal };
-  // The holds were decided above. Those of the artifact store would compare uses of the same name in different sites.
+  // The holds were decided above. The artifact store would compare uses of the same name in different sites.
   const options = { olderThanMs: 0, includeHeld: true } as const;
   const unused = new Set((await deps.methods['artifacts.unused'](options, caller)).map(({ sha256 }) => sha256));
   for (const { files } of expired) {
