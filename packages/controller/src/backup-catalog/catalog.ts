@@ -8,15 +8,15 @@ import type { PlanDeps } from '../plan/deps.ts';
 import { mapWithConcurrency } from '../plan/map-with-concurrency.ts';
 import type { Reach } from '../query/reach.ts';
 import { listArtifacts } from '../store/content/artifacts.ts';
+import { diskBackups, withLastRun } from '../stored-backups/disk-backups.ts';
+import { type Listing, listings, locationOf, saveIfPossible } from '../stored-backups/records.ts';
+import { type Row, repositoryRows } from '../stored-backups/repository-rows.ts';
 import { listControllerBackups } from './controller-backups.ts';
 import { scheduleProblems } from './declared-schedules.ts';
-import { diskBackups, withLastRun } from './disk-backups.ts';
 import { type LocalCopies, NOT_ASKED, readLocalCopies } from './local-copies.ts';
 import { findProblems } from './problems.ts';
 import { protectKey } from './protect-key.ts';
 import { RepositoryReader } from './read-repository.ts';
-import { type Listing, listings, locationOf, saveIfPossible } from './records.ts';
-import { type Row, repositoryRows } from './repository-rows.ts';
 import { type StatefulUse, StatefulUses } from './stateful-uses.ts';
 import { emptyListing, updateListing } from './update-listing.ts';
 

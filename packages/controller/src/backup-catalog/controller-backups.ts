@@ -12,7 +12,7 @@ import {
   controllerBackups,
 } from '../store/controller-backups.ts';
 import type { Database } from '../store/core/database.ts';
-import { dateText } from './repository-rows.ts';
+import { dateText } from '../stored-backups/repository-rows.ts';
 
 const GRACE_MS = 3_600_000;
 const AWAITS_ADMIN: BackupProblem = {

@@ -2,9 +2,9 @@ import type { BackupProblem } from '@rolecall/protocol/api/backups';
 import { localCopiesPath, parseLocalCopies } from '@rolecall/protocol/backups/local-copies';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import type { Services } from '../contract/services.ts';
+import type { Subject } from '../stored-backups/records.ts';
+import { EMPTY_ROW, type Row } from '../stored-backups/repository-rows.ts';
 import { fromHosts, readHostFile } from './host-reports.ts';
-import type { Subject } from './records.ts';
-import { EMPTY_ROW, type Row } from './repository-rows.ts';
 
 export interface LocalCopies {
   readonly rows: readonly Row[];

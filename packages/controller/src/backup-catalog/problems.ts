@@ -1,7 +1,7 @@
 import type { BackupProblem } from '@rolecall/protocol/api/backups';
 import { lastDue, parseBackupSchedule } from '@rolecall/protocol/backups/schedule';
-import type { Listing } from './records.ts';
-import { dateText, type Row } from './repository-rows.ts';
+import type { Listing } from '../stored-backups/records.ts';
+import { dateText, type Row } from '../stored-backups/repository-rows.ts';
 import type { StatefulUse } from './stateful-uses.ts';
 
 const HOUR_MS = 3_600_000;

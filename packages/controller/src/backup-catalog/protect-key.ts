@@ -2,7 +2,7 @@ import { secretsIn } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { hasKey } from '@rolecall/roles/backup-repository';
 import type { Services } from '../contract/services.ts';
-import { listingName, listings } from './records.ts';
+import { listingName, listings } from '../stored-backups/records.ts';
 import type { StatefulUses } from './stateful-uses.ts';
 
 /**

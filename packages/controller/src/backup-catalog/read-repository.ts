@@ -11,8 +11,8 @@ import {
 import { z } from 'zod';
 import type { Services } from '../contract/services.ts';
 import { drillsOfUse } from '../store/content/drills.ts';
+import type { Listing } from '../stored-backups/records.ts';
 import { Time } from './host-reports.ts';
-import type { Listing } from './records.ts';
 import type { StatefulUse } from './stateful-uses.ts';
 
 const TIMEOUT_MS = 45_000;

@@ -10,7 +10,7 @@ import { checkSite, isOfDrill, type PlanDeps, withEnrolledHosts, withScopes } fr
 import { confinedTo } from '../plan/scope/confined.ts';
 import { refreshSecrets } from '../plan/secrets/refresh-secrets.ts';
 import { type AppliedState, appliedStates, newestFirst, sitesOnHosts } from '../store/applied/applied-state.ts';
-import { backupSettings, locationOf, type Subject, saveIfPossible } from './records.ts';
+import { backupSettings, locationOf, type Subject, saveIfPossible } from '../stored-backups/records.ts';
 import { resolveSettings } from './resolve-settings.ts';
 
 const MAX_CACHED_BUNDLES = 1_000;

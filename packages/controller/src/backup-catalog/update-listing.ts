@@ -3,9 +3,9 @@ import type { BackupPart } from '@rolecall/protocol/backups/record';
 import type { Services } from '../contract/services.ts';
 import { messageOf } from '../fault.ts';
 import { drillsOfUse } from '../store/content/drills.ts';
+import { type Listing, listingName, locationOf } from '../stored-backups/records.ts';
 import { type HostReport, readReports } from './host-reports.ts';
 import type { RepositoryReader } from './read-repository.ts';
-import { type Listing, listingName, locationOf } from './records.ts';
 import type { StatefulUse } from './stateful-uses.ts';
 
 export const emptyListing = ({ site, use, hosts, settings }: StatefulUse): Listing => ({

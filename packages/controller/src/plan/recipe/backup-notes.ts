@@ -3,11 +3,11 @@ import { artifactTitle } from '@rolecall/protocol/artifact-title';
 import { BACKUP_ID } from '@rolecall/protocol/backups/record';
 import { BACKUPS_PARAM, type BackupSettings } from '@rolecall/protocol/backups/settings';
 import { sizeText } from '@rolecall/protocol/byte-size';
-import { diskBackups } from '../../backup-catalog/disk-backups.ts';
-import { listingName, listings, type Subject } from '../../backup-catalog/records.ts';
-import { dateText, type Row, repositoryRows } from '../../backup-catalog/repository-rows.ts';
 import type { Services } from '../../contract/services.ts';
 import { artifactOf, artifactsOfVersion, isIncompleteBackup, listArtifacts } from '../../store/content/artifacts.ts';
+import { diskBackups } from '../../stored-backups/disk-backups.ts';
+import { listingName, listings, type Subject } from '../../stored-backups/records.ts';
+import { dateText, type Row, repositoryRows } from '../../stored-backups/repository-rows.ts';
 
 /** After a loss, the newest backup may be one of an empty cluster. */
 function holdWarnings({ scope }: Services, rows: readonly Row[], chosen: Row | undefined): readonly string[] {

@@ -10,10 +10,11 @@ import type {
 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Services } from '../../contract/services.ts';
+import { DRILL_MARKER } from '../../drill-site.ts';
 import { findHost } from '../../store/hosts/hosts.ts';
 
-/** Cannot occur in a real site name, which may not contain spaces or parentheses. */
-const DRILL_MARKER = ' (drill of ';
+export { realSiteName } from '../../drill-site.ts';
+
 /** Names are limited to 63 characters, including the `-drill` suffix. */
 const MAX_USE_LENGTH = 57;
 
@@ -23,9 +24,6 @@ const MAX_USE_LENGTH = 57;
  */
 export const siteOfRecipe = (site: string, { recipe, use }: Pick<RecipeRequest, 'recipe' | 'use'>): string =>
   recipe === 'drill' ? `${site}${DRILL_MARKER}${use})` : site;
-
-/** Returns the real site name, stripping the drill suffix if there is one. */
-export const realSiteName = (name: string): string => name.split(DRILL_MARKER, 1).join();
 
 export const isOfDrill = (site: string): boolean => site.includes(DRILL_MARKER);
 

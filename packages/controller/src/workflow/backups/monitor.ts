@@ -1,13 +1,13 @@
 import { once } from 'node:events';
 import type { BackupCatalog } from '../../backup-catalog/catalog.ts';
 import { listControllerBackups } from '../../backup-catalog/controller-backups.ts';
-import { backupSettings } from '../../backup-catalog/records.ts';
 import type { StatefulUse } from '../../backup-catalog/stateful-uses.ts';
 import { artifactsOfVersion } from '../../store/content/artifacts.ts';
 import { commit } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
 import { backupTickets } from '../../store/runs/recipe-runs.ts';
 import { listRuns } from '../../store/runs/runs.ts';
+import { backupSettings } from '../../stored-backups/records.ts';
 import type { WorkflowDeps } from '../deps.ts';
 import type { Tasks } from '../tasks.ts';
 import { announceProblems } from './announce.ts';

@@ -1,7 +1,7 @@
-import { diskBackups } from '../../backup-catalog/disk-backups.ts';
 import type { StatefulUse } from '../../backup-catalog/stateful-uses.ts';
 import type { Caller } from '../../contract/handler.ts';
 import { listArtifacts } from '../../store/content/artifacts.ts';
+import { diskBackups } from '../../stored-backups/disk-backups.ts';
 import type { WorkflowDeps } from '../deps.ts';
 
 /** Applies `keep` to a use without a repository. Manual backups from before its schedule was applied stay. */

@@ -80,15 +80,11 @@ export function Maintenance() {
 const When = ({ at, isUncertain }: { readonly at: number | null | undefined; readonly isUncertain: boolean }) =>
   at == null ? <span class="quiet">{isUncertain ? 'unknown' : 'none on record'}</span> : <Ago at={at} />;
 
-function LastBackup({ newest, problems, isUncertain }: BackupSummary) {
-  const word = problems.find(({ kind }) => kind !== 'unchecked')?.kind ?? newest?.state;
-  return (
-    <a href="/backups">
-      {word && <StatusLabel word={word} />}{' '}
-      {(newest || !word) && <When at={newest?.started} isUncertain={isUncertain} />}
-    </a>
-  );
-}
+const BackupState = ({ newest, problems }: BackupSummary) => (
+  <a href="/backups">
+    <StatusLabel word={problems.find(({ kind }) => kind !== 'unchecked')?.kind ?? (newest ? 'ok' : 'none')} />
+  </a>
+);
 
 export const Backups = () => (
   <Card title="Backups and drills">
@@ -103,7 +99,10 @@ export const Backups = () => (
             rows={summariseBackups(list)}
             columns={{
               Cluster: ({ site, use }) => `${site} / ${use}`,
-              'Last backup': LastBackup,
+              State: BackupState,
+              'Last complete backup': ({ newest, isUncertain }) => (
+                <When at={newest?.started} isUncertain={isUncertain} />
+              ),
               'Last restore drill': ({ drilled, isUncertain }) => <When at={drilled} isUncertain={isUncertain} />,
             }}
           />

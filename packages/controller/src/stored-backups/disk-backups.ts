@@ -5,7 +5,7 @@ import { someAsync } from '../async-arrays.ts';
 import { uploadingHost } from '../auth/operators/backups.ts';
 import { heldBackups } from '../content/artifacts/held-backups.ts';
 import type { Services } from '../contract/services.ts';
-import { realSiteName } from '../plan/recipe/drill.ts';
+import { realSiteName } from '../drill-site.ts';
 import { hasApplied } from '../store/applied/applied.ts';
 import { sitesOnHosts } from '../store/applied/applied-state.ts';
 import { backupTickets, lastBackupRuns } from '../store/runs/recipe-runs.ts';
