@@ -88,6 +88,8 @@ export const RoleDocument = z.strictObject({
   cluster: z.strictObject({
     /** The allowed cluster sizes. Empty allows any. */
     sizes: z.array(z.int().min(1)).max(64),
+    /** The number of hosts in a drill, if `sizes` does not apply to it. */
+    drillSize: z.int().min(1).optional(),
     /** Members must have different values for this label. */
     apartBy: z.string().max(63).optional(),
     /** The number of members that may be down at the same time during a change. */

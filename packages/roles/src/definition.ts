@@ -17,6 +17,8 @@ import type { RotationInput } from './rotation.ts';
 export interface ClusterInput {
   /** Allowed numbers of hosts. Any number is allowed by default. */
   readonly sizes?: readonly number[];
+  /** The number of hosts in a drill. By default, any of `sizes` is allowed. */
+  readonly drillSize?: number;
   /** Label whose values are used to spread members apart. */
   readonly apartBy?: string;
   /**

@@ -39,8 +39,7 @@ export const unlessDrill =
     member.backups?.recipe === 'drill' ? inDrill({ ...member, ...asServer(member.params) }) : usually(member);
 
 export function drill(context: Context): Recipe {
-  const { use, backups, members, params } = context;
+  const { use, backups, params } = context;
   if (backups === undefined) refuse(`a drill of ${use} needs a \`repository\` in the site's \`backups\``);
-  if (members.length > 1) refuse(`a drill of ${use} runs on one host. Name only one with --on`);
   return drillServer({ ...context, ...asServer(params) });
 }

@@ -85,7 +85,7 @@ export const patroni = defineRole({
       { name: 'api', port: 8008, param: 'apiPort', unit: 'patroni.service', from: ['members'] },
     ],
   },
-  cluster: { sizes: [3, 4, 5], apartBy: 'server', maxUnavailable: 1 },
+  cluster: { sizes: [3, 4, 5], drillSize: 1, apartBy: 'server', maxUnavailable: 1 },
   observe: {
     setup: (context) =>
       ask.command(inspection(context), {

@@ -31,7 +31,8 @@ export async function refuseDrill(
 /** The number of hosts must be a valid cluster size for the role. */
 function refuseSize(site: SiteDocument, { use }: RecipeRequest, count: number): void {
   const role = site.uses.find((document) => document.use === use)?.role;
-  const sizes = site.roles.find(({ name }) => name === role)?.cluster.sizes ?? [];
+  const cluster = site.roles.find(({ name }) => name === role)?.cluster;
+  const sizes = cluster?.drillSize === undefined ? (cluster?.sizes ?? []) : [cluster.drillSize];
   if (sizes.length === 0 || sizes.includes(count)) return;
   throw new ControllerError('bad_size', `a drill of ${use} needs ${sizes.join(' or ')} hosts, got ${count}`);
 }
