@@ -74,15 +74,15 @@ export function createStanza(server: Server): Declared {
   });
 }
 
-export const fullBackup = (context: Use, argv: readonly string[]): Declared<'command'> =>
+export const takeFirstBackup = (context: Use, argv: readonly string[]): Declared<'command'> =>
   context.backups === undefined
     ? act.startTimer(`${context.use}-backup-full`, { deadline: BACKUP_DEADLINE_MS })
-    : act.command(argv, { name: 'take a full backup', deadline: deadlineOf(context) });
+    : act.command(argv, { name: 'take a backup', deadline: deadlineOf(context) });
 
 /** Archived WAL is useless without a backup, so the first one does not wait for the schedule. */
 export const firstBackup = (server: Server): Job =>
   check('first-backup', {
     lock: 'heavy',
     done: ask.command(task(server, 'has-backup'), { reads: 'everything', timeoutMs: 30_000 }),
-    run: [fullBackup(server, task(server, 'backup', 'full'))],
+    run: [takeFirstBackup(server, task(server, 'first-backup'))],
   });

@@ -112,6 +112,7 @@ case $task in
   # Older backups may be followed by a gap in the archive.
   has-backup) [ "$(newest stop)" -ge "$(stat -c %Y "$backup_config")" ] 2>/dev/null ;;
   backup) take_backup "$@" ;;
+  first-backup) take_listed_backup ;;
   list-copies) list_copies ;;
   pack) pack "$@" ;;
   check-restore) check_restore "$@" ;;

@@ -18,6 +18,7 @@ import { BACKUP_DEADLINE_MS, deadlineOf, isLocal } from './backups.ts';
 import type { Decision } from './decide.ts';
 import type { Backups, Params } from './params.ts';
 import { inlineTask, task } from './program.ts';
+import { OPT_OUT } from './repository/decide.ts';
 import { archiveProgram, hasBackups, ifOwner } from './repository/program.ts';
 import { expectedHeader, refuseControllerCopy, restoreNotes, type Stored, withManifest } from './repository/steps.ts';
 import type { Server } from './settings.ts';
@@ -141,7 +142,10 @@ function copyOf(context: Context, isDrill: boolean): string | undefined {
   const { use, given, stored, backups } = context;
   if (stored !== undefined) return undefined;
   if (given.from) {
-    refuseControllerCopy(context);
+    if (backups !== undefined)
+      refuse(
+        `this copy was made with the role's \`backups\` parameter. To restore it, set that parameter again, and ${OPT_OUT}`,
+      );
     return /^[0-9a-f]{64}$/.exec(given.from)?.[0] ?? refuse('--from must name a backup');
   }
   if (isDrill && backups === undefined && isLocal(backupsOf(context)))

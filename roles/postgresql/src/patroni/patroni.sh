@@ -166,7 +166,7 @@ backup() {
   local recovering
   recovering=$(sql 'SELECT pg_is_in_recovery()')
   if [ "$recovering" != f ]; then
-    is_site_repository || report_holds
+    report_holds
     return
   fi
   require_owner
@@ -218,6 +218,7 @@ case $task in
   revoke-write) sql "$(write_access "$@")" "service=$use dbname=$2" ;;
   backup) backup "$@" ;;
   backup-primary) { is_primary || die 'This member is no longer the primary. Try again.'; } && backup "$@" ;;
+  first-backup) [ -e "$data/standby.signal" ] || take_listed_backup ;;
   may-back-up) [ ! -e "$data/standby.signal" ] || exit 10 ;;
   # The members share the repository, so only the primary lists it.
   list-copies) [ -e "$data/standby.signal" ] || list_copies ;;

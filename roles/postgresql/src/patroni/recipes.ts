@@ -60,12 +60,18 @@ export function backup(context: Context): Recipe {
 /** A restore with a time needs no primary, because it fails if the archive ends before that time. */
 function archiveSteps(context: Context, primary: Host | undefined, until: string): readonly Step[] {
   const unarchived = unarchivedOf(context);
+  // No member has ever had data, so there is nothing to archive.
+  if (context.backups !== undefined && context.decided.creator !== null) return [];
   if ((unarchived === 'discard' && timeOf(context) === '') || (primary === undefined && until !== '')) return [];
   const on = primary ?? bootstrapNode(context.members);
   return [
     step.run('archive', 'archive the latest changes', { on, run: [runInline(context, 'archive', until, unarchived)] }),
   ];
 }
+
+/** The recovering member may be blank, and a gap must be found before the primary stops. */
+const checksArchive = ({ members, backups, decided }: Context, { name }: Host): boolean =>
+  name === bootstrapNode(members).name || (backups !== undefined && name === decided.primary);
 
 const checkSteps = (context: Context, repository: string, until: string): readonly Step[] => [
   step.require('restorable', 'the backup can be restored', {
@@ -98,7 +104,7 @@ const checkSteps = (context: Context, repository: string, until: string): readon
           'check-restore',
           until,
           unarchivedOf(context),
-          on.name === bootstrapNode(context.members).name ? 'recovers' : 'copies',
+          checksArchive(context, on) ? 'recovers' : 'copies',
         ),
       ],
     }),

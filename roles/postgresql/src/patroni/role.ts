@@ -1,5 +1,5 @@
 import { act, ask, check, defineRole, hostPort, type Job, replicasFirst } from '@rolecall/roles';
-import { fullBackup } from '../backups.ts';
+import { takeFirstBackup } from '../backups.ts';
 import { data as serverData } from '../data.ts';
 import { EXPORTER_PORT } from '../exporter.ts';
 import { backupSource, hasBackups } from '../repository/program.ts';
@@ -61,7 +61,7 @@ function jobs(member: Member): readonly Job[] {
     ...QUERY,
     until: ({ exitCode }) => exitCode === 0 || `this member sees no backup. All members must share the repository`,
   });
-  const run = [fullBackup(member, task(member, 'backup', 'full'))];
+  const run = [takeFirstBackup(member, task(member, 'first-backup'))];
   // The primary goes first. The others then prove that they see its backup, as they must after a failover.
   const names = replicasFirst(
     peers.map(({ name }) => name),

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { shellScript } from '@rolecall/roles';
 import type { Context } from './access.ts';
 import program from './archive.program.ts';
+import { findMissingFile } from './missing-files.ts';
 import { listBackups, verify } from './pgbackrest.ts';
 import { configHeader } from './settings.ts';
 
@@ -28,7 +29,7 @@ function hostWith({
   const commands: string[] = [];
   const context = {
     args: ['pg_wal/segment'],
-    settings: { repository: { type: 'directory', path: root }, cluster, location: 'here', isDrill },
+    settings: { repository: { type: 'directory', path: root }, cluster, location: 'here', stanza: 'db', isDrill },
     files: { read: async () => `${configHeader(configured)}\n` },
     secret: async () => id,
     async run(argv: readonly string[]) {
@@ -77,4 +78,17 @@ test.each([
   const script = `pgbackrest() { echo pgBackRest ${version}; }\n${shellScript(new URL('./check-http.sh', import.meta.url))}`;
   const result = spawnSync('bash', ['-c', script, 'check-http', 'http://store'], { encoding: 'utf8' });
   expect(result).toMatchObject({ status, stderr: expect.stringMatching(message) });
+});
+
+test.each([
+  ['pg_data/old.zst\n', undefined],
+  ['', 'F1/pg_data/old.zst'],
+])('if the full backup has the files %j, the missing file is %s', async (listed, missing) => {
+  const files = ['pg_data/empty={"size":0}', 'pg_data/new={"size":1}', 'pg_data/old={"reference":"F1","size":1}'];
+  const output = {
+    'backup/db/I2/backup.manifest': `[backrest]\n\n[target:file]\n${files.join('\n')}\n\n[target:path]\npg_data={}\n`,
+    'backup/db/I2': 'pg_data/new.zst\n',
+    'backup/db/F1': listed,
+  };
+  expect(await findMissingFile(hostWith({ output }).context, 'I2')).toBe(missing);
 });

@@ -1,9 +1,10 @@
 import { mkdir } from 'node:fs/promises';
 import { repositoryLocation } from '@rolecall/roles/backup-repository';
-import { defineProgram, ProgramError } from '@rolecall/roles/program';
+import { defineProgram, messageOf, ProgramError } from '@rolecall/roles/program';
 import { type Context, isOwner, notOwnerMessage, requireConfigured, requireOwner } from './access.ts';
 import { nextType } from './chain.ts';
 import { expire } from './expire.ts';
+import { findMissingFile } from './missing-files.ts';
 import { listBackups, pgBackRest, runLong, verify } from './pgbackrest.ts';
 
 /** With `reclaim`, the owner takes over files from a host on which postgres had another user id. */
@@ -43,9 +44,18 @@ async function ifOwner(context: Context): Promise<void> {
   else context.warn(notOwnerMessage(context));
 }
 
+async function chooseType(context: Context): Promise<'full' | 'incr'> {
+  const backups = await listBackups(context);
+  const last = backups.at(-1);
+  if (last === undefined || nextType(backups, context.settings.keep) === 'full') return 'full';
+  const problem = await findMissingFile(context, last.label).then((path) => path && `${path} is missing`, messageOf);
+  if (problem === undefined) return 'incr';
+  context.warn(`taking a full backup, because the previous one may be damaged: ${problem}`);
+  return 'full';
+}
+
 async function backUp(context: Context, type?: 'full'): Promise<void> {
-  const { backUp: argv, keep } = context.settings;
-  await runLong(context, [...argv, type ?? nextType(await listBackups(context), keep)]);
+  await runLong(context, [...context.settings.backUp, type ?? (await chooseType(context))]);
 }
 
 /** Defines a task for the SDK's backup program, whose catalog must be in the same repository as the data. */

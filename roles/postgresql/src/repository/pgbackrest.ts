@@ -51,5 +51,6 @@ export async function verify(context: Context): Promise<void> {
     return context.warn('only the restored backup was checked for damage: install pgBackRest 2.39 or later');
   // A backup that expires in the meantime looks like damage, so look twice.
   const damage = (await findDamage(context)) && (await findDamage(context));
-  if (damage) throw new ProgramError(`the repository ${context.settings.location} is damaged: ${damage}`);
+  const advice = `So that later backups do not build on it, run on the primary: ${context.settings.program} start-chain`;
+  if (damage) throw new ProgramError(`the repository ${context.settings.location} is damaged: ${damage}\n${advice}`);
 }

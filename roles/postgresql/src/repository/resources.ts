@@ -70,6 +70,7 @@ export function siteRepositoryResources(server: Archived, { backUp, reclaims }: 
   const settings = {
     repository,
     authorityFile: authorityFileOf(use, backups),
+    program: program.path,
     cluster: backups.cluster,
     location,
     config: backupConfig(use),

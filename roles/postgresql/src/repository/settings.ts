@@ -5,6 +5,8 @@ export interface ArchiveSettings {
   /** The site's repository. Its credentials are empty if they are installed as secrets. */
   readonly repository: BackupRepository;
   readonly authorityFile?: string | undefined;
+  /** The path of the installed program, for hints. */
+  readonly program: string;
   readonly cluster: string;
   /** The path or URL of pgBackRest's directory. */
   readonly location: string;

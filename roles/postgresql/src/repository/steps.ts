@@ -48,4 +48,8 @@ export function withManifest({ use, members, stored }: Use & Members & Stored, r
 }
 
 export const restoreNotes = ({ stored }: Stored): readonly string[] =>
-  stored === undefined ? [] : ['changes after this backup are not restored. To replay them too, omit --from'];
+  stored === undefined
+    ? []
+    : [
+        'warning: --from discards the archived changes after this backup. To keep them, omit --from. After this restore, only --with time can reach them',
+      ];

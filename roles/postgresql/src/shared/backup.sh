@@ -89,7 +89,11 @@ take_backup() {
   install -m 644 -T "$scratch/manifest" "$file"
   annotate "$label" rolecall-manifest "$file"
   [ "${2:-}" = --no-expire-auto ] || [ "$(backup_option expire-auto)" = n ] || expire_backups
+  [ ! -e "/usr/local/sbin/rolecall-copies-$data_set" ] || "/usr/local/sbin/rolecall-copies-$data_set" report
 }
+
+# Retention can only hold a backup that is in the catalog.
+take_listed_backup() { "/usr/local/lib/rolecall/backups-$use" back-up "$(date -u +%Y%m%d-%H%M%S)-apply"; }
 
 # Prints the backups that are beyond pgBackRest's retention options.
 list_outdated() {

@@ -90,6 +90,8 @@ check_archive() {
   [[ ! ${last:8} < ${stop:8} ]] || die "The archive lacks the WAL that the backup $chosen_label needs. Choose another time."
   if [ -z "$1" ] && [ "$result $2" = 'gap keep' ]; then
     die "The latest changes are missing: the archive has a gap after the segment $last. To accept the loss, repeat the restore with --with unarchived=discard."
+  elif [ -z "$1" ] && [ "$result" = gap ] && is_site_repository; then
+    warn "The archive has a gap after the segment $last, so later changes are not restored."
   fi
   is_time "$1" || return 0
   newest_cluster=$(read_section backup.info db | sed -n 's/^db-id=//p')

@@ -29,6 +29,6 @@ export async function lostClusterNotes(
   return (await filterAsync(candidates, (use) => isOnNewHosts(database, site.name, use))).map(({ use }) => ({
     event: 'noted',
     about: use,
-    note: `warning: all its hosts were enrolled again. If they have lost their data, first run: controller restore ${use} --from latest`,
+    note: `warning: all its hosts were enrolled again. If they have lost their data, first run: controller restore ${use} --from latest (omit --from for a role that archives later changes, such as PostgreSQL)`,
   }));
 }
