@@ -11,7 +11,7 @@ const LOGIN = { user: 'admin', password: 'password-of-the-backup-tests' };
 const JAVA = 'openjdk-17-jre-headless';
 const ROWS = 200;
 /** With one replica, a member that restores another one's part loses rows. */
-const TABLES = ['single.entries', 'app.entries'];
+const TABLES = ['single.records', 'app.records'];
 
 export const connect = (fleet: Fleet, [host = '']: readonly string[]): Promise<CqlConnection> =>
   cqlConnection(fleet.host(host).address, LOGIN, 60_000);
@@ -63,8 +63,8 @@ export const subject: BackupSubject = {
     using connection = await connect(fleet, hosts);
     const count = async (query: string) => (await connection.query(query, [], CONSISTENCY.one)).length;
     return {
-      single: await count('SELECT key FROM single.entries'),
-      app: await count('SELECT key FROM app.entries'),
+      single: await count('SELECT key FROM single.records'),
+      app: await count('SELECT key FROM app.records'),
       roles: await count("SELECT role FROM system_auth.roles WHERE role = 'reader'"),
     };
   },
@@ -77,5 +77,6 @@ export const subject: BackupSubject = {
     };
   },
   filled: { single: ROWS, app: ROWS, roles: 1 },
-  drilled: /restore verified: 40\d partitions with 4\d\d rows/,
+  // Users and permissions add ten partitions.
+  drilled: /restore verified: 410 partitions with 4\d\d rows/,
 };
