@@ -1,7 +1,7 @@
 import { type RecipeRequest, recipe, stepSummaries } from './testing/recipe.ts';
 import { params } from './testing/site.ts';
 
-const { password } = params() as { readonly password: unknown };
+const { password } = params();
 const repository = { type: 'directory', path: '/mnt/backups' };
 const $backups = { cluster: 'test/cassandra', repository, key: password, clusterId: password };
 const given = { from: '20270101-020000-timer', 'part-1': 'old-1', 'part-2': 'old-2' };

@@ -34,7 +34,7 @@ import { findReinstalled, reinstallWarnings } from './reinstalled.ts';
 import { checkReleaseOrder } from './release-order.ts';
 import { programs, resources } from './resources.ts';
 import { adviceForRemoved, seriesOf, titleOf } from './series.ts';
-import { allSnapshots, backupSource, withBackupAccess } from './snapshots/backups-setting.ts';
+import { allSnapshots, backupSource, backupWarnings, withBackupAccess } from './snapshots/backups-setting.ts';
 import { backup, drill, restore } from './snapshots/recipes.ts';
 import { checkRepositories, repositoryChecks } from './snapshots/resources.ts';
 import { ADOPTED_UNITS, previousServers, takeOver } from './take-over.ts';
@@ -138,6 +138,7 @@ export const elasticsearch = defineRole({
       ...checkJava(peers, params, answers.java),
       ...unused,
       ...leftovers,
+      ...backupWarnings(backups),
       ...reinstallWarnings(reinstalled),
       ...readinessWarnings(params, answers.readiness),
       ...(decision.master === null ? [] : indexWarnings(params, answers.indexes)),

@@ -8,6 +8,9 @@ export const scheduledBackupId = (due: number): string =>
 
 export const isScheduledBackup = (id: string): boolean => id.endsWith('-timer');
 
+/** The name of a recipe's step that backs up to the repository. With several members, each has a number after it. */
+export const BACKUP_STEP = 'to-repository';
+
 /** One host's share of a backup, stored in the repository as `catalog/ID.HOST.json`. Times are Unix milliseconds. */
 export interface BackupPart {
   readonly format: 1;

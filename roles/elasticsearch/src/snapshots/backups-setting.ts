@@ -35,6 +35,16 @@ export function checkBackupDirectory({ params: { user }, backups }: Context): re
   return [command(`check that the user ${user} can read ${path}`, { argv, unless: argv, onInterrupted: 'rerun' })];
 }
 
+export function backupWarnings(backups: Context['backups']): readonly string[] {
+  if (backups === undefined) return [];
+  const { repository } = backups;
+  if (repository.type === 's3') return ['its backups are not encrypted, unless the bucket encrypts them'];
+  return [
+    `its backups are not encrypted, so every user of a host that mounts ${repository.path} can read them`,
+    `its nodes start only if they can read ${repository.path}. While that is down, set \`backups: false\` for this use`,
+  ];
+}
+
 export const backupSource = ({ params, decided }: Context & Decided<Decision>): BackupSource => ({
   from: 'one',
   prefer: decided.nodes,

@@ -1,4 +1,5 @@
 import type { StepNode } from '@rolecall/protocol';
+import { BACKUP_STEP } from '@rolecall/protocol/backups/record';
 import { forgetCluster } from '../../store/applied/cluster-records.ts';
 import type { StoreWrite } from '../../store/core/commit.ts';
 import { isUnsettled } from '../schedule/locks.ts';
@@ -11,6 +12,9 @@ import type { RunState } from '../state/state.ts';
 /** Whether a step changes members, as opposed to querying them or running a command on them. */
 const changesMembers = ({ does, noReturn }: StepNode): boolean =>
   does === 'apply' || does === 'remove' || noReturn !== null;
+
+const takesBackup = ({ step, job }: InstanceState): boolean =>
+  step?.keeps != null || job?.name.startsWith(`upgrade-${BACKUP_STEP}`) === true;
 
 const hasBegun = (node: InstanceState): boolean =>
   node.step?.always === false && node.attempts > (node.staged || isUnstaged(node) ? 1 : 0);
@@ -27,8 +31,7 @@ export function leavesWorkOpen(run: RunState): boolean {
   const nodes = run.instances.values();
   // Before its point of no return, a restore only fetches and verifies the backup.
   // An upgrade that takes a backup starts afresh, too, because resuming would rely on an outdated one.
-  const isRepeatable =
-    request.recipe === 'restore' || (request.recipe === 'upgrade' && nodes.some(({ step }) => step?.keeps != null));
+  const isRepeatable = request.recipe === 'restore' || (request.recipe === 'upgrade' && nodes.some(takesBackup));
   const prepares = isRepeatable && nodes.some(({ step }) => step?.noReturn != null);
   return nodes
     .filter(hasBegun)

@@ -1,3 +1,4 @@
+import { BACKUP_STEP } from '@rolecall/protocol/backups/record';
 import { repositoryLocation, subRepository } from '@rolecall/protocol/backups/settings';
 import { PROGRAMS_DIRECTORY } from '@rolecall/protocol/host-programs';
 import { act } from '../../act.ts';
@@ -33,7 +34,7 @@ const requireApplied = (use: string, location: string | null, on: readonly Host[
     }),
   });
 
-/** It takes no lock, so a failed backup is never resumed with parts from different days. */
+/** Like the timer, it needs no lock of the controller: the hosts keep two backups apart. */
 export function backUpToRepository(operation: Operation, backups: ClusterBackups): Recipe {
   const { use, ticket, members } = operation;
   const program = backupProgram(installedName(use));
@@ -41,7 +42,7 @@ export function backUpToRepository(operation: Operation, backups: ClusterBackups
   const run = [program.act('back-up', { args: [ticket], name: 'take the backup', deadline: LONGEST_MS })];
   const requirements = takers.map((on, index) => requireApplied(use, locationOf(backups), on, index + 1));
   if (takers.length === 1)
-    return { steps: [...requirements, step.run('store', `back up ${use}`, { on: takers.flat(), run })], locks: [] };
+    return { steps: [...requirements, step.run(BACKUP_STEP, `back up ${use}`, { on: takers.flat(), run })], locks: [] };
   const confirm = program.act('confirm', {
     args: [ticket, ...members.map(({ name }) => name)],
     name: 'read the catalog',
@@ -49,7 +50,9 @@ export function backUpToRepository(operation: Operation, backups: ClusterBackups
   return {
     steps: [
       ...requirements,
-      ...onEach(members, (host, number) => step.run(`store-${number}`, `back up ${host.name}`, { on: host, run })),
+      ...onEach(members, (host, number) =>
+        step.run(`${BACKUP_STEP}-${number}`, `back up ${host.name}`, { on: host, run }),
+      ),
       step.run('confirm', 'check that the repository has all parts', { on: members, run: [confirm] }),
     ],
     locks: [],

@@ -52,6 +52,7 @@ export async function store(plain: SnapshotSession, user: string, environment: E
 /** Deletes the snapshots of a backup. The server keeps the files that other snapshots need. */
 export async function expire(session: SnapshotSession, user: string, environment: Environment): Promise<void> {
   const prefix = prefixOf(environment);
+  await closeWriter(session);
   await openWriter(session, user, variable(environment, 'BACKUP_REPOSITORY'));
   for (const { name } of await listBackups(session, WRITER))
     if (name.startsWith(prefix)) await deleteSnapshot(session, name);
