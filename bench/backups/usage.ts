@@ -4,7 +4,7 @@ import { out } from '../../test/fleet/harness/fleet.ts';
 import { sentBytes } from '../../test/fleet/harness/sent-bytes.ts';
 import type { LabHost } from '../../test/lab/lab.ts';
 
-/** What a command cost a host. Sizes are in bytes. */
+/** The resources that a command used on a host. Sizes are in bytes. */
 export interface Usage {
   readonly seconds: number;
   /** How long the watched process ran. */
@@ -63,6 +63,7 @@ export async function usageOf(host: LabHost, argument: string, work: () => Promi
     pid ??= findProcess(namespace, argument);
     const memory = pid === undefined ? 0 : treeMemory(pid);
     if (memory > 0) seen.push(performance.now());
+    else pid = undefined;
     peak.memory = Math.max(peak.memory, memory);
   };
   const sampleDisk = async (): Promise<void> => {

@@ -3,9 +3,9 @@
 # Prepares a restore from a repository, before the role is installed. Writes SEAL like that of a backup on the controller,
 # and next to it:
 #   parts/MEMBER       every manifest
-#   MEMBER.manifest    those that this host needs room for
+#   MEMBER.manifest    the number of bytes that this host needs from each part
 #   tokens             the tokens that this host takes over, if the ring has the same shape
-# partitioner, shape and position come from the environment. See restore-repository.ts.
+# partitioner, keyspaces, shape and position come from the environment. See restore-repository.ts.
 # shellcheck disable=SC2154
 set -eu
 export LC_ALL=C
@@ -20,6 +20,15 @@ old_ring() {
     echo "$member $(note tokens "$member" | awk -F , '{ print NF }') $(note rack "$member" | tr ' ' _)"
   done | awk '{ size[$3]++; rack[NR] = $3; rest[NR] = $2 " " $1 }
     END { for (i = 1; i <= NR; i++) print size[rack[i]], rest[i], rack[i] }' | sort -k 1,1n -k 4,4 -k 3,3 | cut -d ' ' -f 1-3
+}
+# Prints the size of a part's keyspaces that the site replicates differently. Every member imports these.
+moved_bytes() {
+  awk -v site=",$keyspaces," '
+    $2 == "replication" && index(site, "," $3 ":") {
+      moved[$3] = !(NF == 5 && /NetworkTopologyStrategy/ && index(site, "," $3 ":" ($4 ~ /^class=/ ? $5 : $4) ","))
+    }
+    $2 == "files" && sub(/.*\//, "", $3) && moved[$3] { bytes += $5 }
+    END { printf "%.0f", bytes }' "parts/$1"
 }
 
 rm -rf "$directory"
@@ -41,6 +50,7 @@ tar -cf "$seal" schema whole about
 ring=$(old_ring "$@")
 : >tokens
 if [ "$(echo "$ring" | cut -d ' ' -f 1,2 | paste -sd , -)" = "$shape" ]; then
+  for member; do echo "note bytes $(moved_bytes "$member")" >"$member.manifest"; done
   set -- "$(echo "$ring" | sed -n "${position}s/.* //p")"
   note tokens "$1" >"$directory/tokens"
   echo "This host takes over the tokens of $1."

@@ -27,10 +27,17 @@ export function fromRepository(context: Context & Members, stored: StoredBackup,
   const backup = [stored.program, stored.id, ...stored.members];
   const argv = (task: string): readonly string[] => [ADMIN, 'restore', task, ...backup];
   const run = (task: string) => [act.command(argv(task), { name: task, deadline: TRANSFER_DEADLINE })];
+  const keyspaces = Object.entries(params.keyspaces)
+    .map(([name, { replication }]) => `${name}:${params.datacenter}=${replication}`)
+    .join();
   const fetchManifests = (host: Host) =>
     act.command(['sh', '-c', FETCH_MANIFESTS_PROGRAM, 'fetch-manifests', seal, ...backup], {
       name: 'download the manifests and the schema',
-      environment: { partitioner: params.partitioner, ...(isDrill ? { shape: 'none' } : placeInRing(context, host)) },
+      environment: {
+        partitioner: params.partitioner,
+        keyspaces,
+        ...(isDrill ? { shape: 'none' } : placeInRing(context, host)),
+      },
       deadline: QUICK_DEADLINE,
     });
   return {

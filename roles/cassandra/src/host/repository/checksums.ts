@@ -20,11 +20,11 @@ async function checksumOf(path: string, buffer: Buffer): Promise<number> {
 }
 
 /**
- * Compares SSTables with the checksums that Cassandra wrote. It skips those that were verified for the backup `previous`,
+ * Compares SSTables with the checksums that Cassandra wrote. It skips files that were verified for the backup `previous`,
  * because restic reuses that copy of them.
  */
 export async function verifyChecksums(
-  { files, settings }: Context,
+  { files, settings, warn }: Context,
   all: readonly SnapshotFile[],
   { id, previous }: Readonly<Record<'id' | 'previous', string>>,
 ): Promise<void> {
@@ -32,12 +32,16 @@ export async function verifyChecksums(
   const verified = new Set(verifiedFor === previous ? stamps : []);
   const sstables = all.filter(isSstable);
   const buffer = Buffer.alloc(BUFFER_BYTES);
+  const unchecked: string[] = [];
   for (const { path } of sstables.filter(({ stamp }) => !verified.has(stamp))) {
     const expected = await files.read(path.replace(/Data\.db$/, 'Digest.crc32'));
+    if (expected === undefined) unchecked.push(path);
     if (expected === undefined || expected.trim() === `${await checksumOf(path, buffer)}`) continue;
     throw new ProgramError(
       `${path} does not match its checksum, so no restore would accept it. Run nodetool scrub and a repair on ${settings.name}, then start another backup.`,
     );
   }
+  if (unchecked.length > 0)
+    warn(`${unchecked.length} of the SSTables have no checksum and were not verified, such as ${unchecked[0]}`);
   await files.write(VERIFIED, [id, ...sstables.map(({ stamp }) => stamp)].join('\n'));
 }

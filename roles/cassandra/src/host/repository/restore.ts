@@ -10,7 +10,7 @@ import { type Part, parsePart, totalBytes } from './manifest.ts';
 import { batchesOf, expectedCounts, selectFiles } from './select-files.ts';
 
 interface Backup {
-  /** Where fetch-manifests.sh has put the manifests. */
+  /** The directory that fetch-manifests.sh has filled. */
   readonly directory: string;
   readonly extract: readonly string[];
   readonly parts: readonly Part[];
@@ -34,6 +34,14 @@ async function importParts(context: Context, { directory, extract, parts }: Back
   }
 }
 
+async function importNeeded(context: Context, backup: Backup): Promise<void> {
+  const state = await readClusterState(context);
+  const plannedTokens = await context.files.read(`${backup.directory}/tokens`);
+  if (plannedTokens && shapeOf(backup.parts) !== shapeOf([state.own, ...state.peers]))
+    context.warn("the ring did not get the backup's tokens and racks, so each member needs room for all parts");
+  await importParts(context, { ...backup, parts: selectFiles(backup.parts, state) });
+}
+
 /** Members with only their own parts differ, because their snapshots are from different moments and omit hints. */
 async function repair(context: Context, { parts }: Backup): Promise<void> {
   const { own, peers } = await readClusterState(context);
@@ -42,11 +50,7 @@ async function repair(context: Context, { parts }: Backup): Promise<void> {
 }
 
 const TASKS = new Map<string, (context: Context, backup: Backup) => Promise<void>>([
-  [
-    'import',
-    async (context, backup) =>
-      importParts(context, { ...backup, parts: selectFiles(backup.parts, await readClusterState(context)) }),
-  ],
+  ['import', importNeeded],
   ['measure-and-import', (context, backup) => importParts(context, backup, true)],
   ['repair', repair],
   [

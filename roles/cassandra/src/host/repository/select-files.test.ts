@@ -16,7 +16,7 @@ test.each([
   ['other tokens', { tokens: '3' }, 'dc1=1', ['app', 'logs']],
   ['merged racks', { rack: 'b' }, 'dc1=1', ['app', 'logs']],
   ['a changed replication', {}, 'dc1=2', ['logs']],
-])('selects what a member needs in a ring with %s', (_, peer, logs, fromOther) => {
+])('selects the files for a ring with %s', (_, peer, logs, fromOther) => {
   const selected = selectFiles([partOf(1), partOf(2)], {
     own: { rack: 'b', tokens: '2' },
     peers: [{ address: '10.0.0.1', rack: 'a', tokens: '1', ...peer }],
