@@ -49,12 +49,7 @@ describe('retention', () => {
   async function backUp(host: RedisSandbox) {
     // Backups are named by the second.
     await pause(1_000);
-    const result = host.script(
-      'redis-copies',
-      'take',
-      'redis-backup',
-      host.path('/usr/local/lib/rolecall/redis-backup'),
-    );
+    const result = host.script('redis-backup');
     const files = readdirSync(host.path('/var/backups/redis')).filter((name) => name.endsWith('.rdb'));
     return { ...result, kept: files.length };
   }

@@ -39,6 +39,7 @@ beforeEach(() => {
     `if [ "$2" = status ]; then echo "\\"Revision\\" : $(cat revision)"; else echo "$*" >restored; mkdir -p "$5/member"; fi`,
   );
   fake('/bin/sync', '');
+  fake('/usr/local/sbin/rolecall-copies-control-plane', 'echo "$*" >rotated');
   fake(MEMBER, 'echo "keys $2"');
   fake(
     DATA_PROGRAM,
@@ -68,6 +69,15 @@ test('the timer counts the snapshot itself, and leaves all deletions to retentio
   expect(run('backup', 'snapshot')).toEqual(passes);
   expect(stored()).toEqual(['.manifests', ...oldBackups, expect.stringMatching(/^kubernetes-\d{8}T\d{6}Z\.tar$/)]);
   expect(read(`/var/backups/kubernetes/.manifests/${stored().at(-1)}`)).toBe('identity 1\ncount keys 500\n');
+  expect(read('rotated')).toBe('rotate\n');
+});
+
+test('only a verified backup is streamed, and it leaves no file behind', () => {
+  fake('/lib/kubernetes-stream', 'BACKUP_MANIFEST=./manifest lib/kubernetes-backup stream >streamed');
+  expect([run('stream'), run('verify-backup', inside('streamed'), 'v1.34')]).toEqual([passes, passes]);
+  expect([read('manifest'), stored()]).toEqual(['identity 1\ncount keys 500\n', []]);
+  snapshot(CLUSTER, 'other');
+  expect([run('stream'), read('streamed'), stored()]).toEqual([fails('checksum does not match'), '', []]);
 });
 
 test.each<[string, () => void, string]>([

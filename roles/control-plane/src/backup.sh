@@ -83,6 +83,7 @@ store_backup() {
 snapshot() {
   file=kubernetes-$(date -u +%Y%m%dT%H%M%SZ).tar
   store_backup "$backups/$file" "$backups/.snapshot" "$backups/.manifests/$file"
+  /usr/local/sbin/rolecall-copies-control-plane rotate || die 'The backup was taken, but old ones were not deleted. If an apply is unfinished, run it again.'
 }
 
 stream() {

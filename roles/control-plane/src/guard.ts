@@ -13,7 +13,7 @@ import {
 import { LOCAL_COPIES } from './backups.ts';
 import { type Decision, restoreCommand } from './decide.ts';
 import type { Restoring } from './params.ts';
-import { DATA, ETCD, KEEPING_RESET } from './paths.ts';
+import { BACKUPS, DATA, ETCD, KEEPING_RESET } from './paths.ts';
 import { HOLDS_CLUSTER_PROGRAM } from './programs.ts';
 
 const GUARD = 'control-plane';
@@ -43,8 +43,9 @@ const startsAfresh = (input: GuardInput): boolean =>
 function adviceFor({ use, host, peers, backups }: GuardInput): string {
   const restore = `run "${KEEPING_RESET}" and move ${DATA}/member out of ${DATA} on every control plane, and then: ${restoreCommand({ use, backups })}`;
   const mount = `Mount the right disk on ${DATA} again.`;
-  if (peers.length === 1) return `${mount} If the data is lost, ${restore}.`;
-  return `${mount} If the data is lost, run: controller replace ${use}@${host.name}. If most control planes have lost theirs, ${restore}.`;
+  const copies = `${BACKUPS} may have a newer copy: see controller backups.`;
+  if (peers.length === 1) return `${mount} If the data is lost, ${restore}. ${copies}`;
+  return `${mount} If the data is lost, run: controller replace ${use}@${host.name}. If most control planes have lost theirs, ${restore}. ${copies}`;
 }
 
 /** Stops kubelet as soon as the data disappears, because kubelet restarts a crashed etcd without running the guard. */

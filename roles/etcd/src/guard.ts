@@ -11,7 +11,7 @@ import { localCopies } from './backups.ts';
 import { task } from './config.ts';
 import { type StepParams, startsOver } from './joining.ts';
 import { HAS_DATA_PROGRAM, OWN_DATA_PROGRAM } from './member-program.ts';
-import { CONFIG, DATA, MEMBER, OWNER, REJECTED } from './paths.ts';
+import { CONFIG, DATA, MEMBER, OWNER, REJECTED, SNAPSHOTS } from './paths.ts';
 import type { Decision } from './topology.ts';
 
 /** Exits with 0 if the member has a raft log. */
@@ -19,7 +19,7 @@ export const HAS_DATA: readonly string[] = ['sh', '-c', HAS_DATA_PROGRAM, 'sh', 
 
 const adviceFor = ({ use, host: { name }, peers, backups }: Context): string =>
   peers.length === 1
-    ? `Mount the right disk on ${DATA}. If it is lost, move ${DATA}/member away and run: controller restore ${use} --from ${backups ? 'latest' : `${use}.db`} (later writes are lost).`
+    ? `Mount the right disk on ${DATA}. If it is lost, move ${DATA}/member away and run: controller restore ${use} --from ${backups ? 'latest' : `${use}.db`} (later writes are lost). ${SNAPSHOTS} may have a newer copy: see controller backups.`
     : `Mount the right disk on ${DATA}. If it is lost, run: controller replace ${use}@${name} (or, during an unfinished recipe, on ${name}: ${MEMBER} rejoin). If the member was removed, apply the site.`;
 
 /** The context of the role's functions for one member. */

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { CONFIG, DATA, PROGRAMS, SNAPSHOTS } from './paths.ts';
 import { createMember, etcdctl, etcdctlCalls, inside, program, removeMember, run } from './testing/fake-member.ts';
 
@@ -58,9 +58,11 @@ describe('a snapshot', () => {
 
   test('gets a manifest, and leaves all deletions to retention', () => {
     cluster('data');
+    program('/usr/local/sbin/rolecall-copies-etcd', `echo "$*" >${inside('rotated')}`);
     expect(run('snapshot')).toEqual({ status: 0, stderr: '' });
     expect(kept()).toEqual([...OLD, expect.anything()]);
     expect(readdirSync(inside(`${SNAPSHOTS}/.manifests`))).toEqual(kept().slice(2));
+    expect(readFileSync(inside('rotated'), 'utf8')).toBe('rotate\n');
   });
 
   test('is not kept if the data cannot be described', () => {

@@ -62,7 +62,10 @@ export class RedisSandbox implements AsyncDisposable {
     this.write(`${SCRIPTS}/redis-start`, startScript(engine));
     this.write('/usr/local/sbin/rolecall-guard-redis', guardScript(dataSet(engine, 1)));
     this.write('/usr/local/sbin/rolecall-data-redis', dataScript(dataSet(engine, 1)));
-    this.write(`${SCRIPTS}/redis-copies`, copiesScript(engine, localCopies(engine, { calendar: 'daily', keep: 1 })));
+    this.write(
+      '/usr/local/sbin/rolecall-copies-redis',
+      copiesScript(engine, localCopies(engine, { calendar: 'daily', keep: 1 })),
+    );
   }
 
   /** Moves the host's paths in `text` into the sandbox. */

@@ -64,6 +64,12 @@ test.each([
   expect(report()?.failures).toEqual([]);
 });
 
+test('rotates after a copy that was taken by hand', () => {
+  take(copy('c1'));
+  spawnSync('sh', ['-c', copy('c2')], { cwd: root });
+  expect([run('copies', 'rotate'), names()]).toEqual([0, ['c2']]);
+});
+
 test('keeps a copy until its delete command has succeeded', () => {
   install({ ...inDirectory(), delete: ['rmdir'] });
   expect([take(copy('c1')), take(copy('c2')), names()]).toEqual([0, 1, ['c2', 'c1']]);

@@ -1,6 +1,7 @@
 #!/bin/bash
 # usage: rolecall-copies-NAME TASK
 #   take TIMER COMMAND...   takes a local copy, deletes the expired ones, and updates the report
+#   rotate                  does the same after a copy that was taken by hand; does nothing within `take`
 #   report                  updates the report that `controller backups` reads
 # shellcheck disable=SC2154 # scripts.ts puts the settings and location.sh in front.
 set -u -o pipefail
@@ -71,10 +72,12 @@ update_report() (
   die "$name: could not write $report. Check whether the disk is full or read-only."
 )
 
+rotate() { "$data_program" rotate "$directory" "$keep" "$pattern" ${delete[0]:+--} "${delete[@]}"; }
+
 take_and_rotate() {
   local before new status=0
   before=$(find_copies '%f/%T@\n')
-  "$@" || status=$?
+  ROLECALL_TAKING_COPY=$name "$@" || status=$?
   new=$(find_copies '%f/%T@\n' | grep -vxFf <(echo "$before") | sed -n '1s,/.*,,p')
   if [ "$status" = 0 ]; then
     [ -n "$new" ] || die "$name: the command did not create $directory/$pattern."
@@ -82,11 +85,13 @@ take_and_rotate() {
     # A command that keeps failing after it has finished its copy would otherwise fill the disk.
     [[ -n $new && -e $directory/.manifests/$new ]] || return "$status"
   fi
-  "$data_program" rotate "$directory" "$keep" "$pattern" ${delete[0]:+--} "${delete[@]}" && return "$status"
+  rotate && return "$status"
 }
 
 if [ "$*" = report ]; then
   update_report '' 0
+elif [[ $* == rotate && -n $directory ]]; then
+  [ "${ROLECALL_TAKING_COPY:-}" = "$name" ] || { rotate && update_report '' 0; }
 elif [[ ${1:-} == take && $# -ge 3 ]]; then
   running=$2
   shift 2
@@ -94,5 +99,5 @@ elif [[ ${1:-} == take && $# -ge 3 ]]; then
   trap 'exit 143' HUP INT TERM
   if [ -n "$directory" ]; then take_and_rotate "$@"; else "$@"; fi
 else
-  die "usage: $0 report | take TIMER COMMAND..."
+  die "usage: $0 report | rotate | take TIMER COMMAND..."
 fi

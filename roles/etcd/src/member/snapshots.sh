@@ -30,12 +30,18 @@ snapshot() {
   mv "$snapshots/.part.manifest" "$snapshots/.manifests/$file"
   mv "$snapshots/.part" "$snapshots/$file"
   sync "$snapshots/.manifests" "$snapshots"
+  /usr/local/sbin/rolecall-copies-etcd rotate || die 'The backup was taken, but old ones were not deleted. If an apply is unfinished, run it again.'
 }
 
 stream_snapshot() {
   file=$snapshots/.outgoing
   trap 'rm -f "$file" "$file".*' EXIT
-  store_snapshot "$file" >/dev/null
+  # This is the mutex of the timers. A defragmentation would block the member while it waits for the snapshot.
+  (umask 077 && mkdir -p /run/rolecall-mutex)
+  {
+    flock -w 21600 9 || die 'No snapshot was taken: etcd-defragment or etcd-snapshot is still running.'
+    store_snapshot "$file" >/dev/null
+  } 9>/run/rolecall-mutex/etcd
   cp "$file.manifest" "$BACKUP_MANIFEST"
   cat "$file"
 }

@@ -42,6 +42,16 @@ test.each(['dump | cat', 'backup ./archive ./manifest'])('`%s` fails if mariadb-
   expect(['archive', 'archive.part', 'manifest'].filter((name) => existsSync(join(root, name)))).toEqual([]);
 });
 
+test('a dump of several chunks arrives whole', () => {
+  const script = 'mariadb-backup() { seq 2500000; }; dump | cmp - <(mariadb-backup; env); tail -n 1 manifest';
+  expect(run(script)).toMatchObject({ status: 0, stdout: 'note archive-bytes 18888904\n' });
+});
+
+test('a repository that stalls ends mariadb-backup', () => {
+  const script = 'mariadb-backup() { yes; }; STALL_SECONDS=0.2; mkfifo stalled; dump 1<>stalled';
+  expect(run(script)).toMatchObject({ status: 124, stderr: expect.stringMatching(/has stalled.*\n$/) });
+});
+
 test.each([
   ['14', 'eval', 0, /^$/],
   ['14', 'false', 1, /Could not read the backup/],

@@ -60,11 +60,30 @@ write_archive() {
   env -C "$scratch" mbstream -c "$MANIFEST"
 }
 
+# Copies standard input to standard output, and counts the bytes. mariadb-backup also writes while it blocks the server's
+# commits, so a repository that stalls must end the backup.
+STALL_SECONDS=300
+relay() {
+  local chunk=$scratch/chunk bytes=0
+  while :; do
+    dd of="$chunk" bs=1M count=16 iflag=fullblock status=none
+    [ -s "$chunk" ] || break
+    timeout --foreground "$STALL_SECONDS" cat "$chunk"
+    bytes=$((bytes + $(stat -c %s "$chunk")))
+    rm "$chunk"
+  done
+  echo "$bytes" >"$scratch/bytes"
+}
+
 # This is not compressed, so that the repository stores only what has changed. A restore needs the size in advance.
 dump() {
   begin_backup
-  { write_archive | tee /dev/fd/3 | wc -c >"$scratch/bytes"; } 3>&1
-  echo "note archive-bytes $(<"$scratch/bytes")" | cat "$scratch/$MANIFEST" - >"$BACKUP_MANIFEST"
+  # The reason comes last, after mariadb-backup's log about its broken pipe.
+  trap '[ $? -ne 124 ] || echo "The repository has stalled for $STALL_SECONDS s, so the backup was stopped." >&2' ERR
+  write_archive | relay
+  # The repository does not encrypt manifests. A restore reads the other notes from the archive.
+  awk '$1 != "note" || $2 == "taken"' "$scratch/$MANIFEST" >"$BACKUP_MANIFEST"
+  echo "note archive-bytes $(<"$scratch/bytes")" >>"$BACKUP_MANIFEST"
 }
 
 # usage: backup FILE MANIFEST
@@ -85,4 +104,5 @@ scheduled_backup() {
   name=mariadb-$(date -u +%Y%m%dT%H%M%SZ).xb.zst
   rm -f "$1"/mariadb-*.xb.zst.part
   backup "$1/$name" "$1/.manifests/$name"
+  /usr/local/sbin/rolecall-copies-mariadb rotate || die 'The backup was taken, but old ones were not deleted. If an apply is unfinished, run it again.'
 }

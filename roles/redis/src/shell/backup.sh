@@ -131,5 +131,11 @@ else
   write_manifest "$backup_dir/.manifests/${backup##*/}"
   publish
   write_file "$backed_up" "$(lineage)"
+  copies_program=/usr/local/sbin/rolecall-copies-$engine
+  if [ -x "$copies_program" ]; then
+    "$copies_program" rotate || exit 1
+  else
+    echo "warning: $copies_program is missing, so no old backup is deleted: apply the site" >&2
+  fi
 fi
 echo "$keys keys"
