@@ -31,7 +31,7 @@ export function endOfDrill(
   const { use, given } = request;
   const subject = `${site}: ${use} from ${given.from ?? 'a backup'}: ${found} (run ${run})`;
   return {
-    events: [{ event: 'noted', about: use, note: `restore verified: ${found}` }],
+    events: [{ event: 'noted', about: use, note: `restore verified: ${found.replace(/^restore verified: /, '')}` }],
     changes: [
       ...freed,
       recordDrill({ site, use, backup: given.from ?? '', run, at: Date.now(), found }),
