@@ -31,7 +31,10 @@ export const withoutCredentials = (argv: readonly string[]): readonly string[] =
 
 const PROBLEMS: readonly (readonly [output: RegExp, problem: string])[] = [
   [/wrong password or no key found/, 'was encrypted with another key'],
-  [/Save\(.*(no space left|quota exceeded|minimum free (drive|disk) threshold)/i, 'is full: add space there'],
+  [
+    /(Save\(|\/restic[\w-]*\/(data|index|locks|snapshots)\/).*(no space left|quota exceeded|minimum free (drive|disk) threshold)/i,
+    'is full: add space there',
+  ],
   [
     /ciphertext verification failed|repository contains errors|not found in (repository|index)|invalid data returned/,
     'is damaged: repair it with restic, or start afresh under another `name` in `backups`',
