@@ -1,13 +1,14 @@
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { decryptIfSealed, sealingFor, streamBackup, verifyBackup } from '@rolecall/controller/backup';
 import { fingerprintInKey, openArchive, selectBackup } from '@rolecall/controller/recovery';
 import { type Sha256, Tag } from '@rolecall/protocol';
 import { listControllerBackups } from '../../packages/controller/src/backup-catalog/controller-backups.ts';
+import { archiveId } from '../../packages/controller/src/content/recovery/archive.ts';
 import { repeat } from '../../packages/controller/src/repeat.ts';
 import { currentSecrets } from '../../packages/controller/src/store/access/secrets.ts';
 import { listHosts } from '../../packages/controller/src/store/hosts/hosts.ts';
@@ -19,6 +20,9 @@ import { LiveHost } from '../browser/live-host.ts';
 
 const BIN = join(import.meta.dirname, '../../packages/controller/bin/controller.js');
 const SITE = join(import.meta.dirname, '../access/sites/recovery.ts');
+
+/** The warning about a repository on the controller's own machine. */
+const ON_LOOPBACK = 'unchecked';
 
 // The tests build on each other.
 const server = new MultipartServer();
@@ -45,10 +49,10 @@ const notesOfApply = async (bundle: Sha256, token?: string) =>
     .join('\n');
 const setSecret = (name: string) => fleet.call('secrets.set', { name, value: btoa(`value of ${name}`) });
 
-async function check(keyFile = path('recovery.key')) {
+async function check(id = 'latest', keyFile = path('recovery.key')) {
   const text = readFileSync(keyFile, 'utf8');
   const archive = openArchive({ type: 's3', endpoint, bucket: 'backups', accessKey: 'a', secretKey: 'b' }, 'shop');
-  const { name, content, checkOrigin } = await selectBackup(archive, 'latest', fingerprintInKey(text));
+  const { name, content, checkOrigin } = await selectBackup(archive, id, fingerprintInKey(text));
   const identities = text.match(/AGE-SECRET-KEY-\S+/g) ?? [];
   return verifyBackup(name, decryptIfSealed(name, content, { identities, required: true }), checkOrigin);
 }
@@ -94,10 +98,10 @@ test("an operator's key has no effect, even if an admin applies that plan", asyn
 
 test("an admin's apply starts backups that only the recovery key opens", async () => {
   expect(await notesOfApply(withKey, admin)).toContain(`will send all secrets and keys to ${endpoint}/backups`);
-  await until(async () => (await problems()).length === 0, 'a backup');
+  await until(async () => (await problems()).join() === ON_LOOPBACK, 'a backup');
   expect((await check()).parts).toContainEqual(expect.objectContaining({ path: 'secrets.key' }));
-  await expect(check(path('data/secrets.key'))).rejects.toThrow('no key in the identity file can decrypt');
-  expect(await problems(Date.now() + 26 * 3_600_000)).toEqual(['late']);
+  await expect(check('latest', path('data/secrets.key'))).rejects.toThrow('no key in the identity file can decrypt');
+  expect(await problems(Date.now() + 26 * 3_600_000)).toEqual(['late', ON_LOOPBACK]);
 });
 
 test('reports a failure, and backs up again after a secret has changed', async () => {
@@ -119,7 +123,7 @@ test('reports a failure, and backs up again after a secret has changed', async (
   await setSecret('second');
   server.intercept = undefined;
   await setSecret('third');
-  await until(async () => (await problems()).length === 0, 'another backup');
+  await until(async () => (await problems()).join() === ON_LOOPBACK, 'another backup');
 });
 
 test('restores from the site and the key, with its hosts revoked and its own backups paused', async () => {
@@ -140,12 +144,15 @@ test("rejects a renamed backup, and another controller's", async () => {
   const [name = '', content = Buffer.alloc(0)] = [...server.objects][0] ?? [];
   const newer = name.replace(/\d{8}-/, '29990101-');
   server.objects.set(newer, content);
-  await expect(check()).rejects.toThrow('is a copy of an older one');
+  await expect(check()).rejects.toThrow('is dated in the future');
+  await expect(check(basename(newer, '.age'))).rejects.toThrow('is a copy of an older one');
   await (await LiveController.open({ data: path('other') })).close();
   const other = streamBackup(path('other'), { release: '1', url: null, withoutArtifacts: false, madeAgain: new Set() });
   server.objects.set(newer, await buffer(await (await sealingFor({ recipients: [key] })).seal(other)));
-  await expect(check()).rejects.toThrow('was written by another controller');
+  await expect(check(basename(newer, '.age'))).rejects.toThrow('was written by another controller');
   server.objects.delete(newer);
+  server.objects.set(`shop/_controller/${archiveId(Date.now() + 60_000, '0'.repeat(64))}.age`, content);
+  await expect(check()).rejects.toThrow("the newest backup is not from the recovery key's controller");
 });
 
 test('with write-only secrets, only the owner can allow or stop backups', async () => {

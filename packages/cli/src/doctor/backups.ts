@@ -23,6 +23,8 @@ const controllerAdvice = ({ configured }: BackupStatus): Partial<ReturnType<type
   late: "check the controller's log, and its access to the repository",
   failed: 'fix the cause; the controller tries again every five minutes',
   missing: configured ? 'wait for the first backup' : SET_RECOVERY_KEY,
+  unreadable: "check the controller's clock, and delete that file from the repository",
+  unchecked: 'unless this is a proxy, use a server elsewhere',
   schedule: 'apply the site as an unrestricted admin',
 });
 

@@ -2,7 +2,7 @@ import type { BackupList, BackupProblem, BackupRow } from '@rolecall/protocol/ap
 import { CONTROLLER_USE } from '@rolecall/protocol/backups/controller-backup';
 import { lastDue, parseBackupSchedule } from '@rolecall/protocol/backups/schedule';
 import { repositoryLocation, subRepository } from '@rolecall/protocol/backups/settings';
-import { archivePath } from '../content/recovery/archive.ts';
+import { archivePath, MAX_CLOCK_SKEW_MS } from '../content/recovery/archive.ts';
 import { sitesWithUnprotectedKeys, unprotectedKeys } from '../content/recovery/unprotected-keys.ts';
 import { sitesOnHosts } from '../store/applied/applied-state.ts';
 import {
@@ -38,8 +38,20 @@ function findProblems({ settings, since, paused }: ApprovedBackup, { attempt, st
   if (attempt?.error !== undefined)
     problems.push({ kind: 'failed', message: `the last backup failed: ${attempt.error}`, at: newest ?? since });
   if (newest === undefined) problems.push({ kind: 'missing', message: 'it has no known backup' });
-  if (stored?.listError) problems.push({ kind: 'stale', message: `the list may be out of date: ${stored.listError}` });
-  if (stored?.retentionError)
+  return [...problems, ...(stored ? repositoryProblems(stored, now) : [])];
+}
+
+function repositoryProblems(stored: NonNullable<Status['stored']>, now: number): readonly BackupProblem[] {
+  const problems: BackupProblem[] = [];
+  const future = stored.backups.find(({ at }) => at > now + MAX_CLOCK_SKEW_MS);
+  if (future) problems.push({ kind: 'unreadable', message: `the backup ${future.id} is dated in the future` });
+  if (stored.isLocal)
+    problems.push({
+      kind: 'unchecked',
+      message: "the repository has the controller's own address, so it may be lost with it",
+    });
+  if (stored.listError) problems.push({ kind: 'stale', message: `the list may be out of date: ${stored.listError}` });
+  if (stored.retentionError)
     problems.push({ kind: 'retention', message: `old backups were not deleted: ${stored.retentionError}` });
   return problems;
 }

@@ -32,11 +32,10 @@ export const controllerBackupGrants = new Records<{
 /** The state of the controller's backups in one site's repository. Times are in epoch milliseconds. */
 export interface ControllerBackupStatus {
   readonly name: string;
-  /** `contents` identifies the settings, secrets and applies that the attempt covered. */
   readonly attempt?: {
     readonly started: number;
     readonly ended: number;
-    readonly contents: string;
+    readonly contents: Contents;
     readonly error?: string;
   };
   /** An unfinished multipart upload, whose parts take up space until it is aborted. */
@@ -45,6 +44,8 @@ export interface ControllerBackupStatus {
   readonly stored?: {
     readonly location: string;
     readonly listed: number;
+    /** Whether the S3 server has one of the controller's own addresses. */
+    readonly isLocal: boolean;
     readonly listError?: string | undefined;
     readonly backups: readonly { readonly id: string; readonly at: number; readonly bytes: number | null }[];
     readonly retentionError?: string | undefined;
@@ -52,15 +53,16 @@ export interface ControllerBackupStatus {
 }
 export const controllerBackupStatus = new Records<ControllerBackupStatus>('controller-backup-status');
 
-/** Returns numbers that change when a secret is set or removed, and when a deployment ends. */
-export const changeCounters = ({ query }: Reader): Promise<readonly number[]> =>
-  Promise.all([
+/** `keys` changes with the setting and with any secret. `rest` changes when a deployment ends or an artifact is added. */
+export type Contents = Readonly<Record<'keys' | 'rest', string>>;
+
+export async function currentContents({ query }: Reader, since: number): Promise<Contents> {
+  const deployments = query.selectFrom('deployment').innerJoin('run', 'run.id', 'deployment.run');
+  const [versions, values, ...rest] = await Promise.all([
     numberFrom(query.selectFrom('secret').select(({ fn }) => fn.countAll<number>().as('value'))),
     numberFrom(query.selectFrom('secret').select(({ fn }) => fn.count<number>('ciphertext').as('value'))),
-    numberFrom(
-      query
-        .selectFrom('deployment')
-        .innerJoin('run', 'run.id', 'deployment.run')
-        .select(({ fn }) => fn.max('run.finished').as('value')),
-    ),
+    numberFrom(deployments.select(({ fn }) => fn.max('run.finished').as('value'))),
+    numberFrom(query.selectFrom('artifact').select(({ fn }) => fn.max('added').as('value'))),
   ]);
+  return { keys: [since, versions, values].join(), rest: rest.join() };
+}

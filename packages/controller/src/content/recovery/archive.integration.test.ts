@@ -68,9 +68,21 @@ test.each([
   expect([server.objects.size, server.uploads.size]).toEqual([0, 0]);
 });
 
+test('an upload succeeds if only the reply to its completion is lost', async () => {
+  const content = Buffer.from('content');
+  server.objects.set(`shop/_controller/${FIRST}.age`, content);
+  server.intercept = (method, query) =>
+    method === 'POST' && query.has('uploadId') ? [404, '<Code>NoSuchUpload</Code>'] : undefined;
+  expect(await archives.s3.upload(`${FIRST}.age`, ReadableStream.from([content]), NO_JOURNAL)).toBe(content.length);
+});
+
 test("retention keeps each period's first backup, the two newest, and other controllers' backups", () => {
   const backup = (id: string, controller = 'own') => ({ id, controller, at: Date.parse(`2027-01-${id}:00Z`) });
   const own = ['09T02', '03T12', '03T11', '03T10', '03T02', '03T01', '02T02', '01T02'].map((id) => backup(id));
-  const expired = expiredBackups([...own, backup('01T01', 'other')], backup('03T12'), { schedule: '02:00', keep: 2 });
-  expect(expired.map(({ id }) => id)).toEqual(['03T10', '03T01', '01T02']);
+  const expired = (since: number) =>
+    expiredBackups([...own, backup('01T01', 'other')], backup('03T12'), { schedule: '02:00', keep: 2 }, since).map(
+      ({ id }) => id,
+    );
+  expect(expired(0)).toEqual(['03T10', '03T01', '01T02']);
+  expect(expired(backup('03T09').at)).toEqual(['03T10']);
 });

@@ -2,6 +2,8 @@ import { repositoryLocation, type S3Repository, s3Request, xmlValues } from '@ro
 import type { Transfer } from './transfer.ts';
 
 const PART_BYTES = 8 * 1024 ** 2;
+/** Outlasts a stalled connection, which would otherwise discard the whole transfer. */
+const retryMs = 60_000;
 
 /** S3 allows 10,000 parts, so they grow after 39 GiB. Until then they are equal, which some servers require. */
 const partSize = (index: number): number => PART_BYTES * 2 ** Math.max(0, Math.floor(index / 1_000) - 4);
@@ -26,7 +28,7 @@ const failure = (repository: S3Repository, problem: string): Error =>
 
 async function readRange(repository: S3Repository, key: string, start: number, length: number) {
   const headers = { range: `bytes=${start}-${start + length - 1}` };
-  const response = await s3Request(repository, { method: 'GET', key, headers });
+  const response = await s3Request(repository, { method: 'GET', key, headers, retryMs });
   if (response === undefined) throw failure(repository, `has no ${key}`);
   const { body, status } = response;
   // A server may answer with the whole object if the range covers it.
@@ -41,12 +43,19 @@ async function sendParts(repository: S3Repository, key: string, uploadId: string
   let bytes = 0;
   for await (const body of inParts(content)) {
     const partNumber = String(parts.length + 1);
-    const sent = await s3Request(repository, { method: 'PUT', key, query: { partNumber, uploadId }, body });
-    parts.push(`<Part><PartNumber>${partNumber}</PartNumber><ETag>${sent?.headers.etag}</ETag></Part>`);
+    const sent = await s3Request(repository, { method: 'PUT', key, query: { partNumber, uploadId }, body, retryMs });
+    if (sent?.headers.etag === undefined) throw failure(repository, 'did not acknowledge a part of the upload');
+    parts.push(`<Part><PartNumber>${partNumber}</PartNumber><ETag>${sent.headers.etag}</ETag></Part>`);
     bytes += body.length;
   }
   const body = `<CompleteMultipartUpload>${parts.join('')}</CompleteMultipartUpload>`;
-  const completed = await s3Request(repository, { method: 'POST', key, query: { uploadId }, body });
+  const completed = await s3Request(repository, { method: 'POST', key, query: { uploadId }, body, retryMs }).catch(
+    async (error: unknown) => {
+      // If a reply was lost, the repeated request fails although the object is there.
+      await readRange(repository, key, 0, 1).catch(() => Promise.reject(error));
+      return undefined;
+    },
+  );
   // This request can fail after the server has sent the status 200.
   const code = completed && xmlValues(completed.body, 'Code')[0];
   if (code !== undefined) throw failure(repository, `did not complete the upload: ${code.slice(0, 60)}`);

@@ -1,6 +1,13 @@
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { CheckOrigin } from '../backup/read.ts';
-import { type Archive, type ArchivedBackup, fileOf, listArchive, shortFingerprint } from './archive.ts';
+import {
+  type Archive,
+  type ArchivedBackup,
+  fileOf,
+  listArchive,
+  MAX_CLOCK_SKEW_MS,
+  shortFingerprint,
+} from './archive.ts';
 import { fingerprintOfKey } from './fingerprint.ts';
 
 const MAX_SHOWN = 20;
@@ -16,23 +23,29 @@ function unreadable(cause: Error): never {
   throw new ControllerError('unreadable', cause.message, { cause });
 }
 
+/** Returns why the newest backup may not be the right one. */
+function findDoubt(newest: ArchivedBackup, all: readonly ArchivedBackup[], fingerprint: string | undefined) {
+  if (newest.at > Date.now() + MAX_CLOCK_SKEW_MS) return 'the newest backup is dated in the future';
+  if (fingerprint === undefined)
+    return all.some(({ controller }) => controller !== newest.controller)
+      ? 'several controllers have backups'
+      : undefined;
+  const own = shortFingerprint(fingerprint);
+  return newest.controller === own ? undefined : `the newest backup is not from the recovery key's controller (${own})`;
+}
+
 function choose(location: string, all: readonly ArchivedBackup[], wanted: string, fingerprint: string | undefined) {
-  const controller = fingerprint && shortFingerprint(fingerprint);
-  const candidates = all.filter((backup) =>
-    wanted === 'latest' ? backup.controller === (controller ?? backup.controller) : backup.id === wanted,
-  );
-  const hint = all.length === 0 ? "check the site's name and `repository`" : `it has: ${listed(all)}`;
-  const [first] = candidates;
-  if (first === undefined) {
-    const which = controller ? `of the recovery key's controller (${controller})` : 'of a controller';
-    throw new ControllerError('no_backup', `${location} has no backup ${wanted === 'latest' ? which : wanted}`, {
-      hint,
-    });
-  }
-  if (candidates.every((backup) => backup.controller === first.controller)) return first;
-  throw new ControllerError('ambiguous', `${location} has backups of several controllers: select one by its id`, {
-    hint,
-  });
+  const backup = wanted === 'latest' ? all[0] : all.find(({ id }) => id === wanted);
+  const hint = all.length === 0 ? "check the site's name and `repository`" : `select one by its id: ${listed(all)}`;
+  if (backup === undefined)
+    throw new ControllerError(
+      'no_backup',
+      `${location} has no ${wanted === 'latest' ? 'backups' : `backup ${wanted}`}`,
+      { hint },
+    );
+  const doubt = wanted === 'latest' ? findDoubt(backup, all, fingerprint) : undefined;
+  if (doubt === undefined) return backup;
+  throw new ControllerError('ambiguous', `in ${location}, ${doubt}`, { hint });
 }
 
 /** age does not authenticate senders, and hosts can write to the repository. Only the controller has its CA's key. */
@@ -42,7 +55,9 @@ const originCheck =
     const hint = 'select another backup by its id, and find out who else writes to the repository';
     const found = fingerprintOfKey(caKey);
     if (shortFingerprint(found) !== controller || found !== (fingerprint ?? found))
-      throw new ControllerError('wrong_origin', `the backup ${id} was written by another controller`, { hint });
+      throw new ControllerError('wrong_origin', `the backup ${id} was written by another controller`, {
+        hint: `${hint}. If you have reinstalled the controller since \`data keygen\`, remove the line "# controller" from the key file`,
+      });
     if (manifest.at >= at - CLOCK_TOLERANCE_MS) return;
     const made = new Date(manifest.at).toISOString();
     throw new ControllerError('wrong_origin', `the backup ${id} is a copy of an older one, from ${made}`, { hint });

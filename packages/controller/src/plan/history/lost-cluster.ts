@@ -9,13 +9,15 @@ import type { PreparedUse } from '../prepared.ts';
 
 type Placed = Pick<PreparedUse, 'use' | 'hosts'>;
 
-/** Returns whether every host of a use has been enrolled again since the use was applied there. */
+/** Returns whether every host that had a use has been enrolled again since. */
 export async function isOnNewHosts(database: Database, site: string, { use, hosts }: Placed): Promise<boolean> {
+  let wasApplied = false;
   for (const host of hosts) {
     const applied = await appliedState(database, site, instanceId(use, host));
-    if (applied === undefined || applied.at >= enrolledAt(database, host)) return false;
+    if (applied !== undefined && applied.at >= enrolledAt(database, host)) return false;
+    wasApplied ||= applied !== undefined;
   }
-  return hosts.length > 0;
+  return wasApplied;
 }
 
 /** Warns before an apply starts an empty service, whose next backup would become the latest. */

@@ -10,7 +10,7 @@ import type { Services } from '../../contract/services.ts';
 import { isAllUses, type PlanDeps, type Prepared } from '../../plan/index.ts';
 import { recordAuditEntry } from '../../store/access/audit.ts';
 import { writeOnlySince } from '../../store/access/secrets.ts';
-import { controllerBackupGrants, controllerBackups } from '../../store/controller-backups.ts';
+import { controllerBackupGrants, controllerBackupStatus, controllerBackups } from '../../store/controller-backups.ts';
 import { commit, type StoreWrite } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
 
@@ -44,8 +44,11 @@ const note = (about: string, text: string): Prepared['notes'] => [{ event: 'note
 
 async function keyWarning(database: Database, { name, secrets }: SiteDocument): Promise<Prepared['notes']> {
   if (!secrets.some((secret) => siteOfBackupKey(secret.name) === name)) return [];
-  if ((await controllerBackups.list(database)).some(({ approved }) => approved && !approved.paused)) return [];
-  const warning = `warning: ${unprotectedKeys(name)}: ${SET_RECOVERY_KEY}`;
+  const active = (await controllerBackups.list(database)).filter(({ approved }) => approved && !approved.paused);
+  for (const record of active)
+    if ((await controllerBackupStatus.get(database, record.name))?.attempt?.error === undefined) return [];
+  const advice = active.length === 0 ? SET_RECOVERY_KEY : 'its own backups fail (see controller doctor)';
+  const warning = `warning: ${unprotectedKeys(name)}: ${advice}`;
   return (await sitesWithUnprotectedKeys(database)).has(name) ? note('backups', warning) : [];
 }
 

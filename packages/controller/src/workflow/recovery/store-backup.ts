@@ -1,4 +1,6 @@
+import { lookup } from 'node:dns/promises';
 import { stat } from 'node:fs/promises';
+import { networkInterfaces } from 'node:os';
 import type { Sha256 } from '@rolecall/protocol';
 import type { ControllerBackupSettings } from '@rolecall/protocol/backups/controller-backup';
 import type { Parts } from '../../api/parts.ts';
@@ -8,7 +10,11 @@ import { streamBackup } from '../../content/backup/write.ts';
 import { type Archive, archiveId, fileOf, listArchive, openArchive } from '../../content/recovery/archive.ts';
 import { controllerFingerprint } from '../../content/recovery/fingerprint.ts';
 import { expiredBackups } from '../../content/recovery/retention.ts';
-import { type ControllerBackupStatus, controllerBackupStatus } from '../../store/controller-backups.ts';
+import {
+  type ApprovedBackup,
+  type ControllerBackupStatus,
+  controllerBackupStatus,
+} from '../../store/controller-backups.ts';
 import { commit } from '../../store/core/commit.ts';
 
 export type BackupDeps = Pick<
@@ -22,6 +28,12 @@ async function requireMounted(path: string, data: string): Promise<void> {
   const devices = await Promise.all([`${path}/.`, data, '/'].map(async (directory) => (await stat(directory)).dev));
   if (devices.lastIndexOf(devices[0] as number) > 0)
     throw new Error(`the repository ${path} is on the controller's own disk: mount it there too`);
+}
+
+async function isOwnAddress(endpoint: string): Promise<boolean> {
+  const found = await lookup(new URL(endpoint).hostname.replace(/^\[|\]$/g, ''), { all: true });
+  const own = Object.values(networkInterfaces()).flat();
+  return found.some(({ address }) => address.startsWith('127.') || own.some((other) => other?.address === address));
 }
 
 async function* encryptedBackup(deps: BackupDeps, recoveryKey: string, signal: AbortSignal) {
@@ -45,13 +57,13 @@ async function* encryptedBackup(deps: BackupDeps, recoveryKey: string, signal: A
   }
 }
 
-async function applyRetention(archive: Archive, id: string, settings: ControllerBackupSettings) {
+async function applyRetention(archive: Archive, id: string, { settings, since }: ApprovedBackup) {
   const all = await listArchive(archive);
   const latest = all.find((backup) => backup.id === id);
   if (latest === undefined) throw new Error(`the repository ${archive.location} does not list the new backup ${id}`);
   const left = new Set(all.filter(({ controller }) => controller === latest.controller));
   try {
-    for (const backup of expiredBackups(all, latest, settings)) {
+    for (const backup of expiredBackups(all, latest, settings, since)) {
       await archive.remove(fileOf(backup.id));
       left.delete(backup);
     }
@@ -64,11 +76,11 @@ async function applyRetention(archive: Archive, id: string, settings: Controller
 /** Streams a backup of the controller to a site's repository, and then deletes the expired ones. */
 export async function storeBackup(
   deps: BackupDeps,
-  settings: ControllerBackupSettings,
+  approved: ApprovedBackup,
   status: ControllerBackupStatus,
   signal: AbortSignal,
 ): Promise<Stored> {
-  const { repository, recoveryKey } = settings;
+  const { repository, recoveryKey } = approved.settings;
   const archive = openArchive(withCredentials(deps, repository), status.name);
   const before = await listArchive(archive);
   if (repository.type === 'directory') await requireMounted(repository.path, deps.data);
@@ -78,10 +90,11 @@ export async function storeBackup(
     unfinished: status.upload,
     record: async (upload) => void (await commit(deps.database, controllerBackupStatus.put({ ...status, upload }))),
   });
-  const { left, retentionError } = await applyRetention(archive, id, settings);
+  const { left, retentionError } = await applyRetention(archive, id, approved);
   const sizes = new Map(status.stored?.backups.map((backup) => [backup.id, backup.bytes])).set(id, bytes);
   const backups = [...left].map(({ id, at }) => ({ id, at, bytes: sizes.get(id) ?? null }));
-  return { location: archive.location, listed: Date.now(), backups, retentionError };
+  const isLocal = repository.type === 's3' && (await isOwnAddress(repository.endpoint));
+  return { location: archive.location, isLocal, listed: Date.now(), backups, retentionError };
 }
 
 /** Drops the backups that have disappeared from the repository. If the newest is among them, another becomes due. */

@@ -4,10 +4,11 @@ import { recordAuditEntry } from '../../store/access/audit.ts';
 import { writeOnlySince } from '../../store/access/secrets.ts';
 import {
   type ApprovedBackup,
+  type Contents,
   type ControllerBackupStatus,
-  changeCounters,
   controllerBackupStatus,
   controllerBackups,
+  currentContents,
 } from '../../store/controller-backups.ts';
 import { commit } from '../../store/core/commit.ts';
 import { recordBackup } from '../../store/last-backup.ts';
@@ -19,19 +20,20 @@ const RELIST_MS = 5 * 60_000;
 const RETRY_MS = 5 * 60_000;
 const WRITE_ONLY = "secrets are write-only: apply the site on the controller's machine to allow its backups";
 
-/** `contents` identifies the current settings, secrets and applies. */
 export function isDue(
   last: ControllerBackupStatus['attempt'],
   schedule: string | false,
-  contents: string,
+  contents: Contents,
   now: number,
 ): boolean {
   // The second case is a clock that was set back.
   if (last === undefined || now < last.ended) return true;
   const idleMs = now - last.ended;
+  if (idleMs < MIN_PAUSE_MS) return false;
+  if (last.contents.keys !== contents.keys) return true;
   // Each backup is a full one, so a busy controller spends at most a quarter of its time on them.
-  if (idleMs < Math.max(MIN_PAUSE_MS, 3 * (last.ended - last.started))) return false;
-  if (last.contents !== contents || (last.error !== undefined && idleMs >= RETRY_MS)) return true;
+  if (idleMs < 3 * (last.ended - last.started)) return false;
+  if (last.contents.rest !== contents.rest || (last.error !== undefined && idleMs >= RETRY_MS)) return true;
   const times = parseBackupSchedule(schedule || '');
   return times !== undefined && lastDue(times, now) > last.started;
 }
@@ -41,11 +43,11 @@ async function backUpIfDue(deps: BackupDeps, name: string, approved: ApprovedBac
   const { settings, since, byOwner } = approved;
   const status = (await controllerBackupStatus.get(database, name)) ?? { name };
   const started = Date.now();
-  const contents = [since, ...(await changeCounters(database))].join();
+  const contents = await currentContents(database, since);
   if (!isDue(status.attempt, settings.schedule, contents, started)) return;
   try {
     if (!byOwner && (await writeOnlySince(database)) !== undefined) throw new Error(WRITE_ONLY);
-    const stored = await storeBackup(deps, settings, status, signal);
+    const stored = await storeBackup(deps, approved, status, signal);
     await commit(
       database,
       controllerBackupStatus.put({ name, stored, attempt: { started, ended: Date.now(), contents } }),

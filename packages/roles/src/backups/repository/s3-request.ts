@@ -18,6 +18,8 @@ export interface S3Request {
   readonly query?: Readonly<Record<string, string>>;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string | Uint8Array;
+  /** How long to retry temporary failures. @default 5000 */
+  readonly retryMs?: number;
 }
 
 export interface S3Response {
@@ -103,4 +105,4 @@ async function attempt(repository: S3Repository, request: S3Request): Promise<S3
 
 /** Sends a request that is safe to repeat. Returns undefined if the object does not exist. */
 export const s3Request = (repository: S3Repository, request: S3Request): Promise<S3Response | undefined> =>
-  retry(() => attempt(repository, request), { timeout: '5s', interval: 250, maxInterval: '2s' });
+  retry(() => attempt(repository, request), { timeout: request.retryMs ?? '5s', interval: 250, maxInterval: '2s' });
