@@ -79,6 +79,7 @@ test('the key of stored backups is replaced or removed only with force', async (
   const { value } = await fleet.call('secrets.show', { name });
   await writeOwner(openStorage({ type: 'directory', path }, 'shop/ledger'), 'another cluster', atob(value));
   expect(await kinds()).toEqual(['failed', 'held', 'foreign']);
+  await expect(fleet.call('secrets.remove', { name: 'backups/shop/ledger/id' })).rejects.toThrow('--force');
   await expect(fleet.call('secrets.remove', { name })).rejects.toThrow('--force');
   await expect(fleet.call('secrets.set', { name, value: btoa('other') })).rejects.toThrow('--force');
   await fleet.call('secrets.set', { name, value: btoa('other'), force: true });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Sha256 } from '@rolecall/protocol';
 import { withBackup } from '@rolecall/protocol/backups/choose-backup';
 import { localCopiesPath } from '@rolecall/protocol/backups/local-copies';
-import type { BackupPart } from '@rolecall/protocol/backups/record';
+import { type BackupPart, backupReportPath } from '@rolecall/protocol/backups/record';
 import { examineBackups } from '../../packages/cli/src/doctor/backups.ts';
 import { addArtifact } from '../../packages/controller/src/store/content/artifacts.ts';
 import { commit } from '../../packages/controller/src/store/core/commit.ts';
@@ -135,6 +135,23 @@ test("the controller runs the site's drill", async () => {
   await expect(fleet.call('schedules.remove', { name: schedules[0]?.name })).rejects.toThrow('Change it there');
 });
 
+test('a failed drill is a problem, although an earlier one passed', async () => {
+  fleet.hosts['prod-1'].agent.behaviour.fault = (assignment) =>
+    assignment.includes('read-repository') ? { code: 'io', message: 'a pack is damaged' } : undefined;
+  await runAt(firstDue + 3 * DAY_MS);
+  expect(await kinds()).toContain('drill-failed');
+});
+
+test("a host's report does not hide that the bucket is gone", async () => {
+  const report = { format: 1, location: `${s3.url}/backups/shop/ledger`, listed: now, parts };
+  files.set(backupReportPath('ledger'), JSON.stringify(report));
+  Object.assign(s3, { status: 404, reply: () => '<Code>NoSuchBucket</Code>' });
+  expect((await list()).uses[0]?.problems[0]).toMatchObject({
+    kind: 'stale',
+    message: expect.stringContaining('no such bucket'),
+  });
+});
+
 test('without a repository, the controller backs up to its disk, and keeps held and earlier manual backups', async () => {
   const upload = async (version: string, size: number): Promise<Sha256> => {
     const sha256 = createHash('sha256').update(version).digest('hex') as Sha256;
@@ -143,15 +160,20 @@ test('without a repository, the controller backs up to its disk, and keeps held 
     return sha256;
   };
   let from = await upload('20200101-000000-older', 1000);
-  await fleet.apply(await uploadWith(fleet, { schedule, keep: 1 }));
+  await fleet.apply(await uploadWith(fleet, { schedule, keep: 2 }));
   await runAt(now + HOUR_MS);
-  for (const [day, size] of [1001, 1002, 13, 14, 15].entries()) {
-    await runAt(firstDue + (3 + day) * DAY_MS);
+  for (const [day, size] of [1001, 1002, 13, 14, 15, 16].entries()) {
+    await runAt(firstDue + (4 + day) * DAY_MS);
     from = await upload((await list()).backups[0]?.id ?? '', size);
   }
   await runAt(now + HOUR_MS);
+  const lower = await uploadWith(fleet, { schedule, keep: 1 });
+  expect(JSON.stringify(await fleet.events(await fleet.plan(lower)))).toContain('drops from 2 to 1');
+  await fleet.apply(lower);
+  await runAt(now + HOUR_MS);
   expect((await list()).backups).toMatchObject([
-    { bytes: 15, storage: 'controller', state: 'complete', scheduled: true },
+    { bytes: 16, storage: 'controller', state: 'complete', scheduled: true },
+    { bytes: 15 },
     { bytes: 13, held: null },
     { bytes: 1002, held: expect.stringContaining('less than half') },
     { bytes: 1000, scheduled: false },

@@ -1,5 +1,6 @@
 import type { Sha256, UseName } from '@rolecall/protocol';
 import type { BackupList } from '@rolecall/protocol/api/backups';
+import { doubtAbout } from '@rolecall/protocol/backups/choose-backup';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
@@ -38,9 +39,6 @@ export const define: Define = (command, context) => {
     },
     document: (list) => ({ schema: 'rolecall/backups/1', ...list }),
     text: backupsText,
-    exitCode: ({ uses }) =>
-      uses.some(({ problems }) => problems.some(({ kind }) => kind === 'unknown'))
-        ? EXIT.hostUnreachable
-        : EXIT.success,
+    exitCode: (list) => (doubtAbout(list) === undefined ? EXIT.success : EXIT.hostUnreachable),
   });
 };

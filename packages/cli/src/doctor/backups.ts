@@ -9,6 +9,7 @@ const adviceFor = ({ use, configured }: BackupStatus): Readonly<Record<BackupPro
   stale: ACCESS,
   late: `check controller backups ${use}, then run: controller backup ${use}`,
   failed: `fix the cause, then run: controller backup ${use}`,
+  'drill-failed': 'fix the cause, then repeat the drill',
   missing: configured ? `controller backup ${use}` : 'set `backups` in the site, or `backups: false` if it needs none',
   held: 'if data is missing, restore that backup; otherwise delete it',
   retention: 'fix the cause; the next backup tries again',

@@ -13,6 +13,7 @@ import { type Listing, listings, locationOf, saveIfPossible } from '../stored-ba
 import { type Row, repositoryRows } from '../stored-backups/repository-rows.ts';
 import { listControllerBackups } from './controller-backups.ts';
 import { scheduleProblems } from './declared-schedules.ts';
+import { failedDrill } from './failed-drill.ts';
 import { type LocalCopies, NOT_ASKED, readLocalCopies } from './local-copies.ts';
 import { findProblems } from './problems.ts';
 import { protectKey } from './protect-key.ts';
@@ -22,6 +23,10 @@ import { emptyListing, updateListing } from './update-listing.ts';
 
 /** Finding the uses reads all applied instances, which is too slow for each scrape of the metrics. */
 const CACHED_USES_MS = 60_000;
+/** Each use queries its own hosts concurrently too. */
+const CONCURRENT_USES = 8;
+
+const HIDDEN = { kind: 'stale', message: 'a newer backup is from a host that this token may not see' } as const;
 
 interface ListOptions {
   readonly cached?: boolean | undefined;
@@ -85,7 +90,7 @@ export class BackupCatalog {
 
   async list(uses: readonly StatefulUse[], options: ListOptions = {}): Promise<BackupList> {
     const artifacts = uses.length === 0 ? [] : await listArtifacts(this.#services.database);
-    return merge(await mapWithConcurrency(uses, (use) => this.#listUse(use, artifacts, options)));
+    return merge(await mapWithConcurrency(uses, (use) => this.#listUse(use, artifacts, options), CONCURRENT_USES));
   }
 
   async #listController(site: string | undefined, use = CONTROLLER_USE, reach?: Reach): Promise<BackupList> {
@@ -108,12 +113,15 @@ export class BackupCatalog {
     const isVisible = ({ storage, members }: Row): boolean =>
       storage !== 'controller' || members.every((host) => options.reach?.has(host) ?? true);
     const rows = [...remote.filter(isVisible), ...local.rows].sort((a, b) => b.started - a.started);
+    const [newest] = remote.filter(({ state }) => state === 'complete').sort((a, b) => b.started - a.started);
     const status = {
       ...{ site, use, configured: setting === 'set', location: locationOf(settings) },
       schedule: settings?.schedule || null,
       listed: listing?.listed ?? null,
       problems: [
         ...findProblems({ use: stateful, rows, listing, now: this.#now() }),
+        ...(newest === undefined || isVisible(newest) ? [] : [HIDDEN]),
+        ...(options.readOnly ? [] : await failedDrill(services.database, stateful)),
         ...(await scheduleProblems(services.database, stateful)),
         ...local.problems,
       ],
@@ -129,7 +137,7 @@ export class BackupCatalog {
     return copies;
   }
 
-  async #listingOf(use: StatefulUse, { cached, readOnly, reach }: ListOptions): Promise<Listing> {
+  async #listingOf(use: StatefulUse, { cached, readOnly, reach, isUnapplied }: ListOptions): Promise<Listing> {
     const { database } = this.#services;
     const empty = emptyListing(use);
     const stored = await listings.get(database, empty.name);
@@ -140,7 +148,12 @@ export class BackupCatalog {
     // A read that started later may have finished first.
     const checked = (await listings.get(database, empty.name))?.checked ?? 0;
     const isOvertaken = checked !== previous.checked && checked > listing.checked;
-    if (!readOnly && !isHidden && !isOvertaken) await saveIfPossible(this.#services, listings.put(listing));
+    if (readOnly || isHidden || isOvertaken) return listing;
+    // A draft may have other hosts, keys and credentials, so it only contributes a successful listing.
+    const isDraft = isUnapplied && stored !== undefined;
+    if (isDraft && listing.error !== undefined) return listing;
+    const { hosts, keys, failures, retentionError } = isDraft ? previous : listing;
+    await saveIfPossible(this.#services, listings.put({ ...listing, hosts, keys, failures, retentionError }));
     return listing;
   }
 }

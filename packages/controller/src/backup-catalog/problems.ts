@@ -20,7 +20,8 @@ interface Evidence {
 type Check = (evidence: Evidence) => BackupProblem | undefined;
 
 const doubt: Check = ({ use, listing, now }) => {
-  if (use.error !== undefined) return { kind: 'unknown', message: `its \`backups\` setting is unknown: ${use.error}` };
+  if (use.error !== undefined)
+    return { kind: 'unknown', message: `its \`backups\` setting is unknown: ${use.error}`, at: use.since };
   if (listing === undefined) return undefined;
   if (listing.listed === null) return { kind: 'unknown', message: `its backups are unknown: ${listing.error}` };
   const reason = listing.error ?? (now - listing.checked > MAX_LISTING_AGE_MS ? 'it has not been updated' : undefined);

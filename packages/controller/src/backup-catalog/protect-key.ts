@@ -5,6 +5,8 @@ import type { Services } from '../contract/services.ts';
 import { listingName, listings } from '../stored-backups/records.ts';
 import type { StatefulUses } from './stateful-uses.ts';
 
+const GENERATED = /^backups\/[^/]+\/[^/]+\/(key|id)$/;
+
 /**
  * Refuses to replace a secret with `value`, or to remove it, if backups are encrypted with it.
  * @throws ControllerError `backup_key`
@@ -27,12 +29,10 @@ export async function protectKey(
     const owner = stored.find((other) => other.name === listing)?.owner;
     return owner === undefined || value === undefined || !hasKey(owner, value.trim());
   };
-  if (![...new Set([...applied, ...former.map((listing) => listing.name)])].some(isLost)) return;
-  throw new ControllerError(
-    'backup_key',
-    `backups are encrypted with the secret ${name}, and cannot be restored without it`,
-    {
-      hint: `keep a copy (controller secrets show ${name}), then repeat the command with --force`,
-    },
-  );
+  const affected = [...new Set([...applied, ...former.map((listing) => listing.name)])];
+  // A failed apply may have installed a timer that the controller knows nothing about.
+  if (!(affected.length > 0 ? affected.some(isLost) : GENERATED.test(name))) return;
+  throw new ControllerError('backup_key', `backups depend on the secret ${name}, and may be unusable without it`, {
+    hint: `keep a copy (controller secrets show ${name}), then repeat the command with --force`,
+  });
 }

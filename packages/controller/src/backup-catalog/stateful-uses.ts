@@ -10,7 +10,7 @@ import { checkSite, isOfDrill, type PlanDeps, withEnrolledHosts, withScopes } fr
 import { confinedTo } from '../plan/scope/confined.ts';
 import { refreshSecrets } from '../plan/secrets/refresh-secrets.ts';
 import { type AppliedState, appliedStates, newestFirst, sitesOnHosts } from '../store/applied/applied-state.ts';
-import { backupSettings, locationOf, type Subject, saveIfPossible } from '../stored-backups/records.ts';
+import { backupSettings, locationOf, type Retention, type Subject, saveIfPossible } from '../stored-backups/records.ts';
 import { resolveSettings } from './resolve-settings.ts';
 
 const MAX_CACHED_BUNDLES = 1_000;
@@ -25,6 +25,7 @@ export interface StatefulUse extends Subject {
   readonly isLimited?: boolean;
   /** Since when the schedule has been applied. */
   readonly since?: number;
+  readonly retention?: Retention;
 }
 
 type Declared = Pick<StatefulUse, 'use' | 'setting' | 'canBackUp'>;
@@ -43,15 +44,20 @@ export class StatefulUses {
   readonly #planning: PlanDeps;
   /** Opening an evaluator for every site on each call would evict the evaluators of running plans. */
   readonly #declared = new Map<Sha256, readonly Declared[]>();
-  #last: { readonly at: number; readonly uses: readonly StatefulUse[] } | undefined;
+  #last: { readonly at: number; readonly uses: Promise<readonly StatefulUse[]> } | undefined;
 
   constructor(planning: PlanDeps) {
     this.#planning = planning;
   }
 
   /** Returns each use as it was last applied to any of its members. */
-  async applied(maxAgeMs = 0): Promise<readonly StatefulUse[]> {
-    if (this.#last !== undefined && performance.now() - this.#last.at < maxAgeMs) return this.#last.uses;
+  applied(maxAgeMs = 0): Promise<readonly StatefulUse[]> {
+    if (this.#last === undefined || performance.now() - this.#last.at >= maxAgeMs)
+      this.#last = { at: performance.now(), uses: this.#findApplied() };
+    return this.#last.uses;
+  }
+
+  async #findApplied(): Promise<readonly StatefulUse[]> {
     const { database } = this.#planning.services;
     const found: StatefulUse[] = [];
     for (const site of (await sitesOnHosts(database)).filter((name) => !isOfDrill(name))) {
@@ -66,7 +72,6 @@ export class StatefulUses {
         if (evaluated !== undefined) found.push(evaluated);
       }
     }
-    this.#last = found.length > 0 ? { at: performance.now(), uses: found } : undefined;
     return found;
   }
 
@@ -93,8 +98,8 @@ export class StatefulUses {
     const declared = (await this.#declaredIn(state.bundle)).find((other) => other.use === use.use);
     if (declared?.setting !== 'set') return declared && { ...use, ...declared };
     return this.#settingsOf(use, state).then(
-      ({ settings, isLimited, since }) => ({ ...use, ...declared, settings, isLimited, since }),
-      (error: unknown) => ({ ...use, ...declared, error: messageOf(error) }),
+      ({ settings, isLimited, since, retention }) => ({ ...use, ...declared, settings, isLimited, since, retention }),
+      (error: unknown) => ({ ...use, ...declared, since: state.at, error: messageOf(error) }),
     );
   }
 
@@ -110,11 +115,11 @@ export class StatefulUses {
     const deps = confinedTo(this.#planning, source, new Set(hosts));
     const settings = await resolveSettings(deps, deps.evaluatorOf(created.bundle), use, decided);
     const isLimited = (source.scopes ?? []).length > 0 || withinOf(source) !== undefined;
-    const since =
-      stored?.settings.schedule === settings.schedule && locationOf(stored.settings) === locationOf(settings)
-        ? stored.since
-        : at;
-    const record = { name, deployment, settings, isLimited, since };
+    const before = locationOf(stored?.settings) === locationOf(settings) ? stored : undefined;
+    const since = before?.settings.schedule === settings.schedule ? before.since : at;
+    const changed = before?.settings.keep === settings.keep ? before.retention.changed : at;
+    const retention = { started: before?.retention.started ?? at, changed };
+    const record = { name, deployment, settings, isLimited, since, retention };
     await saveIfPossible(services, backupSettings.put(record));
     return record;
   }

@@ -1,12 +1,16 @@
 import { secretsIn } from '@rolecall/protocol';
 import type { BackupPart } from '@rolecall/protocol/backups/record';
+import { parseBackupSchedule } from '@rolecall/protocol/backups/schedule';
 import type { Services } from '../contract/services.ts';
 import { messageOf } from '../fault.ts';
 import { drillsOfUse } from '../store/content/drills.ts';
+import { findHost } from '../store/hosts/hosts.ts';
 import { type Listing, listingName, locationOf } from '../stored-backups/records.ts';
 import { type HostReport, readReports } from './host-reports.ts';
 import type { RepositoryReader } from './read-repository.ts';
 import type { StatefulUse } from './stateful-uses.ts';
+
+const HOUR_MS = 3_600_000;
 
 export const emptyListing = ({ site, use, hosts, settings }: StatefulUse): Listing => ({
   ...{ name: listingName(site, use, settings), hosts, keys: [], checked: 0, listed: null },
@@ -21,6 +25,24 @@ function partsOf(newest: HostReport, reports: readonly HostReport[]): readonly B
     const own = part.state === 'running' ? ownView(part) : undefined;
     return own !== undefined && own.updated >= part.updated ? own : part;
   });
+}
+
+/** Returns the reason why the newest report may lack a backup, or undefined if it can be relied on. */
+function findGap(
+  { database }: Services,
+  { hosts, settings }: StatefulUse,
+  reports: readonly HostReport[],
+  now: number,
+): string | undefined {
+  const listed = Math.max(...reports.map((report) => report.listed));
+  const absent = hosts.find((name) => {
+    const host = findHost(database, name);
+    // A lost member may have taken the last backup.
+    return host?.revoked ? (host.lastSeen ?? 0) >= listed : !reports.some((report) => report.host === name);
+  });
+  if (absent !== undefined) return `has no report from ${absent}`;
+  const periodMs = parseBackupSchedule(settings?.schedule || '')?.periodMs ?? 24 * HOUR_MS;
+  return now - listed > periodMs + HOUR_MS ? 'no member has read it recently' : undefined;
 }
 
 /** Lists a use's repository. Failing that, it relies on what the members last saw there, and then on the previous list. */
@@ -53,14 +75,17 @@ async function readListing(
   if (typeof contents !== 'string')
     return { ...listing, ...contents, listed: { by: 'controller', at: now }, error: undefined };
   const [silence] = silent.values();
-  const error = `the controller cannot read the repository (${contents}), and ${silence === undefined ? 'no member has a newer list' : `has no report from ${silence}`}`;
+  const gap = silence === undefined ? findGap(services, use, reports, now) : `has no report from ${silence}`;
+  const error = `the controller cannot read the repository (${contents})${gap === undefined ? '' : `, and ${gap}`}`;
   if (newest === undefined || newest.listed < (previous.listed?.at ?? 0)) return { ...listing, error };
+  // Unlike a missing route, a server's refusal applies to the hosts too.
+  const isRefused = use.settings?.repository?.type === 's3' && contents.startsWith('the repository ');
   return {
     ...listing,
     parts: partsOf(newest, reports),
     unreadable: [],
     listed: { by: 'hosts', at: Math.min(newest.listed, now) },
-    error: silence && error,
+    error: gap !== undefined || isRefused ? error : undefined,
   };
 }
 

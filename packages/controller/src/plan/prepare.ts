@@ -39,6 +39,7 @@ import { prepareUse } from './prepare-use.ts';
 import type { Prepared, PreparedInstance, PreparedUse, UseContext } from './prepared.ts';
 import { asThrowaway, realSiteName } from './recipe/drill.ts';
 import { refuseOutdatedSite } from './recipe/outdated-site.ts';
+import { retentionNotes } from './retention-notes.ts';
 import { scopeLocks } from './scope-locks.ts';
 import { makeSecrets } from './secrets/make-secrets.ts';
 import { unlistedHostNotes } from './selection/enrolled-hosts.ts';
@@ -157,7 +158,8 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const chosen = [...uses.values()].filter(({ use }) => isChosen(use));
   const siteNotes = [former.notes, declaredOnly(site, graph), unlistedHostNotes(services, site)].flat();
   const lost = await lostClusterNotes(services.database, site, chosen);
-  const notes = [...siteNotes, ...lost, ...roleWarnings(decisions), ...limitNotes(chosen, limited)];
+  const retention = await retentionNotes(services.database, site.name, chosen);
+  const notes = [...siteNotes, ...lost, ...retention, ...roleWarnings(decisions), ...limitNotes(chosen, limited)];
   const unselectedPackages = unselected.packages ?? new Map();
   return { site, graph, evaluator, uses, decisions, notes, unselectedPackages, instances: scopeLocks(site, all) };
 }

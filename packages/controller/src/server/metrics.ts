@@ -17,7 +17,11 @@ export async function metrics(
   if (operator === undefined) throw new ControllerError('no_operator', 'reading metrics requires an operator token');
   checkAccess(operator, 'view', 'reading metrics');
   const caller = { operator: operator.name, access: 'view', signal: new AbortController().signal } as const;
-  const backups = backupMetrics(await handlers['backups.list']({ cached: true }, caller));
+  const backups = backupMetrics(
+    await Promise.resolve(handlers['backups.list']({ cached: true }, caller)).catch(
+      (err: unknown) => void parts.log.error({ err }, 'Could not list the backups'),
+    ),
+  );
   response.writeHead(200, { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' });
   response.end(exposition([...(await collectMetrics(parts)), ...backups]));
 }

@@ -16,6 +16,12 @@ export interface Subject {
   readonly settings?: BackupSettings | undefined;
 }
 
+/** When `backups` was first applied, and when its `keep` or repository last changed. */
+export interface Retention {
+  readonly started: number;
+  readonly changed: number;
+}
+
 /** The resolved `backups` setting of each applied use, by `SITE/USE`. It has markers in place of secrets. */
 export const backupSettings = new Records<{
   readonly name: string;
@@ -23,6 +29,7 @@ export const backupSettings = new Records<{
   readonly settings: BackupSettings;
   readonly isLimited: boolean;
   readonly since: number;
+  readonly retention: Retention;
 }>('backup-settings');
 
 /** The last known contents of a use's directory in a repository. */

@@ -31,6 +31,7 @@ export const BackupProblem = z.strictObject({
     'stale',
     'late',
     'failed',
+    'drill-failed',
     'missing',
     'held',
     'retention',

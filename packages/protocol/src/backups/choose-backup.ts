@@ -18,7 +18,8 @@ function refuse(message: string, hint: string): never {
   throw new ControllerError('no_backup', message, { hint });
 }
 
-const doubtAbout = ({ uses }: BackupList): string | undefined =>
+/** Returns the reason why the list may lack backups, if there is one. */
+export const doubtAbout = ({ uses }: BackupList): string | undefined =>
   uses.flatMap(({ problems }) => problems).find(({ kind }) => ['unknown', 'stale', 'unreadable'].includes(kind))
     ?.message;
 

@@ -10,6 +10,7 @@ const TONES: Readonly<Record<string, string>> = {
   succeeded: 'ok',
   complete: 'ok',
   held: 'waiting',
+  'drill-failed': 'failed',
   late: 'failed',
   missing: 'changed',
   soaking: 'running',

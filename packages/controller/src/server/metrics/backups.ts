@@ -2,8 +2,9 @@ import { type BackupList, BackupProblem } from '@rolecall/protocol/api/backups';
 import { type BackupSummary, summariseBackups } from '@rolecall/protocol/backups/summary';
 import type { Metric } from './exposition.ts';
 
-export function backupMetrics(list: BackupList): readonly Metric[] {
-  const uses = summariseBackups(list);
+/** `list` is undefined if listing has failed, which must not hide the other metrics. */
+export function backupMetrics(list: BackupList | undefined): readonly Metric[] {
+  const uses = list === undefined ? [] : summariseBackups(list);
   const gauge = (name: string, help: string, valueFor: (use: BackupSummary) => number | null | undefined): Metric => ({
     ...{ name, help, type: 'gauge' },
     samples: uses.flatMap((summary) => {
@@ -18,6 +19,12 @@ export function backupMetrics(list: BackupList): readonly Metric[] {
     })),
   );
   return [
+    {
+      name: 'rolecall_backup_catalog_up',
+      help: 'Whether the backups could be listed.',
+      type: 'gauge',
+      samples: [{ value: Number(list !== undefined) }],
+    },
     {
       name: 'rolecall_backup_problems',
       help: "Problems with a use's backups, by kind.",

@@ -9,9 +9,11 @@ const MAX_REMEMBERED = 500;
 
 const idOf = ({ kind, backup, host, at }: BackupProblem): string => [kind, backup, host, at].join();
 
-/** A backup that the controller ran already has the notice `run-failed`. */
-const needsNotice = ({ kind, backup }: BackupProblem): boolean =>
-  kind === 'late' || (kind === 'failed' && (backup === undefined || isScheduledBackup(backup)));
+/** A backup that the controller ran already has the notice `run-failed`. An unknown setting could hide a late one. */
+const needsNotice = ({ kind, backup, at }: BackupProblem): boolean =>
+  (kind === 'unknown' && at !== undefined) ||
+  kind === 'late' ||
+  (kind === 'failed' && (backup === undefined || isScheduledBackup(backup)));
 
 /** Queues one notice for each late or failed backup. */
 export async function announceProblems(
@@ -24,7 +26,7 @@ export async function announceProblems(
   const news = current.filter((problem) => !seen.includes(idOf(problem)));
   if (news.length === 0) return;
   const writes = news.flatMap(({ kind, message, backup, host }) => {
-    if (kind === 'late') return outbox.writesFor({ event: 'backup-late', site, use, why: message });
+    if (kind !== 'failed') return outbox.writesFor({ event: 'backup-late', site, use, why: message });
     const unnamed = host === undefined ? 'the last backup' : `a local copy on ${host}`;
     // A host's error may quote its files.
     const why = `${backup ? `the backup ${backup}` : unnamed} failed (see controller backups ${use})`;

@@ -4,17 +4,18 @@ import { listArtifacts } from '../../store/content/artifacts.ts';
 import { diskBackups } from '../../stored-backups/disk-backups.ts';
 import type { WorkflowDeps } from '../deps.ts';
 
-/** Applies `keep` to a use without a repository. Manual backups from before its schedule was applied stay. */
+/** Applies `keep` to a use without a repository. Backups from before the setting was applied stay. */
 export async function pruneDisk(deps: WorkflowDeps, use: StatefulUse, signal: AbortSignal): Promise<void> {
-  const { settings, isLimited, since = Number.POSITIVE_INFINITY } = use;
-  if (settings === undefined || settings.repository !== undefined || isLimited) return;
+  const { settings, isLimited, retention } = use;
+  if (settings === undefined || retention === undefined || settings.repository !== undefined || isLimited) return;
   const backups = await diskBackups(deps, use, await listArtifacts(deps.database));
-  const oldestKept = backups.filter(({ row }) => row.state === 'complete' && row.started <= Date.now())[
-    settings.keep - 1
-  ];
+  const complete = backups.filter(({ row }) => row.state === 'complete' && row.started <= Date.now());
+  // As on hosts, a new `keep` takes effect with the next backup, which leaves time to correct a mistake.
+  if ((complete[0]?.row.started ?? 0) < retention.changed) return;
+  const oldestKept = complete[settings.keep - 1];
   const expired = backups.filter(
     ({ row, mayExpire }) =>
-      mayExpire && row.started < (oldestKept?.row.started ?? 0) && (row.scheduled || row.started >= since),
+      mayExpire && row.started < (oldestKept?.row.started ?? 0) && row.started >= retention.started,
   );
   if (expired.length === 0) return;
   const caller: Caller = { operator: 'schedule', access: 'admin', signal };

@@ -47,7 +47,7 @@ const UseCard = ({ site, use, location, schedule, listed, problems, backups, isU
 export default function BackupsPage() {
   return (
     <Page title="Backups">
-      <Known answer={useApiQuery('backups.list', {}, 60_000)}>
+      <Known answer={useApiQuery('backups.list', { cached: true }, 15_000)}>
         {(list) =>
           list.uses.length === 0 ? (
             <EmptyState title="Nothing to back up" manual="monitor-backups">
