@@ -53,7 +53,7 @@ describe.each(SUBJECTS)('%s', (name) => {
     expect(await backups()).toMatchObject([{ drilled: null }, { drilled: expect.any(Number) }]);
   });
 
-  longTest('restores it on new hosts, including what was deleted since', async () => {
+  longTest('restores it on new hosts, including data that was deleted since', async () => {
     const check = await subject.watchRestore?.(fleet, (await backups()).find(({ id }) => id === first)?.bytes ?? 0);
     await loseHosts(fleet, hosts('old'));
     site = await lab.writeSite([[subject, hosts('new')]], 'keep: 2');
@@ -72,7 +72,7 @@ describe.each(SUBJECTS)('%s', (name) => {
     await check?.();
   });
 
-  longTest('goes on with its backups there', async () => {
+  longTest('continues its backups there', async () => {
     await outputOf(fleet, 'apply', site, '-y');
     expect(await outputOf(fleet, 'apply', site, '-y')).not.toMatch(CHANGED);
     const before = (await backups()).map(({ id }) => id);

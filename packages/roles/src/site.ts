@@ -76,7 +76,7 @@ export interface SiteInput<Parameters extends z.ZodObject = NoParameters> extend
   };
   /** Canaries, batches and soak for all roles. Without it, a role that is not a cluster changes all hosts at once. */
   readonly rollout?: RolloutInput;
-  /** Where and when to back up every role that declares `backup`. Use a function to refer to secrets or hosts. */
+  /** The destination and schedule of backups for every role that declares `backup`. Use a function to refer to secrets or hosts. */
   readonly backups?: SiteBackupsInput | ((context: SiteContext<z.output<Parameters>>) => SiteBackupsInput | undefined);
   /** Applies roles to hosts with `role.on(…)`. On one host, independent uses run in the order of these calls. */
   readonly use: (context: SiteContext<z.output<Parameters>>) => void;

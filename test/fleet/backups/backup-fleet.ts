@@ -114,7 +114,7 @@ export async function listBackups(fleet: Fleet, use: string): Promise<readonly L
   return (JSON.parse(stdout).backups as ListedBackup[]).filter(({ storage }) => storage === 'repository');
 }
 
-/** Cuts the power of hosts for good. */
+/** Cuts the power of hosts permanently. */
 export async function loseHosts(fleet: Fleet, hosts: readonly string[]): Promise<void> {
   for (const host of hosts) await fleet.host(host).kill();
   for (const host of hosts) await outputOf(fleet, 'hosts', 'revoke', host);

@@ -12,7 +12,7 @@ export interface S3Server {
   readonly endpoint: string;
   /** Its self-signed certificate. pgBackRest does not speak plain HTTP. */
   readonly authority: string;
-  /** Runs mc on the server's host, where it is called `store`. */
+  /** Runs mc on the server's host. The server's alias is `store`. */
   mc(...args: readonly string[]): Promise<string>;
 }
 

@@ -20,7 +20,7 @@ export interface BackupSubject {
   /** Deletes a little of the data, and adds some. */
   change(fleet: Fleet, hosts: readonly string[]): Promise<void>;
   count(fleet: Fleet, hosts: readonly string[]): Promise<object>;
-  /** What `count` returns after `fill`. */
+  /** The result of `count` after `fill`. */
   readonly filled: object;
   /** Matches the output of a drill of that data on one host. */
   readonly drilled: RegExp;

@@ -11,7 +11,7 @@ export interface RepositoryBackup {
   readonly started: number;
   /** The parts to restore if it is complete, and otherwise all of them. */
   readonly parts: readonly BackupPart[];
-  /** Why it failed. */
+  /** The reason for its failure. */
   readonly error?: string;
 }
 

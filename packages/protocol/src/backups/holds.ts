@@ -11,7 +11,7 @@ export interface Manifest {
   readonly counts: ReadonlyMap<string, number>;
 }
 
-/** What retention knows about a complete backup. */
+/** The size and manifests of a complete backup. */
 export interface Measured {
   readonly bytes: number;
   readonly manifests: readonly Manifest[];

@@ -30,11 +30,11 @@ export interface BackupPart {
   readonly bytes?: number;
   readonly sentBytes?: number;
   readonly error?: string;
-  /** Why retention keeps it beyond its time. */
+  /** The reason for keeping it beyond its time. */
   readonly held?: string | undefined;
 }
 
-/** What a host last saw in the repository, for a controller that cannot read it. */
+/** A host's last view of the repository, for a controller that cannot read it. */
 export interface BackupReport {
   readonly format: 1;
   /** The location of the cluster's directory. */
@@ -44,7 +44,7 @@ export interface BackupReport {
   readonly parts: readonly BackupPart[];
   /** The last attempt's failure, which the repository may not have recorded. */
   readonly failure?: { readonly id: string; readonly at: number; readonly message: string } | undefined;
-  /** Why old backups could not be deleted after the last backup. */
+  /** The error from deleting old backups after the last backup. */
   readonly retentionError?: string | undefined;
 }
 

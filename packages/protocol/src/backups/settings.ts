@@ -31,7 +31,7 @@ export interface BackupSettings<Credential = string> {
   readonly keep: number;
   readonly drill?: { readonly schedule: string; readonly on: readonly string[] } | undefined;
   readonly key?: Credential | undefined;
-  /** Random, so that it tells apart two installations of the same site. */
+  /** Random, so that it distinguishes two installations of the same site. */
   readonly clusterId?: Credential | undefined;
 }
 

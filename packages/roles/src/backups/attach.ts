@@ -56,9 +56,12 @@ function settingsOf(collected: Collected, use: KnownUse, shared: JsonObject, { s
     return (name ?? key) === undefined
       ? settings
       : refuse('`name` and `key` in `backups` need a `repository`', use.source);
-  const former = Object.keys(moved).find((old) => moved[old] === use.name);
-  if (former !== undefined && name === undefined)
-    refuse(`${use.name} was called ${former}: set \`backups: { name: '${former}' }\` to keep its backups`, use.source);
+  const original = Object.keys(moved).find((old) => moved[old] === use.name);
+  if (original !== undefined && name === undefined)
+    refuse(
+      `${use.name} was called ${original}: set \`backups: { name: '${original}' }\` to keep its backups`,
+      use.source,
+    );
   return {
     ...settings,
     key: key ?? generate(collected, `${cluster}/key`, use.source),

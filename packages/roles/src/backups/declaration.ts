@@ -5,7 +5,7 @@ import type { ErasedDefinition } from '../definition.ts';
 import { RoleError } from '../error.ts';
 import type { BackupSource } from './source.ts';
 
-/** What a role declares about the data on one host. */
+/** A role's `backup` and `data` for one host. */
 export interface Declaration {
   readonly source: BackupSource;
   readonly data: readonly DataSet[];

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import type { Later } from '../later.ts';
 import { containsSecret, type Secret, secretParam } from '../secret.ts';
 
-/** Where and when to back up. A use's setting overrides the site's, property by property. */
+/** The destination and schedule of backups. A use's setting overrides the site's, property by property. */
 export interface BackupsInput {
   /** S3-compatible storage, or a directory that all members have mounted. Defaults to the controller's disk. */
   readonly repository?: Later<BackupRepository<Secret>>;

@@ -82,7 +82,7 @@ export function installProgram(name: string, context: Context, declaration: Decl
 }
 
 /**
- * Returns what a member needs to back up to its repository. `check` must come before anything else that writes there, and
+ * Returns a member's resources for backups to its repository. `check` must come before anything else that writes there, and
  * `schedule` after the service.
  */
 export function backupResources(

@@ -1,20 +1,20 @@
 type Argv = readonly string[];
 
 /**
- * What to back up on a host, as returned by a role's `backup`. The commands run as root, also without the controller.
+ * The data to back up on a host, as returned by a role's `backup`. The commands run as root, also without the controller.
  * They get the backup's id in `BACKUP_ID`, and in `BACKUP_PREVIOUS` that of the backup whose unchanged files are reused.
  */
 export interface BackupSource {
   /** The directories to back up, or a command that prints files and directories, one on each line. */
   readonly paths?: readonly string[] | { readonly printedBy: Argv };
-  /** Names or patterns of files to leave out, at any depth below `paths`, such as `cache` or `*.log`. */
+  /** Names or patterns of files to omit, at any depth below `paths`, such as `cache` or `*.log`. */
   readonly exclude?: readonly string[];
   /** Writes the data to standard output. Use it instead of `paths`. */
   readonly dump?: Argv;
   /** Reads a dump from standard input, while the service runs. */
   readonly load?: Argv;
   /**
-   * Prepares a consistent state, for example by taking a snapshot. It must cope with what a killed backup has left.
+   * Prepares a consistent state, for example by taking a snapshot. It must cope with the leftovers of a killed backup.
    * Without `dump`, the files that it writes to `BACKUP_DIRECTORY` are backed up too.
    */
   readonly before?: Argv;

@@ -33,7 +33,7 @@ function subjectOf({ wish: request, peers }: Call): object {
   return { leaving: found(host), staying, joining, coming: joining };
 }
 
-/** Stands in until the controller has assigned a ticket. */
+/** A placeholder until the controller has assigned a ticket. */
 const NO_TICKET = '00000000-000000-00000';
 
 function evaluate(site: BuiltSite, call: Call): Recipe {

@@ -5,7 +5,7 @@ import { ignoreMissing } from '../repository/directory.ts';
 import { piped, runLong } from './commands.ts';
 import type { Context } from './session.ts';
 
-/** What a restore needs to know about the backed-up directories. It is stored with them. */
+/** Describes the backed-up directories for a restore. It is stored with them. */
 export interface Layout {
   /** The real path of each directory, by its declared path. restic would back up only a link. */
   readonly directories: Readonly<Record<string, string>>;
@@ -32,7 +32,7 @@ async function warnOfOutsideLinks(context: Context, links: readonly string[], ro
   }
   if (outside.length === 0) return;
   const named = `${outside.slice(0, 5).join(', ')}${outside.length > 5 ? ` and ${outside.length - 5} more` : ''}`;
-  context.warn(`the backup has these links, but not what they point to: ${named}. Add their targets to \`paths\``);
+  context.warn(`the backup has these links, but not their targets: ${named}. Add those to \`paths\``);
 }
 
 export async function mountPoints(context: Context): Promise<readonly string[]> {

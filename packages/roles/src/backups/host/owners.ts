@@ -8,21 +8,21 @@ const NO_SUCH_ENTRY = 2;
 /** Returns this host's number for each number that differs from it. */
 async function renumber(context: Context, database: 'passwd' | 'group', names: Layout['users']) {
   const changed = new Map<number, number>();
-  for (const [former, name] of Object.entries(names)) {
-    if (former === name) continue;
+  for (const [original, name] of Object.entries(names)) {
+    if (original === name) continue;
     const argv = ['getent', '--', database, name];
     const entry = await context.run(argv, { check: false });
     if (entry.exitCode === NO_SUCH_ENTRY) {
-      context.warn(`${name} is not in ${database} on this host, so its restored files keep the number ${former}`);
+      context.warn(`${name} is not in ${database} on this host, so its restored files keep the number ${original}`);
       continue;
     }
     const current = checkExit(argv, entry, {}).stdout.split(':')[2];
-    if (current !== former) changed.set(Number(former), Number(current));
+    if (current !== original) changed.set(Number(original), Number(current));
   }
   return changed;
 }
 
-/** Gives restored files to the accounts that have their former owners' names. */
+/** Gives restored files to the accounts that have their original owners' names. */
 export async function restoreOwners(context: Context, root: string, layout: Layout): Promise<void> {
   const users = await renumber(context, 'passwd', layout.users);
   const groups = await renumber(context, 'group', layout.groups);

@@ -49,7 +49,7 @@ async function readLayout(session: Session, part: BackupPart): Promise<Layout> {
   );
   if (stored === declared) return layout;
   throw new ProgramError(
-    `the backup has ${stored}, but the role declares ${declared}: restore it with the former \`paths\``,
+    `the backup has ${stored}, but the role declares ${declared}: restore it with the original \`paths\``,
   );
 }
 
@@ -60,7 +60,7 @@ async function stage(session: Session, { part, phase }: PutBack): Promise<readon
   // remove-tools.sh reads these lists.
   const list = `${session.settings.home}/${phase === 'drill' ? 'drilled' : 'staged'}`;
   await session.files.write(list, `${pathsOf(session).join('\n')}\n`);
-  for (const [path, former] of Object.entries(layout.directories)) {
+  for (const [path, original] of Object.entries(layout.directories)) {
     await mkdir(path, { recursive: true });
     const directory = await realpath(path);
     const inner = mounts.find((mount) => mount.startsWith(`${directory}/`));
@@ -70,9 +70,9 @@ async function stage(session: Session, { part, phase }: PutBack): Promise<readon
       );
     const staging = join(directory, STAGING);
     await emptyDirectory(staging);
-    await extract(session, part, staging, [literalPattern(former)]);
-    const restored = join(staging, former);
-    if (!existsSync(restored)) throw new ProgramError(`the backup does not contain ${former}`);
+    await extract(session, part, staging, [literalPattern(original)]);
+    const restored = join(staging, original);
+    if (!existsSync(restored)) throw new ProgramError(`the backup does not contain ${original}`);
     await restoreOwners(session, restored, layout);
     await runLong(session, ['sync', '-f', staging]);
     staged.push({ directory, restored, isMountPoint: mounts.includes(directory) });

@@ -6,7 +6,7 @@ import { ProgramError } from '../../program/errors.ts';
 import { type Environment, forwardWarnings, LONGEST } from './commands.ts';
 import type { Session } from './session.ts';
 
-// Ubuntu 22.04 has restic 0.12, so this uses no later option, and tells errors apart by their text.
+// Ubuntu 22.04 has restic 0.12, so this uses no later option, and recognizes errors by their text.
 
 export interface ResticOptions {
   /** Builds a pipeline or wrapper around restic's command line. */

@@ -18,7 +18,7 @@ async function readWholeCatalog({ storage }: Session): Promise<readonly BackupPa
   );
 }
 
-/** Snapshots are found by their tag, because a failed backup may have left one that its entry does not name. */
+/** Snapshots are found by their tag, because a failed backup may have left a snapshot without recording its id. */
 async function forget(session: Session, store: string, ids: readonly string[]): Promise<void> {
   if (!(await session.storage.list(store)).includes('config')) return;
   const listed = await restic(session, store, ['snapshots', '--json', '--no-lock']);

@@ -88,7 +88,7 @@ async function storePart(session: Session, part: BackupPart): Promise<void> {
 
 async function tryRetention(session: Session, id: string): Promise<string | undefined> {
   try {
-    // A restore that has begun since may be waiting for the oldest backup.
+    // A restore that has started since may be waiting for the oldest backup.
     if ((await session.files.read(restoreMarker(session))) === undefined) await applyRetention(session, id);
     return undefined;
   } catch (error) {

@@ -28,24 +28,24 @@ const sourceOn = (operation: Operation, host: Host): BackupSource =>
   declarationOf(operation.definition, { ...operation, host }).source;
 
 /** Hosts get the data of their own name. The others are paired in the order of their names. */
-function pairUp(operation: Operation, former: readonly string[]): readonly Pair[] {
+function pairUp(operation: Operation, original: readonly string[]): readonly Pair[] {
   const { members, use, recipe } = operation;
   const { from, load } = sourceOn(operation, members[0] as Host);
   // A service that is loaded through one member replicates the data itself.
-  if (from === 'one' && former.length === 1)
+  if (from === 'one' && original.length === 1)
     return (load ? members.slice(0, 1) : members).map((host, index) => ({
       host,
-      member: former.join(),
+      member: original.join(),
       number: index + 1,
     }));
-  if (recipe === 'restore' ? members.length !== former.length : members.length > former.length)
+  if (recipe === 'restore' ? members.length !== original.length : members.length > original.length)
     refuse(
-      `the backup of ${use} is from ${former.length} hosts (${former.join(', ')}), so it does not fit on ${members.length}`,
+      `the backup of ${use} is from ${original.length} hosts (${original.join(', ')}), so it does not fit on ${members.length}`,
     );
-  const unclaimed = former.filter((member) => !members.some(({ name }) => name === member));
+  const unclaimed = original.filter((member) => !members.some(({ name }) => name === member));
   return members.map((host, index) => ({
     host,
-    member: former.includes(host.name) ? host.name : (unclaimed.shift() as string),
+    member: original.includes(host.name) ? host.name : (unclaimed.shift() as string),
     number: index + 1,
   }));
 }
@@ -115,12 +115,12 @@ function restoringSteps(operation: Operation, id: string, pairs: readonly Pair[]
 /** Restores or drills a role from what its `backup` declares. `fetch` returns the steps that get a member's backup. */
 export function derivedRestore(
   operation: Operation,
-  { id, members: former }: { readonly id: string; readonly members: readonly string[] },
+  { id, members: original }: { readonly id: string; readonly members: readonly string[] },
   fetch: (pair: Pair) => readonly Step[] = () => [],
 ): Recipe {
   const { members, use, recipe } = operation;
-  const pairs = pairUp(operation, former);
-  const skipped = former.filter((name) => !pairs.some(({ member }) => member === name));
+  const pairs = pairUp(operation, original);
+  const skipped = original.filter((name) => !pairs.some(({ member }) => member === name));
   const { source, data } = declarationOf(operation.definition, { ...operation, host: members[0] as Host });
   const isUnattended = recipe === 'restore' && source.load === undefined && data.length === 0;
   return {

@@ -31,9 +31,9 @@ export function storedBackup(operation: Operation, id: string): StoredBackup {
 }
 
 /** Fails on a wrong key or a missing backup before anything is changed. */
-export function openingSteps(operation: Operation, { id, members: former }: StoredBackup): readonly Step[] {
+export function openingSteps(operation: Operation, { id, members: original }: StoredBackup): readonly Step[] {
   const { members, recipe } = operation;
-  const run = [runTool(operation, 'confirm', id, ...former)];
+  const run = [runTool(operation, 'confirm', id, ...original)];
   const verify = { on: members, run: [runTool(operation, 'verify', id)] };
   return [
     ...onEach(members, (on, number) => step.run(`open-${number}`, `open the backup ${id} on ${on.name}`, { on, run })),

@@ -5,7 +5,7 @@ import type { Storage } from './storage.ts';
 
 const OWNER_FILE = 'cluster.json';
 
-/** Says which cluster may write to a directory of the repository, and lets it recognize its key. */
+/** Records which cluster may write to a directory of the repository, and lets it recognize its key. */
 export interface Owner {
   readonly format: 1;
   readonly cluster: string;
