@@ -72,7 +72,8 @@ function recreateCluster(context: RestoreContext, source: RestoreSource, isDrill
         on: host,
         run: [
           act.command(backupTask('settle'), { deadline: TRANSFER_DEADLINE }),
-          act.command(['rm', '-rf', source.directory]),
+          // A drill still needs the manifests, and removes them at its end.
+          ...(isDrill ? [] : [act.command(['rm', '-rf', source.directory])]),
         ],
       }),
     ),
