@@ -77,6 +77,6 @@ export const subject: BackupSubject = {
     };
   },
   filled: { single: ROWS, app: ROWS, roles: 1 },
-  // Users and permissions add ten partitions.
-  drilled: /restore verified: 410 partitions with 4\d\d rows/,
+  // Users and permissions add twelve partitions.
+  drilled: /restore verified: 412 partitions with 418 rows/,
 };
