@@ -18,6 +18,6 @@ test('a drill reads the rows without a repair', () => {
 
 test('a major upgrade backs up to the repository', () => {
   const steps = stepsOf({ recipe: 'upgrade' }, { upgrade: { from: '4.1.10', mixed: false } });
-  expect(steps).toMatch(/repository-2.*rewrite-old-1.*store-2.*confirm.*apply/);
+  expect(steps).toMatch(/repository-2.*rewrite-old-1.*to-repository-2.*confirm.*apply/);
   expect(steps).not.toContain('seal');
 });
