@@ -168,9 +168,7 @@ for (const type of ['s3', 'directory'])
       for (const day of [1, 3]) await run('expire', source, repository, day);
       const target = await start();
       for (const _ of ['first', 'resumed'])
-        expect(await run('restore', target, repository, 2)).toContain(
-          'restore verified: 16 objects, 3 buckets, 1 users',
-        );
+        expect(await run('restore', target, repository, 2)).toContain('16 objects, 3 buckets, 1 users');
       expect(await contentsOf(target)).toEqual(expected);
     },
   );
@@ -201,7 +199,7 @@ longTest('reports a full repository', async () => {
 longTest('backs up a cluster without buckets, and a bucket with several pages', async () => {
   const other = await start();
   await run('back-up', other, mounted, 6);
-  expect(await run('restore', other, mounted, 6)).toContain('restore verified: 0 objects');
+  expect(await run('restore', other, mounted, 6)).toContain('0 objects, 0 buckets');
   other.sh(
     'mc mb --with-versioning here/many; mkdir many; touch many/"a +"{1..1100}; mc cp --recursive many/ here/many >log',
   );

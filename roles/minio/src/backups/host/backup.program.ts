@@ -94,8 +94,10 @@ async function restore(session: Session): Promise<void> {
   if (root !== summary.root && [...svcaccts.values()].some(({ parent }) => parent === summary.root))
     context.warn('the access keys of the previous root account will not work, because root.user has changed');
   for (const warning of summary.warnings) context.warn(`the backup reported: ${warning}`);
+  // A drill records only this line.
+  const caveat = summary.warnings.length > 0 ? `; the backup has warnings: ${summary.warnings[0]}` : '';
   context.print(
-    `restore verified: ${summary.objects} objects, ${summary.buckets.length} buckets, ${users.size} users, ${policies.size} policies`,
+    `${summary.objects} objects, ${summary.buckets.length} buckets, ${users.size} users, ${policies.size} policies${caveat}`,
   );
 }
 

@@ -83,11 +83,13 @@ export async function copyObjects(job: Job, buckets: readonly string[]): Promise
   const findCopy = await findCopies(job, backups);
   const { upload, confirm } = startUploads(job, totals);
   const owners = new Set([id]);
-  const [unreadable, garbled] = [new Tally(), new Tally()];
+  const [unreadable, garbled, vanished] = [new Tally(), new Tally(), new Tally()];
   async function copy(object: ObjectInfo): Promise<ListedObject | undefined> {
     if (CUSTOMER_KEY in object.headers) return void unreadable.add(nameOf(object));
     if (Object.values(object.headers).some((value) => value.includes('\uFFFD'))) garbled.add(nameOf(object));
-    return (await findCopy(object)) ?? upload(object);
+    const listed = (await findCopy(object)) ?? (await upload(object));
+    if (listed === undefined) vanished.add(nameOf(object));
+    return listed;
   }
   async function* copyAll(): AsyncIterable<ListedObject> {
     for await (const listed of inParallel(allObjects(server, buckets), copy)) {
@@ -101,6 +103,9 @@ export async function copyObjects(job: Job, buckets: readonly string[]): Promise
   const listingBytes = await listings.write(listingName({ id, host: context.settings.host }), copyAll());
   await confirm();
   await refuseDeletions(job, backups, owners);
+  if (totals.objects === 0 && unreadable.count + vanished.count > 0)
+    throw new ProgramError(`no object could be read, because all are gone or encrypted with a client's key (SSE-C)`);
+  if (vanished.count > 0) context.warn(`objects that were listed but then not found are not backed up: ${vanished}`);
   if (unreadable.count > 0)
     context.warn(`objects encrypted with a client's key (SSE-C) are not backed up: ${unreadable}`);
   if (garbled.count > 0) context.warn(`metadata that is not UTF-8 is not backed up exactly: ${garbled}`);

@@ -1,7 +1,10 @@
-import { ProgramError } from '@rolecall/roles/program';
+import { messageOf, ProgramError } from '@rolecall/roles/program';
 import { LISTINGS, listingFile, listingIn, listingName, OBJECTS, writerOf } from './file-names.ts';
 import type { Job } from './model.ts';
-import { inParallel } from './transfers.ts';
+import { inParallel, Tally } from './transfers.ts';
+
+/** A few failures must not keep the other files from being deleted. */
+const MAX_FAILURES = 100;
 
 /**
  * Deletes a backup's listing, and the files of expired backups that no complete backup refers to. It never reads the
@@ -28,7 +31,11 @@ export async function expire({ store, listings, catalog, id, createIndex }: Omit
     for await (const { file } of listings.read(name)) index.remove(file);
   }
   const writers = new Set(others.map((backup) => backup.id));
-  const removeUnused = async (file: string) => writers.has(writerOf(file)) || store.remove(file);
-  for await (const _ of inParallel(index.marked(), removeUnused));
+  const failed = new Tally();
+  async function removeUnused(file: string): Promise<void> {
+    if (!writers.has(writerOf(file))) await store.remove(file).catch((error: unknown) => failed.add(messageOf(error)));
+  }
+  for await (const _ of inParallel(index.marked(), removeUnused)) if (failed.count >= MAX_FAILURES) break;
+  if (failed.count > 0) throw new ProgramError(`could not delete all files of the backup ${id}: ${failed}`);
   for (const name of names) if (name.startsWith(`${id}.`)) await store.remove(listingFile(name));
 }

@@ -5,10 +5,8 @@ import type { CatalogEntry, ObjectInfo } from './model.ts';
 export const OBJECTS = 'objects';
 export const LISTINGS = 'listings';
 
-/** Encrypted names are longer, and must fit into 255 bytes for a file name and 1,024 for an S3 key. */
+/** An encrypted name is longer, and must fit into 255 bytes. */
 const MAX_NAME_BYTES = 96;
-const MAX_PATH_BYTES = 200;
-const MAX_DEPTH = 8;
 const VERSION_LENGTH = 32;
 
 export const listingName = ({ id, host }: Pick<CatalogEntry, 'id' | 'host'>): string => `${id}.${host}`;
@@ -21,18 +19,13 @@ export const versionOf = ({ bucket, key, size, etag, modified }: ObjectInfo): st
 
 export const versionIn = (file: string): string => file.slice(-VERSION_LENGTH);
 
-/** Returns `BUCKET/KEY~VERSION`. The version makes it unique, so an awkward key can be simplified or omitted. */
+/**
+ * Returns `BUCKET_KEY~VERSION`. The version makes it unique, so the key can be simplified and shortened. It has no
+ * slashes, because rclone holds all directories in memory while it lists a bucket.
+ */
 export function fileNameOf(object: ObjectInfo): string {
-  const names = [object.bucket, ...object.key.split('/')]
-    .map((name) => name.replace(/[^\p{L}\p{N}._-]/gu, '_'))
-    // rclone's REST server moves the files of a directory named "data".
-    .map((name) => (/^(\.*|data)$/.test(name) ? `${name}_` : name));
-  const path = names.join('/');
-  const fits =
-    names.length <= MAX_DEPTH &&
-    Buffer.byteLength(path) <= MAX_PATH_BYTES &&
-    names.every((name) => Buffer.byteLength(name) <= MAX_NAME_BYTES);
-  return `${fits ? path : `${names[0]}/`}~${versionOf(object)}`;
+  const name = `${object.bucket}/${object.key}`.replace(/[^\w.-]/gu, '_').slice(0, MAX_NAME_BYTES);
+  return `${name}~${versionOf(object)}`;
 }
 
 /** Returns the id of the backup that uploaded a file. */

@@ -74,6 +74,13 @@ scenario('follows objects that change after they were listed', async (site, atte
   };
   await site.backUp(attempt, 'thu', objects);
   expect(await site.restore(attempt, 'thu')).toEqual({ one: 'longer' });
+  expect(attempt.output).toEqual([expect.stringContaining('not backed up: "assets/two"')]);
+});
+
+scenario('fails if no listed object can be read', async (site, attempt) => {
+  const objects: Contents = { one: 'old' };
+  site.onRequest = (request) => request === 'read one' && delete objects.one;
+  await expect(site.backUp(attempt, 'thu', objects)).rejects.toThrow('no object could be read');
 });
 
 scenario('fails if the repository loses an upload', async (site, attempt) => {

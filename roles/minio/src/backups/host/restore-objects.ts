@@ -5,6 +5,8 @@ import { allObjects, checksumOf, inParallel, nameOf, Tally, withRetries } from '
 
 /** This many failures in a row mean that a server is down or full. */
 const MAX_FAILURES = 32;
+const MAX_REPORTED = 100;
+const ADVICE = 'Delete any damaged files from the repository, so that the next backup uploads them again';
 
 /** Refuses a cluster with objects, unless they come from an interrupted restore of the same backup. */
 export async function claimCluster({ context: { files, settings }, server, id }: Job): Promise<void> {
@@ -36,6 +38,7 @@ export async function restoreObjects(job: Job, listing: string, expected: number
   const index = job.createIndex();
   for await (const file of store.list(OBJECTS)) index.add(file);
   const [failed, kept] = [new Tally(), new Tally()];
+  const unread: string[] = [];
   let failuresInRow = 0;
   async function restore(object: ListedObject): Promise<void> {
     if (!index.has(object)) return failed.add(`${nameOf(object)} is missing or truncated in the repository`);
@@ -44,13 +47,19 @@ export async function restoreObjects(job: Job, listing: string, expected: number
       failuresInRow = 0;
     } catch (error) {
       if (++failuresInRow >= MAX_FAILURES) throw error;
-      failed.add(`${nameOf(object)} from ${await store.locate(object.file)} (${messageOf(error)})`);
+      const location = await store.locate(object.file);
+      const failure = `${nameOf(object)} from ${location} (${messageOf(error)})`;
+      failed.add(failure);
+      if (unread.length < MAX_REPORTED) unread.push(location);
     }
   }
   let count = 0;
   for await (const _ of inParallel(listings.read(listing), restore)) count++;
+  // On one line, because only the last lines of a failed command are shown.
+  if (unread.length > 1) context.warn(`these files were not restored: ${unread.join(' ')}`);
   if (kept.count > 0) context.warn(`objects that clients wrote during the restore were not replaced: ${kept}`);
   if (count !== expected) throw new ProgramError(`the backup is damaged: it lists ${count} of ${expected} objects`);
-  if (failed.count > 0) throw new ProgramError(`could not restore ${failed.count} of ${count} objects: ${failed}`);
+  if (failed.count > 0)
+    throw new ProgramError(`could not restore ${failed.count} of ${count} objects: ${failed}. ${ADVICE}`);
   await compareCount(job, expected);
 }

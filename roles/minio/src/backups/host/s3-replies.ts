@@ -16,7 +16,11 @@ export const elementsIn = (xml: string, name: string): readonly string[] =>
   xml
     .split(`<${name}>`)
     .slice(1)
-    .map((rest) => rest.slice(0, rest.indexOf(`</${name}>`)));
+    .map((rest) => {
+      const end = rest.indexOf(`</${name}>`);
+      if (end < 0) throw new ProgramError(`MinIO's response ends inside ${name}`);
+      return rest.slice(0, end);
+    });
 
 export const textIn = (xml: string, name: string): string | undefined => elementsIn(xml, name).map(decodeEntities)[0];
 
