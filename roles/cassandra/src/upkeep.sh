@@ -67,6 +67,7 @@ snapshot() {
   mv "$snapshots/$tag.part" "$snapshots/$tag"
   [ -e "$snapshots/.manifests/$tag" ] || die "The snapshot $tag was taken, but could not be counted, so no older one was deleted."
   delete_failed
+  /usr/local/sbin/rolecall-copies-cassandra rotate || die 'The snapshot was taken, but old ones were not deleted. If an apply is unfinished, run it again.'
   [ "$status" = 0 ] || die "The snapshot $tag was taken, but its schema could not be saved."
 }
 

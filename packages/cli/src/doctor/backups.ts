@@ -11,6 +11,7 @@ const adviceFor = ({ use, configured }: BackupStatus): Readonly<Record<BackupPro
   failed: `fix the cause, then run: controller backup ${use}`,
   'drill-failed': 'fix the cause, then repeat the drill',
   missing: configured ? `controller backup ${use}` : 'set `backups` in the site, or `backups: false` if it needs none',
+  warnings: "read them in the run's log, or on the host with: journalctl -u 'backups-*'",
   held: 'if data is missing, restore that backup; otherwise delete it',
   retention: 'fix the cause; the next backup tries again',
   unreadable: 'upgrade the controller if a newer release wrote them; otherwise repair or delete them',
@@ -36,7 +37,10 @@ export function examineBackups(uses: readonly BackupStatus[]): Record<'findings'
   for (const status of uses) {
     for (const { kind, message } of status.problems) {
       // A first backup that does not arrive is reported as late.
-      const isMinor = !status.configured || kind === 'unchecked' || (kind === 'missing' && status.schedule !== null);
+      const isMinor =
+        !status.configured ||
+        ['unchecked', 'warnings'].includes(kind) ||
+        (kind === 'missing' && status.schedule !== null);
       (isMinor ? warnings : findings).push({
         what: `${status.site}/${status.use}: ${message}`,
         todo: (status.use === CONTROLLER_USE && controllerAdvice(status)[kind]) || adviceFor(status)[kind],

@@ -44,7 +44,7 @@ function stepLines(views: readonly StepView[], style: Style): readonly string[] 
 
 function mark({ step, planned }: StepView, style: Style): string {
   if (step.does === 'require') return style.green('checked:');
-  // The steps before a clean-up have yet to create what it removes.
+  // A clean-up looks done only because the earlier steps have not run yet.
   if (step.always) return 'finally:';
   return step.does === 'run' && planned?.outcome === 'ok' ? `${step.number}. already done:` : `${step.number}.`;
 }

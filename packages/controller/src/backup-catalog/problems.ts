@@ -61,6 +61,18 @@ const failed: Check = (evidence) => {
   return { kind: 'failed', message: `the backup ${last.id} failed: ${last.error}`, backup: last.id };
 };
 
+const warnings: Check = (evidence) => {
+  const backup = regularRows(evidence).find(({ state }) => state === 'complete')?.id;
+  const part = evidence.listing?.parts.find((other) => other.id === backup && (other.warnings ?? 0) > 0);
+  return (
+    part && {
+      kind: 'warnings',
+      message: `the backup ${part.id} had warnings on ${part.host}, and may omit data`,
+      backup: part.id,
+    }
+  );
+};
+
 const missing: Check = (evidence) => {
   const { use, rows } = evidence;
   const complete = rows.filter(({ state }) => state === 'complete');
@@ -95,4 +107,6 @@ const foreign: Check = ({ listing }) =>
     : undefined;
 
 export const findProblems = (evidence: Evidence): readonly BackupProblem[] =>
-  [doubt, late, failed, missing, held, retention, unreadable, foreign].flatMap((check) => check(evidence) ?? []);
+  [doubt, late, failed, warnings, missing, held, retention, unreadable, foreign].flatMap(
+    (check) => check(evidence) ?? [],
+  );

@@ -33,6 +33,7 @@ export const BackupProblem = z.strictObject({
     'failed',
     'drill-failed',
     'missing',
+    'warnings',
     'held',
     'retention',
     'unreadable',

@@ -30,6 +30,8 @@ export interface BackupPart {
   readonly bytes?: number;
   readonly sentBytes?: number;
   readonly error?: string;
+  /** The number of warnings, such as for omitted data. Their text may name objects, so it stays out of the catalog. */
+  readonly warnings?: number;
   /** The reason for keeping it beyond its time. */
   readonly held?: string | undefined;
 }
@@ -77,6 +79,7 @@ const FIELDS: Readonly<Record<keyof BackupPart, Check>> = {
   agreement: optional(matches(/^[0-9a-f]{16}$/)),
   bytes: optional(isCount),
   sentBytes: optional(isCount),
+  warnings: optional(isCount),
   error: optional(isMessage),
   held: optional(isMessage),
 };

@@ -70,13 +70,20 @@ function publicMessage({ key, repository }: Session, error: unknown): string {
 
 async function storePart(session: Session, part: BackupPart): Promise<void> {
   const { storage, retry } = session;
+  let warnings = 0;
+  const warn = (message: string): void => {
+    warnings++;
+    session.warn(message);
+  };
   try {
-    const work = async () => capture(session, part, await prepareStore(session, part));
+    const work = async () => capture({ ...session, warn }, part, await prepareStore(session, part));
     const { manifest, ...result } = await withHeartbeat(session, part, work);
     // Hours of work are worth a longer wait.
     const patiently = (write: () => Promise<void>) => retry(write, { timeout: '10m' });
     await patiently(() => storage.write(manifestPath(part), manifest));
-    await patiently(() => writePart(storage, { ...part, ...result, state: 'complete', updated: nowOf(session) }));
+    await patiently(() =>
+      writePart(storage, { ...part, ...result, warnings, state: 'complete', updated: nowOf(session) }),
+    );
     session.print(`backed up ${sizeText(result.bytes)} as ${part.id}, of which ${sizeText(result.sentBytes)} are new`);
   } catch (error) {
     const failed = { ...part, state: 'failed', updated: nowOf(session), error: publicMessage(session, error) } as const;
