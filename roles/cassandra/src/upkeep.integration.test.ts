@@ -64,14 +64,16 @@ test('an empty list of members does not count as a repair', () => {
   expect([run('repair').status, age() > 8 * DAY]).toEqual([1, true]);
 });
 
-test('deletes failed snapshots, and records the size of the new one', () => {
+test('deletes failed and expired snapshots, and records the size of the new one', () => {
   host.program('/usr/local/bin/sync', ':');
   for (const name of ['rolecall-1Z', 'rolecall-2Z', 'rolecall-20Z.part', 'rolecall-3Z.part']) {
     host.write(`${SNAPSHOTS}/${name.replace('-', '-0')}/schema`, '');
   }
   const copy = host.inside(`${DATA}/data/app/things-1/snapshots/$3`);
   host.says(NODETOOL, `snapshot) mkdir -p ${copy} && echo rows >${copy}/nb-1-big-Data.db ;;`);
+  host.program('/usr/local/sbin/rolecall-copies-cassandra', `echo "$*" >${host.inside(`${DATA}/rotated`)}`);
   expect(run('snapshot').status).toBe(0);
+  expect(host.read(`${DATA}/rotated`)).toBe('rotate\n');
   const [latest] = readdirSync(host.inside(`${SNAPSHOTS}/.manifests`));
   expect(readdirSync(host.inside(SNAPSHOTS)).sort()).toEqual(['.manifests', 'rolecall-01Z', 'rolecall-02Z', latest]);
   expect(host.told()).toContain('nodetool clearsnapshot -t rolecall-03Z');

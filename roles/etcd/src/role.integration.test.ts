@@ -87,7 +87,9 @@ describe('etcd role', () => {
     const adoption = { decided: { ...founding, takesOver: true, taken: { 'kv-1': ['etcdctl'] } }, record: null };
     expect(names.map((name) => joinModeOf(name, adoption))).toEqual(['take-over', 'join', 'join']);
     const links = (name: string) =>
-      resources(name, adoption).flatMap(({ kind, key }) => (kind === 'link' && key.startsWith('/usr/') ? [key] : []));
+      resources(name, adoption).flatMap(({ kind, key }) =>
+        kind === 'link' && !key.endsWith('/etcd.local') ? [key] : [],
+      );
     expect([links('kv-1'), links('kv-2').length]).toEqual([['/usr/local/bin/etcdutl'], 2]);
   });
 
