@@ -184,7 +184,7 @@ export const restoredTokens = ({ params: { tokensFile } }: Member): readonly Dec
     : [
         command("use the backup's tokens if the ring has the same shape", {
           argv: ['cp', tokensFile, at.FIRST_TOKENS],
-          unless: ['sh', '-c', '[ -e "$1" ] || cmp -s "$2" "$3"', 'sh', at.MEMBER, tokensFile, at.FIRST_TOKENS],
+          unless: ['sh', '-c', text.HAS_TOKENS_PROGRAM, 'has-tokens', at.MEMBER, tokensFile, at.FIRST_TOKENS],
           onInterrupted: 'rerun',
         }),
       ];

@@ -31,3 +31,4 @@ export const STOP_REPAIRS_PROGRAM = programText(new URL('./stop-repairs.sh', imp
 export const COUNTS_PROGRAM = shellScript(new URL('./counts.sh', import.meta.url));
 export const MAY_RESTORE_PROGRAM = withLocationCheck(shellScript(new URL('./may-restore.sh', import.meta.url)));
 export const FETCH_MANIFESTS_PROGRAM = shellScript(new URL('./fetch-manifests.sh', import.meta.url));
+export const HAS_TOKENS_PROGRAM = shellScript(new URL('./has-tokens.sh', import.meta.url));

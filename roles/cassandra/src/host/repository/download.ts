@@ -34,6 +34,6 @@ export async function download(context: Context, extract: readonly string[], bat
   const tree = `${target}/.tree`;
   await run(...extract, batch.member, tree, ...batch.files.map(({ root, keyspace }) => `${root}/${keyspace}`));
   await arrange(batch, tree, target);
-  await run('chown', '-R', `${ACCOUNT}:`, `${target}/.`);
+  await run('chown', '-R', `${ACCOUNT}:${ACCOUNT}`, `${target}/.`);
   return directory;
 }

@@ -36,8 +36,22 @@ export async function closeWriter(session: SnapshotSession): Promise<void> {
 async function makeWritable({ run }: SnapshotSession, user: string, directory: string): Promise<void> {
   if ((await run(asServer(user, 'test', '-w', directory), { check: false })).exitCode === 0) return;
   // The top directory comes last, so that an interrupted change is repeated.
-  const chown = ['find', directory, '-depth', '-execdir', 'chown', '-h', `${user}:${ACCOUNT}`, '{}', '+'];
-  const { exitCode, stderr } = await run(chown, { check: false, timeout: LONGEST_MS });
+  // Links are skipped, because the chown of uutils may follow them.
+  const argv = [
+    'find',
+    directory,
+    '-depth',
+    '!',
+    '-type',
+    'l',
+    '-execdir',
+    'chown',
+    '-h',
+    `${user}:${ACCOUNT}`,
+    '{}',
+    '+',
+  ];
+  const { exitCode, stderr } = await run(argv, { check: false, timeout: LONGEST_MS });
   if (exitCode === 0) return;
   throw new ProgramError(
     `cannot make ${user} the owner of ${directory}: ${stderr.split('\n', 1)}. Change the owner on the file server`,
