@@ -32,6 +32,7 @@ export const ROLE_SCOPE: Names = {
 export const PROPERTY_OWNERS: Readonly<Record<string, string>> = {
   hosts: 'defineSite({ …,',
   rollout: 'defineSite({ …,',
+  backups: 'defineSite({ …,',
   resources: "defineRole({ name: 'sample',",
   jobs: "defineRole({ name: 'sample', resources: () => [],",
   recipes: "defineRole({ name: 'sample', resources: () => [],",
