@@ -1,5 +1,5 @@
 import type { BackupProblem, BackupStatus } from '@rolecall/protocol/api/backups';
-import { CONTROLLER_USE, SET_RECOVERY_KEY } from '@rolecall/protocol/backups/controller-backup';
+import { CONTROLLER_USE, SET_RECOVERY_KEY } from '@rolecall/protocol/backups/settings';
 import type { Finding } from './doctor.ts';
 
 const ACCESS = 'give the controller access to the repository, or reconnect the hosts';

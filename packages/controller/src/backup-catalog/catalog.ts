@@ -1,6 +1,6 @@
 import type { ArtifactRow } from '@rolecall/protocol';
 import type { BackupList } from '@rolecall/protocol/api/backups';
-import { CONTROLLER_USE } from '@rolecall/protocol/backups/controller-backup';
+import { CONTROLLER_USE } from '@rolecall/protocol/backups/settings';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Handlers } from '../contract/handler.ts';
 import type { Services } from '../contract/services.ts';

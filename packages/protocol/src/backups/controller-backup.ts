@@ -1,11 +1,5 @@
 import { z } from 'zod';
-import type { UseName } from '../ids.ts';
 import { parseBackupSchedule } from './schedule.ts';
-
-/** The name under which the catalog lists the controller's own backups. */
-export const CONTROLLER_USE = 'rolecall-controller' as UseName;
-
-export const SET_RECOVERY_KEY = "run `controller data keygen FILE`, and set `recoveryKey` in the site's `backups`";
 
 const Text = z.string().max(500);
 

@@ -1,3 +1,5 @@
+import type { UseName } from '../ids.ts';
+
 /** The key of a use's `BackupSettings` among its parameters, or of `false` if the site has turned its backups off. */
 export const BACKUPS_PARAM = '$backups';
 
@@ -52,3 +54,8 @@ export const repositoryLocation = (repository: BackupRepository<unknown>): strin
 
 /** The subject of a plan's note that announces a change to the controller's own backups. */
 export const CONTROLLER_BACKUP_CHANGE = 'controller backups';
+
+/** The name under which the catalog lists the controller's own backups. */
+export const CONTROLLER_USE = 'rolecall-controller' as UseName;
+
+export const SET_RECOVERY_KEY = "run `controller data keygen FILE`, and set `recoveryKey` in the site's `backups`";

@@ -1,6 +1,6 @@
 import type { RunEventOf, SiteDocument } from '@rolecall/protocol';
-import { type ControllerBackupSettings, SET_RECOVERY_KEY } from '@rolecall/protocol/backups/controller-backup';
-import { CONTROLLER_BACKUP_CHANGE, repositoryLocation } from '@rolecall/protocol/backups/settings';
+import type { ControllerBackupSettings } from '@rolecall/protocol/backups/controller-backup';
+import { CONTROLLER_BACKUP_CHANGE, repositoryLocation, SET_RECOVERY_KEY } from '@rolecall/protocol/backups/settings';
 import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { sealingFor } from '../../content/backup/sealed.ts';
