@@ -19,6 +19,7 @@ const Report = z.object({
   location: z.string(),
   listed: Time,
   parts: z.array(z.custom<BackupPart>(isBackupPart)),
+  unreadable: z.array(Message).default([]),
   failure: z.object({ id: z.string().regex(BACKUP_ID), at: Time, message: Message }).optional(),
   retentionError: Message.optional(),
 });

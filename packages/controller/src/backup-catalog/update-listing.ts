@@ -83,7 +83,7 @@ async function readListing(
   return {
     ...listing,
     parts: partsOf(newest, reports),
-    unreadable: [],
+    unreadable: newest.unreadable,
     listed: { by: 'hosts', at: Math.min(newest.listed, now) },
     error: gap !== undefined || isRefused ? error : undefined,
   };

@@ -44,6 +44,8 @@ export interface BackupReport {
   /** When `parts` was read, or 0 if it never was. */
   readonly listed: number;
   readonly parts: readonly BackupPart[];
+  /** The paths of catalog entries that are damaged, or from a newer release. */
+  readonly unreadable?: readonly string[];
   /** The last attempt's failure, which the repository may not have recorded. */
   readonly failure?: { readonly id: string; readonly at: number; readonly message: string } | undefined;
   /** The error from deleting old backups after the last backup. */

@@ -17,7 +17,7 @@ export async function updateReport(session: Session, outcome: Outcome = {}): Pro
     ...(previous?.location === storage.location
       ? previous
       : { format: 1, location: storage.location, listed: 0, parts: [] }),
-    ...(catalog && { listed, parts: catalog.parts }),
+    ...(catalog && { listed, ...catalog }),
     ...outcome,
   };
   await files.write(path, `${JSON.stringify(report)}\n`, { mode: 0o644 });
