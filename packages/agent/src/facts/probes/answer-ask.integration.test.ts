@@ -190,9 +190,10 @@ describe('command', () => {
 
 describe('processes', () => {
   const run = async (args: readonly string[]): Promise<ChildProcess> => {
-    const child = spawn(join(directory, 'program-with-a-long-name'), ['-f', '/dev/null', ...args], { stdio: 'ignore' });
+    const child = spawn(join(directory, 'program-with-a-long-name'), ['-v', '-f', '/dev/null', ...args]);
     children.push(child);
-    await once(child, 'spawn');
+    // The `spawn` event can come before the kernel has set the name and the arguments, so wait for the header of -v.
+    await once(child.stdout, 'data');
     return child;
   };
   // The programs of uutils do not work under another name.
@@ -214,7 +215,7 @@ describe('processes', () => {
     expect(JSON.stringify(found)).not.toContain('/dev/null');
     const withArguments = await ask({ ask: 'processes', name: 'program-with*', arguments: true });
     expect(withArguments).toMatchObject({
-      value: { processes: [{ pid, arguments: expect.stringMatching(/long-name -f \/dev\/null$/) }] },
+      value: { processes: [{ pid, arguments: expect.stringMatching(/long-name -v -f \/dev\/null$/) }] },
     });
     expect(await ask({ ask: 'processes', name: 'no-such-program' })).toEqual({
       is: 'absent',
@@ -223,7 +224,7 @@ describe('processes', () => {
   });
 
   test('redacts secrets in arguments, even at the truncation point', async () => {
-    await run([`${'0'.repeat(4_000 - directory.length)}correct horse battery`]);
+    await run([`${'0'.repeat(3_997 - directory.length)}correct horse battery`]);
     const answer = await answerAsk({ ask: 'processes', name: 'program-with*', arguments: true }, (text) => text, [
       'correct horse battery',
     ]);
