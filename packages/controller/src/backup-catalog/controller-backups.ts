@@ -1,7 +1,8 @@
 import type { BackupList, BackupProblem, BackupRow } from '@rolecall/protocol/api/backups';
+import { MAX_CLOCK_SKEW_MS } from '@rolecall/protocol/backups/record';
 import { lastDue, parseBackupSchedule } from '@rolecall/protocol/backups/schedule';
 import { CONTROLLER_USE, repositoryLocation, subRepository } from '@rolecall/protocol/backups/settings';
-import { archivePath, MAX_CLOCK_SKEW_MS } from '../content/recovery/archive.ts';
+import { archivePath } from '../content/recovery/archive.ts';
 import { sitesWithUnprotectedKeys, unprotectedKeys } from '../content/recovery/unprotected-keys.ts';
 import { sitesOnHosts } from '../store/applied/applied-state.ts';
 import {

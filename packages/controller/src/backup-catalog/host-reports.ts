@@ -1,6 +1,6 @@
 import type { Ask, HostName } from '@rolecall/protocol';
 import { BACKUP_ID, type BackupPart, backupReportPath, isBackupPart } from '@rolecall/protocol/backups/record';
-import { parseJson } from '@rolecall/roles/backup-repository';
+import { jsonOrUndefined } from '@rolecall/roles/backup-repository';
 import { z } from 'zod';
 import { askHost } from '../agents/hub/ask-host.ts';
 import type { Services } from '../contract/services.ts';
@@ -73,7 +73,7 @@ export const readReports = (services: Services, hosts: readonly HostName[], use:
   fromHosts(services, hosts, async (host): Promise<HostReport[]> => {
     const text = await readHostFile(services, host, backupReportPath(use));
     if (text === undefined) return [];
-    const { success, data } = Report.safeParse(parseJson(text));
+    const { success, data } = Report.safeParse(jsonOrUndefined(text));
     if (!success) throw new Error(`${backupReportPath(use)} is damaged or from a newer release`);
     return data.location === location ? [{ ...data, host }] : [];
   });

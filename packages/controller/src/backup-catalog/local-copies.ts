@@ -6,6 +6,8 @@ import type { Subject } from '../stored-backups/records.ts';
 import { EMPTY_ROW, type Row } from '../stored-backups/repository-rows.ts';
 import { fromHosts, readHostFile } from './host-reports.ts';
 
+const MAX_FAILURES = 10;
+
 export interface LocalCopies {
   readonly rows: readonly Row[];
   readonly problems: readonly BackupProblem[];
@@ -40,12 +42,17 @@ export async function readLocalCopies(services: Services, { use, hosts }: Subjec
         bytes,
         held,
       });
-    for (const { at, message } of failures.slice(0, 10))
+    for (const { at, message } of failures.slice(0, MAX_FAILURES))
       problems.push({
         kind: 'failed',
         message: `a local copy failed on ${host}: ${message.slice(0, 1_000)}`,
         at,
         host,
+      });
+    if (failures.length > MAX_FAILURES)
+      problems.push({
+        kind: 'unchecked',
+        message: `${failures.length - MAX_FAILURES} more failures on ${host} are not listed`,
       });
     if (omitted > 0) problems.push({ kind: 'unchecked', message: `${omitted} older copies on ${host} are not listed` });
   }

@@ -1,11 +1,11 @@
 import type { BackupProblem } from '@rolecall/protocol/api/backups';
+import { MAX_CLOCK_SKEW_MS } from '@rolecall/protocol/backups/record';
 import { lastDue, parseBackupSchedule } from '@rolecall/protocol/backups/schedule';
 import type { Listing } from '../stored-backups/records.ts';
 import { dateText, type Row } from '../stored-backups/repository-rows.ts';
 import type { StatefulUse } from './stateful-uses.ts';
 
 const HOUR_MS = 3_600_000;
-const MAX_CLOCK_SKEW_MS = 300_000;
 /** The leader updates each listing three times in this period. */
 const MAX_LISTING_AGE_MS = 900_000;
 

@@ -2,8 +2,9 @@ import type { BackupRepository } from '@rolecall/protocol/backups/settings';
 import { fillSecrets, secretsIn } from '@rolecall/protocol/secret-marker';
 import {
   belongsTo,
+  drillPath,
+  jsonOrUndefined,
   openStorage,
-  parseJson,
   readCatalog,
   readOwner,
   type Storage,
@@ -48,13 +49,13 @@ async function exchangeDrills(
   const drills: Record<string, number> = {};
   const stored = (await storage.list('drills')).map((name) => name.replace(/\.json$/, ''));
   for (const id of stored.filter((name) => ids.has(name))) {
-    const drill = StoredDrill.safeParse(parseJson((await storage.read(`drills/${id}.json`)) ?? '')).data;
+    const drill = StoredDrill.safeParse(jsonOrUndefined((await storage.read(drillPath(id))) ?? '')).data;
     if (drill !== undefined) drills[id] = drill.at;
   }
   try {
     for (const [id, at] of await drillsOfUse(services.database, site, use))
       if (ids.has(id) && at > (drills[id] ?? 0))
-        await storage.write(`drills/${id}.json`, `${JSON.stringify({ format: 1, at })}\n`);
+        await storage.write(drillPath(id), `${JSON.stringify({ format: 1, at })}\n`);
   } catch (err) {
     // The controller's account often cannot write to a mounted directory.
     services.log.debug({ err }, `Could not record a drill in ${storage.location}`);

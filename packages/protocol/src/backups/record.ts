@@ -95,3 +95,6 @@ export function isBackupPart(value: unknown): value is BackupPart {
     (fields.state !== 'complete' || fields.snapshot !== undefined)
   );
 }
+
+/** A backup that is dated further ahead than this comes from a wrong clock. */
+export const MAX_CLOCK_SKEW_MS = 300_000;

@@ -1,5 +1,5 @@
 import { mkdir } from 'node:fs/promises';
-import { repositoryLocation } from '@rolecall/roles/backup-repository';
+import { backupVariable, repositoryLocation } from '@rolecall/roles/backup-repository';
 import { defineProgram, messageOf, ProgramError } from '@rolecall/roles/program';
 import { type Context, isOwner, notOwnerMessage, requireConfigured, requireOwner } from './access.ts';
 import { nextType } from './chain.ts';
@@ -60,9 +60,7 @@ async function backUp(context: Context, type?: 'full'): Promise<void> {
 
 /** Defines a task for the SDK's backup program, whose catalog must be in the same repository as the data. */
 const catalogTask = (work: (context: Context) => Promise<void>) => async (context: Context) => {
-  const repository = process.env.BACKUP_REPOSITORY;
-  if (repository === undefined) throw new ProgramError('this task is part of a backup: run controller backup instead');
-  await requireConfigured(context, repositoryLocation(JSON.parse(repository)));
+  await requireConfigured(context, repositoryLocation(JSON.parse(backupVariable('BACKUP_REPOSITORY'))));
   await requireOwner(context);
   await work(context);
 };

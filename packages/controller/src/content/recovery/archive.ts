@@ -25,8 +25,6 @@ export interface ArchivedBackup {
   readonly controller: string;
 }
 
-export const MAX_CLOCK_SKEW_MS = 300_000;
-
 const FILE = /^(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)-([0-9a-f]{12})\.age$/;
 
 export const shortFingerprint = (fingerprint: string): string => fingerprint.slice(0, 12);

@@ -1,13 +1,7 @@
+import { MAX_CLOCK_SKEW_MS } from '@rolecall/protocol/backups/record';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { CheckOrigin } from '../backup/read.ts';
-import {
-  type Archive,
-  type ArchivedBackup,
-  fileOf,
-  listArchive,
-  MAX_CLOCK_SKEW_MS,
-  shortFingerprint,
-} from './archive.ts';
+import { type Archive, type ArchivedBackup, fileOf, listArchive, shortFingerprint } from './archive.ts';
 import { fingerprintOfKey } from './fingerprint.ts';
 
 const MAX_SHOWN = 20;

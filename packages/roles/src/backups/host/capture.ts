@@ -3,7 +3,7 @@ import { lstat, rm } from 'node:fs/promises';
 import { parseManifest } from '@rolecall/protocol/backups/holds';
 import type { BackupPart } from '@rolecall/protocol/backups/record';
 import { messageOf, ProgramError } from '../../program/errors.ts';
-import { parseJson } from '../repository/catalog.ts';
+import { jsonOrUndefined } from '../repository/catalog.ts';
 import { ignoreMissing } from '../repository/directory.ts';
 import { type Environment, LONGEST, piped, runLong } from './commands.ts';
 import { describeDirectories, GUARD_STAMP, LAYOUT_FILE, SET_ASIDE, STAGING } from './directories.ts';
@@ -91,7 +91,7 @@ async function upload(session: Session, part: BackupPart, parent: string | undef
   const when = (error: unknown): boolean => /exit code 3: /.test(messageOf(error)) && retries-- > 0;
   const output = await session.retry(attempt, { timeout: LONGEST, when });
   await requireFiles(paths);
-  const summary = parseJson(/\{"message_type":"summary".*\}/.exec(output)?.[0] ?? '') as Summary | undefined;
+  const summary = jsonOrUndefined(/\{"message_type":"summary".*\}/.exec(output)?.[0] ?? '') as Summary | undefined;
   const { snapshot_id: snapshot, total_bytes_processed: bytes = 0, data_added: sentBytes = 0 } = summary ?? {};
   if (!snapshot) throw new ProgramError('restic did not report a snapshot');
   if (bytes === 0) throw new ProgramError("the role's backup command produced no data");

@@ -1,5 +1,5 @@
 import type { BackupReport } from '@rolecall/protocol/backups/record';
-import { parseJson, readCatalog } from '../repository/catalog.ts';
+import { jsonOrUndefined, readCatalog } from '../repository/catalog.ts';
 import { nowOf, type Session } from './session.ts';
 
 type Outcome = Pick<BackupReport, 'failure' | 'retentionError'>;
@@ -9,7 +9,7 @@ export async function updateReport(session: Session, outcome: Outcome = {}): Pro
   const { files, storage, settings } = session;
   if (settings.repository === null) return;
   const path = `${settings.home}.json`;
-  const previous = parseJson((await files.read(path)) ?? '') as BackupReport | undefined;
+  const previous = jsonOrUndefined((await files.read(path)) ?? '') as BackupReport | undefined;
   const listed = nowOf(session);
   // The caller reports a repository that is down. `listed` shows how old the list then is.
   const catalog = await readCatalog(storage).catch(() => undefined);

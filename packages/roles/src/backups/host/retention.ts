@@ -1,14 +1,12 @@
 import { groupParts, isRunning, type RepositoryBackup } from '@rolecall/protocol/backups/group-parts';
 import { parseManifest } from '@rolecall/protocol/backups/holds';
-import type { BackupPart } from '@rolecall/protocol/backups/record';
+import { type BackupPart, MAX_CLOCK_SKEW_MS } from '@rolecall/protocol/backups/record';
 import { ProgramError } from '../../program/errors.ts';
-import { manifestPath, partPath, readCatalog, writePart } from '../repository/catalog.ts';
+import { drillPath, manifestPath, partPath, readCatalog, writePart } from '../repository/catalog.ts';
 import { runLong } from './commands.ts';
 import { decideExpiry, type MeasuredBackup } from './expiry.ts';
 import { restic } from './restic.ts';
 import { nativeEnvironment, nowOf, type Session } from './session.ts';
-
-const MAX_CLOCK_SKEW_MS = 300_000;
 
 async function readWholeCatalog({ storage }: Session): Promise<readonly BackupPart[]> {
   const { parts, unreadable } = await readCatalog(storage);
@@ -41,7 +39,8 @@ async function deleteBackups(session: Session, parts: readonly BackupPart[], ids
   const { expire } = settings.source;
   if (expire !== undefined) for (const id of ids) await runLong(session, expire, { ...environment, BACKUP_ID: id });
   for (const store of new Set(expired.map((part) => part.store))) await forget(session, store, ids);
-  for (const path of [...expired.map(manifestPath), ...expired.map(partPath)]) await storage.remove(path);
+  for (const path of [...ids.map(drillPath), ...expired.map(manifestPath), ...expired.map(partPath)])
+    await storage.remove(path);
   for (const id of ids) session.print(`deleted the backup ${id}`);
 }
 

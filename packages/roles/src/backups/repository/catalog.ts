@@ -6,6 +6,7 @@ const CONCURRENT_READS = 16;
 type PartName = Pick<BackupPart, 'id' | 'host'>;
 export const partPath = ({ id, host }: PartName): string => `catalog/${id}.${host}.json`;
 export const manifestPath = ({ id, host }: PartName): string => `manifests/${id}.${host}`;
+export const drillPath = (id: string): string => `drills/${id}.json`;
 
 export interface Catalog {
   readonly parts: readonly BackupPart[];
@@ -13,7 +14,7 @@ export interface Catalog {
   readonly unreadable: readonly string[];
 }
 
-export function parseJson(text: string): unknown {
+export function jsonOrUndefined(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
@@ -34,7 +35,7 @@ export async function readCatalog(storage: Storage): Promise<Catalog> {
     for (const { path, text } of await Promise.all(batch.map(read))) {
       // Retention has deleted it since it was listed.
       if (text === undefined) continue;
-      const part = parseJson(text);
+      const part = jsonOrUndefined(text);
       if (isBackupPart(part) && partPath(part) === path) parts.push(part);
       else unreadable.push(path);
     }

@@ -1,6 +1,6 @@
 import { createHash, randomUUID, scryptSync } from 'node:crypto';
 import { ProgramError } from '../../program/errors.ts';
-import { parseJson } from './catalog.ts';
+import { jsonOrUndefined } from './catalog.ts';
 import type { Storage } from './storage.ts';
 
 const OWNER_FILE = 'cluster.json';
@@ -23,7 +23,7 @@ export const hasKey = (owner: Owner, key: string): boolean => owner.keyCheck ===
 export async function readOwner(storage: Storage): Promise<Owner | undefined> {
   const text = await storage.read(OWNER_FILE);
   if (text === undefined) return undefined;
-  const { format, cluster, salt, keyCheck } = (parseJson(text) ?? {}) as Partial<Owner>;
+  const { format, cluster, salt, keyCheck } = (jsonOrUndefined(text) ?? {}) as Partial<Owner>;
   if (format === 1 && typeof cluster === 'string' && typeof salt === 'string' && typeof keyCheck === 'string')
     return { format, cluster, salt, keyCheck };
   throw new ProgramError(

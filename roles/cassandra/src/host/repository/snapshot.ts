@@ -1,3 +1,4 @@
+import { backupVariable } from '@rolecall/roles/backup-repository';
 import { ProgramError } from '@rolecall/roles/program';
 import { compressAddress } from '../../addresses.ts';
 import { COUNTS, DATA, DESCRIBE, NODETOOL, RUN } from '../../paths.ts';
@@ -10,12 +11,6 @@ import { formatManifest } from './manifest.ts';
 import { filesOf, findSnapshots, isBackedUp, type SnapshotFile, TAG } from './snapshot-files.ts';
 
 const LONG = { timeout: WHOLE_DATA_MS };
-
-function backupVariable(name: 'ID' | 'DIRECTORY' | 'MANIFEST'): string {
-  const value = process.env[`BACKUP_${name}`];
-  if (value) return value;
-  throw new ProgramError('this task is part of a backup: run controller backup');
-}
 
 const snapshotsOn = ({ settings }: Context) => settings.dataDirectories.flatMap(findSnapshots);
 
@@ -63,7 +58,7 @@ function listFiles(context: Context, tables: readonly string[]): readonly Snapsh
  */
 export async function takeSnapshot(context: Context): Promise<void> {
   const { name, datacenter } = context.settings;
-  const directory = backupVariable('DIRECTORY');
+  const directory = backupVariable('BACKUP_DIRECTORY');
   if (context.streams.exists(`${DATA}/restore-unfinished`))
     throw new ProgramError(`a restore is unfinished on ${name}. Rerun controller restore to finish it.`);
   // A missed backup starts at boot, before Cassandra accepts clients.
@@ -80,13 +75,14 @@ export async function takeSnapshot(context: Context): Promise<void> {
   const files = listFiles(context, tables);
   const [{ stdout: counts }] = await Promise.all([
     context.run([COUNTS, 'partitions'], LONG),
-    verifyChecksums(context, files, { id: backupVariable('ID'), previous: process.env.BACKUP_PREVIOUS ?? '' }),
+    verifyChecksums(context, files, { id: backupVariable('BACKUP_ID'), previous: process.env.BACKUP_PREVIOUS ?? '' }),
   ]);
   const config = await context.files.read(`${RUN}/cassandra.yaml`);
   if (config === undefined) throw new ProgramError(`Cassandra stopped during the snapshot on ${name}`);
   const storageMode = /^storage_compatibility_mode: "?(\w+)/m.exec(config)?.[1];
   const manifest = formatManifest({ state, files, counts, datacenter, storageMode });
   // The second copy lets an operator restore with restic alone.
-  for (const path of [backupVariable('MANIFEST'), `${directory}/manifest`]) await context.files.write(path, manifest);
+  for (const path of [backupVariable('BACKUP_MANIFEST'), `${directory}/manifest`])
+    await context.files.write(path, manifest);
   await context.streams.stdout(files.map(({ path }) => `${path}\n`).join(''));
 }

@@ -1,5 +1,5 @@
 // The tasks behind the `backups` setting. The SDK runs them only after checking that the cluster owns the repository.
-import { ProgramError } from '@rolecall/roles/program';
+import { backupVariable } from '@rolecall/roles/backup-repository';
 import { STORED_DESCRIPTION } from '../../paths.ts';
 import { BACKUPS } from '../../snapshots/registration.ts';
 import type { SnapshotSession } from './api.ts';
@@ -16,14 +16,8 @@ type Environment = Readonly<Record<string, string | undefined>>;
 /** A backup with `--to` may be using the usual reader at the same time. */
 const VERIFIER = 'rolecall-verifier';
 
-function variable(environment: Environment, name: string): string {
-  const value = environment[name];
-  if (!value) throw new ProgramError(`${name} is not set: run controller backup instead of this task`);
-  return value;
-}
-
 /** Each attempt has its own snapshot, because another node may still complete the backup with an earlier snapshot. */
-const prefixOf = (environment: Environment): string => `rolecall-${variable(environment, 'BACKUP_ID')}_`;
+const prefixOf = (environment: Environment): string => `rolecall-${backupVariable('BACKUP_ID', environment)}_`;
 
 /** The SDK discards the standard output. */
 const withWarnings = (session: SnapshotSession): SnapshotSession => ({
@@ -38,14 +32,14 @@ export async function store(plain: SnapshotSession, user: string, environment: E
   const cluster = await identifyCluster(session);
   await checkCluster(session, cluster, 'required');
   await closeWriter(session);
-  const registration = await openWriter(session, user, variable(environment, 'BACKUP_REPOSITORY'));
+  const registration = await openWriter(session, user, backupVariable('BACKUP_REPOSITORY', environment));
   const target = { name: WRITER, registration, reader: VERIFIER, snapshot };
   const { backup, sent } = await takeVerifiedSnapshot(session, cluster, target, 'required');
   const manifest = await manifestOf(session, backup, 'repository', sent);
   // A restore looks this name up in the site, so the repository may have moved by then.
   const description = formatBackup({ ...backup, repository: { ...backup.repository, name: BACKUPS } }, manifest);
-  await session.files.write(`${variable(environment, 'BACKUP_DIRECTORY')}/${STORED_DESCRIPTION}`, description);
-  await session.files.write(variable(environment, 'BACKUP_MANIFEST'), manifest);
+  await session.files.write(`${backupVariable('BACKUP_DIRECTORY', environment)}/${STORED_DESCRIPTION}`, description);
+  await session.files.write(backupVariable('BACKUP_MANIFEST', environment), manifest);
   printCounts(session, backup);
 }
 
@@ -53,7 +47,7 @@ export async function store(plain: SnapshotSession, user: string, environment: E
 export async function expire(session: SnapshotSession, user: string, environment: Environment): Promise<void> {
   const prefix = prefixOf(environment);
   await closeWriter(session);
-  await openWriter(session, user, variable(environment, 'BACKUP_REPOSITORY'));
+  await openWriter(session, user, backupVariable('BACKUP_REPOSITORY', environment));
   for (const { name } of await listBackups(session, WRITER))
     if (name.startsWith(prefix)) await deleteSnapshot(session, name);
 }

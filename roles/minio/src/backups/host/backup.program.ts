@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { dirname } from 'node:path';
+import { backupVariable } from '@rolecall/roles/backup-repository';
 import { defineProgram, ProgramError } from '@rolecall/roles/program';
 import { FILES } from '../files.ts';
 import { exportBuckets, importBuckets } from './bucket-settings.ts';
@@ -12,7 +13,7 @@ import type { Context } from './model.ts';
 import { warnAboutOmissions } from './omissions.ts';
 import { claimCluster, restoreObjects } from './restore-objects.ts';
 import type { MinioServer } from './server.ts';
-import { clusterStorage, type Session, variable, withSession } from './session.ts';
+import { clusterStorage, type Session, withSession } from './session.ts';
 
 interface Summary {
   readonly format: 1;
@@ -42,7 +43,7 @@ async function backUp(session: Session): Promise<void> {
   const { id, repository } = session;
   const warnings: string[] = [];
   const context = { ...session.context, warn: (message: string) => void warnings.push(message) };
-  const directory = variable('BACKUP_DIRECTORY');
+  const directory = backupVariable('BACKUP_DIRECTORY');
   const { server, deployment, root } = await connect(context);
   await refuseOwnCluster(session, server);
   const [buckets] = await Promise.all([exportBuckets(context, server, directory), exportIam(context, directory)]);
@@ -57,7 +58,7 @@ async function backUp(session: Session): Promise<void> {
   await context.files.write(`${directory}/${FILES.summary}`, JSON.stringify(summary));
   const counts = [`count objects ${objects}`, `count bytes ${bytes}`, `note bytes ${bytes}`, `note sent ${sent}`];
   await context.files.write(
-    variable('BACKUP_MANIFEST'),
+    backupVariable('BACKUP_MANIFEST'),
     ['format 1', `identity ${deployment}`, ...counts, ''].join('\n'),
   );
   for (const warning of warnings) session.context.warn(warning);

@@ -2,6 +2,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import {
   type BackupRepository,
+  backupVariable,
   openStorage,
   readCatalog,
   repositoryLocation,
@@ -18,12 +19,6 @@ export interface Session extends Omit<Job, 'server'> {
   readonly repository: BackupRepository;
   /** An empty directory for this task. */
   readonly work: string;
-}
-
-export function variable(name: string): string {
-  const value = process.env[name];
-  if (!value) throw new ProgramError(`${name} is not set: use controller backup or controller restore`);
-  return value;
 }
 
 /** Opens the cluster's directory, which contains the one for rclone. */
@@ -46,18 +41,18 @@ export async function withSession(
   task: 'back-up' | 'expire' | 'restore',
   use: (session: Session) => Promise<void>,
 ) {
-  const repository: BackupRepository = JSON.parse(variable('BACKUP_REPOSITORY'));
+  const repository: BackupRepository = JSON.parse(backupVariable('BACKUP_REPOSITORY'));
   const work = `${context.settings.work}/minio-${task}`;
   await rm(work, { recursive: true, force: true });
   await mkdir(work, { recursive: true, mode: 0o700 });
-  const environment = await configureRclone(context, repository, variable('BACKUP_KEY'), work);
+  const environment = await configureRclone(context, repository, backupVariable('BACKUP_KEY'), work);
   const server = await startRclone(context, environment);
   let indexes = 0;
   try {
     const store = await openStore(context, { location: repositoryLocation(repository), environment, server });
     await use({
       ...{ context, repository, work, store },
-      id: variable('BACKUP_ID'),
+      id: backupVariable('BACKUP_ID'),
       listings: openListings(context, store, work),
       catalog: () => listBackups(repository, task === 'expire'),
       createIndex: () => createIndex(`${work}/index-${indexes++}.db`),

@@ -1,0 +1,10 @@
+import { ProgramError } from '../../program/errors.ts';
+
+type Name = `BACKUP_${'ID' | 'DIRECTORY' | 'MANIFEST' | 'REPOSITORY' | 'KEY'}`;
+
+/** Reads a variable that the SDK's backup program passes to a role's commands. Throws if the command was run by hand. */
+export function backupVariable(name: Name, environment: NodeJS.ProcessEnv = process.env): string {
+  const value = environment[name];
+  if (!value) throw new ProgramError(`${name} is not set: run controller backup or controller restore instead`);
+  return value;
+}
