@@ -39,6 +39,7 @@ import { prepareUse } from './prepare-use.ts';
 import type { Prepared, PreparedInstance, PreparedUse, UseContext } from './prepared.ts';
 import { asThrowaway, realSiteName } from './recipe/drill.ts';
 import { refuseOutdatedSite } from './recipe/outdated-site.ts';
+import { unfinishedRestoreNotes } from './recipe/unfinished-restores.ts';
 import { retentionNotes } from './retention-notes.ts';
 import { scopeLocks } from './scope-locks.ts';
 import { makeSecrets } from './secrets/make-secrets.ts';
@@ -157,9 +158,12 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const all = await handOverResources(services, site.name, claims, [...instances, ...gone]);
   const chosen = [...uses.values()].filter(({ use }) => isChosen(use));
   const siteNotes = [former.notes, declaredOnly(site, graph), unlistedHostNotes(services, site)].flat();
-  const lost = await lostClusterNotes(services.database, site, chosen);
-  const retention = await retentionNotes(services.database, site.name, chosen);
-  const notes = [...siteNotes, ...lost, ...retention, ...roleWarnings(decisions), ...limitNotes(chosen, limited)];
+  const backupNotes = [
+    ...(await lostClusterNotes(services.database, site, chosen)),
+    ...(await retentionNotes(services.database, site.name, chosen)),
+    ...(await unfinishedRestoreNotes(services.database, site.name, chosen)),
+  ];
+  const notes = [...siteNotes, ...backupNotes, ...roleWarnings(decisions), ...limitNotes(chosen, limited)];
   const unselectedPackages = unselected.packages ?? new Map();
   return { site, graph, evaluator, uses, decisions, notes, unselectedPackages, instances: scopeLocks(site, all) };
 }

@@ -1,5 +1,6 @@
 import { setTimeout as pauseFor } from 'node:timers/promises';
 import type { Fault, HostName, JobNode } from '@rolecall/protocol';
+import { BACKUP_ID } from '@rolecall/protocol/backups/record';
 import {
   askDone,
   notMet,
@@ -117,13 +118,19 @@ async function awaitPreviousAttempt(check: JobCheck): Promise<void> {
   }
 }
 
+/** Its downloads take hours and can fail at any point, so its steps must be repeatable anyway. */
+const readsRepository = ({ step }: PreparedInstance): boolean =>
+  step !== undefined &&
+  ['restore', 'drill'].includes(step.request.recipe) &&
+  BACKUP_ID.test(step.request.given.from ?? '');
+
 /** Blocks the job if a previous attempt may have taken effect or may still be running. */
 function unsettled({ job, isAway, found }: JobCheck, record: JobRecord | undefined): JobCheckResult | undefined {
   // A backup always starts from scratch, regardless of the previous attempt.
   if (found.step?.request.recipe === 'backup') return undefined;
   if (record === undefined || (record.state !== 'begun' && record.state !== 'interrupted')) return undefined;
   const { run, host, state } = record;
-  if (state === 'interrupted' && job.asks) return undefined;
+  if (state === 'interrupted' && (job.asks || readsRepository(found))) return undefined;
   const isOffline = state === 'begun' && host !== null && isAway(host);
   const message = isOffline
     ? `run ${run} started it on ${host}, which is offline; it may still be running`

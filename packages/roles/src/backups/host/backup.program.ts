@@ -16,7 +16,7 @@ import { confirm, download, extract, findPart, pipeFile, readManifest, verifyRep
 import { updateReport } from './report.ts';
 import { deleteBackup } from './retention.ts';
 import { type Context, nativeEnvironment, nowOf, openSession, type Session } from './session.ts';
-import { restoreMarker, takeBackup } from './take-backup.ts';
+import { refuseDuringRestore, restoreMarker, takeBackup } from './take-backup.ts';
 import { exportBackup, importBackup } from './transfer.ts';
 
 type Work<Result = void> = (session: Session, ...args: string[]) => Promise<Result>;
@@ -40,7 +40,7 @@ const partTask = (usage: string, work: (session: Session, part: BackupPart, ...a
   );
 
 const putBackTask = (work: (session: Session, request: PutBack) => Promise<void>) =>
-  partTask('TICKET PHASE', (session, part, ticket, phase) => work(session, { part, ticket, phase }));
+  task('ID MEMBER TICKET PHASE', (session, id, member, ticket, phase) => work(session, { id, member, ticket, phase }));
 
 /** A timer that catches up after a boot may run before the network, a mount or the service is there. */
 const BOOT_SECONDS = 600;
@@ -108,6 +108,7 @@ export default defineProgram({
     confirm: task('ID ...', confirm),
     list: task('', list),
     delete: lockedTask('ID', async (session, id) => {
+      await refuseDuringRestore(session, 'it may need this backup');
       await checkWritable(session);
       await deleteBackup(session, id);
       await updateReport(session);

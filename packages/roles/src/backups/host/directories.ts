@@ -12,6 +12,7 @@ export interface Layout {
   /** Names by number. restic restores the numbers, which differ between hosts. */
   readonly users: Readonly<Record<string, string>>;
   readonly groups: Readonly<Record<string, string>>;
+  readonly hasHardLinks?: boolean;
 }
 
 export const LAYOUT_FILE = 'rolecall-layout.json';
@@ -57,7 +58,11 @@ export async function describeDirectories(context: Context, paths: readonly stri
     context.warn(
       `a restore cannot put files back on the inner volumes ${inner.join(', ')}: mount them outside, and add them to \`paths\``,
     );
-  const find = ['find', ...roots, '-ignore_readdir_race', '-printf', 'owner:%U:%u:%G:%g\\0', '-type', 'l', '-print0'];
+  const find = [
+    ...['find', ...roots, '-ignore_readdir_race', '-printf', 'owner:%U:%u:%G:%g\\0'],
+    ...[',', '-type', 'f', '-links', '+1', '-printf', 'hard-link\\0'],
+    ...[',', '-type', 'l', '-print0', '-lname', '*[! -~]*', '-printf', 'target:%l\\0'],
+  ];
   const lines = (await runLong(context, piped(find, ['sort', '-zu']), { LC_ALL: 'C' })).split('\0');
   const owners = lines.filter((line) => line.startsWith('owner:')).map((line) => line.split(':'));
   await warnOfOutsideLinks(
@@ -65,8 +70,14 @@ export async function describeDirectories(context: Context, paths: readonly stri
     lines.filter((line) => line.startsWith('/')),
     roots,
   );
+  const garbled = lines.find((line) => line.startsWith('target:') && line.includes('\uFFFD'))?.replace('target:', '');
+  if (garbled !== undefined)
+    context.warn(
+      `the link target ${garbled} is not valid UTF-8, so older versions of restic damage it: rename the target`,
+    );
   return {
     directories,
+    hasHardLinks: lines.includes('hard-link'),
     users: Object.fromEntries(owners.map((fields) => fields.slice(1, 3))),
     groups: Object.fromEntries(owners.map((fields) => fields.slice(3, 5))),
   };

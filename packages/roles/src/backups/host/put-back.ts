@@ -5,9 +5,10 @@ import type { BackupPart } from '@rolecall/protocol/backups/record';
 import { ProgramError } from '../../program/errors.ts';
 import { runLong } from './commands.ts';
 import { LAYOUT_FILE, type Layout, mountPoints, STAGING } from './directories.ts';
+import { requireSpace } from './free-space.ts';
 import { emptyDirectory } from './lock.ts';
 import { restoreOwners } from './owners.ts';
-import { extract, readFile } from './read-backup.ts';
+import { extract, findPart, readFile } from './read-backup.ts';
 import { literalPattern } from './restic.ts';
 import type { Session } from './session.ts';
 import { type Staged, swap } from './swap.ts';
@@ -16,7 +17,9 @@ import { type Staged, swap } from './swap.ts';
 // is applied, because its service may not start on the present data. A blank host needs the role's accounts and volumes first.
 
 export interface PutBack {
-  readonly part: BackupPart;
+  /** The part is looked up only for a download, so that a repository's outage cannot leave the service stopped after one. */
+  readonly id: string;
+  readonly member: string;
   /** The recipe's ticket. */
   readonly ticket: string;
   /** `early`, or after the apply, the name of the recipe. */
@@ -53,15 +56,20 @@ async function readLayout(session: Session, part: BackupPart): Promise<Layout> {
   );
 }
 
-async function stage(session: Session, { part, phase }: PutBack): Promise<readonly Staged[]> {
+async function stage(session: Session, { id, member, phase }: PutBack): Promise<readonly Staged[]> {
+  const part = await findPart(session, id, member);
   const layout = await readLayout(session, part);
   const mounts = await mountPoints(session);
   const staged: Staged[] = [];
   // remove-tools.sh reads these lists.
   const list = `${session.settings.home}/${phase === 'drill' ? 'drilled' : 'staged'}`;
   await session.files.write(list, `${pathsOf(session).join('\n')}\n`);
-  for (const [path, original] of Object.entries(layout.directories)) {
+  for (const path of pathsOf(session)) {
     await mkdir(path, { recursive: true });
+    await emptyDirectory(join(path, STAGING));
+  }
+  await requireSpace(session, pathsOf(session), { bytes: part.bytes ?? 0, hasHardLinks: layout.hasHardLinks ?? true });
+  for (const [path, original] of Object.entries(layout.directories)) {
     const directory = await realpath(path);
     const inner = mounts.find((mount) => mount.startsWith(`${directory}/`));
     if (inner !== undefined)
@@ -69,7 +77,6 @@ async function stage(session: Session, { part, phase }: PutBack): Promise<readon
         `${inner} is a volume inside ${directory}: unmount it, restore, and then move its restored files onto it`,
       );
     const staging = join(directory, STAGING);
-    await emptyDirectory(staging);
     await extract(session, part, staging, [literalPattern(original)]);
     const restored = join(staging, original);
     if (!existsSync(restored)) throw new ProgramError(`the backup does not contain ${original}`);
@@ -83,7 +90,7 @@ async function stage(session: Session, { part, phase }: PutBack): Promise<readon
 /** Downloads the backup next to the present data, while the service still runs. */
 export async function prepare(session: Session, request: PutBack): Promise<void> {
   if (await isDue(session, request)) await writeProgress(session, request, { staged: await stage(session, request) });
-  else await readLayout(session, request.part);
+  else await readLayout(session, await findPart(session, request.id, request.member));
 }
 
 export async function stopServices(session: Session, request: PutBack): Promise<void> {

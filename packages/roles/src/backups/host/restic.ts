@@ -80,7 +80,7 @@ function failureOf({ storage }: Session, store: string, task: string, { exitCode
   const lines = stderr
     .split('\n')
     .filter((line) => !/^(\t\S|$|github\.com\/|golang\.org\/|main\.|runtime\.)/.test(line));
-  const output = lines.slice(-8).join('\n');
+  const output = lines.slice(-8).join('\n') || "neither restic nor the role's command printed an error";
   if (/repository is already locked/.test(stderr)) return new Locked(`the repository ${location} is locked: ${output}`);
   const problem = PROBLEMS.find(([pattern]) => pattern.test(stderr))?.[1];
   if (problem !== undefined) return new ProgramError(`the repository ${location} ${problem}\n${output}`);

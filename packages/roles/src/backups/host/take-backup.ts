@@ -4,7 +4,7 @@ import { sizeText } from '@rolecall/protocol/byte-size';
 import { messageOf, ProgramError } from '../../program/errors.ts';
 import { manifestPath, readCatalog, writePart } from '../repository/catalog.ts';
 import { type Captured, capture } from './capture.ts';
-import { checkWritable } from './check-repository.ts';
+import { checkWritable, markChecked } from './check-repository.ts';
 import { claim } from './claim.ts';
 import { updateReport } from './report.ts';
 import { restic } from './restic.ts';
@@ -14,11 +14,11 @@ import { type Context, nowOf, type Session } from './session.ts';
 /** Exists from the start of a restore until it has succeeded. */
 export const restoreMarker = ({ settings }: Context): string => `${settings.home}/restoring`;
 
-async function refuseDuringRestore(session: Session): Promise<void> {
+export async function refuseDuringRestore(session: Session, risk: string): Promise<void> {
   const marker = restoreMarker(session);
   if ((await session.files.read(marker)) === undefined) return;
   throw new ProgramError(
-    `a restore is unfinished on ${session.settings.host}, so a backup could be incomplete: run controller restore again, or delete ${marker} if the data is whole`,
+    `a restore is unfinished on ${session.settings.host}, so ${risk}: run controller restore again, or delete ${marker} if the data is whole`,
   );
 }
 
@@ -108,7 +108,7 @@ async function tryRetention(session: Session, id: string): Promise<string | unde
 export async function takeBackup(session: Session, id: string): Promise<void> {
   let part: BackupPart | undefined;
   try {
-    await refuseDuringRestore(session);
+    await refuseDuringRestore(session, 'a backup could be incomplete');
     await checkWritable(session);
     part = await claim(session, id);
     await updateReport(session);
@@ -118,6 +118,8 @@ export async function takeBackup(session: Session, id: string): Promise<void> {
     await updateReport(session, { failure }).catch((second: unknown) => session.warn(messageOf(second)));
     throw error;
   }
+  // A rollback changes the settings without running the check.
+  if (part !== undefined && session.settings.repository !== null) await markChecked(session);
   if (part === undefined)
     session.print(`the backup ${id} exists, or another member takes it. For a new one, run controller backup`);
   const retentionError = part && (await tryRetention(session, id));
