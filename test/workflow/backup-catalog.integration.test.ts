@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdirSync, readFileSync, renameSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { withBackup } from '@rolecall/protocol/backups/choose-backup';
@@ -65,6 +65,21 @@ test('--from selects only complete backups', async () => {
   await expect(choose('20200101-000000-timer')).rejects.toThrow('has no backup');
 });
 
+test('--from latest is refused if a previous repository has a newer, unlisted backup', async () => {
+  const other = `${path}-other`;
+  writeParts(other, held);
+  const unlisted = partAt(complete.started + 2000);
+  writeParts(path, unlisted);
+  await fleet.apply(await uploadWith(fleet, { repository: { type: 'directory', path: other } }));
+  await expect(choose('latest')).rejects.toThrow(`is in another repository: ${path}/shop/ledger`);
+  expect((await list()).uses[0]?.problems).toContainEqual(expect.objectContaining({ backup: unlisted.id }));
+  expect(await choose(held.id)).toMatchObject({ from: held.id });
+  rmSync(join(other, `shop/ledger/catalog/${held.id}.staging-1.json`));
+  rmSync(join(path, `shop/ledger/catalog/${unlisted.id}.staging-1.json`));
+  await fleet.apply(await upload());
+  expect(await choose('latest')).toMatchObject({ from: complete.id });
+});
+
 test('a passed drill is listed, and stored in the repository', async () => {
   const output = await controller('drill', 'ledger', '--from', 'latest', '--on', 'prod-1', '--yes');
   expect(output).toMatch(/uses the backup .*-timer, taken on .* UTC \(2/);
@@ -83,12 +98,18 @@ test('the key of stored backups is replaced or removed only with force', async (
   await expect(fleet.call('secrets.remove', { name })).rejects.toThrow('--force');
   await expect(fleet.call('secrets.set', { name, value: btoa('other') })).rejects.toThrow('--force');
   await fleet.call('secrets.set', { name, value: btoa('other'), force: true });
+  expect(await kinds()).toContain('wrong-key');
   expect(await fleet.call('secrets.set', { name, value })).toEqual({ version: 3 });
+  await fleet.call('secrets.remove', { name, force: true });
+  expect(await kinds()).toContain('wrong-key');
+  await fleet.call('secrets.set', { name, value });
+  expect(await kinds()).not.toContain('wrong-key');
 });
 
 test('a limited token sees nothing of other hosts', async () => {
   const token = await fleet.token('production', { access: 'view', where: 'host = prod-1' });
   expect(await fleet.call('backups.list', {}, token)).toEqual({ backups: [], uses: [] });
+  await expect(fleet.call('backups.list', { use: 'ledger' }, token)).rejects.toThrow('all of its hosts');
 });
 
 test('an empty mount point makes the list stale, not empty', async () => {

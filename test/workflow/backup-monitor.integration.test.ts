@@ -1,14 +1,16 @@
 import { createHash } from 'node:crypto';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Sha256 } from '@rolecall/protocol';
 import { withBackup } from '@rolecall/protocol/backups/choose-backup';
 import { localCopiesPath } from '@rolecall/protocol/backups/local-copies';
 import { type BackupPart, backupReportPath } from '@rolecall/protocol/backups/record';
+import { openStorage } from '@rolecall/roles/backup-repository';
 import { examineBackups } from '../../packages/cli/src/doctor/backups.ts';
 import { addArtifact } from '../../packages/controller/src/store/content/artifacts.ts';
 import { commit } from '../../packages/controller/src/store/core/commit.ts';
+import { writeOwner } from '../../packages/roles/src/backups/repository/owner.ts';
 import { Environments, STAGING } from '../access/environments.ts';
 import { until } from '../fleet/harness/fleet.ts';
 import { answerWith, HOUR_MS, partAt, uploadWith } from './backup-site.ts';
@@ -23,6 +25,7 @@ const loops: ((signal: AbortSignal) => Promise<void>)[] = [];
 const tasks: Promise<void>[] = [];
 let now = Date.now();
 let parts: readonly BackupPart[] = [];
+let owner = '';
 let fleet: Environments;
 let webhook: Receiver;
 let s3: Receiver;
@@ -32,8 +35,8 @@ function serveCatalog({ pathname, searchParams }: URL): string {
   const prefix = searchParams.get('prefix');
   const keys = parts.map(keyOf).filter((key) => key.startsWith(prefix ?? ''));
   if (prefix !== null) return `<IsTruncated>false</IsTruncated>${keys.map((key) => `<Key>${key}</Key>`).join('')}`;
-  const owner = { format: 1, cluster: createHash('sha256').update('cluster-id').digest('hex'), salt: '', keyCheck: '' };
-  return JSON.stringify(parts.find((part) => pathname.endsWith(keyOf(part))) ?? owner);
+  const part = parts.find((other) => pathname.endsWith(keyOf(other)));
+  return part === undefined ? owner : JSON.stringify(part);
 }
 
 beforeAll(async () => {
@@ -58,6 +61,9 @@ beforeAll(async () => {
   });
   fleet.hosts['staging-1'].agent.behaviour.answer = answerWith(files);
   await fleet.call('secrets.set', { name: 'backups/shop/ledger/id', value: btoa('cluster-id') });
+  await fleet.call('secrets.set', { name: 'backups/shop/ledger/key', value: btoa('cluster-key') });
+  await writeOwner(openStorage({ type: 'directory', path: directory }, 'ledger'), 'cluster-id', 'cluster-key');
+  owner = readFileSync(join(directory, 'ledger/cluster.json'), 'utf8');
 });
 afterAll(async () => {
   await fleet?.close();
@@ -159,6 +165,9 @@ test('without a repository, the controller backs up to its disk, and keeps held 
     await fleet.controller.inStore((database) => commit(database, addArtifact(file)));
     return sha256;
   };
+  // By the test's clock, the repository's backups would be newer than these uploads.
+  parts = [];
+  Object.assign(s3, { status: 200, reply: serveCatalog });
   let from = await upload('20200101-000000-older', 1000);
   await fleet.apply(await uploadWith(fleet, { schedule, keep: 2 }));
   await runAt(now + HOUR_MS);

@@ -1,5 +1,6 @@
 import type { BackupProblem, BackupStatus } from '@rolecall/protocol/api/backups';
 import { CONTROLLER_USE, SET_RECOVERY_KEY } from '@rolecall/protocol/backups/settings';
+import { PROGRAMS_DIRECTORY } from '@rolecall/protocol/host-programs';
 import type { Finding } from './doctor.ts';
 
 const ACCESS = 'give the controller access to the repository, or reconnect the hosts';
@@ -16,6 +17,8 @@ const adviceFor = ({ use, configured }: BackupStatus): Readonly<Record<BackupPro
   retention: 'fix the cause; the next backup tries again',
   unreadable: 'upgrade the controller if a newer release wrote them; otherwise repair or delete them',
   foreign: 'set another `name` in `backups`, or adopt them if this cluster replaces that one',
+  'wrong-key': `set the original key again. Until the next apply, the members may have it in ${PROGRAMS_DIRECTORY}/backups-${use}.key.secret`,
+  elsewhere: `keep that repository until there is a newer backup: controller backup ${use}`,
   schedule: 'controller schedules',
   unchecked: 'on the host: journalctl -u rolecall-agent',
 });
@@ -39,7 +42,7 @@ export function examineBackups(uses: readonly BackupStatus[]): Record<'findings'
       // A first backup that does not arrive is reported as late.
       const isMinor =
         !status.configured ||
-        ['unchecked', 'warnings'].includes(kind) ||
+        ['unchecked', 'warnings', 'elsewhere'].includes(kind) ||
         (kind === 'missing' && status.schedule !== null);
       (isMinor ? warnings : findings).push({
         what: `${status.site}/${status.use}: ${message}`,

@@ -14,12 +14,14 @@ import { type Row, repositoryRows } from '../stored-backups/repository-rows.ts';
 import { listControllerBackups } from './controller-backups.ts';
 import { scheduleProblems } from './declared-schedules.ts';
 import { failedDrill } from './failed-drill.ts';
+import { closeFormerListings, formerListings, newerElsewhere } from './former-repositories.ts';
 import { type LocalCopies, NOT_ASKED, readLocalCopies } from './local-copies.ts';
 import { findProblems } from './problems.ts';
 import { protectKey } from './protect-key.ts';
 import { RepositoryReader } from './read-repository.ts';
 import { type StatefulUse, StatefulUses } from './stateful-uses.ts';
 import { emptyListing, updateListing } from './update-listing.ts';
+import { wrongKey } from './wrong-key.ts';
 
 /** Finding the uses reads all applied instances, which is too slow for each scrape of the metrics. */
 const CACHED_USES_MS = 60_000;
@@ -72,7 +74,8 @@ export class BackupCatalog {
       );
       const own = await this.#listController(site, use, reach);
       if (use !== undefined && own.uses.length > 0 && !uses.some((one) => one.use === use)) return own;
-      const hint = 'if its site is not applied, add: --site site.ts';
+      const limit = reach === undefined ? '' : 'this token sees a use only if it may see all of its hosts; ';
+      const hint = `${limit}if its site is not applied, add: --site site.ts`;
       return merge([await this.list(select(uses, use, hint), { cached, reach }), own]);
     },
     'backups.ofSite': async ({ bundle, use }, caller) => {
@@ -103,13 +106,14 @@ export class BackupCatalog {
   async #listUse(stateful: StatefulUse, artifacts: readonly ArtifactRow[], options: ListOptions): Promise<BackupList> {
     const services = this.#services;
     const { site, use, settings, setting, canBackUp } = stateful;
-    const [listing, local, onDisk] = await Promise.all([
+    const [listing, former, local, onDisk] = await Promise.all([
       settings?.repository && this.#listingOf(stateful, options),
+      this.#formerOf(stateful, options),
       this.#localCopiesOf(stateful, options),
       canBackUp ? diskBackups(services, stateful, artifacts) : [],
     ]);
     const stored = [...(listing ? repositoryRows(listing) : []), ...onDisk.map(({ row }) => row)];
-    const remote = options.readOnly ? stored : await withLastRun(services, stateful, stored);
+    const remote = options.readOnly ? stored : await withLastRun(services, stateful, stored, former);
     const isVisible = ({ storage, members }: Row): boolean =>
       storage !== 'controller' || members.every((host) => options.reach?.has(host) ?? true);
     const rows = [...remote.filter(isVisible), ...local.rows].sort((a, b) => b.started - a.started);
@@ -121,12 +125,19 @@ export class BackupCatalog {
       problems: [
         ...findProblems({ use: stateful, rows, listing, now: this.#now() }),
         ...(newest === undefined || isVisible(newest) ? [] : [HIDDEN]),
+        ...newerElsewhere(stateful, former, newest, this.#now()),
+        ...(options.readOnly ? [] : wrongKey(services, stateful, listing)),
         ...(options.readOnly ? [] : await failedDrill(services.database, stateful)),
         ...(await scheduleProblems(services.database, stateful)),
         ...local.problems,
       ],
     };
     return { backups: rows.map((row) => ({ site, use, ...row })), uses: [status] };
+  }
+
+  async #formerOf(use: StatefulUse, { cached, isUnapplied, reach }: ListOptions): Promise<readonly Listing[]> {
+    if (!cached && !isUnapplied) await closeFormerListings(this.#services, this.#reader, use, this.#now());
+    return (await formerListings(this.#services, use)).filter(({ hosts }) => covers(reach, hosts));
   }
 
   async #localCopiesOf(use: StatefulUse, { cached, isUnapplied }: ListOptions): Promise<LocalCopies> {
@@ -153,7 +164,8 @@ export class BackupCatalog {
     const isDraft = isUnapplied && stored !== undefined;
     if (isDraft && listing.error !== undefined) return listing;
     const { hosts, keys, failures, retentionError } = isDraft ? previous : listing;
-    await saveIfPossible(this.#services, listings.put({ ...listing, hosts, keys, failures, retentionError }));
+    const applied = isUnapplied ? previous.applied : { settings: use.settings, isLimited: use.isLimited ?? true };
+    await saveIfPossible(this.#services, listings.put({ ...listing, applied, hosts, keys, failures, retentionError }));
     return listing;
   }
 }

@@ -9,6 +9,7 @@ import type {
   Schedule,
   SiteMode,
 } from '@rolecall/protocol';
+import { sql } from 'kysely';
 import { commit, type StoreWrite } from './core/commit.ts';
 import type { Database } from './core/database.ts';
 import type { Reader } from './core/reader.ts';
@@ -68,6 +69,13 @@ export class Records<T extends { readonly name: string }> {
   /** Returns all records, ordered by name. */
   async list(database: Database): Promise<T[]> {
     return (await selectBodies(database, this.#kind).orderBy('name').execute()).map(({ body }) => JSON.parse(body));
+  }
+
+  async withPrefix(reader: Reader, prefix: string): Promise<T[]> {
+    const rows = await selectBodies(reader, this.#kind)
+      .where(sql<string>`substr(name, 1, ${sql.lit(prefix.length)})`, '=', prefix)
+      .execute();
+    return rows.map(({ body }) => JSON.parse(body));
   }
 
   put(record: T): StoreWrite {

@@ -10,7 +10,7 @@ import { hasApplied } from '../store/applied/applied.ts';
 import { sitesOnHosts } from '../store/applied/applied-state.ts';
 import { backupTickets, lastBackupRuns } from '../store/runs/recipe-runs.ts';
 import { createdOf, findRun } from '../store/runs/runs.ts';
-import type { Subject } from './records.ts';
+import type { Listing, Subject } from './records.ts';
 import { EMPTY_ROW, type Row } from './repository-rows.ts';
 
 /** The files that one recipe has uploaded to the controller. */
@@ -85,6 +85,7 @@ export async function withLastRun(
   { database }: Services,
   subject: Subject,
   rows: readonly Row[],
+  former: readonly Listing[],
 ): Promise<readonly Row[]> {
   const last = (await lastBackupRuns(database)).find(
     ({ site, use, kind }) => site === subject.site && use === subject.use && kind === 'backup',
@@ -94,6 +95,7 @@ export async function withLastRun(
   const { intent, cause } = (await createdOf(database, run.run)) ?? {};
   if (intent?.is !== 'recipe' || intent.ticket === null) return rows;
   const known = rows.find(({ id }) => id === intent.ticket);
+  if (known === undefined && former.some(({ parts }) => parts.some(({ id }) => id === intent.ticket))) return rows;
   if (known?.storage === 'repository' && (known.state !== 'running' || run.finished === null)) return rows;
   const attempt = { ...EMPTY_ROW, id: intent.ticket, started: run.started, scheduled: cause === 'schedule' };
   const isToRepository = subject.settings?.repository && (intent.given.to ?? 'repository') === 'repository';

@@ -39,6 +39,8 @@ export interface Listing {
   readonly hosts: readonly HostName[];
   /** The secrets that have been the use's key. */
   readonly keys: readonly string[];
+  /** How to read it, for as long as it is the use's repository. */
+  readonly applied?: { readonly settings: BackupSettings | undefined; readonly isLimited: boolean } | undefined;
   /** When the controller last tried to update it. */
   readonly checked: number;
   readonly listed: BackupStatus['listed'];
@@ -65,8 +67,9 @@ export const listings = new Records<Listing>('backup-listing');
 export const locationOf = (settings: BackupSettings | undefined): string | null =>
   settings?.repository ? repositoryLocation(subRepository(settings.repository, settings.cluster)) : null;
 
+export const listingPrefix = (site: string, use: string): string => `${site}/${use} in `;
 export const listingName = (site: string, use: string, settings: BackupSettings | undefined): string =>
-  `${site}/${use} in ${locationOf(settings)}`;
+  `${listingPrefix(site, use)}${locationOf(settings)}`;
 
 /** Backups must be listed even while the controller's disk is full. */
 export async function saveIfPossible({ database }: Pick<Services, 'database'>, write: StoreWrite): Promise<void> {

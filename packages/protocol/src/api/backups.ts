@@ -38,6 +38,8 @@ export const BackupProblem = z.strictObject({
     'retention',
     'unreadable',
     'foreign',
+    'wrong-key',
+    'elsewhere',
     'schedule',
     'unchecked',
   ]),

@@ -31,6 +31,12 @@ function findLatest(list: BackupList, use: string): BackupRow {
       `cannot tell which backup of ${use} is the latest: ${doubt}`,
       newest ? `to use the newest known one, pass --from ${newest.id}` : 'give the controller access to the repository',
     );
+  const elsewhere = list.uses.flatMap(({ problems }) => problems).find(({ kind }) => kind === 'elsewhere');
+  if (elsewhere !== undefined)
+    refuse(
+      `cannot use the latest backup of ${use}: ${elsewhere.message}`,
+      `pass --site with a site that has that repository${newest ? `, or use an older backup: --from ${newest.id}` : ''}`,
+    );
   return newest ?? refuse(`${use} has no complete backup`, `list its backups: controller backups ${use}`);
 }
 

@@ -11,6 +11,7 @@ const TONES: Readonly<Record<string, string>> = {
   complete: 'ok',
   held: 'waiting',
   'drill-failed': 'failed',
+  'wrong-key': 'failed',
   late: 'failed',
   missing: 'changed',
   soaking: 'running',

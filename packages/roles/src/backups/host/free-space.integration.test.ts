@@ -1,7 +1,7 @@
 import { statfsSync } from 'node:fs';
 import { requireSpace } from './free-space.ts';
 
-test('a backup that cannot fit is refused, and one that might fit gets a warning', async () => {
+test('a backup that is too large is refused, or gets a warning if it has hard links', async () => {
   const { blocks, bsize } = statfsSync('/dev/shm');
   const warnings: string[] = [];
   // Two directories on one volume share its space.
