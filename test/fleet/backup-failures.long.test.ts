@@ -91,6 +91,7 @@ test.each<[string, () => string[] | Promise<string[]>, RegExp]>([
       message,
     );
     expect(await objects('store/backups')).toEqual(before);
+    expect(await shell(`cat ${INSTALLED}.checked-key.secret`)).toHaveLength(48);
   },
   LONG_MS,
 );
@@ -149,6 +150,10 @@ longTest('a drill notices one changed byte in the repository', async () => {
 longTest('a backup fails if the repository has lost data, or is gone', async () => {
   await s3.mc('rm', '--recursive', '--force', `${OWN}/restic-db/data`);
   expect(await failureOf(fleet, ...BACKUP)).toContain('is damaged');
+  await s3.mc('rm', '--recursive', '--force', `${OWN}/restic-db`);
+  const { stdout } = await fleet.cli(['backups', 'ledger', '--json']);
+  expect(stdout).toContain('its data is missing');
+  expect(stdout).not.toContain('"complete"');
   await s3.mc('rm', '--recursive', '--force', `${OWN}/`);
   expect(await failureOf(fleet, ...BACKUP)).toContain('has become empty');
 });

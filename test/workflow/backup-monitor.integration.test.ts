@@ -33,7 +33,9 @@ let s3: Receiver;
 function serveCatalog({ pathname, searchParams }: URL): string {
   const keyOf = ({ id, host }: BackupPart) => `shop/ledger/catalog/${id}.${host}.json`;
   const prefix = searchParams.get('prefix');
-  const keys = parts.map(keyOf).filter((key) => key.startsWith(prefix ?? ''));
+  const keys = [...parts.map(keyOf), 'shop/ledger/restic/snapshots/abcdef01'].filter((key) =>
+    key.startsWith(prefix ?? ''),
+  );
   if (prefix !== null) return `<IsTruncated>false</IsTruncated>${keys.map((key) => `<Key>${key}</Key>`).join('')}`;
   const part = parts.find((other) => pathname.endsWith(keyOf(other)));
   return part === undefined ? owner : JSON.stringify(part);

@@ -17,7 +17,9 @@ export const partAt = (started: number, changes: Partial<BackupPart> = {}): Back
 
 export function writeParts(repository: string, ...parts: readonly BackupPart[]): void {
   const catalog = join(repository, 'shop/ledger/catalog');
-  mkdirSync(catalog, { recursive: true });
+  const snapshots = join(repository, 'shop/ledger/restic/snapshots');
+  for (const directory of [catalog, snapshots]) mkdirSync(directory, { recursive: true });
+  writeFileSync(join(snapshots, 'abcdef01'), '');
   for (const part of parts) writeFileSync(join(catalog, `${part.id}.${part.host}.json`), JSON.stringify(part));
 }
 

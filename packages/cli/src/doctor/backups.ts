@@ -17,7 +17,7 @@ const adviceFor = ({ use, configured }: BackupStatus): Readonly<Record<BackupPro
   retention: 'fix the cause; the next backup tries again',
   unreadable: 'upgrade the controller if a newer release wrote them; otherwise repair or delete them',
   foreign: 'set another `name` in `backups`, or adopt them if this cluster replaces that one',
-  'wrong-key': `set the original key again. Until the next apply, the members may have it in ${PROGRAMS_DIRECTORY}/backups-${use}.key.secret`,
+  'wrong-key': `set the original key again. The members may have it in ${PROGRAMS_DIRECTORY}/backups-${use}.checked-key.secret`,
   elsewhere: `keep that repository until there is a newer backup: controller backup ${use}`,
   schedule: 'controller schedules',
   unchecked: 'on the host: journalctl -u rolecall-agent',

@@ -5,7 +5,7 @@ import {
   drillPath,
   jsonOrUndefined,
   openStorage,
-  readCatalog,
+  readCheckedCatalog,
   readOwner,
   type Storage,
 } from '@rolecall/roles/backup-repository';
@@ -68,7 +68,7 @@ async function readContents(services: Services, use: StatefulUse, repository: Ba
   // An empty mount point looks like an empty repository.
   if (repository.type === 'directory' && (await storage.list('')).length === 0)
     throw new Error(`${storage.location} is empty or not mounted`);
-  const catalog = await readCatalog(storage);
+  const catalog = await readCheckedCatalog(storage);
   const unreadable = [...catalog.unreadable];
   const owner = await readOwner(storage).catch(() => void unreadable.push('cluster.json'));
   const drills = await exchangeDrills(services, use, storage, new Set(catalog.parts.map(({ id }) => id)));

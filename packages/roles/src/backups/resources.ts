@@ -9,6 +9,7 @@ import type { ErasedDefinition } from '../definition.ts';
 import { scriptsContext, withSelinux } from '../distribution.ts';
 import { type HostProgram, hostProgram } from '../host-program.ts';
 import { command, directory, file, pkg, timer } from '../kinds.ts';
+import { secretFile } from '../program/layout.ts';
 import { repeatable } from '../repeatable.ts';
 import type { Secret } from '../secret.ts';
 import type { ClusterBackups } from './cluster-backups.ts';
@@ -101,8 +102,13 @@ export function backupResources(
     backups.recipe === undefined
       ? command(title, { argv: program.argv('check'), unless: program.argv('is-checked'), onInterrupted: 'rerun' })
       : program.act('try-check', { name: title });
+  // It follows the check, so that applying a wrong key does not overwrite what may be the last copy of the right one.
+  const checkedKey = file(secretFile(`${PROGRAMS_DIRECTORY}/${name}`, 'checked-key'), {
+    content: backups.key,
+    mode: 0o600,
+  });
   return {
-    check: [...installProgram(name, context, declaration), check],
+    check: [...installProgram(name, context, declaration), check, checkedKey],
     schedule:
       calendar === undefined
         ? []

@@ -6,7 +6,7 @@ import { BACKUP_ID, type BackupPart, scheduledBackupId } from '@rolecall/protoco
 import { lastDue, parseBackupSchedule } from '@rolecall/protocol/backups/schedule';
 import { defineProgram } from '../../program/define.ts';
 import { ConnectionError, messageOf, ProgramError } from '../../program/errors.ts';
-import { readCatalog } from '../repository/catalog.ts';
+import { readCheckedCatalog } from '../repository/checked-catalog.ts';
 import { adopt, checkWritable, isChecked, markChecked } from './check-repository.ts';
 import { runLong } from './commands.ts';
 import { compareCounts } from './compare-counts.ts';
@@ -72,8 +72,8 @@ async function check(session: Session): Promise<void> {
 }
 
 async function list(session: Session): Promise<void> {
-  const { parts, unreadable } = await readCatalog(session.storage);
-  for (const path of unreadable) session.warn(`${path} is damaged or from a newer release`);
+  const { parts, unreadable } = await readCheckedCatalog(session.storage);
+  for (const path of unreadable) session.warn(`${path} is missing, damaged or from a newer release`);
   for (const { id, state, parts: own } of groupParts(parts, nowOf(session)))
     session.print(`${id}  ${state}  ${own.map(({ host }) => host).join(',')}`);
   await updateReport(session);

@@ -1,5 +1,6 @@
 import type { BackupReport } from '@rolecall/protocol/backups/record';
-import { jsonOrUndefined, readCatalog } from '../repository/catalog.ts';
+import { jsonOrUndefined } from '../repository/catalog.ts';
+import { readCheckedCatalog } from '../repository/checked-catalog.ts';
 import { nowOf, type Session } from './session.ts';
 
 type Outcome = Pick<BackupReport, 'failure' | 'retentionError'>;
@@ -12,7 +13,7 @@ export async function updateReport(session: Session, outcome: Outcome = {}): Pro
   const previous = jsonOrUndefined((await files.read(path)) ?? '') as BackupReport | undefined;
   const listed = nowOf(session);
   // The caller reports a repository that is down. `listed` shows how old the list then is.
-  const catalog = await readCatalog(storage).catch(() => undefined);
+  const catalog = await readCheckedCatalog(storage).catch(() => undefined);
   const report: BackupReport = {
     ...(previous?.location === storage.location
       ? previous

@@ -3,6 +3,7 @@ import { parseManifest } from '@rolecall/protocol/backups/holds';
 import { type BackupPart, MAX_CLOCK_SKEW_MS } from '@rolecall/protocol/backups/record';
 import { ProgramError } from '../../program/errors.ts';
 import { drillPath, manifestPath, partPath, readCatalog, writePart } from '../repository/catalog.ts';
+import { readCheckedCatalog } from '../repository/checked-catalog.ts';
 import { runLong } from './commands.ts';
 import { decideExpiry, type MeasuredBackup } from './expiry.ts';
 import { restic } from './restic.ts';
@@ -89,7 +90,7 @@ export async function applyRetention(session: Session, taken: string): Promise<v
 /** Deletes one backup at an operator's request. */
 export async function deleteBackup(session: Session, id: string): Promise<void> {
   const parts = await readWholeCatalog(session);
-  const backups = groupParts(parts, nowOf(session));
+  const backups = groupParts((await readCheckedCatalog(session.storage)).parts, nowOf(session));
   if (!backups.some((backup) => backup.id === id))
     throw new ProgramError(`${session.storage.location} has no backup ${id}`);
   if (parts.some((part) => isRunning(part, nowOf(session))))
