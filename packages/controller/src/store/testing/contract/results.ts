@@ -159,6 +159,7 @@ export function resultsContract(): void {
       positions.put({ name: 'result-backfill', at: 0 }),
       positions.put({ name: 'failed-runs', at: 0, seen: [announced] }),
     );
+    expect(await positions.withPrefix(database, 'result-')).toEqual([{ name: 'result-backfill', at: 0 }]);
     await backfillResults(database);
     expect([await kinds(), await failures(), await positions.list(database)]).toEqual([expected, ['web@b failed'], []]);
     expect(await notices()).toMatchObject([{ run: unsent }]);
