@@ -2,14 +2,14 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const CACHE = join(import.meta.dirname, '../../.cache/ansible');
+export const CACHE = join(import.meta.dirname, '../../.cache/ansible');
 const TIMEOUT_MS = 600_000;
 
-const run = (program: string, ...args: readonly string[]): void =>
+export const run = (program: string, ...args: readonly string[]): void =>
   void execFileSync(program, args, { timeout: TIMEOUT_MS, stdio: ['ignore', 'ignore', 'pipe'] });
 
 /** Runs `create` unless it has completed before, so that an interrupted installation is redone. */
-function once(directory: string, create: () => void): string {
+export function once(directory: string, create: () => void): string {
   if (existsSync(join(directory, 'complete'))) return directory;
   rmSync(directory, { recursive: true, force: true });
   mkdirSync(CACHE, { recursive: true });
