@@ -63,10 +63,12 @@ longTest('--to still selects a repository in `snapshots`', async () => {
 });
 
 longTest('a drill notices damaged data, and writes nothing', async () => {
+  // The latest backup is the one in the role's own repository.
+  const [id = ''] = (await catalog()).split(' ');
   const largest = `$(ls -S ${CLUSTER}/native/indices/*/0/__* | head -n 1)`;
   await shell(node(), `printf damaged | dd of=${largest} bs=1 seek=1000 conv=notrunc`);
   const before = await listFiles();
-  expect(await failureOf(fleet, 'drill', subject.use, '--from', 'latest', '--on', 'spare', '-y')).toMatch(
+  expect(await failureOf(fleet, 'drill', subject.use, '--from', id, '--on', 'spare', '-y')).toMatch(
     /cannot restore people: .*(checksum|verification) failed/s,
   );
   expect(await listFiles()).toBe(before);
