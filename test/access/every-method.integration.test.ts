@@ -92,7 +92,10 @@ async function problemsOf(method: ApiMethod, rule: Rule, kind: Kind): Promise<re
   const { text, error } = await fleet.send(method, input, tokens.get(kind));
   // Runs continue in the background and may reach hosts later, so wait for them.
   const started = api[method].streams || !STARTS_RUNS.test(method) ? [] : [...text.matchAll(/"run":"([^"]+)"/g)];
-  for (const [, run] of started) await fleet.events(run as RunId);
+  for (const [, run] of started) {
+    if (method === 'ansible.start') await fleet.call('ansible.finish', { run, exitCode: 0 }, tokens.get(kind));
+    await fleet.events(run as RunId);
+  }
   const isRefused = error?.code === 'not_allowed' || error?.code === 'needs_approval';
   const token: TokenKind = TOKEN_KINDS[kind];
   return [

@@ -101,6 +101,12 @@ export const RULES: { readonly [Method in ApiMethod]?: Rule | readonly Rule[] } 
   'relays.revoke': rule(ADMINS, { name: 'branch' }),
   'enroll.revoke': rule(ADMINS, { id: 'none' }),
 
+  'ansible.start': rule([...ROOT, ...IN_STAGING], { title: 'ansible-playbook site.yml' }),
+  // Calls on an open run are checked in ansible.integration.test.ts.
+  'ansible.reserve': rule([...ROOT, ...IN_STAGING], ({ applied }) => ({ run: applied, hosts: [host] })),
+  'ansible.report': rule([...ROOT, ...IN_STAGING], ({ applied }) => ({ run: applied, offset: 0, results: [] })),
+  'ansible.finish': rule([...ROOT, ...IN_STAGING], ({ applied }) => ({ run: applied, exitCode: 0 })),
+
   'site.preload': rule(ANYONE, ({ bundle }) => ({ bundle })),
   'site.validate': rule(VIEWERS, ({ bundle }) => ({ bundle })),
   'site.graph': rule(VIEWERS, ({ bundle }) => ({ bundle })),

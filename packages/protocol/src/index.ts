@@ -1,3 +1,4 @@
+export type { AnsibleResult } from './api/ansible.ts';
 export { type Api, ApiError, type ApiMethod, api, type Input, type Output } from './api/api.ts';
 export { Approval } from './api/approvals.ts';
 export type { ArtifactRow, ArtifactUse, UploadRow } from './api/artifacts.ts';

@@ -21,8 +21,8 @@ export const PatchOptions = z.strictObject({
 export type PatchOptions = z.infer<typeof PatchOptions>;
 
 /**
- * The purpose of a run: converge a site, destroy it, undo an earlier run, run a recipe, patch hosts, or check for
- * drift.
+ * The purpose of a run: converge a site, destroy it, undo an earlier run, run a recipe, patch hosts, check for
+ * drift, or run Ansible.
  */
 export const RunIntent = z.discriminatedUnion('is', [
   z.strictObject({ is: z.literal('converge') }),
@@ -33,5 +33,7 @@ export const RunIntent = z.discriminatedUnion('is', [
   PatchOptions.extend({ is: z.literal('patch') }),
   /** Started only by `drift.check` and `sites.check`, and never applied. */
   z.strictObject({ is: z.literal('check') }),
+  /** Started only by `ansible.start`, without a plan. */
+  z.strictObject({ is: z.literal('ansible'), title: z.string().max(1_000) }),
 ]);
 export type RunIntent = z.infer<typeof RunIntent>;

@@ -2,7 +2,7 @@ import type { RunEventOf } from './run-event.ts';
 
 /** The kinds of runs. Only the first two never change a host. The kinds from `move` on are recipes. */
 export const RUN_KINDS = [
-  ...['plan', 'drift-check', 'apply', 'rollback', 'destroy', 'repair', 'rotation', 'patch'],
+  ...['plan', 'drift-check', 'apply', 'rollback', 'destroy', 'repair', 'rotation', 'patch', 'ansible'],
   ...['move', 'replace', 'decommission', 'upgrade', 'backup', 'restore', 'drill', 'runbook'],
 ] as const;
 export type RunKind = (typeof RUN_KINDS)[number];
@@ -17,7 +17,7 @@ export function kindOf(created: Created): RunKind {
   if (intent.is === 'check') return 'drift-check';
   if (mode === 'plan') return 'plan';
   if (intent.is === 'recipe') return intent.recipe;
-  if (intent.is === 'destroy' || intent.is === 'patch') return intent.is;
+  if (intent.is === 'destroy' || intent.is === 'patch' || intent.is === 'ansible') return intent.is;
   if (intent.is === 'undo' || returnsTo !== undefined) return 'rollback';
   return cause === 'repair' || cause === 'rotation' ? cause : 'apply';
 }

@@ -20,7 +20,7 @@ import { lineView, silentView } from '../views/live.ts';
 import { planText } from '../views/plan-text.ts';
 import { printable } from '../views/printable.ts';
 import { recapText } from '../views/recap.ts';
-import { commitLines } from '../views/run-notices.ts';
+import { commandLines, commitLines } from '../views/run-notices.ts';
 import { since } from '../views/since.ts';
 import { styleFor } from '../views/style.ts';
 import { table } from '../views/table.ts';
@@ -116,7 +116,8 @@ async function show(context: Context, runId: RunId | undefined, options: ShowOpt
   const view = options.follow === true ? await watchRun(client, run, live, context.stderr) : live.end();
   const timings = options.timings === true ? await timingsOf(client, run) : undefined;
   const style = styleFor(context.stdout);
-  if (options.json !== true) for (const line of commitLines(view)) context.stdout.write(`${line}\n`);
+  if (options.json !== true)
+    for (const line of [...commandLines(view), ...commitLines(view)]) context.stdout.write(`${line}\n`);
   if (options.json === true) context.stdout.write(`${JSON.stringify({ ...runDocument(view), timings })}\n`);
   else if (timings !== undefined) context.stdout.write(`${timingsText(timings)}${outcomeLine(view.finished?.outcome)}`);
   else if (view.created?.mode === 'plan') context.stdout.write(planText(view, { style, diff: true }));

@@ -12,9 +12,11 @@ export function changeText(change: Change, { style, diff }: BlockStyle, outcome?
   const { action, kind, key, reason } = change;
   const isBrief = (action === 'create' || action === 'remove') && !diff;
   const differences = shownDifferences(change).filter((difference) => !isBrief || transactionIn(difference));
-  const failed = outcome === 'failed' || outcome === 'unknown' ? `  ${paintOutcome(style, outcome)}` : '';
+  // Ansible's tasks are listed even if they changed nothing.
+  const isShown = outcome === 'failed' || outcome === 'unknown' || kind === 'task';
+  const result = isShown && outcome !== undefined ? `  ${paintOutcome(style, outcome)}` : '';
   return {
-    head: `${paintAction(style, action)} ${kind} ${printable(key)}  ${style.dim(showSource(change.source))}${failed}`,
+    head: `${paintAction(style, action)} ${kind} ${printable(key)}  ${style.dim(showSource(change.source))}${result}`,
     reason: reason === undefined ? undefined : printable(reason),
     details: differences.map((difference) => ({
       property: difference.property,

@@ -34,6 +34,7 @@ export const runDocument = (run: RunView, rollback?: RunView): object => ({
   ...(run.created?.git && { git: run.created.git }),
   mode: run.created?.mode ?? null,
   kind: run.created ? kindOf(run.created) : null,
+  ...(run.created?.intent.is === 'ansible' && { title: run.created.intent.title }),
   startedAt: run.startedAt ?? null,
   finishedAt: run.finishedAt ?? null,
   preflight: run.preflight,

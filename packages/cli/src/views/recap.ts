@@ -6,6 +6,7 @@ import { warningsOf } from '@rolecall/protocol/run-result';
 import type { RunView } from '@rolecall/protocol/run-view';
 import { describeFault } from '../print-error.ts';
 import { preflightTable } from './preflight-text.ts';
+import { printable } from './printable.ts';
 import { resumeHint } from './resume-hint.ts';
 import { approvalLines, parameterLines, partLines } from './run-notices.ts';
 import { skipBlocks } from './skips.ts';
@@ -50,13 +51,17 @@ function faultBlocks(run: RunView, style: Style): readonly string[] {
   const faults = [...run.instances.values()].flatMap((view) => {
     const { instance, outcome, done } = view;
     if (outcome === undefined || !['failed', 'unknown', 'unreachable'].includes(outcome)) return [];
-    const failed = done.find((result) => result.outcome === 'failed');
+    const failures = done.filter((result) => result.outcome === 'failed');
+    // A playbook may have rescued its earlier failures.
+    const failed = failures.at(run.created?.intent.is === 'ansible' ? -1 : 0);
     // The instance's error may also report whether the change was undone.
     const fault = view.fault?.message.startsWith(failed?.fault?.message ?? '')
       ? { ...failed?.fault, ...view.fault }
       : failed?.fault;
     const location =
-      failed === undefined ? '' : ` ${failed.change.kind} ${failed.change.key} (${showSource(failed.change.source)})`;
+      failed === undefined
+        ? ''
+        : ` ${failed.change.kind} ${printable(failed.change.key)} (${showSource(failed.change.source)})`;
     const why = fault === undefined ? '' : `: ${describeFault(fault)}`;
     return [{ host: partsOfInstance(instance).host, title: titleOf(instance), outcome, text: `${location}${why}` }];
   });

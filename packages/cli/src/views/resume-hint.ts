@@ -12,6 +12,8 @@ export function resumeHint({ created }: RunView, id: string, site: string | unde
   if (created?.returnsTo !== undefined)
     return `Fix the cause, then run: controller rollback ${created.site} --to ${created.returnsTo}${limit}`;
   switch (created?.intent.is) {
+    case 'ansible':
+      return 'Fix the cause, then run the same command again.';
     case 'patch':
       return 'Fix the cause, then run the same command again to patch the remaining hosts.';
     case 'recipe':

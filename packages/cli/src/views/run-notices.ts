@@ -22,6 +22,10 @@ export function parameterLines({ created }: Pick<RunView, 'created'>): readonly 
   return given.length === 0 ? [] : [printable(`Parameters: ${shown.join(' ')}`)];
 }
 
+/** Returns a line that names the playbooks or the module of an Ansible run. */
+export const commandLines = ({ created }: Pick<RunView, 'created'>): readonly string[] =>
+  created?.intent.is === 'ansible' ? [printable(created.intent.title)] : [];
+
 /** Returns a line that names the run's commit, if it has one. */
 export function commitLines({ created }: Pick<RunView, 'created'>): readonly string[] {
   if (created?.git === undefined) return [];

@@ -13,6 +13,8 @@ export interface TestSeams {
   /** The clock by which automatic changes are retried, in epoch milliseconds. */
   readonly now?: () => number;
   readonly offlineTimeouts?: { readonly othersMs: number; readonly lastMs: number };
+  /** How long an Ansible run may go without a report. */
+  readonly ansibleSilenceMs?: number;
   readonly mirror?: {
     fetch(): Promise<GitOrigin>;
     verify(commit: string): Promise<void>;

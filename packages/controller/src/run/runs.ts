@@ -8,6 +8,7 @@ import { countMismatches } from '../store/applied/applied-state.ts';
 import type { StoreWrite } from '../store/core/commit.ts';
 import { isStoreClosed } from '../store/core/engine.ts';
 import { openRuns } from '../store/runs/runs.ts';
+import { endingEvents, INTERRUPTED } from './ansible/ending.ts';
 import type { DriftCheck } from './applied/drift-check.ts';
 import { whyStale } from './applied/stale-plan.ts';
 import { RunDriver } from './drive/driver.ts';
@@ -86,7 +87,7 @@ export class Runs implements HubListener {
     return begin.call(this, request, operator, limits);
   }
 
-  /** Runs a drift check in the background, and returns its id. */
+  /** Runs a drift check, or watches an Ansible run, in the background, and returns its id. */
   async launch({ run, work }: DriftCheck): Promise<RunId> {
     const log = await this.logOf(run);
     this.#background(log, () => work(log));
@@ -226,6 +227,7 @@ export class Runs implements HubListener {
   async #resumeApply(log: RunLog): Promise<void> {
     const { created, instances } = log.state;
     if (created === null) return;
+    if (created.intent.is === 'ansible') return log.appendAll(endingEvents(log.state, INTERRUPTED));
     const { plan } = created;
     // The run stopped before its first step. Start it now, with the usual checks for a stale plan.
     if (instances.size === 0 && plan !== null) return this.#begin(log, await stateOf(this.#services.database, plan));

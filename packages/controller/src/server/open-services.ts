@@ -2,6 +2,7 @@ import { AdHocCommands } from '../agents/commands/ad-hoc-commands.ts';
 import { ServiceCertificates } from '../agents/enroll/service-certificate.ts';
 import { Shells } from '../agents/shells/shells.ts';
 import { AgentUpgrades } from '../agents/upgrade/upgrades.ts';
+import { ansibleHandlers } from '../api/ansible-handlers.ts';
 import { approvalHandlers } from '../api/approval-handlers.ts';
 import { artifactHandlers } from '../api/artifact-handlers.ts';
 import { authorityHandlers } from '../api/authority-handlers.ts';
@@ -82,6 +83,7 @@ export async function openServices(
     'approvals.approve': workflows.withFreshBranch(runMethods['approvals.approve']),
     ...fleetMethods,
     ...inspectionHandlers(fleetMethods['command.run']),
+    ...ansibleHandlers(parts, runs.ansible),
     ...dashboardHandlers(parts),
     ...windowHandlers(database, runs.siteOf),
     ...hostHandlers(parts),

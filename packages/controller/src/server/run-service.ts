@@ -2,6 +2,7 @@ import type { HostName } from '@rolecall/protocol';
 import type { AdHocCommands } from '../agents/commands/ad-hoc-commands.ts';
 import { runHandlers } from '../api/runs/handlers.ts';
 import type { RunService, Services } from '../contract/services.ts';
+import { AnsibleRuns } from '../run/ansible/ansible-runs.ts';
 import { createDriftCheck } from '../run/applied/drift-check.ts';
 import { recallJobs } from '../run/drive/recall-jobs.ts';
 import { Runs } from '../run/runs.ts';
@@ -13,7 +14,7 @@ import type { WorkflowDeps } from '../workflow/deps.ts';
 export async function createRuns(
   services: Services,
   commands: AdHocCommands,
-): Promise<RunService & Pick<WorkflowDeps, 'planning' | 'stateOf'>> {
+): Promise<RunService & Pick<WorkflowDeps, 'planning' | 'stateOf'> & { readonly ansible: AnsibleRuns }> {
   await backfillVersions(services, (applies) =>
     services.log.info({ applies }, 'Deriving the versions of all sites from their applies'),
   );
@@ -28,10 +29,12 @@ export async function createRuns(
     );
   services.hub.listen({ linked, unlinked: () => {}, report: () => [], output: () => {} });
   const { catalogOf, keptFor } = runs;
+  const siteOf: RunService['siteOf'] = (bundle) => runs.planning.evaluatorOf(bundle).ask({ call: 'site' });
   return {
     ...{ handlers: runHandlers(services, runs), catalogOf, keptFor, planning: runs.planning },
     checkDrift: async (site, caller) => runs.launch(await createDriftCheck(services, site, caller)),
-    siteOf: (bundle) => runs.planning.evaluatorOf(bundle).ask({ call: 'site' }),
+    siteOf,
+    ansible: new AnsibleRuns({ services, siteOf, closing: closing.signal }, runs),
     stateOf: async (run) => (await runs.logOf(run)).state,
     progressOf: async (run) => progressOf((await runs.logOf(run)).state),
     close: () => {

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { Fault } from '../outcome.ts';
+import { ansibleRoutes } from './ansible.ts';
 import { approvalRoutes } from './approvals.ts';
 import { artifactRoutes } from './artifacts.ts';
 import { backupRoutes } from './backups.ts';
@@ -36,6 +37,7 @@ export const api = {
   ...clusterRoutes,
   ...historyRoutes,
   ...runRoutes,
+  ...ansibleRoutes,
   ...controllerRoutes,
   ...dataRoutes,
   ...tokenRoutes,

@@ -18,6 +18,6 @@ export async function failedRuns(reader: Reader, now: number): Promise<readonly 
       return failure.run === run || (failure.site === site && failure.work === workOf(kind) && isInStreak);
     });
   return [...new Map([...open, ...recent].map((row) => [row.run, row])).values()]
-    .map((row) => ({ ...row, mended: isResolved(row) }))
+    .map((row) => ({ ...row, mended: row.kind !== 'ansible' && isResolved(row) }))
     .sort((a, b) => Number(a.mended) - Number(b.mended) || b.started - a.started);
 }

@@ -1,16 +1,16 @@
-import type { ApiMethod, FollowedHosts, Input, Output, RunId } from '@rolecall/protocol';
+import type { ApiMethod, Input, Output, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { driftOnHosts } from '@rolecall/protocol/drift-summary';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { filterAsync, flatMapAsync } from '../../async-arrays.ts';
 import { checkLabelsInScope } from '../../auth/operators/labels.ts';
-import { reachOf } from '../../auth/operators/reach.ts';
 import { checkRun, hostsOfSite, type Limited, seesRun, siteSeenBy } from '../../auth/operators/visibility.ts';
 import type { Handler } from '../../contract/handler.ts';
 import { targetsOf } from '../../run/drift/targets.ts';
 import { findHost } from '../../store/hosts/hosts.ts';
 import { nextTurn, TURN_MS } from '../../time-slicing.ts';
 import { checkNotForeignBackup, visibleArtifactList, visibleArtifacts } from './artifact-limits.ts';
+import { followVisible } from './follow-visible.ts';
 import { onPlan, onRun, onShell } from './record-limits.ts';
 
 type Answer<V extends ApiMethod> = ReturnType<Handler<V>>;
@@ -68,27 +68,6 @@ async function visibleRunRows<Row extends { readonly run: RunId }>(
   }
   return seen;
 }
-
-/** Omits hosts outside the caller's scope, including those that leave it while the stream is open. */
-async function* followVisible(
-  input: Input<'hosts.follow'>,
-  next: (input: Input<'hosts.follow'>) => AsyncIterable<FollowedHosts>,
-  { database, operator, reach: { where } }: Limited,
-): AsyncIterable<FollowedHosts> {
-  const grants = where.map((expression) => ({ access: 'view' as const, where: expression }));
-  let [reach, since] = [reachOf(database, operator, 'hosts.follow', grants), performance.now()];
-  for await (const chunk of next(input)) {
-    if (performance.now() - since > LABEL_CACHE_MS)
-      [reach, since] = [reachOf(database, operator, 'hosts.follow', grants), performance.now()];
-    const isWithin = (host: string): boolean => reach?.has(host) ?? false;
-    if (chunk.is === 'fit') yield { ...chunk, hosts: chunk.hosts.filter(({ name }) => isWithin(name)) };
-    else if (chunk.is === 'left' || chunk.is === 'unknown') yield { ...chunk, hosts: chunk.hosts.filter(isWithin) };
-    else yield chunk;
-  }
-}
-
-/** How long a stream caches host labels. */
-const LABEL_CACHE_MS = 60_000;
 
 /** Number of runs scanned for ones that the caller may view. */
 const MAX_RUNS_SCANNED = 1_000;
@@ -157,6 +136,10 @@ export const HOST_LIMITS: { readonly [V in ApiMethod]?: HostLimit<V> } = {
   'site.calendars': onRun,
   'site.deploy': onRun,
   'runs.start': selfScoped,
+  'ansible.start': selfScoped,
+  'ansible.reserve': selfScoped,
+  'ansible.report': selfScoped,
+  'ansible.finish': selfScoped,
   'runs.summary': onRun,
   'runs.activity': selfScoped,
   'runs.backups': selfScoped,

@@ -128,7 +128,7 @@ async function why({ database, hub }: Services, runs: Runs, instance: InstanceId
   const run =
     requested ??
     (await filterAsync(await openRuns(database), hasInstance)).at(-1)?.run ??
-    (await listRuns(database, 1_000)).find(({ mode }) => mode === 'apply')?.run;
+    (await listRuns(database, 1_000)).find(({ mode, kind }) => mode === 'apply' && kind !== 'ansible')?.run;
   if (run === undefined) throw new ControllerError('no_run', 'nothing has been applied yet');
   await existing(database, run);
   const { state } = await runs.logOf(run);

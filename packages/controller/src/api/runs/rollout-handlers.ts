@@ -20,6 +20,10 @@ export function rolloutHandlers({ database, audit }: Services, runs: Runs): Hand
   return {
     'runs.pause': async ({ run }, { operator }) => {
       const log = await openApply(run);
+      if (log.state.created?.intent.is === 'ansible') {
+        const message = `run ${run} runs Ansible, which cannot be paused`;
+        throw new ControllerError('not_pausable', message, { hint: `to stop it, run: controller runs cancel ${run}` });
+      }
       if (recipeIn(log.state) !== undefined) {
         const message = `run ${run} is a recipe, whose cluster may not be safe to leave between two steps`;
         throw new ControllerError('not_pausable', message, { hint: `to stop it, run: controller runs cancel ${run}` });

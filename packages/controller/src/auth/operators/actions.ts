@@ -3,6 +3,8 @@ const ACTIONS: ReadonlyMap<string, string> = new Map([
   ['blobs.missing', 'planning'],
   ['runs.start', 'planning or applying'],
   ['runs.cancel', 'cancelling a run'],
+  ['ansible.start', 'running Ansible'],
+  ['ansible.reserve', 'running Ansible'],
   ['sites.show', 'viewing a site'],
   ['command.run', 'running a command'],
   ['shell.open', 'opening a terminal'],

@@ -45,6 +45,8 @@ export function prepareRun(
       const { is: _, ...patch } = intent;
       return preparePatch(deps, { patch, limit, ...options });
     }
+    case 'ansible':
+      throw new ControllerError('malformed', 'an Ansible run is started with ansible.start');
     case 'check':
       throw new ControllerError('malformed', 'a drift check is started with drift.check or sites.check');
   }

@@ -142,6 +142,12 @@ export const titleOfApproval = (
  */
 const creationLocks = new WeakMap<Database, Mutex>();
 
+export function creationLockOf(database: Database): Mutex {
+  const lock = creationLocks.get(database) ?? new Mutex();
+  creationLocks.set(database, lock);
+  return lock;
+}
+
 /**
  * Creates an apply and takes the site's lease. Throws if another run is changing one of its hosts, or if another site
  * has claimed one of its instances or resources since the plan.
@@ -196,13 +202,11 @@ export async function createApply(
       ...applyAuditEntries(created),
     ];
   });
-  const lock = creationLocks.get(database) ?? new Mutex();
-  creationLocks.set(database, lock);
-  await lock.run(async () => {
+  await creationLockOf(database).run(async () => {
     // Report a busy site rather than one of its busy hosts.
     await leaseFrom(database);
     await admit?.();
-    await refuseBusyHosts(database, planned, follows?.run);
+    await refuseBusyHosts(database, new Set(planned.instances.values().flatMap(hostsOf)), follows?.run);
     await refuseOthers({ database, blobs }, { name: plan.site, uses: [] }, planned.instances.values());
     await commit(database, create);
   });
@@ -236,10 +240,9 @@ export class HostBusy extends ControllerError {
   }
 }
 
-async function refuseBusyHosts(database: Database, planned: RunState, ending: RunId | undefined): Promise<void> {
-  const hosts = new Set(planned.instances.values().flatMap(hostsOf));
+export async function refuseBusyHosts(database: Database, hosts: ReadonlySet<HostName>, except?: RunId): Promise<void> {
   for (const open of await openRuns(database)) {
-    if (open.mode !== 'apply' || open.run === ending) continue;
+    if (open.mode !== 'apply' || open.run === except) continue;
     // A run that has just started has no instances yet, so use its plan's.
     const { created, instances } = await stateOf(database, open.run);
     const nodes = instances.size === 0 && created?.plan ? (await stateOf(database, created.plan)).instances : instances;

@@ -43,9 +43,18 @@ export async function storedCalendars(
 ): Promise<readonly Calendar[]> {
   if (created?.intent.is === 'converge') return calendarsOfSite(database, created);
   if (created?.intent.is !== 'patch') return [];
-  return (await allCalendars(database, created.cause)).flatMap(([site, calendar]) => {
+  return calendarsOfHosts(database, (host) => instances.onHost(host).length > 0, created.cause);
+}
+
+/** Returns the controller's own windows and freezes for work on whole hosts, whichever sites they belong to. */
+export async function calendarsOfHosts(
+  database: Database,
+  isIncluded: (host: HostName) => boolean,
+  cause?: Cause,
+): Promise<readonly Calendar[]> {
+  return (await allCalendars(database, cause)).flatMap(([site, calendar]) => {
     if (site === null) return [calendar];
-    const hosts = (hostsOfSite(database, site) as HostName[]).filter((host) => instances.onHost(host).length > 0);
+    const hosts = (hostsOfSite(database, site) as HostName[]).filter(isIncluded);
     return hosts.length === 0 ? [] : [{ ...calendar, hosts }];
   });
 }

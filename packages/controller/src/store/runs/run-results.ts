@@ -55,7 +55,8 @@ export async function storeResult(transaction: Transaction, end: RunEnd, seq: nu
   await query.updateTable('run').set({ finished: at, outcome: finished.outcome }).where('id', '=', run).execute();
   if (created.mode === 'plan') return;
   if (succeeded(finished.outcome)) await recordRecipeSuccess(transaction, created);
-  await settleFailures(transaction, end);
+  // The controller cannot tell which later playbook resolves a failed one.
+  if (created.intent.is !== 'ansible') await settleFailures(transaction, end);
   await queueNotice(transaction, end, warnings);
 }
 

@@ -27,7 +27,7 @@ export function Controls(props: Props) {
   );
 }
 
-function Cancel({ run, view: { cancelledBy } }: Props) {
+function Cancel({ run, view: { cancelledBy, created } }: Props) {
   if (!useMayCall('runs.cancel')) return null;
   const isFirst = cancelledBy.length === 0;
   return (
@@ -36,7 +36,7 @@ function Cancel({ run, view: { cancelledBy } }: Props) {
       onSubmit={() => link.call('runs.cancel', { run })}
     >
       <p>
-        {isFirst
+        {isFirst && created?.intent.is !== 'ansible'
           ? 'No new work will start. Work in progress will finish, and then the run is cancelled. Changes already made are kept.'
           : 'Work in progress is stopped where possible, and health checks are skipped. Services may be left partially changed.'}
       </p>
@@ -45,7 +45,8 @@ function Cancel({ run, view: { cancelledBy } }: Props) {
 }
 
 function Pause({ run, view: { pausedBy, created } }: Props) {
-  if (!useMayCall('runs.pause') || pausedBy !== undefined || created?.intent.is === 'recipe') return null;
+  const isPausable = created?.intent.is !== 'recipe' && created?.intent.is !== 'ansible';
+  if (!useMayCall('runs.pause') || pausedBy !== undefined || !isPausable) return null;
   return (
     <DialogButton label="Pause" onSubmit={() => link.call('runs.pause', { run })}>
       <p>No more changes start until the run is resumed. Work in progress and soaks continue.</p>

@@ -49,12 +49,18 @@ export function InstancePanel({ run, one, view, waits, now, linkTo }: Props) {
       )}
       {word === 'waiting' && others.map(({ gate, reason }) => <p key={gate}>Also: {printable(reason)}</p>)}
       <Changes one={one} />
-      {view.created?.mode === 'apply' && (done.length > 0 || one.doing !== 'waiting') && (
-        <>
-          <h3>Output</h3>
-          <Output run={run} instance={job === undefined ? instance : jobOn(job.use, job.name, host)} linkTo={linkTo} />
-        </>
-      )}
+      {view.created?.mode === 'apply' &&
+        view.created.intent.is !== 'ansible' &&
+        (done.length > 0 || one.doing !== 'waiting') && (
+          <>
+            <h3>Output</h3>
+            <Output
+              run={run}
+              instance={job === undefined ? instance : jobOn(job.use, job.name, host)}
+              linkTo={linkTo}
+            />
+          </>
+        )}
     </section>
   );
 }
@@ -71,7 +77,7 @@ function Changes({ one }: { readonly one: InstanceView }) {
       {done.length > 0 && <h3>Done</h3>}
       {sorted.slice(0, MAX_CHANGES).map(({ change, outcome, fault, durationMs, commands }) => (
         <ChangeBox
-          key={`${change.kind}:${change.key}`}
+          key={`${change.index}:${change.kind}:${change.key}`}
           change={change}
           outcome={outcome}
           durationMs={durationMs}

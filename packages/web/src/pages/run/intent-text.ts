@@ -1,4 +1,5 @@
 import type { RunEventOf } from '@rolecall/protocol';
+import { printable } from '@rolecall/protocol/printable';
 import { kindOf } from '@rolecall/protocol/run-kind';
 
 /** Returns a short title for a run, e.g. `apply of shop` or `upgrade of redis`. */
@@ -20,6 +21,8 @@ function describeIntent(created: RunEventOf<'created'>): string {
     case 'recipe':
       if (intent.recipe === 'runbook') return `runbook ${intent.use}`;
       return `${intent.recipe} of ${intent.host === null ? intent.use : `${intent.use}@${intent.host}`}`;
+    case 'ansible':
+      return printable(intent.title);
     case 'patch':
       return 'host patching';
     case 'check':

@@ -21,7 +21,7 @@ export function usePlanAgain(created: Created, { call }: Act): (() => void) | un
   if (intent.is === 'patch')
     return () =>
       route(urlOf('/patch', { where: limit ?? '*', cve: intent.cve, only: intent.only, reboot: intent.reboot }));
-  return intent.is === 'recipe' || intent.is === 'check'
+  return intent.is === 'recipe' || intent.is === 'check' || intent.is === 'ansible'
     ? undefined
     : () => call('plans.again', { plan: run }).then(openPlan);
 }

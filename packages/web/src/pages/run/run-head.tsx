@@ -97,9 +97,11 @@ export function Scope({ created }: { readonly created: RunEventOf<'created'> }) 
     .map(([name, value]) => printable(`${name}=${value}`));
   return (
     <>
-      <Fact name="Site">
-        <a href={`/sites/${site}`}>{site}</a>
-      </Fact>
+      {intent.is !== 'ansible' && (
+        <Fact name="Site">
+          <a href={`/sites/${site}`}>{site}</a>
+        </Fact>
+      )}
       {git && (
         <Fact name="Commit">
           <code title={`by ${printable(git.author)}`}>{commitText(git)}</code>

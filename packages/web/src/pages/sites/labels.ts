@@ -66,6 +66,8 @@ export function intentText(intent: PlanPage['intent']): string | undefined {
       return `Rolls back the changes from run ${intent.run}.`;
     case 'recipe':
       return `Runs ${intent.recipe} on ${intent.use}.`;
+    case 'ansible':
+      return 'Runs Ansible.';
     case 'patch':
       return `Installs ${intent.cve ? `the fix for ${intent.cve}` : `${intent.only} updates`}. Reboot: ${intent.reboot}.`;
     case 'check':

@@ -37,7 +37,7 @@ export function ChangeBox({ change, outcome, durationMs, fault, open = false, be
           {kind} <b>{printable(key)}</b>
         </span>{' '}
         <span class="quiet in-short">{differences.map(summarizeDifference).join(', ')}</span>
-        {outcome !== undefined && !EXPECTED.has(outcome) && <StatusLabel word={outcome} />}
+        {outcome !== undefined && (kind === 'task' || !EXPECTED.has(outcome)) && <StatusLabel word={outcome} />}
         {beside}
       </summary>
       {isOpen && (
@@ -58,7 +58,7 @@ export function ChangeBox({ change, outcome, durationMs, fault, open = false, be
   );
 }
 
-/** Outcomes that need no label. */
+/** Outcomes that need no label, except on Ansible's tasks, which are listed even if they changed nothing. */
 const EXPECTED: ReadonlySet<Outcome> = new Set(['ok', 'changed', 'removed']);
 
 const tookText = (ms: number): string => (ms < 1_000 ? `${Math.round(ms)} ms` : durationOf(ms));

@@ -35,6 +35,9 @@ export async function undoable(
   if (created.intent.is === 'patch') {
     throw new ControllerError('not_undoable', `run ${run} patched hosts, and package upgrades cannot be rolled back`);
   }
+  if (created.intent.is === 'ansible') {
+    throw new ControllerError('not_undoable', `run ${run} ran Ansible, whose changes cannot be rolled back`);
+  }
   if (created.mode !== 'apply') throw new ControllerError('not_applied', `run ${run} is a plan and made no changes`);
   if (finished === null && !state.rollingBack) {
     throw new ControllerError('not_finished', `run ${run} has not finished yet`, {
