@@ -47,6 +47,15 @@ test('keeps the password helper for ssh executable', () => {
   expect(installed.run('env', 'ROLECALL_SSH_PASSWORD=secret', askpass, 'Password:').stdout).toBe('secret\n');
 });
 
+test('ships the Ansible plugins, and builds their worker', () => {
+  const code = `
+    const { PLUGIN_DIRECTORY: cwd } = await import('@rolecall/ansible/plugins');
+    const { code } = await (await import('@rolecall/agent/build')).buildExchangeWorker();
+    console.log(fs.globSync('*/rolecall.py', { cwd }).map(path.dirname).sort().join(), code.includes('setpriv'));`;
+  const { stdout } = installed.run(process.execPath, '--input-type=module', '--eval', code);
+  expect(stdout).toBe('callback,connection,inventory,vars true\n');
+});
+
 test('validates a site, from type check to evaluation', () => {
   const result = installed.run('npx', 'controller', 'validate', 'site.ts');
   expect(result).toMatchObject({ status: 0, stdout: 'small: 3 hosts, 2 role uses; no errors\n' });

@@ -104,6 +104,11 @@ export const RULES: { readonly [Method in ApiMethod]?: Rule | readonly Rule[] } 
   'ansible.start': rule([...ROOT, ...IN_STAGING], { title: 'ansible-playbook site.yml' }),
   // Calls on an open run are checked in ansible.integration.test.ts.
   'ansible.reserve': rule([...ROOT, ...IN_STAGING], ({ applied }) => ({ run: applied, hosts: [host] })),
+  'ansible.exchange': rule([...ROOT, ...IN_STAGING], ({ applied }) => ({
+    run: applied,
+    host,
+    request: { process: 'p', stdoutAt: 0, stderrAt: 0 },
+  })),
   'ansible.report': rule([...ROOT, ...IN_STAGING], ({ applied }) => ({ run: applied, offset: 0, results: [] })),
   'ansible.finish': rule([...ROOT, ...IN_STAGING], ({ applied }) => ({ run: applied, exitCode: 0 })),
 

@@ -1,4 +1,5 @@
 export type { AgentBuild, AgentForHosts, BuildOptions } from './build-agent.ts';
+export { buildExchangeWorker } from './exchange-worker.ts';
 export { agentForHosts } from './for-hosts.ts';
 export { type HostFile, hostFiles } from './host-files.ts';
 export { repackWithZstd } from './repack.ts';

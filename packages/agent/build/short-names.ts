@@ -18,6 +18,6 @@ export const shortNames: Plugin = {
   },
 };
 
-/** esbuild names each module's initializer after its path. The part below `src` is enough for a stack trace. */
+/** esbuild names each module's initializer after its path. The part below `src` or `dist` is enough for a stack trace. */
 export const withShortLabels = (bundle: string): string =>
-  bundle.replaceAll(/(?<=__esm\(\{")packages\/\w+\/src\//g, '');
+  bundle.replaceAll(/(?<=__esm\(\{")(packages\/\w+\/src|node_modules\/yaml\/browser\/dist)\//g, '');

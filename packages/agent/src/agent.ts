@@ -33,6 +33,7 @@ import { Renewal } from './connection/link/renewal.ts';
 import { SyncedDocument } from './connection/link/synced-document.ts';
 import { hostLinkOf, recordLastConnected } from './connection/link/witness.ts';
 import { handlerOf } from './dispatch.ts';
+import { forwardExchange } from './exchange/forward.ts';
 import { factsForRevision } from './facts/for-revision.ts';
 import { hashOf } from './facts/hash.ts';
 import type { Commands, HostFor, PendingRestartLedger } from './host/contract.ts';
@@ -170,7 +171,8 @@ export function startAgent(options: AgentOptions): Agent {
       },
       message: (message) => {
         if (message.type === 'plan') watcher?.planned(message);
-        handle(message);
+        if (message.type === 'exchange') void forwardExchange(settings.runFolder, message).then(link.reply);
+        else handle(message);
       },
       isDiskFull: () => isDiskFull(settings.stateFolder),
     },

@@ -17,7 +17,7 @@ export function handlerOf(
   gather: (always: boolean) => Promise<void>,
   renewal: Renewal,
   packs: Packs,
-): (message: WorkMessage) => void {
+): (message: Exclude<WorkMessage, { type: 'exchange' }>) => void {
   return (message) => {
     switch (message.type) {
       case 'catalog':

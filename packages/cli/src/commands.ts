@@ -114,6 +114,16 @@ export const commands: readonly Listed[] = [
       load: () => import('./commands/patch.ts'),
     },
     { name: 'run', summary: 'run a command on hosts', load: () => import('./commands/run.ts') },
+    {
+      name: 'ansible',
+      summary: 'run an Ansible module through the agents',
+      load: () => import('./commands/ansible.ts'),
+    },
+    {
+      name: 'ansible-playbook',
+      summary: 'run an Ansible playbook through the agents',
+      load: () => import('./commands/ansible.ts'),
+    },
     { name: 'cp', summary: 'copy a file to or from hosts', load: () => import('./commands/cp.ts') },
     { name: 'shell', summary: 'open a terminal on a host', load: () => import('./commands/shell.ts') },
   ]),

@@ -45,8 +45,8 @@ const optionName = (arg: string): string => arg.replace(/=.*$/s, '');
  * @throws ControllerError `usage`
  */
 export function refuseOneDash(program: Command, name: string | undefined, argv: readonly string[]): void {
-  // The arguments of `run` belong to the remote command.
-  if (name === 'run') return;
+  // The arguments of these commands belong to another program.
+  if (name === 'run' || name === 'ansible' || name === 'ansible-playbook') return;
   const called = program.commands.find((command) => command.name() === name);
   const known = [program, ...(called === undefined ? [] : [called, ...called.commands])].flatMap(({ options }) =>
     options.map(({ long }) => long),

@@ -66,6 +66,8 @@ export const FromAgent = z.discriminatedUnion('type', [
   }),
   /** The results of a `question`, in request order. */
   z.strictObject({ type: z.literal('answers'), id: requestId, answers: z.array(Answer).max(64) }),
+  /** The worker's response to `exchange`, as JSON. Empty if the worker is not listening yet. */
+  z.strictObject({ type: z.literal('exchanged'), id: requestId, body: z.string() }),
   /** Acknowledges `type` with the total number of bytes that the command has received. */
   z.strictObject({
     type: z.literal('typed'),

@@ -13,6 +13,7 @@ const AUTHORIZED_AS: ReadonlyMap<string, string> = new Map([
   ['runs.summary', 'runs.events'],
   ['ansible.start', 'command.run'],
   ['ansible.reserve', 'command.run'],
+  ['ansible.exchange', 'command.run'],
   ['ansible.report', 'command.run'],
   ['ansible.finish', 'command.run'],
   ['hosts.discover', 'command.run'],

@@ -5,6 +5,7 @@ export type { ArtifactRow, ArtifactUse, UploadRow } from './api/artifacts.ts';
 export { ChangedHost, ChangeFilter, MadeChange } from './api/changes.ts';
 export type { DeployedVersion, HeldWork, RunbookRow, VersionRow } from './api/deployments.ts';
 export { Drift, SiteDrift } from './api/drift.ts';
+export { ExchangeRequest, ExchangeResponse } from './api/exchange.ts';
 export type { HostHealth } from './api/fleet.ts';
 export { CertificateNote, CommandEvent, HostRow, LiveAnswer, UpgradeEvent } from './api/fleet.ts';
 export { Grant, Grants, type RunScope } from './api/grants.ts';

@@ -7,7 +7,7 @@ export const MAX_FRAME_BYTES = 256 * 1024;
 export const MAX_JSON_DEPTH = 32;
 
 /** The oldest and newest protocol revisions that this release supports. */
-export const REVISION = { min: 1, max: 15 } as const;
+export const REVISION = { min: 1, max: 16 } as const;
 
 /** First revision with packs. `packs` isn't sent to older agents. */
 export const REVISION_OF_PACKS = 2;
@@ -152,3 +152,9 @@ export const MAX_SIDE_EFFECTS = 200;
 
 /** First revision in which an HTTP query can have headers. */
 export const REVISION_OF_HTTP_HEADERS = 15;
+
+/** First revision with `exchange`, which carries Ansible's connections. */
+export const REVISION_OF_EXCHANGES = 16;
+
+/** Maximum input or output per exchange, so that it fits in a frame as base64. */
+export const MAX_EXCHANGE_BYTES = 168 * 1024;

@@ -122,6 +122,14 @@ export const ToAgent = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('resize'), command: commandId, size: TerminalSize }),
   /** Stops an interactive command as if its terminal had been closed. */
   z.strictObject({ type: z.literal('hangUp'), command: commandId }),
+  /** A request for the worker that runs Ansible's processes or, with `start`, its code. The reply is `exchanged`. */
+  z.strictObject({
+    type: z.literal('exchange'),
+    id: requestId,
+    worker: z.string().regex(/^[0-9a-f]{12}$/),
+    body: z.string(),
+    start: z.boolean(),
+  }),
   /** Gathers facts again. The reply is `facts`. */
   z.strictObject({ type: z.literal('gather') }),
   /** Reports how much of a command's output the controller has. The agent resends from that offset. */

@@ -13,6 +13,7 @@ import { dashboardHandlers } from '../api/dashboard-handlers.ts';
 import { dataHandlers } from '../api/data-handlers.ts';
 import { driftHandlers } from '../api/drift-handlers.ts';
 import { enrollHandlers } from '../api/enroll-handlers.ts';
+import { exchangeHandlers } from '../api/exchange-handlers.ts';
 import { fleetHandlers } from '../api/fleet-handlers.ts';
 import { historyHandlers } from '../api/history-handlers.ts';
 import { hostHandlers } from '../api/host-handlers.ts';
@@ -109,6 +110,7 @@ export async function openServices(
     }),
     ...overviewHandlers({ ...parts, methods: runMethods, progressOf: runs.progressOf }),
     ...webHandlers(parts),
+    ...exchangeHandlers(parts, runs.ansible),
     ...shellHandlers(parts, shells),
   };
   await workflows.start(handlers, opened);

@@ -10,6 +10,7 @@ import { controllerRoutes } from './controller.ts';
 import { dataRoutes } from './data.ts';
 import { deploymentRoutes } from './deployments.ts';
 import { driftRoutes } from './drift.ts';
+import { exchangeRoutes } from './exchange.ts';
 import { fleetRoutes } from './fleet.ts';
 import { historyRoutes } from './history.ts';
 import { hostRoutes } from './hosts.ts';
@@ -54,6 +55,7 @@ export const api = {
   ...changeRoutes,
   ...overviewRoutes,
   ...webRoutes,
+  ...exchangeRoutes,
   ...shellRoutes,
   ...workflowRoutes,
   ...deploymentRoutes,

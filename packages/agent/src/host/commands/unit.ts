@@ -61,6 +61,26 @@ const propertiesOf = (name: string, uninterruptible: boolean): readonly string[]
   'UnsetEnvironment=NODE_OPTIONS NODE_EXTRA_CA_CERTS LD_PRELOAD',
 ];
 
+/** Starts the worker for Ansible. The `async` jobs and daemons that its tasks start must outlive it. */
+export async function startWorkerUnit(argv: RunnerArgv): Promise<void> {
+  const properties = await supportedProperties([
+    'KillMode=process',
+    'OOMPolicy=continue',
+    'TasksMax=infinity',
+    'LimitCORE=0',
+  ]);
+  await execute(
+    'systemd-run',
+    [
+      '--collect',
+      `--unit=rolecall-ansible-${Date.now()}`,
+      ...properties.map((property) => `--property=${property}`),
+      ...argv,
+    ],
+    systemdOptions,
+  );
+}
+
 /** Returns true if a unit has no running processes and no queued job. */
 export async function isGone(unit: string): Promise<boolean> {
   const { stdout } = await systemctl(['show', '--property=ActiveState,ControlGroup,Job', '--', unit]);

@@ -5,7 +5,7 @@ import type { Planned } from '../../contract/hub.ts';
 const MAX_CHANGES = 20_000;
 const MAX_EFFECTS = 20_000;
 
-type Part = FromAgentOf<'planned'> | FromAgentOf<'answers'>;
+type Part = FromAgentOf<'planned' | 'answers' | 'exchanged'>;
 
 /**
  * Returns a function that assembles a plan from its parts. It returns `more` until the last part, and `unfit` if the

@@ -1,4 +1,4 @@
-import type { Answer, Ask, SealedSecret, Sha256 } from '@rolecall/protocol';
+import type { Answer, Ask, SealedSecret, Sha256, ToAgentOf } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { HostPlanRequest, Planned } from '../../contract/hub.ts';
 import { asksFor, isKnownAt, planFor, TOO_OLD } from './agent-compatibility.ts';
@@ -13,6 +13,10 @@ const QUESTION_MS = 15_000;
 const PLAN_PART_MS = 180_000;
 /** Agents stop a simulation after 15 minutes. */
 const SIMULATED_MS = 960_000;
+/** Longer than an agent waits for its worker. */
+const EXCHANGE_MS = 40_000;
+
+export type Exchange = Omit<ToAgentOf<'exchange'>, 'type' | 'id'>;
 
 /** Sends queries and plan requests over a connection, and collects the responses. */
 export class HostRequests {
@@ -50,6 +54,13 @@ export class HostRequests {
     if (!link.isOpen) throw new ControllerError('unreachable', `${link.host} disconnected before responding`);
     const send = (id: string) => link.send({ type: 'plan', id, ...request });
     return this.#requests.ask<Planned>(link, planRequest.simulate ? SIMULATED_MS : PLAN_PART_MS, send, collectPlan());
+  }
+
+  exchange(link: Link, message: Exchange): Promise<string> {
+    const send = (id: string) => link.send({ type: 'exchange', id, ...message });
+    return this.#requests.ask<string>(link, EXCHANGE_MS, send, (answer) =>
+      answer.type === 'exchanged' ? { done: answer.body } : 'unfit',
+    );
   }
 
   /** Sends a small catalog ahead of the work that refers to it. */

@@ -16,7 +16,7 @@ import { Clones } from './clones.ts';
 import { CLOSE } from './close-code.ts';
 import { disconnectWrites, waitUntilClosed, withinGrace } from './disconnect.ts';
 import { greet, negotiateRevision } from './greet.ts';
-import { HostRequests } from './host-requests.ts';
+import { type Exchange, HostRequests } from './host-requests.ts';
 import { Link } from './link.ts';
 import { LinkMap } from './link-map.ts';
 import { MIN_REVISION } from './min-revision.ts';
@@ -127,6 +127,8 @@ export class AgentHub implements Hub {
     asks.length === 0 ? [] : this.#hostRequests.question(this.#requireLink(host), asks, sealed, withinMs);
 
   readonly plan: Hub['plan'] = async (host, request) => this.#hostRequests.plan(this.#requireLink(host), request);
+
+  readonly exchange = (host: HostName, sent: Exchange) => this.#hostRequests.exchange(this.#requireLink(host), sent);
 
   /** Takes ownership of a socket. The first message must be `hello`. */
   accept(socket: AgentSocket, arrival: Arrival): void {

@@ -47,6 +47,7 @@ export class Receiver {
         link.isDiskFull = message.diskFull === true;
         return;
       case 'answers':
+      case 'exchanged':
       case 'planned':
         requests.answered(link, message);
         return;

@@ -6,7 +6,7 @@ import type { Link } from './link.ts';
 /** Maximum number of concurrent requests per host. Exceeding it indicates a bug in the controller. */
 const MAX_PENDING = 256;
 
-type Answer = FromAgentOf<'answers'> | FromAgentOf<'planned'>;
+type Answer = FromAgentOf<'answers'> | FromAgentOf<'planned'> | FromAgentOf<'exchanged'>;
 
 interface Pending {
   readonly link: Link;

@@ -138,6 +138,7 @@ export const HOST_LIMITS: { readonly [V in ApiMethod]?: HostLimit<V> } = {
   'runs.start': selfScoped,
   'ansible.start': selfScoped,
   'ansible.reserve': selfScoped,
+  'ansible.exchange': selfScoped,
   'ansible.report': selfScoped,
   'ansible.finish': selfScoped,
   'runs.summary': onRun,

@@ -13,6 +13,7 @@ const pattern17 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,6
 const pattern24 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
 const pattern25 = new RegExp("^[A-Za-z0-9_.:-]{1,260}$", "u");
 const pattern26 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
+const pattern30 = new RegExp("^[0-9a-f]{12}$", "u");
 
 function validate20(data, {instancePath=""}={}){
 let vErrors = null;
@@ -4948,18 +4949,18 @@ if(props0 !== true){
 props0 = true;
 }
 }
-else if(tag0 === "gather"){
+else if(tag0 === "exchange"){
 const _errs496 = errors;
 if(true){
 if(isTable(data)){
 let missing44;
-if((data.type === undefined) && (missing44 = "type")){
+if((((((data.type === undefined) && (missing44 = "type")) || ((data.id === undefined) && (missing44 = "id"))) || ((data.worker === undefined) && (missing44 = "worker"))) || ((data.body === undefined) && (missing44 = "body"))) || ((data.start === undefined) && (missing44 = "start"))){
 return refuse(validate20, instancePath, lacking(missing44));
 }
 else {
 const _errs498 = errors;
 for(const key45 in data){
-if(!(key45 === "type")){
+if(!(((((key45 === "type") || (key45 === "id")) || (key45 === "worker")) || (key45 === "body")) || (key45 === "start"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
@@ -4967,10 +4968,121 @@ break;
 if(_errs498 === errors){
 if(data.type !== undefined){
 let data189 = data.type;
+const _errs499 = errors;
 if(!isString(data189)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("gather" !== data189){
+if("exchange" !== data189){
+return refuse(validate20, instancePath+path0, 2);
+}
+var valid103 = _errs499 === errors;
+}
+else {
+var valid103 = true;
+}
+if(valid103){
+if(data.id !== undefined){
+let data190 = data.id;
+const _errs501 = errors;
+if(true){
+if(isString(data190)){
+if(isLonger(data190, 64)){
+return refuse(validate20, instancePath+path17, 20);
+}
+else {
+if(data190.length < 1){
+return refuse(validate20, instancePath+path17, 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path17, 1);
+}
+}
+var valid103 = _errs501 === errors;
+}
+else {
+var valid103 = true;
+}
+if(valid103){
+if(data.worker !== undefined){
+let data191 = data.worker;
+const _errs503 = errors;
+if(true){
+if(isString(data191)){
+if(!pattern30.test(data191)){
+return refuse(validate20, instancePath+path93, 59);
+}
+}
+else {
+return refuse(validate20, instancePath+path93, 1);
+}
+}
+var valid103 = _errs503 === errors;
+}
+else {
+var valid103 = true;
+}
+if(valid103){
+if(data.body !== undefined){
+const _errs505 = errors;
+if(typeof data.body !== "string"){
+return refuse(validate20, instancePath+"/body", 1);
+}
+var valid103 = _errs505 === errors;
+}
+else {
+var valid103 = true;
+}
+if(valid103){
+if(data.start !== undefined){
+const _errs507 = errors;
+if(typeof data.start !== "boolean"){
+return refuse(validate20, instancePath+path49, 28);
+}
+var valid103 = _errs507 === errors;
+}
+else {
+var valid103 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath, 18);
+}
+}
+if(props0 !== true){
+props0 = true;
+}
+}
+else if(tag0 === "gather"){
+const _errs509 = errors;
+if(true){
+if(isTable(data)){
+let missing45;
+if((data.type === undefined) && (missing45 = "type")){
+return refuse(validate20, instancePath, lacking(missing45));
+}
+else {
+const _errs511 = errors;
+for(const key46 in data){
+if(!(key46 === "type")){
+return refuse(validate20, instancePath, 0);
+break;
+}
+}
+if(_errs511 === errors){
+if(data.type !== undefined){
+let data194 = data.type;
+if(!isString(data194)){
+return refuse(validate20, instancePath+path0, 1);
+}
+if("gather" !== data194){
 return refuse(validate20, instancePath+path0, 2);
 }
 }
@@ -4986,98 +5098,98 @@ props0 = true;
 }
 }
 else if(tag0 === "outputHeld"){
-const _errs501 = errors;
+const _errs514 = errors;
 if(true){
 if(isTable(data)){
-let missing45;
-if(((((data.type === undefined) && (missing45 = "type")) || ((data.of === undefined) && (missing45 = "of"))) || ((data.stream === undefined) && (missing45 = "stream"))) || ((data.bytes === undefined) && (missing45 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing45));
+let missing46;
+if(((((data.type === undefined) && (missing46 = "type")) || ((data.of === undefined) && (missing46 = "of"))) || ((data.stream === undefined) && (missing46 = "stream"))) || ((data.bytes === undefined) && (missing46 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing46));
 }
 else {
-const _errs503 = errors;
-for(const key46 in data){
-if(!((((key46 === "type") || (key46 === "of")) || (key46 === "stream")) || (key46 === "bytes"))){
+const _errs516 = errors;
+for(const key47 in data){
+if(!((((key47 === "type") || (key47 === "of")) || (key47 === "stream")) || (key47 === "bytes"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs503 === errors){
+if(_errs516 === errors){
 if(data.type !== undefined){
-let data190 = data.type;
-const _errs504 = errors;
-if(!isString(data190)){
+let data195 = data.type;
+const _errs517 = errors;
+if(!isString(data195)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("outputHeld" !== data190){
+if("outputHeld" !== data195){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid105 = _errs504 === errors;
+var valid107 = _errs517 === errors;
 }
 else {
-var valid105 = true;
+var valid107 = true;
 }
-if(valid105){
+if(valid107){
 if(data.of !== undefined){
-let data191 = data.of;
-const _errs506 = errors;
+let data196 = data.of;
+const _errs519 = errors;
 if(true){
-if(isString(data191)){
-if(isLonger(data191, 400)){
-return refuse(validate20, instancePath+path93, 59);
+if(isString(data196)){
+if(isLonger(data196, 400)){
+return refuse(validate20, instancePath+path94, 60);
 }
 else {
-if(data191.length < 1){
-return refuse(validate20, instancePath+path93, 21);
+if(data196.length < 1){
+return refuse(validate20, instancePath+path94, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path93, 1);
+return refuse(validate20, instancePath+path94, 1);
 }
 }
-var valid105 = _errs506 === errors;
+var valid107 = _errs519 === errors;
 }
 else {
-var valid105 = true;
+var valid107 = true;
 }
-if(valid105){
+if(valid107){
 if(data.stream !== undefined){
-let data192 = data.stream;
-const _errs508 = errors;
-if(!isString(data192)){
+let data197 = data.stream;
+const _errs521 = errors;
+if(!isString(data197)){
 return refuse(validate20, instancePath+path86, 1);
 }
-if(!(((data192 === "stdout") || (data192 === "stderr")) || (data192 === "terminal"))){
+if(!(((data197 === "stdout") || (data197 === "stderr")) || (data197 === "terminal"))){
 return refuse(validate20, instancePath+path86, 49);
 }
-var valid105 = _errs508 === errors;
+var valid107 = _errs521 === errors;
 }
 else {
-var valid105 = true;
+var valid107 = true;
 }
-if(valid105){
+if(valid107){
 if(data.bytes !== undefined){
-let data193 = data.bytes;
-const _errs510 = errors;
-if(!(isInteger(data193))){
+let data198 = data.bytes;
+const _errs523 = errors;
+if(!(isInteger(data198))){
 return refuse(validate20, instancePath+path87, 3);
 }
-if(errors === _errs510){
-if(isNumber(data193)){
-if(data193 > 9007199254740991 || isNaN(data193)){
+if(errors === _errs523){
+if(isNumber(data198)){
+if(data198 > 9007199254740991 || isNaN(data198)){
 return refuse(validate20, instancePath+path87, 4);
 }
 else {
-if(data193 < 0 || isNaN(data193)){
+if(data198 < 0 || isNaN(data198)){
 return refuse(validate20, instancePath+path87, 7);
 }
 }
 }
 }
-var valid105 = _errs510 === errors;
+var valid107 = _errs523 === errors;
 }
 else {
-var valid105 = true;
+var valid107 = true;
 }
 }
 }
@@ -5094,54 +5206,54 @@ props0 = true;
 }
 }
 else if(tag0 === "certificate"){
-const _errs512 = errors;
+const _errs525 = errors;
 if(true){
 if(isTable(data)){
-let missing46;
-if(((data.type === undefined) && (missing46 = "type")) || ((data.certificate === undefined) && (missing46 = "certificate"))){
-return refuse(validate20, instancePath, lacking(missing46));
+let missing47;
+if(((data.type === undefined) && (missing47 = "type")) || ((data.certificate === undefined) && (missing47 = "certificate"))){
+return refuse(validate20, instancePath, lacking(missing47));
 }
 else {
-const _errs514 = errors;
-for(const key47 in data){
-if(!((key47 === "type") || (key47 === "certificate"))){
+const _errs527 = errors;
+for(const key48 in data){
+if(!((key48 === "type") || (key48 === "certificate"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs514 === errors){
+if(_errs527 === errors){
 if(data.type !== undefined){
-let data194 = data.type;
-const _errs515 = errors;
-if(!isString(data194)){
+let data199 = data.type;
+const _errs528 = errors;
+if(!isString(data199)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("certificate" !== data194){
+if("certificate" !== data199){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid107 = _errs515 === errors;
+var valid109 = _errs528 === errors;
 }
 else {
-var valid107 = true;
+var valid109 = true;
 }
-if(valid107){
+if(valid109){
 if(data.certificate !== undefined){
-let data195 = data.certificate;
-const _errs517 = errors;
+let data200 = data.certificate;
+const _errs530 = errors;
 if(true){
-if(isString(data195)){
-if(isLonger(data195, 8192)){
-return refuse(validate20, instancePath+path94, 60);
+if(isString(data200)){
+if(isLonger(data200, 8192)){
+return refuse(validate20, instancePath+path95, 61);
 }
 }
 else {
-return refuse(validate20, instancePath+path94, 1);
+return refuse(validate20, instancePath+path95, 1);
 }
 }
-var valid107 = _errs517 === errors;
+var valid109 = _errs530 === errors;
 }
 else {
-var valid107 = true;
+var valid109 = true;
 }
 }
 }
@@ -5156,92 +5268,92 @@ props0 = true;
 }
 }
 else if(tag0 === "packs"){
-const _errs519 = errors;
+const _errs532 = errors;
 if(true){
 if(isTable(data)){
-let missing47;
-if(((((data.type === undefined) && (missing47 = "type")) || ((data.admitted === undefined) && (missing47 = "admitted"))) || ((data.signature === undefined) && (missing47 = "signature"))) || ((data.certificate === undefined) && (missing47 = "certificate"))){
-return refuse(validate20, instancePath, lacking(missing47));
+let missing48;
+if(((((data.type === undefined) && (missing48 = "type")) || ((data.admitted === undefined) && (missing48 = "admitted"))) || ((data.signature === undefined) && (missing48 = "signature"))) || ((data.certificate === undefined) && (missing48 = "certificate"))){
+return refuse(validate20, instancePath, lacking(missing48));
 }
 else {
-const _errs521 = errors;
-for(const key48 in data){
-if(!((((key48 === "type") || (key48 === "admitted")) || (key48 === "signature")) || (key48 === "certificate"))){
+const _errs534 = errors;
+for(const key49 in data){
+if(!((((key49 === "type") || (key49 === "admitted")) || (key49 === "signature")) || (key49 === "certificate"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs521 === errors){
+if(_errs534 === errors){
 if(data.type !== undefined){
-let data196 = data.type;
-const _errs522 = errors;
-if(!isString(data196)){
+let data201 = data.type;
+const _errs535 = errors;
+if(!isString(data201)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("packs" !== data196){
+if("packs" !== data201){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid109 = _errs522 === errors;
+var valid111 = _errs535 === errors;
 }
 else {
-var valid109 = true;
+var valid111 = true;
 }
-if(valid109){
+if(valid111){
 if(data.admitted !== undefined){
-let data197 = data.admitted;
-const _errs524 = errors;
+let data202 = data.admitted;
+const _errs537 = errors;
 if(true){
-if(isString(data197)){
-if(isLonger(data197, 32768)){
-return refuse(validate20, instancePath+path95, 19);
-}
-}
-else {
-return refuse(validate20, instancePath+path95, 1);
-}
-}
-var valid109 = _errs524 === errors;
-}
-else {
-var valid109 = true;
-}
-if(valid109){
-if(data.signature !== undefined){
-let data198 = data.signature;
-const _errs526 = errors;
-if(true){
-if(isString(data198)){
-if(isLonger(data198, 256)){
-return refuse(validate20, instancePath+path96, 50);
+if(isString(data202)){
+if(isLonger(data202, 32768)){
+return refuse(validate20, instancePath+path96, 19);
 }
 }
 else {
 return refuse(validate20, instancePath+path96, 1);
 }
 }
-var valid109 = _errs526 === errors;
+var valid111 = _errs537 === errors;
 }
 else {
-var valid109 = true;
+var valid111 = true;
 }
-if(valid109){
-if(data.certificate !== undefined){
-let data199 = data.certificate;
-const _errs528 = errors;
+if(valid111){
+if(data.signature !== undefined){
+let data203 = data.signature;
+const _errs539 = errors;
 if(true){
-if(isString(data199)){
-if(isLonger(data199, 8192)){
-return refuse(validate20, instancePath+path94, 60);
+if(isString(data203)){
+if(isLonger(data203, 256)){
+return refuse(validate20, instancePath+path97, 50);
 }
 }
 else {
-return refuse(validate20, instancePath+path94, 1);
+return refuse(validate20, instancePath+path97, 1);
 }
 }
-var valid109 = _errs528 === errors;
+var valid111 = _errs539 === errors;
 }
 else {
-var valid109 = true;
+var valid111 = true;
+}
+if(valid111){
+if(data.certificate !== undefined){
+let data204 = data.certificate;
+const _errs541 = errors;
+if(true){
+if(isString(data204)){
+if(isLonger(data204, 8192)){
+return refuse(validate20, instancePath+path95, 61);
+}
+}
+else {
+return refuse(validate20, instancePath+path95, 1);
+}
+}
+var valid111 = _errs541 === errors;
+}
+else {
+var valid111 = true;
 }
 }
 }
@@ -5258,58 +5370,58 @@ props0 = true;
 }
 }
 else if(tag0 === "addresses"){
-const _errs530 = errors;
+const _errs543 = errors;
 if(true){
 if(isTable(data)){
-let missing48;
-if((((data.type === undefined) && (missing48 = "type")) || ((data.addresses === undefined) && (missing48 = "addresses"))) || ((data.standbys === undefined) && (missing48 = "standbys"))){
-return refuse(validate20, instancePath, lacking(missing48));
+let missing49;
+if((((data.type === undefined) && (missing49 = "type")) || ((data.addresses === undefined) && (missing49 = "addresses"))) || ((data.standbys === undefined) && (missing49 = "standbys"))){
+return refuse(validate20, instancePath, lacking(missing49));
 }
 else {
-const _errs532 = errors;
-for(const key49 in data){
-if(!(((key49 === "type") || (key49 === "addresses")) || (key49 === "standbys"))){
+const _errs545 = errors;
+for(const key50 in data){
+if(!(((key50 === "type") || (key50 === "addresses")) || (key50 === "standbys"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs532 === errors){
+if(_errs545 === errors){
 if(data.type !== undefined){
-let data200 = data.type;
-const _errs533 = errors;
-if(!isString(data200)){
+let data205 = data.type;
+const _errs546 = errors;
+if(!isString(data205)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("addresses" !== data200){
+if("addresses" !== data205){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid111 = _errs533 === errors;
+var valid113 = _errs546 === errors;
 }
 else {
-var valid111 = true;
+var valid113 = true;
 }
-if(valid111){
+if(valid113){
 if(data.addresses !== undefined){
-let data201 = data.addresses;
-const _errs535 = errors;
+let data206 = data.addresses;
+const _errs548 = errors;
 if(true){
-if(isArray(data201)){
-if(data201.length > 8){
+if(isArray(data206)){
+if(data206.length > 8){
 return refuse(validate20, instancePath+path9, 11);
 }
 else {
-var valid112 = true;
-const len24 = data201.length;
+var valid114 = true;
+const len24 = data206.length;
 for(let i24=0; i24<len24; i24++){
-let data202 = data201[i24];
-const _errs537 = errors;
+let data207 = data206[i24];
+const _errs550 = errors;
 if(true){
-if(isString(data202)){
-if(!pattern9.test(data202)){
+if(isString(data207)){
+if(!pattern9.test(data207)){
 return refuse(validate20, instancePath+path10 + i24, 12);
 }
 else {
-if(isLonger(data202, 300)){
+if(isLonger(data207, 300)){
 return refuse(validate20, instancePath+path10 + i24, 13);
 }
 }
@@ -5318,8 +5430,8 @@ else {
 return refuse(validate20, instancePath+path10 + i24, 1);
 }
 }
-var valid112 = _errs537 === errors;
-if(!valid112){
+var valid114 = _errs550 === errors;
+if(!valid114){
 break;
 }
 }
@@ -5329,33 +5441,33 @@ else {
 return refuse(validate20, instancePath+path9, 14);
 }
 }
-var valid111 = _errs535 === errors;
-}
-else {
-var valid111 = true;
-}
-if(valid111){
-if(data.standbys !== undefined){
-let data203 = data.standbys;
-const _errs539 = errors;
-if(true){
-if(isArray(data203)){
-if(data203.length > 8){
-return refuse(validate20, instancePath+path11, 11);
+var valid113 = _errs548 === errors;
 }
 else {
 var valid113 = true;
-const len25 = data203.length;
-for(let i25=0; i25<len25; i25++){
-let data204 = data203[i25];
-const _errs541 = errors;
+}
+if(valid113){
+if(data.standbys !== undefined){
+let data208 = data.standbys;
+const _errs552 = errors;
 if(true){
-if(isString(data204)){
-if(!pattern9.test(data204)){
+if(isArray(data208)){
+if(data208.length > 8){
+return refuse(validate20, instancePath+path11, 11);
+}
+else {
+var valid115 = true;
+const len25 = data208.length;
+for(let i25=0; i25<len25; i25++){
+let data209 = data208[i25];
+const _errs554 = errors;
+if(true){
+if(isString(data209)){
+if(!pattern9.test(data209)){
 return refuse(validate20, instancePath+path12 + i25, 12);
 }
 else {
-if(isLonger(data204, 300)){
+if(isLonger(data209, 300)){
 return refuse(validate20, instancePath+path12 + i25, 13);
 }
 }
@@ -5364,8 +5476,8 @@ else {
 return refuse(validate20, instancePath+path12 + i25, 1);
 }
 }
-var valid113 = _errs541 === errors;
-if(!valid113){
+var valid115 = _errs554 === errors;
+if(!valid115){
 break;
 }
 }
@@ -5375,10 +5487,10 @@ else {
 return refuse(validate20, instancePath+path11, 14);
 }
 }
-var valid111 = _errs539 === errors;
+var valid113 = _errs552 === errors;
 }
 else {
-var valid111 = true;
+var valid113 = true;
 }
 }
 }
@@ -5394,28 +5506,28 @@ props0 = true;
 }
 }
 else if(tag0 === "restart"){
-const _errs543 = errors;
+const _errs556 = errors;
 if(true){
 if(isTable(data)){
-let missing49;
-if((data.type === undefined) && (missing49 = "type")){
-return refuse(validate20, instancePath, lacking(missing49));
+let missing50;
+if((data.type === undefined) && (missing50 = "type")){
+return refuse(validate20, instancePath, lacking(missing50));
 }
 else {
-const _errs545 = errors;
-for(const key50 in data){
-if(!(key50 === "type")){
+const _errs558 = errors;
+for(const key51 in data){
+if(!(key51 === "type")){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs545 === errors){
+if(_errs558 === errors){
 if(data.type !== undefined){
-let data205 = data.type;
-if(!isString(data205)){
+let data210 = data.type;
+if(!isString(data210)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("restart" !== data205){
+if("restart" !== data210){
 return refuse(validate20, instancePath+path0, 2);
 }
 }
@@ -5431,59 +5543,59 @@ props0 = true;
 }
 }
 else if(tag0 === "goAway"){
-const _errs548 = errors;
+const _errs561 = errors;
 if(true){
 if(isTable(data)){
-let missing50;
-if(((data.type === undefined) && (missing50 = "type")) || ((data.spreadMs === undefined) && (missing50 = "spreadMs"))){
-return refuse(validate20, instancePath, lacking(missing50));
+let missing51;
+if(((data.type === undefined) && (missing51 = "type")) || ((data.spreadMs === undefined) && (missing51 = "spreadMs"))){
+return refuse(validate20, instancePath, lacking(missing51));
 }
 else {
-const _errs550 = errors;
-for(const key51 in data){
-if(!((key51 === "type") || (key51 === "spreadMs"))){
+const _errs563 = errors;
+for(const key52 in data){
+if(!((key52 === "type") || (key52 === "spreadMs"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs550 === errors){
+if(_errs563 === errors){
 if(data.type !== undefined){
-let data206 = data.type;
-const _errs551 = errors;
-if(!isString(data206)){
+let data211 = data.type;
+const _errs564 = errors;
+if(!isString(data211)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("goAway" !== data206){
+if("goAway" !== data211){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid117 = _errs551 === errors;
+var valid119 = _errs564 === errors;
 }
 else {
-var valid117 = true;
+var valid119 = true;
 }
-if(valid117){
+if(valid119){
 if(data.spreadMs !== undefined){
-let data207 = data.spreadMs;
-const _errs553 = errors;
-if(!(isInteger(data207))){
+let data212 = data.spreadMs;
+const _errs566 = errors;
+if(!(isInteger(data212))){
 return refuse(validate20, instancePath+path14, 3);
 }
-if(errors === _errs553){
-if(isNumber(data207)){
-if(data207 > 600000 || isNaN(data207)){
+if(errors === _errs566){
+if(isNumber(data212)){
+if(data212 > 600000 || isNaN(data212)){
 return refuse(validate20, instancePath+path14, 15);
 }
 else {
-if(data207 < 0 || isNaN(data207)){
+if(data212 < 0 || isNaN(data212)){
 return refuse(validate20, instancePath+path14, 7);
 }
 }
 }
 }
-var valid117 = _errs553 === errors;
+var valid119 = _errs566 === errors;
 }
 else {
-var valid117 = true;
+var valid119 = true;
 }
 }
 }
@@ -5498,11 +5610,11 @@ props0 = true;
 }
 }
 else {
-return refuse(validate20, instancePath, 61);
+return refuse(validate20, instancePath, 62);
 }
 }
 else {
-return refuse(validate20, instancePath, 62);
+return refuse(validate20, instancePath, 63);
 }
 }
 else {
@@ -5515,8 +5627,8 @@ return errors === 0;
 
 export const catalog = validate21;
 const schema32 = {"properties":{"resources":{"items":{"properties":{"kind":0,"key":0,"params":0,"remove":0,"parallel":0,"onlyIf":0,"guardWrites":0,"pack":0,"source":0}}}}};
-const pattern34 = new RegExp("^[0-9a-z-]{4,40}$", "u");
-const pattern35 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
+const pattern35 = new RegExp("^[0-9a-z-]{4,40}$", "u");
+const pattern36 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
 const schema33 = {};
 const wrapper0 = {validate: validate22};
 
@@ -5591,7 +5703,7 @@ errors++;
 }
 var valid2 = _errs14 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath, 63);
+vErrors = noted(vErrors, instancePath, 64);
 errors++;
 break;
 }
@@ -5664,10 +5776,10 @@ if(data.schema !== undefined){
 let data0 = data.schema;
 const _errs2 = errors;
 if(!isString(data0)){
-return refuse(validate21, instancePath+path97, 1);
+return refuse(validate21, instancePath+path98, 1);
 }
 if("rolecall/catalog/1" !== data0){
-return refuse(validate21, instancePath+path97, 2);
+return refuse(validate21, instancePath+path98, 2);
 }
 var valid0 = _errs2 === errors;
 }
@@ -5700,7 +5812,7 @@ const _errs6 = errors;
 if(true){
 if(isArray(data2)){
 if(data2.length > 8){
-return refuse(validate21, instancePath+path98, 11);
+return refuse(validate21, instancePath+path99, 11);
 }
 else {
 var valid1 = true;
@@ -5711,11 +5823,11 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern11.test(data3)){
-return refuse(validate21, instancePath+path99 + i0, 22);
+return refuse(validate21, instancePath+path100 + i0, 22);
 }
 }
 else {
-return refuse(validate21, instancePath+path99 + i0, 1);
+return refuse(validate21, instancePath+path100 + i0, 1);
 }
 }
 var valid1 = _errs8 === errors;
@@ -5726,7 +5838,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path98, 14);
+return refuse(validate21, instancePath+path99, 14);
 }
 }
 var valid0 = _errs6 === errors;
@@ -5743,13 +5855,13 @@ let valid2 = false;
 const _errs12 = errors;
 if(true){
 if(isString(data4)){
-if(!pattern34.test(data4)){
-vErrors = noted(vErrors, instancePath+path100, 64);
+if(!pattern35.test(data4)){
+vErrors = noted(vErrors, instancePath+path101, 65);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path100, 1);
+vErrors = noted(vErrors, instancePath+path101, 1);
 errors++;
 }
 }
@@ -5757,13 +5869,13 @@ var _valid0 = _errs12 === errors;
 valid2 = valid2 || _valid0;
 const _errs14 = errors;
 if(data4 !== null){
-vErrors = noted(vErrors, instancePath+path100, 9);
+vErrors = noted(vErrors, instancePath+path101, 9);
 errors++;
 }
 var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path100, 10);
+vErrors = noted(vErrors, instancePath+path101, 10);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -5791,7 +5903,7 @@ const _errs16 = errors;
 if(true){
 if(isArray(data5)){
 if(data5.length > 20000){
-return refuse(validate21, instancePath+path101, 65);
+return refuse(validate21, instancePath+path102, 66);
 }
 else {
 var valid3 = true;
@@ -5803,13 +5915,13 @@ if(true){
 if(isTable(data6)){
 let missing1;
 if(((((data6.kind === undefined) && (missing1 = "kind")) || ((data6.key === undefined) && (missing1 = "key"))) || ((data6.params === undefined) && (missing1 = "params"))) || ((data6.source === undefined) && (missing1 = "source"))){
-return refuse(validate21, instancePath+path102 + i1, lacking(missing1));
+return refuse(validate21, instancePath+path103 + i1, lacking(missing1));
 }
 else {
 const _errs20 = errors;
 for(const key1 in data6){
 if(!(func1.call(schema32.properties.resources.items.properties, key1))){
-return refuse(validate21, instancePath+path102 + i1, 0);
+return refuse(validate21, instancePath+path103 + i1, 0);
 break;
 }
 }
@@ -5819,12 +5931,12 @@ let data7 = data6.kind;
 const _errs21 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern35.test(data7)){
-return refuse(validate21, instancePath+path102 + i1+path103, 66);
+if(!pattern36.test(data7)){
+return refuse(validate21, instancePath+path103 + i1+path104, 67);
 }
 }
 else {
-return refuse(validate21, instancePath+path102 + i1+path103, 1);
+return refuse(validate21, instancePath+path103 + i1+path104, 1);
 }
 }
 var valid4 = _errs21 === errors;
@@ -5839,16 +5951,16 @@ const _errs23 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 4096)){
-return refuse(validate21, instancePath+path102 + i1+path104, 33);
+return refuse(validate21, instancePath+path103 + i1+path105, 33);
 }
 else {
 if(data8.length < 1){
-return refuse(validate21, instancePath+path102 + i1+path104, 21);
+return refuse(validate21, instancePath+path103 + i1+path105, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path102 + i1+path104, 1);
+return refuse(validate21, instancePath+path103 + i1+path105, 1);
 }
 }
 var valid4 = _errs23 === errors;
@@ -5867,18 +5979,18 @@ const _errs27 = errors;
 if(true){
 if(isString(key2)){
 if(isLonger(key2, 4096)){
-vErrors = noted(vErrors, instancePath+path102 + i1+path105, 33);
+vErrors = noted(vErrors, instancePath+path103 + i1+path106, 33);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path102 + i1+path105, 1);
+vErrors = noted(vErrors, instancePath+path103 + i1+path106, 1);
 errors++;
 }
 }
 var valid5 = _errs27 === errors;
 if(!valid5){
-vErrors = noted(vErrors, instancePath+path102 + i1+path105, 63);
+vErrors = noted(vErrors, instancePath+path103 + i1+path106, 64);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -5888,7 +6000,7 @@ break;
 if(valid5){
 for(const key3 in data9){
 const _errs30 = errors;
-if(!(validate22(data9[key3], {instancePath:instancePath+path102 + i1+"/params/" + key3.replace(/[~/]/g, escaped)}))){
+if(!(validate22(data9[key3], {instancePath:instancePath+path103 + i1+"/params/" + key3.replace(/[~/]/g, escaped)}))){
 vErrors = vErrors === null ? validate22.errors : vErrors.concat(validate22.errors);
 errors = vErrors.length;
 }
@@ -5900,7 +6012,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path102 + i1+path105, 18);
+return refuse(validate21, instancePath+path103 + i1+path106, 18);
 }
 }
 var valid4 = _errs25 === errors;
@@ -5913,10 +6025,10 @@ if(data6.remove !== undefined){
 let data11 = data6.remove;
 const _errs31 = errors;
 if(!isString(data11)){
-return refuse(validate21, instancePath+path102 + i1+path106, 1);
+return refuse(validate21, instancePath+path103 + i1+path107, 1);
 }
 if(!(((data11 === "always") || (data11 === "keep")) || (data11 === "made"))){
-return refuse(validate21, instancePath+path102 + i1+path106, 49);
+return refuse(validate21, instancePath+path103 + i1+path107, 49);
 }
 var valid4 = _errs31 === errors;
 }
@@ -5928,10 +6040,10 @@ if(data6.parallel !== undefined){
 let data12 = data6.parallel;
 const _errs33 = errors;
 if(!isString(data12)){
-return refuse(validate21, instancePath+path102 + i1+path107, 1);
+return refuse(validate21, instancePath+path103 + i1+path108, 1);
 }
 if(!((data12 === "first") || (data12 === "next"))){
-return refuse(validate21, instancePath+path102 + i1+path107, 49);
+return refuse(validate21, instancePath+path103 + i1+path108, 49);
 }
 var valid4 = _errs33 === errors;
 }
@@ -5945,11 +6057,11 @@ const _errs35 = errors;
 if(true){
 if(isArray(data13)){
 if(data13.length > 64){
-return refuse(validate21, instancePath+path102 + i1+path108, 40);
+return refuse(validate21, instancePath+path103 + i1+path109, 40);
 }
 else {
 if(data13.length < 1){
-return refuse(validate21, instancePath+path102 + i1+path108, 41);
+return refuse(validate21, instancePath+path103 + i1+path109, 41);
 }
 else {
 var valid7 = true;
@@ -5960,16 +6072,16 @@ const _errs37 = errors;
 if(true){
 if(isString(data14)){
 if(isLonger(data14, 65536)){
-return refuse(validate21, instancePath+path102 + i1+path109 + i2, 27);
+return refuse(validate21, instancePath+path103 + i1+path110 + i2, 27);
 }
 else {
 if(data14.length < 1){
-return refuse(validate21, instancePath+path102 + i1+path109 + i2, 21);
+return refuse(validate21, instancePath+path103 + i1+path110 + i2, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path102 + i1+path109 + i2, 1);
+return refuse(validate21, instancePath+path103 + i1+path110 + i2, 1);
 }
 }
 var valid7 = _errs37 === errors;
@@ -5981,7 +6093,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path102 + i1+path108, 14);
+return refuse(validate21, instancePath+path103 + i1+path109, 14);
 }
 }
 var valid4 = _errs35 === errors;
@@ -5994,10 +6106,10 @@ if(data6.guardWrites !== undefined){
 let data15 = data6.guardWrites;
 const _errs39 = errors;
 if(typeof data15 !== "boolean"){
-return refuse(validate21, instancePath+path102 + i1+path110, 28);
+return refuse(validate21, instancePath+path103 + i1+path111, 28);
 }
 if(true !== data15){
-return refuse(validate21, instancePath+path102 + i1+path110, 2);
+return refuse(validate21, instancePath+path103 + i1+path111, 2);
 }
 var valid4 = _errs39 === errors;
 }
@@ -6011,11 +6123,11 @@ const _errs41 = errors;
 if(true){
 if(isString(data16)){
 if(!pattern5.test(data16)){
-return refuse(validate21, instancePath+path102 + i1+path111, 8);
+return refuse(validate21, instancePath+path103 + i1+path112, 8);
 }
 }
 else {
-return refuse(validate21, instancePath+path102 + i1+path111, 1);
+return refuse(validate21, instancePath+path103 + i1+path112, 1);
 }
 }
 var valid4 = _errs41 === errors;
@@ -6031,13 +6143,13 @@ if(true){
 if(isTable(data17)){
 let missing2;
 if((((data17.file === undefined) && (missing2 = "file")) || ((data17.line === undefined) && (missing2 = "line"))) || ((data17.column === undefined) && (missing2 = "column"))){
-return refuse(validate21, instancePath+path102 + i1+path112, lacking(missing2));
+return refuse(validate21, instancePath+path103 + i1+path113, lacking(missing2));
 }
 else {
 const _errs45 = errors;
 for(const key4 in data17){
 if(!(((key4 === "file") || (key4 === "line")) || (key4 === "column"))){
-return refuse(validate21, instancePath+path102 + i1+path112, 0);
+return refuse(validate21, instancePath+path103 + i1+path113, 0);
 break;
 }
 }
@@ -6048,11 +6160,11 @@ const _errs46 = errors;
 if(true){
 if(isString(data18)){
 if(isLonger(data18, 4096)){
-return refuse(validate21, instancePath+path102 + i1+path113, 33);
+return refuse(validate21, instancePath+path103 + i1+path114, 33);
 }
 }
 else {
-return refuse(validate21, instancePath+path102 + i1+path113, 1);
+return refuse(validate21, instancePath+path103 + i1+path114, 1);
 }
 }
 var valid8 = _errs46 === errors;
@@ -6065,16 +6177,16 @@ if(data17.line !== undefined){
 let data19 = data17.line;
 const _errs48 = errors;
 if(!(isInteger(data19))){
-return refuse(validate21, instancePath+path102 + i1+path114, 3);
+return refuse(validate21, instancePath+path103 + i1+path115, 3);
 }
 if(errors === _errs48){
 if(isNumber(data19)){
 if(data19 > 9007199254740991 || isNaN(data19)){
-return refuse(validate21, instancePath+path102 + i1+path114, 4);
+return refuse(validate21, instancePath+path103 + i1+path115, 4);
 }
 else {
 if(data19 < 1 || isNaN(data19)){
-return refuse(validate21, instancePath+path102 + i1+path114, 5);
+return refuse(validate21, instancePath+path103 + i1+path115, 5);
 }
 }
 }
@@ -6089,16 +6201,16 @@ if(data17.column !== undefined){
 let data20 = data17.column;
 const _errs50 = errors;
 if(!(isInteger(data20))){
-return refuse(validate21, instancePath+path102 + i1+path115, 3);
+return refuse(validate21, instancePath+path103 + i1+path116, 3);
 }
 if(errors === _errs50){
 if(isNumber(data20)){
 if(data20 > 9007199254740991 || isNaN(data20)){
-return refuse(validate21, instancePath+path102 + i1+path115, 4);
+return refuse(validate21, instancePath+path103 + i1+path116, 4);
 }
 else {
 if(data20 < 1 || isNaN(data20)){
-return refuse(validate21, instancePath+path102 + i1+path115, 5);
+return refuse(validate21, instancePath+path103 + i1+path116, 5);
 }
 }
 }
@@ -6114,7 +6226,7 @@ var valid8 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path102 + i1+path112, 18);
+return refuse(validate21, instancePath+path103 + i1+path113, 18);
 }
 }
 var valid4 = _errs43 === errors;
@@ -6134,7 +6246,7 @@ var valid4 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path102 + i1, 18);
+return refuse(validate21, instancePath+path103 + i1, 18);
 }
 }
 var valid3 = _errs18 === errors;
@@ -6145,7 +6257,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path101, 14);
+return refuse(validate21, instancePath+path102, 14);
 }
 }
 var valid0 = _errs16 === errors;
@@ -6160,7 +6272,7 @@ const _errs52 = errors;
 if(true){
 if(isArray(data21)){
 if(data21.length > 20000){
-return refuse(validate21, instancePath+path116, 65);
+return refuse(validate21, instancePath+path117, 66);
 }
 else {
 var valid9 = true;
@@ -6172,13 +6284,13 @@ if(true){
 if(isTable(data22)){
 let missing3;
 if(((data22.id === undefined) && (missing3 = "id")) || ((data22.instance === undefined) && (missing3 = "instance"))){
-return refuse(validate21, instancePath+path117 + i3, lacking(missing3));
+return refuse(validate21, instancePath+path118 + i3, lacking(missing3));
 }
 else {
 const _errs56 = errors;
 for(const key5 in data22){
 if(!((key5 === "id") || (key5 === "instance"))){
-return refuse(validate21, instancePath+path117 + i3, 0);
+return refuse(validate21, instancePath+path118 + i3, 0);
 break;
 }
 }
@@ -6189,16 +6301,16 @@ const _errs57 = errors;
 if(true){
 if(isString(data23)){
 if(isLonger(data23, 4200)){
-return refuse(validate21, instancePath+path117 + i3+path17, 67);
+return refuse(validate21, instancePath+path118 + i3+path17, 68);
 }
 else {
 if(data23.length < 6 && [...data23].length < 3){
-return refuse(validate21, instancePath+path117 + i3+path17, 68);
+return refuse(validate21, instancePath+path118 + i3+path17, 69);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path117 + i3+path17, 1);
+return refuse(validate21, instancePath+path118 + i3+path17, 1);
 }
 }
 var valid10 = _errs57 === errors;
@@ -6213,11 +6325,11 @@ const _errs59 = errors;
 if(true){
 if(isString(data24)){
 if(!pattern11.test(data24)){
-return refuse(validate21, instancePath+path117 + i3+path18, 22);
+return refuse(validate21, instancePath+path118 + i3+path18, 22);
 }
 }
 else {
-return refuse(validate21, instancePath+path117 + i3+path18, 1);
+return refuse(validate21, instancePath+path118 + i3+path18, 1);
 }
 }
 var valid10 = _errs59 === errors;
@@ -6230,7 +6342,7 @@ var valid10 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path117 + i3, 18);
+return refuse(validate21, instancePath+path118 + i3, 18);
 }
 }
 var valid9 = _errs54 === errors;
@@ -6241,7 +6353,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path116, 14);
+return refuse(validate21, instancePath+path117, 14);
 }
 }
 var valid0 = _errs52 === errors;
@@ -6256,11 +6368,11 @@ const _errs61 = errors;
 if(true){
 if(isString(data25)){
 if(!pattern5.test(data25)){
-return refuse(validate21, instancePath+path118, 8);
+return refuse(validate21, instancePath+path119, 8);
 }
 }
 else {
-return refuse(validate21, instancePath+path118, 1);
+return refuse(validate21, instancePath+path119, 1);
 }
 }
 var valid0 = _errs61 === errors;
@@ -6275,7 +6387,7 @@ const _errs63 = errors;
 if(true){
 if(isArray(data26)){
 if(data26.length > 1000){
-return refuse(validate21, instancePath+path119, 29);
+return refuse(validate21, instancePath+path120, 29);
 }
 else {
 var valid11 = true;
@@ -6287,13 +6399,13 @@ if(true){
 if(isTable(data27)){
 let missing4;
 if(((data27.name === undefined) && (missing4 = "name")) || ((data27.version === undefined) && (missing4 = "version"))){
-return refuse(validate21, instancePath+path120 + i4, lacking(missing4));
+return refuse(validate21, instancePath+path121 + i4, lacking(missing4));
 }
 else {
 const _errs67 = errors;
 for(const key6 in data27){
 if(!((key6 === "name") || (key6 === "version"))){
-return refuse(validate21, instancePath+path120 + i4, 0);
+return refuse(validate21, instancePath+path121 + i4, 0);
 break;
 }
 }
@@ -6304,16 +6416,16 @@ const _errs68 = errors;
 if(true){
 if(isString(data28)){
 if(!pattern13.test(data28)){
-return refuse(validate21, instancePath+path120 + i4+path22, 24);
+return refuse(validate21, instancePath+path121 + i4+path22, 24);
 }
 else {
 if(isLonger(data28, 200)){
-return refuse(validate21, instancePath+path120 + i4+path22, 25);
+return refuse(validate21, instancePath+path121 + i4+path22, 25);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path120 + i4+path22, 1);
+return refuse(validate21, instancePath+path121 + i4+path22, 1);
 }
 }
 var valid12 = _errs68 === errors;
@@ -6326,16 +6438,16 @@ if(data27.version !== undefined){
 let data29 = data27.version;
 const _errs70 = errors;
 if(!(isInteger(data29))){
-return refuse(validate21, instancePath+path120 + i4+path23, 3);
+return refuse(validate21, instancePath+path121 + i4+path23, 3);
 }
 if(errors === _errs70){
 if(isNumber(data29)){
 if(data29 > 9007199254740991 || isNaN(data29)){
-return refuse(validate21, instancePath+path120 + i4+path23, 4);
+return refuse(validate21, instancePath+path121 + i4+path23, 4);
 }
 else {
 if(data29 < 1 || isNaN(data29)){
-return refuse(validate21, instancePath+path120 + i4+path23, 5);
+return refuse(validate21, instancePath+path121 + i4+path23, 5);
 }
 }
 }
@@ -6350,7 +6462,7 @@ var valid12 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path120 + i4, 18);
+return refuse(validate21, instancePath+path121 + i4, 18);
 }
 }
 var valid11 = _errs65 === errors;
@@ -6361,7 +6473,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path119, 14);
+return refuse(validate21, instancePath+path120, 14);
 }
 }
 var valid0 = _errs63 === errors;
@@ -6389,7 +6501,7 @@ return errors === 0;
 
 export const params_absent = validate24;
 const schema34 = {};
-const pattern40 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
+const pattern41 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
 
 function validate24(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6415,8 +6527,8 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern40.test(data0)){
-return refuse(validate24, instancePath+path62, 69);
+if(!pattern41.test(data0)){
+return refuse(validate24, instancePath+path62, 70);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -6449,7 +6561,7 @@ return errors === 0;
 
 export const params_alternatives = validate25;
 const schema35 = {};
-const pattern41 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
+const pattern42 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
 
 function validate25(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6472,12 +6584,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern41.test(data0)){
-return refuse(validate25, instancePath+path22, 70);
+if(!pattern42.test(data0)){
+return refuse(validate25, instancePath+path22, 71);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate25, instancePath+path22, 71);
+return refuse(validate25, instancePath+path22, 72);
 }
 }
 }
@@ -6493,8 +6605,8 @@ if(data.path !== undefined){
 let data1 = data.path;
 if(true){
 if(isString(data1)){
-if(!pattern40.test(data1)){
-return refuse(validate25, instancePath+path62, 69);
+if(!pattern41.test(data1)){
+return refuse(validate25, instancePath+path62, 70);
 }
 else {
 if(isLonger(data1, 4096)){
@@ -6523,10 +6635,10 @@ return errors === 0;
 
 export const params_aptRepository = validate26;
 const schema36 = {"properties":{"name":0,"uris":0,"suites":0,"components":0,"types":0,"architectures":0,"key":0,"keyFile":0,"trusted":0}};
-const pattern43 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
-const pattern44 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
-const pattern45 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
-const pattern48 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
+const pattern44 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
+const pattern45 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
+const pattern46 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
+const pattern49 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
 
 function validate26(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6558,8 +6670,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern43.test(data0)){
-return refuse(validate26, instancePath+path22, 72);
+if(!pattern44.test(data0)){
+return refuse(validate26, instancePath+path22, 73);
 }
 }
 else {
@@ -6575,11 +6687,11 @@ let data1 = data.uris;
 if(true){
 if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate26, instancePath+path121, 73);
+return refuse(validate26, instancePath+path122, 74);
 }
 else {
 if(data1.length < 1){
-return refuse(validate26, instancePath+path121, 41);
+return refuse(validate26, instancePath+path122, 41);
 }
 else {
 const len0 = data1.length;
@@ -6587,17 +6699,17 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern44.test(data2)){
-return refuse(validate26, instancePath+path122 + i0, 74);
+if(!pattern45.test(data2)){
+return refuse(validate26, instancePath+path123 + i0, 75);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate26, instancePath+path122 + i0, 39);
+return refuse(validate26, instancePath+path123 + i0, 39);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path122 + i0, 1);
+return refuse(validate26, instancePath+path123 + i0, 1);
 }
 }
 if(!true){
@@ -6608,7 +6720,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path121, 14);
+return refuse(validate26, instancePath+path122, 14);
 }
 }
 }
@@ -6620,11 +6732,11 @@ let data3 = data.suites;
 if(true){
 if(isArray(data3)){
 if(data3.length > 20){
-return refuse(validate26, instancePath+path123, 73);
+return refuse(validate26, instancePath+path124, 74);
 }
 else {
 if(data3.length < 1){
-return refuse(validate26, instancePath+path123, 41);
+return refuse(validate26, instancePath+path124, 41);
 }
 else {
 const len1 = data3.length;
@@ -6632,17 +6744,17 @@ for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
 if(true){
 if(isString(data4)){
-if(!pattern45.test(data4)){
-return refuse(validate26, instancePath+path124 + i1, 75);
+if(!pattern46.test(data4)){
+return refuse(validate26, instancePath+path125 + i1, 76);
 }
 else {
 if(isLonger(data4, 200)){
-return refuse(validate26, instancePath+path124 + i1, 25);
+return refuse(validate26, instancePath+path125 + i1, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path124 + i1, 1);
+return refuse(validate26, instancePath+path125 + i1, 1);
 }
 }
 if(!true){
@@ -6653,7 +6765,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path123, 14);
+return refuse(validate26, instancePath+path124, 14);
 }
 }
 }
@@ -6664,7 +6776,7 @@ let data5 = data.components;
 if(true){
 if(isArray(data5)){
 if(data5.length > 50){
-return refuse(validate26, instancePath+path125, 76);
+return refuse(validate26, instancePath+path126, 77);
 }
 else {
 const len2 = data5.length;
@@ -6672,17 +6784,17 @@ for(let i2=0; i2<len2; i2++){
 let data6 = data5[i2];
 if(true){
 if(isString(data6)){
-if(!pattern45.test(data6)){
-return refuse(validate26, instancePath+path126 + i2, 75);
+if(!pattern46.test(data6)){
+return refuse(validate26, instancePath+path127 + i2, 76);
 }
 else {
 if(isLonger(data6, 200)){
-return refuse(validate26, instancePath+path126 + i2, 25);
+return refuse(validate26, instancePath+path127 + i2, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path126 + i2, 1);
+return refuse(validate26, instancePath+path127 + i2, 1);
 }
 }
 if(!true){
@@ -6692,7 +6804,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path125, 14);
+return refuse(validate26, instancePath+path126, 14);
 }
 }
 if(true){
@@ -6700,17 +6812,17 @@ let data7 = data.types;
 if(true){
 if(isArray(data7)){
 if(data7.length < 1){
-return refuse(validate26, instancePath+path127, 41);
+return refuse(validate26, instancePath+path128, 41);
 }
 else {
 const len3 = data7.length;
 for(let i3=0; i3<len3; i3++){
 let data8 = data7[i3];
 if(!isString(data8)){
-return refuse(validate26, instancePath+path128 + i3, 1);
+return refuse(validate26, instancePath+path129 + i3, 1);
 }
 if(!((data8 === "deb") || (data8 === "deb-src"))){
-return refuse(validate26, instancePath+path128 + i3, 49);
+return refuse(validate26, instancePath+path129 + i3, 49);
 }
 if(!true){
 break;
@@ -6719,7 +6831,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path127, 14);
+return refuse(validate26, instancePath+path128, 14);
 }
 }
 if(true){
@@ -6727,7 +6839,7 @@ let data9 = data.architectures;
 if(true){
 if(isArray(data9)){
 if(data9.length > 20){
-return refuse(validate26, instancePath+path129, 73);
+return refuse(validate26, instancePath+path130, 74);
 }
 else {
 const len4 = data9.length;
@@ -6735,17 +6847,17 @@ for(let i4=0; i4<len4; i4++){
 let data10 = data9[i4];
 if(true){
 if(isString(data10)){
-if(!pattern45.test(data10)){
-return refuse(validate26, instancePath+path130 + i4, 75);
+if(!pattern46.test(data10)){
+return refuse(validate26, instancePath+path131 + i4, 76);
 }
 else {
 if(isLonger(data10, 200)){
-return refuse(validate26, instancePath+path130 + i4, 25);
+return refuse(validate26, instancePath+path131 + i4, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path130 + i4, 1);
+return refuse(validate26, instancePath+path131 + i4, 1);
 }
 }
 if(!true){
@@ -6755,7 +6867,7 @@ break;
 }
 }
 else {
-return refuse(validate26, instancePath+path129, 14);
+return refuse(validate26, instancePath+path130, 14);
 }
 }
 if(true){
@@ -6763,17 +6875,17 @@ if(data.key !== undefined){
 let data11 = data.key;
 if(true){
 if(isString(data11)){
-if(!pattern48.test(data11)){
-return refuse(validate26, instancePath+path104, 77);
+if(!pattern49.test(data11)){
+return refuse(validate26, instancePath+path105, 78);
 }
 else {
 if(isLonger(data11, 200000)){
-return refuse(validate26, instancePath+path104, 78);
+return refuse(validate26, instancePath+path105, 79);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path104, 1);
+return refuse(validate26, instancePath+path105, 1);
 }
 }
 }
@@ -6784,17 +6896,17 @@ if(data.keyFile !== undefined){
 let data12 = data.keyFile;
 if(true){
 if(isString(data12)){
-if(!pattern40.test(data12)){
-return refuse(validate26, instancePath+path131, 69);
+if(!pattern41.test(data12)){
+return refuse(validate26, instancePath+path132, 70);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate26, instancePath+path131, 33);
+return refuse(validate26, instancePath+path132, 33);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path131, 1);
+return refuse(validate26, instancePath+path132, 1);
 }
 }
 }
@@ -6804,10 +6916,10 @@ if(true){
 if(data.trusted !== undefined){
 let data13 = data.trusted;
 if(typeof data13 !== "boolean"){
-return refuse(validate26, instancePath+path132, 28);
+return refuse(validate26, instancePath+path133, 28);
 }
 if(true !== data13){
-return refuse(validate26, instancePath+path132, 2);
+return refuse(validate26, instancePath+path133, 2);
 }
 }
 else {
@@ -6833,10 +6945,10 @@ return errors === 0;
 
 export const params_artifact = validate27;
 const schema37 = {"properties":{"path":0,"version":0,"sha256":0,"url":0,"headers":0,"format":0,"as":0,"mode":0,"strip":0,"link":0,"keep":0,"previous":0,"owner":0,"group":0,"setuid":0,"maxBytes":0,"maxEntries":0,"timeoutMs":0}};
-const pattern51 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
-const pattern53 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
-const pattern54 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
-const pattern57 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
+const pattern52 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
+const pattern54 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
+const pattern55 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
+const pattern58 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
 
 function validate27(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6897,8 +7009,8 @@ let data0 = data.path;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern40.test(data0)){
-return refuse(validate27, instancePath+path62, 69);
+if(!pattern41.test(data0)){
+return refuse(validate27, instancePath+path62, 70);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -6921,8 +7033,8 @@ let data1 = data.version;
 const _errs4 = errors;
 if(true){
 if(isString(data1)){
-if(!pattern51.test(data1)){
-return refuse(validate27, instancePath+path23, 79);
+if(!pattern52.test(data1)){
+return refuse(validate27, instancePath+path23, 80);
 }
 else {
 if(isLonger(data1, 200)){
@@ -6946,11 +7058,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(!pattern5.test(data2)){
-return refuse(validate27, instancePath+path133, 8);
+return refuse(validate27, instancePath+path134, 8);
 }
 }
 else {
-return refuse(validate27, instancePath+path133, 1);
+return refuse(validate27, instancePath+path134, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -6964,8 +7076,8 @@ let data3 = data.url;
 const _errs8 = errors;
 if(true){
 if(isString(data3)){
-if(!pattern53.test(data3)){
-return refuse(validate27, instancePath+path59, 80);
+if(!pattern54.test(data3)){
+return refuse(validate27, instancePath+path59, 81);
 }
 else {
 if(isLonger(data3, 4096)){
@@ -6991,8 +7103,8 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern54.test(key1)){
-vErrors = noted(vErrors, instancePath+path60, 81);
+if(!pattern55.test(key1)){
+vErrors = noted(vErrors, instancePath+path60, 82);
 errors++;
 }
 }
@@ -7003,7 +7115,7 @@ errors++;
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path60, 63);
+vErrors = noted(vErrors, instancePath+path60, 64);
 errors++;
 validate27.errors = vErrors;
 return false;
@@ -7017,11 +7129,11 @@ const _errs15 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 8192)){
-return refuse(validate27, instancePath+path134 + key2.replace(/[~/]/g, escaped), 60);
+return refuse(validate27, instancePath+path135 + key2.replace(/[~/]/g, escaped), 61);
 }
 }
 else {
-return refuse(validate27, instancePath+path134 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate27, instancePath+path135 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs15 === errors;
@@ -7041,10 +7153,10 @@ if(data.format !== undefined){
 let data6 = data.format;
 const _errs17 = errors;
 if(!isString(data6)){
-return refuse(validate27, instancePath+path135, 1);
+return refuse(validate27, instancePath+path136, 1);
 }
 if(!(((((((data6 === "tar") || (data6 === "tar.gz")) || (data6 === "tar.xz")) || (data6 === "tar.zst")) || (data6 === "zip")) || (data6 === "deb")) || (data6 === "file"))){
-return refuse(validate27, instancePath+path135, 49);
+return refuse(validate27, instancePath+path136, 49);
 }
 var valid0 = _errs17 === errors;
 }
@@ -7057,8 +7169,8 @@ let data7 = data.as;
 const _errs19 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern51.test(data7)){
-return refuse(validate27, instancePath+path63, 79);
+if(!pattern52.test(data7)){
+return refuse(validate27, instancePath+path63, 80);
 }
 else {
 if(isLonger(data7, 200)){
@@ -7079,16 +7191,16 @@ if(valid0){
 let data8 = data.mode;
 const _errs21 = errors;
 if(!(isInteger(data8))){
-return refuse(validate27, instancePath+path136, 3);
+return refuse(validate27, instancePath+path137, 3);
 }
 if(errors === _errs21){
 if(isNumber(data8)){
 if(data8 > 4095 || isNaN(data8)){
-return refuse(validate27, instancePath+path136, 82);
+return refuse(validate27, instancePath+path137, 83);
 }
 else {
 if(data8 < 0 || isNaN(data8)){
-return refuse(validate27, instancePath+path136, 7);
+return refuse(validate27, instancePath+path137, 7);
 }
 }
 }
@@ -7098,16 +7210,16 @@ if(valid0){
 let data9 = data.strip;
 const _errs23 = errors;
 if(!(isInteger(data9))){
-return refuse(validate27, instancePath+path137, 3);
+return refuse(validate27, instancePath+path138, 3);
 }
 if(errors === _errs23){
 if(isNumber(data9)){
 if(data9 > 10 || isNaN(data9)){
-return refuse(validate27, instancePath+path137, 83);
+return refuse(validate27, instancePath+path138, 84);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate27, instancePath+path137, 7);
+return refuse(validate27, instancePath+path138, 7);
 }
 }
 }
@@ -7123,16 +7235,16 @@ if(valid0){
 let data11 = data.keep;
 const _errs27 = errors;
 if(!(isInteger(data11))){
-return refuse(validate27, instancePath+path138, 3);
+return refuse(validate27, instancePath+path139, 3);
 }
 if(errors === _errs27){
 if(isNumber(data11)){
 if(data11 > 100 || isNaN(data11)){
-return refuse(validate27, instancePath+path138, 84);
+return refuse(validate27, instancePath+path139, 85);
 }
 else {
 if(data11 < 1 || isNaN(data11)){
-return refuse(validate27, instancePath+path138, 5);
+return refuse(validate27, instancePath+path139, 5);
 }
 }
 }
@@ -7144,7 +7256,7 @@ const _errs29 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate27, instancePath+path139, 85);
+return refuse(validate27, instancePath+path140, 86);
 }
 else {
 var valid3 = true;
@@ -7155,11 +7267,11 @@ const _errs31 = errors;
 if(true){
 if(isString(data13)){
 if(!pattern5.test(data13)){
-return refuse(validate27, instancePath+path140 + i0, 8);
+return refuse(validate27, instancePath+path141 + i0, 8);
 }
 }
 else {
-return refuse(validate27, instancePath+path140 + i0, 1);
+return refuse(validate27, instancePath+path141 + i0, 1);
 }
 }
 var valid3 = _errs31 === errors;
@@ -7170,7 +7282,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+path139, 14);
+return refuse(validate27, instancePath+path140, 14);
 }
 }
 var valid0 = _errs29 === errors;
@@ -7179,12 +7291,12 @@ let data14 = data.owner;
 const _errs33 = errors;
 if(true){
 if(isString(data14)){
-if(!pattern57.test(data14)){
-return refuse(validate27, instancePath+path141, 86);
+if(!pattern58.test(data14)){
+return refuse(validate27, instancePath+path142, 87);
 }
 }
 else {
-return refuse(validate27, instancePath+path141, 1);
+return refuse(validate27, instancePath+path142, 1);
 }
 }
 var valid0 = _errs33 === errors;
@@ -7193,8 +7305,8 @@ let data15 = data.group;
 const _errs35 = errors;
 if(true){
 if(isString(data15)){
-if(!pattern57.test(data15)){
-return refuse(validate27, instancePath+path69, 86);
+if(!pattern58.test(data15)){
+return refuse(validate27, instancePath+path69, 87);
 }
 }
 else {
@@ -7212,16 +7324,16 @@ if(valid0){
 let data17 = data.maxBytes;
 const _errs39 = errors;
 if(!(isInteger(data17))){
-return refuse(validate27, instancePath+path142, 3);
+return refuse(validate27, instancePath+path143, 3);
 }
 if(errors === _errs39){
 if(isNumber(data17)){
 if(data17 > 1099511627776 || isNaN(data17)){
-return refuse(validate27, instancePath+path142, 87);
+return refuse(validate27, instancePath+path143, 88);
 }
 else {
 if(data17 < 1 || isNaN(data17)){
-return refuse(validate27, instancePath+path142, 5);
+return refuse(validate27, instancePath+path143, 5);
 }
 }
 }
@@ -7231,16 +7343,16 @@ if(valid0){
 let data18 = data.maxEntries;
 const _errs41 = errors;
 if(!(isInteger(data18))){
-return refuse(validate27, instancePath+path143, 3);
+return refuse(validate27, instancePath+path144, 3);
 }
 if(errors === _errs41){
 if(isNumber(data18)){
 if(data18 > 1000000 || isNaN(data18)){
-return refuse(validate27, instancePath+path143, 88);
+return refuse(validate27, instancePath+path144, 89);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
-return refuse(validate27, instancePath+path143, 5);
+return refuse(validate27, instancePath+path144, 5);
 }
 }
 }
@@ -7295,7 +7407,7 @@ return errors === 0;
 
 export const params_assert = validate28;
 const schema38 = {"properties":{"name":0,"command":0,"path":0,"fact":0,"equals":0,"atLeast":0,"atMost":0,"contains":0,"warning":0,"hint":0}};
-const pattern60 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
+const pattern61 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
 
 function validate28(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7360,11 +7472,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate28, instancePath+path144 + i0, 27);
+return refuse(validate28, instancePath+path145 + i0, 27);
 }
 }
 else {
-return refuse(validate28, instancePath+path144 + i0, 1);
+return refuse(validate28, instancePath+path145 + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -7390,8 +7502,8 @@ let data3 = data.path;
 const _errs8 = errors;
 if(true){
 if(isString(data3)){
-if(!pattern40.test(data3)){
-return refuse(validate28, instancePath+path62, 69);
+if(!pattern41.test(data3)){
+return refuse(validate28, instancePath+path62, 70);
 }
 else {
 if(isLonger(data3, 4096)){
@@ -7414,17 +7526,17 @@ let data4 = data.fact;
 const _errs10 = errors;
 if(true){
 if(isString(data4)){
-if(!pattern60.test(data4)){
-return refuse(validate28, instancePath+path145, 89);
+if(!pattern61.test(data4)){
+return refuse(validate28, instancePath+path146, 90);
 }
 else {
 if(isLonger(data4, 256)){
-return refuse(validate28, instancePath+path145, 50);
+return refuse(validate28, instancePath+path146, 50);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path145, 1);
+return refuse(validate28, instancePath+path146, 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -7442,12 +7554,12 @@ const _errs14 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 4096)){
-vErrors = noted(vErrors, instancePath+path146, 33);
+vErrors = noted(vErrors, instancePath+path147, 33);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path146, 1);
+vErrors = noted(vErrors, instancePath+path147, 1);
 errors++;
 }
 }
@@ -7455,20 +7567,20 @@ var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 const _errs16 = errors;
 if(!(isNumber(data5))){
-vErrors = noted(vErrors, instancePath+path146, 17);
+vErrors = noted(vErrors, instancePath+path147, 17);
 errors++;
 }
 var _valid0 = _errs16 === errors;
 valid2 = valid2 || _valid0;
 const _errs18 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path146, 28);
+vErrors = noted(vErrors, instancePath+path147, 28);
 errors++;
 }
 var _valid0 = _errs18 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path146, 10);
+vErrors = noted(vErrors, instancePath+path147, 10);
 errors++;
 validate28.errors = vErrors;
 return false;
@@ -7494,7 +7606,7 @@ if(data.atLeast !== undefined){
 let data6 = data.atLeast;
 const _errs20 = errors;
 if(!(isNumber(data6))){
-return refuse(validate28, instancePath+path147, 17);
+return refuse(validate28, instancePath+path148, 17);
 }
 var valid0 = _errs20 === errors;
 }
@@ -7520,16 +7632,16 @@ const _errs24 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 4096)){
-return refuse(validate28, instancePath+path148, 33);
+return refuse(validate28, instancePath+path149, 33);
 }
 else {
 if(data8.length < 1){
-return refuse(validate28, instancePath+path148, 21);
+return refuse(validate28, instancePath+path149, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path148, 1);
+return refuse(validate28, instancePath+path149, 1);
 }
 }
 var valid0 = _errs24 === errors;
@@ -7544,16 +7656,16 @@ const _errs26 = errors;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 500)){
-return refuse(validate28, instancePath+path149, 32);
+return refuse(validate28, instancePath+path150, 32);
 }
 else {
 if(data9.length < 1){
-return refuse(validate28, instancePath+path149, 21);
+return refuse(validate28, instancePath+path150, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path149, 1);
+return refuse(validate28, instancePath+path150, 1);
 }
 }
 var valid0 = _errs26 === errors;
@@ -7568,16 +7680,16 @@ const _errs28 = errors;
 if(true){
 if(isString(data10)){
 if(isLonger(data10, 1024)){
-return refuse(validate28, instancePath+path150, 39);
+return refuse(validate28, instancePath+path151, 39);
 }
 else {
 if(data10.length < 1){
-return refuse(validate28, instancePath+path150, 21);
+return refuse(validate28, instancePath+path151, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path150, 1);
+return refuse(validate28, instancePath+path151, 1);
 }
 }
 var valid0 = _errs28 === errors;
@@ -7607,9 +7719,9 @@ return errors === 0;
 
 export const params_authorizedKey = validate29;
 const schema39 = {};
-const pattern61 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
-const pattern62 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
-const pattern63 = new RegExp("^[^\\n\\r]*\\S$", "u");
+const pattern62 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
+const pattern63 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
+const pattern64 = new RegExp("^[^\\n\\r]*\\S$", "u");
 
 function validate29(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7632,12 +7744,12 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern61.test(data0)){
-return refuse(validate29, instancePath+path151, 90);
+if(!pattern62.test(data0)){
+return refuse(validate29, instancePath+path152, 91);
 }
 }
 else {
-return refuse(validate29, instancePath+path151, 1);
+return refuse(validate29, instancePath+path152, 1);
 }
 }
 }
@@ -7648,17 +7760,17 @@ if(data.key !== undefined){
 let data1 = data.key;
 if(true){
 if(isString(data1)){
-if(!pattern62.test(data1)){
-return refuse(validate29, instancePath+path104, 91);
+if(!pattern63.test(data1)){
+return refuse(validate29, instancePath+path105, 92);
 }
 else {
 if(isLonger(data1, 20000)){
-return refuse(validate29, instancePath+path104, 92);
+return refuse(validate29, instancePath+path105, 93);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path104, 1);
+return refuse(validate29, instancePath+path105, 1);
 }
 }
 }
@@ -7669,17 +7781,17 @@ if(data.options !== undefined){
 let data2 = data.options;
 if(true){
 if(isString(data2)){
-if(!pattern63.test(data2)){
-return refuse(validate29, instancePath+path152, 93);
+if(!pattern64.test(data2)){
+return refuse(validate29, instancePath+path153, 94);
 }
 else {
 if(isLonger(data2, 5000)){
-return refuse(validate29, instancePath+path152, 94);
+return refuse(validate29, instancePath+path153, 95);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path152, 1);
+return refuse(validate29, instancePath+path153, 1);
 }
 }
 }
@@ -7704,7 +7816,7 @@ let data4 = data3.except;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate29, instancePath+path153, 85);
+return refuse(validate29, instancePath+path154, 86);
 }
 else {
 const len0 = data4.length;
@@ -7712,17 +7824,17 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(true){
 if(isString(data5)){
-if(!pattern62.test(data5)){
-return refuse(validate29, instancePath+path154 + i0, 91);
+if(!pattern63.test(data5)){
+return refuse(validate29, instancePath+path155 + i0, 92);
 }
 else {
 if(isLonger(data5, 20000)){
-return refuse(validate29, instancePath+path154 + i0, 92);
+return refuse(validate29, instancePath+path155 + i0, 93);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path154 + i0, 1);
+return refuse(validate29, instancePath+path155 + i0, 1);
 }
 }
 if(!true){
@@ -7732,7 +7844,7 @@ break;
 }
 }
 else {
-return refuse(validate29, instancePath+path153, 14);
+return refuse(validate29, instancePath+path154, 14);
 }
 }
 }
@@ -7760,7 +7872,7 @@ return errors === 0;
 
 export const params_certificate = validate30;
 const schema40 = {"properties":{"path":0,"keyPath":0,"pair":0,"authority":0,"from":0,"trusted":0,"names":0,"usages":0,"keyType":0,"days":0,"renewDays":0,"ports":0,"owner":0,"group":0,"mode":0,"keyMode":0}};
-const pattern67 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
+const pattern68 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
 
 function validate30(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7807,8 +7919,8 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern40.test(data0)){
-return refuse(validate30, instancePath+path62, 69);
+if(!pattern41.test(data0)){
+return refuse(validate30, instancePath+path62, 70);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -7828,17 +7940,17 @@ if(data.keyPath !== undefined){
 let data1 = data.keyPath;
 if(true){
 if(isString(data1)){
-if(!pattern40.test(data1)){
-return refuse(validate30, instancePath+path155, 69);
+if(!pattern41.test(data1)){
+return refuse(validate30, instancePath+path156, 70);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate30, instancePath+path155, 33);
+return refuse(validate30, instancePath+path156, 33);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path155, 1);
+return refuse(validate30, instancePath+path156, 1);
 }
 }
 }
@@ -7851,12 +7963,12 @@ if(true){
 if(isTable(data2)){
 let missing1;
 if(((data2.certificate === undefined) && (missing1 = "certificate")) || ((data2.key === undefined) && (missing1 = "key"))){
-return refuse(validate30, instancePath+path156, lacking(missing1));
+return refuse(validate30, instancePath+path157, lacking(missing1));
 }
 else {
 for(const key1 in data2){
 if(!((key1 === "certificate") || (key1 === "key"))){
-return refuse(validate30, instancePath+path156, 0);
+return refuse(validate30, instancePath+path157, 0);
 break;
 }
 }
@@ -7866,31 +7978,10 @@ let data3 = data2.certificate;
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 100000)){
-return refuse(validate30, instancePath+path157, 95);
+return refuse(validate30, instancePath+path158, 96);
 }
 else {
 if(data3.length < 1){
-return refuse(validate30, instancePath+path157, 21);
-}
-}
-}
-else {
-return refuse(validate30, instancePath+path157, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data2.key !== undefined){
-let data4 = data2.key;
-if(true){
-if(isString(data4)){
-if(isLonger(data4, 100000)){
-return refuse(validate30, instancePath+path158, 95);
-}
-else {
-if(data4.length < 1){
 return refuse(validate30, instancePath+path158, 21);
 }
 }
@@ -7902,12 +7993,33 @@ return refuse(validate30, instancePath+path158, 1);
 }
 else {
 }
+if(true){
+if(data2.key !== undefined){
+let data4 = data2.key;
+if(true){
+if(isString(data4)){
+if(isLonger(data4, 100000)){
+return refuse(validate30, instancePath+path159, 96);
+}
+else {
+if(data4.length < 1){
+return refuse(validate30, instancePath+path159, 21);
+}
+}
+}
+else {
+return refuse(validate30, instancePath+path159, 1);
+}
+}
+}
+else {
+}
 }
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path156, 18);
+return refuse(validate30, instancePath+path157, 18);
 }
 }
 }
@@ -7920,12 +8032,12 @@ if(true){
 if(isTable(data5)){
 let missing2;
 if(((data5.certificate === undefined) && (missing2 = "certificate")) || ((data5.key === undefined) && (missing2 = "key"))){
-return refuse(validate30, instancePath+path159, lacking(missing2));
+return refuse(validate30, instancePath+path160, lacking(missing2));
 }
 else {
 for(const key2 in data5){
 if(!((key2 === "certificate") || (key2 === "key"))){
-return refuse(validate30, instancePath+path159, 0);
+return refuse(validate30, instancePath+path160, 0);
 break;
 }
 }
@@ -7935,31 +8047,10 @@ let data6 = data5.certificate;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 100000)){
-return refuse(validate30, instancePath+path160, 95);
+return refuse(validate30, instancePath+path161, 96);
 }
 else {
 if(data6.length < 1){
-return refuse(validate30, instancePath+path160, 21);
-}
-}
-}
-else {
-return refuse(validate30, instancePath+path160, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data5.key !== undefined){
-let data7 = data5.key;
-if(true){
-if(isString(data7)){
-if(isLonger(data7, 100000)){
-return refuse(validate30, instancePath+path161, 95);
-}
-else {
-if(data7.length < 1){
 return refuse(validate30, instancePath+path161, 21);
 }
 }
@@ -7971,12 +8062,33 @@ return refuse(validate30, instancePath+path161, 1);
 }
 else {
 }
+if(true){
+if(data5.key !== undefined){
+let data7 = data5.key;
+if(true){
+if(isString(data7)){
+if(isLonger(data7, 100000)){
+return refuse(validate30, instancePath+path162, 96);
+}
+else {
+if(data7.length < 1){
+return refuse(validate30, instancePath+path162, 21);
+}
+}
+}
+else {
+return refuse(validate30, instancePath+path162, 1);
+}
+}
+}
+else {
+}
 }
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path159, 18);
+return refuse(validate30, instancePath+path160, 18);
 }
 }
 }
@@ -7986,10 +8098,10 @@ if(true){
 if(data.from !== undefined){
 let data8 = data.from;
 if(!isString(data8)){
-return refuse(validate30, instancePath+path162, 1);
+return refuse(validate30, instancePath+path163, 1);
 }
 if("controller" !== data8){
-return refuse(validate30, instancePath+path162, 2);
+return refuse(validate30, instancePath+path163, 2);
 }
 }
 else {
@@ -8000,11 +8112,11 @@ let data9 = data.trusted;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 100000)){
-return refuse(validate30, instancePath+path132, 95);
+return refuse(validate30, instancePath+path133, 96);
 }
 }
 else {
-return refuse(validate30, instancePath+path132, 1);
+return refuse(validate30, instancePath+path133, 1);
 }
 }
 }
@@ -8015,7 +8127,7 @@ let data10 = data.names;
 if(true){
 if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate30, instancePath+path163, 85);
+return refuse(validate30, instancePath+path164, 86);
 }
 else {
 const len0 = data10.length;
@@ -8023,17 +8135,17 @@ for(let i0=0; i0<len0; i0++){
 let data11 = data10[i0];
 if(true){
 if(isString(data11)){
-if(!pattern67.test(data11)){
-return refuse(validate30, instancePath+path164 + i0, 96);
+if(!pattern68.test(data11)){
+return refuse(validate30, instancePath+path165 + i0, 97);
 }
 else {
 if(isLonger(data11, 253)){
-return refuse(validate30, instancePath+path164 + i0, 53);
+return refuse(validate30, instancePath+path165 + i0, 53);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path164 + i0, 1);
+return refuse(validate30, instancePath+path165 + i0, 1);
 }
 }
 if(!true){
@@ -8043,7 +8155,7 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+path163, 14);
+return refuse(validate30, instancePath+path164, 14);
 }
 }
 if(true){
@@ -8051,17 +8163,17 @@ let data12 = data.usages;
 if(true){
 if(isArray(data12)){
 if(data12.length < 1){
-return refuse(validate30, instancePath+path165, 41);
+return refuse(validate30, instancePath+path166, 41);
 }
 else {
 const len1 = data12.length;
 for(let i1=0; i1<len1; i1++){
 let data13 = data12[i1];
 if(!isString(data13)){
-return refuse(validate30, instancePath+path166 + i1, 1);
+return refuse(validate30, instancePath+path167 + i1, 1);
 }
 if(!((data13 === "server") || (data13 === "client"))){
-return refuse(validate30, instancePath+path166 + i1, 49);
+return refuse(validate30, instancePath+path167 + i1, 49);
 }
 if(!true){
 break;
@@ -8070,30 +8182,30 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+path165, 14);
+return refuse(validate30, instancePath+path166, 14);
 }
 }
 if(true){
 let data14 = data.keyType;
 if(!isString(data14)){
-return refuse(validate30, instancePath+path167, 1);
+return refuse(validate30, instancePath+path168, 1);
 }
 if(!(((data14 === "ec") || (data14 === "rsa")) || (data14 === "ed25519"))){
-return refuse(validate30, instancePath+path167, 49);
+return refuse(validate30, instancePath+path168, 49);
 }
 if(true){
 let data15 = data.days;
 if(!(isInteger(data15))){
-return refuse(validate30, instancePath+path168, 3);
+return refuse(validate30, instancePath+path169, 3);
 }
 if(true){
 if(isNumber(data15)){
 if(data15 > 3650 || isNaN(data15)){
-return refuse(validate30, instancePath+path168, 97);
+return refuse(validate30, instancePath+path169, 98);
 }
 else {
 if(data15 < 1 || isNaN(data15)){
-return refuse(validate30, instancePath+path168, 5);
+return refuse(validate30, instancePath+path169, 5);
 }
 }
 }
@@ -8102,16 +8214,16 @@ if(true){
 if(data.renewDays !== undefined){
 let data16 = data.renewDays;
 if(!(isInteger(data16))){
-return refuse(validate30, instancePath+path169, 3);
+return refuse(validate30, instancePath+path170, 3);
 }
 if(true){
 if(isNumber(data16)){
 if(data16 > 3649 || isNaN(data16)){
-return refuse(validate30, instancePath+path169, 98);
+return refuse(validate30, instancePath+path170, 99);
 }
 else {
 if(data16 < 1 || isNaN(data16)){
-return refuse(validate30, instancePath+path169, 5);
+return refuse(validate30, instancePath+path170, 5);
 }
 }
 }
@@ -8168,20 +8280,20 @@ if(true){
 let data19 = data.owner;
 if(true){
 if(isString(data19)){
-if(!pattern57.test(data19)){
-return refuse(validate30, instancePath+path141, 86);
+if(!pattern58.test(data19)){
+return refuse(validate30, instancePath+path142, 87);
 }
 }
 else {
-return refuse(validate30, instancePath+path141, 1);
+return refuse(validate30, instancePath+path142, 1);
 }
 }
 if(true){
 let data20 = data.group;
 if(true){
 if(isString(data20)){
-if(!pattern57.test(data20)){
-return refuse(validate30, instancePath+path69, 86);
+if(!pattern58.test(data20)){
+return refuse(validate30, instancePath+path69, 87);
 }
 }
 else {
@@ -8191,16 +8303,16 @@ return refuse(validate30, instancePath+path69, 1);
 if(true){
 let data21 = data.mode;
 if(!(isInteger(data21))){
-return refuse(validate30, instancePath+path136, 3);
+return refuse(validate30, instancePath+path137, 3);
 }
 if(true){
 if(isNumber(data21)){
 if(data21 > 4095 || isNaN(data21)){
-return refuse(validate30, instancePath+path136, 82);
+return refuse(validate30, instancePath+path137, 83);
 }
 else {
 if(data21 < 0 || isNaN(data21)){
-return refuse(validate30, instancePath+path136, 7);
+return refuse(validate30, instancePath+path137, 7);
 }
 }
 }
@@ -8208,16 +8320,16 @@ return refuse(validate30, instancePath+path136, 7);
 if(true){
 let data22 = data.keyMode;
 if(!(isInteger(data22))){
-return refuse(validate30, instancePath+path170, 3);
+return refuse(validate30, instancePath+path171, 3);
 }
 if(true){
 if(isNumber(data22)){
 if(data22 > 4095 || isNaN(data22)){
-return refuse(validate30, instancePath+path170, 82);
+return refuse(validate30, instancePath+path171, 83);
 }
 else {
 if(data22 < 0 || isNaN(data22)){
-return refuse(validate30, instancePath+path170, 7);
+return refuse(validate30, instancePath+path171, 7);
 }
 }
 }
@@ -8250,9 +8362,9 @@ return errors === 0;
 
 export const params_command = validate31;
 const schema41 = {"properties":{"name":0,"argv":0,"unless":0,"runOn":0,"creates":0,"timeoutMs":0,"user":0,"directory":0,"environment":0,"tty":0,"changesNothing":0,"mayStop":0,"onInterrupted":0}};
-const pattern70 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
-const pattern74 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
-const pattern75 = new RegExp("^(\\*|[^\\s/]+\\.service|(tcp|udp)\\/[\\d*]+|container\\/\\S+)$", "u");
+const pattern71 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
+const pattern75 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
+const pattern76 = new RegExp("^(\\*|[^\\s/]+\\.service|(tcp|udp)\\/[\\d*]+|container\\/\\S+)$", "u");
 
 function validate31(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8357,11 +8469,11 @@ const _errs8 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate31, instancePath+path171, 51);
+return refuse(validate31, instancePath+path172, 51);
 }
 else {
 if(data3.length < 1){
-return refuse(validate31, instancePath+path171, 41);
+return refuse(validate31, instancePath+path172, 41);
 }
 else {
 var valid2 = true;
@@ -8372,11 +8484,11 @@ const _errs10 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate31, instancePath+path172 + i1, 27);
+return refuse(validate31, instancePath+path173 + i1, 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path172 + i1, 1);
+return refuse(validate31, instancePath+path173 + i1, 1);
 }
 }
 var valid2 = _errs10 === errors;
@@ -8388,7 +8500,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path171, 14);
+return refuse(validate31, instancePath+path172, 14);
 }
 }
 var valid0 = _errs8 === errors;
@@ -8409,17 +8521,17 @@ let data6 = data5[i2];
 const _errs14 = errors;
 if(true){
 if(isString(data6)){
-if(!pattern70.test(data6)){
-return refuse(validate31, instancePath+path173 + i2, 99);
+if(!pattern71.test(data6)){
+return refuse(validate31, instancePath+path174 + i2, 100);
 }
 else {
 if(isLonger(data6, 4200)){
-return refuse(validate31, instancePath+path173 + i2, 67);
+return refuse(validate31, instancePath+path174 + i2, 68);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path173 + i2, 1);
+return refuse(validate31, instancePath+path174 + i2, 1);
 }
 }
 var valid3 = _errs14 === errors;
@@ -8443,17 +8555,17 @@ let data7 = data.creates;
 const _errs16 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern40.test(data7)){
-return refuse(validate31, instancePath+path174, 69);
+if(!pattern41.test(data7)){
+return refuse(validate31, instancePath+path175, 70);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate31, instancePath+path174, 33);
+return refuse(validate31, instancePath+path175, 33);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path174, 1);
+return refuse(validate31, instancePath+path175, 1);
 }
 }
 var valid0 = _errs16 === errors;
@@ -8470,7 +8582,7 @@ return refuse(validate31, instancePath+path58, 3);
 if(errors === _errs18){
 if(isNumber(data8)){
 if(data8 > 604800000 || isNaN(data8)){
-return refuse(validate31, instancePath+path58, 100);
+return refuse(validate31, instancePath+path58, 101);
 }
 else {
 if(data8 < 1000 || isNaN(data8)){
@@ -8486,12 +8598,12 @@ let data9 = data.user;
 const _errs20 = errors;
 if(true){
 if(isString(data9)){
-if(!pattern57.test(data9)){
-return refuse(validate31, instancePath+path151, 86);
+if(!pattern58.test(data9)){
+return refuse(validate31, instancePath+path152, 87);
 }
 }
 else {
-return refuse(validate31, instancePath+path151, 1);
+return refuse(validate31, instancePath+path152, 1);
 }
 }
 var valid0 = _errs20 === errors;
@@ -8505,17 +8617,17 @@ let data10 = data.directory;
 const _errs22 = errors;
 if(true){
 if(isString(data10)){
-if(!pattern40.test(data10)){
-return refuse(validate31, instancePath+path175, 69);
+if(!pattern41.test(data10)){
+return refuse(validate31, instancePath+path176, 70);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate31, instancePath+path175, 33);
+return refuse(validate31, instancePath+path176, 33);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path175, 1);
+return refuse(validate31, instancePath+path176, 1);
 }
 }
 var valid0 = _errs22 === errors;
@@ -8533,19 +8645,19 @@ for(const key1 in data11){
 const _errs26 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern74.test(key1)){
-vErrors = noted(vErrors, instancePath+path176, 101);
+if(!pattern75.test(key1)){
+vErrors = noted(vErrors, instancePath+path177, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path176, 1);
+vErrors = noted(vErrors, instancePath+path177, 1);
 errors++;
 }
 }
 var valid4 = _errs26 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path176, 63);
+vErrors = noted(vErrors, instancePath+path177, 64);
 errors++;
 validate31.errors = vErrors;
 return false;
@@ -8559,11 +8671,11 @@ const _errs29 = errors;
 if(true){
 if(isString(data12)){
 if(isLonger(data12, 65536)){
-return refuse(validate31, instancePath+path177 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate31, instancePath+path178 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path177 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate31, instancePath+path178 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid5 = _errs29 === errors;
@@ -8574,7 +8686,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path176, 18);
+return refuse(validate31, instancePath+path177, 18);
 }
 }
 var valid0 = _errs24 === errors;
@@ -8606,7 +8718,7 @@ const _errs35 = errors;
 if(true){
 if(isArray(data15)){
 if(data15.length > 256){
-return refuse(validate31, instancePath+path178, 51);
+return refuse(validate31, instancePath+path179, 51);
 }
 else {
 var valid6 = true;
@@ -8616,17 +8728,17 @@ let data16 = data15[i3];
 const _errs37 = errors;
 if(true){
 if(isString(data16)){
-if(!pattern75.test(data16)){
-return refuse(validate31, instancePath+path179 + i3, 102);
+if(!pattern76.test(data16)){
+return refuse(validate31, instancePath+path180 + i3, 103);
 }
 else {
 if(isLonger(data16, 300)){
-return refuse(validate31, instancePath+path179 + i3, 13);
+return refuse(validate31, instancePath+path180 + i3, 13);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path179 + i3, 1);
+return refuse(validate31, instancePath+path180 + i3, 1);
 }
 }
 var valid6 = _errs37 === errors;
@@ -8637,7 +8749,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path178, 14);
+return refuse(validate31, instancePath+path179, 14);
 }
 }
 var valid0 = _errs35 === errors;
@@ -8649,10 +8761,10 @@ if(valid0){
 let data17 = data.onInterrupted;
 const _errs39 = errors;
 if(!isString(data17)){
-return refuse(validate31, instancePath+path180, 1);
+return refuse(validate31, instancePath+path181, 1);
 }
 if(!((data17 === "rerun") || (data17 === "fail"))){
-return refuse(validate31, instancePath+path180, 49);
+return refuse(validate31, instancePath+path181, 49);
 }
 var valid0 = _errs39 === errors;
 }
@@ -8680,7 +8792,7 @@ return errors === 0;
 
 export const params_compose = validate32;
 const schema42 = {};
-const pattern76 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
+const pattern77 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
 
 function validate32(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8711,8 +8823,8 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern76.test(data0)){
-return refuse(validate32, instancePath+path22, 103);
+if(!pattern77.test(data0)){
+return refuse(validate32, instancePath+path22, 104);
 }
 }
 else {
@@ -8731,7 +8843,7 @@ const _errs4 = errors;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 100000)){
-return refuse(validate32, instancePath+path16, 95);
+return refuse(validate32, instancePath+path16, 96);
 }
 else {
 if(data1.length < 1){
@@ -8754,17 +8866,17 @@ let data2 = data.directory;
 const _errs6 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern40.test(data2)){
-return refuse(validate32, instancePath+path175, 69);
+if(!pattern41.test(data2)){
+return refuse(validate32, instancePath+path176, 70);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate32, instancePath+path175, 33);
+return refuse(validate32, instancePath+path176, 33);
 }
 }
 }
 else {
-return refuse(validate32, instancePath+path175, 1);
+return refuse(validate32, instancePath+path176, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -8781,19 +8893,19 @@ for(const key1 in data3){
 const _errs10 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern74.test(key1)){
-vErrors = noted(vErrors, instancePath+path176, 101);
+if(!pattern75.test(key1)){
+vErrors = noted(vErrors, instancePath+path177, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path176, 1);
+vErrors = noted(vErrors, instancePath+path177, 1);
 errors++;
 }
 }
 var valid1 = _errs10 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path176, 63);
+vErrors = noted(vErrors, instancePath+path177, 64);
 errors++;
 validate32.errors = vErrors;
 return false;
@@ -8807,11 +8919,11 @@ const _errs13 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate32, instancePath+path177 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate32, instancePath+path178 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate32, instancePath+path177 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate32, instancePath+path178 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs13 === errors;
@@ -8822,7 +8934,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+path176, 18);
+return refuse(validate32, instancePath+path177, 18);
 }
 }
 var valid0 = _errs8 === errors;
@@ -8862,13 +8974,13 @@ return errors === 0;
 
 export const params_container = validate33;
 const schema43 = {"properties":{"name":0,"image":0,"archive":0,"engine":0,"command":0,"environment":0,"ports":0,"volumes":0,"network":0,"user":0,"readOnly":0,"options":0,"after":0,"stopSeconds":0}};
-const pattern80 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
-const pattern83 = new RegExp("^[^\\n\\r\\0]*$", "u");
-const pattern87 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
-const pattern89 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
-const pattern91 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
-const pattern93 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
-const pattern96 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
+const pattern81 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
+const pattern84 = new RegExp("^[^\\n\\r\\0]*$", "u");
+const pattern88 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
+const pattern90 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
+const pattern92 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
+const pattern94 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
+const pattern97 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
 
 function validate33(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8920,8 +9032,8 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern76.test(data0)){
-return refuse(validate33, instancePath+path22, 103);
+if(!pattern77.test(data0)){
+return refuse(validate33, instancePath+path22, 104);
 }
 }
 else {
@@ -8939,17 +9051,17 @@ let data1 = data.image;
 const _errs4 = errors;
 if(true){
 if(isString(data1)){
-if(!pattern80.test(data1)){
-return refuse(validate33, instancePath+path181, 104);
+if(!pattern81.test(data1)){
+return refuse(validate33, instancePath+path182, 105);
 }
 else {
 if(isLonger(data1, 1024)){
-return refuse(validate33, instancePath+path181, 39);
+return refuse(validate33, instancePath+path182, 39);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path181, 1);
+return refuse(validate33, instancePath+path182, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -8965,13 +9077,13 @@ if(true){
 if(isTable(data2)){
 let missing1;
 if((data2.sha256 === undefined) && (missing1 = "sha256")){
-return refuse(validate33, instancePath+path182, lacking(missing1));
+return refuse(validate33, instancePath+path183, lacking(missing1));
 }
 else {
 const _errs8 = errors;
 for(const key1 in data2){
 if(!((key1 === "sha256") || (key1 === "id"))){
-return refuse(validate33, instancePath+path182, 0);
+return refuse(validate33, instancePath+path183, 0);
 break;
 }
 }
@@ -8982,11 +9094,11 @@ const _errs9 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern5.test(data3)){
-return refuse(validate33, instancePath+path183, 8);
+return refuse(validate33, instancePath+path184, 8);
 }
 }
 else {
-return refuse(validate33, instancePath+path183, 1);
+return refuse(validate33, instancePath+path184, 1);
 }
 }
 var valid1 = _errs9 === errors;
@@ -9001,11 +9113,11 @@ const _errs11 = errors;
 if(true){
 if(isString(data4)){
 if(!pattern5.test(data4)){
-return refuse(validate33, instancePath+path184, 8);
+return refuse(validate33, instancePath+path185, 8);
 }
 }
 else {
-return refuse(validate33, instancePath+path184, 1);
+return refuse(validate33, instancePath+path185, 1);
 }
 }
 var valid1 = _errs11 === errors;
@@ -9018,7 +9130,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate33, instancePath+path182, 18);
+return refuse(validate33, instancePath+path183, 18);
 }
 }
 var valid0 = _errs6 === errors;
@@ -9030,10 +9142,10 @@ if(valid0){
 let data5 = data.engine;
 const _errs13 = errors;
 if(!isString(data5)){
-return refuse(validate33, instancePath+path185, 1);
+return refuse(validate33, instancePath+path186, 1);
 }
 if(!((data5 === "podman") || (data5 === "docker"))){
-return refuse(validate33, instancePath+path185, 49);
+return refuse(validate33, instancePath+path186, 49);
 }
 var valid0 = _errs13 === errors;
 if(valid0){
@@ -9052,17 +9164,17 @@ let data7 = data6[i0];
 const _errs17 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern83.test(data7)){
-return refuse(validate33, instancePath+path144 + i0, 105);
+if(!pattern84.test(data7)){
+return refuse(validate33, instancePath+path145 + i0, 106);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate33, instancePath+path144 + i0, 33);
+return refuse(validate33, instancePath+path145 + i0, 33);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path144 + i0, 1);
+return refuse(validate33, instancePath+path145 + i0, 1);
 }
 }
 var valid2 = _errs17 === errors;
@@ -9086,19 +9198,19 @@ for(const key2 in data8){
 const _errs21 = errors;
 if(true){
 if(isString(key2)){
-if(!pattern74.test(key2)){
-vErrors = noted(vErrors, instancePath+path176, 101);
+if(!pattern75.test(key2)){
+vErrors = noted(vErrors, instancePath+path177, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path176, 1);
+vErrors = noted(vErrors, instancePath+path177, 1);
 errors++;
 }
 }
 var valid3 = _errs21 === errors;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path176, 63);
+vErrors = noted(vErrors, instancePath+path177, 64);
 errors++;
 validate33.errors = vErrors;
 return false;
@@ -9111,17 +9223,17 @@ let data9 = data8[key3];
 const _errs24 = errors;
 if(true){
 if(isString(data9)){
-if(!pattern83.test(data9)){
-return refuse(validate33, instancePath+path177 + key3.replace(/[~/]/g, escaped), 105);
+if(!pattern84.test(data9)){
+return refuse(validate33, instancePath+path178 + key3.replace(/[~/]/g, escaped), 106);
 }
 else {
 if(isLonger(data9, 32768)){
-return refuse(validate33, instancePath+path177 + key3.replace(/[~/]/g, escaped), 19);
+return refuse(validate33, instancePath+path178 + key3.replace(/[~/]/g, escaped), 19);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path177 + key3.replace(/[~/]/g, escaped), 1);
+return refuse(validate33, instancePath+path178 + key3.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid4 = _errs24 === errors;
@@ -9132,7 +9244,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path176, 18);
+return refuse(validate33, instancePath+path177, 18);
 }
 }
 var valid0 = _errs19 === errors;
@@ -9142,7 +9254,7 @@ const _errs26 = errors;
 if(true){
 if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate33, instancePath+path71, 85);
+return refuse(validate33, instancePath+path71, 86);
 }
 else {
 var valid5 = true;
@@ -9152,16 +9264,16 @@ let data11 = data10[i1];
 const _errs28 = errors;
 const _errs30 = errors;
 if(isString(data11)){
-if(!pattern83.test(data11)){
-return refuse(validate33, instancePath+path72 + i1, 105);
+if(!pattern84.test(data11)){
+return refuse(validate33, instancePath+path72 + i1, 106);
 }
 }
 var valid6 = _errs30 === errors;
 if(valid6){
 const _errs31 = errors;
 if(isString(data11)){
-if(!pattern87.test(data11)){
-return refuse(validate33, instancePath+path72 + i1, 106);
+if(!pattern88.test(data11)){
+return refuse(validate33, instancePath+path72 + i1, 107);
 }
 }
 var valid6 = _errs31 === errors;
@@ -9194,7 +9306,7 @@ const _errs32 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate33, instancePath+path186, 85);
+return refuse(validate33, instancePath+path187, 86);
 }
 else {
 var valid7 = true;
@@ -9204,16 +9316,16 @@ let data13 = data12[i2];
 const _errs34 = errors;
 const _errs36 = errors;
 if(isString(data13)){
-if(!pattern83.test(data13)){
-return refuse(validate33, instancePath+path187 + i2, 105);
+if(!pattern84.test(data13)){
+return refuse(validate33, instancePath+path188 + i2, 106);
 }
 }
 var valid8 = _errs36 === errors;
 if(valid8){
 const _errs37 = errors;
 if(isString(data13)){
-if(!pattern89.test(data13)){
-return refuse(validate33, instancePath+path187 + i2, 107);
+if(!pattern90.test(data13)){
+return refuse(validate33, instancePath+path188 + i2, 108);
 }
 }
 var valid8 = _errs37 === errors;
@@ -9221,11 +9333,11 @@ var valid8 = _errs37 === errors;
 if(errors === _errs34){
 if(isString(data13)){
 if(isLonger(data13, 4096)){
-return refuse(validate33, instancePath+path187 + i2, 33);
+return refuse(validate33, instancePath+path188 + i2, 33);
 }
 }
 else {
-return refuse(validate33, instancePath+path187 + i2, 1);
+return refuse(validate33, instancePath+path188 + i2, 1);
 }
 }
 var valid7 = _errs34 === errors;
@@ -9236,7 +9348,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path186, 14);
+return refuse(validate33, instancePath+path187, 14);
 }
 }
 var valid0 = _errs32 === errors;
@@ -9246,16 +9358,16 @@ let data14 = data.network;
 const _errs38 = errors;
 const _errs40 = errors;
 if(isString(data14)){
-if(!pattern83.test(data14)){
-return refuse(validate33, instancePath+path188, 105);
+if(!pattern84.test(data14)){
+return refuse(validate33, instancePath+path189, 106);
 }
 }
 var valid9 = _errs40 === errors;
 if(valid9){
 const _errs41 = errors;
 if(isString(data14)){
-if(!pattern91.test(data14)){
-return refuse(validate33, instancePath+path188, 108);
+if(!pattern92.test(data14)){
+return refuse(validate33, instancePath+path189, 109);
 }
 }
 var valid9 = _errs41 === errors;
@@ -9263,11 +9375,11 @@ var valid9 = _errs41 === errors;
 if(errors === _errs38){
 if(isString(data14)){
 if(isLonger(data14, 4096)){
-return refuse(validate33, instancePath+path188, 33);
+return refuse(validate33, instancePath+path189, 33);
 }
 }
 else {
-return refuse(validate33, instancePath+path188, 1);
+return refuse(validate33, instancePath+path189, 1);
 }
 }
 var valid0 = _errs38 === errors;
@@ -9281,16 +9393,16 @@ let data15 = data.user;
 const _errs42 = errors;
 const _errs44 = errors;
 if(isString(data15)){
-if(!pattern83.test(data15)){
-return refuse(validate33, instancePath+path151, 105);
+if(!pattern84.test(data15)){
+return refuse(validate33, instancePath+path152, 106);
 }
 }
 var valid10 = _errs44 === errors;
 if(valid10){
 const _errs45 = errors;
 if(isString(data15)){
-if(!pattern93.test(data15)){
-return refuse(validate33, instancePath+path151, 109);
+if(!pattern94.test(data15)){
+return refuse(validate33, instancePath+path152, 110);
 }
 }
 var valid10 = _errs45 === errors;
@@ -9298,11 +9410,11 @@ var valid10 = _errs45 === errors;
 if(errors === _errs42){
 if(isString(data15)){
 if(isLonger(data15, 4096)){
-return refuse(validate33, instancePath+path151, 33);
+return refuse(validate33, instancePath+path152, 33);
 }
 }
 else {
-return refuse(validate33, instancePath+path151, 1);
+return refuse(validate33, instancePath+path152, 1);
 }
 }
 var valid0 = _errs42 === errors;
@@ -9322,7 +9434,7 @@ const _errs48 = errors;
 if(true){
 if(isArray(data17)){
 if(data17.length > 100){
-return refuse(validate33, instancePath+path152, 85);
+return refuse(validate33, instancePath+path153, 86);
 }
 else {
 var valid11 = true;
@@ -9332,17 +9444,17 @@ let data18 = data17[i3];
 const _errs50 = errors;
 if(true){
 if(isString(data18)){
-if(!pattern83.test(data18)){
-return refuse(validate33, instancePath+path189 + i3, 105);
+if(!pattern84.test(data18)){
+return refuse(validate33, instancePath+path190 + i3, 106);
 }
 else {
 if(isLonger(data18, 4096)){
-return refuse(validate33, instancePath+path189 + i3, 33);
+return refuse(validate33, instancePath+path190 + i3, 33);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path189 + i3, 1);
+return refuse(validate33, instancePath+path190 + i3, 1);
 }
 }
 var valid11 = _errs50 === errors;
@@ -9353,7 +9465,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path152, 14);
+return refuse(validate33, instancePath+path153, 14);
 }
 }
 var valid0 = _errs48 === errors;
@@ -9363,7 +9475,7 @@ const _errs52 = errors;
 if(true){
 if(isArray(data19)){
 if(data19.length > 50){
-return refuse(validate33, instancePath+path190, 76);
+return refuse(validate33, instancePath+path191, 77);
 }
 else {
 var valid12 = true;
@@ -9373,16 +9485,16 @@ let data20 = data19[i4];
 const _errs54 = errors;
 const _errs56 = errors;
 if(isString(data20)){
-if(!pattern83.test(data20)){
-return refuse(validate33, instancePath+path191 + i4, 105);
+if(!pattern84.test(data20)){
+return refuse(validate33, instancePath+path192 + i4, 106);
 }
 }
 var valid13 = _errs56 === errors;
 if(valid13){
 const _errs57 = errors;
 if(isString(data20)){
-if(!pattern96.test(data20)){
-return refuse(validate33, instancePath+path191 + i4, 110);
+if(!pattern97.test(data20)){
+return refuse(validate33, instancePath+path192 + i4, 111);
 }
 }
 var valid13 = _errs57 === errors;
@@ -9390,11 +9502,11 @@ var valid13 = _errs57 === errors;
 if(errors === _errs54){
 if(isString(data20)){
 if(isLonger(data20, 4096)){
-return refuse(validate33, instancePath+path191 + i4, 33);
+return refuse(validate33, instancePath+path192 + i4, 33);
 }
 }
 else {
-return refuse(validate33, instancePath+path191 + i4, 1);
+return refuse(validate33, instancePath+path192 + i4, 1);
 }
 }
 var valid12 = _errs54 === errors;
@@ -9405,7 +9517,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path190, 14);
+return refuse(validate33, instancePath+path191, 14);
 }
 }
 var valid0 = _errs52 === errors;
@@ -9413,16 +9525,16 @@ if(valid0){
 let data21 = data.stopSeconds;
 const _errs58 = errors;
 if(!(isInteger(data21))){
-return refuse(validate33, instancePath+path192, 3);
+return refuse(validate33, instancePath+path193, 3);
 }
 if(errors === _errs58){
 if(isNumber(data21)){
 if(data21 > 86400 || isNaN(data21)){
-return refuse(validate33, instancePath+path192, 111);
+return refuse(validate33, instancePath+path193, 112);
 }
 else {
 if(data21 < 1 || isNaN(data21)){
-return refuse(validate33, instancePath+path192, 5);
+return refuse(validate33, instancePath+path193, 5);
 }
 }
 }
@@ -9454,8 +9566,8 @@ return errors === 0;
 
 export const params_cron = validate34;
 const schema44 = {};
-const pattern97 = new RegExp("^[A-Za-z0-9_-]+$", "u");
-const pattern99 = new RegExp("^[^\\n\\r]*$", "u");
+const pattern98 = new RegExp("^[A-Za-z0-9_-]+$", "u");
+const pattern100 = new RegExp("^[^\\n\\r]*$", "u");
 
 function validate34(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9483,12 +9595,12 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern97.test(data0)){
-return refuse(validate34, instancePath+path22, 112);
+if(!pattern98.test(data0)){
+return refuse(validate34, instancePath+path22, 113);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate34, instancePath+path22, 71);
+return refuse(validate34, instancePath+path22, 72);
 }
 }
 }
@@ -9508,11 +9620,11 @@ const _errs4 = errors;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 200)){
-return refuse(validate34, instancePath+path193, 25);
+return refuse(validate34, instancePath+path194, 25);
 }
 }
 else {
-return refuse(validate34, instancePath+path193, 1);
+return refuse(validate34, instancePath+path194, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -9525,12 +9637,12 @@ let data2 = data.user;
 const _errs6 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern61.test(data2)){
-return refuse(validate34, instancePath+path151, 90);
+if(!pattern62.test(data2)){
+return refuse(validate34, instancePath+path152, 91);
 }
 }
 else {
-return refuse(validate34, instancePath+path151, 1);
+return refuse(validate34, instancePath+path152, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -9540,12 +9652,12 @@ let data3 = data.command;
 const _errs8 = errors;
 if(true){
 if(isString(data3)){
-if(!pattern99.test(data3)){
-return refuse(validate34, instancePath+path80, 113);
+if(!pattern100.test(data3)){
+return refuse(validate34, instancePath+path80, 114);
 }
 else {
 if(isLonger(data3, 5000)){
-return refuse(validate34, instancePath+path80, 94);
+return refuse(validate34, instancePath+path80, 95);
 }
 else {
 if(data3.length < 1){
@@ -9573,19 +9685,19 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern74.test(key1)){
-vErrors = noted(vErrors, instancePath+path176, 101);
+if(!pattern75.test(key1)){
+vErrors = noted(vErrors, instancePath+path177, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path176, 1);
+vErrors = noted(vErrors, instancePath+path177, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path176, 63);
+vErrors = noted(vErrors, instancePath+path177, 64);
 errors++;
 validate34.errors = vErrors;
 return false;
@@ -9598,17 +9710,17 @@ let data5 = data4[key2];
 const _errs15 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern99.test(data5)){
-return refuse(validate34, instancePath+path177 + key2.replace(/[~/]/g, escaped), 113);
+if(!pattern100.test(data5)){
+return refuse(validate34, instancePath+path178 + key2.replace(/[~/]/g, escaped), 114);
 }
 else {
 if(isLonger(data5, 1000)){
-return refuse(validate34, instancePath+path177 + key2.replace(/[~/]/g, escaped), 114);
+return refuse(validate34, instancePath+path178 + key2.replace(/[~/]/g, escaped), 115);
 }
 }
 }
 else {
-return refuse(validate34, instancePath+path177 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate34, instancePath+path178 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs15 === errors;
@@ -9619,7 +9731,7 @@ break;
 }
 }
 else {
-return refuse(validate34, instancePath+path176, 18);
+return refuse(validate34, instancePath+path177, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -9666,8 +9778,8 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern40.test(data0)){
-return refuse(validate35, instancePath+path62, 69);
+if(!pattern41.test(data0)){
+return refuse(validate35, instancePath+path62, 70);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -9687,12 +9799,12 @@ if(data.owner !== undefined){
 let data1 = data.owner;
 if(true){
 if(isString(data1)){
-if(!pattern57.test(data1)){
-return refuse(validate35, instancePath+path141, 86);
+if(!pattern58.test(data1)){
+return refuse(validate35, instancePath+path142, 87);
 }
 }
 else {
-return refuse(validate35, instancePath+path141, 1);
+return refuse(validate35, instancePath+path142, 1);
 }
 }
 }
@@ -9703,8 +9815,8 @@ if(data.group !== undefined){
 let data2 = data.group;
 if(true){
 if(isString(data2)){
-if(!pattern57.test(data2)){
-return refuse(validate35, instancePath+path69, 86);
+if(!pattern58.test(data2)){
+return refuse(validate35, instancePath+path69, 87);
 }
 }
 else {
@@ -9718,16 +9830,16 @@ if(true){
 if(data.mode !== undefined){
 let data3 = data.mode;
 if(!(isInteger(data3))){
-return refuse(validate35, instancePath+path136, 3);
+return refuse(validate35, instancePath+path137, 3);
 }
 if(true){
 if(isNumber(data3)){
 if(data3 > 4095 || isNaN(data3)){
-return refuse(validate35, instancePath+path136, 82);
+return refuse(validate35, instancePath+path137, 83);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate35, instancePath+path136, 7);
+return refuse(validate35, instancePath+path137, 7);
 }
 }
 }
@@ -9760,7 +9872,7 @@ return errors === 0;
 
 export const params_dnfModule = validate36;
 const schema46 = {};
-const pattern105 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
+const pattern106 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
 
 function validate36(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9785,8 +9897,8 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern105.test(data0)){
-return refuse(validate36, instancePath+path22, 115);
+if(!pattern106.test(data0)){
+return refuse(validate36, instancePath+path22, 116);
 }
 }
 else {
@@ -9807,8 +9919,8 @@ let valid1 = false;
 const _errs6 = errors;
 if(true){
 if(isString(data1)){
-if(!pattern105.test(data1)){
-vErrors = noted(vErrors, instancePath+path86, 115);
+if(!pattern106.test(data1)){
+vErrors = noted(vErrors, instancePath+path86, 116);
 errors++;
 }
 }
@@ -9866,8 +9978,8 @@ return errors === 0;
 
 export const params_dnfRepository = validate37;
 const schema47 = {"properties":{"name":0,"urls":0,"metalink":0,"mirrorlist":0,"key":0,"keyFile":0,"trusted":0,"signedMetadata":0,"priority":0,"moduleHotfixes":0}};
-const pattern107 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
-const pattern108 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
+const pattern108 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
+const pattern109 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
 
 function validate37(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9899,8 +10011,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern107.test(data0)){
-return refuse(validate37, instancePath+path22, 116);
+if(!pattern108.test(data0)){
+return refuse(validate37, instancePath+path22, 117);
 }
 }
 else {
@@ -9916,11 +10028,11 @@ let data1 = data.urls;
 if(true){
 if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate37, instancePath+path194, 73);
+return refuse(validate37, instancePath+path195, 74);
 }
 else {
 if(data1.length < 1){
-return refuse(validate37, instancePath+path194, 41);
+return refuse(validate37, instancePath+path195, 41);
 }
 else {
 const len0 = data1.length;
@@ -9928,17 +10040,17 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern108.test(data2)){
-return refuse(validate37, instancePath+path195 + i0, 117);
+if(!pattern109.test(data2)){
+return refuse(validate37, instancePath+path196 + i0, 118);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate37, instancePath+path195 + i0, 39);
+return refuse(validate37, instancePath+path196 + i0, 39);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path195 + i0, 1);
+return refuse(validate37, instancePath+path196 + i0, 1);
 }
 }
 if(!true){
@@ -9949,7 +10061,7 @@ break;
 }
 }
 else {
-return refuse(validate37, instancePath+path194, 14);
+return refuse(validate37, instancePath+path195, 14);
 }
 }
 }
@@ -9960,32 +10072,11 @@ if(data.metalink !== undefined){
 let data3 = data.metalink;
 if(true){
 if(isString(data3)){
-if(!pattern108.test(data3)){
-return refuse(validate37, instancePath+path196, 117);
+if(!pattern109.test(data3)){
+return refuse(validate37, instancePath+path197, 118);
 }
 else {
 if(isLonger(data3, 1024)){
-return refuse(validate37, instancePath+path196, 39);
-}
-}
-}
-else {
-return refuse(validate37, instancePath+path196, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data.mirrorlist !== undefined){
-let data4 = data.mirrorlist;
-if(true){
-if(isString(data4)){
-if(!pattern108.test(data4)){
-return refuse(validate37, instancePath+path197, 117);
-}
-else {
-if(isLonger(data4, 1024)){
 return refuse(validate37, instancePath+path197, 39);
 }
 }
@@ -9998,21 +10089,42 @@ return refuse(validate37, instancePath+path197, 1);
 else {
 }
 if(true){
+if(data.mirrorlist !== undefined){
+let data4 = data.mirrorlist;
+if(true){
+if(isString(data4)){
+if(!pattern109.test(data4)){
+return refuse(validate37, instancePath+path198, 118);
+}
+else {
+if(isLonger(data4, 1024)){
+return refuse(validate37, instancePath+path198, 39);
+}
+}
+}
+else {
+return refuse(validate37, instancePath+path198, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data.key !== undefined){
 let data5 = data.key;
 if(true){
 if(isString(data5)){
-if(!pattern48.test(data5)){
-return refuse(validate37, instancePath+path104, 77);
+if(!pattern49.test(data5)){
+return refuse(validate37, instancePath+path105, 78);
 }
 else {
 if(isLonger(data5, 200000)){
-return refuse(validate37, instancePath+path104, 78);
+return refuse(validate37, instancePath+path105, 79);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path104, 1);
+return refuse(validate37, instancePath+path105, 1);
 }
 }
 }
@@ -10023,17 +10135,17 @@ if(data.keyFile !== undefined){
 let data6 = data.keyFile;
 if(true){
 if(isString(data6)){
-if(!pattern40.test(data6)){
-return refuse(validate37, instancePath+path131, 69);
+if(!pattern41.test(data6)){
+return refuse(validate37, instancePath+path132, 70);
 }
 else {
 if(isLonger(data6, 4096)){
-return refuse(validate37, instancePath+path131, 33);
+return refuse(validate37, instancePath+path132, 33);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path131, 1);
+return refuse(validate37, instancePath+path132, 1);
 }
 }
 }
@@ -10043,10 +10155,10 @@ if(true){
 if(data.trusted !== undefined){
 let data7 = data.trusted;
 if(typeof data7 !== "boolean"){
-return refuse(validate37, instancePath+path132, 28);
+return refuse(validate37, instancePath+path133, 28);
 }
 if(true !== data7){
-return refuse(validate37, instancePath+path132, 2);
+return refuse(validate37, instancePath+path133, 2);
 }
 }
 else {
@@ -10058,16 +10170,16 @@ return refuse(validate37, instancePath+"/signedMetadata", 28);
 if(true){
 let data9 = data.priority;
 if(!(isInteger(data9))){
-return refuse(validate37, instancePath+path198, 3);
+return refuse(validate37, instancePath+path199, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 99 || isNaN(data9)){
-return refuse(validate37, instancePath+path198, 118);
+return refuse(validate37, instancePath+path199, 119);
 }
 else {
 if(data9 < 1 || isNaN(data9)){
-return refuse(validate37, instancePath+path198, 5);
+return refuse(validate37, instancePath+path199, 5);
 }
 }
 }
@@ -10098,9 +10210,9 @@ return errors === 0;
 
 export const params_dnsRecord = validate38;
 const schema48 = {};
-const pattern113 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
-const pattern114 = new RegExp("^[^\\p{Cc}]*$", "u");
-const pattern115 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
+const pattern114 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
+const pattern115 = new RegExp("^[^\\p{Cc}]*$", "u");
+const pattern116 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
 
 function validate38(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10132,8 +10244,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern113.test(data0)){
-return refuse(validate38, instancePath+path22, 119);
+if(!pattern114.test(data0)){
+return refuse(validate38, instancePath+path22, 120);
 }
 else {
 if(isLonger(data0, 253)){
@@ -10162,11 +10274,11 @@ let data2 = data.values;
 if(true){
 if(isArray(data2)){
 if(data2.length > 100){
-return refuse(validate38, instancePath+path199, 85);
+return refuse(validate38, instancePath+path200, 86);
 }
 else {
 if(data2.length < 1){
-return refuse(validate38, instancePath+path199, 41);
+return refuse(validate38, instancePath+path200, 41);
 }
 else {
 const len0 = data2.length;
@@ -10174,22 +10286,22 @@ for(let i0=0; i0<len0; i0++){
 let data3 = data2[i0];
 if(true){
 if(isString(data3)){
-if(!pattern114.test(data3)){
-return refuse(validate38, instancePath+path200 + i0, 120);
+if(!pattern115.test(data3)){
+return refuse(validate38, instancePath+path201 + i0, 121);
 }
 else {
 if(isLonger(data3, 4000)){
-return refuse(validate38, instancePath+path200 + i0, 121);
+return refuse(validate38, instancePath+path201 + i0, 122);
 }
 else {
 if(data3.length < 1){
-return refuse(validate38, instancePath+path200 + i0, 21);
+return refuse(validate38, instancePath+path201 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path200 + i0, 1);
+return refuse(validate38, instancePath+path201 + i0, 1);
 }
 }
 if(!true){
@@ -10200,7 +10312,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+path199, 14);
+return refuse(validate38, instancePath+path200, 14);
 }
 }
 }
@@ -10209,16 +10321,16 @@ else {
 if(true){
 let data4 = data.ttl;
 if(!(isInteger(data4))){
-return refuse(validate38, instancePath+path201, 3);
+return refuse(validate38, instancePath+path202, 3);
 }
 if(true){
 if(isNumber(data4)){
 if(data4 > 2147483647 || isNaN(data4)){
-return refuse(validate38, instancePath+path201, 122);
+return refuse(validate38, instancePath+path202, 123);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate38, instancePath+path201, 7);
+return refuse(validate38, instancePath+path202, 7);
 }
 }
 }
@@ -10228,17 +10340,17 @@ if(data.server !== undefined){
 let data5 = data.server;
 if(true){
 if(isString(data5)){
-if(!pattern115.test(data5)){
-return refuse(validate38, instancePath+path202, 123);
+if(!pattern116.test(data5)){
+return refuse(validate38, instancePath+path203, 124);
 }
 else {
 if(isLonger(data5, 253)){
-return refuse(validate38, instancePath+path202, 53);
+return refuse(validate38, instancePath+path203, 53);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path202, 1);
+return refuse(validate38, instancePath+path203, 1);
 }
 }
 }
@@ -10266,17 +10378,17 @@ if(data.keyFile !== undefined){
 let data7 = data.keyFile;
 if(true){
 if(isString(data7)){
-if(!pattern40.test(data7)){
-return refuse(validate38, instancePath+path131, 69);
+if(!pattern41.test(data7)){
+return refuse(validate38, instancePath+path132, 70);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate38, instancePath+path131, 33);
+return refuse(validate38, instancePath+path132, 33);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path131, 1);
+return refuse(validate38, instancePath+path132, 1);
 }
 }
 }
@@ -10301,7 +10413,7 @@ return errors === 0;
 
 export const params_exclusive = validate39;
 const schema49 = {};
-const pattern118 = new RegExp("^[^/](.*[^/])?$", "u");
+const pattern119 = new RegExp("^[^/](.*[^/])?$", "u");
 
 function validate39(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10327,8 +10439,8 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern40.test(data0)){
-return refuse(validate39, instancePath+path62, 69);
+if(!pattern41.test(data0)){
+return refuse(validate39, instancePath+path62, 70);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -10348,7 +10460,7 @@ let data1 = data.except;
 if(true){
 if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate39, instancePath+path203, 29);
+return refuse(validate39, instancePath+path204, 29);
 }
 else {
 const len0 = data1.length;
@@ -10356,22 +10468,22 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern118.test(data2)){
-return refuse(validate39, instancePath+path204 + i0, 124);
+if(!pattern119.test(data2)){
+return refuse(validate39, instancePath+path205 + i0, 125);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate39, instancePath+path204 + i0, 33);
+return refuse(validate39, instancePath+path205 + i0, 33);
 }
 else {
 if(data2.length < 1){
-return refuse(validate39, instancePath+path204 + i0, 21);
+return refuse(validate39, instancePath+path205 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate39, instancePath+path204 + i0, 1);
+return refuse(validate39, instancePath+path205 + i0, 1);
 }
 }
 if(!true){
@@ -10381,7 +10493,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+path203, 14);
+return refuse(validate39, instancePath+path204, 14);
 }
 }
 }
@@ -10398,9 +10510,9 @@ return errors === 0;
 
 export const params_file = validate40;
 const schema50 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
-const pattern120 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
-const pattern123 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
-const pattern124 = new RegExp("^[^\\s\\w]+$", "u");
+const pattern121 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
+const pattern124 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
+const pattern125 = new RegExp("^[^\\s\\w]+$", "u");
 
 function validate40(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10428,8 +10540,8 @@ let data0 = data.path;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern40.test(data0)){
-return refuse(validate40, instancePath+path62, 69);
+if(!pattern41.test(data0)){
+return refuse(validate40, instancePath+path62, 70);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -10453,7 +10565,7 @@ const _errs4 = errors;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 8000000)){
-return refuse(validate40, instancePath+path16, 125);
+return refuse(validate40, instancePath+path16, 126);
 }
 }
 else {
@@ -10469,10 +10581,10 @@ if(valid0){
 let data2 = data.encoding;
 const _errs6 = errors;
 if(!isString(data2)){
-return refuse(validate40, instancePath+path205, 1);
+return refuse(validate40, instancePath+path206, 1);
 }
 if(!((data2 === "utf8") || (data2 === "base64"))){
-return refuse(validate40, instancePath+path205, 49);
+return refuse(validate40, instancePath+path206, 49);
 }
 var valid0 = _errs6 === errors;
 if(valid0){
@@ -10482,11 +10594,11 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 8000000)){
-return refuse(validate40, instancePath+path206, 125);
+return refuse(validate40, instancePath+path207, 126);
 }
 }
 else {
-return refuse(validate40, instancePath+path206, 1);
+return refuse(validate40, instancePath+path207, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -10504,31 +10616,31 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern120.test(key1)){
-vErrors = noted(vErrors, instancePath+path207, 126);
+if(!pattern121.test(key1)){
+vErrors = noted(vErrors, instancePath+path208, 127);
 errors++;
 }
 else {
 if(isLonger(key1, 256)){
-vErrors = noted(vErrors, instancePath+path207, 50);
+vErrors = noted(vErrors, instancePath+path208, 50);
 errors++;
 }
 else {
 if(key1.length < 1){
-vErrors = noted(vErrors, instancePath+path207, 21);
+vErrors = noted(vErrors, instancePath+path208, 21);
 errors++;
 }
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path207, 1);
+vErrors = noted(vErrors, instancePath+path208, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path207, 63);
+vErrors = noted(vErrors, instancePath+path208, 64);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -10543,28 +10655,28 @@ const _errs16 = errors;
 let valid3 = false;
 const _errs17 = errors;
 if(!isString(data5)){
-vErrors = noted(vErrors, instancePath+path208 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 var _valid0 = _errs17 === errors;
 valid3 = valid3 || _valid0;
 const _errs19 = errors;
 if(!(isNumber(data5))){
-vErrors = noted(vErrors, instancePath+path208 + key2.replace(/[~/]/g, escaped), 17);
+vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 17);
 errors++;
 }
 var _valid0 = _errs19 === errors;
 valid3 = valid3 || _valid0;
 const _errs21 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path208 + key2.replace(/[~/]/g, escaped), 28);
+vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 28);
 errors++;
 }
 var _valid0 = _errs21 === errors;
 valid3 = valid3 || _valid0;
 const _errs23 = errors;
 if(data5 !== null){
-vErrors = noted(vErrors, instancePath+path208 + key2.replace(/[~/]/g, escaped), 9);
+vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 9);
 errors++;
 }
 var _valid0 = _errs23 === errors;
@@ -10572,7 +10684,7 @@ valid3 = valid3 || _valid0;
 const _errs25 = errors;
 if(true){
 if(!(isArray(data5))){
-vErrors = noted(vErrors, instancePath+path208 + key2.replace(/[~/]/g, escaped), 14);
+vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 14);
 errors++;
 }
 }
@@ -10584,26 +10696,26 @@ if(isTable(data5)){
 for(const key3 in data5){
 const _errs29 = errors;
 if(!isString(key3)){
-vErrors = noted(vErrors, instancePath+path208 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 var valid4 = _errs29 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path208 + key2.replace(/[~/]/g, escaped), 63);
+vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 64);
 errors++;
 break;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path208 + key2.replace(/[~/]/g, escaped), 18);
+vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 18);
 errors++;
 }
 }
 var _valid0 = _errs27 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path208 + key2.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 10);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -10627,7 +10739,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path207, 18);
+return refuse(validate40, instancePath+path208, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -10642,7 +10754,7 @@ const _errs32 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate40, instancePath+path209, 29);
+return refuse(validate40, instancePath+path210, 29);
 }
 else {
 var valid5 = true;
@@ -10652,22 +10764,22 @@ let data7 = data6[i0];
 const _errs34 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern120.test(data7)){
-return refuse(validate40, instancePath+path210 + i0, 126);
+if(!pattern121.test(data7)){
+return refuse(validate40, instancePath+path211 + i0, 127);
 }
 else {
 if(isLonger(data7, 256)){
-return refuse(validate40, instancePath+path210 + i0, 50);
+return refuse(validate40, instancePath+path211 + i0, 50);
 }
 else {
 if(data7.length < 1){
-return refuse(validate40, instancePath+path210 + i0, 21);
+return refuse(validate40, instancePath+path211 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path210 + i0, 1);
+return refuse(validate40, instancePath+path211 + i0, 1);
 }
 }
 var valid5 = _errs34 === errors;
@@ -10678,7 +10790,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path209, 14);
+return refuse(validate40, instancePath+path210, 14);
 }
 }
 var valid0 = _errs32 === errors;
@@ -10691,10 +10803,10 @@ if(data.format !== undefined){
 let data8 = data.format;
 const _errs36 = errors;
 if(!isString(data8)){
-return refuse(validate40, instancePath+path135, 1);
+return refuse(validate40, instancePath+path136, 1);
 }
 if(!((((((data8 === "redis") || (data8 === "equals")) || (data8 === "space")) || (data8 === "ini")) || (data8 === "yaml")) || (data8 === "json"))){
-return refuse(validate40, instancePath+path135, 49);
+return refuse(validate40, instancePath+path136, 49);
 }
 var valid0 = _errs36 === errors;
 }
@@ -10721,7 +10833,7 @@ if(isTable(data10)){
 const _errs42 = errors;
 for(const key4 in data10){
 if(!((((((key4 === "line") || (key4 === "match")) || (key4 === "absent")) || (key4 === "after")) || (key4 === "before")) || (key4 === "last"))){
-return refuse(validate40, instancePath+path211 + i1, 0);
+return refuse(validate40, instancePath+path212 + i1, 0);
 break;
 }
 }
@@ -10731,17 +10843,17 @@ let data11 = data10.line;
 const _errs43 = errors;
 if(true){
 if(isString(data11)){
-if(!pattern99.test(data11)){
-return refuse(validate40, instancePath+path211 + i1+path212, 113);
+if(!pattern100.test(data11)){
+return refuse(validate40, instancePath+path212 + i1+path213, 114);
 }
 else {
 if(isLonger(data11, 10000)){
-return refuse(validate40, instancePath+path211 + i1+path212, 127);
+return refuse(validate40, instancePath+path212 + i1+path213, 128);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path211 + i1+path212, 1);
+return refuse(validate40, instancePath+path212 + i1+path213, 1);
 }
 }
 var valid7 = _errs43 === errors;
@@ -10756,16 +10868,16 @@ const _errs45 = errors;
 if(true){
 if(isString(data12)){
 if(isLonger(data12, 1000)){
-return refuse(validate40, instancePath+path211 + i1+path213, 114);
+return refuse(validate40, instancePath+path212 + i1+path214, 115);
 }
 else {
 if(data12.length < 1){
-return refuse(validate40, instancePath+path211 + i1+path213, 21);
+return refuse(validate40, instancePath+path212 + i1+path214, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path211 + i1+path213, 1);
+return refuse(validate40, instancePath+path212 + i1+path214, 1);
 }
 }
 var valid7 = _errs45 === errors;
@@ -10777,7 +10889,7 @@ if(valid7){
 if(data10.absent !== undefined){
 const _errs47 = errors;
 if(typeof data10.absent !== "boolean"){
-return refuse(validate40, instancePath+path211 + i1+path30, 28);
+return refuse(validate40, instancePath+path212 + i1+path30, 28);
 }
 var valid7 = _errs47 === errors;
 }
@@ -10791,16 +10903,16 @@ const _errs49 = errors;
 if(true){
 if(isString(data14)){
 if(isLonger(data14, 1000)){
-return refuse(validate40, instancePath+path211 + i1+path190, 114);
+return refuse(validate40, instancePath+path212 + i1+path191, 115);
 }
 else {
 if(data14.length < 1){
-return refuse(validate40, instancePath+path211 + i1+path190, 21);
+return refuse(validate40, instancePath+path212 + i1+path191, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path211 + i1+path190, 1);
+return refuse(validate40, instancePath+path212 + i1+path191, 1);
 }
 }
 var valid7 = _errs49 === errors;
@@ -10815,16 +10927,16 @@ const _errs51 = errors;
 if(true){
 if(isString(data15)){
 if(isLonger(data15, 1000)){
-return refuse(validate40, instancePath+path211 + i1+path214, 114);
+return refuse(validate40, instancePath+path212 + i1+path215, 115);
 }
 else {
 if(data15.length < 1){
-return refuse(validate40, instancePath+path211 + i1+path214, 21);
+return refuse(validate40, instancePath+path212 + i1+path215, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path211 + i1+path214, 1);
+return refuse(validate40, instancePath+path212 + i1+path215, 1);
 }
 }
 var valid7 = _errs51 === errors;
@@ -10836,7 +10948,7 @@ if(valid7){
 if(data10.last !== undefined){
 const _errs53 = errors;
 if(typeof data10.last !== "boolean"){
-return refuse(validate40, instancePath+path211 + i1+path89, 28);
+return refuse(validate40, instancePath+path212 + i1+path89, 28);
 }
 var valid7 = _errs53 === errors;
 }
@@ -10851,7 +10963,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate40, instancePath+path211 + i1, 18);
+return refuse(validate40, instancePath+path212 + i1, 18);
 }
 }
 var valid6 = _errs40 === errors;
@@ -10880,25 +10992,25 @@ for(const key5 in data17){
 const _errs57 = errors;
 if(true){
 if(isString(key5)){
-if(!pattern123.test(key5)){
-vErrors = noted(vErrors, instancePath+path215, 128);
+if(!pattern124.test(key5)){
+vErrors = noted(vErrors, instancePath+path216, 129);
 errors++;
 }
 else {
 if(isLonger(key5, 100)){
-vErrors = noted(vErrors, instancePath+path215, 71);
+vErrors = noted(vErrors, instancePath+path216, 72);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path215, 1);
+vErrors = noted(vErrors, instancePath+path216, 1);
 errors++;
 }
 }
 var valid8 = _errs57 === errors;
 if(!valid8){
-vErrors = noted(vErrors, instancePath+path215, 63);
+vErrors = noted(vErrors, instancePath+path216, 64);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -10912,11 +11024,11 @@ const _errs60 = errors;
 if(true){
 if(isString(data18)){
 if(isLonger(data18, 1000000)){
-return refuse(validate40, instancePath+path216 + key6.replace(/[~/]/g, escaped), 129);
+return refuse(validate40, instancePath+path217 + key6.replace(/[~/]/g, escaped), 130);
 }
 }
 else {
-return refuse(validate40, instancePath+path216 + key6.replace(/[~/]/g, escaped), 1);
+return refuse(validate40, instancePath+path217 + key6.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid9 = _errs60 === errors;
@@ -10927,7 +11039,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path215, 18);
+return refuse(validate40, instancePath+path216, 18);
 }
 }
 var valid0 = _errs55 === errors;
@@ -10940,10 +11052,10 @@ if(data.marks !== undefined){
 let data19 = data.marks;
 const _errs62 = errors;
 if(!isString(data19)){
-return refuse(validate40, instancePath+path217, 1);
+return refuse(validate40, instancePath+path218, 1);
 }
 if(!((data19 === "rolecall") || (data19 === "plain"))){
-return refuse(validate40, instancePath+path217, 49);
+return refuse(validate40, instancePath+path218, 49);
 }
 var valid0 = _errs62 === errors;
 }
@@ -10956,17 +11068,17 @@ let data20 = data.comment;
 const _errs64 = errors;
 if(true){
 if(isString(data20)){
-if(!pattern124.test(data20)){
-return refuse(validate40, instancePath+path218, 130);
+if(!pattern125.test(data20)){
+return refuse(validate40, instancePath+path219, 131);
 }
 else {
 if(isLonger(data20, 10)){
-return refuse(validate40, instancePath+path218, 131);
+return refuse(validate40, instancePath+path219, 132);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path218, 1);
+return refuse(validate40, instancePath+path219, 1);
 }
 }
 var valid0 = _errs64 === errors;
@@ -10980,12 +11092,12 @@ let data21 = data.owner;
 const _errs66 = errors;
 if(true){
 if(isString(data21)){
-if(!pattern57.test(data21)){
-return refuse(validate40, instancePath+path141, 86);
+if(!pattern58.test(data21)){
+return refuse(validate40, instancePath+path142, 87);
 }
 }
 else {
-return refuse(validate40, instancePath+path141, 1);
+return refuse(validate40, instancePath+path142, 1);
 }
 }
 var valid0 = _errs66 === errors;
@@ -10999,8 +11111,8 @@ let data22 = data.group;
 const _errs68 = errors;
 if(true){
 if(isString(data22)){
-if(!pattern57.test(data22)){
-return refuse(validate40, instancePath+path69, 86);
+if(!pattern58.test(data22)){
+return refuse(validate40, instancePath+path69, 87);
 }
 }
 else {
@@ -11017,16 +11129,16 @@ if(data.mode !== undefined){
 let data23 = data.mode;
 const _errs70 = errors;
 if(!(isInteger(data23))){
-return refuse(validate40, instancePath+path136, 3);
+return refuse(validate40, instancePath+path137, 3);
 }
 if(errors === _errs70){
 if(isNumber(data23)){
 if(data23 > 4095 || isNaN(data23)){
-return refuse(validate40, instancePath+path136, 82);
+return refuse(validate40, instancePath+path137, 83);
 }
 else {
 if(data23 < 0 || isNaN(data23)){
-return refuse(validate40, instancePath+path136, 7);
+return refuse(validate40, instancePath+path137, 7);
 }
 }
 }
@@ -11065,11 +11177,11 @@ const _errs76 = errors;
 if(true){
 if(isArray(data26)){
 if(data26.length > 256){
-return refuse(validate40, instancePath+path219, 51);
+return refuse(validate40, instancePath+path220, 51);
 }
 else {
 if(data26.length < 1){
-return refuse(validate40, instancePath+path219, 41);
+return refuse(validate40, instancePath+path220, 41);
 }
 else {
 var valid10 = true;
@@ -11080,11 +11192,11 @@ const _errs78 = errors;
 if(true){
 if(isString(data27)){
 if(isLonger(data27, 65536)){
-return refuse(validate40, instancePath+path220 + i2, 27);
+return refuse(validate40, instancePath+path221 + i2, 27);
 }
 }
 else {
-return refuse(validate40, instancePath+path220 + i2, 1);
+return refuse(validate40, instancePath+path221 + i2, 1);
 }
 }
 var valid10 = _errs78 === errors;
@@ -11096,7 +11208,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path219, 14);
+return refuse(validate40, instancePath+path220, 14);
 }
 }
 var valid0 = _errs76 === errors;
@@ -11133,7 +11245,7 @@ return errors === 0;
 
 export const params_filesystem = validate41;
 const schema51 = {};
-const pattern128 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
+const pattern129 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
 
 function validate41(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11156,17 +11268,17 @@ if(data.device !== undefined){
 let data0 = data.device;
 if(true){
 if(isString(data0)){
-if(!pattern40.test(data0)){
-return refuse(validate41, instancePath+path221, 69);
+if(!pattern41.test(data0)){
+return refuse(validate41, instancePath+path222, 70);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate41, instancePath+path221, 33);
+return refuse(validate41, instancePath+path222, 33);
 }
 }
 }
 else {
-return refuse(validate41, instancePath+path221, 1);
+return refuse(validate41, instancePath+path222, 1);
 }
 }
 }
@@ -11189,12 +11301,12 @@ if(data.label !== undefined){
 let data2 = data.label;
 if(true){
 if(isString(data2)){
-if(!pattern128.test(data2)){
-return refuse(validate41, instancePath+path222, 132);
+if(!pattern129.test(data2)){
+return refuse(validate41, instancePath+path223, 133);
 }
 }
 else {
-return refuse(validate41, instancePath+path222, 1);
+return refuse(validate41, instancePath+path223, 1);
 }
 }
 }
@@ -11206,11 +11318,11 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate41, instancePath+path152, 51);
+return refuse(validate41, instancePath+path153, 51);
 }
 else {
 if(data3.length < 1){
-return refuse(validate41, instancePath+path152, 41);
+return refuse(validate41, instancePath+path153, 41);
 }
 else {
 const len0 = data3.length;
@@ -11219,11 +11331,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate41, instancePath+path189 + i0, 27);
+return refuse(validate41, instancePath+path190 + i0, 27);
 }
 }
 else {
-return refuse(validate41, instancePath+path189 + i0, 1);
+return refuse(validate41, instancePath+path190 + i0, 1);
 }
 }
 if(!true){
@@ -11234,7 +11346,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+path152, 14);
+return refuse(validate41, instancePath+path153, 14);
 }
 }
 }
@@ -11265,10 +11377,10 @@ return errors === 0;
 
 export const params_firewall = validate42;
 const schema52 = {};
-const pattern129 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
-const pattern130 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
-const pattern131 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
-const pattern132 = new RegExp("^[\\w .,:()/-]+$", "u");
+const pattern130 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
+const pattern131 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
+const pattern132 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
+const pattern133 = new RegExp("^[\\w .,:()/-]+$", "u");
 
 function validate42(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11311,8 +11423,8 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern129.test(data0)){
-return refuse(validate42, instancePath+path22, 133);
+if(!pattern130.test(data0)){
+return refuse(validate42, instancePath+path22, 134);
 }
 }
 else {
@@ -11330,7 +11442,7 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate42, instancePath+path223, 29);
+return refuse(validate42, instancePath+path224, 29);
 }
 else {
 var valid1 = true;
@@ -11349,7 +11461,7 @@ data2.action = "accept";
 const _errs8 = errors;
 for(const key1 in data2){
 if(!(((((key1 === "protocol") || (key1 === "ports")) || (key1 === "peers")) || (key1 === "action")) || (key1 === "comment"))){
-return refuse(validate42, instancePath+path224 + i0, 0);
+return refuse(validate42, instancePath+path225 + i0, 0);
 break;
 }
 }
@@ -11357,10 +11469,10 @@ if(_errs8 === errors){
 let data3 = data2.protocol;
 const _errs9 = errors;
 if(!isString(data3)){
-return refuse(validate42, instancePath+path224 + i0+path225, 1);
+return refuse(validate42, instancePath+path225 + i0+path226, 1);
 }
 if(!(((data3 === "tcp") || (data3 === "udp")) || (data3 === "any"))){
-return refuse(validate42, instancePath+path224 + i0+path225, 49);
+return refuse(validate42, instancePath+path225 + i0+path226, 49);
 }
 var valid2 = _errs9 === errors;
 if(valid2){
@@ -11370,11 +11482,11 @@ const _errs11 = errors;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate42, instancePath+path224 + i0+path71, 85);
+return refuse(validate42, instancePath+path225 + i0+path71, 86);
 }
 else {
 if(data4.length < 1){
-return refuse(validate42, instancePath+path224 + i0+path71, 41);
+return refuse(validate42, instancePath+path225 + i0+path71, 41);
 }
 else {
 var valid3 = true;
@@ -11386,18 +11498,18 @@ const _errs14 = errors;
 let valid4 = false;
 const _errs15 = errors;
 if(!(isInteger(data5))){
-vErrors = noted(vErrors, instancePath+path224 + i0+path72 + i1, 3);
+vErrors = noted(vErrors, instancePath+path225 + i0+path72 + i1, 3);
 errors++;
 }
 if(errors === _errs15){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+path224 + i0+path72 + i1, 43);
+vErrors = noted(vErrors, instancePath+path225 + i0+path72 + i1, 43);
 errors++;
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+path224 + i0+path72 + i1, 5);
+vErrors = noted(vErrors, instancePath+path225 + i0+path72 + i1, 5);
 errors++;
 }
 }
@@ -11408,20 +11520,20 @@ valid4 = valid4 || _valid0;
 const _errs17 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern130.test(data5)){
-vErrors = noted(vErrors, instancePath+path224 + i0+path72 + i1, 134);
+if(!pattern131.test(data5)){
+vErrors = noted(vErrors, instancePath+path225 + i0+path72 + i1, 135);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path224 + i0+path72 + i1, 1);
+vErrors = noted(vErrors, instancePath+path225 + i0+path72 + i1, 1);
 errors++;
 }
 }
 var _valid0 = _errs17 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path224 + i0+path72 + i1, 10);
+vErrors = noted(vErrors, instancePath+path225 + i0+path72 + i1, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -11446,7 +11558,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path224 + i0+path71, 14);
+return refuse(validate42, instancePath+path225 + i0+path71, 14);
 }
 }
 var valid2 = _errs11 === errors;
@@ -11461,11 +11573,11 @@ const _errs19 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate42, instancePath+path224 + i0+path226, 29);
+return refuse(validate42, instancePath+path225 + i0+path227, 29);
 }
 else {
 if(data6.length < 1){
-return refuse(validate42, instancePath+path224 + i0+path226, 41);
+return refuse(validate42, instancePath+path225 + i0+path227, 41);
 }
 else {
 var valid5 = true;
@@ -11475,12 +11587,12 @@ let data7 = data6[i2];
 const _errs21 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern131.test(data7)){
-return refuse(validate42, instancePath+path224 + i0+path227 + i2, 135);
+if(!pattern132.test(data7)){
+return refuse(validate42, instancePath+path225 + i0+path228 + i2, 136);
 }
 }
 else {
-return refuse(validate42, instancePath+path224 + i0+path227 + i2, 1);
+return refuse(validate42, instancePath+path225 + i0+path228 + i2, 1);
 }
 }
 var valid5 = _errs21 === errors;
@@ -11492,7 +11604,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path224 + i0+path226, 14);
+return refuse(validate42, instancePath+path225 + i0+path227, 14);
 }
 }
 var valid2 = _errs19 === errors;
@@ -11504,10 +11616,10 @@ if(valid2){
 let data8 = data2.action;
 const _errs23 = errors;
 if(!isString(data8)){
-return refuse(validate42, instancePath+path224 + i0+path228, 1);
+return refuse(validate42, instancePath+path225 + i0+path229, 1);
 }
 if(!(((data8 === "accept") || (data8 === "drop")) || (data8 === "reject"))){
-return refuse(validate42, instancePath+path224 + i0+path228, 49);
+return refuse(validate42, instancePath+path225 + i0+path229, 49);
 }
 var valid2 = _errs23 === errors;
 if(valid2){
@@ -11516,17 +11628,17 @@ let data9 = data2.comment;
 const _errs25 = errors;
 if(true){
 if(isString(data9)){
-if(!pattern132.test(data9)){
-return refuse(validate42, instancePath+path224 + i0+path218, 136);
+if(!pattern133.test(data9)){
+return refuse(validate42, instancePath+path225 + i0+path219, 137);
 }
 else {
 if(isLonger(data9, 100)){
-return refuse(validate42, instancePath+path224 + i0+path218, 71);
+return refuse(validate42, instancePath+path225 + i0+path219, 72);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+path224 + i0+path218, 1);
+return refuse(validate42, instancePath+path225 + i0+path219, 1);
 }
 }
 var valid2 = _errs25 === errors;
@@ -11541,7 +11653,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate42, instancePath+path224 + i0, 18);
+return refuse(validate42, instancePath+path225 + i0, 18);
 }
 }
 var valid1 = _errs6 === errors;
@@ -11552,7 +11664,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path223, 14);
+return refuse(validate42, instancePath+path224, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -11562,7 +11674,7 @@ const _errs27 = errors;
 if(true){
 if(isArray(data10)){
 if(data10.length > 1000){
-return refuse(validate42, instancePath+path229, 29);
+return refuse(validate42, instancePath+path230, 29);
 }
 else {
 var valid6 = true;
@@ -11581,7 +11693,7 @@ data11.action = "accept";
 const _errs31 = errors;
 for(const key2 in data11){
 if(!((((((key2 === "protocol") || (key2 === "ports")) || (key2 === "peers")) || (key2 === "action")) || (key2 === "comment")) || (key2 === "user"))){
-return refuse(validate42, instancePath+path230 + i3, 0);
+return refuse(validate42, instancePath+path231 + i3, 0);
 break;
 }
 }
@@ -11589,10 +11701,10 @@ if(_errs31 === errors){
 let data12 = data11.protocol;
 const _errs32 = errors;
 if(!isString(data12)){
-return refuse(validate42, instancePath+path230 + i3+path225, 1);
+return refuse(validate42, instancePath+path231 + i3+path226, 1);
 }
 if(!(((data12 === "tcp") || (data12 === "udp")) || (data12 === "any"))){
-return refuse(validate42, instancePath+path230 + i3+path225, 49);
+return refuse(validate42, instancePath+path231 + i3+path226, 49);
 }
 var valid7 = _errs32 === errors;
 if(valid7){
@@ -11602,11 +11714,11 @@ const _errs34 = errors;
 if(true){
 if(isArray(data13)){
 if(data13.length > 100){
-return refuse(validate42, instancePath+path230 + i3+path71, 85);
+return refuse(validate42, instancePath+path231 + i3+path71, 86);
 }
 else {
 if(data13.length < 1){
-return refuse(validate42, instancePath+path230 + i3+path71, 41);
+return refuse(validate42, instancePath+path231 + i3+path71, 41);
 }
 else {
 var valid8 = true;
@@ -11618,18 +11730,18 @@ const _errs37 = errors;
 let valid9 = false;
 const _errs38 = errors;
 if(!(isInteger(data14))){
-vErrors = noted(vErrors, instancePath+path230 + i3+path72 + i4, 3);
+vErrors = noted(vErrors, instancePath+path231 + i3+path72 + i4, 3);
 errors++;
 }
 if(errors === _errs38){
 if(isNumber(data14)){
 if(data14 > 65535 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+path230 + i3+path72 + i4, 43);
+vErrors = noted(vErrors, instancePath+path231 + i3+path72 + i4, 43);
 errors++;
 }
 else {
 if(data14 < 1 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+path230 + i3+path72 + i4, 5);
+vErrors = noted(vErrors, instancePath+path231 + i3+path72 + i4, 5);
 errors++;
 }
 }
@@ -11640,20 +11752,20 @@ valid9 = valid9 || _valid1;
 const _errs40 = errors;
 if(true){
 if(isString(data14)){
-if(!pattern130.test(data14)){
-vErrors = noted(vErrors, instancePath+path230 + i3+path72 + i4, 134);
+if(!pattern131.test(data14)){
+vErrors = noted(vErrors, instancePath+path231 + i3+path72 + i4, 135);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path230 + i3+path72 + i4, 1);
+vErrors = noted(vErrors, instancePath+path231 + i3+path72 + i4, 1);
 errors++;
 }
 }
 var _valid1 = _errs40 === errors;
 valid9 = valid9 || _valid1;
 if(!valid9){
-vErrors = noted(vErrors, instancePath+path230 + i3+path72 + i4, 10);
+vErrors = noted(vErrors, instancePath+path231 + i3+path72 + i4, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -11678,7 +11790,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path230 + i3+path71, 14);
+return refuse(validate42, instancePath+path231 + i3+path71, 14);
 }
 }
 var valid7 = _errs34 === errors;
@@ -11693,11 +11805,11 @@ const _errs42 = errors;
 if(true){
 if(isArray(data15)){
 if(data15.length > 1000){
-return refuse(validate42, instancePath+path230 + i3+path226, 29);
+return refuse(validate42, instancePath+path231 + i3+path227, 29);
 }
 else {
 if(data15.length < 1){
-return refuse(validate42, instancePath+path230 + i3+path226, 41);
+return refuse(validate42, instancePath+path231 + i3+path227, 41);
 }
 else {
 var valid10 = true;
@@ -11710,13 +11822,13 @@ let valid11 = false;
 const _errs46 = errors;
 if(true){
 if(isString(data16)){
-if(!pattern131.test(data16)){
-vErrors = noted(vErrors, instancePath+path230 + i3+path227 + i5, 135);
+if(!pattern132.test(data16)){
+vErrors = noted(vErrors, instancePath+path231 + i3+path228 + i5, 136);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path230 + i3+path227 + i5, 1);
+vErrors = noted(vErrors, instancePath+path231 + i3+path228 + i5, 1);
 errors++;
 }
 }
@@ -11724,17 +11836,17 @@ var _valid2 = _errs46 === errors;
 valid11 = valid11 || _valid2;
 const _errs48 = errors;
 if(!isString(data16)){
-vErrors = noted(vErrors, instancePath+path230 + i3+path227 + i5, 1);
+vErrors = noted(vErrors, instancePath+path231 + i3+path228 + i5, 1);
 errors++;
 }
 if("self" !== data16){
-vErrors = noted(vErrors, instancePath+path230 + i3+path227 + i5, 2);
+vErrors = noted(vErrors, instancePath+path231 + i3+path228 + i5, 2);
 errors++;
 }
 var _valid2 = _errs48 === errors;
 valid11 = valid11 || _valid2;
 if(!valid11){
-vErrors = noted(vErrors, instancePath+path230 + i3+path227 + i5, 10);
+vErrors = noted(vErrors, instancePath+path231 + i3+path228 + i5, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -11759,7 +11871,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path230 + i3+path226, 14);
+return refuse(validate42, instancePath+path231 + i3+path227, 14);
 }
 }
 var valid7 = _errs42 === errors;
@@ -11771,10 +11883,10 @@ if(valid7){
 let data17 = data11.action;
 const _errs50 = errors;
 if(!isString(data17)){
-return refuse(validate42, instancePath+path230 + i3+path228, 1);
+return refuse(validate42, instancePath+path231 + i3+path229, 1);
 }
 if(!(((data17 === "accept") || (data17 === "drop")) || (data17 === "reject"))){
-return refuse(validate42, instancePath+path230 + i3+path228, 49);
+return refuse(validate42, instancePath+path231 + i3+path229, 49);
 }
 var valid7 = _errs50 === errors;
 if(valid7){
@@ -11783,17 +11895,17 @@ let data18 = data11.comment;
 const _errs52 = errors;
 if(true){
 if(isString(data18)){
-if(!pattern132.test(data18)){
-return refuse(validate42, instancePath+path230 + i3+path218, 136);
+if(!pattern133.test(data18)){
+return refuse(validate42, instancePath+path231 + i3+path219, 137);
 }
 else {
 if(isLonger(data18, 100)){
-return refuse(validate42, instancePath+path230 + i3+path218, 71);
+return refuse(validate42, instancePath+path231 + i3+path219, 72);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+path230 + i3+path218, 1);
+return refuse(validate42, instancePath+path231 + i3+path219, 1);
 }
 }
 var valid7 = _errs52 === errors;
@@ -11807,12 +11919,12 @@ let data19 = data11.user;
 const _errs54 = errors;
 if(true){
 if(isString(data19)){
-if(!pattern57.test(data19)){
-return refuse(validate42, instancePath+path230 + i3+path151, 86);
+if(!pattern58.test(data19)){
+return refuse(validate42, instancePath+path231 + i3+path152, 87);
 }
 }
 else {
-return refuse(validate42, instancePath+path230 + i3+path151, 1);
+return refuse(validate42, instancePath+path231 + i3+path152, 1);
 }
 }
 var valid7 = _errs54 === errors;
@@ -11828,7 +11940,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate42, instancePath+path230 + i3, 18);
+return refuse(validate42, instancePath+path231 + i3, 18);
 }
 }
 var valid6 = _errs29 === errors;
@@ -11839,7 +11951,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path229, 14);
+return refuse(validate42, instancePath+path230, 14);
 }
 }
 var valid0 = _errs27 === errors;
@@ -11847,10 +11959,10 @@ if(valid0){
 let data20 = data.ingressPolicy;
 const _errs56 = errors;
 if(!isString(data20)){
-return refuse(validate42, instancePath+path231, 1);
+return refuse(validate42, instancePath+path232, 1);
 }
 if(!((data20 === "accept") || (data20 === "drop"))){
-return refuse(validate42, instancePath+path231, 49);
+return refuse(validate42, instancePath+path232, 49);
 }
 var valid0 = _errs56 === errors;
 if(valid0){
@@ -11858,10 +11970,10 @@ if(data.publishedPorts !== undefined){
 let data21 = data.publishedPorts;
 const _errs58 = errors;
 if(!isString(data21)){
-return refuse(validate42, instancePath+path232, 1);
+return refuse(validate42, instancePath+path233, 1);
 }
 if(!((data21 === "filter") || (data21 === "open"))){
-return refuse(validate42, instancePath+path232, 49);
+return refuse(validate42, instancePath+path233, 49);
 }
 var valid0 = _errs58 === errors;
 }
@@ -11872,10 +11984,10 @@ if(valid0){
 let data22 = data.egressPolicy;
 const _errs60 = errors;
 if(!isString(data22)){
-return refuse(validate42, instancePath+path233, 1);
+return refuse(validate42, instancePath+path234, 1);
 }
 if(!((data22 === "accept") || (data22 === "drop"))){
-return refuse(validate42, instancePath+path233, 49);
+return refuse(validate42, instancePath+path234, 49);
 }
 var valid0 = _errs60 === errors;
 if(valid0){
@@ -11888,16 +12000,16 @@ if(valid0){
 let data24 = data.undoAfterMs;
 const _errs64 = errors;
 if(!(isInteger(data24))){
-return refuse(validate42, instancePath+path234, 3);
+return refuse(validate42, instancePath+path235, 3);
 }
 if(errors === _errs64){
 if(isNumber(data24)){
 if(data24 > 600000 || isNaN(data24)){
-return refuse(validate42, instancePath+path234, 15);
+return refuse(validate42, instancePath+path235, 15);
 }
 else {
 if(data24 < 10000 || isNaN(data24)){
-return refuse(validate42, instancePath+path234, 137);
+return refuse(validate42, instancePath+path235, 138);
 }
 }
 }
@@ -11923,8 +12035,8 @@ return errors === 0;
 
 export const params_git = validate43;
 const schema53 = {};
-const pattern138 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
-const pattern139 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
+const pattern139 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
+const pattern140 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
 
 function validate43(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11949,8 +12061,8 @@ let data0 = data.path;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern40.test(data0)){
-return refuse(validate43, instancePath+path62, 69);
+if(!pattern41.test(data0)){
+return refuse(validate43, instancePath+path62, 70);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -11973,17 +12085,17 @@ let data1 = data.repository;
 const _errs4 = errors;
 if(true){
 if(isString(data1)){
-if(!pattern138.test(data1)){
-return refuse(validate43, instancePath+path235, 138);
+if(!pattern139.test(data1)){
+return refuse(validate43, instancePath+path236, 139);
 }
 else {
 if(isLonger(data1, 2048)){
-return refuse(validate43, instancePath+path235, 47);
+return refuse(validate43, instancePath+path236, 47);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path235, 1);
+return refuse(validate43, instancePath+path236, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -11997,17 +12109,17 @@ let data2 = data.ref;
 const _errs6 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern139.test(data2)){
-return refuse(validate43, instancePath+path236, 139);
+if(!pattern140.test(data2)){
+return refuse(validate43, instancePath+path237, 140);
 }
 else {
 if(isLonger(data2, 255)){
-return refuse(validate43, instancePath+path236, 42);
+return refuse(validate43, instancePath+path237, 42);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path236, 1);
+return refuse(validate43, instancePath+path237, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -12031,16 +12143,16 @@ if(data.depth !== undefined){
 let data4 = data.depth;
 const _errs10 = errors;
 if(!(isInteger(data4))){
-return refuse(validate43, instancePath+path237, 3);
+return refuse(validate43, instancePath+path238, 3);
 }
 if(errors === _errs10){
 if(isNumber(data4)){
 if(data4 > 9007199254740991 || isNaN(data4)){
-return refuse(validate43, instancePath+path237, 4);
+return refuse(validate43, instancePath+path238, 4);
 }
 else {
 if(data4 < 1 || isNaN(data4)){
-return refuse(validate43, instancePath+path237, 5);
+return refuse(validate43, instancePath+path238, 5);
 }
 }
 }
@@ -12056,12 +12168,12 @@ let data5 = data.user;
 const _errs12 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern57.test(data5)){
-return refuse(validate43, instancePath+path151, 86);
+if(!pattern58.test(data5)){
+return refuse(validate43, instancePath+path152, 87);
 }
 }
 else {
-return refuse(validate43, instancePath+path151, 1);
+return refuse(validate43, instancePath+path152, 1);
 }
 }
 var valid0 = _errs12 === errors;
@@ -12079,19 +12191,19 @@ for(const key1 in data6){
 const _errs16 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern74.test(key1)){
-vErrors = noted(vErrors, instancePath+path176, 101);
+if(!pattern75.test(key1)){
+vErrors = noted(vErrors, instancePath+path177, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path176, 1);
+vErrors = noted(vErrors, instancePath+path177, 1);
 errors++;
 }
 }
 var valid1 = _errs16 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path176, 63);
+vErrors = noted(vErrors, instancePath+path177, 64);
 errors++;
 validate43.errors = vErrors;
 return false;
@@ -12105,11 +12217,11 @@ const _errs19 = errors;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate43, instancePath+path177 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate43, instancePath+path178 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate43, instancePath+path177 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate43, instancePath+path178 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs19 === errors;
@@ -12120,7 +12232,7 @@ break;
 }
 }
 else {
-return refuse(validate43, instancePath+path176, 18);
+return refuse(validate43, instancePath+path177, 18);
 }
 }
 var valid0 = _errs14 === errors;
@@ -12147,7 +12259,7 @@ return errors === 0;
 
 export const params_group = validate44;
 const schema54 = {};
-const pattern142 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
+const pattern143 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
 
 function validate44(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12173,12 +12285,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern142.test(data0)){
-return refuse(validate44, instancePath+path22, 140);
+if(!pattern143.test(data0)){
+return refuse(validate44, instancePath+path22, 141);
 }
 else {
 if(isLonger(data0, 32)){
-return refuse(validate44, instancePath+path22, 141);
+return refuse(validate44, instancePath+path22, 142);
 }
 }
 }
@@ -12193,16 +12305,16 @@ if(true){
 if(data.gid !== undefined){
 let data1 = data.gid;
 if(!(isInteger(data1))){
-return refuse(validate44, instancePath+path238, 3);
+return refuse(validate44, instancePath+path239, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate44, instancePath+path238, 142);
+return refuse(validate44, instancePath+path239, 143);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate44, instancePath+path238, 7);
+return refuse(validate44, instancePath+path239, 7);
 }
 }
 }
@@ -12212,7 +12324,7 @@ else {
 }
 if(true){
 if(typeof data.system !== "boolean"){
-return refuse(validate44, instancePath+path239, 28);
+return refuse(validate44, instancePath+path240, 28);
 }
 }
 }
@@ -12263,8 +12375,8 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern40.test(data0)){
-return refuse(validate45, instancePath+path62, 69);
+if(!pattern41.test(data0)){
+return refuse(validate45, instancePath+path62, 70);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -12285,7 +12397,7 @@ let data1 = data.content;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1000000)){
-return refuse(validate45, instancePath+path16, 129);
+return refuse(validate45, instancePath+path16, 130);
 }
 }
 else {
@@ -12301,11 +12413,11 @@ let data2 = data.apply;
 if(true){
 if(isArray(data2)){
 if(data2.length > 256){
-return refuse(validate45, instancePath+path240, 51);
+return refuse(validate45, instancePath+path241, 51);
 }
 else {
 if(data2.length < 1){
-return refuse(validate45, instancePath+path240, 41);
+return refuse(validate45, instancePath+path241, 41);
 }
 else {
 const len0 = data2.length;
@@ -12314,11 +12426,11 @@ let data3 = data2[i0];
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 65536)){
-return refuse(validate45, instancePath+path241 + i0, 27);
+return refuse(validate45, instancePath+path242 + i0, 27);
 }
 }
 else {
-return refuse(validate45, instancePath+path241 + i0, 1);
+return refuse(validate45, instancePath+path242 + i0, 1);
 }
 }
 if(!true){
@@ -12329,7 +12441,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+path240, 14);
+return refuse(validate45, instancePath+path241, 14);
 }
 }
 }
@@ -12339,20 +12451,20 @@ if(true){
 let data4 = data.owner;
 if(true){
 if(isString(data4)){
-if(!pattern57.test(data4)){
-return refuse(validate45, instancePath+path141, 86);
+if(!pattern58.test(data4)){
+return refuse(validate45, instancePath+path142, 87);
 }
 }
 else {
-return refuse(validate45, instancePath+path141, 1);
+return refuse(validate45, instancePath+path142, 1);
 }
 }
 if(true){
 let data5 = data.group;
 if(true){
 if(isString(data5)){
-if(!pattern57.test(data5)){
-return refuse(validate45, instancePath+path69, 86);
+if(!pattern58.test(data5)){
+return refuse(validate45, instancePath+path69, 87);
 }
 }
 else {
@@ -12362,16 +12474,16 @@ return refuse(validate45, instancePath+path69, 1);
 if(true){
 let data6 = data.mode;
 if(!(isInteger(data6))){
-return refuse(validate45, instancePath+path136, 3);
+return refuse(validate45, instancePath+path137, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 4095 || isNaN(data6)){
-return refuse(validate45, instancePath+path136, 82);
+return refuse(validate45, instancePath+path137, 83);
 }
 else {
 if(data6 < 0 || isNaN(data6)){
-return refuse(validate45, instancePath+path136, 7);
+return refuse(validate45, instancePath+path137, 7);
 }
 }
 }
@@ -12382,11 +12494,11 @@ let data7 = data.validate;
 if(true){
 if(isArray(data7)){
 if(data7.length > 256){
-return refuse(validate45, instancePath+path219, 51);
+return refuse(validate45, instancePath+path220, 51);
 }
 else {
 if(data7.length < 1){
-return refuse(validate45, instancePath+path219, 41);
+return refuse(validate45, instancePath+path220, 41);
 }
 else {
 const len1 = data7.length;
@@ -12395,11 +12507,11 @@ let data8 = data7[i1];
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 65536)){
-return refuse(validate45, instancePath+path220 + i1, 27);
+return refuse(validate45, instancePath+path221 + i1, 27);
 }
 }
 else {
-return refuse(validate45, instancePath+path220 + i1, 1);
+return refuse(validate45, instancePath+path221 + i1, 1);
 }
 }
 if(!true){
@@ -12410,7 +12522,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+path219, 14);
+return refuse(validate45, instancePath+path220, 14);
 }
 }
 }
@@ -12419,16 +12531,16 @@ else {
 if(true){
 let data9 = data.undoAfterMs;
 if(!(isInteger(data9))){
-return refuse(validate45, instancePath+path234, 3);
+return refuse(validate45, instancePath+path235, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 600000 || isNaN(data9)){
-return refuse(validate45, instancePath+path234, 15);
+return refuse(validate45, instancePath+path235, 15);
 }
 else {
 if(data9 < 10000 || isNaN(data9)){
-return refuse(validate45, instancePath+path234, 137);
+return refuse(validate45, instancePath+path235, 138);
 }
 }
 }
@@ -12453,7 +12565,7 @@ return errors === 0;
 
 export const params_hostname = validate46;
 const schema56 = {};
-const pattern146 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
+const pattern147 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
 
 function validate46(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12476,8 +12588,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern146.test(data0)){
-return refuse(validate46, instancePath+path22, 143);
+if(!pattern147.test(data0)){
+return refuse(validate46, instancePath+path22, 144);
 }
 else {
 if(isLonger(data0, 64)){
@@ -12503,9 +12615,9 @@ return errors === 0;
 
 export const params_hostsEntry = validate47;
 const schema57 = {};
-const pattern147 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
-const pattern148 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
-const pattern149 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+const pattern148 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
+const pattern149 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
+const pattern150 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
 
 function validate47(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12533,8 +12645,8 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern147.test(data0)){
-return refuse(validate47, instancePath+path22, 144);
+if(!pattern148.test(data0)){
+return refuse(validate47, instancePath+path22, 145);
 }
 else {
 if(isLonger(data0, 253)){
@@ -12564,13 +12676,13 @@ const _errs8 = errors;
 if(true){
 if(errors === _errs8){
 if(isString(data1)){
-if(!pattern148.test(data1)){
-vErrors = noted(vErrors, instancePath+path242, 145);
+if(!pattern149.test(data1)){
+vErrors = noted(vErrors, instancePath+path243, 146);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path242, 1);
+vErrors = noted(vErrors, instancePath+path243, 1);
 errors++;
 }
 }
@@ -12581,13 +12693,13 @@ const _errs10 = errors;
 if(true){
 if(errors === _errs10){
 if(isString(data1)){
-if(!pattern149.test(data1)){
-vErrors = noted(vErrors, instancePath+path242, 146);
+if(!pattern150.test(data1)){
+vErrors = noted(vErrors, instancePath+path243, 147);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path242, 1);
+vErrors = noted(vErrors, instancePath+path243, 1);
 errors++;
 }
 }
@@ -12595,7 +12707,7 @@ errors++;
 var _valid1 = _errs10 === errors;
 valid2 = valid2 || _valid1;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path242, 10);
+vErrors = noted(vErrors, instancePath+path243, 10);
 errors++;
 }
 else {
@@ -12615,12 +12727,12 @@ const _errs12 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 16){
-vErrors = noted(vErrors, instancePath+path242, 36);
+vErrors = noted(vErrors, instancePath+path243, 36);
 errors++;
 }
 else {
 if(data1.length < 1){
-vErrors = noted(vErrors, instancePath+path242, 41);
+vErrors = noted(vErrors, instancePath+path243, 41);
 errors++;
 }
 else {
@@ -12635,13 +12747,13 @@ const _errs16 = errors;
 if(true){
 if(errors === _errs16){
 if(isString(data2)){
-if(!pattern148.test(data2)){
-vErrors = noted(vErrors, instancePath+path243 + i0, 145);
+if(!pattern149.test(data2)){
+vErrors = noted(vErrors, instancePath+path244 + i0, 146);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path243 + i0, 1);
+vErrors = noted(vErrors, instancePath+path244 + i0, 1);
 errors++;
 }
 }
@@ -12652,13 +12764,13 @@ const _errs18 = errors;
 if(true){
 if(errors === _errs18){
 if(isString(data2)){
-if(!pattern149.test(data2)){
-vErrors = noted(vErrors, instancePath+path243 + i0, 146);
+if(!pattern150.test(data2)){
+vErrors = noted(vErrors, instancePath+path244 + i0, 147);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path243 + i0, 1);
+vErrors = noted(vErrors, instancePath+path244 + i0, 1);
 errors++;
 }
 }
@@ -12666,7 +12778,7 @@ errors++;
 var _valid2 = _errs18 === errors;
 valid4 = valid4 || _valid2;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path243 + i0, 10);
+vErrors = noted(vErrors, instancePath+path244 + i0, 10);
 errors++;
 }
 else {
@@ -12689,14 +12801,14 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path242, 14);
+vErrors = noted(vErrors, instancePath+path243, 14);
 errors++;
 }
 }
 var _valid0 = _errs12 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path242, 10);
+vErrors = noted(vErrors, instancePath+path243, 10);
 errors++;
 validate47.errors = vErrors;
 return false;
@@ -12723,7 +12835,7 @@ const _errs20 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 50){
-return refuse(validate47, instancePath+path244, 76);
+return refuse(validate47, instancePath+path245, 77);
 }
 else {
 var valid5 = true;
@@ -12733,17 +12845,17 @@ let data4 = data3[i1];
 const _errs22 = errors;
 if(true){
 if(isString(data4)){
-if(!pattern147.test(data4)){
-return refuse(validate47, instancePath+path245 + i1, 144);
+if(!pattern148.test(data4)){
+return refuse(validate47, instancePath+path246 + i1, 145);
 }
 else {
 if(isLonger(data4, 253)){
-return refuse(validate47, instancePath+path245 + i1, 53);
+return refuse(validate47, instancePath+path246 + i1, 53);
 }
 }
 }
 else {
-return refuse(validate47, instancePath+path245 + i1, 1);
+return refuse(validate47, instancePath+path246 + i1, 1);
 }
 }
 var valid5 = _errs22 === errors;
@@ -12754,7 +12866,7 @@ break;
 }
 }
 else {
-return refuse(validate47, instancePath+path244, 14);
+return refuse(validate47, instancePath+path245, 14);
 }
 }
 var valid0 = _errs20 === errors;
@@ -12794,10 +12906,10 @@ if(true){
 if(data.enabled !== undefined){
 let data0 = data.enabled;
 if(!isString(data0)){
-return refuse(validate48, instancePath+path246, 1);
+return refuse(validate48, instancePath+path247, 1);
 }
 if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
-return refuse(validate48, instancePath+path246, 49);
+return refuse(validate48, instancePath+path247, 49);
 }
 }
 else {
@@ -12806,10 +12918,10 @@ if(true){
 if(data.defrag !== undefined){
 let data1 = data.defrag;
 if(!isString(data1)){
-return refuse(validate48, instancePath+path247, 1);
+return refuse(validate48, instancePath+path248, 1);
 }
 if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
-return refuse(validate48, instancePath+path247, 49);
+return refuse(validate48, instancePath+path248, 49);
 }
 }
 else {
@@ -12828,8 +12940,8 @@ return errors === 0;
 
 export const params_kernelModule = validate49;
 const schema59 = {};
-const pattern153 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
-const pattern155 = new RegExp("^[^\\s\"#\\\\]+$", "u");
+const pattern154 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
+const pattern156 = new RegExp("^[^\\s\"#\\\\]+$", "u");
 
 function validate49(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12857,8 +12969,8 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern153.test(data0)){
-return refuse(validate49, instancePath+path22, 147);
+if(!pattern154.test(data0)){
+return refuse(validate49, instancePath+path22, 148);
 }
 }
 else {
@@ -12879,19 +12991,19 @@ for(const key1 in data1){
 const _errs6 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern153.test(key1)){
-vErrors = noted(vErrors, instancePath+path152, 147);
+if(!pattern154.test(key1)){
+vErrors = noted(vErrors, instancePath+path153, 148);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path152, 1);
+vErrors = noted(vErrors, instancePath+path153, 1);
 errors++;
 }
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path152, 63);
+vErrors = noted(vErrors, instancePath+path153, 64);
 errors++;
 validate49.errors = vErrors;
 return false;
@@ -12904,17 +13016,17 @@ let data2 = data1[key2];
 const _errs9 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern155.test(data2)){
-return refuse(validate49, instancePath+path189 + key2.replace(/[~/]/g, escaped), 148);
+if(!pattern156.test(data2)){
+return refuse(validate49, instancePath+path190 + key2.replace(/[~/]/g, escaped), 149);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate49, instancePath+path189 + key2.replace(/[~/]/g, escaped), 39);
+return refuse(validate49, instancePath+path190 + key2.replace(/[~/]/g, escaped), 39);
 }
 }
 }
 else {
-return refuse(validate49, instancePath+path189 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate49, instancePath+path190 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs9 === errors;
@@ -12925,7 +13037,7 @@ break;
 }
 }
 else {
-return refuse(validate49, instancePath+path152, 18);
+return refuse(validate49, instancePath+path153, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12955,7 +13067,7 @@ return errors === 0;
 
 export const params_limits = validate50;
 const schema60 = {};
-const pattern156 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
+const pattern157 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
 
 function validate50(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12980,17 +13092,17 @@ let data0 = data.domain;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern156.test(data0)){
-return refuse(validate50, instancePath+path248, 149);
+if(!pattern157.test(data0)){
+return refuse(validate50, instancePath+path249, 150);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate50, instancePath+path248, 71);
+return refuse(validate50, instancePath+path249, 72);
 }
 }
 }
 else {
-return refuse(validate50, instancePath+path248, 1);
+return refuse(validate50, instancePath+path249, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -13007,16 +13119,16 @@ if(isTable(data1)){
 for(const key1 in data1){
 const _errs6 = errors;
 if(!isString(key1)){
-vErrors = noted(vErrors, instancePath+path249, 1);
+vErrors = noted(vErrors, instancePath+path250, 1);
 errors++;
 }
 if(!(((((((((((((((((((key1 === "core") || (key1 === "data")) || (key1 === "fsize")) || (key1 === "memlock")) || (key1 === "nofile")) || (key1 === "rss")) || (key1 === "stack")) || (key1 === "cpu")) || (key1 === "nproc")) || (key1 === "as")) || (key1 === "maxlogins")) || (key1 === "maxsyslogins")) || (key1 === "nonewprivs")) || (key1 === "priority")) || (key1 === "locks")) || (key1 === "sigpending")) || (key1 === "msgqueue")) || (key1 === "nice")) || (key1 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+path249, 49);
+vErrors = noted(vErrors, instancePath+path250, 49);
 errors++;
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path249, 63);
+vErrors = noted(vErrors, instancePath+path250, 64);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13031,18 +13143,18 @@ const _errs10 = errors;
 let valid3 = false;
 const _errs11 = errors;
 if(!(isInteger(data2))){
-vErrors = noted(vErrors, instancePath+path250 + key2.replace(/[~/]/g, escaped), 3);
+vErrors = noted(vErrors, instancePath+path251 + key2.replace(/[~/]/g, escaped), 3);
 errors++;
 }
 if(errors === _errs11){
 if(isNumber(data2)){
 if(data2 > 9007199254740991 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+path250 + key2.replace(/[~/]/g, escaped), 4);
+vErrors = noted(vErrors, instancePath+path251 + key2.replace(/[~/]/g, escaped), 4);
 errors++;
 }
 else {
 if(data2 < -20 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+path250 + key2.replace(/[~/]/g, escaped), 150);
+vErrors = noted(vErrors, instancePath+path251 + key2.replace(/[~/]/g, escaped), 151);
 errors++;
 }
 }
@@ -13052,17 +13164,17 @@ var _valid0 = _errs11 === errors;
 valid3 = valid3 || _valid0;
 const _errs13 = errors;
 if(!isString(data2)){
-vErrors = noted(vErrors, instancePath+path250 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path251 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 if("unlimited" !== data2){
-vErrors = noted(vErrors, instancePath+path250 + key2.replace(/[~/]/g, escaped), 2);
+vErrors = noted(vErrors, instancePath+path251 + key2.replace(/[~/]/g, escaped), 2);
 errors++;
 }
 var _valid0 = _errs13 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path250 + key2.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path251 + key2.replace(/[~/]/g, escaped), 10);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13086,7 +13198,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+path249, 18);
+return refuse(validate50, instancePath+path250, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13103,16 +13215,16 @@ if(isTable(data3)){
 for(const key3 in data3){
 const _errs17 = errors;
 if(!isString(key3)){
-vErrors = noted(vErrors, instancePath+path251, 1);
+vErrors = noted(vErrors, instancePath+path252, 1);
 errors++;
 }
 if(!(((((((((((((((((((key3 === "core") || (key3 === "data")) || (key3 === "fsize")) || (key3 === "memlock")) || (key3 === "nofile")) || (key3 === "rss")) || (key3 === "stack")) || (key3 === "cpu")) || (key3 === "nproc")) || (key3 === "as")) || (key3 === "maxlogins")) || (key3 === "maxsyslogins")) || (key3 === "nonewprivs")) || (key3 === "priority")) || (key3 === "locks")) || (key3 === "sigpending")) || (key3 === "msgqueue")) || (key3 === "nice")) || (key3 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+path251, 49);
+vErrors = noted(vErrors, instancePath+path252, 49);
 errors++;
 }
 var valid4 = _errs17 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path251, 63);
+vErrors = noted(vErrors, instancePath+path252, 64);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13127,18 +13239,18 @@ const _errs21 = errors;
 let valid6 = false;
 const _errs22 = errors;
 if(!(isInteger(data4))){
-vErrors = noted(vErrors, instancePath+path252 + key4.replace(/[~/]/g, escaped), 3);
+vErrors = noted(vErrors, instancePath+path253 + key4.replace(/[~/]/g, escaped), 3);
 errors++;
 }
 if(errors === _errs22){
 if(isNumber(data4)){
 if(data4 > 9007199254740991 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+path252 + key4.replace(/[~/]/g, escaped), 4);
+vErrors = noted(vErrors, instancePath+path253 + key4.replace(/[~/]/g, escaped), 4);
 errors++;
 }
 else {
 if(data4 < -20 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+path252 + key4.replace(/[~/]/g, escaped), 150);
+vErrors = noted(vErrors, instancePath+path253 + key4.replace(/[~/]/g, escaped), 151);
 errors++;
 }
 }
@@ -13148,17 +13260,17 @@ var _valid1 = _errs22 === errors;
 valid6 = valid6 || _valid1;
 const _errs24 = errors;
 if(!isString(data4)){
-vErrors = noted(vErrors, instancePath+path252 + key4.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path253 + key4.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 if("unlimited" !== data4){
-vErrors = noted(vErrors, instancePath+path252 + key4.replace(/[~/]/g, escaped), 2);
+vErrors = noted(vErrors, instancePath+path253 + key4.replace(/[~/]/g, escaped), 2);
 errors++;
 }
 var _valid1 = _errs24 === errors;
 valid6 = valid6 || _valid1;
 if(!valid6){
-vErrors = noted(vErrors, instancePath+path252 + key4.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path253 + key4.replace(/[~/]/g, escaped), 10);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13182,7 +13294,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+path251, 18);
+return refuse(validate50, instancePath+path252, 18);
 }
 }
 var valid0 = _errs15 === errors;
@@ -13227,8 +13339,8 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern40.test(data0)){
-return refuse(validate51, instancePath+path62, 69);
+if(!pattern41.test(data0)){
+return refuse(validate51, instancePath+path62, 70);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -13249,16 +13361,16 @@ let data1 = data.target;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 4095)){
-return refuse(validate51, instancePath+path253, 151);
+return refuse(validate51, instancePath+path254, 152);
 }
 else {
 if(data1.length < 1){
-return refuse(validate51, instancePath+path253, 21);
+return refuse(validate51, instancePath+path254, 21);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+path253, 1);
+return refuse(validate51, instancePath+path254, 1);
 }
 }
 }
@@ -13340,24 +13452,24 @@ const _errs6 = errors;
 if(true){
 if(isString(key1)){
 if(isLonger(key1, 256)){
-vErrors = noted(vErrors, instancePath+path254, 50);
+vErrors = noted(vErrors, instancePath+path255, 50);
 errors++;
 }
 else {
 if(key1.length < 1){
-vErrors = noted(vErrors, instancePath+path254, 21);
+vErrors = noted(vErrors, instancePath+path255, 21);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path254, 1);
+vErrors = noted(vErrors, instancePath+path255, 1);
 errors++;
 }
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path254, 63);
+vErrors = noted(vErrors, instancePath+path255, 64);
 errors++;
 validate52.errors = vErrors;
 return false;
@@ -13371,11 +13483,11 @@ const _errs9 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate52, instancePath+path255 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate52, instancePath+path256 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path255 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate52, instancePath+path256 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs9 === errors;
@@ -13386,7 +13498,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path254, 18);
+return refuse(validate52, instancePath+path255, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13416,11 +13528,11 @@ const _errs13 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate52, instancePath+path144 + i0, 27);
+return refuse(validate52, instancePath+path145 + i0, 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path144 + i0, 1);
+return refuse(validate52, instancePath+path145 + i0, 1);
 }
 }
 var valid3 = _errs13 === errors;
@@ -13447,16 +13559,16 @@ const _errs15 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 250)){
-return refuse(validate52, instancePath+path256, 30);
+return refuse(validate52, instancePath+path257, 30);
 }
 else {
 if(data5.length < 1){
-return refuse(validate52, instancePath+path256, 21);
+return refuse(validate52, instancePath+path257, 21);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+path256, 1);
+return refuse(validate52, instancePath+path257, 1);
 }
 }
 var valid0 = _errs15 === errors;
@@ -13470,12 +13582,12 @@ let data6 = data.user;
 const _errs17 = errors;
 if(true){
 if(isString(data6)){
-if(!pattern57.test(data6)){
-return refuse(validate52, instancePath+path151, 86);
+if(!pattern58.test(data6)){
+return refuse(validate52, instancePath+path152, 87);
 }
 }
 else {
-return refuse(validate52, instancePath+path151, 1);
+return refuse(validate52, instancePath+path152, 1);
 }
 }
 var valid0 = _errs17 === errors;
@@ -13493,19 +13605,19 @@ for(const key3 in data7){
 const _errs21 = errors;
 if(true){
 if(isString(key3)){
-if(!pattern74.test(key3)){
-vErrors = noted(vErrors, instancePath+path176, 101);
+if(!pattern75.test(key3)){
+vErrors = noted(vErrors, instancePath+path177, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path176, 1);
+vErrors = noted(vErrors, instancePath+path177, 1);
 errors++;
 }
 }
 var valid4 = _errs21 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path176, 63);
+vErrors = noted(vErrors, instancePath+path177, 64);
 errors++;
 validate52.errors = vErrors;
 return false;
@@ -13519,11 +13631,11 @@ const _errs24 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 65536)){
-return refuse(validate52, instancePath+path177 + key4.replace(/[~/]/g, escaped), 27);
+return refuse(validate52, instancePath+path178 + key4.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path177 + key4.replace(/[~/]/g, escaped), 1);
+return refuse(validate52, instancePath+path178 + key4.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid5 = _errs24 === errors;
@@ -13534,7 +13646,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path176, 18);
+return refuse(validate52, instancePath+path177, 18);
 }
 }
 var valid0 = _errs19 === errors;
@@ -13560,8 +13672,8 @@ return errors === 0;
 
 export const params_locale = validate53;
 const schema63 = {};
-const pattern160 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
-const pattern161 = new RegExp("^[A-Za-z0-9-]+$", "u");
+const pattern161 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
+const pattern162 = new RegExp("^[A-Za-z0-9-]+$", "u");
 
 function validate53(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13590,12 +13702,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern160.test(data0)){
-return refuse(validate53, instancePath+path22, 152);
+if(!pattern161.test(data0)){
+return refuse(validate53, instancePath+path22, 153);
 }
 else {
 if(isLonger(data0, 60)){
-return refuse(validate53, instancePath+path22, 153);
+return refuse(validate53, instancePath+path22, 154);
 }
 }
 }
@@ -13610,17 +13722,17 @@ if(true){
 let data1 = data.charset;
 if(true){
 if(isString(data1)){
-if(!pattern161.test(data1)){
-return refuse(validate53, instancePath+path257, 154);
+if(!pattern162.test(data1)){
+return refuse(validate53, instancePath+path258, 155);
 }
 else {
 if(isLonger(data1, 30)){
-return refuse(validate53, instancePath+path257, 155);
+return refuse(validate53, instancePath+path258, 156);
 }
 }
 }
 else {
-return refuse(validate53, instancePath+path257, 1);
+return refuse(validate53, instancePath+path258, 1);
 }
 }
 if(true){
@@ -13642,8 +13754,8 @@ return errors === 0;
 
 export const params_logRotate = validate54;
 const schema64 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
-const pattern163 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
-const pattern164 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+const pattern164 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
+const pattern165 = new RegExp("^\\d{1,12}[kMG]?$", "u");
 
 function validate54(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13678,12 +13790,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern97.test(data0)){
-return refuse(validate54, instancePath+path22, 112);
+if(!pattern98.test(data0)){
+return refuse(validate54, instancePath+path22, 113);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate54, instancePath+path22, 71);
+return refuse(validate54, instancePath+path22, 72);
 }
 }
 }
@@ -13700,11 +13812,11 @@ let data1 = data.paths;
 if(true){
 if(isArray(data1)){
 if(data1.length > 100){
-return refuse(validate54, instancePath+path258, 85);
+return refuse(validate54, instancePath+path259, 86);
 }
 else {
 if(data1.length < 1){
-return refuse(validate54, instancePath+path258, 41);
+return refuse(validate54, instancePath+path259, 41);
 }
 else {
 const len0 = data1.length;
@@ -13712,12 +13824,12 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern163.test(data2)){
-return refuse(validate54, instancePath+path259 + i0, 156);
+if(!pattern164.test(data2)){
+return refuse(validate54, instancePath+path260 + i0, 157);
 }
 }
 else {
-return refuse(validate54, instancePath+path259 + i0, 1);
+return refuse(validate54, instancePath+path260 + i0, 1);
 }
 }
 if(!true){
@@ -13728,7 +13840,7 @@ break;
 }
 }
 else {
-return refuse(validate54, instancePath+path258, 14);
+return refuse(validate54, instancePath+path259, 14);
 }
 }
 }
@@ -13737,24 +13849,24 @@ else {
 if(true){
 let data3 = data.every;
 if(!isString(data3)){
-return refuse(validate54, instancePath+path260, 1);
+return refuse(validate54, instancePath+path261, 1);
 }
 if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
-return refuse(validate54, instancePath+path260, 49);
+return refuse(validate54, instancePath+path261, 49);
 }
 if(true){
 let data4 = data.keep;
 if(!(isInteger(data4))){
-return refuse(validate54, instancePath+path138, 3);
+return refuse(validate54, instancePath+path139, 3);
 }
 if(true){
 if(isNumber(data4)){
 if(data4 > 10000 || isNaN(data4)){
-return refuse(validate54, instancePath+path138, 157);
+return refuse(validate54, instancePath+path139, 158);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate54, instancePath+path138, 7);
+return refuse(validate54, instancePath+path139, 7);
 }
 }
 }
@@ -13764,8 +13876,8 @@ if(data.size !== undefined){
 let data5 = data.size;
 if(true){
 if(isString(data5)){
-if(!pattern164.test(data5)){
-return refuse(validate54, instancePath+path90, 158);
+if(!pattern165.test(data5)){
+return refuse(validate54, instancePath+path90, 159);
 }
 }
 else {
@@ -13790,12 +13902,12 @@ if(true){
 if(isTable(data8)){
 let missing1;
 if((((data8.mode === undefined) && (missing1 = "mode")) || ((data8.owner === undefined) && (missing1 = "owner"))) || ((data8.group === undefined) && (missing1 = "group"))){
-return refuse(validate54, instancePath+path261, lacking(missing1));
+return refuse(validate54, instancePath+path262, lacking(missing1));
 }
 else {
 for(const key1 in data8){
 if(!(((key1 === "mode") || (key1 === "owner")) || (key1 === "group"))){
-return refuse(validate54, instancePath+path261, 0);
+return refuse(validate54, instancePath+path262, 0);
 break;
 }
 }
@@ -13803,16 +13915,16 @@ if(true){
 if(data8.mode !== undefined){
 let data9 = data8.mode;
 if(!(isInteger(data9))){
-return refuse(validate54, instancePath+path262, 3);
+return refuse(validate54, instancePath+path263, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 4095 || isNaN(data9)){
-return refuse(validate54, instancePath+path262, 82);
+return refuse(validate54, instancePath+path263, 83);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate54, instancePath+path262, 7);
+return refuse(validate54, instancePath+path263, 7);
 }
 }
 }
@@ -13825,12 +13937,12 @@ if(data8.owner !== undefined){
 let data10 = data8.owner;
 if(true){
 if(isString(data10)){
-if(!pattern57.test(data10)){
-return refuse(validate54, instancePath+path263, 86);
+if(!pattern58.test(data10)){
+return refuse(validate54, instancePath+path264, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path263, 1);
+return refuse(validate54, instancePath+path264, 1);
 }
 }
 }
@@ -13841,24 +13953,24 @@ if(data8.group !== undefined){
 let data11 = data8.group;
 if(true){
 if(isString(data11)){
-if(!pattern57.test(data11)){
-return refuse(validate54, instancePath+path264, 86);
+if(!pattern58.test(data11)){
+return refuse(validate54, instancePath+path265, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path264, 1);
-}
-}
-}
-else {
-}
-}
-}
+return refuse(validate54, instancePath+path265, 1);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path261, 18);
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate54, instancePath+path262, 18);
 }
 }
 }
@@ -13871,12 +13983,12 @@ if(true){
 if(isTable(data12)){
 let missing2;
 if(((data12.user === undefined) && (missing2 = "user")) || ((data12.group === undefined) && (missing2 = "group"))){
-return refuse(validate54, instancePath+path265, lacking(missing2));
+return refuse(validate54, instancePath+path266, lacking(missing2));
 }
 else {
 for(const key2 in data12){
 if(!((key2 === "user") || (key2 === "group"))){
-return refuse(validate54, instancePath+path265, 0);
+return refuse(validate54, instancePath+path266, 0);
 break;
 }
 }
@@ -13885,12 +13997,12 @@ if(data12.user !== undefined){
 let data13 = data12.user;
 if(true){
 if(isString(data13)){
-if(!pattern57.test(data13)){
-return refuse(validate54, instancePath+path266, 86);
+if(!pattern58.test(data13)){
+return refuse(validate54, instancePath+path267, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path266, 1);
+return refuse(validate54, instancePath+path267, 1);
 }
 }
 }
@@ -13901,23 +14013,23 @@ if(data12.group !== undefined){
 let data14 = data12.group;
 if(true){
 if(isString(data14)){
-if(!pattern57.test(data14)){
-return refuse(validate54, instancePath+path267, 86);
+if(!pattern58.test(data14)){
+return refuse(validate54, instancePath+path268, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path267, 1);
-}
-}
-}
-else {
-}
-}
+return refuse(validate54, instancePath+path268, 1);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path265, 18);
+}
+}
+}
+}
+}
+else {
+return refuse(validate54, instancePath+path266, 18);
 }
 }
 }
@@ -13929,7 +14041,7 @@ let data15 = data.afterwards;
 if(true){
 if(isArray(data15)){
 if(data15.length > 50){
-return refuse(validate54, instancePath+path268, 76);
+return refuse(validate54, instancePath+path269, 77);
 }
 else {
 const len1 = data15.length;
@@ -13937,17 +14049,17 @@ for(let i1=0; i1<len1; i1++){
 let data16 = data15[i1];
 if(true){
 if(isString(data16)){
-if(!pattern99.test(data16)){
-return refuse(validate54, instancePath+path269 + i1, 113);
+if(!pattern100.test(data16)){
+return refuse(validate54, instancePath+path270 + i1, 114);
 }
 else {
 if(isLonger(data16, 5000)){
-return refuse(validate54, instancePath+path269 + i1, 94);
+return refuse(validate54, instancePath+path270 + i1, 95);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path269 + i1, 1);
+return refuse(validate54, instancePath+path270 + i1, 1);
 }
 }
 if(!true){
@@ -13957,7 +14069,7 @@ break;
 }
 }
 else {
-return refuse(validate54, instancePath+path268, 14);
+return refuse(validate54, instancePath+path269, 14);
 }
 }
 }
@@ -13985,9 +14097,9 @@ return errors === 0;
 
 export const params_mount = validate55;
 const schema65 = {};
-const pattern171 = new RegExp("^[^\\s%]+$", "u");
-const pattern172 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
-const pattern173 = new RegExp("^[^\\s,%]+$", "u");
+const pattern172 = new RegExp("^[^\\s%]+$", "u");
+const pattern173 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
+const pattern174 = new RegExp("^[^\\s,%]+$", "u");
 
 function validate55(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14016,8 +14128,8 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern40.test(data0)){
-return refuse(validate55, instancePath+path62, 69);
+if(!pattern41.test(data0)){
+return refuse(validate55, instancePath+path62, 70);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -14037,17 +14149,17 @@ if(data.source !== undefined){
 let data1 = data.source;
 if(true){
 if(isString(data1)){
-if(!pattern171.test(data1)){
-return refuse(validate55, instancePath+path112, 159);
+if(!pattern172.test(data1)){
+return refuse(validate55, instancePath+path113, 160);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate55, instancePath+path112, 33);
+return refuse(validate55, instancePath+path113, 33);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+path112, 1);
+return refuse(validate55, instancePath+path113, 1);
 }
 }
 }
@@ -14058,8 +14170,8 @@ if(data.type !== undefined){
 let data2 = data.type;
 if(true){
 if(isString(data2)){
-if(!pattern172.test(data2)){
-return refuse(validate55, instancePath+path0, 160);
+if(!pattern173.test(data2)){
+return refuse(validate55, instancePath+path0, 161);
 }
 }
 else {
@@ -14074,7 +14186,7 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 64){
-return refuse(validate55, instancePath+path152, 40);
+return refuse(validate55, instancePath+path153, 40);
 }
 else {
 const len0 = data3.length;
@@ -14082,12 +14194,12 @@ for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
 if(true){
 if(isString(data4)){
-if(!pattern173.test(data4)){
-return refuse(validate55, instancePath+path189 + i0, 161);
+if(!pattern174.test(data4)){
+return refuse(validate55, instancePath+path190 + i0, 162);
 }
 }
 else {
-return refuse(validate55, instancePath+path189 + i0, 1);
+return refuse(validate55, instancePath+path190 + i0, 1);
 }
 }
 if(!true){
@@ -14097,7 +14209,7 @@ break;
 }
 }
 else {
-return refuse(validate55, instancePath+path152, 14);
+return refuse(validate55, instancePath+path153, 14);
 }
 }
 if(true){
@@ -14121,8 +14233,8 @@ return errors === 0;
 
 export const params_mysqlDatabase = validate56;
 const schema66 = {};
-const pattern174 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
-const pattern175 = new RegExp("^[a-z0-9_]{1,64}$", "u");
+const pattern175 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
+const pattern176 = new RegExp("^[a-z0-9_]{1,64}$", "u");
 
 function validate56(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14145,8 +14257,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern174.test(data0)){
-return refuse(validate56, instancePath+path22, 162);
+if(!pattern175.test(data0)){
+return refuse(validate56, instancePath+path22, 163);
 }
 else {
 if(isLonger(data0, 64)){
@@ -14171,12 +14283,12 @@ if(data.characterSet !== undefined){
 let data1 = data.characterSet;
 if(true){
 if(isString(data1)){
-if(!pattern175.test(data1)){
-return refuse(validate56, instancePath+path270, 163);
+if(!pattern176.test(data1)){
+return refuse(validate56, instancePath+path271, 164);
 }
 }
 else {
-return refuse(validate56, instancePath+path270, 1);
+return refuse(validate56, instancePath+path271, 1);
 }
 }
 }
@@ -14187,12 +14299,12 @@ if(data.collation !== undefined){
 let data2 = data.collation;
 if(true){
 if(isString(data2)){
-if(!pattern175.test(data2)){
-return refuse(validate56, instancePath+path271, 163);
+if(!pattern176.test(data2)){
+return refuse(validate56, instancePath+path272, 164);
 }
 }
 else {
-return refuse(validate56, instancePath+path271, 1);
+return refuse(validate56, instancePath+path272, 1);
 }
 }
 }
@@ -14205,7 +14317,7 @@ if(true){
 if(isTable(data3)){
 for(const key1 in data3){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate56, instancePath+path202, 0);
+return refuse(validate56, instancePath+path203, 0);
 break;
 }
 }
@@ -14215,16 +14327,16 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate56, instancePath+path272, 42);
+return refuse(validate56, instancePath+path273, 42);
 }
 else {
 if(data4.length < 1){
-return refuse(validate56, instancePath+path272, 21);
+return refuse(validate56, instancePath+path273, 21);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+path272, 1);
+return refuse(validate56, instancePath+path273, 1);
 }
 }
 }
@@ -14234,16 +14346,16 @@ if(true){
 if(data3.port !== undefined){
 let data5 = data3.port;
 if(!(isInteger(data5))){
-return refuse(validate56, instancePath+path273, 3);
+return refuse(validate56, instancePath+path274, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate56, instancePath+path273, 43);
+return refuse(validate56, instancePath+path274, 43);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate56, instancePath+path273, 5);
+return refuse(validate56, instancePath+path274, 5);
 }
 }
 }
@@ -14256,17 +14368,17 @@ if(data3.optionFile !== undefined){
 let data6 = data3.optionFile;
 if(true){
 if(isString(data6)){
-if(!pattern40.test(data6)){
-return refuse(validate56, instancePath+path274, 69);
+if(!pattern41.test(data6)){
+return refuse(validate56, instancePath+path275, 70);
 }
 else {
 if(isLonger(data6, 4096)){
-return refuse(validate56, instancePath+path274, 33);
+return refuse(validate56, instancePath+path275, 33);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+path274, 1);
+return refuse(validate56, instancePath+path275, 1);
 }
 }
 }
@@ -14277,7 +14389,7 @@ else {
 }
 }
 else {
-return refuse(validate56, instancePath+path202, 18);
+return refuse(validate56, instancePath+path203, 18);
 }
 }
 }
@@ -14299,8 +14411,8 @@ return errors === 0;
 
 export const params_mysqlGrant = validate57;
 const schema67 = {};
-const pattern179 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
-const pattern182 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
+const pattern180 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
+const pattern183 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
 
 function validate57(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14326,22 +14438,22 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern174.test(data0)){
-return refuse(validate57, instancePath+path151, 162);
+if(!pattern175.test(data0)){
+return refuse(validate57, instancePath+path152, 163);
 }
 else {
 if(isLonger(data0, 80)){
-return refuse(validate57, instancePath+path151, 164);
+return refuse(validate57, instancePath+path152, 165);
 }
 else {
 if(data0.length < 1){
-return refuse(validate57, instancePath+path151, 21);
+return refuse(validate57, instancePath+path152, 21);
 }
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path151, 1);
+return refuse(validate57, instancePath+path152, 1);
 }
 }
 }
@@ -14351,12 +14463,12 @@ if(true){
 let data1 = data.from;
 if(true){
 if(isString(data1)){
-if(!pattern179.test(data1)){
-return refuse(validate57, instancePath+path162, 165);
+if(!pattern180.test(data1)){
+return refuse(validate57, instancePath+path163, 166);
 }
 }
 else {
-return refuse(validate57, instancePath+path162, 1);
+return refuse(validate57, instancePath+path163, 1);
 }
 }
 if(true){
@@ -14364,41 +14476,15 @@ if(data.database !== undefined){
 let data2 = data.database;
 if(true){
 if(isString(data2)){
-if(!pattern174.test(data2)){
-return refuse(validate57, instancePath+path275, 162);
+if(!pattern175.test(data2)){
+return refuse(validate57, instancePath+path276, 163);
 }
 else {
 if(isLonger(data2, 64)){
-return refuse(validate57, instancePath+path275, 20);
-}
-else {
-if(data2.length < 1){
-return refuse(validate57, instancePath+path275, 21);
-}
-}
-}
-}
-else {
-return refuse(validate57, instancePath+path275, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data.table !== undefined){
-let data3 = data.table;
-if(true){
-if(isString(data3)){
-if(!pattern174.test(data3)){
-return refuse(validate57, instancePath+path276, 162);
-}
-else {
-if(isLonger(data3, 64)){
 return refuse(validate57, instancePath+path276, 20);
 }
 else {
-if(data3.length < 1){
+if(data2.length < 1){
 return refuse(validate57, instancePath+path276, 21);
 }
 }
@@ -14412,16 +14498,42 @@ return refuse(validate57, instancePath+path276, 1);
 else {
 }
 if(true){
+if(data.table !== undefined){
+let data3 = data.table;
+if(true){
+if(isString(data3)){
+if(!pattern175.test(data3)){
+return refuse(validate57, instancePath+path277, 163);
+}
+else {
+if(isLonger(data3, 64)){
+return refuse(validate57, instancePath+path277, 20);
+}
+else {
+if(data3.length < 1){
+return refuse(validate57, instancePath+path277, 21);
+}
+}
+}
+}
+else {
+return refuse(validate57, instancePath+path277, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data.privileges !== undefined){
 let data4 = data.privileges;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate57, instancePath+path277, 85);
+return refuse(validate57, instancePath+path278, 86);
 }
 else {
 if(data4.length < 1){
-return refuse(validate57, instancePath+path277, 41);
+return refuse(validate57, instancePath+path278, 41);
 }
 else {
 const len0 = data4.length;
@@ -14429,12 +14541,12 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(true){
 if(isString(data5)){
-if(!pattern182.test(data5)){
-return refuse(validate57, instancePath+path278 + i0, 166);
+if(!pattern183.test(data5)){
+return refuse(validate57, instancePath+path279 + i0, 167);
 }
 }
 else {
-return refuse(validate57, instancePath+path278 + i0, 1);
+return refuse(validate57, instancePath+path279 + i0, 1);
 }
 }
 if(!true){
@@ -14445,7 +14557,7 @@ break;
 }
 }
 else {
-return refuse(validate57, instancePath+path277, 14);
+return refuse(validate57, instancePath+path278, 14);
 }
 }
 }
@@ -14458,7 +14570,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate57, instancePath+path202, 0);
+return refuse(validate57, instancePath+path203, 0);
 break;
 }
 }
@@ -14468,16 +14580,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate57, instancePath+path272, 42);
+return refuse(validate57, instancePath+path273, 42);
 }
 else {
 if(data7.length < 1){
-return refuse(validate57, instancePath+path272, 21);
+return refuse(validate57, instancePath+path273, 21);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path272, 1);
+return refuse(validate57, instancePath+path273, 1);
 }
 }
 }
@@ -14487,16 +14599,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate57, instancePath+path273, 3);
+return refuse(validate57, instancePath+path274, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate57, instancePath+path273, 43);
+return refuse(validate57, instancePath+path274, 43);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate57, instancePath+path273, 5);
+return refuse(validate57, instancePath+path274, 5);
 }
 }
 }
@@ -14509,17 +14621,17 @@ if(data6.optionFile !== undefined){
 let data9 = data6.optionFile;
 if(true){
 if(isString(data9)){
-if(!pattern40.test(data9)){
-return refuse(validate57, instancePath+path274, 69);
+if(!pattern41.test(data9)){
+return refuse(validate57, instancePath+path275, 70);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate57, instancePath+path274, 33);
+return refuse(validate57, instancePath+path275, 33);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path274, 1);
+return refuse(validate57, instancePath+path275, 1);
 }
 }
 }
@@ -14530,7 +14642,7 @@ else {
 }
 }
 else {
-return refuse(validate57, instancePath+path202, 18);
+return refuse(validate57, instancePath+path203, 18);
 }
 }
 }
@@ -14579,12 +14691,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern174.test(data0)){
-return refuse(validate58, instancePath+path22, 162);
+if(!pattern175.test(data0)){
+return refuse(validate58, instancePath+path22, 163);
 }
 else {
 if(isLonger(data0, 80)){
-return refuse(validate58, instancePath+path22, 164);
+return refuse(validate58, instancePath+path22, 165);
 }
 else {
 if(data0.length < 1){
@@ -14604,12 +14716,12 @@ if(true){
 let data1 = data.from;
 if(true){
 if(isString(data1)){
-if(!pattern179.test(data1)){
-return refuse(validate58, instancePath+path162, 165);
+if(!pattern180.test(data1)){
+return refuse(validate58, instancePath+path163, 166);
 }
 }
 else {
-return refuse(validate58, instancePath+path162, 1);
+return refuse(validate58, instancePath+path163, 1);
 }
 }
 if(true){
@@ -14637,10 +14749,10 @@ if(true){
 if(data.socket !== undefined){
 let data3 = data.socket;
 if(typeof data3 !== "boolean"){
-return refuse(validate58, instancePath+path279, 28);
+return refuse(validate58, instancePath+path280, 28);
 }
 if(true !== data3){
-return refuse(validate58, instancePath+path279, 2);
+return refuse(validate58, instancePath+path280, 2);
 }
 }
 else {
@@ -14652,7 +14764,7 @@ if(true){
 if(isTable(data4)){
 for(const key1 in data4){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate58, instancePath+path202, 0);
+return refuse(validate58, instancePath+path203, 0);
 break;
 }
 }
@@ -14662,16 +14774,16 @@ let data5 = data4.host;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 255)){
-return refuse(validate58, instancePath+path272, 42);
+return refuse(validate58, instancePath+path273, 42);
 }
 else {
 if(data5.length < 1){
-return refuse(validate58, instancePath+path272, 21);
+return refuse(validate58, instancePath+path273, 21);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path272, 1);
+return refuse(validate58, instancePath+path273, 1);
 }
 }
 }
@@ -14681,16 +14793,16 @@ if(true){
 if(data4.port !== undefined){
 let data6 = data4.port;
 if(!(isInteger(data6))){
-return refuse(validate58, instancePath+path273, 3);
+return refuse(validate58, instancePath+path274, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate58, instancePath+path273, 43);
+return refuse(validate58, instancePath+path274, 43);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate58, instancePath+path273, 5);
+return refuse(validate58, instancePath+path274, 5);
 }
 }
 }
@@ -14703,17 +14815,17 @@ if(data4.optionFile !== undefined){
 let data7 = data4.optionFile;
 if(true){
 if(isString(data7)){
-if(!pattern40.test(data7)){
-return refuse(validate58, instancePath+path274, 69);
+if(!pattern41.test(data7)){
+return refuse(validate58, instancePath+path275, 70);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate58, instancePath+path274, 33);
+return refuse(validate58, instancePath+path275, 33);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path274, 1);
+return refuse(validate58, instancePath+path275, 1);
 }
 }
 }
@@ -14724,7 +14836,7 @@ else {
 }
 }
 else {
-return refuse(validate58, instancePath+path202, 18);
+return refuse(validate58, instancePath+path203, 18);
 }
 }
 }
@@ -14747,8 +14859,8 @@ return errors === 0;
 
 export const params_package = validate59;
 const schema69 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
-const pattern187 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
-const pattern188 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
+const pattern188 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
+const pattern189 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
 
 function validate59(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14774,8 +14886,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern187.test(data0)){
-return refuse(validate59, instancePath+path22, 167);
+if(!pattern188.test(data0)){
+return refuse(validate59, instancePath+path22, 168);
 }
 else {
 if(isLonger(data0, 200)){
@@ -14795,8 +14907,8 @@ if(data.version !== undefined){
 let data1 = data.version;
 if(true){
 if(isString(data1)){
-if(!pattern188.test(data1)){
-return refuse(validate59, instancePath+path23, 168);
+if(!pattern189.test(data1)){
+return refuse(validate59, instancePath+path23, 169);
 }
 else {
 if(isLonger(data1, 200)){
@@ -14816,17 +14928,17 @@ if(data.atLeast !== undefined){
 let data2 = data.atLeast;
 if(true){
 if(isString(data2)){
-if(!pattern188.test(data2)){
-return refuse(validate59, instancePath+path147, 168);
+if(!pattern189.test(data2)){
+return refuse(validate59, instancePath+path148, 169);
 }
 else {
 if(isLonger(data2, 200)){
-return refuse(validate59, instancePath+path147, 25);
+return refuse(validate59, instancePath+path148, 25);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+path147, 1);
+return refuse(validate59, instancePath+path148, 1);
 }
 }
 }
@@ -14854,7 +14966,7 @@ let data5 = data.replaces;
 if(true){
 if(isArray(data5)){
 if(data5.length > 100){
-return refuse(validate59, instancePath+path280, 85);
+return refuse(validate59, instancePath+path281, 86);
 }
 else {
 const len0 = data5.length;
@@ -14862,17 +14974,17 @@ for(let i0=0; i0<len0; i0++){
 let data6 = data5[i0];
 if(true){
 if(isString(data6)){
-if(!pattern187.test(data6)){
-return refuse(validate59, instancePath+path281 + i0, 167);
+if(!pattern188.test(data6)){
+return refuse(validate59, instancePath+path282 + i0, 168);
 }
 else {
 if(isLonger(data6, 200)){
-return refuse(validate59, instancePath+path281 + i0, 25);
+return refuse(validate59, instancePath+path282 + i0, 25);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+path281 + i0, 1);
+return refuse(validate59, instancePath+path282 + i0, 1);
 }
 }
 if(!true){
@@ -14882,7 +14994,7 @@ break;
 }
 }
 else {
-return refuse(validate59, instancePath+path280, 14);
+return refuse(validate59, instancePath+path281, 14);
 }
 }
 }
@@ -14929,8 +15041,8 @@ return errors === 0;
 
 export const params_packageUpdates = validate60;
 const schema70 = {};
-const pattern191 = new RegExp("^[A-Za-z0-9][\\w+.-]{0,199}$", "u");
-const pattern192 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
+const pattern192 = new RegExp("^[A-Za-z0-9][\\w+.-]{0,199}$", "u");
+const pattern193 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
 
 function validate60(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14952,10 +15064,10 @@ break;
 if(true){
 let data0 = data.only;
 if(!isString(data0)){
-return refuse(validate60, instancePath+path282, 1);
+return refuse(validate60, instancePath+path283, 1);
 }
 if(!((data0 === "all") || (data0 === "security"))){
-return refuse(validate60, instancePath+path282, 49);
+return refuse(validate60, instancePath+path283, 49);
 }
 if(true){
 if(data.packages !== undefined){
@@ -14971,8 +15083,8 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern191.test(data2)){
-return refuse(validate60, instancePath+path48 + i0, 169);
+if(!pattern192.test(data2)){
+return refuse(validate60, instancePath+path48 + i0, 170);
 }
 }
 else {
@@ -14997,7 +15109,7 @@ let data3 = data.except;
 if(true){
 if(isArray(data3)){
 if(data3.length > 1000){
-return refuse(validate60, instancePath+path203, 29);
+return refuse(validate60, instancePath+path204, 29);
 }
 else {
 const len1 = data3.length;
@@ -15005,17 +15117,17 @@ for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
 if(true){
 if(isString(data4)){
-if(!pattern192.test(data4)){
-return refuse(validate60, instancePath+path204 + i1, 170);
+if(!pattern193.test(data4)){
+return refuse(validate60, instancePath+path205 + i1, 171);
 }
 else {
 if(isLonger(data4, 200)){
-return refuse(validate60, instancePath+path204 + i1, 25);
+return refuse(validate60, instancePath+path205 + i1, 25);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+path204 + i1, 1);
+return refuse(validate60, instancePath+path205 + i1, 1);
 }
 }
 if(!true){
@@ -15025,7 +15137,7 @@ break;
 }
 }
 else {
-return refuse(validate60, instancePath+path203, 14);
+return refuse(validate60, instancePath+path204, 14);
 }
 }
 }
@@ -15042,7 +15154,7 @@ return errors === 0;
 
 export const params_postgresDatabase = validate61;
 const schema71 = {};
-const pattern195 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
+const pattern196 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
 
 function validate61(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15065,12 +15177,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern83.test(data0)){
-return refuse(validate61, instancePath+path22, 105);
+if(!pattern84.test(data0)){
+return refuse(validate61, instancePath+path22, 106);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate61, instancePath+path22, 171);
+return refuse(validate61, instancePath+path22, 172);
 }
 else {
 if(data0.length < 1){
@@ -15091,22 +15203,22 @@ if(data.owner !== undefined){
 let data1 = data.owner;
 if(true){
 if(isString(data1)){
-if(!pattern83.test(data1)){
-return refuse(validate61, instancePath+path141, 105);
+if(!pattern84.test(data1)){
+return refuse(validate61, instancePath+path142, 106);
 }
 else {
 if(isLonger(data1, 63)){
-return refuse(validate61, instancePath+path141, 171);
+return refuse(validate61, instancePath+path142, 172);
 }
 else {
 if(data1.length < 1){
-return refuse(validate61, instancePath+path141, 21);
+return refuse(validate61, instancePath+path142, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path141, 1);
+return refuse(validate61, instancePath+path142, 1);
 }
 }
 }
@@ -15125,12 +15237,12 @@ if(data.encoding !== undefined){
 let data3 = data.encoding;
 if(true){
 if(isString(data3)){
-if(!pattern195.test(data3)){
-return refuse(validate61, instancePath+path205, 172);
+if(!pattern196.test(data3)){
+return refuse(validate61, instancePath+path206, 173);
 }
 }
 else {
-return refuse(validate61, instancePath+path205, 1);
+return refuse(validate61, instancePath+path206, 1);
 }
 }
 }
@@ -15141,94 +15253,15 @@ if(data.locale !== undefined){
 let data4 = data.locale;
 if(true){
 if(isString(data4)){
-if(!pattern83.test(data4)){
-return refuse(validate61, instancePath+path283, 105);
+if(!pattern84.test(data4)){
+return refuse(validate61, instancePath+path284, 106);
 }
 else {
 if(isLonger(data4, 63)){
-return refuse(validate61, instancePath+path283, 171);
+return refuse(validate61, instancePath+path284, 172);
 }
 else {
 if(data4.length < 1){
-return refuse(validate61, instancePath+path283, 21);
-}
-}
-}
-}
-else {
-return refuse(validate61, instancePath+path283, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data.server !== undefined){
-let data5 = data.server;
-if(true){
-if(isTable(data5)){
-for(const key1 in data5){
-if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate61, instancePath+path202, 0);
-break;
-}
-}
-if(true){
-if(data5.host !== undefined){
-let data6 = data5.host;
-if(true){
-if(isString(data6)){
-if(isLonger(data6, 255)){
-return refuse(validate61, instancePath+path272, 42);
-}
-else {
-if(data6.length < 1){
-return refuse(validate61, instancePath+path272, 21);
-}
-}
-}
-else {
-return refuse(validate61, instancePath+path272, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data5.port !== undefined){
-let data7 = data5.port;
-if(!(isInteger(data7))){
-return refuse(validate61, instancePath+path273, 3);
-}
-if(true){
-if(isNumber(data7)){
-if(data7 > 65535 || isNaN(data7)){
-return refuse(validate61, instancePath+path273, 43);
-}
-else {
-if(data7 < 1 || isNaN(data7)){
-return refuse(validate61, instancePath+path273, 5);
-}
-}
-}
-}
-}
-else {
-}
-if(true){
-if(data5.user !== undefined){
-let data8 = data5.user;
-if(true){
-if(isString(data8)){
-if(!pattern83.test(data8)){
-return refuse(validate61, instancePath+path284, 105);
-}
-else {
-if(isLonger(data8, 63)){
-return refuse(validate61, instancePath+path284, 171);
-}
-else {
-if(data8.length < 1){
 return refuse(validate61, instancePath+path284, 21);
 }
 }
@@ -15242,16 +15275,74 @@ return refuse(validate61, instancePath+path284, 1);
 else {
 }
 if(true){
-if(data5.passwordFile !== undefined){
-let data9 = data5.passwordFile;
+if(data.server !== undefined){
+let data5 = data.server;
 if(true){
-if(isString(data9)){
-if(!pattern40.test(data9)){
-return refuse(validate61, instancePath+path285, 69);
+if(isTable(data5)){
+for(const key1 in data5){
+if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
+return refuse(validate61, instancePath+path203, 0);
+break;
+}
+}
+if(true){
+if(data5.host !== undefined){
+let data6 = data5.host;
+if(true){
+if(isString(data6)){
+if(isLonger(data6, 255)){
+return refuse(validate61, instancePath+path273, 42);
 }
 else {
-if(isLonger(data9, 4096)){
-return refuse(validate61, instancePath+path285, 33);
+if(data6.length < 1){
+return refuse(validate61, instancePath+path273, 21);
+}
+}
+}
+else {
+return refuse(validate61, instancePath+path273, 1);
+}
+}
+}
+else {
+}
+if(true){
+if(data5.port !== undefined){
+let data7 = data5.port;
+if(!(isInteger(data7))){
+return refuse(validate61, instancePath+path274, 3);
+}
+if(true){
+if(isNumber(data7)){
+if(data7 > 65535 || isNaN(data7)){
+return refuse(validate61, instancePath+path274, 43);
+}
+else {
+if(data7 < 1 || isNaN(data7)){
+return refuse(validate61, instancePath+path274, 5);
+}
+}
+}
+}
+}
+else {
+}
+if(true){
+if(data5.user !== undefined){
+let data8 = data5.user;
+if(true){
+if(isString(data8)){
+if(!pattern84.test(data8)){
+return refuse(validate61, instancePath+path285, 106);
+}
+else {
+if(isLonger(data8, 63)){
+return refuse(validate61, instancePath+path285, 172);
+}
+else {
+if(data8.length < 1){
+return refuse(validate61, instancePath+path285, 21);
+}
 }
 }
 }
@@ -15263,13 +15354,34 @@ return refuse(validate61, instancePath+path285, 1);
 else {
 }
 if(true){
+if(data5.passwordFile !== undefined){
+let data9 = data5.passwordFile;
+if(true){
+if(isString(data9)){
+if(!pattern41.test(data9)){
+return refuse(validate61, instancePath+path286, 70);
+}
+else {
+if(isLonger(data9, 4096)){
+return refuse(validate61, instancePath+path286, 33);
+}
+}
+}
+else {
+return refuse(validate61, instancePath+path286, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data5.sslMode !== undefined){
 let data10 = data5.sslMode;
 if(!isString(data10)){
-return refuse(validate61, instancePath+path286, 1);
+return refuse(validate61, instancePath+path287, 1);
 }
 if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
-return refuse(validate61, instancePath+path286, 49);
+return refuse(validate61, instancePath+path287, 49);
 }
 }
 else {
@@ -15279,38 +15391,12 @@ if(data5.authority !== undefined){
 let data11 = data5.authority;
 if(true){
 if(isString(data11)){
-if(!pattern40.test(data11)){
-return refuse(validate61, instancePath+path287, 69);
+if(!pattern41.test(data11)){
+return refuse(validate61, instancePath+path288, 70);
 }
 else {
 if(isLonger(data11, 4096)){
-return refuse(validate61, instancePath+path287, 33);
-}
-}
-}
-else {
-return refuse(validate61, instancePath+path287, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data5.service !== undefined){
-let data12 = data5.service;
-if(true){
-if(isString(data12)){
-if(!pattern83.test(data12)){
-return refuse(validate61, instancePath+path288, 105);
-}
-else {
-if(isLonger(data12, 63)){
-return refuse(validate61, instancePath+path288, 171);
-}
-else {
-if(data12.length < 1){
-return refuse(validate61, instancePath+path288, 21);
-}
+return refuse(validate61, instancePath+path288, 33);
 }
 }
 }
@@ -15321,6 +15407,32 @@ return refuse(validate61, instancePath+path288, 1);
 }
 else {
 }
+if(true){
+if(data5.service !== undefined){
+let data12 = data5.service;
+if(true){
+if(isString(data12)){
+if(!pattern84.test(data12)){
+return refuse(validate61, instancePath+path289, 106);
+}
+else {
+if(isLonger(data12, 63)){
+return refuse(validate61, instancePath+path289, 172);
+}
+else {
+if(data12.length < 1){
+return refuse(validate61, instancePath+path289, 21);
+}
+}
+}
+}
+else {
+return refuse(validate61, instancePath+path289, 1);
+}
+}
+}
+else {
+}
 }
 }
 }
@@ -15330,7 +15442,7 @@ else {
 }
 }
 else {
-return refuse(validate61, instancePath+path202, 18);
+return refuse(validate61, instancePath+path203, 18);
 }
 }
 }
@@ -15376,12 +15488,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern83.test(data0)){
-return refuse(validate62, instancePath+path22, 105);
+if(!pattern84.test(data0)){
+return refuse(validate62, instancePath+path22, 106);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate62, instancePath+path22, 171);
+return refuse(validate62, instancePath+path22, 172);
 }
 else {
 if(data0.length < 1){
@@ -15402,22 +15514,22 @@ if(data.database !== undefined){
 let data1 = data.database;
 if(true){
 if(isString(data1)){
-if(!pattern83.test(data1)){
-return refuse(validate62, instancePath+path275, 105);
+if(!pattern84.test(data1)){
+return refuse(validate62, instancePath+path276, 106);
 }
 else {
 if(isLonger(data1, 63)){
-return refuse(validate62, instancePath+path275, 171);
+return refuse(validate62, instancePath+path276, 172);
 }
 else {
 if(data1.length < 1){
-return refuse(validate62, instancePath+path275, 21);
+return refuse(validate62, instancePath+path276, 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path275, 1);
+return refuse(validate62, instancePath+path276, 1);
 }
 }
 }
@@ -15428,12 +15540,12 @@ if(data.version !== undefined){
 let data2 = data.version;
 if(true){
 if(isString(data2)){
-if(!pattern83.test(data2)){
-return refuse(validate62, instancePath+path23, 105);
+if(!pattern84.test(data2)){
+return refuse(validate62, instancePath+path23, 106);
 }
 else {
 if(isLonger(data2, 63)){
-return refuse(validate62, instancePath+path23, 171);
+return refuse(validate62, instancePath+path23, 172);
 }
 else {
 if(data2.length < 1){
@@ -15456,7 +15568,7 @@ if(true){
 if(isTable(data3)){
 for(const key1 in data3){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate62, instancePath+path202, 0);
+return refuse(validate62, instancePath+path203, 0);
 break;
 }
 }
@@ -15466,16 +15578,16 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate62, instancePath+path272, 42);
+return refuse(validate62, instancePath+path273, 42);
 }
 else {
 if(data4.length < 1){
-return refuse(validate62, instancePath+path272, 21);
+return refuse(validate62, instancePath+path273, 21);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path272, 1);
+return refuse(validate62, instancePath+path273, 1);
 }
 }
 }
@@ -15485,16 +15597,16 @@ if(true){
 if(data3.port !== undefined){
 let data5 = data3.port;
 if(!(isInteger(data5))){
-return refuse(validate62, instancePath+path273, 3);
+return refuse(validate62, instancePath+path274, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate62, instancePath+path273, 43);
+return refuse(validate62, instancePath+path274, 43);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate62, instancePath+path273, 5);
+return refuse(validate62, instancePath+path274, 5);
 }
 }
 }
@@ -15507,38 +15619,17 @@ if(data3.user !== undefined){
 let data6 = data3.user;
 if(true){
 if(isString(data6)){
-if(!pattern83.test(data6)){
-return refuse(validate62, instancePath+path284, 105);
+if(!pattern84.test(data6)){
+return refuse(validate62, instancePath+path285, 106);
 }
 else {
 if(isLonger(data6, 63)){
-return refuse(validate62, instancePath+path284, 171);
+return refuse(validate62, instancePath+path285, 172);
 }
 else {
 if(data6.length < 1){
-return refuse(validate62, instancePath+path284, 21);
+return refuse(validate62, instancePath+path285, 21);
 }
-}
-}
-}
-else {
-return refuse(validate62, instancePath+path284, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data3.passwordFile !== undefined){
-let data7 = data3.passwordFile;
-if(true){
-if(isString(data7)){
-if(!pattern40.test(data7)){
-return refuse(validate62, instancePath+path285, 69);
-}
-else {
-if(isLonger(data7, 4096)){
-return refuse(validate62, instancePath+path285, 33);
 }
 }
 }
@@ -15550,13 +15641,34 @@ return refuse(validate62, instancePath+path285, 1);
 else {
 }
 if(true){
+if(data3.passwordFile !== undefined){
+let data7 = data3.passwordFile;
+if(true){
+if(isString(data7)){
+if(!pattern41.test(data7)){
+return refuse(validate62, instancePath+path286, 70);
+}
+else {
+if(isLonger(data7, 4096)){
+return refuse(validate62, instancePath+path286, 33);
+}
+}
+}
+else {
+return refuse(validate62, instancePath+path286, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data3.sslMode !== undefined){
 let data8 = data3.sslMode;
 if(!isString(data8)){
-return refuse(validate62, instancePath+path286, 1);
+return refuse(validate62, instancePath+path287, 1);
 }
 if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
-return refuse(validate62, instancePath+path286, 49);
+return refuse(validate62, instancePath+path287, 49);
 }
 }
 else {
@@ -15566,38 +15678,12 @@ if(data3.authority !== undefined){
 let data9 = data3.authority;
 if(true){
 if(isString(data9)){
-if(!pattern40.test(data9)){
-return refuse(validate62, instancePath+path287, 69);
+if(!pattern41.test(data9)){
+return refuse(validate62, instancePath+path288, 70);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate62, instancePath+path287, 33);
-}
-}
-}
-else {
-return refuse(validate62, instancePath+path287, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data3.service !== undefined){
-let data10 = data3.service;
-if(true){
-if(isString(data10)){
-if(!pattern83.test(data10)){
-return refuse(validate62, instancePath+path288, 105);
-}
-else {
-if(isLonger(data10, 63)){
-return refuse(validate62, instancePath+path288, 171);
-}
-else {
-if(data10.length < 1){
-return refuse(validate62, instancePath+path288, 21);
-}
+return refuse(validate62, instancePath+path288, 33);
 }
 }
 }
@@ -15608,6 +15694,32 @@ return refuse(validate62, instancePath+path288, 1);
 }
 else {
 }
+if(true){
+if(data3.service !== undefined){
+let data10 = data3.service;
+if(true){
+if(isString(data10)){
+if(!pattern84.test(data10)){
+return refuse(validate62, instancePath+path289, 106);
+}
+else {
+if(isLonger(data10, 63)){
+return refuse(validate62, instancePath+path289, 172);
+}
+else {
+if(data10.length < 1){
+return refuse(validate62, instancePath+path289, 21);
+}
+}
+}
+}
+else {
+return refuse(validate62, instancePath+path289, 1);
+}
+}
+}
+else {
+}
 }
 }
 }
@@ -15617,7 +15729,7 @@ else {
 }
 }
 else {
-return refuse(validate62, instancePath+path202, 18);
+return refuse(validate62, instancePath+path203, 18);
 }
 }
 }
@@ -15664,22 +15776,22 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern83.test(data0)){
-return refuse(validate63, instancePath+path151, 105);
+if(!pattern84.test(data0)){
+return refuse(validate63, instancePath+path152, 106);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate63, instancePath+path151, 171);
+return refuse(validate63, instancePath+path152, 172);
 }
 else {
 if(data0.length < 1){
-return refuse(validate63, instancePath+path151, 21);
+return refuse(validate63, instancePath+path152, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path151, 1);
+return refuse(validate63, instancePath+path152, 1);
 }
 }
 }
@@ -15689,10 +15801,10 @@ if(true){
 if(data.privilege !== undefined){
 let data1 = data.privilege;
 if(!isString(data1)){
-return refuse(validate63, instancePath+path289, 1);
+return refuse(validate63, instancePath+path290, 1);
 }
 if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
-return refuse(validate63, instancePath+path289, 49);
+return refuse(validate63, instancePath+path290, 49);
 }
 }
 else {
@@ -15701,10 +15813,10 @@ if(true){
 if(data.on !== undefined){
 let data2 = data.on;
 if(!isString(data2)){
-return refuse(validate63, instancePath+path290, 1);
+return refuse(validate63, instancePath+path291, 1);
 }
 if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
-return refuse(validate63, instancePath+path290, 49);
+return refuse(validate63, instancePath+path291, 49);
 }
 }
 else {
@@ -15714,22 +15826,22 @@ if(data.database !== undefined){
 let data3 = data.database;
 if(true){
 if(isString(data3)){
-if(!pattern83.test(data3)){
-return refuse(validate63, instancePath+path275, 105);
+if(!pattern84.test(data3)){
+return refuse(validate63, instancePath+path276, 106);
 }
 else {
 if(isLonger(data3, 63)){
-return refuse(validate63, instancePath+path275, 171);
+return refuse(validate63, instancePath+path276, 172);
 }
 else {
 if(data3.length < 1){
-return refuse(validate63, instancePath+path275, 21);
+return refuse(validate63, instancePath+path276, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path275, 1);
+return refuse(validate63, instancePath+path276, 1);
 }
 }
 }
@@ -15739,22 +15851,22 @@ if(true){
 let data4 = data.schema;
 if(true){
 if(isString(data4)){
-if(!pattern83.test(data4)){
-return refuse(validate63, instancePath+path97, 105);
+if(!pattern84.test(data4)){
+return refuse(validate63, instancePath+path98, 106);
 }
 else {
 if(isLonger(data4, 63)){
-return refuse(validate63, instancePath+path97, 171);
+return refuse(validate63, instancePath+path98, 172);
 }
 else {
 if(data4.length < 1){
-return refuse(validate63, instancePath+path97, 21);
+return refuse(validate63, instancePath+path98, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path97, 1);
+return refuse(validate63, instancePath+path98, 1);
 }
 }
 if(true){
@@ -15762,22 +15874,22 @@ if(data.role !== undefined){
 let data5 = data.role;
 if(true){
 if(isString(data5)){
-if(!pattern83.test(data5)){
-return refuse(validate63, instancePath+path291, 105);
+if(!pattern84.test(data5)){
+return refuse(validate63, instancePath+path292, 106);
 }
 else {
 if(isLonger(data5, 63)){
-return refuse(validate63, instancePath+path291, 171);
+return refuse(validate63, instancePath+path292, 172);
 }
 else {
 if(data5.length < 1){
-return refuse(validate63, instancePath+path291, 21);
+return refuse(validate63, instancePath+path292, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path291, 1);
+return refuse(validate63, instancePath+path292, 1);
 }
 }
 }
@@ -15790,7 +15902,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate63, instancePath+path202, 0);
+return refuse(validate63, instancePath+path203, 0);
 break;
 }
 }
@@ -15800,16 +15912,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate63, instancePath+path272, 42);
+return refuse(validate63, instancePath+path273, 42);
 }
 else {
 if(data7.length < 1){
-return refuse(validate63, instancePath+path272, 21);
+return refuse(validate63, instancePath+path273, 21);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path272, 1);
+return refuse(validate63, instancePath+path273, 1);
 }
 }
 }
@@ -15819,16 +15931,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate63, instancePath+path273, 3);
+return refuse(validate63, instancePath+path274, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate63, instancePath+path273, 43);
+return refuse(validate63, instancePath+path274, 43);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate63, instancePath+path273, 5);
+return refuse(validate63, instancePath+path274, 5);
 }
 }
 }
@@ -15841,38 +15953,17 @@ if(data6.user !== undefined){
 let data9 = data6.user;
 if(true){
 if(isString(data9)){
-if(!pattern83.test(data9)){
-return refuse(validate63, instancePath+path284, 105);
+if(!pattern84.test(data9)){
+return refuse(validate63, instancePath+path285, 106);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate63, instancePath+path284, 171);
+return refuse(validate63, instancePath+path285, 172);
 }
 else {
 if(data9.length < 1){
-return refuse(validate63, instancePath+path284, 21);
+return refuse(validate63, instancePath+path285, 21);
 }
-}
-}
-}
-else {
-return refuse(validate63, instancePath+path284, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data6.passwordFile !== undefined){
-let data10 = data6.passwordFile;
-if(true){
-if(isString(data10)){
-if(!pattern40.test(data10)){
-return refuse(validate63, instancePath+path285, 69);
-}
-else {
-if(isLonger(data10, 4096)){
-return refuse(validate63, instancePath+path285, 33);
 }
 }
 }
@@ -15884,13 +15975,34 @@ return refuse(validate63, instancePath+path285, 1);
 else {
 }
 if(true){
+if(data6.passwordFile !== undefined){
+let data10 = data6.passwordFile;
+if(true){
+if(isString(data10)){
+if(!pattern41.test(data10)){
+return refuse(validate63, instancePath+path286, 70);
+}
+else {
+if(isLonger(data10, 4096)){
+return refuse(validate63, instancePath+path286, 33);
+}
+}
+}
+else {
+return refuse(validate63, instancePath+path286, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
 if(!isString(data11)){
-return refuse(validate63, instancePath+path286, 1);
+return refuse(validate63, instancePath+path287, 1);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate63, instancePath+path286, 49);
+return refuse(validate63, instancePath+path287, 49);
 }
 }
 else {
@@ -15900,38 +16012,12 @@ if(data6.authority !== undefined){
 let data12 = data6.authority;
 if(true){
 if(isString(data12)){
-if(!pattern40.test(data12)){
-return refuse(validate63, instancePath+path287, 69);
+if(!pattern41.test(data12)){
+return refuse(validate63, instancePath+path288, 70);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate63, instancePath+path287, 33);
-}
-}
-}
-else {
-return refuse(validate63, instancePath+path287, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data6.service !== undefined){
-let data13 = data6.service;
-if(true){
-if(isString(data13)){
-if(!pattern83.test(data13)){
-return refuse(validate63, instancePath+path288, 105);
-}
-else {
-if(isLonger(data13, 63)){
-return refuse(validate63, instancePath+path288, 171);
-}
-else {
-if(data13.length < 1){
-return refuse(validate63, instancePath+path288, 21);
-}
+return refuse(validate63, instancePath+path288, 33);
 }
 }
 }
@@ -15942,6 +16028,32 @@ return refuse(validate63, instancePath+path288, 1);
 }
 else {
 }
+if(true){
+if(data6.service !== undefined){
+let data13 = data6.service;
+if(true){
+if(isString(data13)){
+if(!pattern84.test(data13)){
+return refuse(validate63, instancePath+path289, 106);
+}
+else {
+if(isLonger(data13, 63)){
+return refuse(validate63, instancePath+path289, 172);
+}
+else {
+if(data13.length < 1){
+return refuse(validate63, instancePath+path289, 21);
+}
+}
+}
+}
+else {
+return refuse(validate63, instancePath+path289, 1);
+}
+}
+}
+else {
+}
 }
 }
 }
@@ -15951,7 +16063,7 @@ else {
 }
 }
 else {
-return refuse(validate63, instancePath+path202, 18);
+return refuse(validate63, instancePath+path203, 18);
 }
 }
 }
@@ -16001,12 +16113,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern83.test(data0)){
-return refuse(validate64, instancePath+path22, 105);
+if(!pattern84.test(data0)){
+return refuse(validate64, instancePath+path22, 106);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate64, instancePath+path22, 171);
+return refuse(validate64, instancePath+path22, 172);
 }
 else {
 if(data0.length < 1){
@@ -16078,7 +16190,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate64, instancePath+path202, 0);
+return refuse(validate64, instancePath+path203, 0);
 break;
 }
 }
@@ -16088,16 +16200,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate64, instancePath+path272, 42);
+return refuse(validate64, instancePath+path273, 42);
 }
 else {
 if(data7.length < 1){
-return refuse(validate64, instancePath+path272, 21);
+return refuse(validate64, instancePath+path273, 21);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path272, 1);
+return refuse(validate64, instancePath+path273, 1);
 }
 }
 }
@@ -16107,16 +16219,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate64, instancePath+path273, 3);
+return refuse(validate64, instancePath+path274, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate64, instancePath+path273, 43);
+return refuse(validate64, instancePath+path274, 43);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate64, instancePath+path273, 5);
+return refuse(validate64, instancePath+path274, 5);
 }
 }
 }
@@ -16129,38 +16241,17 @@ if(data6.user !== undefined){
 let data9 = data6.user;
 if(true){
 if(isString(data9)){
-if(!pattern83.test(data9)){
-return refuse(validate64, instancePath+path284, 105);
+if(!pattern84.test(data9)){
+return refuse(validate64, instancePath+path285, 106);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate64, instancePath+path284, 171);
+return refuse(validate64, instancePath+path285, 172);
 }
 else {
 if(data9.length < 1){
-return refuse(validate64, instancePath+path284, 21);
+return refuse(validate64, instancePath+path285, 21);
 }
-}
-}
-}
-else {
-return refuse(validate64, instancePath+path284, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data6.passwordFile !== undefined){
-let data10 = data6.passwordFile;
-if(true){
-if(isString(data10)){
-if(!pattern40.test(data10)){
-return refuse(validate64, instancePath+path285, 69);
-}
-else {
-if(isLonger(data10, 4096)){
-return refuse(validate64, instancePath+path285, 33);
 }
 }
 }
@@ -16172,13 +16263,34 @@ return refuse(validate64, instancePath+path285, 1);
 else {
 }
 if(true){
+if(data6.passwordFile !== undefined){
+let data10 = data6.passwordFile;
+if(true){
+if(isString(data10)){
+if(!pattern41.test(data10)){
+return refuse(validate64, instancePath+path286, 70);
+}
+else {
+if(isLonger(data10, 4096)){
+return refuse(validate64, instancePath+path286, 33);
+}
+}
+}
+else {
+return refuse(validate64, instancePath+path286, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data6.sslMode !== undefined){
 let data11 = data6.sslMode;
 if(!isString(data11)){
-return refuse(validate64, instancePath+path286, 1);
+return refuse(validate64, instancePath+path287, 1);
 }
 if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate64, instancePath+path286, 49);
+return refuse(validate64, instancePath+path287, 49);
 }
 }
 else {
@@ -16188,38 +16300,12 @@ if(data6.authority !== undefined){
 let data12 = data6.authority;
 if(true){
 if(isString(data12)){
-if(!pattern40.test(data12)){
-return refuse(validate64, instancePath+path287, 69);
+if(!pattern41.test(data12)){
+return refuse(validate64, instancePath+path288, 70);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate64, instancePath+path287, 33);
-}
-}
-}
-else {
-return refuse(validate64, instancePath+path287, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data6.service !== undefined){
-let data13 = data6.service;
-if(true){
-if(isString(data13)){
-if(!pattern83.test(data13)){
-return refuse(validate64, instancePath+path288, 105);
-}
-else {
-if(isLonger(data13, 63)){
-return refuse(validate64, instancePath+path288, 171);
-}
-else {
-if(data13.length < 1){
-return refuse(validate64, instancePath+path288, 21);
-}
+return refuse(validate64, instancePath+path288, 33);
 }
 }
 }
@@ -16230,6 +16316,32 @@ return refuse(validate64, instancePath+path288, 1);
 }
 else {
 }
+if(true){
+if(data6.service !== undefined){
+let data13 = data6.service;
+if(true){
+if(isString(data13)){
+if(!pattern84.test(data13)){
+return refuse(validate64, instancePath+path289, 106);
+}
+else {
+if(isLonger(data13, 63)){
+return refuse(validate64, instancePath+path289, 172);
+}
+else {
+if(data13.length < 1){
+return refuse(validate64, instancePath+path289, 21);
+}
+}
+}
+}
+else {
+return refuse(validate64, instancePath+path289, 1);
+}
+}
+}
+else {
+}
 }
 }
 }
@@ -16239,7 +16351,7 @@ else {
 }
 }
 else {
-return refuse(validate64, instancePath+path202, 18);
+return refuse(validate64, instancePath+path203, 18);
 }
 }
 }
@@ -16294,8 +16406,8 @@ let data0 = data.path;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern40.test(data0)){
-return refuse(validate65, instancePath+path62, 69);
+if(!pattern41.test(data0)){
+return refuse(validate65, instancePath+path62, 70);
 }
 else {
 if(isLonger(data0, 4096)){
@@ -16328,8 +16440,8 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern138.test(data2)){
-return refuse(validate65, instancePath+path48 + i0, 138);
+if(!pattern139.test(data2)){
+return refuse(validate65, instancePath+path48 + i0, 139);
 }
 else {
 if(isLonger(data2, 1024)){
@@ -16359,17 +16471,17 @@ let data3 = data.requirements;
 const _errs8 = errors;
 if(true){
 if(isString(data3)){
-if(!pattern40.test(data3)){
-return refuse(validate65, instancePath+path292, 69);
+if(!pattern41.test(data3)){
+return refuse(validate65, instancePath+path293, 70);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate65, instancePath+path292, 33);
+return refuse(validate65, instancePath+path293, 33);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path292, 1);
+return refuse(validate65, instancePath+path293, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -16382,17 +16494,17 @@ let data4 = data.python;
 const _errs10 = errors;
 if(true){
 if(isString(data4)){
-if(!pattern40.test(data4)){
-return refuse(validate65, instancePath+path293, 69);
+if(!pattern41.test(data4)){
+return refuse(validate65, instancePath+path294, 70);
 }
 else {
 if(isLonger(data4, 4096)){
-return refuse(validate65, instancePath+path293, 33);
+return refuse(validate65, instancePath+path294, 33);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path293, 1);
+return refuse(validate65, instancePath+path294, 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -16402,12 +16514,12 @@ let data5 = data.user;
 const _errs12 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern57.test(data5)){
-return refuse(validate65, instancePath+path151, 86);
+if(!pattern58.test(data5)){
+return refuse(validate65, instancePath+path152, 87);
 }
 }
 else {
-return refuse(validate65, instancePath+path151, 1);
+return refuse(validate65, instancePath+path152, 1);
 }
 }
 var valid0 = _errs12 === errors;
@@ -16425,19 +16537,19 @@ for(const key1 in data6){
 const _errs16 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern74.test(key1)){
-vErrors = noted(vErrors, instancePath+path176, 101);
+if(!pattern75.test(key1)){
+vErrors = noted(vErrors, instancePath+path177, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path176, 1);
+vErrors = noted(vErrors, instancePath+path177, 1);
 errors++;
 }
 }
 var valid2 = _errs16 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path176, 63);
+vErrors = noted(vErrors, instancePath+path177, 64);
 errors++;
 validate65.errors = vErrors;
 return false;
@@ -16451,11 +16563,11 @@ const _errs19 = errors;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate65, instancePath+path177 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate65, instancePath+path178 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate65, instancePath+path177 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate65, instancePath+path178 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid3 = _errs19 === errors;
@@ -16466,7 +16578,7 @@ break;
 }
 }
 else {
-return refuse(validate65, instancePath+path176, 18);
+return refuse(validate65, instancePath+path177, 18);
 }
 }
 var valid0 = _errs14 === errors;
@@ -16492,7 +16604,7 @@ return errors === 0;
 
 export const params_reboot = validate66;
 const schema76 = {};
-const pattern227 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
+const pattern228 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
 
 function validate66(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16521,8 +16633,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern227.test(data0)){
-return refuse(validate66, instancePath+path22, 173);
+if(!pattern228.test(data0)){
+return refuse(validate66, instancePath+path22, 174);
 }
 else {
 if(isLonger(data0, 200)){
@@ -16540,18 +16652,18 @@ else {
 if(true){
 let data1 = data.when;
 if(!isString(data1)){
-return refuse(validate66, instancePath+path294, 1);
+return refuse(validate66, instancePath+path295, 1);
 }
 if(!((data1 === "required") || (data1 === "once"))){
-return refuse(validate66, instancePath+path294, 49);
+return refuse(validate66, instancePath+path295, 49);
 }
 if(true){
 if(data.path !== undefined){
 let data2 = data.path;
 if(true){
 if(isString(data2)){
-if(!pattern40.test(data2)){
-return refuse(validate66, instancePath+path62, 69);
+if(!pattern41.test(data2)){
+return refuse(validate66, instancePath+path62, 70);
 }
 else {
 if(isLonger(data2, 4096)){
@@ -16585,11 +16697,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate66, instancePath+path144 + i0, 27);
+return refuse(validate66, instancePath+path145 + i0, 27);
 }
 }
 else {
-return refuse(validate66, instancePath+path144 + i0, 1);
+return refuse(validate66, instancePath+path145 + i0, 1);
 }
 }
 if(!true){
@@ -16609,16 +16721,16 @@ else {
 if(true){
 let data5 = data.quietWithinMs;
 if(!(isInteger(data5))){
-return refuse(validate66, instancePath+path295, 3);
+return refuse(validate66, instancePath+path296, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate66, instancePath+path295, 57);
+return refuse(validate66, instancePath+path296, 57);
 }
 else {
 if(data5 < 0 || isNaN(data5)){
-return refuse(validate66, instancePath+path295, 7);
+return refuse(validate66, instancePath+path296, 7);
 }
 }
 }
@@ -16640,7 +16752,7 @@ return errors === 0;
 
 export const params_selinuxBoolean = validate67;
 const schema77 = {};
-const pattern229 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
+const pattern230 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
 
 function validate67(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16666,8 +16778,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern229.test(data0)){
-return refuse(validate67, instancePath+path22, 174);
+if(!pattern230.test(data0)){
+return refuse(validate67, instancePath+path22, 175);
 }
 }
 else {
@@ -16679,7 +16791,7 @@ else {
 }
 if(true){
 if(typeof data.on !== "boolean"){
-return refuse(validate67, instancePath+path290, 28);
+return refuse(validate67, instancePath+path291, 28);
 }
 }
 }
@@ -16695,7 +16807,7 @@ return errors === 0;
 
 export const params_selinuxFileContext = validate68;
 const schema78 = {};
-const pattern230 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
+const pattern231 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
 
 function validate68(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16718,8 +16830,8 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern230.test(data0)){
-return refuse(validate68, instancePath+path62, 175);
+if(!pattern231.test(data0)){
+return refuse(validate68, instancePath+path62, 176);
 }
 else {
 if(isLonger(data0, 1024)){
@@ -16739,8 +16851,8 @@ if(data.type !== undefined){
 let data1 = data.type;
 if(true){
 if(isString(data1)){
-if(!pattern229.test(data1)){
-return refuse(validate68, instancePath+path0, 174);
+if(!pattern230.test(data1)){
+return refuse(validate68, instancePath+path0, 175);
 }
 }
 else {
@@ -16764,7 +16876,7 @@ return errors === 0;
 
 export const params_selinuxPort = validate69;
 const schema79 = {};
-const pattern232 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
+const pattern233 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
 
 function validate69(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16787,8 +16899,8 @@ if(data.port !== undefined){
 let data0 = data.port;
 if(true){
 if(isString(data0)){
-if(!pattern232.test(data0)){
-return refuse(validate69, instancePath+path57, 176);
+if(!pattern233.test(data0)){
+return refuse(validate69, instancePath+path57, 177);
 }
 }
 else {
@@ -16803,8 +16915,8 @@ if(data.type !== undefined){
 let data1 = data.type;
 if(true){
 if(isString(data1)){
-if(!pattern229.test(data1)){
-return refuse(validate69, instancePath+path0, 174);
+if(!pattern230.test(data1)){
+return refuse(validate69, instancePath+path0, 175);
 }
 }
 else {
@@ -16852,8 +16964,8 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern96.test(data0)){
-return refuse(validate70, instancePath+path22, 110);
+if(!pattern97.test(data0)){
+return refuse(validate70, instancePath+path22, 111);
 }
 else {
 if(isLonger(data0, 200)){
@@ -16874,7 +16986,7 @@ if(valid0){
 if(data.enabled !== undefined){
 const _errs4 = errors;
 if(typeof data.enabled !== "boolean"){
-return refuse(validate70, instancePath+path246, 28);
+return refuse(validate70, instancePath+path247, 28);
 }
 var valid0 = _errs4 === errors;
 }
@@ -16916,17 +17028,17 @@ let data5 = data4[i0];
 const _errs12 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern70.test(data5)){
-return refuse(validate70, instancePath+path296 + i0, 99);
+if(!pattern71.test(data5)){
+return refuse(validate70, instancePath+path297 + i0, 100);
 }
 else {
 if(isLonger(data5, 4200)){
-return refuse(validate70, instancePath+path296 + i0, 67);
+return refuse(validate70, instancePath+path297 + i0, 68);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path296 + i0, 1);
+return refuse(validate70, instancePath+path297 + i0, 1);
 }
 }
 var valid1 = _errs12 === errors;
@@ -16957,17 +17069,17 @@ let data7 = data6[i1];
 const _errs16 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern70.test(data7)){
-return refuse(validate70, instancePath+path297 + i1, 99);
+if(!pattern71.test(data7)){
+return refuse(validate70, instancePath+path298 + i1, 100);
 }
 else {
 if(isLonger(data7, 4200)){
-return refuse(validate70, instancePath+path297 + i1, 67);
+return refuse(validate70, instancePath+path298 + i1, 68);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path297 + i1, 1);
+return refuse(validate70, instancePath+path298 + i1, 1);
 }
 }
 var valid2 = _errs16 === errors;
@@ -16992,11 +17104,11 @@ const _errs18 = errors;
 if(true){
 if(isArray(data8)){
 if(data8.length > 64){
-return refuse(validate70, instancePath+path298, 40);
+return refuse(validate70, instancePath+path299, 40);
 }
 else {
 if(data8.length < 1){
-return refuse(validate70, instancePath+path298, 41);
+return refuse(validate70, instancePath+path299, 41);
 }
 else {
 var valid3 = true;
@@ -17007,16 +17119,16 @@ const _errs20 = errors;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 4096)){
-return refuse(validate70, instancePath+path299 + i2, 33);
+return refuse(validate70, instancePath+path300 + i2, 33);
 }
 else {
 if(data9.length < 1){
-return refuse(validate70, instancePath+path299 + i2, 21);
+return refuse(validate70, instancePath+path300 + i2, 21);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path299 + i2, 1);
+return refuse(validate70, instancePath+path300 + i2, 1);
 }
 }
 var valid3 = _errs20 === errors;
@@ -17028,7 +17140,7 @@ break;
 }
 }
 else {
-return refuse(validate70, instancePath+path298, 14);
+return refuse(validate70, instancePath+path299, 14);
 }
 }
 var valid0 = _errs18 === errors;
@@ -17041,10 +17153,10 @@ if(data.restart !== undefined){
 let data10 = data.restart;
 const _errs22 = errors;
 if(!isString(data10)){
-return refuse(validate70, instancePath+path300, 1);
+return refuse(validate70, instancePath+path301, 1);
 }
 if(!((data10 === "now") || (data10 === "later"))){
-return refuse(validate70, instancePath+path300, 49);
+return refuse(validate70, instancePath+path301, 49);
 }
 var valid0 = _errs22 === errors;
 }
@@ -17059,7 +17171,7 @@ const _errs25 = errors;
 let valid4 = false;
 const _errs26 = errors;
 if(typeof data11 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path301, 28);
+vErrors = noted(vErrors, instancePath+path302, 28);
 errors++;
 }
 var _valid0 = _errs26 === errors;
@@ -17069,14 +17181,14 @@ if(true){
 if(isTable(data11)){
 let missing1;
 if((data11.unlessChanged === undefined) && (missing1 = "unlessChanged")){
-vErrors = noted(vErrors, instancePath+path301, lacking(missing1));
+vErrors = noted(vErrors, instancePath+path302, lacking(missing1));
 errors++;
 }
 else {
 const _errs30 = errors;
 for(const key1 in data11){
 if(!(key1 === "unlessChanged")){
-vErrors = noted(vErrors, instancePath+path301, 0);
+vErrors = noted(vErrors, instancePath+path302, 0);
 errors++;
 break;
 }
@@ -17088,7 +17200,7 @@ const _errs31 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 1000){
-vErrors = noted(vErrors, instancePath+path302, 29);
+vErrors = noted(vErrors, instancePath+path303, 29);
 errors++;
 }
 else {
@@ -17100,12 +17212,12 @@ const _errs33 = errors;
 if(true){
 if(isString(data13)){
 if(isLonger(data13, 4096)){
-vErrors = noted(vErrors, instancePath+path303 + i3, 33);
+vErrors = noted(vErrors, instancePath+path304 + i3, 33);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path303 + i3, 1);
+vErrors = noted(vErrors, instancePath+path304 + i3, 1);
 errors++;
 }
 }
@@ -17117,7 +17229,7 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path302, 14);
+vErrors = noted(vErrors, instancePath+path303, 14);
 errors++;
 }
 }
@@ -17126,14 +17238,14 @@ errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path301, 18);
+vErrors = noted(vErrors, instancePath+path302, 18);
 errors++;
 }
 }
 var _valid0 = _errs28 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path301, 10);
+vErrors = noted(vErrors, instancePath+path302, 10);
 errors++;
 validate70.errors = vErrors;
 return false;
@@ -17161,7 +17273,7 @@ const _errs35 = errors;
 if(true){
 if(isArray(data14)){
 if(data14.length > 256){
-return refuse(validate70, instancePath+path178, 51);
+return refuse(validate70, instancePath+path179, 51);
 }
 else {
 var valid7 = true;
@@ -17171,17 +17283,17 @@ let data15 = data14[i4];
 const _errs37 = errors;
 if(true){
 if(isString(data15)){
-if(!pattern75.test(data15)){
-return refuse(validate70, instancePath+path179 + i4, 102);
+if(!pattern76.test(data15)){
+return refuse(validate70, instancePath+path180 + i4, 103);
 }
 else {
 if(isLonger(data15, 300)){
-return refuse(validate70, instancePath+path179 + i4, 13);
+return refuse(validate70, instancePath+path180 + i4, 13);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path179 + i4, 1);
+return refuse(validate70, instancePath+path180 + i4, 1);
 }
 }
 var valid7 = _errs37 === errors;
@@ -17192,7 +17304,7 @@ break;
 }
 }
 else {
-return refuse(validate70, instancePath+path178, 14);
+return refuse(validate70, instancePath+path179, 14);
 }
 }
 var valid0 = _errs35 === errors;
@@ -17244,12 +17356,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern97.test(data0)){
-return refuse(validate71, instancePath+path22, 112);
+if(!pattern98.test(data0)){
+return refuse(validate71, instancePath+path22, 113);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate71, instancePath+path22, 71);
+return refuse(validate71, instancePath+path22, 72);
 }
 }
 }
@@ -17266,7 +17378,7 @@ let data1 = data.content;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1000000)){
-return refuse(validate71, instancePath+path16, 129);
+return refuse(validate71, instancePath+path16, 130);
 }
 }
 else {
@@ -17331,8 +17443,8 @@ valid1 = valid1 || _valid0;
 const _errs6 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern40.test(data0)){
-vErrors = noted(vErrors, instancePath+path62, 69);
+if(!pattern41.test(data0)){
+vErrors = noted(vErrors, instancePath+path62, 70);
 errors++;
 }
 else {
@@ -17374,7 +17486,7 @@ var valid0 = true;
 if(valid0){
 const _errs8 = errors;
 if(typeof data.on !== "boolean"){
-return refuse(validate72, instancePath+path290, 28);
+return refuse(validate72, instancePath+path291, 28);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
@@ -17382,16 +17494,16 @@ if(data.sizeMiB !== undefined){
 let data2 = data.sizeMiB;
 const _errs10 = errors;
 if(!(isInteger(data2))){
-return refuse(validate72, instancePath+path304, 3);
+return refuse(validate72, instancePath+path305, 3);
 }
 if(errors === _errs10){
 if(isNumber(data2)){
 if(data2 > 1048576 || isNaN(data2)){
-return refuse(validate72, instancePath+path304, 177);
+return refuse(validate72, instancePath+path305, 178);
 }
 else {
 if(data2 < 1 || isNaN(data2)){
-return refuse(validate72, instancePath+path304, 5);
+return refuse(validate72, instancePath+path305, 5);
 }
 }
 }
@@ -17406,16 +17518,16 @@ if(data.priority !== undefined){
 let data3 = data.priority;
 const _errs12 = errors;
 if(!(isInteger(data3))){
-return refuse(validate72, instancePath+path198, 3);
+return refuse(validate72, instancePath+path199, 3);
 }
 if(errors === _errs12){
 if(isNumber(data3)){
 if(data3 > 32767 || isNaN(data3)){
-return refuse(validate72, instancePath+path198, 178);
+return refuse(validate72, instancePath+path199, 179);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate72, instancePath+path198, 7);
+return refuse(validate72, instancePath+path199, 7);
 }
 }
 }
@@ -17441,8 +17553,8 @@ return errors === 0;
 
 export const params_sysctl = validate73;
 const schema83 = {};
-const pattern240 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
-const pattern241 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+const pattern241 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
+const pattern242 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
 
 function validate73(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17465,8 +17577,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern240.test(data0)){
-return refuse(validate73, instancePath+path22, 179);
+if(!pattern241.test(data0)){
+return refuse(validate73, instancePath+path22, 180);
 }
 else {
 if(isLonger(data0, 200)){
@@ -17486,22 +17598,22 @@ if(data.value !== undefined){
 let data1 = data.value;
 if(true){
 if(isString(data1)){
-if(!pattern241.test(data1)){
-return refuse(validate73, instancePath+path305, 180);
+if(!pattern242.test(data1)){
+return refuse(validate73, instancePath+path306, 181);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate73, instancePath+path305, 33);
+return refuse(validate73, instancePath+path306, 33);
 }
 else {
 if(data1.length < 1){
-return refuse(validate73, instancePath+path305, 21);
+return refuse(validate73, instancePath+path306, 21);
 }
 }
 }
 }
 else {
-return refuse(validate73, instancePath+path305, 1);
+return refuse(validate73, instancePath+path306, 1);
 }
 }
 }
@@ -17521,8 +17633,8 @@ return errors === 0;
 
 export const params_timer = validate74;
 const schema84 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
-const pattern242 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
-const pattern243 = new RegExp("^[^\\n\\r%]+$", "u");
+const pattern243 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
+const pattern244 = new RegExp("^[^\\n\\r%]+$", "u");
 
 function validate74(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17557,8 +17669,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern242.test(data0)){
-return refuse(validate74, instancePath+path22, 181);
+if(!pattern243.test(data0)){
+return refuse(validate74, instancePath+path22, 182);
 }
 }
 else {
@@ -17613,22 +17725,22 @@ if(data.calendar !== undefined){
 let data3 = data.calendar;
 if(true){
 if(isString(data3)){
-if(!pattern243.test(data3)){
-return refuse(validate74, instancePath+path306, 182);
+if(!pattern244.test(data3)){
+return refuse(validate74, instancePath+path307, 183);
 }
 else {
 if(isLonger(data3, 200)){
-return refuse(validate74, instancePath+path306, 25);
+return refuse(validate74, instancePath+path307, 25);
 }
 else {
 if(data3.length < 1){
-return refuse(validate74, instancePath+path306, 21);
+return refuse(validate74, instancePath+path307, 21);
 }
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path306, 1);
+return refuse(validate74, instancePath+path307, 1);
 }
 }
 }
@@ -17642,7 +17754,7 @@ return refuse(validate74, instancePath+path14, 3);
 if(true){
 if(isNumber(data4)){
 if(data4 > 2678400000 || isNaN(data4)){
-return refuse(validate74, instancePath+path14, 183);
+return refuse(validate74, instancePath+path14, 184);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
@@ -17660,12 +17772,12 @@ if(data.user !== undefined){
 let data6 = data.user;
 if(true){
 if(isString(data6)){
-if(!pattern57.test(data6)){
-return refuse(validate74, instancePath+path151, 86);
+if(!pattern58.test(data6)){
+return refuse(validate74, instancePath+path152, 87);
 }
 }
 else {
-return refuse(validate74, instancePath+path151, 1);
+return refuse(validate74, instancePath+path152, 1);
 }
 }
 }
@@ -17676,17 +17788,17 @@ if(data.directory !== undefined){
 let data7 = data.directory;
 if(true){
 if(isString(data7)){
-if(!pattern40.test(data7)){
-return refuse(validate74, instancePath+path175, 69);
+if(!pattern41.test(data7)){
+return refuse(validate74, instancePath+path176, 70);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate74, instancePath+path175, 33);
+return refuse(validate74, instancePath+path176, 33);
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path175, 1);
+return refuse(validate74, instancePath+path176, 1);
 }
 }
 }
@@ -17697,17 +17809,17 @@ if(data.environmentFile !== undefined){
 let data8 = data.environmentFile;
 if(true){
 if(isString(data8)){
-if(!pattern40.test(data8)){
-return refuse(validate74, instancePath+path307, 69);
+if(!pattern41.test(data8)){
+return refuse(validate74, instancePath+path308, 70);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate74, instancePath+path307, 33);
+return refuse(validate74, instancePath+path308, 33);
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path307, 1);
+return refuse(validate74, instancePath+path308, 1);
 }
 }
 }
@@ -17721,7 +17833,7 @@ return refuse(validate74, instancePath+path58, 3);
 if(true){
 if(isNumber(data9)){
 if(data9 > 2678400000 || isNaN(data9)){
-return refuse(validate74, instancePath+path58, 183);
+return refuse(validate74, instancePath+path58, 184);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
@@ -17735,12 +17847,12 @@ if(data.mutex !== undefined){
 let data10 = data.mutex;
 if(true){
 if(isString(data10)){
-if(!pattern242.test(data10)){
-return refuse(validate74, instancePath+path308, 181);
+if(!pattern243.test(data10)){
+return refuse(validate74, instancePath+path309, 182);
 }
 }
 else {
-return refuse(validate74, instancePath+path308, 1);
+return refuse(validate74, instancePath+path309, 1);
 }
 }
 }
@@ -17749,16 +17861,16 @@ else {
 if(true){
 let data11 = data.mutexWaitMs;
 if(!(isInteger(data11))){
-return refuse(validate74, instancePath+path309, 3);
+return refuse(validate74, instancePath+path310, 3);
 }
 if(true){
 if(isNumber(data11)){
 if(data11 > 2678400000 || isNaN(data11)){
-return refuse(validate74, instancePath+path309, 183);
+return refuse(validate74, instancePath+path310, 184);
 }
 else {
 if(data11 < 0 || isNaN(data11)){
-return refuse(validate74, instancePath+path309, 7);
+return refuse(validate74, instancePath+path310, 7);
 }
 }
 }
@@ -17786,7 +17898,7 @@ return errors === 0;
 
 export const params_timezone = validate75;
 const schema85 = {};
-const pattern248 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
+const pattern249 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
 
 function validate75(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17809,17 +17921,17 @@ if(data.zone !== undefined){
 let data0 = data.zone;
 if(true){
 if(isString(data0)){
-if(!pattern248.test(data0)){
-return refuse(validate75, instancePath+path310, 184);
+if(!pattern249.test(data0)){
+return refuse(validate75, instancePath+path311, 185);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate75, instancePath+path310, 71);
+return refuse(validate75, instancePath+path311, 72);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+path310, 1);
+return refuse(validate75, instancePath+path311, 1);
 }
 }
 }
@@ -17836,8 +17948,8 @@ return errors === 0;
 
 export const params_unit = validate76;
 const schema86 = {};
-const pattern249 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
-const pattern250 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
+const pattern250 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
+const pattern251 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
 
 function validate76(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17860,8 +17972,8 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern249.test(data0)){
-return refuse(validate76, instancePath+path22, 185);
+if(!pattern250.test(data0)){
+return refuse(validate76, instancePath+path22, 186);
 }
 else {
 if(isLonger(data0, 200)){
@@ -17881,17 +17993,17 @@ if(data.dropIn !== undefined){
 let data1 = data.dropIn;
 if(true){
 if(isString(data1)){
-if(!pattern250.test(data1)){
-return refuse(validate76, instancePath+path311, 186);
+if(!pattern251.test(data1)){
+return refuse(validate76, instancePath+path312, 187);
 }
 else {
 if(isLonger(data1, 200)){
-return refuse(validate76, instancePath+path311, 25);
+return refuse(validate76, instancePath+path312, 25);
 }
 }
 }
 else {
-return refuse(validate76, instancePath+path311, 1);
+return refuse(validate76, instancePath+path312, 1);
 }
 }
 }
@@ -17903,7 +18015,7 @@ let data2 = data.content;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 1000000)){
-return refuse(validate76, instancePath+path16, 129);
+return refuse(validate76, instancePath+path16, 130);
 }
 }
 else {
@@ -17928,7 +18040,7 @@ return errors === 0;
 
 export const params_unmanaged = validate77;
 const schema87 = {};
-const pattern251 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
+const pattern252 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
 
 function validate77(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17951,17 +18063,17 @@ if(data.finding !== undefined){
 let data0 = data.finding;
 if(true){
 if(isString(data0)){
-if(!pattern251.test(data0)){
-return refuse(validate77, instancePath+path312, 187);
+if(!pattern252.test(data0)){
+return refuse(validate77, instancePath+path313, 188);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate77, instancePath+path312, 33);
+return refuse(validate77, instancePath+path313, 33);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+path312, 1);
+return refuse(validate77, instancePath+path313, 1);
 }
 }
 }
@@ -17973,16 +18085,16 @@ let data1 = data.reason;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1000)){
-return refuse(validate77, instancePath+path313, 114);
+return refuse(validate77, instancePath+path314, 115);
 }
 else {
 if(data1.length < 1){
-return refuse(validate77, instancePath+path313, 21);
+return refuse(validate77, instancePath+path314, 21);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+path313, 1);
+return refuse(validate77, instancePath+path314, 1);
 }
 }
 }
@@ -18002,7 +18114,7 @@ return errors === 0;
 
 export const params_user = validate78;
 const schema88 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
-const pattern255 = new RegExp("^[^:\\n\\r]*$", "u");
+const pattern256 = new RegExp("^[^:\\n\\r]*$", "u");
 
 function validate78(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18028,12 +18140,12 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern142.test(data0)){
-return refuse(validate78, instancePath+path22, 140);
+if(!pattern143.test(data0)){
+return refuse(validate78, instancePath+path22, 141);
 }
 else {
 if(isLonger(data0, 32)){
-return refuse(validate78, instancePath+path22, 141);
+return refuse(validate78, instancePath+path22, 142);
 }
 }
 }
@@ -18048,16 +18160,16 @@ if(true){
 if(data.uid !== undefined){
 let data1 = data.uid;
 if(!(isInteger(data1))){
-return refuse(validate78, instancePath+path314, 3);
+return refuse(validate78, instancePath+path315, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate78, instancePath+path314, 142);
+return refuse(validate78, instancePath+path315, 143);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate78, instancePath+path314, 7);
+return refuse(validate78, instancePath+path315, 7);
 }
 }
 }
@@ -18070,12 +18182,12 @@ if(data.group !== undefined){
 let data2 = data.group;
 if(true){
 if(isString(data2)){
-if(!pattern142.test(data2)){
-return refuse(validate78, instancePath+path69, 140);
+if(!pattern143.test(data2)){
+return refuse(validate78, instancePath+path69, 141);
 }
 else {
 if(isLonger(data2, 32)){
-return refuse(validate78, instancePath+path69, 141);
+return refuse(validate78, instancePath+path69, 142);
 }
 }
 }
@@ -18092,7 +18204,7 @@ let data3 = data.groups;
 if(true){
 if(isArray(data3)){
 if(data3.length > 100){
-return refuse(validate78, instancePath+path315, 85);
+return refuse(validate78, instancePath+path316, 86);
 }
 else {
 const len0 = data3.length;
@@ -18100,17 +18212,17 @@ for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
 if(true){
 if(isString(data4)){
-if(!pattern142.test(data4)){
-return refuse(validate78, instancePath+path316 + i0, 140);
+if(!pattern143.test(data4)){
+return refuse(validate78, instancePath+path317 + i0, 141);
 }
 else {
 if(isLonger(data4, 32)){
-return refuse(validate78, instancePath+path316 + i0, 141);
+return refuse(validate78, instancePath+path317 + i0, 142);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path316 + i0, 1);
+return refuse(validate78, instancePath+path317 + i0, 1);
 }
 }
 if(!true){
@@ -18120,7 +18232,7 @@ break;
 }
 }
 else {
-return refuse(validate78, instancePath+path315, 14);
+return refuse(validate78, instancePath+path316, 14);
 }
 }
 }
@@ -18140,7 +18252,7 @@ let data6 = data.password;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 2000)){
-return refuse(validate78, instancePath+path66, 188);
+return refuse(validate78, instancePath+path66, 189);
 }
 }
 else {
@@ -18163,22 +18275,22 @@ if(data.comment !== undefined){
 let data8 = data.comment;
 if(true){
 if(isString(data8)){
-if(!pattern255.test(data8)){
-return refuse(validate78, instancePath+path218, 189);
+if(!pattern256.test(data8)){
+return refuse(validate78, instancePath+path219, 190);
 }
 else {
 if(isLonger(data8, 200)){
-return refuse(validate78, instancePath+path218, 25);
+return refuse(validate78, instancePath+path219, 25);
 }
 else {
 if(data8.length < 1){
-return refuse(validate78, instancePath+path218, 21);
+return refuse(validate78, instancePath+path219, 21);
 }
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path218, 1);
+return refuse(validate78, instancePath+path219, 1);
 }
 }
 }
@@ -18189,32 +18301,11 @@ if(data.home !== undefined){
 let data9 = data.home;
 if(true){
 if(isString(data9)){
-if(!pattern40.test(data9)){
-return refuse(validate78, instancePath+path317, 69);
+if(!pattern41.test(data9)){
+return refuse(validate78, instancePath+path318, 70);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate78, instancePath+path317, 33);
-}
-}
-}
-else {
-return refuse(validate78, instancePath+path317, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data.shell !== undefined){
-let data10 = data.shell;
-if(true){
-if(isString(data10)){
-if(!pattern40.test(data10)){
-return refuse(validate78, instancePath+path318, 69);
-}
-else {
-if(isLonger(data10, 4096)){
 return refuse(validate78, instancePath+path318, 33);
 }
 }
@@ -18227,8 +18318,29 @@ return refuse(validate78, instancePath+path318, 1);
 else {
 }
 if(true){
+if(data.shell !== undefined){
+let data10 = data.shell;
+if(true){
+if(isString(data10)){
+if(!pattern41.test(data10)){
+return refuse(validate78, instancePath+path319, 70);
+}
+else {
+if(isLonger(data10, 4096)){
+return refuse(validate78, instancePath+path319, 33);
+}
+}
+}
+else {
+return refuse(validate78, instancePath+path319, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(typeof data.system !== "boolean"){
-return refuse(validate78, instancePath+path239, 28);
+return refuse(validate78, instancePath+path240, 28);
 }
 if(true){
 if(data.createHome !== undefined){
@@ -18262,8 +18374,8 @@ return errors === 0;
 
 export const params_wait = validate79;
 const schema89 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
-const pattern258 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
-const pattern259 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
+const pattern259 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
+const pattern260 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
 
 function validate79(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18339,8 +18451,8 @@ if(true){
 let data2 = data.host;
 if(true){
 if(isString(data2)){
-if(!pattern258.test(data2)){
-return refuse(validate79, instancePath+path2, 190);
+if(!pattern259.test(data2)){
+return refuse(validate79, instancePath+path2, 191);
 }
 }
 else {
@@ -18352,8 +18464,8 @@ if(data.url !== undefined){
 let data3 = data.url;
 if(true){
 if(isString(data3)){
-if(!pattern259.test(data3)){
-return refuse(validate79, instancePath+path59, 191);
+if(!pattern260.test(data3)){
+return refuse(validate79, instancePath+path59, 192);
 }
 else {
 if(isLonger(data3, 2048)){
@@ -18373,27 +18485,27 @@ let data4 = data.status;
 if(true){
 if(isArray(data4)){
 if(data4.length > 20){
-return refuse(validate79, instancePath+path319, 73);
+return refuse(validate79, instancePath+path320, 74);
 }
 else {
 if(data4.length < 1){
-return refuse(validate79, instancePath+path319, 41);
+return refuse(validate79, instancePath+path320, 41);
 }
 else {
 const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(!(isInteger(data5))){
-return refuse(validate79, instancePath+path320 + i0, 3);
+return refuse(validate79, instancePath+path321 + i0, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 599 || isNaN(data5)){
-return refuse(validate79, instancePath+path320 + i0, 192);
+return refuse(validate79, instancePath+path321 + i0, 193);
 }
 else {
 if(data5 < 100 || isNaN(data5)){
-return refuse(validate79, instancePath+path320 + i0, 45);
+return refuse(validate79, instancePath+path321 + i0, 45);
 }
 }
 }
@@ -18406,7 +18518,7 @@ break;
 }
 }
 else {
-return refuse(validate79, instancePath+path319, 14);
+return refuse(validate79, instancePath+path320, 14);
 }
 }
 if(true){
@@ -18428,11 +18540,11 @@ let data7 = data6[i1];
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate79, instancePath+path144 + i1, 27);
+return refuse(validate79, instancePath+path145 + i1, 27);
 }
 }
 else {
-return refuse(validate79, instancePath+path144 + i1, 1);
+return refuse(validate79, instancePath+path145 + i1, 1);
 }
 }
 if(!true){
@@ -18454,8 +18566,8 @@ if(data.path !== undefined){
 let data8 = data.path;
 if(true){
 if(isString(data8)){
-if(!pattern40.test(data8)){
-return refuse(validate79, instancePath+path62, 69);
+if(!pattern41.test(data8)){
+return refuse(validate79, instancePath+path62, 70);
 }
 else {
 if(isLonger(data8, 4096)){
@@ -18490,16 +18602,16 @@ return refuse(validate79, instancePath+path58, 16);
 if(true){
 let data10 = data.everyMs;
 if(!(isInteger(data10))){
-return refuse(validate79, instancePath+path321, 3);
+return refuse(validate79, instancePath+path322, 3);
 }
 if(true){
 if(isNumber(data10)){
 if(data10 > 600000 || isNaN(data10)){
-return refuse(validate79, instancePath+path321, 15);
+return refuse(validate79, instancePath+path322, 15);
 }
 else {
 if(data10 < 100 || isNaN(data10)){
-return refuse(validate79, instancePath+path321, 45);
+return refuse(validate79, instancePath+path322, 45);
 }
 }
 }
@@ -18610,6 +18722,7 @@ const texts = [
 "tag \"ask\" must be string",
 "must be <= 86400000",
 "must NOT have more than 21848 characters",
+"must match pattern \"^[0-9a-f]{12}$\"",
 "must NOT have more than 400 characters",
 "must NOT have more than 8192 characters",
 "value of tag \"type\" must be in oneOf",
@@ -18838,235 +18951,236 @@ const path89 = "/last";
 const path90 = "/size";
 const path91 = "/size/columns";
 const path92 = "/size/rows";
-const path93 = "/of";
-const path94 = "/certificate";
-const path95 = "/admitted";
-const path96 = "/signature";
-const path97 = "/schema";
-const path98 = "/formerly";
-const path99 = "/formerly/";
-const path100 = "/undo";
-const path101 = "/resources";
-const path102 = "/resources/";
-const path103 = "/kind";
-const path104 = "/key";
-const path105 = "/params";
-const path106 = "/remove";
-const path107 = "/parallel";
-const path108 = "/onlyIf";
-const path109 = "/onlyIf/";
-const path110 = "/guardWrites";
-const path111 = "/pack";
-const path112 = "/source";
-const path113 = "/source/file";
-const path114 = "/source/line";
-const path115 = "/source/column";
-const path116 = "/elsewhere";
-const path117 = "/elsewhere/";
-const path118 = "/prepares";
-const path119 = "/secrets";
-const path120 = "/secrets/";
-const path121 = "/uris";
-const path122 = "/uris/";
-const path123 = "/suites";
-const path124 = "/suites/";
-const path125 = "/components";
-const path126 = "/components/";
-const path127 = "/types";
-const path128 = "/types/";
-const path129 = "/architectures";
-const path130 = "/architectures/";
-const path131 = "/keyFile";
-const path132 = "/trusted";
-const path133 = "/sha256";
-const path134 = "/headers/";
-const path135 = "/format";
-const path136 = "/mode";
-const path137 = "/strip";
-const path138 = "/keep";
-const path139 = "/previous";
-const path140 = "/previous/";
-const path141 = "/owner";
-const path142 = "/maxBytes";
-const path143 = "/maxEntries";
-const path144 = "/command/";
-const path145 = "/fact";
-const path146 = "/equals";
-const path147 = "/atLeast";
-const path148 = "/contains";
-const path149 = "/warning";
-const path150 = "/hint";
-const path151 = "/user";
-const path152 = "/options";
-const path153 = "/exclusive/except";
-const path154 = "/exclusive/except/";
-const path155 = "/keyPath";
-const path156 = "/pair";
-const path157 = "/pair/certificate";
-const path158 = "/pair/key";
-const path159 = "/authority";
-const path160 = "/authority/certificate";
-const path161 = "/authority/key";
-const path162 = "/from";
-const path163 = "/names";
-const path164 = "/names/";
-const path165 = "/usages";
-const path166 = "/usages/";
-const path167 = "/keyType";
-const path168 = "/days";
-const path169 = "/renewDays";
-const path170 = "/keyMode";
-const path171 = "/unless";
-const path172 = "/unless/";
-const path173 = "/runOn/";
-const path174 = "/creates";
-const path175 = "/directory";
-const path176 = "/environment";
-const path177 = "/environment/";
-const path178 = "/mayStop";
-const path179 = "/mayStop/";
-const path180 = "/onInterrupted";
-const path181 = "/image";
-const path182 = "/archive";
-const path183 = "/archive/sha256";
-const path184 = "/archive/id";
-const path185 = "/engine";
-const path186 = "/volumes";
-const path187 = "/volumes/";
-const path188 = "/network";
-const path189 = "/options/";
-const path190 = "/after";
-const path191 = "/after/";
-const path192 = "/stopSeconds";
-const path193 = "/schedule";
-const path194 = "/urls";
-const path195 = "/urls/";
-const path196 = "/metalink";
-const path197 = "/mirrorlist";
-const path198 = "/priority";
-const path199 = "/values";
-const path200 = "/values/";
-const path201 = "/ttl";
-const path202 = "/server";
-const path203 = "/except";
-const path204 = "/except/";
-const path205 = "/encoding";
-const path206 = "/seed";
-const path207 = "/keys";
-const path208 = "/keys/";
-const path209 = "/absentKeys";
-const path210 = "/absentKeys/";
-const path211 = "/lines/";
-const path212 = "/line";
-const path213 = "/match";
-const path214 = "/before";
-const path215 = "/blocks";
-const path216 = "/blocks/";
-const path217 = "/marks";
-const path218 = "/comment";
-const path219 = "/validate";
-const path220 = "/validate/";
-const path221 = "/device";
-const path222 = "/label";
-const path223 = "/ingress";
-const path224 = "/ingress/";
-const path225 = "/protocol";
-const path226 = "/peers";
-const path227 = "/peers/";
-const path228 = "/action";
-const path229 = "/egress";
-const path230 = "/egress/";
-const path231 = "/ingressPolicy";
-const path232 = "/publishedPorts";
-const path233 = "/egressPolicy";
-const path234 = "/undoAfterMs";
-const path235 = "/repository";
-const path236 = "/ref";
-const path237 = "/depth";
-const path238 = "/gid";
-const path239 = "/system";
-const path240 = "/apply";
-const path241 = "/apply/";
-const path242 = "/address";
-const path243 = "/address/";
-const path244 = "/aliases";
-const path245 = "/aliases/";
-const path246 = "/enabled";
-const path247 = "/defrag";
-const path248 = "/domain";
-const path249 = "/soft";
-const path250 = "/soft/";
-const path251 = "/hard";
-const path252 = "/hard/";
-const path253 = "/target";
-const path254 = "/expected";
-const path255 = "/expected/";
-const path256 = "/waitingFor";
-const path257 = "/charset";
-const path258 = "/paths";
-const path259 = "/paths/";
-const path260 = "/every";
-const path261 = "/create";
-const path262 = "/create/mode";
-const path263 = "/create/owner";
-const path264 = "/create/group";
-const path265 = "/runAs";
-const path266 = "/runAs/user";
-const path267 = "/runAs/group";
-const path268 = "/afterwards";
-const path269 = "/afterwards/";
-const path270 = "/characterSet";
-const path271 = "/collation";
-const path272 = "/server/host";
-const path273 = "/server/port";
-const path274 = "/server/optionFile";
-const path275 = "/database";
-const path276 = "/table";
-const path277 = "/privileges";
-const path278 = "/privileges/";
-const path279 = "/socket";
-const path280 = "/replaces";
-const path281 = "/replaces/";
-const path282 = "/only";
-const path283 = "/locale";
-const path284 = "/server/user";
-const path285 = "/server/passwordFile";
-const path286 = "/server/sslMode";
-const path287 = "/server/authority";
-const path288 = "/server/service";
-const path289 = "/privilege";
-const path290 = "/on";
-const path291 = "/role";
-const path292 = "/requirements";
-const path293 = "/python";
-const path294 = "/when";
-const path295 = "/quietWithinMs";
-const path296 = "/restartOn/";
-const path297 = "/reloadOn/";
-const path298 = "/reloadCommand";
-const path299 = "/reloadCommand/";
-const path300 = "/restart";
-const path301 = "/undoFailedRestart";
-const path302 = "/undoFailedRestart/unlessChanged";
-const path303 = "/undoFailedRestart/unlessChanged/";
-const path304 = "/sizeMiB";
-const path305 = "/value";
-const path306 = "/calendar";
-const path307 = "/environmentFile";
-const path308 = "/mutex";
-const path309 = "/mutexWaitMs";
-const path310 = "/zone";
-const path311 = "/dropIn";
-const path312 = "/finding";
-const path313 = "/reason";
-const path314 = "/uid";
-const path315 = "/groups";
-const path316 = "/groups/";
-const path317 = "/home";
-const path318 = "/shell";
-const path319 = "/status";
-const path320 = "/status/";
-const path321 = "/everyMs";
+const path93 = "/worker";
+const path94 = "/of";
+const path95 = "/certificate";
+const path96 = "/admitted";
+const path97 = "/signature";
+const path98 = "/schema";
+const path99 = "/formerly";
+const path100 = "/formerly/";
+const path101 = "/undo";
+const path102 = "/resources";
+const path103 = "/resources/";
+const path104 = "/kind";
+const path105 = "/key";
+const path106 = "/params";
+const path107 = "/remove";
+const path108 = "/parallel";
+const path109 = "/onlyIf";
+const path110 = "/onlyIf/";
+const path111 = "/guardWrites";
+const path112 = "/pack";
+const path113 = "/source";
+const path114 = "/source/file";
+const path115 = "/source/line";
+const path116 = "/source/column";
+const path117 = "/elsewhere";
+const path118 = "/elsewhere/";
+const path119 = "/prepares";
+const path120 = "/secrets";
+const path121 = "/secrets/";
+const path122 = "/uris";
+const path123 = "/uris/";
+const path124 = "/suites";
+const path125 = "/suites/";
+const path126 = "/components";
+const path127 = "/components/";
+const path128 = "/types";
+const path129 = "/types/";
+const path130 = "/architectures";
+const path131 = "/architectures/";
+const path132 = "/keyFile";
+const path133 = "/trusted";
+const path134 = "/sha256";
+const path135 = "/headers/";
+const path136 = "/format";
+const path137 = "/mode";
+const path138 = "/strip";
+const path139 = "/keep";
+const path140 = "/previous";
+const path141 = "/previous/";
+const path142 = "/owner";
+const path143 = "/maxBytes";
+const path144 = "/maxEntries";
+const path145 = "/command/";
+const path146 = "/fact";
+const path147 = "/equals";
+const path148 = "/atLeast";
+const path149 = "/contains";
+const path150 = "/warning";
+const path151 = "/hint";
+const path152 = "/user";
+const path153 = "/options";
+const path154 = "/exclusive/except";
+const path155 = "/exclusive/except/";
+const path156 = "/keyPath";
+const path157 = "/pair";
+const path158 = "/pair/certificate";
+const path159 = "/pair/key";
+const path160 = "/authority";
+const path161 = "/authority/certificate";
+const path162 = "/authority/key";
+const path163 = "/from";
+const path164 = "/names";
+const path165 = "/names/";
+const path166 = "/usages";
+const path167 = "/usages/";
+const path168 = "/keyType";
+const path169 = "/days";
+const path170 = "/renewDays";
+const path171 = "/keyMode";
+const path172 = "/unless";
+const path173 = "/unless/";
+const path174 = "/runOn/";
+const path175 = "/creates";
+const path176 = "/directory";
+const path177 = "/environment";
+const path178 = "/environment/";
+const path179 = "/mayStop";
+const path180 = "/mayStop/";
+const path181 = "/onInterrupted";
+const path182 = "/image";
+const path183 = "/archive";
+const path184 = "/archive/sha256";
+const path185 = "/archive/id";
+const path186 = "/engine";
+const path187 = "/volumes";
+const path188 = "/volumes/";
+const path189 = "/network";
+const path190 = "/options/";
+const path191 = "/after";
+const path192 = "/after/";
+const path193 = "/stopSeconds";
+const path194 = "/schedule";
+const path195 = "/urls";
+const path196 = "/urls/";
+const path197 = "/metalink";
+const path198 = "/mirrorlist";
+const path199 = "/priority";
+const path200 = "/values";
+const path201 = "/values/";
+const path202 = "/ttl";
+const path203 = "/server";
+const path204 = "/except";
+const path205 = "/except/";
+const path206 = "/encoding";
+const path207 = "/seed";
+const path208 = "/keys";
+const path209 = "/keys/";
+const path210 = "/absentKeys";
+const path211 = "/absentKeys/";
+const path212 = "/lines/";
+const path213 = "/line";
+const path214 = "/match";
+const path215 = "/before";
+const path216 = "/blocks";
+const path217 = "/blocks/";
+const path218 = "/marks";
+const path219 = "/comment";
+const path220 = "/validate";
+const path221 = "/validate/";
+const path222 = "/device";
+const path223 = "/label";
+const path224 = "/ingress";
+const path225 = "/ingress/";
+const path226 = "/protocol";
+const path227 = "/peers";
+const path228 = "/peers/";
+const path229 = "/action";
+const path230 = "/egress";
+const path231 = "/egress/";
+const path232 = "/ingressPolicy";
+const path233 = "/publishedPorts";
+const path234 = "/egressPolicy";
+const path235 = "/undoAfterMs";
+const path236 = "/repository";
+const path237 = "/ref";
+const path238 = "/depth";
+const path239 = "/gid";
+const path240 = "/system";
+const path241 = "/apply";
+const path242 = "/apply/";
+const path243 = "/address";
+const path244 = "/address/";
+const path245 = "/aliases";
+const path246 = "/aliases/";
+const path247 = "/enabled";
+const path248 = "/defrag";
+const path249 = "/domain";
+const path250 = "/soft";
+const path251 = "/soft/";
+const path252 = "/hard";
+const path253 = "/hard/";
+const path254 = "/target";
+const path255 = "/expected";
+const path256 = "/expected/";
+const path257 = "/waitingFor";
+const path258 = "/charset";
+const path259 = "/paths";
+const path260 = "/paths/";
+const path261 = "/every";
+const path262 = "/create";
+const path263 = "/create/mode";
+const path264 = "/create/owner";
+const path265 = "/create/group";
+const path266 = "/runAs";
+const path267 = "/runAs/user";
+const path268 = "/runAs/group";
+const path269 = "/afterwards";
+const path270 = "/afterwards/";
+const path271 = "/characterSet";
+const path272 = "/collation";
+const path273 = "/server/host";
+const path274 = "/server/port";
+const path275 = "/server/optionFile";
+const path276 = "/database";
+const path277 = "/table";
+const path278 = "/privileges";
+const path279 = "/privileges/";
+const path280 = "/socket";
+const path281 = "/replaces";
+const path282 = "/replaces/";
+const path283 = "/only";
+const path284 = "/locale";
+const path285 = "/server/user";
+const path286 = "/server/passwordFile";
+const path287 = "/server/sslMode";
+const path288 = "/server/authority";
+const path289 = "/server/service";
+const path290 = "/privilege";
+const path291 = "/on";
+const path292 = "/role";
+const path293 = "/requirements";
+const path294 = "/python";
+const path295 = "/when";
+const path296 = "/quietWithinMs";
+const path297 = "/restartOn/";
+const path298 = "/reloadOn/";
+const path299 = "/reloadCommand";
+const path300 = "/reloadCommand/";
+const path301 = "/restart";
+const path302 = "/undoFailedRestart";
+const path303 = "/undoFailedRestart/unlessChanged";
+const path304 = "/undoFailedRestart/unlessChanged/";
+const path305 = "/sizeMiB";
+const path306 = "/value";
+const path307 = "/calendar";
+const path308 = "/environmentFile";
+const path309 = "/mutex";
+const path310 = "/mutexWaitMs";
+const path311 = "/zone";
+const path312 = "/dropIn";
+const path313 = "/finding";
+const path314 = "/reason";
+const path315 = "/uid";
+const path316 = "/groups";
+const path317 = "/groups/";
+const path318 = "/home";
+const path319 = "/shell";
+const path320 = "/status";
+const path321 = "/status/";
+const path322 = "/everyMs";
 
-export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","outputRead","type","resize","hangUp","gather","outputHeld","certificate","packs","addresses","restart","goAway"];
+export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","outputRead","type","resize","hangUp","exchange","gather","outputHeld","certificate","packs","addresses","restart","goAway"];
 export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, compose: params_compose, container: params_container, cron: params_cron, directory: params_directory, dnfModule: params_dnfModule, dnfRepository: params_dnfRepository, dnsRecord: params_dnsRecord, exclusive: params_exclusive, file: params_file, filesystem: params_filesystem, firewall: params_firewall, git: params_git, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, liveSettings: params_liveSettings, locale: params_locale, logRotate: params_logRotate, mount: params_mount, mysqlDatabase: params_mysqlDatabase, mysqlGrant: params_mysqlGrant, mysqlUser: params_mysqlUser, package: params_package, packageUpdates: params_packageUpdates, postgresDatabase: params_postgresDatabase, postgresExtension: params_postgresExtension, postgresGrant: params_postgresGrant, postgresUser: params_postgresUser, pythonEnv: params_pythonEnv, reboot: params_reboot, selinuxBoolean: params_selinuxBoolean, selinuxFileContext: params_selinuxFileContext, selinuxPort: params_selinuxPort, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, unmanaged: params_unmanaged, user: params_user, wait: params_wait };

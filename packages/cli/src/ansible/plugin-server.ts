@@ -1,0 +1,67 @@
+import { once } from 'node:events';
+import { createServer, type Socket } from 'node:net';
+import type { ExchangeRequest, ExchangeResponse, HostName } from '@rolecall/protocol';
+import { linesOf } from '../client/lines.ts';
+import type { Target } from './host-resolver.ts';
+
+export interface PluginHandlers {
+  callback(message: unknown): Promise<object>;
+  inventory(): Promise<object>;
+  resolve(target: Target): Promise<HostName>;
+  exchange(host: HostName, request: ExchangeRequest, signal: AbortSignal): Promise<ExchangeResponse>;
+}
+
+type Message =
+  | { readonly type: 'callback' | 'inventory' }
+  | { readonly type: 'exchange'; readonly target: Target; readonly request: ExchangeRequest };
+
+const HANG_UP_MS = 2_000;
+
+/** Answers each JSON line from Ansible's plugins with one of its own. The socket's directory must be private. */
+export async function servePlugins(path: string, handlers: PluginHandlers): Promise<Disposable> {
+  const sockets = new Set<Socket>();
+  const server = createServer((socket) => {
+    sockets.add(socket.on('close', () => sockets.delete(socket)));
+    // A broken socket means that its plugin has gone, so there is nobody to tell.
+    serve(socket, handlers).catch(() => socket.destroy());
+  });
+  await once(server.listen(path), 'listening');
+  return {
+    [Symbol.dispose]() {
+      server.close();
+      for (const socket of sockets) socket.destroy();
+    },
+  };
+}
+
+/** The connection plugin opens one socket per process, and closes it early if the task times out. */
+async function serve(socket: Socket, handlers: PluginHandlers): Promise<void> {
+  const closed = new AbortController();
+  let hangUp: (() => Promise<unknown>) | undefined;
+  socket.on('close', () => {
+    closed.abort();
+    // If this fails, the host hangs up by itself later.
+    hangUp?.().catch(() => undefined);
+  });
+  const answer = async (message: Message): Promise<object> => {
+    if (message.type !== 'exchange')
+      return message.type === 'callback' ? handlers.callback(message) : handlers.inventory();
+    const host = await handlers.resolve(message.target);
+    const { process, stdoutAt, stderrAt } = message.request;
+    hangUp = () =>
+      handlers.exchange(host, { process, stdoutAt, stderrAt, hangUp: true }, AbortSignal.timeout(HANG_UP_MS));
+    try {
+      const response = await handlers.exchange(host, message.request, closed.signal);
+      if ('failure' in response) throw new Error(`${host}: ${response.failure}`);
+      if (response.exitCode !== null) hangUp = undefined;
+      return response;
+    } catch (error) {
+      hangUp = undefined;
+      throw error;
+    }
+  };
+  for await (const line of linesOf(socket)) {
+    const response = await answer(JSON.parse(line)).catch((error: Error) => ({ error: error.message }));
+    socket.write(`${JSON.stringify(response)}\n`);
+  }
+}

@@ -1,0 +1,15 @@
+import { Exchanges } from '../agents/exchanges.ts';
+import type { Handlers } from '../contract/handler.ts';
+import type { AnsibleRuns } from '../run/ansible/ansible-runs.ts';
+import type { Parts } from './parts.ts';
+
+/** The API method that carries Ansible's connections. */
+export function exchangeHandlers({ hub }: Parts, runs: AnsibleRuns): Handlers<'ansible.exchange'> {
+  const exchanges = new Exchanges(hub);
+  return {
+    'ansible.exchange': async ({ run, host, request }, caller) => {
+      await runs.admit(run, host, caller);
+      return exchanges.exchange(run, host, request);
+    },
+  };
+}
