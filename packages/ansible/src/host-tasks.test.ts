@@ -184,3 +184,48 @@ test.each([
   expect(importRole(...role, OPTIONS).code).toContain(code);
   expect(await declaredBy(...role, vars)).toHaveLength(Number(runs));
 });
+
+test.each([
+  '{ copy: { dest: /a, content: a, mode: u+x } }',
+  '{ copy: { dest: "/{{ unknown }}", content: a, mode: "{{ item }}" }, loop: ["0644", g-w] }',
+  '{ copy: { dest: /a, content: a, directory_mode: "0700" } }',
+  '{ block: [{ file: { path: "{{ home }}/a", state: directory } }], vars: { home: ~app } }',
+  '{ lineinfile: { path: "{{ rc }}", line: a }, vars: { rc: ~/.bashrc } }',
+  '{ lineinfile: { path: /a, line: a, regexp: "(?i)^a" } }',
+  '{ blockinfile: { path: /a, block: a, marker: "#{mark}" } }',
+  '{ apt: { name: nginx, state: build-dep } }',
+  '{ copy: { dest: /a, content: a }, register: written }, { assert: { that: written is changed } }',
+  '{ command: a, with_dict: 1, register: result, ignore_errors: true }, { assert: { that: result.msg } }',
+  '{ debug: { msg: a }, register: shown }, { command: "echo {{ shown.msg }}" }',
+])('a task that no resource can express plans as a host task: %s', async (tasks) => {
+  const resources = await declaredBy(...roleWith(`[${tasks}]`), {}, {}, OPTIONS);
+  expect(resources.at(-1)?.kind).toBe('ansible.task');
+});
+
+test('a regular expression that cannot be translated is reported', () => {
+  expect(outcomesOf(`[{ command: a, when: "a is search('(a)?(?(1)b)')" }]`)).toEqual([
+    expect.stringContaining('is not valid in JavaScript'),
+  ]);
+});
+
+test('a role keeps the comments of its defaults and tasks', async () => {
+  const role = roleWith('# Why, with todo(later)\n- command: "echo {{ ansible_role_name }} # data" # How\n');
+  writeFiles(role[0], {
+    'defaults/main.yml':
+      '# The port\n---\nport: 80 # or 443\nusers:\n  # The admin\n  - ann\ntext: |\n  # data\n# a\u2028b\n',
+  });
+  const { code } = importRole(...role, OPTIONS);
+  expect(code).toContain(`  defaults: {
+    // The port
+    // or 443
+    port: 80,
+    users: [
+      // The admin
+      'ann',
+    ],
+    text: '# data\\n',
+    // a b
+  },`);
+  expect(code).toMatch(/\/\/ Why, with todo\(later\)\n +\/\/ How\n +\/\/ \(tasks/);
+  expect((await declaredBy(...role))[0]?.params.argv).toEqual(['echo', role[1], '#', 'data']);
+});

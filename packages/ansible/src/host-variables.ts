@@ -45,6 +45,8 @@ const LISTS: Dict = { services: new HostServices(), packages: new HostPackages()
 const ANSIBLE: Dict = {
   ansible_managed: 'Ansible managed',
   ansible_check_mode: false,
+  ansible_diff_mode: false,
+  ansible_verbosity: 0,
   ansible_connection: 'ssh',
   ansible_version: { full: '2.17.0', major: 2, minor: 17, revision: 0, string: '2.17.0' },
   ...LISTS,

@@ -1,5 +1,6 @@
 import { requireTextFile } from './binary-files.ts';
 import { JinjaError } from './jinja/error.ts';
+import { expressionOf } from './jinja/regular-expression.ts';
 import { Callable, type Dict, isDict, isList, isTrue, textOf } from './jinja/values.ts';
 import { itemsFor, LOOP_NAMES } from './loops.ts';
 import type { RoleAssets } from './role-assets.ts';
@@ -37,7 +38,7 @@ const LOOKUPS: Readonly<Record<string, Lookup>> = {
       throw new JinjaError('value', `variable ${textOf(term)} is undefined`);
     }),
   varnames: (terms, _, { variables }) => {
-    const patterns = terms.map((term) => new RegExp(textOf(term)));
+    const patterns = terms.map((term) => expressionOf(textOf(term)));
     return variables()
       .names()
       .filter((name) => patterns.some((pattern) => pattern.test(name)));
@@ -69,10 +70,11 @@ const LOOKUPS: Readonly<Record<string, Lookup>> = {
 export const LOOKUP_NAMES: readonly string[] = [...Object.keys(LOOKUPS), ...LOOP_NAMES];
 
 function runLookup([type, ...terms]: readonly unknown[], { errors, wantlist: _, ...named }: Dict, found: Found) {
-  const name = textOf(type).replace(/^ansible\.builtin\./, '');
+  const name = textOf(type).replace(/^ansible\.builtin\.|^community\.general\.(?=flattened$|cartesian$)/, '');
   try {
     const plugin = LOOKUPS[name];
     if (plugin !== undefined) return plugin(terms, named, found);
+    if (!LOOP_NAMES.includes(name)) throw new JinjaError('unsupported', `the \`${name}\` lookup is not available`);
     // Every `with_*` loop is also a lookup.
     return itemsFor(`with_${name}`, terms.length === 1 ? terms[0] : terms, found.role());
   } catch (error) {

@@ -64,11 +64,18 @@ function matching(patterns: readonly unknown[], { files, project }: Files, isLeg
   const all = files('files').map((name) => name.replace(/^files\//, ''));
   return patterns.flatMap((pattern) => {
     const path = project === undefined ? textOf(pattern) : textOf(pattern).replace(/^(\/roles\/[^/]+\/)?files\//, '');
-    // Earlier imports only knew `*`.
-    const parts = (isLegacy ? path.replace(/[?[]/g, '[$&]') : path).split('/').map(globPattern);
-    const matches = (segments: readonly string[]) =>
-      segments.length === parts.length && segments.every((segment, i) => parts[i]?.test(segment));
-    const own = all.filter((name) => matches(name.split('/')));
+    const among = (names: readonly string[], glob: string) => {
+      const parts = glob.split('/').map(globPattern);
+      const matches = (segments: readonly string[]) =>
+        segments.length === parts.length && segments.every((segment, i) => parts[i]?.test(segment));
+      return names.filter((name) => matches(name.split('/')));
+    };
+    // Earlier imports only knew `*`, and files/.
+    const inFiles = among(all, isLegacy ? path.replace(/[?[]/g, '[$&]') : path);
+    const own =
+      isLegacy || inFiles.length > 0
+        ? inFiles
+        : among(files('templates'), path.replace(/^(\/roles\/[^/]+|\.\.)\//, ''));
     return own.length > 0 || project === undefined || textOf(pattern).startsWith('/roles/')
       ? own
       : project.glob(textOf(pattern));

@@ -38,8 +38,9 @@ export function diskOf({ known, listed = [], variables = {}, names, text }: Proj
   const copied = () => stored().map(withoutBinarySuffix);
   const all = () => [...listed, ...Object.keys(variables), ...copied()];
   const list = (name: string) => {
-    const inside = all().filter((other) => other.startsWith(`${name}/`));
-    return [...new Set(inside.map((other) => other.slice(name.length + 1).split('/')[0] ?? ''))];
+    const prefix = name === '.' ? '' : `${name}/`;
+    const inside = all().filter((other) => other.startsWith(prefix));
+    return [...new Set(inside.map((other) => other.slice(prefix.length).split('/')[0] ?? ''))];
   };
   return {
     isKnown: (name) => known.some((path) => isBelow(name, path)) || copied().includes(name),
@@ -125,11 +126,16 @@ export class Project {
   glob(pattern: string): readonly string[] {
     const name = posix.basename(pattern);
     const places = pattern.includes('/') ? this.placesOf('files', posix.dirname(pattern)) : [`${PLAYBOOK}/files`];
-    const matchesIn = (directory: string) =>
-      this.list(directory)
+    const matchesIn = (directory: string, entries = this.list(directory)) =>
+      entries
         .filter((entry) => globPattern(name).test(entry) && (name.startsWith('.') || !entry.startsWith('.')))
         .map((entry) => posix.join(directory, entry))
         .filter((path) => this.kindOf(path) === 'file');
+    if (posix.dirname(this.#nameOf(pattern) ?? '/') === '.' && pattern.startsWith('/')) {
+      // The whole project is too large to list, so the site only knows the pattern and its matches.
+      this.kindOf(pattern);
+      return matchesIn(posix.dirname(pattern), this.#disk.list('.').toSorted());
+    }
     const directory = places.find((place) => this.kindOf(place) === 'directory');
     return directory === undefined ? [] : matchesIn(directory);
   }

@@ -193,7 +193,11 @@ export class RoleScopes<Play> {
       this.#variables.add(merge([...exported, included.vars, vars]), 'role vars'),
       this.#variables.add(params, 'role params'),
       this.#variables.add(
-        { role_name: included.role.name, role_path: `/roles/${included.role.name}` },
+        {
+          role_name: included.role.name,
+          ansible_role_name: included.role.name,
+          role_path: `/roles/${included.role.name}`,
+        },
         'scoped built in',
       ),
     ];

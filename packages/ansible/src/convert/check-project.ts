@@ -2,7 +2,7 @@ import { join, relative } from 'node:path';
 import { ansibleEngine } from '../jinja/index.ts';
 import type { Dict } from '../jinja/values.ts';
 import { Variables } from '../variables.ts';
-import type { LoadedProject } from './load-project.ts';
+import type { AnsibleCall, LoadedProject } from './load-project.ts';
 import { loopKeyword } from './loop.ts';
 import { parseWithAnsible } from './parse-with-ansible.ts';
 import { PasswordLookups } from './password-lookups.ts';
@@ -11,6 +11,7 @@ import type { ProjectRoles } from './project-roles.ts';
 import type { ReadPlay } from './read-play.ts';
 import type { Finding } from './report.ts';
 import { variableFilesIn, variablesIn } from './role-folder.ts';
+import { decryptRoleVariables, exposedVariable } from './role-vaults.ts';
 import type { Secrets } from './secrets.ts';
 import { locationOf, verdictOnSetting } from './settings.ts';
 import { tryFill } from './subjects.ts';
@@ -60,13 +61,22 @@ export function checkVariableFiles({ files, plays, exposed }: LoadedProject, fol
   );
   const inPlainText = Object.entries(exposed).map(([name, file]) => ({
     at: relative(folder, file),
-    what: `${name} is encrypted, but its numbers, booleans and dictionary keys are written to the site in plain text`,
+    what: exposedVariable(name),
   }));
   return [...inPlainText, ...found].map((difference) => ({ role: 'site', ...difference }));
 }
 
-/** Has Ansible parse the files of all plays and roles. Returns the places where it reads something else than we do. */
-export function checkParsing(plays: readonly ReadPlay[], roles: ProjectRoles, project: string): readonly Finding[] {
+/**
+ * Has Ansible parse the files of all plays and roles, and decrypt the variables of roles. The places where it reads
+ * something else than we do are left.
+ */
+export function checkParsing(
+  plays: readonly ReadPlay[],
+  roles: ProjectRoles,
+  call: AnsibleCall,
+  secrets: Secrets,
+): Record<'left' | 'differences', readonly Finding[]> {
+  const project = call.folder;
   const ofPlays = plays.flatMap(({ loaded, file, tasks }) => [
     [loaded.file, file] as const,
     ...[...tasks].filter(([path]) => !path.startsWith('#')).map(([path, yaml]) => [join(project, path), yaml] as const),
@@ -77,13 +87,18 @@ export function checkParsing(plays: readonly ReadPlay[], roles: ProjectRoles, pr
       ([path, yaml]) => [join(playbookTasks?.has(path) ? directory : folder, path), yaml] as const,
     ),
   );
-  const disagreements = parseWithAnsible([...ofPlays, ...ofRoles], project);
+  const disagreements = parseWithAnsible([...ofPlays, ...ofRoles.filter(([, file]) => !file.isEncrypted)], project);
+  const variableFiles = read.flatMap(({ folder, files }) =>
+    [...files].map(([path, yaml]) => [join(folder.folder, path), yaml] as const),
+  );
+  const vaults = decryptRoleVariables(variableFiles, call, secrets);
   for (const { folder, files } of read) Object.assign(folder, variablesIn(files));
-  return disagreements.map(({ path, line, what }) => ({
+  const left = disagreements.map(({ path, line, what }) => ({
     role: 'site',
     at: `${relative(project, path)}:${line}`,
     what,
   }));
+  return { ...vaults, left: [...left, ...vaults.left] };
 }
 
 /** Replaces the variables of roles that are `password` lookups with secrets, and reports each. */

@@ -4,7 +4,7 @@ import { isTemplate } from '../variables.ts';
 import type { LoadedProject } from './load-project.ts';
 import type { ProjectRoles } from './project-roles.ts';
 import type { ReadPlay } from './read-play.ts';
-import { readProjectFile, readYaml, UnreadableFile, type YamlFile } from './read-yaml.ts';
+import { tryRead } from './read-yaml.ts';
 import type { Finding } from './report.ts';
 import { variableFilesIn } from './role-folder.ts';
 
@@ -25,16 +25,6 @@ function* differencesIn(value: unknown, isFactName = false): Generator<{ parent:
     if (isTemplate(key) && !isFactName) yield { parent: value, key, what: TEMPLATED_KEY };
     if (isLarge(item)) yield { parent: value, key, what: LARGE_INTEGER };
     yield* differencesIn(item, key.endsWith('set_fact'));
-  }
-}
-
-/** Returns nothing for a file that only Ansible can parse, such as an INI inventory. */
-function tryRead(path: string): readonly (readonly [string, YamlFile])[] {
-  try {
-    return [[path, readYaml(readProjectFile(path), path)]];
-  } catch (error) {
-    if (error instanceof UnreadableFile) return [];
-    throw error;
   }
 }
 

@@ -16,6 +16,17 @@ export class Code {
     this.#lines.push(text === '' ? '' : `${'  '.repeat(this.#depth)}${text}`);
   }
 
+  /** Writes comments from YAML, such that none can end early or become a directive for the compiler. */
+  comments(comments: readonly string[] = []): void {
+    for (const text of comments)
+      this.line(
+        `// ${text
+          .replace(/^ /, '')
+          .replace(/[\r\u2028\u2029]/g, ' ')
+          .replace('@ts-', 'ts-')}`.trimEnd(),
+      );
+  }
+
   /** Returns true if a line is short enough at the current indentation. */
   fits(text: string): boolean {
     return text.length + 2 * (this.#depth + this.#baseDepth) <= WIDTH;
@@ -105,3 +116,5 @@ export type Entries = readonly (readonly [name: string, value: string])[];
 
 const inline = (entries: Entries): string =>
   entries.length === 0 ? '{}' : `{ ${entries.map(([name, value]) => `${name}: ${value}`).join(', ')} }`;
+
+export const withoutComments = (code: string): string => code.replace(/^ *\/\/.*$/gm, '');

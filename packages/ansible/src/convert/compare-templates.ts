@@ -6,7 +6,7 @@ import { JinjaError } from '../jinja/error.ts';
 import { ansibleEngine } from '../jinja/index.ts';
 import { templateOf } from '../jinja/parse-cache.ts';
 import { type Dict, Float, isDict, isList } from '../jinja/values.ts';
-import { includedTemplate, lookups } from '../lookups.ts';
+import { includedTemplate, LOOKUP_NAMES, lookups } from '../lookups.ts';
 import { Variables } from '../variables.ts';
 import { isNamedForOtherSystem } from './other-systems.ts';
 import { ansiblePython, runScript } from './own-modules.ts';
@@ -28,7 +28,7 @@ export interface ComparedTemplates {
 }
 
 /** Facts of a fictitious host. The inventory's hosts may be unreachable, and variables matter more than facts here. */
-const FACTS = {
+export const FACTS = {
   hostname: 'host-1',
   os: { id: 'debian', name: 'Debian GNU/Linux', version: '12', codename: 'bookworm', architecture: 'x64' },
   cpu: { count: 2, sockets: 1 },
@@ -89,7 +89,7 @@ function renderWithAnsible(
 ): readonly (readonly (string | null)[])[] | undefined {
   const python = ansiblePython();
   if (python === undefined) return undefined;
-  return runScript(python, RENDER, { folder, names, hosts: hosts.map(toJsonSafe) });
+  return runScript(python, RENDER, { folder, names, hosts: hosts.map(toJsonSafe), lookups: LOOKUP_NAMES });
 }
 
 function renderWithOurEngine(role: RoleFolder, name: string, given: Dict): string | JinjaError {

@@ -5,6 +5,7 @@ import { textParts } from '../jinja/parse-cache.ts';
 import { readExpression } from '../jinja/read-template.ts';
 import { Float, isDict, isList } from '../jinja/values.ts';
 import type { Code } from './code.ts';
+import { allComments, type Comments } from './comments.ts';
 import { VaultText } from './read-yaml.ts';
 
 /** The names that are in scope for an expression. */
@@ -133,22 +134,34 @@ export class SourceCode {
 export const labelOf = (name: string, value: unknown): string =>
   value instanceof SourceCode && value.code === name ? '' : `${key(name)}: `;
 
-/** Writes `before`, a literal for a value, and `after`. Lists and objects that are too long get one entry per line. */
-export function writeData(code: Code, before: string, value: unknown, after: string, name = ''): void {
+/**
+ * Writes `before`, a literal for a value, and `after`. Lists and objects that are too long, or that have comments, get
+ * one entry per line.
+ */
+export function writeData(
+  code: Code,
+  before: string,
+  value: unknown,
+  after: string,
+  comments?: Comments,
+  name = '',
+): void {
   const line = `${before}${dataCode(value, name)}${after}`;
-  if (code.fits(line) || !(isList(value) || isDict(value))) code.line(line);
-  else if (isList(value)) {
-    const items = () => {
-      for (const item of value) writeData(code, '', item, ',', name);
-    };
-    code.block(`${before}[`, items, `]${after}`);
-  } else {
-    const entries = () => {
-      for (const [property, item] of Object.entries(value))
-        writeData(code, labelOf(property, item), item, ',', property);
-    };
-    code.block(`${before}{`, entries, `}${after}`);
+  const hasInnerComments = allComments(comments).length > (comments?.before.length ?? 0);
+  code.comments(comments?.before);
+  if ((code.fits(line) && !hasInnerComments) || !(isList(value) || isDict(value))) {
+    code.line(line);
+    return;
   }
+  const entries = () => {
+    for (const [property, item] of Object.entries(value)) {
+      const [label, itemName] = isList(value) ? ['', name] : [labelOf(property, item), property];
+      writeData(code, label, item, ',', comments?.children.get(property), itemName);
+    }
+    code.comments(comments?.after);
+  };
+  const [open, close] = isList(value) ? '[]' : '{}';
+  code.block(`${before}${open}`, entries, `${close}${after}`);
 }
 
 /** Generates a literal for a value. Jinja in its strings is kept verbatim, to be evaluated later. */

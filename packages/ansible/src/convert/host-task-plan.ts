@@ -7,6 +7,7 @@ import { tagsOf } from './keywords.ts';
 import { mergeDifference } from './merged-tasks.ts';
 import { outcomeReason, READ_ONLY_MODULES } from './module-categories.ts';
 import { type Entry, isPlanned } from './read-task.ts';
+import { resourceTrialReason } from './resource-trial.ts';
 import { staleResults } from './stale-results.ts';
 import { type Claim, claimsOf, contradict, haveConflictingLines } from './subjects.ts';
 import { descendantsOf, type TaskGraph, type TaskNode } from './task-graph.ts';
@@ -16,7 +17,9 @@ import { setBy, VariableFlow } from './variable-flow.ts';
 interface Root {
   readonly node: TaskNode;
   readonly hosts: readonly string[];
+  /** The variables of its first host, and those of a sample of the others. */
   readonly values: Dict;
+  readonly otherValues?: readonly Dict[];
 }
 
 export interface PlanInput {
@@ -71,6 +74,9 @@ export class HostTaskPlan {
     this.flow = new VariableFlow(graph, definitions);
     this.#rules = new HostTaskReasons(this.flow, reads);
     for (const node of this.flow.nodes) this.#require(node, this.#rules.reasonFor(node));
+    for (const { node: root, values, otherValues = [] } of roots)
+      for (const node of descendantsOf(root))
+        if (!this.#reasons.has(node.entry)) this.#require(node, resourceTrialReason(node, [values, ...otherValues]));
     for (const [index, later] of roots.entries()) {
       const earlier = roots.slice(0, index).filter((root) => overlap(root, later));
       for (const name of earlier.flatMap(({ node }) => this.flow.factsBetween(node, later.node)))
@@ -188,7 +194,9 @@ export class HostTaskPlan {
         const read = this.flow.namesOf(entry).find((name) => this.recorded.has(name));
         const set = setBy(node).find((name) => this.recorded.has(name));
         const isUnused =
-          task !== undefined && READ_ONLY_MODULES.test(task.module) && (set ?? outcomeReason(task)) === undefined;
+          task !== undefined &&
+          (READ_ONLY_MODULES.test(task.module) || task.module === 'debug') &&
+          (set ?? outcomeReason(task)) === undefined;
         if (!isUnused) this.#require(node, (read && `it reads ${read}`) ?? (set && `a later task reads ${set}`));
         if (this.#reasons.has(entry)) this.#spreadFrom(node);
       }

@@ -61,6 +61,25 @@ const CAN_BE_TRIGGERED = /^(service|systemd.*|fail|assert|pause|stat|meta|includ
 const USUAL_LINK = /^\/etc\/(resolv\.conf$|.*-enabled\/)/;
 const CHANGE = /^changed?$/;
 
+/** Returns why a task's arguments need the original module. They may or may not have been evaluated. */
+export function argumentReason(node: TaskNode, task: Task): string | undefined {
+  const { module } = task;
+  if (module === 'lineinfile' && String(task.given.line).includes('\n')) return 'its line has a line break';
+  if (module.endsWith('infile') && USUAL_LINK.test(String(task.given.path ?? task.given.dest)))
+    return 'its path is usually a symbolic link';
+  if (
+    module === 'unarchive' &&
+    isNo(task.given.copy ?? true) &&
+    /"(owner|group|mode)":/.test(JSON.stringify(task.given))
+  )
+    return 'only its module can set the permissions of the extracted files';
+  if (usesHome(node, task) && !task.isLocal) return 'its path depends on the home of a user';
+  if (hasVariableInPath(task) && !task.isLocal) return 'its path has an environment variable';
+  if (/^(copy|template)$/.test(module) && (task.given.directory_mode ?? task.given.attributes) !== undefined)
+    return 'only its module can set `directory_mode` and `attributes`';
+  return undefined;
+}
+
 /** Finds the tasks that no ordinary resource can stand for, whatever the other tasks become. */
 export class HostTaskReasons {
   readonly #flow: VariableFlow;
@@ -94,6 +113,10 @@ export class HostTaskReasons {
       return 'its condition reads a secret';
     if (task === undefined || !isLeaf) return this.#resultReason(node);
     const { module } = task;
+    if (module === 'debug')
+      return outcomeReason(task) || this.#flow.isRead(String(entry.register))
+        ? 'other tasks depend on its outcome'
+        : undefined;
     const { isGuarded, isTriggered } = this.dependence(node);
     const isIdle = READ_ONLY_MODULES.test(module) || NO_OP_MODULES.includes(module);
     if ((isOn(node, 'rescue') || isOn(node, 'always')) && !NO_OP_MODULES.includes(module))
@@ -103,17 +126,8 @@ export class HostTaskReasons {
     // A `command` resource rejects that, because the host's other users can see it, as they could under Ansible.
     if (isCommand(module) && this.#flow.hasSecret([task.given, entry[loopKeyword(entry) ?? '']]))
       return 'its command line has a secret, which other users of the host can see';
-    if (module === 'lineinfile' && String(task.given.line).includes('\n')) return 'its line has a line break';
-    if (module.endsWith('infile') && USUAL_LINK.test(String(task.given.path ?? task.given.dest)))
-      return 'its path is usually a symbolic link';
-    if (
-      module === 'unarchive' &&
-      isNo(task.given.copy ?? true) &&
-      /"(owner|group|mode)":/.test(JSON.stringify(task.given))
-    )
-      return 'only its module can set the permissions of the extracted files';
-    if (usesHome(node, task) && !task.isLocal) return 'its path depends on the home of a user';
-    if (hasVariableInPath(task) && !task.isLocal) return 'its path has an environment variable';
+    const argument = argumentReason(node, task);
+    if (argument !== undefined) return argument;
     if (isPlanned(task) && isGuarded) return 'only the host can evaluate its condition';
     const canBeTriggered =
       (isCommand(module) || CAN_BE_TRIGGERED.test(module)) && noEquivalentReason(task) === undefined;
@@ -135,7 +149,10 @@ export class HostTaskReasons {
   #resultReason(node: TaskNode): string | undefined {
     const flow = this.#flow;
     const conditions = conditionsIn(node);
-    const expressions = conditions.map((condition) => condition.node);
+    // An assertion becomes a task that runs if it is false.
+    const expressions = conditions.map(({ node: of }, i) =>
+      i < node.conditions.length ? of : ({ is: 'not', of } as const),
+    );
     const direct = namesIn(expressions);
     const indirect = flow.closure([...direct.flatMap((name) => flow.referencesOf(name)), ...namesInOutcomeOf(node)]);
     const membersOf = (name: string) => conditions.flatMap(({ text }) => membersRead(text, name));

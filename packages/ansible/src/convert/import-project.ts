@@ -90,9 +90,10 @@ class ProjectImport {
     this.#readPlays = project.plays.map((play) => readPlay(play, options.folder));
     // Read all roles before writing anything, so that an unreadable file leaves the output directory empty.
     for (const play of this.#readPlays) this.#roles.of(play);
-    this.#left.push(...checkParsing(this.#readPlays, this.#roles, options.folder));
+    const parsing = checkParsing(this.#readPlays, this.#roles, options, this.#secrets);
+    this.#left.push(...parsing.left);
     this.#differences.push(...checkValues(project, this.#readPlays, this.#roles, options.folder));
-    this.#differences.push(...checkVariableFiles(project, options.folder));
+    this.#differences.push(...checkVariableFiles(project, options.folder), ...parsing.differences);
     this.#differences.push(...replacePasswordLookups(project, this.#readPlays, this.#roles, this.#secrets));
     this.#tasks = planProject(project, this.#readPlays, this.#roles);
     this.#localReads = new LocalReads(options.folder, options.into, this.#tasks.plan.flow, this.#tasks.definitions);

@@ -17,7 +17,7 @@ import { ProjectCopy } from './project-copy.ts';
 import type { Entry } from './read-task.ts';
 import { filesBelow, PLAYBOOK_DIR } from './role-folder.ts';
 import { tryFill } from './subjects.ts';
-import { ancestorsOf, descendantsOf, inTemplatesOf, type Source, type TaskNode } from './task-graph.ts';
+import { ancestorsOf, conditionsIn, descendantsOf, inTemplatesOf, type Source, type TaskNode } from './task-graph.ts';
 import type { VariableFlow } from './variable-flow.ts';
 import { taskData } from './write-host-task.ts';
 
@@ -62,7 +62,7 @@ export class LocalReads {
     this.copy = new ProjectCopy(folder, into);
     this.#folder = folder;
     this.#flow = flow;
-    const readers = definitions
+    const readers = [...definitions, ...flow.nodes.map(({ entry }) => entry.vars).filter(isDict)]
       .flatMap(Object.entries)
       .filter(([, value]) => READS_FILES.test(JSON.stringify(value) ?? ''));
     this.#readers = new Set(readers.map(([name]) => name));
@@ -172,6 +172,7 @@ export class LocalReads {
     const { entry } = node;
     const { module = '', given = {} } = node.task ?? {};
     for (const name of this.#flow.namesOf(entry)) if (this.#readers.has(name)) tryFill(variables, `{{ ${name} }}`);
+    for (const call of lookupsIn(conditionsIn(node))) attempt(() => variables.compute(call));
     const args = Object.fromEntries(Object.entries(given).map(([name, value]) => [name, tryFill(variables, value)]));
     const folder = SOURCE_FOLDERS[module];
     if (module === 'set_fact') {

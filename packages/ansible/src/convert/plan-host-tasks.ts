@@ -25,6 +25,9 @@ export interface ProjectTasks {
   readonly plan: HostTaskPlan;
 }
 
+/** Trying the tasks with more hosts rarely finds anything, because most differ only by name. */
+const MAX_TRIAL_HOSTS = 20;
+
 const definitionsOf = (role: RoleFolder): readonly Dict[] => [
   role.defaults,
   role.vars,
@@ -83,7 +86,8 @@ export function planProject(project: LoadedProject, plays: readonly ReadPlay[], 
       roleNamed: (name: string) => sourceOf(name, play),
     };
     const node = graph.addRoot(source, { ...entry, when: loaded.when }, play.at, true);
-    return { play, node, hosts: loaded.hosts, values: valuesOf(project, play, roles, loaded.hosts[0]) };
+    const otherValues = loaded.hosts.slice(1, MAX_TRIAL_HOSTS).map((host) => valuesOf(project, play, roles, host));
+    return { play, node, otherValues, hosts: loaded.hosts, values: valuesOf(project, play, roles, loaded.hosts[0]) };
   });
   const folders = roles.all.map(({ folder }) => folder);
   const definitions = [

@@ -55,7 +55,7 @@ export class ProjectRoles {
     const known = this.#byDirectory.get(realpathSync(found));
     if (known !== undefined) return known;
     const isTaken = (name: string) => this.all.some((other) => variableOf(other.name) === variableOf(name));
-    const own = withPlaybookTasks(readRole(found), directory);
+    const own = withPlaybookTasks(readRole(found, true), directory);
     const folder = { ...own, ownModules: [...own.ownModules, ...ownModulesIn(directory)] };
     const role = { name: uniqueName(roleNameOf(basename(ansibleName)), isTaken), ansibleName, folder, directory };
     this.#byDirectory.set(realpathSync(found), role);

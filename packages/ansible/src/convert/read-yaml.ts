@@ -1,6 +1,7 @@
 import { readSavedText } from '@rolecall/protocol/saved-text';
 import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, type Node, parseDocument, type Scalar } from 'yaml';
 import { Float, isDict, isList } from '../jinja/values.ts';
+import { attachComments, type Comments, commentsOfFiles, readComments } from './comments.ts';
 
 /** A string encrypted with `ansible-vault`. */
 export class VaultText {
@@ -19,6 +20,9 @@ export class UnreadableFile extends Error {
 /** A YAML file, parsed the way Ansible parses it. */
 export interface YamlFile {
   readonly value: unknown;
+  readonly comments?: Comments;
+  /** Set for an encrypted file, whose value is empty until Ansible has decrypted it. */
+  readonly isEncrypted?: boolean;
   /** The line number of each item, if the file is a list. */
   readonly lines: readonly number[];
   /** Returns the line number of an object or array from this file, or of one of its keys or indexes. */
@@ -78,10 +82,10 @@ export function readYaml(text: string, file: string): YamlFile {
   const read = (source: string) => {
     const lineCounter = new LineCounter();
     const options = { version: '1.1', lineCounter, merge: true, strict: false, logLevel: 'error' } as const;
-    return { document: parseDocument(source, options), lineCounter };
+    return { document: parseDocument(source, options), lineCounter, source };
   };
   const asWritten = read(text);
-  const { document, lineCounter } =
+  const { document, lineCounter, source } =
     asWritten.document.errors.length === 0 ? asWritten : read(indentContinuations(text));
   const [error] = document.errors;
   if (error !== undefined) throw new UnreadableFile(`${file}: ${error.message.split('\n')[0]}`);
@@ -111,8 +115,11 @@ export function readYaml(text: string, file: string): YamlFile {
     return value;
   };
   const { contents } = document;
+  const [value, comments] = [plain(contents), readComments(source, contents, lineCounter)];
+  attachComments(value, comments);
   return {
-    value: plain(contents),
+    value,
+    comments,
     lines: isSeq(contents) ? contents.items.map((item) => lineAt(item as Node)) : [],
     lineOf: (value, key) => (key === undefined ? lineNumbers.get(value) : keyLines.get(value)?.get(String(key))),
   };
@@ -129,3 +136,17 @@ export function readProjectFile(path: string): string {
     throw new UnreadableFile((error as Error).message);
   }
 }
+
+/** Returns nothing for a file that only Ansible can parse, such as an INI inventory. */
+export function tryRead(path: string): readonly (readonly [string, YamlFile])[] {
+  try {
+    return [[path, readYaml(readProjectFile(path), path)]];
+  } catch (error) {
+    if (error instanceof UnreadableFile) return [];
+    throw error;
+  }
+}
+
+/** Reads the comments of variable files. Those of encrypted files stay secret. */
+export const commentsIn = (paths: readonly string[]): Comments =>
+  commentsOfFiles(paths.flatMap(tryRead).map(([, file]) => file));

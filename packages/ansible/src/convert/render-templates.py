@@ -1,7 +1,7 @@
 """Renders templates with the installed Ansible, like its `template` module.
 
-Reads JSON with a directory, template names and host variables. For each template, prints a list with the rendered text
-for each host, or null if Ansible cannot render it with that host's variables.
+Reads JSON with a directory, template names, host variables and the lookups that may run. For each template, prints a list
+with the rendered text for each host, or null if Ansible cannot render it with those variables and lookups.
 """
 import json
 import os
@@ -26,6 +26,18 @@ def values(given):
     return [values(one) for one in given] if isinstance(given, list) else given
 
 
+def allow_only(lookups):
+    """Other lookups may have side effects: `pipe` runs a command, and `password` writes a file."""
+    load = plugins.lookup_loader.get_with_context
+
+    def load_if_allowed(name, *args, **kwargs):
+        if name.removeprefix("ansible.builtin.") not in lookups:
+            raise RuntimeError(f"the import does not run the {name} lookup")
+        return load(name, *args, **kwargs)
+
+    plugins.lookup_loader.get_with_context = load_if_allowed
+
+
 def render(text, variables, folder, place):
     role = os.path.dirname(folder)
     loader = DataLoader()
@@ -47,6 +59,7 @@ if hasattr(plugins, "init_plugin_loader"):  # Added in 2.15.
     plugins.init_plugin_loader()
 
 asked = json.load(sys.stdin)
+allow_only(asked["lookups"])
 hosts = [values(one) for one in asked["hosts"]]
 rendered = []
 for name in asked["names"]:

@@ -2,7 +2,8 @@ import { readdirSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { isDict } from '../jinja/values.ts';
 import { modules } from '../modules/index.ts';
-import { readProjectFile, readYaml, type YamlFile } from './read-yaml.ts';
+import { type Comments, commentsByKey, commentsOfFiles } from './comments.ts';
+import { readProjectFile, readYaml, UnreadableFile, type YamlFile } from './read-yaml.ts';
 
 /** An Ansible role on disk. */
 export interface RoleFolder {
@@ -21,6 +22,7 @@ export interface RoleFolder {
   readonly vars: Readonly<Record<string, unknown>>;
   /** The other files in `vars/` by relative path, and those in `defaults/` with that prefix. */
   readonly variables: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
+  readonly comments?: Readonly<Record<'defaults' | 'vars' | 'variables', Comments>>;
   readonly hasTemplates: boolean;
   readonly hasFiles: boolean;
   /** The action plugins that the role or project brings, and its modules that replace built-in ones. */
@@ -50,6 +52,8 @@ export function filesIn(role: string, part: string, filter = isYamlOrExtensionle
     names.map((name) => {
       const path = posix.join(part, name);
       const text = readProjectFile(join(role, path));
+      if (/^(defaults|vars)$/.test(part) && text.startsWith('$ANSIBLE_VAULT'))
+        return [path, { ...readYaml('{}', path), isEncrypted: true }];
       return [path, readYaml(text, join(role, path))];
     }),
   );
@@ -58,11 +62,20 @@ export function filesIn(role: string, part: string, filter = isYamlOrExtensionle
 export const dictIn = (file: YamlFile | undefined): Readonly<Record<string, unknown>> =>
   isDict(file?.value) ? file.value : {};
 
-/** Merges the variables from `main.yml` or from the files in a `main` directory. */
-function mainOf(files: ReadonlyMap<string, YamlFile>, part: string): Readonly<Record<string, unknown>> {
+/** Returns `main.yml`, or the files in a `main` directory. */
+function mainParts(files: ReadonlyMap<string, YamlFile>, part: string): readonly YamlFile[] {
   const isMain = (name: string) => new RegExp(`^${part}/main(\\.ya?ml|\\.json|/.*)?$`).test(name);
-  return Object.assign({}, ...[...files].filter(([name]) => isMain(name)).map(([, file]) => dictIn(file)));
+  return [...files].filter(([name]) => isMain(name)).map(([, file]) => file);
 }
+
+const mainOf = (files: ReadonlyMap<string, YamlFile>, part: string): Readonly<Record<string, unknown>> =>
+  Object.assign({}, ...mainParts(files, part).map(dictIn));
+
+const commentsOnVariables = (files: ReadonlyMap<string, YamlFile>) => ({
+  defaults: commentsOfFiles(mainParts(files, 'defaults')),
+  vars: commentsOfFiles(mainParts(files, 'vars')),
+  variables: commentsByKey([...files].map(([name, file]) => [name.replace(/^vars\//, ''), commentsOfFiles([file])])),
+});
 
 export const variableFilesIn = (role: string): ReadonlyMap<string, YamlFile> =>
   new Map([...filesIn(role, 'defaults'), ...filesIn(role, 'vars')]);
@@ -90,13 +103,23 @@ export const lacksPlaybookFile = (role: RoleFolder, name: string): boolean =>
   !role.playbookTasks?.has(posix.normalize(name.trim().replace(PLAYBOOK_DIR, ''))) &&
   !role.playbookSources?.has(name);
 
-/** @throws UnreadableFile */
-export function readRole(folder: string): RoleFolder {
+/**
+ * @param decryptsLater leaves out encrypted files of variables, instead of rejecting them
+ * @throws UnreadableFile
+ */
+export function readRole(folder: string, decryptsLater = false): RoleFolder {
+  const files = variableFilesIn(folder);
+  const [encrypted] = [...files].find(([, file]) => file.isEncrypted) ?? [];
+  if (encrypted !== undefined && !decryptsLater)
+    throw new UnreadableFile(
+      `${join(folder, encrypted)} is encrypted: import the role with its playbook and vault password`,
+    );
   const [meta] = filesIn(folder, 'meta', (name) => /^main(\.ya?ml)?$/.test(name)).values();
   return {
     folder,
     tasks: new Map([...filesIn(folder, 'tasks'), ...filesIn(folder, 'handlers')]),
-    ...variablesIn(variableFilesIn(folder)),
+    ...variablesIn(files),
+    comments: commentsOnVariables(files),
     hasTemplates: filesBelow(join(folder, 'templates')).length > 0,
     hasFiles: filesBelow(join(folder, 'files')).length > 0,
     ownModules: ownModulesIn(folder),

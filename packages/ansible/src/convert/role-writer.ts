@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { Code } from './code.ts';
+import { Code, withoutComments } from './code.ts';
 import type { Context, Difference, Outcome, Usage } from './context.ts';
 import { type Locals, literal, writeData } from './expression.ts';
 import { mayResolveTo } from './names.ts';
@@ -128,11 +128,12 @@ export class RoleWriter {
   }
 
   /** Writes the properties that give access to variable files, templates, files, modules and other roles. */
-  assets(code: Code, body: string): void {
-    const role = this.#role;
+  assets(code: Code, steps: string): void {
+    const [role, body] = [this.#role, withoutComments(steps)];
     const entries = entriesOf(role);
     const variables = Object.entries(role.variables).filter(([file]) => !isNamedForOtherSystem(file));
-    if (variables.length > 0) writeData(code, 'variables: ', Object.fromEntries(variables), ',');
+    if (variables.length > 0)
+      writeData(code, 'variables: ', Object.fromEntries(variables), ',', role.comments?.variables);
     for (const [file, values] of variables) this.reportVault(`vars/${file}`, values);
     const reads = [...this.context.usage.reads].filter((name) => entries.some(({ register }) => register === name));
     if (reads.length > 0) writeData(code, 'reads: ', reads, ',');
@@ -161,7 +162,12 @@ export class RoleWriter {
     const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
     for (const name of Object.keys(values).filter((variable) => hasVault(values[variable]))) {
       const at = `${path}:${Math.max(1, lines.findIndex((line) => line.startsWith(`${name}:`)) + 1)}`;
-      this.context.told({ at, name, is: 'left', why: 'it is encrypted with ansible-vault: move it to group_vars' });
+      this.context.told({
+        at,
+        name,
+        is: 'left',
+        why: 'it is encrypted with ansible-vault: move it to group_vars, or import the playbook with its vault password',
+      });
     }
   }
 
@@ -172,14 +178,14 @@ export class RoleWriter {
     rolesPath: string,
     moreImports: readonly string[] = [],
   ): ConvertedRole {
-    const uses = (pattern: string) => new RegExp(`(?<![.\\w'])${pattern}`).test(body);
+    const uses = (pattern: string) => new RegExp(`(?<![.\\w'])${pattern}`).test(withoutComments(body));
     const ours = [
       ...['ansiblePlay', 'ansibleRole', 'todo'].filter((name) => uses(`${name}\\(`)),
       ...(uses("omit\\b(?!')") ? ['omit'] : []),
       ...(uses('text`') ? ['text'] : []),
       ...(this.#functions.size > 0 ? ['type Play', 'type Vars'] : []),
     ];
-    const readers = ['fileNames', 'fileText'].filter((name) => body.includes(`${name}(`));
+    const readers = ['fileNames', 'fileText'].filter((name) => withoutComments(body).includes(`${name}(`));
     const imports = [
       `import { ${ours.join(', ')} } from '@rolecall/ansible';`,
       ...(readers.length > 0 ? [`import { ${readers.join(', ')} } from '@rolecall/roles';`] : []),

@@ -9,11 +9,14 @@ import { isTaskKeyword, type Level, type Verdict, verdictsOn } from './keywords.
 import { loopKeyword } from './loop.ts';
 import { canUseOriginalModule, noEquivalentReason, outcomeReason } from './module-categories.ts';
 import { conditionsOf } from './names.ts';
+import { patternErrorsIn } from './pattern-errors.ts';
 import { Procedures } from './procedures.ts';
 import { type Entry, FREE_FORM, type Task } from './read-task.ts';
 import { hasVault } from './read-yaml.ts';
 import type { Results } from './results.ts';
 import { hostTaskReason } from './write-host-task.ts';
+
+const errorsIn = (node: unknown): readonly string[] => [...argumentErrorsIn(node), ...patternErrorsIn(node)];
 
 const needsHost = (entry: Entry): boolean =>
   [...namesInTexts(entry), ...namesIn(conditionsOf(entry.when))].includes(HOST_VALUE);
@@ -86,8 +89,8 @@ export class StepChecks {
     const unknownFilter = this.#context.usage.delegations ? undefined : filters[0];
     const general =
       plan?.conditionReason(entry) ??
-      inTexts([task.given, entry.vars, keyword && entry[keyword]], argumentErrorsIn)[0] ??
-      argumentErrorsIn(conditionsOf(entry.when).map(({ node }) => node))[0] ??
+      inTexts([task.given, entry.vars, keyword && entry[keyword]], errorsIn)[0] ??
+      errorsIn(conditionsOf(entry.when).map(({ node }) => node))[0] ??
       (unknownFilter && `unknown filter ${unknownFilter}`) ??
       (!plan && needsHost(entry) ? `it needs ${HOST_VALUE}` : undefined) ??
       this.#context.sourceError(task.module, String(task.given.remote_src ? '' : (task.given.src ?? '')));

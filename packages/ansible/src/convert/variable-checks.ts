@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LOOKUP_NAMES } from '../lookups.ts';
 import type { Difference } from './context.ts';
+import { MISSING_FACT, MISSING_VARIABLE } from './missing-variables.ts';
 import { readTask } from './read-task.ts';
 import { filesBelow, type RoleFolder } from './role-folder.ts';
 import { entriesOf } from './usage.ts';
@@ -48,7 +49,8 @@ const SPECIAL: readonly (readonly [RegExp, string])[] = [
     /\b(playbook_dir|role_path)\b(?!\s*\}\}\/(templates|files|tasks|vars)\/)/,
     '`playbook_dir` and `role_path` are placeholders',
   ],
-  [/\b(inventory_(dir|file)|ansible_(run_tags|skip_tags|limit|play_name|role_names|loop))\b/, '`$1` is undefined'],
+  [MISSING_VARIABLE, '`$1` is undefined'],
+  [MISSING_FACT, 'the fact `$1` is undefined'],
   [
     /\b(ansible_(local|date_time|env|mounts|devices|lsb|selinux|apparmor|python|python_version))\b/,
     'the fact `$1` may be missing or incomplete',
@@ -59,7 +61,7 @@ const SPECIAL: readonly (readonly [RegExp, string])[] = [
   ],
   [
     new RegExp(
-      `\\b(?:lookup|query|q)\\(\\s*['"](?!(?:ansible\\.builtin\\.)?(?:${LOOKUP_NAMES.join('|')})['"])([\\w.]+)['"]`,
+      `\\b(?:lookup|query|q)\\(\\s*['"](?!(?:ansible\\.builtin\\.|community\\.general\\.)?(?:${LOOKUP_NAMES.join('|')})['"])([\\w.]+)['"]`,
     ),
     'a plan fails if it needs this `$1` lookup, unless the import has made it a secret',
   ],
@@ -75,7 +77,7 @@ const SPECIAL: readonly (readonly [RegExp, string])[] = [
     '`$1` is always defined: unless you set it, it is the list that `package_facts` or `service_facts` gathers',
   ],
   [/\bis (?:not )?version(?:_compare)?\(.*\b(version_type)\b/, '`$1` is not supported, so a plan that needs it fails'],
-  [/\b(ansible_user_(id|dir))\b/, '`$1` is always that of root'],
+  [/\b(ansible_(?:facts\W+)?user_(id|dir))\b/, '`$1` is always that of root'],
   [
     /lookup\(\s*['"](ansible\.builtin\.)?env['"]/,
     'the `env` lookup returns the values of root, not those of your machine',
@@ -91,12 +93,22 @@ export function specialVariablesIn(directory: string, paths: readonly string[]):
       if (/^(files|templates)\//.test(path) && lines[0]?.startsWith('$ANSIBLE_VAULT'))
         return [{ at: `${path}:1`, what: 'the file is encrypted, so a plan that reads it fails: use a secret' }];
       if (path.startsWith('files/')) return [];
-      return SPECIAL.flatMap(([pattern, what]) => {
-        const index = lines.findIndex((line) => pattern.test(line) && !/^\s*#[^{]*$/.test(line));
-        const name = pattern.exec(lines[index] ?? '')?.[1] ?? '';
-        return index === -1 ? [] : [{ at: `${path}:${index + 1}`, what: what.replace('$1', name) }];
-      });
+      return [...specialVariablesOf(lines)].map(([what, line]) => ({ at: `${path}:${line}`, what }));
     });
+}
+
+/** Returns each difference with the number of the first line that it applies to. */
+export function specialVariablesOf(lines: readonly string[]): ReadonlyMap<string, number> {
+  const found = new Map<string, number>();
+  for (const [pattern, text] of SPECIAL) {
+    const everywhere = new RegExp(pattern, 'g');
+    for (const [index, line] of lines.entries()) {
+      const matches = /^\s*#[^{]*$/.test(line) ? [] : [...line.matchAll(everywhere)];
+      for (const what of matches.map(([, name = '']) => text.replace('$1', name)))
+        found.set(what, found.get(what) ?? index + 1);
+    }
+  }
+  return found;
 }
 
 /** Returns the files of a role for `specialVariablesIn`. */

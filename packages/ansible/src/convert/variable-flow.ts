@@ -1,6 +1,6 @@
 import { namesIn, namesInTexts } from '../jinja/names.ts';
 import { type Dict, isDict } from '../jinja/values.ts';
-import { NO_OP_MODULES } from './module-categories.ts';
+import { NO_OP_MODULES, outcomeReason } from './module-categories.ts';
 import { type Entry, isPlanned, type Task } from './read-task.ts';
 import { hasVault } from './read-yaml.ts';
 import { PLAY_SECRETS } from './secrets.ts';
@@ -26,10 +26,14 @@ export const setBy = ({ entry, task, isLeaf }: TaskNode): readonly string[] =>
     ? []
     : [...(typeof entry.register === 'string' ? [entry.register] : []), ...factsSetBy(task)];
 
+/** `debug` is only kept if it does more than print. */
+const hasOutcome = (task: Task): boolean =>
+  task.module === 'debug' && (task.keywords.register ?? outcomeReason(task)) !== undefined;
+
 const isDropped = ({ task }: TaskNode): boolean =>
   task?.module === 'meta'
     ? /^(noop|reset_connection)$/.test(String(task.given._raw_params))
-    : task !== undefined && NO_OP_MODULES.includes(task.module) && factsSetBy(task).length === 0;
+    : task !== undefined && NO_OP_MODULES.includes(task.module) && factsSetBy(task).length === 0 && !hasOutcome(task);
 
 /** Knows which tasks set and read each variable. Variables are matched by name across the whole project. */
 export class VariableFlow {

@@ -3,6 +3,7 @@ import { dirname, join, relative } from 'node:path';
 import { Code } from './code.ts';
 import { writeData } from './expression.ts';
 import type { LoadedPlay } from './load-project.ts';
+import { commentsIn } from './read-yaml.ts';
 import { roleNameOf, uniqueName, variableOf } from './role-names.ts';
 import type { Secrets } from './secrets.ts';
 
@@ -29,7 +30,7 @@ export class VarsModules {
       const values = varsFiles.flatMap(({ files }) => Object.values(files)).find((file) => file.path === path);
       const [code, file] = [new Code(), join(this.#into, 'vars', `${name}.ts`)];
       code.line(`/** ${relative(this.#project, path)} */`);
-      writeData(code, `export const ${variable} = `, this.#secrets.inPlay(values?.vars ?? {}), ';');
+      writeData(code, `export const ${variable} = `, this.#secrets.inPlay(values?.vars ?? {}), ';', commentsIn([path]));
       mkdirSync(dirname(file), { recursive: true });
       writeFileSync(file, code.text());
       this.#names.set(path, name);

@@ -41,6 +41,8 @@ export function hostTaskReason(
   const other = plan.resultOfOtherHost(entry);
   if (other !== undefined) return `${other} is only known on the host that ran its \`run_once\` task`;
   if (NOT_ON_HOST.test(module)) return `module ${module} has no equivalent`;
+  if (module === 'debug' && (given.var !== undefined || !isNo(given.verbosity ?? 0)))
+    return 'the result of `debug` is only available with `msg`, and without `verbosity`';
   if (module === 'include_vars' || module === 'meta')
     return `${module} cannot run as a host task, but ${plan.reasonFor(entry)}`;
   if (module === 'pause' && promptOf(given) !== undefined) {

@@ -1,8 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Dict } from '../jinja/values.ts';
 import { Code } from './code.ts';
+import { type Comments, commentsByKey } from './comments.ts';
 import { SourceCode, writeData } from './expression.ts';
 import type { LoadedProject } from './load-project.ts';
+import { commentsIn } from './read-yaml.ts';
 import { PLAY_SECRETS, type Secrets } from './secrets.ts';
 import { settingVariables } from './settings.ts';
 
@@ -58,6 +60,17 @@ function parametersOf(
   };
 }
 
+/** Returns the comments of group_vars and host_vars, in the shape of `parametersOf`. */
+function commentsOnParameters({ files, groups }: LoadedProject, names: ReadonlyMap<string, string>): Comments {
+  const byOwner = Map.groupBy(files, (path) => /\/((?:group|host)_vars\/[^/]+?)(\.ya?ml$|\/|$)/.exec(path)?.[1]);
+  const of = (owner: string) => commentsIn(byOwner.get(owner) ?? []);
+  return commentsByKey([
+    ['vars', of('group_vars/all')],
+    ['groupVars', commentsByKey(groups.map(({ name }) => [name, of(`group_vars/${name}`)]))],
+    ['hosts', commentsByKey([...names].map(([name, ours]) => [ours, of(`host_vars/${name}`)]))],
+  ]);
+}
+
 type GroupsOf = (host: string) => readonly string[];
 
 /** Generates a TypeScript inventory: hosts with their groups as labels, and variables by group and by host. */
@@ -90,7 +103,13 @@ export function writeInventory(project: LoadedProject, secrets: Secrets, names: 
   code.gap();
   code.line('/** Variables for all hosts, by group (a later group wins) and by host. `play` holds extra variables. */');
   code.block(`export function variables(${usesSecrets ? "secret: SiteContext['secret']" : ''}) {`, () =>
-    writeData(code, 'return ', { groups: new SourceCode('groups'), ...parameters }, ';'),
+    writeData(
+      code,
+      'return ',
+      { groups: new SourceCode('groups'), ...parameters },
+      ';',
+      commentsOnParameters(project, names),
+    ),
   );
   return code.text();
 }

@@ -1,6 +1,7 @@
 import { type Dict, isDict } from '../jinja/values.ts';
 import type { Delegation } from '../parts.ts';
 import { Code } from './code.ts';
+import { allComments, commentsByKey, commentsOn } from './comments.ts';
 import { labelOf, literal, SourceCode, writeData } from './expression.ts';
 import { inheritedFrom, isYes, verdictsOn } from './keywords.ts';
 import type { LoadedVarsFile } from './load-project.ts';
@@ -112,12 +113,13 @@ export function writePlay(input: PlayInput, options: RoleOptions): ConvertedRole
     ...(input.sharesFacts && { sharesFacts: true }),
     ...(input.prefixCommands && { prefixCommands: true }),
   };
-  const code = new Code();
+  const [code, ofVars] = [new Code(), commentsByKey(commentsOn(entry.vars)?.children)];
+  code.comments(allComments(commentsOn(entry), [...SECTIONS, 'handlers', 'roles', 'vars']));
   const properties = (): void => {
     code.line(`name: ${literal(name)},`);
     for (const [property, value] of Object.entries(data)) {
       const isEmpty = (Array.isArray(value) || isDict(value)) && Object.keys(value).length === 0;
-      if (!isEmpty) writeData(code, labelOf(property, value), value, ',');
+      if (!isEmpty) writeData(code, labelOf(property, value), value, ',', property === 'vars' ? ofVars : undefined);
     }
     writer.assets(code, [steps.text(), ...functions].join(''));
     const families = familiesProperty();

@@ -2,6 +2,7 @@ import { JinjaError } from '../jinja/error.ts';
 import { namesIn } from '../jinja/names.ts';
 import { isDict, isList } from '../jinja/values.ts';
 import type { Code } from './code.ts';
+import { allComments, commentsOn } from './comments.ts';
 import type { Context } from './context.ts';
 import { literal, SourceCode, writeData } from './expression.ts';
 import { inheritedFrom, tagsOf, verdictsOn } from './keywords.ts';
@@ -25,6 +26,7 @@ export interface ReadRoleEntry {
   readonly keywords: Entry;
   readonly params: Entry;
   readonly at: string;
+  readonly comments: readonly string[];
   /** The entry as it was parsed. Unlike `keywords`, it is the same object each time that the list is read. */
   readonly item: unknown;
 }
@@ -41,6 +43,7 @@ export function readRoleEntries(list: unknown, file: YamlFile, path: string): re
       keywords,
       params: part(false),
       at: `${path}:${line}`,
+      comments: allComments(commentsOn(list)?.children.get(String(index))),
       item,
     };
   });
@@ -54,6 +57,7 @@ export function writeRoleEntries(
 ): void {
   if (entries.length === 0) return;
   const write = (entry: ReadRoleEntry): void => {
+    code.comments(entry.comments);
     let why: string | undefined;
     try {
       why = writeEntry(code, entry, context);

@@ -53,7 +53,8 @@ export function writeRole(role: RoleFolder, ansibleName: string, options: RoleOp
     const families = familiesProperty();
     if (families !== undefined) code.line(families);
     for (const part of ['defaults', 'vars'] as const) {
-      if (Object.keys(role[part]).length > 0) writeData(code, `${part}: `, role[part], ',');
+      if (Object.keys(role[part]).length > 0) writeData(code, `${part}: `, role[part], ',', role.comments?.[part]);
+      else code.comments(role.comments?.[part].after);
       writer.reportVault(`${part}/main.yml`, role[part]);
     }
     writer.assets(code, [steps.text(), ...functions].join(''));

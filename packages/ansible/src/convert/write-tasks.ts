@@ -2,6 +2,7 @@ import { JinjaError } from '../jinja/error.ts';
 import { namesIn } from '../jinja/names.ts';
 import { isDict, isList } from '../jinja/values.ts';
 import type { Code } from './code.ts';
+import { allComments, commentsOn } from './comments.ts';
 import type { Context, Outcome, Place } from './context.ts';
 import { dataCode, entriesCode, literal, writeData } from './expression.ts';
 import { inheritedFrom, isNo } from './keywords.ts';
@@ -69,6 +70,7 @@ export class TaskWriter {
       }
       if (task !== undefined) this.#results.record(task);
     }
+    this.#code.comments(commentsOn(entries)?.after);
   }
 
   #step(step: Step, place: Place, scope: string): void {
@@ -87,8 +89,6 @@ export class TaskWriter {
       !isOnHost &&
       !task.isLocal &&
       (READ_ONLY_MODULES.test(task.module) || NO_OP_MODULES.includes(task.module));
-    if (isDropped && task.module === 'debug' && this.#context.usage.plan?.flow.isRead(String(entry.register)))
-      throw new JinjaError('unsupported', '`debug` is omitted: use t.set_fact');
     if (isDropped && task.module !== 'getent' && outcomeReason(task) === undefined) {
       this.#told(step, NO_OP_MODULES.includes(task.module) ? 'language' : 'only looks');
       if (task.module === 'debug' && /\b(mandatory|undef)\b/.test(JSON.stringify(task.given)))
@@ -97,6 +97,7 @@ export class TaskWriter {
       return;
     }
     this.#code.gap();
+    this.#code.comments(allComments(commentsOn(entry), ['block', 'rescue', 'always']));
     this.#code.line(`// ${title === '' ? '' : `${title} `}(${at})${first?.is === 'omitted' ? `: ${first.why}` : ''}`);
     const left =
       first?.is === 'omitted'

@@ -144,6 +144,7 @@ export class Execution {
     const { content, ...args } = evaluated(variables, call.args) as Dict;
     const all = content === undefined ? args : { content, ...args };
     if (module === 'fail') return { failed: true, msg: args.msg ?? 'Failed as requested from task' };
+    if (module === 'debug') return { msg: args.msg === undefined ? 'Hello world!' : args.msg };
     if (module === 'set_fact') {
       const entries = Object.entries(all).map(([name, value]) => [name, factValue(value, minorVersion < 19)]);
       return { ansible_facts: Object.fromEntries(entries) };

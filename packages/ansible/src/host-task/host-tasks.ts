@@ -12,7 +12,7 @@ import { specOf } from './spec-builder.ts';
 
 /** Modules that change nothing on the host. */
 export const READ_ONLY =
-  /^(set_fact|fail|assert|pause|wait_for|stat|find|slurp|getent|.*_facts|.*_info|(community\.postgresql\.)?postgresql_ping)$/;
+  /^(set_fact|fail|assert|debug|pause|wait_for|stat|find|slurp|getent|.*_facts|.*_info|(community\.postgresql\.)?postgresql_ping)$/;
 
 /** Declares the tasks that the host evaluates, and tracks which variables they set there. */
 export class HostTasks {

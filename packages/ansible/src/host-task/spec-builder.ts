@@ -91,7 +91,10 @@ function itemsIn(
     if (keyword !== undefined) return itemsFor(keyword, over, role);
     return isList(over) ? itemsOf(over) : undefined;
   } catch (error) {
-    if (error instanceof JinjaError && error.code === 'undefined') return undefined;
+    if (!(error instanceof JinjaError)) throw error;
+    // The host repeats the error, which the playbook may expect. It cannot look for the role's files, though.
+    if (error.code === 'undefined' || (error.code === 'value' && !/first_found|fileglob/.test(keyword ?? '')))
+      return undefined;
     throw error;
   }
 }

@@ -17,6 +17,7 @@ from ansible import context
 from ansible.errors import AnsibleError
 from ansible.plugins.loader import become_loader, connection_loader
 from ansible.template import Templar
+from ansible.vars.hostvars import HostVars
 
 
 def describe(host):
@@ -68,6 +69,8 @@ try:
     cli = InventoryCLI(["ansible-inventory", "--list"] + sys.argv[1:])
     CLI.run(cli)
     loader, inventory, manager = cli._play_prereqs()
+    # This registers itself with the manager, which then provides `hostvars`.
+    HostVars(inventory=inventory, variable_manager=manager, loader=loader)
     # Loading a plugin registers its options.
     connection_loader.get("ssh", class_only=True)
     become_loader.get("sudo", class_only=True)

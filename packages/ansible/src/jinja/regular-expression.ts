@@ -2,17 +2,51 @@ import { JinjaError } from './error.ts';
 
 const FLAGS = /^\(\?([aiLmsux]+)\)/;
 
-/** Redundant escapes that Python accepts but JavaScript rejects. */
-const REDUNDANT_ESCAPE = /\\([^\w\s^$\\.*+?()[\]{}|/-])|\\(-)/g;
+/** An escape, a character class, a comment, the start of a named group, a reference to one, a count, or a character. */
+const TOKEN =
+  /\\(?:0[0-7]{0,2}|[0-7]{3}|.)|\[\^?\]?(?:\\.|[^\]\\])*\]|\(\?(?:#[^)]*\)|P<|P=\w+\))|\{(?:\d+|\d*,\d*)\}|./gsu;
+const VERBOSE_TOKEN = new RegExp(`#[^\\n]*|${TOKEN.source}`, 'gsu');
 
-/** Removes redundant escapes, but keeps `\-` inside character classes. */
-const stripRedundantEscapes = (pattern: string): string =>
-  pattern
-    .split(/((?<!\\)\[(?:\\.|[^\]\\])*\])/)
-    .map((part, i) =>
-      i % 2 === 1 ? part.replace(/\\([^\w\s^$\\.*+?()[\]{}|/-])/g, '$1') : part.replace(REDUNDANT_ESCAPE, '$1$2'),
-    )
-    .join('');
+type Table = Readonly<Record<string, string>>;
+
+const [START, END, WORD] = ['(?<![\\s\\S])', '(?![\\s\\S])', '\\p{L}\\p{N}_'];
+const BOUNDARY = `(?<=[${WORD}])(?![${WORD}])|(?<![${WORD}])(?=[${WORD}])`;
+const SYNTAX: Table = { '\\A': START, '\\Z': END, '(?P<': '(?<', '{': '\\{', '}': '\\}', ']': '\\]', '\\-': '-' };
+/** In Python, these cover all of Unicode. */
+const IN_CLASS: Table = { '\\w': WORD, '\\d': '\\p{Nd}', '\\D': '\\P{Nd}' };
+const UNICODE: Table = {
+  ...IN_CLASS,
+  '\\w': `[${WORD}]`,
+  '\\W': `[^${WORD}]`,
+  '\\b': `(?:${BOUNDARY})`,
+  '\\B': `(?!${BOUNDARY})`,
+};
+
+/** In Python, only `\n` ends a line, and `$` also matches before a final one. */
+const lineRules = (flags: string): Table => ({
+  ...(flags.includes('m') ? { '^': '(?<![^\\n])', $: '(?![^\\n])' } : { $: '(?=\\n?$)' }),
+  ...(!flags.includes('s') && { '.': '[^\\n]' }),
+});
+
+/** Rewrites the escapes that Python accepts but JavaScript rejects. */
+function escapeOf(token: string): string {
+  if (/^\\(0|[0-7]{3})/.test(token)) return `\\u{${Number.parseInt(token.slice(1), 8).toString(16)}}`;
+  return token === '\\a' ? '\\x07' : token.replace(/^\\([^a-zA-Z\d^$\\.*+?()[\]{}|/-])/, '$1');
+}
+
+function translate(token: string, rules: Table, inClass: Table): string {
+  if (token.startsWith('['))
+    return token
+      .replace(/^(\[\^?)\]/, '$1\\]')
+      .replace(/\\(?:0[0-7]{0,2}|[0-7]{3}|.)/gs, (part) => inClass[part] ?? escapeOf(part));
+  return (
+    rules[token] ??
+    escapeOf(token)
+      .replace(/^\(\?#.*/s, '')
+      .replace(/^\(\?P=(\w+)\)/, '\\k<$1>')
+      .replace('{,', '{0,')
+  );
+}
 
 /** The source and flags of a JavaScript regular expression. */
 export interface Pattern {
@@ -22,28 +56,28 @@ export interface Pattern {
 
 /**
  * Translates a Python regular expression to JavaScript.
+ * @param isExact also follows Python on line breaks and Unicode, which makes the result hard to read
  * @throws JinjaError if JavaScript doesn't support the pattern
  */
-export function fromPython(pattern: string, extraFlags = ''): Pattern {
-  const inlineFlags = FLAGS.exec(pattern)?.[1] ?? '';
-  const source = stripRedundantEscapes(
-    pattern
-      .replace(FLAGS, '')
-      .replaceAll('(?P<', '(?<')
-      .replace(/\(\?P=(\w+)\)/g, '\\k<$1>')
-      .replaceAll('\\Z', '(?![\\s\\S])')
-      .replaceAll('\\A', '(?<![\\s\\S])'),
-  );
-  const flags = [...new Set([...inlineFlags, ...extraFlags].filter((flag) => 'ims'.includes(flag)))].join('');
+export function fromPython(pattern: string, extraFlags = '', isExact = false): Pattern {
+  const all = (FLAGS.exec(pattern)?.[1] ?? '') + extraFlags;
+  const [isVerbose, isUnicode] = [all.includes('x'), isExact && !all.includes('a')];
+  const rules = { ...SYNTAX, ...(isExact && lineRules(all)), ...(isUnicode && UNICODE) };
+  const source = pattern
+    .replace(FLAGS, '')
+    .replace(isVerbose ? VERBOSE_TOKEN : TOKEN, (token) =>
+      isVerbose && /^[\s#]/.test(token) ? '' : translate(token, rules, isUnicode ? IN_CLASS : {}),
+    );
+  const flags = [...new Set(all.match(/[ims]/g))].join('');
   try {
     return { source: new RegExp(source, `u${flags}`).source, flags };
   } catch {
-    throw new JinjaError('value', `regular expression ${pattern} is not valid in JavaScript`);
+    throw new JinjaError('unsupported', `regular expression ${pattern} is not valid in JavaScript`);
   }
 }
 
 export function expressionOf(pattern: string, flags = ''): RegExp {
-  const translated = fromPython(pattern, flags);
+  const translated = fromPython(pattern, flags, true);
   return new RegExp(translated.source, `u${translated.flags}`);
 }
 

@@ -14,7 +14,7 @@ const RUNS: Readonly<Record<string, string>> = {
 };
 
 /** The modules that only work on variables. */
-export const EVALUATED: readonly string[] = ['set_fact', 'fail', 'assert'];
+export const EVALUATED: readonly string[] = ['set_fact', 'fail', 'assert', 'debug'];
 
 /** Returns the name of the module to pack for a task. `name` is spelled as in the task. */
 export function moduleToRun(name: string): string {

@@ -160,7 +160,9 @@ export const textFilters: Readonly<Record<string, Applied>> = {
   regex_findall: (value, [pattern], { ignorecase, multiline }) => {
     const flags = flagsOf(ignorecase, multiline);
     const all = textOf(value).matchAll(everywhere(expressionOf(textOf(pattern), flags)));
-    return [...all].map(([whole, ...groups]) => (groups.length > 1 ? groups : (groups[0] ?? whole)));
+    return [...all].map(([whole, ...groups]) =>
+      groups.length > 1 ? groups.map((group) => group ?? '') : groups.length === 1 ? (groups[0] ?? '') : whole,
+    );
   },
   regex_escape: onText((text) => text.replace(/[\\^$.*+?()[\]{}|\-#&~\s]/g, '\\$&')),
 };
