@@ -2,7 +2,7 @@ import type { RunWarning } from './change.ts';
 import { foldNames } from './fold-names.ts';
 import { partsOfInstance } from './id-parts.ts';
 import { isOkOrChanged } from './ok-or-changed.ts';
-import type { InstanceView, RunView } from './run-view.ts';
+import type { Done, InstanceView, RunView } from './run-view.ts';
 
 /** Whether a run or an instance completed its work. */
 export const succeeded = (outcome: string | null | undefined): boolean =>
@@ -11,6 +11,10 @@ export const succeeded = (outcome: string | null | undefined): boolean =>
 /** Whether a run or an instance needs attention. A cancellation is neither a success nor a failure. */
 export const hasFailed = (outcome: string | null | undefined): outcome is 'failed' | 'unknown' | 'unreachable' =>
   outcome === 'failed' || outcome === 'unknown' || outcome === 'unreachable';
+
+/** Returns the result that made an instance fail. A playbook may have rescued its earlier failures. */
+export const failedResultOf = ({ created }: RunView, done: readonly Done[]): Done | undefined =>
+  done.filter(({ outcome }) => outcome === 'failed').at(created?.intent.is === 'ansible' ? -1 : 0);
 
 /** Returns the warnings from an instance's plan, its probes and its writes. */
 export function warningsOfInstance({ instance, planned, warnedOf, done }: InstanceView): Omit<RunWarning, 'hosts'>[] {

@@ -1,15 +1,19 @@
 import type { AnsibleResult, HostName } from '@rolecall/protocol';
 
-/** What the inventory says about a host. The connection plugin sends the same fields. */
+/** What the inventory says about a host. */
 export interface InventoryHost {
   readonly enrolledName: string | null;
   readonly name: string;
   readonly address: string;
   readonly port: number | null;
+  /** Its connection is local, or bypasses the agents. */
+  readonly withoutAgent: boolean;
 }
 
 /** Returns the enrolled host that an inventory entry refers to. Throws or returns undefined if there is none. */
-export type ResolveHost = (host: InventoryHost) => HostName | undefined | Promise<HostName | undefined>;
+export type ResolveHost = (
+  host: Omit<InventoryHost, 'withoutAgent'>,
+) => HostName | undefined | Promise<HostName | undefined>;
 
 /** A message from the callback plugin. The controller validates its contents. */
 export interface CallbackMessage {
@@ -35,7 +39,7 @@ export async function withHostNames({ hosts, result, recap }: CallbackMessage, r
   // The connection plugin reports why a host cannot be resolved.
   const find = (host: InventoryHost) =>
     Promise.resolve(host)
-      .then(resolve)
+      .then(({ withoutAgent, ...target }) => (withoutAgent ? undefined : resolve(target)))
       .catch(() => undefined);
   const enrolled = async (list: readonly InventoryHost[]) =>
     (await Promise.all(list.map(find))).flatMap((name) => name ?? []);

@@ -2,7 +2,7 @@ import type { Outcome } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
 import { withoutOwnNames } from '@rolecall/protocol/own-names';
-import { warningsOf } from '@rolecall/protocol/run-result';
+import { failedResultOf, warningsOf } from '@rolecall/protocol/run-result';
 import type { RunView } from '@rolecall/protocol/run-view';
 import { describeFault } from '../print-error.ts';
 import { preflightTable } from './preflight-text.ts';
@@ -51,9 +51,7 @@ function faultBlocks(run: RunView, style: Style): readonly string[] {
   const faults = [...run.instances.values()].flatMap((view) => {
     const { instance, outcome, done } = view;
     if (outcome === undefined || !['failed', 'unknown', 'unreachable'].includes(outcome)) return [];
-    const failures = done.filter((result) => result.outcome === 'failed');
-    // A playbook may have rescued its earlier failures.
-    const failed = failures.at(run.created?.intent.is === 'ansible' ? -1 : 0);
+    const failed = failedResultOf(run, done);
     // The instance's error may also report whether the change was undone.
     const fault = view.fault?.message.startsWith(failed?.fault?.message ?? '')
       ? { ...failed?.fault, ...view.fault }

@@ -49,7 +49,8 @@ def host_and_task(result):
 
 
 def uses_agent(connection):
-    return connection == "rolecall" or (connection == "ssh" and os.environ.get("ROLECALL_ANSIBLE_ALLOW_SSH") != "1")
+    name = connection.removeprefix("ansible.legacy.")
+    return name == "rolecall" or (name == "ssh" and os.environ.get("ROLECALL_ANSIBLE_ALLOW_SSH") != "1")
 
 
 class CallbackModule(CallbackBase):
@@ -149,11 +150,11 @@ class CallbackModule(CallbackBase):
         names = []
         for name in variables["ansible_play_hosts_all"]:
             chosen = variables.get("ansible_connection") or self.setting(name, "ansible_connection") or play.connection
-            connection = re.sub(r"^ansible\.(builtin|legacy)\.", "", str(chosen))
+            connection = str(chosen)
             if uses_agent(connection):
                 names.append(name)
-            elif connection != "local" and "{" not in connection:
-                self._display.warning(f"{name} uses the connection {connection}, so Rolecall's freezes and locks do not apply")
+            elif connection.split(".")[-1] != "local" and "{" not in connection:
+                self._display.warning(f"The connection {connection} to {name} bypasses Rolecall's freezes and locks")
         return names
 
     def target(self, name):
@@ -163,6 +164,7 @@ class CallbackModule(CallbackBase):
             "name": name,
             "address": self.setting(name, "ansible_ssh_host") or self.setting(name, "ansible_host") or name,
             "port": int(port) if port.isdigit() else None,
+            "withoutAgent": not uses_agent(self.setting(name, "ansible_connection") or "rolecall"),
         }
 
     def setting(self, name, variable):

@@ -4,24 +4,25 @@ import type { Caller } from '../../contract/handler.ts';
 import { recordAuditEntry } from '../../store/access/audit.ts';
 import { commit } from '../../store/core/commit.ts';
 import { createRun } from '../../store/runs/runs.ts';
-import type { Runs } from '../runs.ts';
 import { newRunId } from '../state/run-id.ts';
+import type { RunLog } from '../state/run-log.ts';
 import { createdEvent } from './events.ts';
 import { OpenRun, runEnded } from './open-run.ts';
 import type { AnsibleDeps } from './refusals.ts';
 
 const MAX_RUNS_PER_OPERATOR = 64;
 
-type EndListener = (run: RunId, hosts: readonly HostName[]) => void;
+interface Launcher {
+  launch(task: { readonly run: RunId; readonly work: (log: RunLog) => Promise<void> }): Promise<RunId>;
+}
 
 /** Tracks the runs of operators' own Ansible. The CLI drives them, and the controller decides which hosts they may use. */
 export class AnsibleRuns {
   readonly #deps: AnsibleDeps;
-  readonly #runs: Runs;
+  readonly #runs: Launcher;
   readonly #open = new Map<RunId, OpenRun>();
-  readonly #listeners: EndListener[] = [];
 
-  constructor(deps: AnsibleDeps, runs: Runs) {
+  constructor(deps: AnsibleDeps, runs: Launcher) {
     this.#deps = deps;
     this.#runs = runs;
   }
@@ -58,18 +59,12 @@ export class AnsibleRuns {
     return open;
   }
 
-  /** Calls `listener` with the hosts that a run has contacted, however it ends. */
-  onEnd(listener: EndListener): void {
-    this.#listeners.push(listener);
-  }
-
   async #track(run: RunId, open: OpenRun): Promise<void> {
     this.#open.set(run, open);
     try {
       await open.watch();
     } finally {
       this.#open.delete(run);
-      for (const listener of this.#listeners) listener(run, [...open.contacted]);
     }
   }
 }

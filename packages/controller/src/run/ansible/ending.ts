@@ -19,7 +19,7 @@ export function endingEvents(
   changed: ReadonlyMap<InstanceId, boolean> = new Map(),
 ): readonly RunEvent[] {
   const { recap, exitCode = -1 } = 'fault' in ending ? {} : ending;
-  const isCancelled = (cancelling > 0 && exitCode !== 0) || CANCELLED_CODES.includes(exitCode);
+  const isCancelled = cancelling > 0 || CANCELLED_CODES.includes(exitCode);
   const [failed, unreachable] = [new Set(recap?.failed), new Set(recap?.unreachable)];
   const outcomeOf = (instance: InstanceId): Outcome => {
     const { host } = partsOfInstance(instance);

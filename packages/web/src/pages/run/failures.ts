@@ -2,6 +2,7 @@ import type { Fault, InstanceId, Outcome, Source } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
 import { withoutOwnNames } from '@rolecall/protocol/own-names';
+import { failedResultOf } from '@rolecall/protocol/run-result';
 import type { RunView } from '@rolecall/protocol/run-view';
 
 /** A distinct failure and all instances that it affected. */
@@ -22,7 +23,7 @@ export function failuresIn(run: RunView): readonly Failure[] {
   const found = [...run.instances.values()].flatMap(({ instance, host, outcome, done, fault, planned }) => {
     const word = isPlan ? planned?.outcome : outcome;
     if (word === undefined || !FAILED_OUTCOMES.has(word)) return [];
-    const failed = done.find((result) => result.outcome === 'failed');
+    const failed = failedResultOf(run, done);
     const why = failed?.fault ?? fault ?? planned?.fault ?? undefined;
     return [
       { instance, host: host ?? partsOfInstance(instance).host, outcome: word as Outcome, why, change: failed?.change },

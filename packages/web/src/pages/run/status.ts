@@ -28,7 +28,9 @@ export function instanceStatusIn(run: RunView, view: InstanceView, waits: Waits)
   if (run.created?.mode === 'plan') return plannedStatus(run, view);
   const { word, about } = instanceStatusOf(view, run);
   if (view.doing === 'ended') {
-    const changes = view.done.map(({ change }) => change);
+    const changes = view.done
+      .filter(({ change, outcome }) => change.kind !== 'task' || outcome === 'changed')
+      .map(({ change }) => change);
     return { word, about: printable(view.fault?.message ?? resourcesIn(changes)) };
   }
   return { word, about: word === 'waiting' ? reasonOf(view, waits) : printable(about) };

@@ -4,12 +4,14 @@ import { Ago } from '../../parts/ago.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
 import { pluralize } from '../../parts/text.ts';
 
+const runTitle = (kind: string, site: string): string => (kind === 'ansible' ? 'Ansible run' : `${kind} of ${site}`);
+
 /** Shows a run's progress and what it is waiting for. */
 export function Running({ open: { run, all, ended, failed, waits } }: { readonly open: OpenRun }) {
   return (
     <li>
       <a data-row href={`/runs/${run.run}`}>
-        {run.kind} of {run.site}
+        {runTitle(run.kind, run.site)}
       </a>{' '}
       <span class="quiet">
         by {run.operator} <Ago at={run.started} />
@@ -73,7 +75,7 @@ export const Failed = ({
 }) => (
   <li>
     <a data-row href={`/runs/${run}`}>
-      {kind} of {site}
+      {runTitle(kind, site)}
     </a>{' '}
     <StatusLabel word={outcome ?? 'failed'} />{' '}
     <span class="quiet">
