@@ -33,6 +33,11 @@ const report = (run: RunId, host: string, outcome: string, token?: string) => {
   return fleet.call('ansible.report', { run, offset: 0, results }, token);
 };
 
+async function freeze(site: string | null): Promise<void> {
+  const period = { is: 'freeze', name: 'sale', site, timeZone: 'UTC' };
+  await fleet.call('windows.set', { period: { ...period, from: '2020-01-01T00:00', until: '2099-01-01T00:00' } });
+}
+
 test.each<[string, Grant, string]>([
   ['viewer', { access: 'view' }, 'running Ansible requires operate'],
   ['junior', { access: 'operate', approval: true }, 'not allowed to call command.run'],
@@ -64,8 +69,7 @@ test('a limited token sees its own run, and can neither see nor use one on other
 });
 
 test('refuses the hosts of a frozen site, and audits both the refusal and an override', async () => {
-  const period = { is: 'freeze', name: 'sale', site: 'production', timeZone: 'UTC' };
-  await fleet.call('windows.set', { period: { ...period, from: '2020-01-01T00:00', until: '2099-01-01T00:00' } });
+  await freeze('production');
   await expect(startOn(['staging-1', 'prod-1'])).rejects.toThrow('on prod-1: the freeze "sale"');
   expect(await audited('the freeze "sale"')).toEqual([expect.stringMatching(/^ansible.refused /)]);
   await finish(await startOn(['staging-1']));
@@ -73,6 +77,24 @@ test('refuses the hosts of a frozen site, and audits both the refusal and an ove
   await finish(run);
   expect(await audited(run)).toContain(`window.override urgent fix (run ${run})`);
   await fleet.call('windows.remove', { name: 'sale' });
+});
+
+test('checks each host at its first contact, even if it was never announced', async () => {
+  const token = await fleet.token('delegator', { access: 'operate', where: STAGING });
+  const [limited, run] = [await startOn([], token), await startOn(['staging-1'])];
+  const request = { process: 'p', stdoutAt: 0, stderrAt: 0, start: { command: 'id', user: 'root', tty: false } };
+  const refusal = async (id: RunId, host: string, by?: string) =>
+    (await fleet.send('ansible.exchange', { run: id, host, request }, by)).error?.code;
+  await fleet.takeMessages();
+  expect(await refusal(limited, 'prod-1', token)).toBe('not_allowed');
+  expect(await refusal(limited, 'staging-1', token)).toBe('host_busy');
+  expect(await refusal(run, 'staging-1', token)).toBe('not_allowed');
+  await freeze(null);
+  expect(await refusal(run, 'staging-1')).toBe('window_closed');
+  await fleet.call('windows.remove', { name: 'sale' });
+  await Promise.all([finish(limited, token), finish(run)]);
+  expect(await refusal(run, 'staging-1')).toBe('run_ended');
+  expect(await fleet.takeMessages()).toEqual({ 'staging-1': [], 'prod-1': [] });
 });
 
 test.each(['host:prod-1:heavy', 'cluster:prod-app:schema'])('refuses a host under the lock %s', async (name) => {
@@ -108,6 +130,26 @@ test('a cancelled run gets no more hosts, and a second cancellation ends it', as
   expect(await report(run, 'prod-1', 'ok')).toEqual({ cancelled: true });
   await expect(fleet.call('ansible.reserve', { run, hosts: ['staging-1'] })).rejects.toThrow('was cancelled');
   await fleet.call('runs.cancel', { run });
+  expect(await lastEvent(run)).toMatchObject({ outcome: 'cancelled' });
+});
+
+test('a cancelled run can hang up on its processes, but cannot start one', async () => {
+  // This host is offline, so that error shows that a request was admitted.
+  const [run, host] = [await startOn([]), 'prod-spare'];
+  const start = { command: 'id', user: 'root', tty: false };
+  const errorOf = async (fields: object) =>
+    (
+      await fleet.send('ansible.exchange', {
+        run,
+        host,
+        request: { process: 'p', stdoutAt: 0, stderrAt: 0, ...fields },
+      })
+    ).error?.code;
+  expect(await errorOf({ start })).toBe('offline');
+  await fleet.call('runs.cancel', { run });
+  expect(await errorOf({ hangUp: true })).toBe('offline');
+  expect(await errorOf({ hangUp: true, start })).toBe('run_ended');
+  await finish(run);
   expect(await lastEvent(run)).toMatchObject({ outcome: 'cancelled' });
 });
 

@@ -8,7 +8,9 @@ export function exchangeHandlers({ hub }: Parts, runs: AnsibleRuns): Handlers<'a
   const exchanges = new Exchanges(hub);
   return {
     'ansible.exchange': async ({ run, host, request }, caller) => {
-      await runs.admit(run, host, caller);
+      // A cancelled run must still be able to hang up on its processes.
+      const onlyHangsUp = request.hangUp === true && request.start === undefined && request.input === undefined;
+      if (!(onlyHangsUp && runs.find(run, caller).contacted.has(host))) await runs.admit(run, host, caller);
       return exchanges.exchange(run, host, request);
     },
   };

@@ -1,0 +1,4 @@
+- hosts: prod-1
+  gather_facts: false
+  tasks:
+    - pause: { seconds: 100 }
