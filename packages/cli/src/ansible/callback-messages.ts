@@ -1,6 +1,6 @@
 import type { AnsibleResult, HostName } from '@rolecall/protocol';
 
-/** What the inventory says about a host. */
+/** A host's entry in the inventory. */
 export interface InventoryHost {
   readonly enrolledName: string | null;
   readonly name: string;

@@ -26,7 +26,7 @@ export const ansibleRoutes = {
     z.strictObject({ title: z.string().min(1).max(300), overrideWindow: OverrideReason.optional() }),
     z.strictObject({ run: RunId }),
   ),
-  /** Keeps other runs off these hosts, ignoring those that are not enrolled. If one is refused, the run fails. */
+  /** Keeps other runs off these hosts. Unknown names are ignored. If a host is refused, the run fails. */
   'ansible.reserve': answers('operate', z.strictObject({ run: RunId, hosts }), z.strictObject({})),
   /** Adds results. The run fails if this is not called for a minute. */
   'ansible.report': answers(

@@ -96,7 +96,7 @@ export class OpenRun {
     });
   }
 
-  /** As in an apply, a new freeze stops the hosts that have not begun, and lets the others finish. */
+  /** As in an apply, a new freeze stops the hosts that have not started, and lets the others finish. */
   async #contact(host: HostName): Promise<void> {
     if (this.contacted.has(host)) return;
     await this.#reserve([host]);
