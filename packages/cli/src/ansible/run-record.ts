@@ -35,7 +35,7 @@ export class RunRecord {
   readonly run: RunId;
   readonly #stop = new AbortController();
   /** Aborted with an error when Ansible must stop, because the run was cancelled, refused or lost. */
-  readonly cancelled = this.#stop.signal;
+  readonly cancelled: AbortSignal = this.#stop.signal;
   readonly #client: Client;
   readonly #resolve: ResolveHost;
   readonly #pending: AnsibleResult[] = [];
