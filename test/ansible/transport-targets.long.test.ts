@@ -1,13 +1,19 @@
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { TARGETS } from './targets/list.ts';
 import { fetchTargets, prepareTarget, targetVariables } from './targets/source.ts';
 import { startTransports, type Transport, type Transports } from './transports.ts';
 
 let lab: Transports;
+let inventories: Record<Transport, string>;
 
 beforeAll(async () => {
   fetchTargets();
   lab = await startTransports();
+  // Over SSH the two hosts swap names, so that both transports can run a target at the same time.
+  inventories = { agents: lab.inventory, ssh: `${lab.inventory}-swapped` };
+  const swap = (name: string) => (name === 'testhost' ? 'testhost2' : 'testhost');
+  writeFileSync(inventories.ssh, readFileSync(lab.inventory, 'utf8').replace(/^\w+/gm, swap));
 }, 900_000);
 
 afterAll(() => lab?.[Symbol.asyncDispose](), 120_000);
@@ -20,7 +26,7 @@ async function recapOf(target: string, transport: Transport): Promise<readonly s
   const { exitCode, stdout, stderr } = await lab.run(transport, [
     'ansible-playbook',
     '-i',
-    lab.inventory,
+    inventories[transport],
     '-e',
     variables,
     ...playbooks,
@@ -30,13 +36,14 @@ async function recapOf(target: string, transport: Transport): Promise<readonly s
   return stdout.match(/^\S+ +: ok=.*$/gm) ?? [];
 }
 
-// Several targets spend most of their time asleep.
-test.concurrent.each(TARGETS)(
+test.each(TARGETS)(
   '%s gives the same result over agents as over SSH',
   async (target) => {
-    const recap = await recapOf(target, 'agents');
+    const runs = [recapOf(target, 'agents'), recapOf(target, 'ssh')];
+    await Promise.allSettled(runs);
+    const [recap, overSsh] = await Promise.all(runs);
     expect(recap).not.toEqual([]);
-    expect(recap).toEqual(await recapOf(target, 'ssh'));
+    expect(recap).toEqual(overSsh);
   },
   1_200_000,
 );

@@ -22,7 +22,7 @@ export interface Transports extends AsyncDisposable {
 export async function startTransports(): Promise<Transports> {
   const hosts = ['testhost', 'testhost2'];
   const { fleet, lines, remove } = await startAnsibleFleet(['sudo', 'acl'], { hosts, reached: hosts });
-  await out(fleet.host('testhost'), 'apt-get', 'install', '-y', '-q', 'sudo', 'acl');
+  await Promise.all(fleet.lab.hosts.map((host) => out(host, 'apt-get', 'install', '-y', '-q', 'sudo', 'acl')));
   const directory = mkdtempSync(join(tmpdir(), 'transports-'));
   const inventory = join(directory, 'hosts');
   // Without this, tasks on localhost would use the real home directory.

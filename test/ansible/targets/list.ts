@@ -19,8 +19,6 @@ export const TARGETS: readonly string[] = [
   ...Object.keys(PLAYBOOKS),
   'become',
   'async',
-  'raw',
-  'script',
   'async_fail',
   'wait_for_connection',
   'task-timeout',
@@ -45,5 +43,7 @@ export const TARGETS: readonly string[] = [
   'tempfile',
   'task_ordering',
   'stat',
+  'raw',
   'facts_d',
+  'script',
 ];
