@@ -24,7 +24,7 @@ const TASKS = [
 
 await using lab = await startTransports();
 const tasks = Array.from({ length: Number(options.tasks) }, (_, i) => TASKS[i % TASKS.length]);
-writeFileSync(join(lab.directory, 'bench.yml'), JSON.stringify([{ hosts: 'all', tasks }]));
+writeFileSync(join(lab.directory, 'bench.yml'), JSON.stringify([{ hosts: 'all', gather_facts: true, tasks }]));
 for (let round = 0; round <= Number(options.runs); round++) {
   for (const transport of ['agents', 'ssh'] as const) {
     const started = performance.now();

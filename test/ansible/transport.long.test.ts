@@ -39,7 +39,7 @@ const asAda = (password: string) => ({
 
 describe.each(['2.16', '2.19'])('Ansible %s', (version) => {
   test(
-    'logs in as the remote user, and answers password prompts',
+    'logs in as the remote user, and handles password prompts',
     async () => {
       const output = await play(
         [

@@ -37,6 +37,7 @@ export async function startTransports(): Promise<Transports> {
     `ANSIBLE_ASYNC_DIR=${local}`,
     'LC_ALL=C.UTF-8',
     'ANSIBLE_NOCOLOR=1',
+    'ANSIBLE_GATHERING=explicit',
     'ANSIBLE_PIPELINING=1',
     'ANSIBLE_HOST_KEY_CHECKING=0',
     'ANSIBLE_SSH_COMMON_ARGS=-o UserKnownHostsFile=/dev/null -o LogLevel=ERROR',

@@ -5,6 +5,7 @@ import { PLAYBOOKS } from './list.ts';
 
 /** Pinned, because targets run tasks on this machine too. Read them again before you change it. */
 const VERSION = '2.19.15';
+const NEED_FACTS = ['async', 'getent', 'become', 'facts_d'];
 const SUPPORT_ROLES = ['prepare_tests', 'setup_remote_tmp_dir', 'setup_test_user'];
 
 /** Downloads ansible-core's source package from PyPI, and returns the directory of its integration targets. */
@@ -26,7 +27,9 @@ export function prepareTarget(name: string, directory: string): readonly string[
   for (const role of SUPPORT_ROLES) if (existsSync(join(source, role))) copy(role, `roles/${role}`);
   const playbooks = PLAYBOOKS[name];
   copy(name, playbooks === undefined ? `roles/${name}` : '.');
-  if (playbooks === undefined) writeFileSync(join(directory, 'site.yml'), `- hosts: testhost\n  roles: [${name}]\n`);
+  const facts = NEED_FACTS.includes(name) ? '  gather_facts: true\n' : '';
+  if (playbooks === undefined)
+    writeFileSync(join(directory, 'site.yml'), `- hosts: testhost\n${facts}  roles: [${name}]\n`);
   return (playbooks ?? ['site.yml']).map((playbook) => join(directory, playbook));
 }
 

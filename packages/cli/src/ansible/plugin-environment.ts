@@ -25,7 +25,7 @@ export async function pluginEnvironment(
     ANSIBLE_LOAD_CALLBACK_PLUGINS: '1',
     ROLECALL_ANSIBLE_ALLOW_SSH: allowSsh ? '1' : undefined,
   };
-  // A default of `local` or `docker` says where tasks must run, so it stays.
+  // A default of `local` or `docker` specifies where tasks must run, so it stays.
   if (/ssh|smart|paramiko/.test(String(listOf('DEFAULT_TRANSPORT')))) environment.ANSIBLE_TRANSPORT = 'rolecall';
   for (const type of ['CONNECTION', 'INVENTORY', 'CALLBACK', 'VARS']) {
     const paths = [join(PLUGIN_DIRECTORY, type.toLowerCase()), ...listOf(`DEFAULT_${type}_PLUGIN_PATH`)];

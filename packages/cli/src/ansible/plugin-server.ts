@@ -17,12 +17,12 @@ type Message =
 
 const HANG_UP_MS = 2_000;
 
-/** Answers each JSON line from Ansible's plugins with one of its own. The socket's directory must be private. */
+/** Serves Ansible's plugins. Requests and responses are JSON lines. The socket's directory must be private. */
 export async function servePlugins(path: string, handlers: PluginHandlers): Promise<Disposable> {
   const sockets = new Set<Socket>();
   const server = createServer((socket) => {
     sockets.add(socket.on('close', () => sockets.delete(socket)));
-    // A broken socket means that its plugin has gone, so there is nobody to tell.
+    // A broken socket means that its plugin has exited, so the error cannot be reported.
     serve(socket, handlers).catch(() => socket.destroy());
   });
   await once(server.listen(path), 'listening');
@@ -40,7 +40,7 @@ async function serve(socket: Socket, handlers: PluginHandlers): Promise<void> {
   let hangUp: (() => Promise<unknown>) | undefined;
   socket.on('close', () => {
     closed.abort();
-    // If this fails, the host hangs up by itself later.
+    // If this fails, the host hangs up after a timeout.
     hangUp?.().catch(() => undefined);
   });
   const answer = async (message: Message): Promise<object> => {

@@ -35,7 +35,7 @@ export class RemoteProcess {
     });
     this.#stdout = new OutputBuffer(stdout.on('error', fail), notify);
     this.#stderr = new OutputBuffer(stderr.on('error', fail), notify);
-    // A process need not read its input. Its exit code says whether it failed.
+    // A process need not read its input. Its exit code reports whether it failed.
     stdin.on('drain', notify).on('error', notify);
   }
 
