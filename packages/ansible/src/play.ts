@@ -8,17 +8,19 @@ import { runLocalTask } from './local-tasks.ts';
 import { COMMANDS, type ModuleName, modules } from './modules/index.ts';
 import type { ModuleParams } from './modules/values.ts';
 import type { TaskOptions } from './role-assets.ts';
+import { attemptTask } from './task-errors.ts';
 import { type Play, type PlayState, Tasks } from './tasks.ts';
 
 /** Creates the `Play` for a role: the task helpers plus one function per module. */
 export function playOf(state: PlayState): Play {
   const tasks = new Tasks(state);
+  const run: Tasks['run'] = (...args) => attemptTask(() => tasks.run(...args));
   const names = Object.keys(modules) as readonly ModuleName[];
   const calls = names.map((name) => {
     const command = (title: string, given: ModuleParams = {}, options: TaskOptions = {}): void =>
-      tasks.run(name, title, given, options, placeOf(command));
+      run(name, title, given, options, placeOf(command));
     const call = (given: ModuleParams = {}, options: TaskOptions = {}): void =>
-      tasks.run(name, titleOf(name, given), given, options, placeOf(call));
+      run(name, titleOf(name, given), given, options, placeOf(call));
     return [name, COMMANDS.includes(name as Command) ? command : call] as const;
   });
   return Object.assign(
@@ -33,7 +35,7 @@ function hostCalls({ runner, hostTasks, parts, variables, current }: PlayState):
   const located = <Args extends readonly unknown[]>(work: (at: Place, ...args: Args) => void) => {
     const call = (...args: Args): void => {
       const at = placeOf(call);
-      runner.at(at, () => work(at, ...args));
+      attemptTask(() => runner.at(at, () => work(at, ...args)));
     };
     return call;
   };

@@ -18,6 +18,7 @@ import { rejectProcedures } from './procedures.ts';
 import { HostCondition } from './registered.ts';
 import type { Current, IncludeOptions, RoleAssets, TaskOptions } from './role-assets.ts';
 import type { RoleScopes } from './role-scopes.ts';
+import { failTask } from './task-errors.ts';
 import type { TaskRunner } from './task-runner.ts';
 import { asData, factValue, type Variables } from './variables.ts';
 
@@ -57,7 +58,8 @@ export class Tasks {
       if (typeof name === 'symbol') return undefined;
       const value = this.#runner.at(placeOf(get), () => this.#variables.get(name));
       if (value !== undefined) return value;
-      throw new RoleError('bad_params', `${this.#role.name}: variable ${name} is undefined`, { at: placeOf(get) });
+      failTask(new RoleError('bad_params', `${this.#role.name}: variable ${name} is undefined`, { at: placeOf(get) }));
+      return name;
     };
     this.vars = new Proxy({}, { get, has: (_, name) => this.has(String(name)) });
   }
@@ -277,9 +279,8 @@ export class Tasks {
 
   /** Placeholder for an unconverted task. It is a type error until you replace it. */
   todo(task: never): void {
-    throw new RoleError('bad_role', `${this.#role.name}: this task was not converted: ${task}`, {
-      at: placeOf(this.todo),
-    });
+    const at = placeOf(this.todo);
+    failTask(new RoleError('bad_role', `${this.#role.name}: this task was not converted: ${task}`, { at }));
   }
 
   /** Returns all declared items, including those of the notified handlers. */

@@ -9,6 +9,7 @@ const LIMITS: Readonly<Record<string, number>> = {
   library: 128 * 1024 ** 2,
   commands: 128 * 1024 ** 2,
   made: 128 * 1024 ** 2,
+  playbooks: 256 * 1024 ** 2,
   types: 16 * 1024 ** 2,
   downloads: Number.POSITIVE_INFINITY,
 };

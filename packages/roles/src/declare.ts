@@ -3,6 +3,7 @@
  * line.
  */
 export { kinds } from '@rolecall/resources';
+export { broughtKind } from './custom-kind.ts';
 export type { Declared } from './declared.ts';
 export { declaredAt } from './kind-function.ts';
 export { placeOf } from './place.ts';

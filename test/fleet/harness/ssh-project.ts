@@ -26,12 +26,17 @@ export interface SshProject {
 }
 
 /** `environment` has NAME=VALUE entries for the CLI. */
-export async function startSshProject(hosts: string[], environment: readonly string[] = []): Promise<SshProject> {
+export async function startSshProject(
+  hosts: string[],
+  environment: readonly string[] = [],
+  morePackages: readonly string[] = [],
+): Promise<SshProject> {
   const directory = mkdtempSync(join(tmpdir(), 'standalone-'));
   const write = (name: string, text: string) => writeFileSync(join(directory, name), text);
   await runOrThrow(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', join(directory, 'key')]);
-  const lab = await startLab({ hosts, cachedPackages: PACKAGES });
-  await Promise.all(lab.hosts.map((host) => prepare(host, readFileSync(join(directory, 'key.pub'), 'utf8'))));
+  const packages = [...PACKAGES, ...morePackages];
+  const lab = await startLab({ hosts, cachedPackages: packages });
+  await Promise.all(lab.hosts.map((host) => prepare(host, packages, readFileSync(join(directory, 'key.pub'), 'utf8'))));
   write('password', 'secret\n');
   write('known_hosts', await runOrThrow(['ssh-keyscan', '-T', '60', ...lab.hosts.map(({ address }) => address)]));
   write(
@@ -54,9 +59,9 @@ Host closed\n  HostName ${lab.hosts[0]?.address}\n  Port 2222\n`,
 }
 
 /** Makes the host as strict as a hardened one: sudo needs a password, and sshd forwards nothing. */
-async function prepare(host: LabHost, publicKey: string): Promise<void> {
+async function prepare(host: LabHost, packages: string[], publicKey: string): Promise<void> {
   await host.writeFile('/etc/ssh/sshd_config.d/hardened.conf', 'DisableForwarding yes\n', '644');
-  await install(host, PACKAGES);
+  await install(host, packages);
   await out(host, 'useradd', '--create-home', '--groups', 'sudo', 'deploy');
   await host.exec(['chpasswd'], { input: 'deploy:secret\n' });
   await host.writeFile('/home/deploy/.ssh/authorized_keys', publicKey, '644');

@@ -123,6 +123,7 @@ export function replacePasswordLookups(
         const found = lookups.find(value, values, directory);
         if (found === undefined) return [];
         Object.assign(own, secrets.inPlay({ [name]: found.secret }));
+        for (const [path, password] of lookups.generated) secrets.newPasswords.set(path, password);
         const source = found.isNew
           ? `is newly generated, because ${found.path} does not exist`
           : `comes from ${found.path}`;

@@ -2,6 +2,7 @@ import { HOST_VALUE } from '../jinja/host-filters.ts';
 import type { Dict } from '../jinja/values.ts';
 import { type ForeignFile, foreignFiles } from './directory-owners.ts';
 import { HostTaskReasons, isOn } from './host-task-reasons.ts';
+import { inexactReason } from './inexact-tasks.ts';
 import { READS_INNER_ITEM, readsInnerItem } from './item-conditions.ts';
 import { tagsOf } from './keywords.ts';
 import { mergeDifference } from './merged-tasks.ts';
@@ -29,6 +30,8 @@ export interface PlanInput {
   readonly definitions: readonly Dict[];
   /** The results that are read before the plan, unless a host task needs them. */
   readonly reads: ReadonlySet<string>;
+  /** Prefers a host task to a resource that behaves differently. */
+  readonly isExact?: boolean;
 }
 
 const overlap = (one: Root, other: Root): boolean =>
@@ -69,7 +72,7 @@ export class HostTaskPlan {
   readonly #reasons = new Map<Entry, string>();
   readonly #differences = new Map<Entry, string>();
 
-  constructor({ graph, roots, definitions, reads }: PlanInput) {
+  constructor({ graph, roots, definitions, reads, isExact = false }: PlanInput) {
     this.#graph = graph;
     this.flow = new VariableFlow(graph, definitions);
     this.#rules = new HostTaskReasons(this.flow, reads);
@@ -77,6 +80,7 @@ export class HostTaskPlan {
     for (const { node: root, values, otherValues = [] } of roots)
       for (const node of descendantsOf(root))
         if (!this.#reasons.has(node.entry)) this.#require(node, resourceTrialReason(node, [values, ...otherValues]));
+    if (isExact) for (const node of this.flow.nodes) this.#require(node, inexactReason(node));
     for (const [index, later] of roots.entries()) {
       const earlier = roots.slice(0, index).filter((root) => overlap(root, later));
       for (const name of earlier.flatMap(({ node }) => this.flow.factsBetween(node, later.node)))
@@ -88,7 +92,8 @@ export class HostTaskPlan {
         if (this.flow.namesOf(entry).includes(name)) this.recorded.add(name);
     for (const name of roots.flatMap(({ node }) => staleResults(node))) if (!reads.has(name)) this.recorded.add(name);
     const claims = roots.map(claimsIn);
-    for (const file of claims.flatMap(foreignFiles)) this.#placeForeignFile(file);
+    for (const file of claims.flatMap(foreignFiles))
+      this.#placeForeignFile(isExact ? { ...file, needsRoot: true } : file);
     const pairs = claimPairs(claims.flat());
     for (const [earlier, later] of pairs.filter((pair) => this.#isProcedure(...pair))) {
       for (const { node } of [earlier, later]) this.#require(node, `several tasks change ${later.subject} in turn`);

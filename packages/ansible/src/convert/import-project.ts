@@ -1,7 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Dict } from '../jinja/values.ts';
-import { differenceFromCompiled } from './check-compiled.ts';
 import {
   checkParsing,
   checkSettings,
@@ -16,8 +15,10 @@ import { convertInto, type ImportedRole, type ImportOptions } from './import-rol
 import { type AnsibleCall, type LoadedProject, loadProject } from './load-project.ts';
 import { LocalReads } from './local-reads.ts';
 import { type PackedModule, packModules } from './own-modules.ts';
-import { type ProjectTasks, planProject, sharedFacts, valuesOf, withPlan } from './plan-host-tasks.ts';
+import { sharedFacts, valuesOf, withPlan } from './plan-host-tasks.ts';
 import { type PlayContents, problemsOf, sharesHosts } from './play-problems.ts';
+import { playTags } from './play-tags.ts';
+import { usageFor } from './play-usage.ts';
 import { withPlaybookSources } from './playbook-files.ts';
 import { type ProjectRole, ProjectRoles } from './project-roles.ts';
 import { playFolder, type ReadPlay, readPlay } from './read-play.ts';
@@ -28,16 +29,15 @@ import { uniqueName, variableOf } from './role-names.ts';
 import type { RoleOptions } from './role-writer.ts';
 import { rolloutOf } from './rollout.ts';
 import { type FoundSecret, Secrets } from './secrets.ts';
+import { type SelectedTasks, selectTasks } from './selected-tasks.ts';
 import { defaultKeywords, isFatalByDefault, settingVariables } from './settings.ts';
-import { mayMissFirstHost, type TaskNode } from './task-graph.ts';
-import { entriesOf, usageOf } from './usage.ts';
+import type { TaskNode } from './task-graph.ts';
 import { jinjaFilesOf, specialVariablesIn } from './variable-checks.ts';
 import { VarsModules } from './vars-modules.ts';
 import { hostNames, writeInventory } from './write-inventory.ts';
 import { loginUserWarning, playNameOf, verdictsOnPlay, writePlay } from './write-play.ts';
-import { dependenciesOf, writeRole } from './write-role.ts';
-import { readRoleEntries } from './write-role-entries.ts';
-import { type SiteInput, writeSite } from './write-site.ts';
+import { writeRole } from './write-role.ts';
+import { directSiteName, type SiteInput, writeSite } from './write-site.ts';
 
 export interface ProjectOptions extends AnsibleCall {
   /** The output directory for the site. */
@@ -50,6 +50,9 @@ export interface ImportedProject {
   readonly roles: readonly ImportedRole[];
   readonly findings: Findings;
   readonly secrets: readonly FoundSecret[];
+  /** Maps the inventory names of the hosts that run tasks to their Rolecall names. */
+  readonly hosts: ReadonlyMap<string, string>;
+  readonly newPasswords: ReadonlyMap<string, string>;
 }
 
 /**
@@ -63,21 +66,20 @@ export const importProject = (options: ProjectOptions): ImportedProject =>
 export const convertProject = (project: LoadedProject, options: ProjectOptions): ImportedProject =>
   new ProjectImport(project, options).run();
 
-const roleEntriesOf = ({ entry, file, path }: ReadPlay) => readRoleEntries(entry.roles, file, path);
-
 class ProjectImport {
   readonly #project: LoadedProject;
   readonly #options: ProjectOptions;
   readonly #roles: ProjectRoles;
   readonly #readPlays: readonly ReadPlay[];
-  readonly #tasks: ProjectTasks;
+  readonly #tasks: SelectedTasks;
   readonly #localReads: LocalReads;
   readonly #filters: ReadonlyMap<string, Finding>;
   readonly #hostVars: ReadonlyMap<string, Dict>;
-  readonly #secrets = new Secrets();
+  readonly #secrets: Secrets;
   readonly #packed: Record<string, PackedModule> = {};
   readonly #convertedRoles = new Map<ProjectRole, ImportedRole>();
   readonly #varsModules: VarsModules;
+  readonly #usedHosts = new Set<string>();
   readonly #left: Finding[] = [];
   readonly #differences: Finding[] = [];
   readonly #plays: (PlayContents & SiteInput['plays'][number] & { readonly converted: ImportedRole })[] = [];
@@ -85,6 +87,7 @@ class ProjectImport {
   constructor(project: LoadedProject, options: ProjectOptions) {
     this.#project = project;
     this.#options = options;
+    this.#secrets = new Secrets(project.direct?.fingerprint);
     this.#varsModules = new VarsModules(options.folder, options.into, this.#secrets);
     this.#roles = new ProjectRoles(project);
     this.#readPlays = project.plays.map((play) => readPlay(play, options.folder));
@@ -95,7 +98,7 @@ class ProjectImport {
     this.#differences.push(...checkValues(project, this.#readPlays, this.#roles, options.folder));
     this.#differences.push(...checkVariableFiles(project, options.folder), ...parsing.differences);
     this.#differences.push(...replacePasswordLookups(project, this.#readPlays, this.#roles, this.#secrets));
-    this.#tasks = planProject(project, this.#readPlays, this.#roles);
+    this.#tasks = selectTasks(project, this.#readPlays, this.#roles);
     this.#localReads = new LocalReads(options.folder, options.into, this.#tasks.plan.flow, this.#tasks.definitions);
     for (const [play, root] of this.#tasks.roots) {
       const values = play.loaded.hosts.map((host) => valuesOf(project, play, this.#roles, host));
@@ -109,14 +112,13 @@ class ProjectImport {
 
   run(): ImportedProject {
     const [project, { folder, into }] = [this.#project, this.#options];
-    const plays = this.#readPlays;
     mkdirSync(into, { recursive: true });
     const settings = checkSettings(project, folder);
-    this.#left.push(...settings.left, ...this.#filters.values());
+    this.#left.push(...settings.left, ...this.#tasks.problems, ...this.#filters.values());
     this.#differences.push(...settings.differences);
     if (this.#filters.size > 0) writeFilters(into, this.#filters);
     if (this.#localReads.isUsed) this.#differences.push(...this.#localReads.copy.write());
-    for (const play of plays) this.#convertPlay(play);
+    for (const play of this.#tasks.roots.keys()) this.#convertPlay(play);
     const names = hostNames(project.hosts.map(({ name }) => name));
     writeFileSync(join(into, 'inventory.ts'), writeInventory(project, this.#secrets, names));
     const secrets = this.#secrets.found;
@@ -129,7 +131,15 @@ class ProjectImport {
     }
     const site = { name: basename(resolve(folder)), groups: project.groups, names, usesSecrets: secrets.length > 0 };
     const left = this.#left.filter((finding) => ![...this.#filters.values()].includes(finding));
-    writeFileSync(join(into, 'site.ts'), writeSite({ ...site, left, plays: this.#plays }));
+    const hosts = new Map([...names].filter(([name]) => this.#usedHosts.has(name)));
+    const direct = project.direct && { name: directSiteName(project.direct.name), only: [...hosts.values()] };
+    const tags = direct
+      ? []
+      : playTags(
+          this.#plays.map(({ play }) => play),
+          this.#roles,
+        );
+    writeFileSync(join(into, 'site.ts'), writeSite({ ...site, ...direct, left, tags, plays: this.#plays }));
     const roles = [...this.#plays.map(({ converted }) => converted), ...this.#convertedRoles.values()];
     const findings = findingsOf(roles, {
       left: this.#left,
@@ -137,42 +147,15 @@ class ProjectImport {
       warnings: project.warnings,
     });
     writeReport(into, roles, findings);
-    return { roles, findings, secrets };
-  }
-
-  /** Returns the usage of all plays that share a role with this one, since a role is converted once for all of them. */
-  #usageFor(play: ReadPlay): Usage {
-    const roles = this.#roles.of(play);
-    const related = this.#readPlays.filter(
-      (other) => other === play || this.#roles.of(other).some((role) => roles.includes(role)),
-    );
-    const folders = [...new Set(related.flatMap((other) => this.#roles.of(other)))].map(({ folder }) => folder);
-    const roleEntries = [...related.flatMap(roleEntriesOf), ...folders.flatMap(dependenciesOf)];
-    const containers = [
-      ...related.map(({ loaded }) => ({ tags: loaded.tags })),
-      ...roleEntries.flatMap(({ keywords, params }) => [keywords, { vars: params }]),
-    ];
-    const own = usageOf([...related, ...folders].flatMap(entriesOf), containers);
-    const { graph, delegations } = this.#tasks;
-    const surroundingsOf: Usage['surroundingsOf'] = (entry, level) => {
-      // A block is only outside the graph if it wraps a handler.
-      const isHandler = graph.nodeOf(entry)?.isHandler ?? level === 'block';
-      return { ...own.surroundingsOf(entry, level), hasSite: true, skipTags: isHandler ? [] : this.#project.skipTags };
-    };
-    const usage = {
-      ...own,
-      surroundingsOf,
-      delegations,
-      localReads: this.#localReads,
-      mayMissFirstHost: (entry: Dict) => mayMissFirstHost(graph.nodeOf(entry)),
-    };
-    return this.#options.withModules ? withPlan(usage, this.#tasks.plan) : usage;
+    return { roles, findings, secrets, hosts, newPasswords: this.#secrets.newPasswords };
   }
 
   #convertPlay(play: ReadPlay): void {
     const { entry, loaded, at } = play;
     const pattern = [entry.hosts].flat().join(',');
-    const usage = this.#usageFor(play);
+    const parts = { project: this.#project, projectRoles: this.#roles, tasks: this.#tasks };
+    const own = usageFor(play, { ...parts, localReads: this.#localReads });
+    const usage = this.#options.withModules ? withPlan(own, this.#tasks.plan) : own;
     const omitted = verdictsOnPlay(play, usage).find(({ is }) => is === 'omitted');
     const empty = loaded.hosts.length === 0 ? { at, why: `omitted, because no host matches ${pattern}` } : undefined;
     const skipped = omitted ?? empty;
@@ -193,15 +176,18 @@ class ProjectImport {
       (isIdle ? this.#differences : this.#left).push(finding);
       return;
     }
+    const { direct } = this.#project;
     const isTaken = (name: string) =>
       [...this.#plays, ...this.#roles.all].some((other) => variableOf(other.name) === variableOf(name));
-    const name = uniqueName(playNameOf(play), isTaken);
+    const name = uniqueName(direct ? `${direct.name}-${playNameOf(play)}` : playNameOf(play), isTaken);
     const folder = playFolder(play, this.#options.folder, join(this.#options.into, 'plays', name));
     const roles = this.#roles.of(play);
     const contents = { play, folders: [folder, ...roles.map((role) => role.folder)] };
     const convertedRoles = roles.map((role) => this.#convertRole(role, play, usage));
     const converted = this.#writePlay(name, contents, folder, convertedRoles, usage);
     const rollout = rolloutOf(root, loaded.hosts.length, isFatalByDefault(this.#project));
+    const delegates = this.#tasks.delegations.of(root).flatMap(({ hosts }) => hosts);
+    for (const host of [...loaded.hosts, ...delegates]) this.#usedHosts.add(host);
     this.#plays.push({ ...contents, name, at, pattern, rollout, hosts: loaded.hosts, converted });
   }
 
@@ -223,7 +209,7 @@ class ProjectImport {
     if (warning !== undefined) this.#differences.push({ role: name, at: play.at, what: warning });
     const [root, names] = [this.#tasks.roots.get(play) as TaskNode, hostNames([...this.#hostVars.keys()])];
     const entryVars = roleImportsIn(root).map(({ name: role, vars }) => this.#entryVars(role, vars, play));
-    const mismatch = differenceFromCompiled(root, play.loaded, defaults);
+    const mismatch = this.#tasks.mismatches.get(play);
     const input = {
       delegations: this.#tasks.delegations
         .of(root)
@@ -237,7 +223,7 @@ class ProjectImport {
       ...(usage.plan && sharedFacts(play, this.#plays, this.#tasks, names)),
       vars: this.#secrets.inPlay(play.loaded.vars),
       sharedVars: this.#isVersion14 ? Object.assign({}, ...entryVars) : {},
-      prefixCommands: this.#plays.some((other) => sharesHosts(play, other.play)),
+      prefixCommands: this.#project.direct !== undefined || this.#plays.some((other) => sharesHosts(play, other.play)),
       varsModule: (path: string) => this.#varsModules.use(path, play.loaded),
     };
     const write = (options: RoleOptions) => {

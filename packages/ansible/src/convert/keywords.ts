@@ -23,6 +23,8 @@ export interface Surroundings {
   readonly hasSite?: boolean;
   /** The tags to skip. They do not apply to handlers. */
   readonly skipTags?: readonly string[];
+  /** True if the tasks that the tags do not select have already been removed. */
+  readonly isSelected?: boolean;
   /** Returns true if something inside or around the entry may be tagged `always`. */
   readonly mayRunAlways: () => boolean;
   /** Returns true if something inside the entry may have `check_mode: false`. */
@@ -54,14 +56,14 @@ const unlessOneOf =
 export const tagsOf = (tags: unknown): readonly string[] =>
   [tags ?? []].flat().flatMap((tag) => (/\{\{/.test(String(tag)) ? [String(tag)] : String(tag).split(/\s*,\s*/)));
 
-const tags: Rule = (value, { mayRunAlways, skipTags = [] }) => {
+const tags: Rule = (value, { mayRunAlways, skipTags = [], isSelected }) => {
   const all = tagsOf(value);
   const skipped = all.find((tag) => skipTags.includes(tag));
   if (skipped !== undefined) return { is: 'omitted', why: `omitted, because the tag ${skipped} is skipped` };
-  if (skipTags.length > 0 && all.some((tag) => tag.includes('{{')))
+  if (!isSelected && skipTags.length > 0 && all.some((tag) => tag.includes('{{')))
     return left('its `tags` come from a variable, and may be skipped');
   if (all.some((tag) => tag.includes('{{'))) return differs('`tags` from a variable are ignored, including `never`');
-  if (!all.includes('never') || all.includes('always')) return undefined;
+  if (isSelected || !all.includes('never') || all.includes('always')) return undefined;
   if (mayRunAlways()) return left('it is tagged `never`, but the tag `always` may override that');
   return { is: 'omitted', why: 'omitted, because it is tagged `never`' };
 };

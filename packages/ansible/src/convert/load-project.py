@@ -233,6 +233,9 @@ def changed_settings():
             continue
         if origin is not None and origin != "default":
             yield {"name": name, "value": plain(value) if not isinstance(value, str) else str(value), "origin": str(origin)}
+    for option, name in (("become", "DEFAULT_BECOME"), ("remote_user", "DEFAULT_REMOTE_USER")):
+        if context.CLIARGS[option] not in (None, getattr(C, name)):
+            yield {"name": name, "value": context.CLIARGS[option], "origin": "the command line"}
     # The settings of become plugins can be passwords, so their values are left out.
     config = configparser.RawConfigParser(strict=False)
     config.read(C.CONFIG_FILE or [], encoding="utf-8")
@@ -252,11 +255,16 @@ try:
     base = os.path.dirname(playbook_path)
     add_all_plugin_dirs(base)
     AnsibleCollectionConfig.playbook_paths = [base]
+    # By default, Ansible only warns about a source that it cannot parse, and continues without its hosts.
+    if context.CLIARGS["inventory"] and list(context.CLIARGS["inventory"]) != ["/etc/ansible/hosts"]:
+        C.INVENTORY_ANY_UNPARSED_IS_FAILED = True
     loader, inventory, manager = cli._play_prereqs()
     plays = Playbook.load(playbook_path, variable_manager=manager, loader=loader).get_plays()
     loader.set_basedir(base)
     encrypted_names.update(name for name in private_prompts(plays) if name in manager.extra_vars)
     all_hosts = inventory.get_hosts("all")
+    if context.CLIARGS["subset"] is not None:
+        CLI.get_host_list(inventory, context.CLIARGS["subset"])
     # Read everything before converting it, so that all encrypted names are known.
     raw_vars = {host.name: without_extra(host_variables(host)) for host in all_hosts}
     host_vars = {name: variables(values) for name, values in raw_vars.items()}
@@ -273,6 +281,8 @@ try:
         "plays": [describe_play(play) for play in plays],
         "files": sorted(plain_files),
         "exposed": exposed,
+        "inventories": [str(source) for source in inventory._sources],
+        "tags": sorted(map(str, context.CLIARGS["tags"])) or ["all"],
         "skipTags": sorted(map(str, context.CLIARGS["skip_tags"])),
         "extra": variables(manager.extra_vars),
     }

@@ -21,6 +21,19 @@ export interface AnsibleCall {
   readonly extraVars?: readonly string[] | undefined;
   /** The value of `--skip-tags`. */
   readonly skipTags?: string | undefined;
+  /** The values of `--vault-id`. */
+  readonly vaultIds?: readonly string[] | undefined;
+  readonly direct?: DirectRun;
+}
+
+/** Describes a conversion that is planned at once, while the playbook remains the source. */
+export interface DirectRun {
+  /** The project's name, which keeps its site and plays apart from others. */
+  readonly name: string;
+  /** Further options for ansible-playbook. Their paths are relative to the current directory. */
+  readonly args: readonly string[];
+  /** Returns a suffix for the name of a secret with this value. */
+  readonly fingerprint: (value: string) => string;
 }
 
 /** A string that Ansible has decrypted. `text` is the plain text. */
@@ -90,6 +103,9 @@ export interface LoadedProject {
   readonly extra: Dict;
   /** From the command line and the settings. */
   readonly skipTags: readonly string[];
+  readonly tags: readonly string[];
+  readonly inventories: readonly string[];
+  readonly direct?: DirectRun | undefined;
   readonly warnings: readonly string[];
 }
 
@@ -146,6 +162,8 @@ export function loadProject({
   vaultPasswordFile,
   extraVars = [],
   skipTags,
+  vaultIds = [],
+  direct,
 }: AnsibleCall): LoadedProject {
   const args = [
     resolve(playbook),
@@ -153,9 +171,11 @@ export function loadProject({
     ...(vaultPasswordFile === undefined ? [] : ['--vault-password-file', vaultPasswordFile]),
     ...(skipTags === undefined ? [] : [`--skip-tags=${skipTags}`]),
     ...extraVars.map((values) => `--extra-vars=${values}`),
+    ...vaultIds.map((id) => `--vault-id=${id}`),
+    ...(direct?.args ?? []),
   ];
   const { status, output, stderr, error } = spawnSync(checkedPython(), [LOAD, ...args], {
-    cwd: folder,
+    cwd: direct === undefined ? folder : undefined,
     env: ansibleEnvironment(),
     encoding: 'utf8',
     timeout: TIMEOUT_MS,
@@ -163,9 +183,11 @@ export function loadProject({
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
   });
   const loaded = status === 0 ? JSON.parse(output[3] ?? '', revive) : { error: error?.message ?? lastLines(stderr) };
-  if (loaded.error !== undefined) throw new UnreadableFile(`Ansible cannot load ${playbook}: ${loaded.error}`);
+  const warnings = warningsIn(stderr ?? '');
+  if (loaded.error !== undefined)
+    throw new UnreadableFile([`Ansible cannot load ${playbook}: ${loaded.error}`, ...warnings].join('\n  '));
   const special = (loaded.skipTags as readonly string[]).find((tag) => /^(all|(un)?tagged)$/.test(tag));
-  if (special !== undefined)
+  if (special !== undefined && direct === undefined)
     throw new UnreadableFile(`cannot skip the tag "${special}": name the tags to skip instead`);
-  return { ...loaded, warnings: warningsIn(stderr) };
+  return { ...loaded, direct, warnings };
 }

@@ -15,6 +15,11 @@ const CHARACTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ01234567
 export class PasswordLookups {
   readonly #passwords = new Map<string, string>();
 
+  /** The passwords whose files do not exist, by path. */
+  get generated(): readonly (readonly [string, string])[] {
+    return [...this.#passwords].filter(([path]) => !existsSync(path));
+  }
+
   /**
    * Evaluates a variable that is such a lookup, possibly with filters. Returns undefined if it is something else, or
    * if it differs between hosts.

@@ -97,7 +97,7 @@ export function planProject(project: LoadedProject, plays: readonly ReadPlay[], 
     ...folders.flatMap(definitionsOf),
   ];
   const reads = readableIn([...plays, ...folders].flatMap(entriesOf));
-  const plan = new HostTaskPlan({ graph, roots, definitions, reads });
+  const plan = new HostTaskPlan({ graph, roots, definitions, reads, isExact: project.direct !== undefined });
   if (moveItemConditions(plan.flow)) return planProject(project, plays, roles);
   const delegating = roots.map(({ play, node, hosts }) => ({
     node,

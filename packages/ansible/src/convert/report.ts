@@ -18,6 +18,8 @@ export interface Findings {
   readonly differences: readonly Finding[];
   /** Ansible's own warnings about the project. */
   readonly warnings: readonly string[];
+  /** The errors of a plan with made-up facts. */
+  readonly failures?: readonly Finding[];
 }
 
 function procedureIn(outcomes: readonly Outcome[]): readonly Difference[] {
@@ -62,7 +64,7 @@ const ALWAYS_DIFFERENT = [
   'The agent refuses to write into a directory that other regular users can change, and to replace a file with several hard links. The plan warns about it. Use `t.onHost` for such a task.',
   'A new file or directory does not get the group of a setgid directory, unless the task sets `group`.',
   "Commands and modules run with LC_ALL=C.UTF-8 instead of the host's locale. Set LC_ALL in `environment` for programs such as initdb.",
-  'An apply cannot select tasks by tag. Only the import can leave some out, with `--skip-tags`.',
+  'An apply of the site selects whole plays, not tasks. To select tasks by tag, run `controller apply site.yml --tags`.',
   'Commands run without a login session, and programs that they leave in the background are stopped. As root they start in /root, and as another user in /.',
   'Before 2.19, Ansible turns a string that looks like a list or dictionary into one, and writes it back in its own format. The site only does that for loops and for variables that are assembled from several parts. Elsewhere, use `from_json`.',
   "Packages are installed with their recommendations, whatever the host's apt configuration says, unless the task sets `install_recommends`.",
@@ -91,7 +93,7 @@ const bullets = (items: readonly string[]): string => items.map((item) => `- ${i
 export function writeReport(
   into: string,
   roles: readonly ConvertedRole[],
-  { left, differences, warnings }: Findings,
+  { left, differences, warnings, failures = [] }: Findings,
 ): void {
   const rows = (findings: readonly Finding[]) => findings.map(({ role, at, what }) => [role, at, what]);
   const converted = roles.flatMap(({ name: role, outcomes }) =>
@@ -107,6 +109,9 @@ export function writeReport(
       ? []
       : ['Each of these has a `todo` in the code. The site does not compile until all are resolved.']),
     table(['Role or play', 'Location', 'Reason'], rows(left)),
+    ...(failures.length === 0
+      ? []
+      : ['## Fails in a plan with made-up facts', table(['Role or play', 'Location', 'Error'], rows(failures))]),
     '## Behaves differently',
     table(['Role or play', 'Location', 'Difference'], rows(differences)),
     'In every imported site:',

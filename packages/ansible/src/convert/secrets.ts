@@ -15,6 +15,13 @@ export const PLAY_SECRETS = 'rolecall_secrets';
 export class Secrets {
   readonly #values = new Map<string, string>();
   readonly #ofPlays = new Set<string>();
+  readonly #fingerprint: ((value: string) => string) | undefined;
+  /** The files that `password` lookups would create, with their contents. */
+  readonly newPasswords = new Map<string, string>();
+
+  constructor(fingerprint?: (value: string) => string) {
+    this.#fingerprint = fingerprint;
+  }
 
   get found(): readonly FoundSecret[] {
     return [...this.#values].map(([name, value]) => ({ name, value }));
@@ -52,7 +59,7 @@ export class Secrets {
       .replace(/[^A-Za-z0-9]+/g, '-')
       .replace(/^-|-$/g, '')
       .toLowerCase()}`;
-    let name = base;
+    let name = this.#fingerprint === undefined ? base : `${base.slice(0, 150)}.${this.#fingerprint(value.text)}`;
     for (let count = 2; this.#values.has(name) && this.#values.get(name) !== value.text; count++)
       name = `${base}-${count}`;
     this.#values.set(name, value.text);

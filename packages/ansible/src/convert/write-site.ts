@@ -1,6 +1,7 @@
+import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { Code, type Entries } from './code.ts';
-import { dataCode, key, literal, writeData } from './expression.ts';
+import { dataCode, key, literal, SourceCode, writeData } from './expression.ts';
 import type { LoadedProject } from './load-project.ts';
 import type { Finding } from './report.ts';
 import { roleNameOf, variableOf } from './role-names.ts';
@@ -13,6 +14,10 @@ export interface SiteInput {
   /** Maps inventory host names to Rolecall host names, in the order of the inventory. */
   readonly names: ReadonlyMap<string, string>;
   readonly usesSecrets: boolean;
+  /** Restricts the site to these hosts of the inventory. */
+  readonly only?: readonly string[];
+  /** The tags of each play. */
+  readonly tags: readonly (readonly string[])[];
   /** Unconverted settings and plays, which keep the whole site from running. */
   readonly left: readonly Finding[];
   readonly plays: readonly {
@@ -22,6 +27,26 @@ export interface SiteInput {
     readonly rollout: PlayRollout | undefined;
     readonly hosts: readonly string[];
   }[];
+}
+
+/** The suffix keeps a playbook from replacing a site that was imported from it, or written by hand. */
+export const directSiteName = (project: string): string => `${project}-playbooks`;
+
+const MAX_LIMIT_LENGTH = 1000;
+
+/** Returns the limit that selects the hosts of a direct run. A long list is replaced by a label that they all have. */
+export function limitFor(hosts: readonly string[]): string {
+  const list = hosts.join(',');
+  if (list.length <= MAX_LIMIT_LENGTH && hosts.every((host) => /^[a-z]/.test(host))) return list;
+  return `playbook-hosts=h${createHash('sha256').update(list).digest('hex').slice(0, 12)}`;
+}
+
+function selectedHosts(hosts: readonly string[]): Record<string, SourceCode> {
+  const [label = '', value] = limitFor(hosts).split('=');
+  const labels = dataCode(value === undefined ? {} : { [label]: value });
+  return Object.fromEntries(
+    hosts.map((host) => [host, new SourceCode(`{ ...hosts[${literal(host)}], labels: ${labels} }`)]),
+  );
 }
 
 /** Generates site.ts, which applies the plays one after another. */
@@ -45,7 +70,8 @@ export function writeSite(input: SiteInput): string {
   code.line('');
   const properties = (): void => {
     code.line(`name: ${literal(roleNameOf(name))},`);
-    code.line('hosts,');
+    if (input.only === undefined) code.line('hosts,');
+    else writeData(code, 'hosts: ', selectedHosts(input.only), ',');
     code.block(`use: (${usesSecrets ? '{ secret }' : ''}) => {`, () => code.lines(body.text()), '},');
   };
   code.block('export default defineSite({', properties, '});');
@@ -54,7 +80,7 @@ export function writeSite(input: SiteInput): string {
 
 const useOf = (play: string): string => variableOf(`${play} done`);
 
-function writeUse(code: Code, index: number, { plays, groups, names }: SiteInput): void {
+function writeUse(code: Code, index: number, { plays, groups, names, tags }: SiteInput): void {
   const [previous, play, next] = [plays[index - 1], plays[index], plays[index + 1]];
   if (play === undefined) return;
   const hosts = play.hosts.map((host) => names.get(host) ?? host);
@@ -76,6 +102,7 @@ function writeUse(code: Code, index: number, { plays, groups, names }: SiteInput
   const { rollout } = play;
   const options: Entries = [
     ...(previous === undefined ? [] : [['after', `[${useOf(previous.name)}]`] as const]),
+    ...(tags[index]?.length ? [['tags', dataCode(tags[index])] as const] : []),
     ...(rollout === undefined ? [] : [['rollout', dataCode(rollout)] as const]),
   ];
   const parameters = isInOrder ? 'inventory' : `{ ...inventory, order: ${list} }`;

@@ -15,6 +15,8 @@ export interface InventoryRequest {
   /** An Ansible host pattern. */
   readonly limit?: string | undefined;
   readonly vaultPasswordFile?: string | undefined;
+  /** Further options for ansible-inventory. */
+  readonly moreArgs?: readonly string[] | undefined;
 }
 
 /** How Ansible connects to a host. A setting is `null` if neither the inventory nor ansible.cfg has it. */
@@ -52,13 +54,14 @@ export interface Inventory {
  * Has the user's Ansible load inventories of any type. The ansible.cfg of the current directory applies.
  * @throws UnreadableFile
  */
-export function readInventory({ inventories, limit, vaultPasswordFile }: InventoryRequest): Inventory {
+export function readInventory({ inventories, limit, vaultPasswordFile, moreArgs = [] }: InventoryRequest): Inventory {
   const python = ansiblePython();
   if (python === undefined)
     throw new UnreadableFile(
       'ansible not found: install ansible-core to read an inventory, or list the hosts after --ssh',
     );
   const args = [
+    ...moreArgs,
     ...inventories.map((path) => `--inventory=${path}`),
     ...(limit === undefined ? [] : [`--limit=${limit}`]),
     ...(vaultPasswordFile === undefined ? [] : [`--vault-password-file=${vaultPasswordFile}`]),

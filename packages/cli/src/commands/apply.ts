@@ -15,14 +15,15 @@ import {
 } from '../options/plan-options.ts';
 import { ROLLOUT_FLAGS, type RolloutFlags, rolloutOptions } from '../options/rollout-options.ts';
 import { type ParameterOptions, parameterOptions } from '../options/site-parameters.ts';
+import { type PlaybookOptions, playbookOptions } from '../playbook/options.ts';
+import { runSite } from '../playbook/run-site.ts';
 import { type ConfirmAndApplyResult, confirmAndApply } from '../runs/confirm-and-apply.ts';
 import { loadPlan } from '../runs/saved-plan.ts';
 import { SITE_ARGUMENT } from '../site.ts';
-import { runCommand, standaloneOptions } from '../standalone/options.ts';
-import type { StandaloneOptions } from '../standalone/request.ts';
+import { standaloneOptions } from '../standalone/options.ts';
 import { makePlan } from './plan.ts';
 
-interface Options extends ApplyOptions, ParameterOptions, RolloutFlags, StandaloneOptions {
+interface Options extends ApplyOptions, ParameterOptions, RolloutFlags, PlaybookOptions {
   readonly resume?: string;
   readonly reviewed?: boolean;
   readonly twice?: boolean;
@@ -42,19 +43,19 @@ Examples:
 export const define: Define = (command, context) => {
   parameterOptions(restartOption(skipOption(downtimeOption(applyOptions(tagOptions(limitOption(command)))))));
   rolloutOptions(command)
-    .argument('[site]', `${SITE_ARGUMENT[1]}, or a plan saved with plan --out`)
+    .argument('[site]', `${SITE_ARGUMENT[1]}, an Ansible playbook, or a plan saved with plan --out`)
     .option('--resume <run>', 'resume a failed run')
     .option('--reviewed', 'stop unless the plan equals the one from plan --for-review')
     .option('--twice', 'apply a second time, and fail if that changes anything')
     .option('--detach', 'start the run without waiting for it')
     .addHelpText('after', EXAMPLES)
     .action(async (site: string | undefined, options: Options) => {
-      process.exitCode = await runCommand(context, options, {
-        subject: { site, parameters: options },
+      process.exitCode = await runSite(context, site, options, {
         applies: options.check !== true,
-        action: (inner) => apply(openClient(inner), inner, site, options),
+        action: (inner, file, own) => apply(openClient(inner), inner, file, own),
       });
     });
+  playbookOptions(command);
   standaloneOptions(command, { isApply: true });
 };
 
@@ -97,6 +98,6 @@ async function applyOnce(
   }
   const planned = saved ?? (await makePlan(client, context, site, options));
   if (planned === undefined) return { code: EXIT.refused };
-  const file = saved === undefined ? (site ?? 'site.ts') : undefined;
+  const file = saved === undefined ? (options.playbook ?? site ?? 'site.ts') : undefined;
   return confirmAndApply(client, context, planned, { ...options, question: 'Apply these changes?', site: file });
 }

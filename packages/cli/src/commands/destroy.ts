@@ -5,6 +5,7 @@ import { gitOriginOf } from '../git-origin.ts';
 import { openClient } from '../open.ts';
 import { type ApplyOptions, applyOptions, limitOption } from '../options/plan-options.ts';
 import { type ParameterOptions, parameterOptions } from '../options/site-parameters.ts';
+import { isPlaybook } from '../playbook/is-playbook.ts';
 import { confirmAndApply } from '../runs/confirm-and-apply.ts';
 import { planRun } from '../runs/plan-run.ts';
 import { printFindings, SITE_ARGUMENT, siteFile, uploadSite } from '../site.ts';
@@ -17,7 +18,8 @@ type Options = ApplyOptions & ParameterOptions & StandaloneOptions;
 export const define: Define = (command, context) => {
   parameterOptions(applyOptions(limitOption(command)))
     .argument(...SITE_ARGUMENT)
-    .action(async (site: string | undefined, options: Options) => {
+    .action(async (given: string | undefined, options: Options) => {
+      const site = isPlaybook(given) ? (await import('../playbook/run-playbook.ts')).emptySiteFor(given) : given;
       process.exitCode = await runCommand(context, options, {
         subject: { site, parameters: null },
         applies: options.check !== true,

@@ -3,11 +3,11 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Findings, FoundSecret, ImportedProject, Outcome } from '@rolecall/ansible/convert';
 import type { SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { OS_FAMILIES, type OsFamily } from '@rolecall/protocol/os-family';
 import { hasController } from '../client/address.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { openClient } from '../open.ts';
+import { familiesIn, findingLines, siteHooks } from '../playbook/conversion.ts';
 import { table } from '../views/table.ts';
 
 interface Options {
@@ -39,7 +39,7 @@ export const define: Define = (command, context) => {
     .option('--families <names>', 'the families of your hosts: debian, rhel or debian,rhel', 'debian')
     .option('--no-modules', 'do not fall back to Ansible modules for tasks that have no equivalent resource')
     .action(async (folder: string, options: Options) => {
-      const families = options.families.split(',').map(familyNamed);
+      const families = familiesIn(options.families);
       const found = statSync(folder, { throwIfNoEntry: false });
       if (found === undefined) throw new ControllerError('usage', `${folder} does not exist`);
       const project = found.isDirectory() ? folder : dirname(folder);
@@ -86,21 +86,17 @@ export const define: Define = (command, context) => {
           for (const name of readdirSync(into)) rmSync(join(into, name), { recursive: true });
           throw error;
         });
+        const findings = { ...imported.findings, failures: convert.trialPlan(into, siteHooks(), families[0]) };
+        convert.writeReport(into, imported.roles, findings);
         const site = shownPath(into, 'site.ts');
         const next = `preview the changes with controller plan ${site}${connectionOptions(context, options)}`;
-        context.stdout.write(importSummary(imported.roles, imported.findings, site, next));
+        context.stdout.write(importSummary(imported.roles, findings, site, next));
       } catch (error) {
         if (!(error instanceof convert.UnreadableFile)) throw error;
         throw new ControllerError('bad_ansible', error.message, { cause: error });
       }
     });
 };
-
-function familyNamed(name: string): OsFamily {
-  const family = OS_FAMILIES.find((known) => known === name);
-  if (family !== undefined) return family;
-  throw new ControllerError('usage', `unknown family "${name}". Use debian, rhel or debian,rhel.`);
-}
 
 /** Returns the relative or the absolute path, whichever is shorter. */
 function shownPath(folder: string, file: string): string {
@@ -157,7 +153,7 @@ function importSummary(roles: ImportedProject['roles'], findings: Findings, writ
     name,
     ...COLUMNS.map(([, is]) => String(outcomes.filter((outcome) => [is].flat().includes(outcome.is)).length)),
   ]);
-  const { left, differences, warnings } = findings;
+  const { left, differences, warnings, failures = [] } = findings;
   const report = join(dirname(written), 'IMPORT.md');
   const shown = differences.slice(0, MAX_DIFFERENCES).map(({ role, at, what }) => `  ${role} ${at}: ${what}\n`);
   const usesPacks = roles.some(({ outcomes }) =>
@@ -177,13 +173,16 @@ function importSummary(roles: ImportedProject['roles'], findings: Findings, writ
     usesPacks ? `${PACKS_NOTE}\n` : '',
     `Read ${report} before the first apply.\n`,
     end,
+    failures.length === 0
+      ? ''
+      : `A plan with made-up facts fails. Unless your hosts' facts avoid these errors, fix them first:\n${findingLines(failures)}`,
   ].join('');
 }
 
 const MAX_DIFFERENCES = 20;
 
 const PACKS_NOTE =
-  'Ansible modules and host tasks need the package python3 on the hosts. Each of the two also needs a pack that an admin trusts: the plan prints the command.';
+  'Ansible modules and host tasks need the package python3 on the hosts. An admin must run the first plan, which trusts their packs.';
 
 /** Summarizes whether the templates render the same as with the user's own Ansible. */
 function templateSummary(roles: ImportedProject['roles']): string {

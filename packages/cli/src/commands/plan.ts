@@ -19,6 +19,8 @@ import {
 } from '../options/plan-options.ts';
 import { type RolloutFlags, rolloutOf, rolloutOptions } from '../options/rollout-options.ts';
 import { type ParameterOptions, parameterOptions, parametersOf } from '../options/site-parameters.ts';
+import { type PlaybookOptions, playbookOptions } from '../playbook/options.ts';
+import { runSite } from '../playbook/run-site.ts';
 import { askForApproval } from '../runs/ask-for-approval.ts';
 import { recordErrorCodes } from '../runs/error-codes.ts';
 import { digestOf } from '../runs/plan-digest.ts';
@@ -27,8 +29,7 @@ import { printPlan } from '../runs/print-plan.ts';
 import { withResumedParameters } from '../runs/resumed-run.ts';
 import { savePlan } from '../runs/saved-plan.ts';
 import { printFindings, SITE_ARGUMENT, siteFile, uploadSite } from '../site.ts';
-import { runCommand, standaloneOptions } from '../standalone/options.ts';
-import type { StandaloneOptions } from '../standalone/request.ts';
+import { standaloneOptions } from '../standalone/options.ts';
 import { failedPlanText } from '../views/failed-plan-text.ts';
 import { eventView, silentView } from '../views/live.ts';
 import { planMarkdown } from '../views/plan-markdown.ts';
@@ -40,7 +41,7 @@ export interface ReviewOptions {
   readonly reviewed?: boolean;
 }
 
-interface Options extends PlanOptions, ReviewOptions, ParameterOptions, RolloutFlags, StandaloneOptions {
+interface Options extends PlanOptions, ReviewOptions, ParameterOptions, RolloutFlags, PlaybookOptions {
   readonly markdown?: boolean;
   readonly out?: string;
   readonly simulate?: boolean;
@@ -53,13 +54,14 @@ Examples:
   controller plan                             # preview the changes for ./site.ts
   controller plan mysite --diff               # show the changed lines too
   controller plan mysite -l 'web-*' -t nginx  # plan one role on some hosts
+  controller plan site.yml -i hosts.ini       # plan an Ansible playbook
   controller plan mysite --out friday.plan    # save the plan to apply later`;
 
 /** `controller plan SITE`: shows what apply would change, without changing anything. */
 export const define: Define = (command, context) => {
   parameterOptions(restartOption(skipOption(downtimeOption(planOptions(tagOptions(limitOption(command)))))));
   rolloutOptions(command)
-    .argument(...SITE_ARGUMENT)
+    .argument('[site]', `${SITE_ARGUMENT[1]}, or an Ansible playbook`)
     .option('--simulate', 'apply to a copy of each host, and show every file and package that changes')
     .option('-o, --out <file>', 'save the plan, so that apply FILE can run it if nothing has changed')
     .addOption(new Option('--markdown', 'print the plan as a comment for a pull request').conflicts(['json', 'jsonl']))
@@ -74,12 +76,12 @@ export const define: Define = (command, context) => {
     .option('--reason <text>', 'the reason for the change, shown to the approver')
     .addHelpText('after', EXAMPLES)
     .action(async (site: string | undefined, options: Options) => {
-      process.exitCode = await runCommand(context, options, {
-        subject: { site, parameters: options },
+      process.exitCode = await runSite(context, site, options, {
         applies: false,
-        action: (inner) => plan(openClient(inner), inner, site, options),
+        action: (inner, file, own) => plan(openClient(inner), inner, file, own),
       });
     });
+  playbookOptions(command);
   standaloneOptions(command);
   aliasOption(command, '--why', '--reason');
 };
@@ -105,10 +107,10 @@ export async function makePlan(
   given: PlanOptions &
     ParameterOptions &
     RolloutFlags &
-    ReviewOptions & { readonly resume?: string; readonly simulate?: boolean },
+    ReviewOptions & { readonly resume?: string; readonly simulate?: boolean; readonly playbook?: string },
 ): Promise<MadePlan | undefined> {
   const options = await withResumedParameters(client, given);
-  const git = gitOriginOf(siteFile(site), context);
+  const git = gitOriginOf(given.playbook ?? siteFile(site), context);
   const loaded = await uploadSite(client, context, site, options, { preload: true });
   if (!loaded.ok) {
     printFindings(loaded.findings, context);

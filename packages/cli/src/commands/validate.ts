@@ -1,5 +1,4 @@
 import type { Output, Sha256 } from '@rolecall/protocol';
-import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { refreshEditorConfig } from '../editor-config.ts';
@@ -34,7 +33,7 @@ async function validate(
   const json = options.json === true;
   const loaded = await uploadSite(client, context, site, options);
   const result: Output<'site.validate'> = loaded.ok
-    ? await validateBundle(client, alone, loaded.bundle)
+    ? await validateBundle({ client, alone }, context, loaded.bundle)
     : { site: null, findings: [...loaded.findings] };
   const { findings, warnings = [] } = result;
   if (json) {
@@ -54,8 +53,16 @@ async function validate(
 const NO_CONTROLLER_NOTE =
   'no controller is running, so checks that depend on host facts or secret values were skipped\n';
 
-async function validateBundle(client: Client, alone: boolean, bundle: Sha256): Promise<Output<'site.validate'>> {
+async function validateBundle(
+  { client, alone }: Pick<ControllerHandle, 'client' | 'alone'>,
+  context: Context,
+  bundle: Sha256,
+): Promise<Output<'site.validate'>> {
   const first = await client.call('site.validate', { bundle });
+  if (!alone && first.findings.some(({ code }) => code === 'pack_not_admitted')) {
+    const { trustShippedPacks } = await import('../shipped-packs.ts');
+    if (await trustShippedPacks(client, context)) return validateBundle({ client, alone }, context, bundle);
+  }
   if (!alone || first.site === null) return first;
   await setPlaceholders(client, first.site);
   for (;;) {

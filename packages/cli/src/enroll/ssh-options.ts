@@ -5,6 +5,8 @@ import { type Command, Option } from 'commander';
 export interface LoginOptions {
   readonly inventory?: readonly string[];
   readonly vaultPasswordFile?: string;
+  /** The options of a playbook that also affect its inventory. */
+  readonly inventoryArgs?: readonly string[];
   readonly user?: string;
   readonly sshConfig?: string;
   readonly acceptNewHostKeys?: true;

@@ -86,11 +86,11 @@ export function nameOf(destination: string): string | undefined {
 async function loadInventory(
   { stderr }: Context,
   inventories: readonly string[],
-  { limit, vaultPasswordFile }: TargetOptions,
+  { limit, vaultPasswordFile, inventoryArgs }: TargetOptions,
 ): Promise<readonly InventoryHost[]> {
   const { readInventory, UnreadableFile } = await import('@rolecall/ansible/inventory');
   try {
-    const { hosts, warnings } = readInventory({ inventories, limit, vaultPasswordFile });
+    const { hosts, warnings } = readInventory({ inventories, limit, vaultPasswordFile, moreArgs: inventoryArgs });
     for (const warning of warnings) stderr.write(`warning: Ansible: ${printable(warning)}\n`);
     if (hosts.length > 0) return hosts;
     throw new UnreadableFile(

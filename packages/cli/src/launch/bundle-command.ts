@@ -50,11 +50,14 @@ const withoutOtherCommands = (command: string): Plugin => ({
         ? { path: join(resolveDir, path), external: true }
         : undefined,
     );
-    // These would pull in the whole server.
-    onResolve({ filter: /\/(standalone\/controller|run-standalone)\.[jt]s$/ }, ({ path, resolveDir }) => ({
-      path: join(resolveDir, path),
-      external: true,
-    }));
+    // These would pull in the whole server, or the Ansible converter.
+    onResolve(
+      { filter: /\/(standalone\/controller|run-standalone|run-playbook|shipped-packs)\.[jt]s$/ },
+      ({ path, resolveDir }) => ({
+        path: join(resolveDir, path),
+        external: true,
+      }),
+    );
   },
 });
 

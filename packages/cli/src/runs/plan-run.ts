@@ -53,7 +53,21 @@ export interface MadePlan {
 }
 
 /** Starts a plan on the controller and waits for it to finish. */
-export async function planRun(
+export async function planRun(...args: Parameters<typeof planOnce>): Promise<MadePlan> {
+  const [client, context] = args;
+  // The controller names one untrusted pack at a time.
+  for (;;) {
+    try {
+      return await planOnce(...args);
+    } catch (error) {
+      if ((error as RefusedError).code !== 'pack_not_admitted') throw error;
+      const { trustShippedPacks } = await import('../shipped-packs.ts');
+      if (!(await trustShippedPacks(client, context))) throw error;
+    }
+  }
+}
+
+async function planOnce(
   client: Client,
   context: Context,
   { git, ...request }: PlanRequest,

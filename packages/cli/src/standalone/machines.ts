@@ -26,6 +26,7 @@ export async function hostsOf(
   context: Context,
   subject: Subject,
 ): Promise<readonly string[] | undefined> {
+  if ('hosts' in subject) return subject.hosts;
   if ('run' in subject) return hostsOfRun(controller, client, subject.run as RunId);
   if ('version' in subject)
     return hostsOfVersion(controller, client, await siteNamed(client, subject.name), subject.version);
@@ -101,7 +102,7 @@ export async function machinesOf(
   });
   const byName = new Map(targets.map((target) => [target.name, target]));
   const unused = targets.length - hosts.filter((name) => byName.has(name)).length;
-  if (unused > 0)
+  if (unused > 0 && options.playbook === undefined)
     context.stderr.write(`Ignoring ${unused} of the inventory's ${targets.length} hosts: not in the site.\n`);
   return hosts.map((name) => {
     const target = byName.get(name);

@@ -9,6 +9,8 @@ export interface StandaloneOptions extends LoginOptions {
   readonly image?: true;
   readonly replace?: readonly string[];
   readonly limit?: string;
+  /** The playbook that the site was converted from. */
+  readonly playbook?: string;
   readonly askApproval?: boolean;
   readonly check?: boolean;
   readonly detach?: boolean;
@@ -17,6 +19,7 @@ export interface StandaloneOptions extends LoginOptions {
 /** The site file, run or stored version that a command works on. It determines the hosts that it needs. */
 export type Subject =
   | { readonly site: string | undefined; readonly parameters: (ParameterOptions & { readonly resume?: string }) | null }
+  | { readonly hosts: readonly string[] }
   | { readonly run: string }
   | { readonly name: string | undefined; readonly version: number };
 

@@ -42,7 +42,7 @@ export async function runStandalone(
   if (!isThrowaway) printStateHint(context, options);
   if (code === EXIT.refused || code === EXIT.interrupted) return code;
   // With --limit, the run itself reports the hosts that matter.
-  return code | agents.cleanupCode | (options.limit === undefined ? problems : EXIT.success);
+  return code | agents.cleanupCode | (options.limit === undefined || 'hosts' in subject ? problems : EXIT.success);
 }
 
 function printStateHint({ options: { data }, stderr }: Context, { local }: StandaloneOptions): void {

@@ -3,6 +3,7 @@ import { commandOf } from '@rolecall/protocol/recipe-title';
 import type { RunView } from '@rolecall/protocol/run-view';
 import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import type { GivenParameters } from '@rolecall/roles/evaluator';
+import { isPlaybook } from '../playbook/is-playbook.ts';
 import { printable } from './printable.ts';
 
 /** Returns the advice for continuing a failed run. `site` is the argument as the user typed it, if it is known. */
@@ -26,6 +27,8 @@ export function resumeHint({ created }: RunView, id: string, site: string | unde
     case 'undo':
       return `Fix the cause, then run: controller rollback ${created.intent.run}`;
     default:
+      // The run does not record the playbook's inventory, variables and tags.
+      if (isPlaybook(site)) return 'Fix the cause, then run the same command again.';
       return `resume with: controller apply ${file} --resume ${id}`;
   }
 }

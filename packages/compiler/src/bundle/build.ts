@@ -121,7 +121,7 @@ function archived(code: string, files: readonly LocalFile[]): Record<string, str
 
 /** Packs and host programs are self-contained, so they do not use the shared library. */
 const NO_LIBRARY: Library = { byModule: {}, files: [], inputs: [] };
-const providerAt = (path: string) => bundleProvider(path, [confineImports, fromOwnInstallation(NO_LIBRARY)]);
+export const providerAt = (path: string) => bundleProvider(path, [confineImports, fromOwnInstallation(NO_LIBRARY)]);
 const programAt = (path: string, size: SiteSize) =>
   bundleHostProgram(path, [limitImports(size), fromOwnInstallation(NO_LIBRARY)]);
 

@@ -65,6 +65,8 @@ const resourcesOf = async (stores: Stores, onHost: readonly ForeignInstance[]): 
   );
 
 function refuseDifferent(own: CatalogResource, instance: Wanted['instance'], { by, resource }: ForeignResource): void {
+  // The key of an Ansible task is only its title, and identifies nothing on the host.
+  if (/^ansible\.(task|module)$/.test(own.kind)) return;
   const clash = clashOf(own, resource);
   if (clash === undefined) return;
   throw new ControllerError(

@@ -1,0 +1,90 @@
+import { existsSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import {
+  convertProject,
+  type Finding,
+  findingAt,
+  forFamilies,
+  type ImportedProject,
+  judgeFindings,
+  type LoadedProject,
+  loadProject,
+  roleNameOf,
+} from '@rolecall/ansible/convert';
+import { bundleSite } from '@rolecall/compiler/bundle-site';
+import { checkTypes } from '@rolecall/compiler/check-types';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import { selectionArguments } from './arguments.ts';
+import { fingerprint, writeToCache } from './cache.ts';
+import { familiesIn } from './conversion.ts';
+import { withLoginUser } from './login-users.ts';
+import type { PlaybookOptions } from './options.ts';
+
+/** Leaves room for the name of a play and its parts. */
+const MAX_NAME_LENGTH = 12;
+
+export interface ConvertedPlaybook extends ImportedProject {
+  readonly site: string;
+  readonly inventories: readonly string[];
+  /** Why the site would not do what the playbook does. */
+  readonly reasons: readonly Finding[];
+  readonly warnings: readonly Finding[];
+}
+
+/** All playbooks of a project share one site, so that they can manage the same files in turn. */
+export function projectNameOf(playbook: string): string {
+  const own = dirname(resolve(playbook));
+  const isRoot = (directory: string) => ['ansible.cfg', '.git'].some((name) => existsSync(join(directory, name)));
+  let root = own;
+  while (root !== dirname(root) && !isRoot(root)) root = dirname(root);
+  return roleNameOf(roleNameOf(basename(root) || basename(own)).slice(0, MAX_NAME_LENGTH));
+}
+
+/** @throws UnreadableFile */
+export async function convertPlaybook(
+  playbook: string,
+  options: PlaybookOptions,
+  vaultIds: readonly string[],
+): Promise<ConvertedPlaybook> {
+  const call = {
+    folder: relative('.', playbook).startsWith('..') ? dirname(resolve(playbook)) : process.cwd(),
+    playbook,
+    vaultIds,
+    vaultPasswordFile: options.vaultPasswordFile && resolve(options.vaultPasswordFile),
+    direct: { name: projectNameOf(playbook), args: selectionArguments(options), fingerprint },
+  };
+  const loaded = withLoginUser(loadProject(call), options);
+  if (loaded.hosts.length === 0 && loaded.plays.some(({ hosts }) => hosts.length === 0))
+    throw new ControllerError('usage', 'the inventory has no hosts', { hint: 'name one with -i, or in ansible.cfg' });
+  // The tags of ansible.cfg are part of `loaded.tags`.
+  const project = { ...loaded, settings: loaded.settings.filter(({ name }) => name !== 'TAGS_RUN') };
+  const { directory, result } = writeToCache((into) =>
+    forFamilies(familiesIn(options.families), () => convertProject(project, { ...call, into, withModules: true })),
+  );
+  const site = join(directory, 'site.ts');
+  const { reasons, warnings } = judge(project, result, options);
+  // What is left is a type error by design.
+  const errors = result.findings.left.length > 0 || result.hosts.size === 0 ? [] : await compileErrors(site);
+  return { ...result, site, inventories: project.inventories, reasons: [...reasons, ...errors], warnings };
+}
+
+function judge({ plays }: LoadedProject, { findings, hosts }: ImportedProject, options: PlaybookOptions) {
+  const differences = findings.differences.filter(({ at, what }) => {
+    const connection = /^it uses the connection (\S+),/.exec(what)?.[1];
+    if (connection === undefined) return true;
+    return hosts.has(at.replace(/^host /, '')) && connection !== (options.local ? 'local' : 'rolecall');
+  });
+  const unknownUsers = differences
+    .filter(({ what }) => options.ssh && what.includes('no remote user is set'))
+    .map((finding) => ({
+      ...finding,
+      what: 'the user for tasks without `become` is unknown: set ansible_user, or use -u',
+    }));
+  const hasSeveralHosts = plays.some((play) => play.hosts.length > 1);
+  return judgeFindings({ left: [...findings.left, ...unknownUsers], differences }, hasSeveralHosts);
+}
+
+async function compileErrors(site: string): Promise<readonly Finding[]> {
+  const [bundled, types] = await Promise.all([bundleSite(site), checkTypes(site)]);
+  return [...types, ...(bundled.ok ? [] : bundled.findings)].map(({ message, at }) => findingAt(message, at));
+}

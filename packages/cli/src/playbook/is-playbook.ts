@@ -1,0 +1,2 @@
+export const isPlaybook = (site: string | undefined): site is `${string}.${'yml' | 'yaml'}` =>
+  /\.ya?ml$/.test(site ?? '');

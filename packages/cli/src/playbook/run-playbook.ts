@@ -1,0 +1,100 @@
+import { existsSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import {
+  directSiteName,
+  type Finding,
+  findingAt,
+  limitFor,
+  trialPlan,
+  UnreadableFile,
+} from '@rolecall/ansible/convert';
+import { ControllerError } from '@rolecall/protocol/controller-error';
+import type { RefusedError } from '../client/client.ts';
+import type { Context } from '../context.ts';
+import { EXIT } from '../exit.ts';
+import { openClient } from '../open.ts';
+import { runCommand } from '../standalone/options.ts';
+import { printable } from '../views/printable.ts';
+import { each, fallbackText } from './arguments.ts';
+import { writeToCache } from './cache.ts';
+import { familiesIn, findingLines, siteHooks } from './conversion.ts';
+import { type ConvertedPlaybook, convertPlaybook, projectNameOf } from './convert-playbook.ts';
+import type { PlaybookOptions, SiteCommand } from './options.ts';
+import { storeSecrets, vaultIdsOf } from './secrets.ts';
+
+/** The errors with which the controller rejects a site before it changes anything. */
+const SITE_ERRORS = /^(bad_(params|role|resource|site)|conflict|cycle|secret_exposed|unknown_fact|not_plain)$/;
+
+/** Converts a playbook in the cache, and runs a command on the result. Returns the exit code. */
+export async function runPlaybook<Options extends PlaybookOptions>(
+  context: Context,
+  playbook: string,
+  options: Options,
+  { applies, action }: SiteCommand<Options>,
+): Promise<number> {
+  checkUsage(playbook, options);
+  const { stderr } = context;
+  const refuse = (reasons: string): number => {
+    stderr.write(`error: ${playbook} cannot be planned as Ansible would run it. Nothing was changed.\n${reasons}`);
+    stderr.write(fallbackText(playbook, options, applies, context.options));
+    return EXIT.refused;
+  };
+  const vaultIds = await vaultIdsOf(options, context);
+  const inventoryArgs = [
+    '--playbook-dir',
+    dirname(playbook),
+    ...each('--vault-id', vaultIds),
+    ...each('-e', options.extraVars),
+  ];
+  const converted = await convertPlaybook(playbook, { ...options, inventoryArgs }, vaultIds).catch((error: unknown) => {
+    if (error instanceof UnreadableFile) return error;
+    throw error;
+  });
+  if (converted instanceof Error) return refuse(`  ${printable(converted.message)}\n`);
+  if (converted.reasons.length > 0) return refuse(allReasons(converted.reasons, converted, options));
+  for (const warning of converted.findings.warnings) stderr.write(`warning: Ansible: ${printable(warning)}\n`);
+  stderr.write(findingLines(converted.warnings, 'warning: '));
+  const hosts = [...converted.hosts.values()];
+  if (hosts.length === 0) {
+    stderr.write('Nothing to do: no task is selected for any host.\n');
+    return EXIT.success;
+  }
+  const { tags: _, skipTags: __, inventory: ___, vaultPasswordFile, user, ...others } = options;
+  const login = options.ssh && { inventory: converted.inventories, inventoryArgs, vaultPasswordFile, user };
+  // Without a limit, the run would also concern the hosts of earlier playbooks and inventories.
+  const own = { ...others, ...login, playbook, limit: limitFor(hosts) } as unknown as Options;
+  const run = async (inner: Context): Promise<number> => {
+    await storeSecrets(openClient(inner), converted);
+    return action(inner, converted.site, own);
+  };
+  return runCommand(context, own, { subject: { hosts }, applies, action: run }).catch((error: RefusedError) => {
+    // The second plan of --twice follows an apply.
+    if (error.fault === undefined || !SITE_ERRORS.test(error.code) || 'twice' in options) throw error;
+    const [, file, line, message = error.message] = /^(\S+\.ts):(\d+)(?::\d+)?: (.*)$/s.exec(error.message) ?? [];
+    const reason = findingAt(message, file === undefined ? undefined : { file, line: Number(line) });
+    return refuse(allReasons([reason], converted, options));
+  });
+}
+
+function checkUsage(playbook: string, { set, env, limit }: PlaybookOptions): void {
+  if (!existsSync(playbook)) throw new ControllerError('usage', `${playbook} does not exist`);
+  if ((set ?? env) !== undefined) throw new ControllerError('usage', 'a playbook has no site parameters; use -e');
+  if (limit?.trim() === '') throw new ControllerError('usage', '--limit is empty');
+}
+
+/** A plan stops at its first error, so a trial looks for the others. */
+function allReasons(known: readonly Finding[], { site }: ConvertedPlaybook, { families }: PlaybookOptions): string {
+  const more = trialPlan(dirname(site), siteHooks(), familiesIn(families)[0]).filter(
+    ({ role, at }) => !known.some((other) => other.role === role && other.at === at),
+  );
+  return findingLines(known) + (more.length === 0 ? '' : `With made-up facts, these fail too:\n${findingLines(more)}`);
+}
+
+/** Returns a file that names the site of a playbook, which is enough to destroy it. */
+export function emptySiteFor(playbook: string): string {
+  checkUsage(playbook, {});
+  const code = `import { defineSite } from '@rolecall/roles';
+export default defineSite({ name: '${directSiteName(projectNameOf(playbook))}', hosts: {}, use: () => {} });
+`;
+  return join(writeToCache((into) => writeFileSync(join(into, 'site.ts'), code)).directory, 'site.ts');
+}

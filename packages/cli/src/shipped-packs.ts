@@ -1,0 +1,26 @@
+import { ansibleKinds } from '@rolecall/ansible/kinds';
+import { packHashOf } from '@rolecall/compiler/pack-hash';
+import type { Client } from './client/client.ts';
+import type { Context } from './context.ts';
+
+/**
+ * Trusts the undecided packs that are identical to this installation's own, if the operator may trust packs. Whoever
+ * runs this program as an admin already trusts its code. Returns true if there were any.
+ */
+export async function trustShippedPacks(client: Client, { stderr }: Context): Promise<boolean> {
+  try {
+    const undecided = (await client.call('packs.list', {})).filter(({ state }) => state === 'asked');
+    const kinds = ansibleKinds.filter(({ kind }) => undecided.some((row) => row.kind === kind));
+    const hashes = await Promise.all(kinds.map(packHashOf));
+    const shipped = undecided.filter(({ pack }) => hashes.includes(pack));
+    for (const { pack, kind } of shipped) {
+      await client.call('packs.admit', { pack });
+      stderr.write(`Trusted the pack for ${kind}, which ships with Rolecall.\n`);
+    }
+    return shipped.length > 0;
+  } catch (error) {
+    // The caller's own error says what an admin has to do.
+    if (error instanceof Error && 'fault' in error) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,124 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { writeFiles } from '../../packages/ansible/src/testing/declared.ts';
+import { out } from '../fleet/harness/fleet.ts';
+import { type SshProject, startSshProject, tracesOn } from '../fleet/harness/ssh-project.ts';
+import { runOrThrow } from '../lab/machine/command.ts';
+import { ensureAnsible } from './install.ts';
+import { readmeCommands } from './readme.ts';
+
+let project: SshProject;
+
+const SITE = `- hosts: web
+  become: true
+  roles:
+    - {role: app, tags: app}
+  tasks:
+    - copy: {dest: /etc/greeting, content: "{{ greeting | default('hello') }} {{ ansible_play_hosts | join }}"}
+      tags: greeting
+    - copy: {dest: /etc/rare, content: rare}
+      tags: [never, rare]
+- hosts: web
+  tasks:
+    - copy: {dest: /home/deploy/mine, content: mine}
+`;
+
+const write = (files: Record<string, string>) => writeFiles(project.directory, files);
+const onHost = (...argv: string[]) => out(project.lab.host('web-1'), ...argv);
+const run = (...args: string[]) => project.cli(...args, '--ssh', '--ssh-config', 'ssh_config');
+const OPTIONS = ['-i', 'hosts.ini', '--limit', 'web:!closed', '--vault-id', 'main@password'];
+async function succeed(...args: string[]): Promise<string> {
+  const { exitCode, stdout, stderr } = await run(...args);
+  if (exitCode !== 0) throw new Error(`${args.join(' ')} exited with ${exitCode}:\n${stdout}${stderr}`);
+  return stdout + stderr;
+}
+const apply = (...args: string[]) => succeed('apply', '--yes', ...OPTIONS, ...args);
+const contents = () => onHost('cat', '/etc/app', '/etc/lines', '/etc/greeting', '/home/deploy/mine');
+
+beforeAll(async () => {
+  ensureAnsible();
+  project = await startSshProject(['web-1'], [`PATH=${process.env.PATH}`], ['python3']);
+  write({
+    'hosts.ini': '[web]\nclosed\nweb-1\n',
+    'group_vars/web.yml': 'token: hidden-token\nansible_become_password: secret\n',
+    'site.yml': SITE,
+    'roles/app/defaults/main.yml': `app_password: "{{ lookup('password', 'credentials/app') }}"\n`,
+    'roles/app/tasks/main.yml': `- copy: {dest: /etc/app, content: "{{ token }} {{ app_password }}", mode: "600"}
+- {name: Add a line, lineinfile: {path: /etc/lines, line: one, create: true}}
+- group: {name: shop}
+`,
+  });
+  const encrypt = ['ansible-vault', 'encrypt', '--vault-id', 'main@password', 'group_vars/web.yml'];
+  execFileSync('env', ['LC_ALL=C.UTF-8', ...encrypt], { cwd: project.directory, env: process.env });
+});
+afterAll(() => project?.remove());
+
+test("the README's command plans a project at the first try, and leaves nothing on the host", async () => {
+  write({
+    'first/hosts.ini': `web-1 ansible_ssh_common_args='-F ${project.directory}/ssh_config' ansible_become_password=secret\n`,
+    'first/site.yml': `- hosts: all
+  become: true
+  tasks:
+    - copy: {dest: /etc/greeting, content: hello}
+    - lineinfile: {path: /etc/hosts, line: 192.0.2.1 db}
+`,
+  });
+  const [, plan = '', ...more] = readmeCommands();
+  const [program, ...args] = plan.split(' ');
+  expect([program, more]).toEqual(['controller', []]);
+  const argv = project.argv(...args).map((word) => (word === project.directory ? join(word, 'first') : word));
+  expect(await runOrThrow(argv, { timeoutMs: 280_000 })).toContain('/etc/greeting');
+  expect(await tracesOn(project.lab.host('web-1'))).toBe('');
+});
+
+test('an apply follows the limit, the vault and the login user, and saves new passwords', async () => {
+  const output = await apply('site.yml', '--diff');
+  expect(output).toContain('Trusted the pack for ansible.task');
+  expect(output).not.toContain('hidden-token');
+  expect(await onHost('stat', '-c', '%U', '/home/deploy/mine')).toBe('deploy\n');
+  expect(await onHost('find', '/etc', '-name', 'rare')).toBe('');
+  const file = join(project.directory, 'credentials/app');
+  expect(statSync(file).mode & 0o777).toBe(0o600);
+  expect(await contents()).toBe(`hidden-token ${readFileSync(file, 'utf8').trim()}one\nhello web-1mine`);
+});
+
+test('tasks and plays that are skipped or deleted remove nothing', async () => {
+  const expected = (await contents()).replace('hello', 'hi');
+  await apply('site.yml', '--tags', 'greeting,rare', '-e', 'greeting=hi');
+  expect(await contents()).toBe(expected);
+  write({ 'other.yml': '- {name: Other, hosts: web, roles: [app]}\n' });
+  await apply('other.yml', '--become');
+  expect(await contents()).toBe(expected);
+  expect(await onHost('cat', '/etc/rare')).toBe('rare');
+});
+
+test('another project can use the same task name, and destroying its site removes nothing', async () => {
+  const task = '{name: Add a line, lineinfile: {path: /etc/lines, line: two}}';
+  write({ 'second/site.yml': `- {name: Other, hosts: web, become: true, tasks: [${task}]}\n` });
+  await apply('second/site.yml');
+  await succeed('destroy', 'site.yml', '--yes', '--sudo-password-file', 'password');
+  expect(await contents()).toContain('one\ntwo\n');
+  expect(await onHost('getent', 'group', 'shop')).toContain('shop');
+});
+
+test('errors that only the plan finds are listed together, before any change', async () => {
+  const tasks = ['ok', '{{ first_missing }}', '{{ second_missing }}'].map((content, i) => {
+    write({ [`templates/${i}.j2`]: content });
+    return `    - template: {dest: /etc/new-${i}, src: ${i}.j2}\n`;
+  });
+  write({ 'bad.yml': `- hosts: web\n  become: true\n  tasks:\n${tasks.join('')}` });
+  const { exitCode, stderr } = await run('apply', 'bad.yml', '--yes', ...OPTIONS);
+  expect(stderr).toMatch(/bad.yml:5.*first_missing.*bad.yml:6.*second_missing.*controller ansible-playbook bad.yml/s);
+  expect(exitCode).toBe(1);
+  expect(await onHost('find', '/etc', '-name', 'new-*')).toBe('');
+});
+
+test('a revoked pack stays revoked', async () => {
+  const { packs } = JSON.parse((await project.cli('--standalone', 'packs', '--json')).stdout);
+  await project.cli('--standalone', 'packs', 'revoke', packs[0].pack);
+  expect(await run('plan', 'site.yml', ...OPTIONS)).toMatchObject({
+    exitCode: 1,
+    stderr: expect.stringContaining('was revoked'),
+  });
+});
