@@ -47,6 +47,9 @@ beforeAll(async () => {
     'roles/app/tasks/main.yml': `- copy: {dest: /etc/app, content: "{{ token }} {{ app_password }}", mode: "600"}
 - {name: Add a line, lineinfile: {path: /etc/lines, line: one, create: true}}
 - group: {name: shop}
+- user: {name: deploy, groups: shop, append: true}
+- {user: {name: deploy, comment: Deployer}, tags: greeting}
+- {file: {path: /etc/app, state: file, follow: false, owner: root}, tags: greeting}
 `,
   });
   const encrypt = ['ansible-vault', 'encrypt', '--vault-id', 'main@password', 'group_vars/web.yml'];
@@ -87,6 +90,8 @@ test('tasks and plays that are skipped or deleted remove nothing', async () => {
   const expected = (await contents()).replace('hello', 'hi');
   await apply('site.yml', '--tags', 'greeting,rare', '-e', 'greeting=hi');
   expect(await contents()).toBe(expected);
+  expect(await onHost('id', 'deploy')).toContain('(shop)');
+  expect(await onHost('stat', '-c', '%a', '/etc/app')).toBe('600\n');
   write({ 'other.yml': '- {name: Other, hosts: web, roles: [app]}\n' });
   await apply('other.yml', '--become');
   expect(await contents()).toBe(expected);

@@ -199,7 +199,8 @@ class ProjectImport {
     usage: Usage,
   ): ImportedRole {
     const { play } = contents;
-    const defaults = defaultKeywords(this.#project);
+    const { loginUser } = this.#project;
+    const defaults = { ...(loginUser && { remote_user: loginUser }), ...defaultKeywords(this.#project) };
     const hosts = play.loaded.hosts.map((host) => ({
       ...this.#hostVars.get(host),
       ...play.loaded.vars,

@@ -104,6 +104,8 @@ export interface LoadedProject {
   /** From the command line and the settings. */
   readonly skipTags: readonly string[];
   readonly tags: readonly string[];
+  /** The user that SSH chooses if Ansible names none. */
+  readonly loginUser?: string;
   readonly inventories: readonly string[];
   readonly direct?: DirectRun | undefined;
   readonly warnings: readonly string[];

@@ -27,13 +27,12 @@ function loginUsers(
 }
 
 /**
- * Tasks without `become` run as the user that logs in, which Ansible may leave to SSH. Adds that user to the settings if
+ * Tasks without `become` run as the user that logs in, which Ansible may leave to SSH. Adds that user to the project if
  * it is the same for all such hosts.
  */
 export function withLoginUser(project: LoadedProject, options: PlaybookOptions): LoadedProject {
-  const name = 'DEFAULT_REMOTE_USER';
-  if (project.settings.some((setting) => setting.name === name)) return project;
+  if (project.settings.some(({ name }) => name === 'DEFAULT_REMOTE_USER')) return project;
   const [value, ...others] = loginUsers(project, options);
   if (value === undefined || others.some((user) => user !== value)) return project;
-  return { ...project, settings: [...project.settings, { name, value, origin: 'the SSH configuration' }] };
+  return { ...project, loginUser: value };
 }

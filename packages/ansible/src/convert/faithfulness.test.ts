@@ -1,0 +1,28 @@
+import { judgeFindings } from './faithfulness.ts';
+import { verdictsOn } from './keywords.ts';
+
+const SURROUNDINGS = {
+  level: 'play',
+  hasSite: true,
+  hasHostTasks: true,
+  mayRunAlways: () => false,
+  mayLeaveCheckMode: () => false,
+} as const;
+
+test.each([
+  [{ serial: 1 }, true, 1, 0],
+  [{ serial: 1 }, false, 0, 0],
+  [{ run_once: true }, true, 1, 0],
+  [{ run_once: true }, false, 0, 0],
+  [{ become_flags: '-i' }, false, 1, 0],
+  [{ no_log: true }, true, 0, 1],
+  [{ ignore_errors: true }, true, 0, 0],
+])('%j (several hosts: %s) gives %i reasons to refuse and %i warnings', (entry, hasSeveralHosts, ...counts) => {
+  const differences = verdictsOn({ ...SURROUNDINGS, entry }).map(({ why }) => ({
+    role: 'web',
+    at: 'site.yml:1',
+    what: why,
+  }));
+  const { reasons, warnings } = judgeFindings({ left: [], differences }, hasSeveralHosts);
+  expect([reasons.length, warnings.length]).toEqual(counts);
+});
