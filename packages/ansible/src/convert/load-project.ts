@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path';
 import { type Dict, floatOf, isDict } from '../jinja/values.ts';
 import { ansibleEnvironment, ansiblePython, lastLines } from './own-modules.ts';
 import { UnreadableFile, VaultText, verbatim } from './read-yaml.ts';
+import { vaultArguments } from './vault-arguments.ts';
 
 const LOAD = join(import.meta.dirname, 'load-project.py');
 const TIMEOUT_MS = 600_000;
@@ -164,16 +165,15 @@ export function loadProject({
   vaultPasswordFile,
   extraVars = [],
   skipTags,
-  vaultIds = [],
+  vaultIds,
   direct,
 }: AnsibleCall): LoadedProject {
   const args = [
     resolve(playbook),
     ...(inventory === undefined ? [] : ['--inventory', inventory]),
-    ...(vaultPasswordFile === undefined ? [] : ['--vault-password-file', vaultPasswordFile]),
+    ...vaultArguments({ vaultPasswordFile, vaultIds }),
     ...(skipTags === undefined ? [] : [`--skip-tags=${skipTags}`]),
     ...extraVars.map((values) => `--extra-vars=${values}`),
-    ...vaultIds.map((id) => `--vault-id=${id}`),
     ...(direct?.args ?? []),
   ];
   const { status, output, stderr, error } = spawnSync(checkedPython(), [LOAD, ...args], {
