@@ -5,7 +5,7 @@ import { gitOriginOf } from '../git-origin.ts';
 import { openClient } from '../open.ts';
 import { type ApplyOptions, applyOptions, limitOption } from '../options/plan-options.ts';
 import { type ParameterOptions, parameterOptions } from '../options/site-parameters.ts';
-import { isPlaybook } from '../playbook/is-playbook.ts';
+import { isPlaybook } from '../is-playbook.ts';
 import { confirmAndApply } from '../runs/confirm-and-apply.ts';
 import { planRun } from '../runs/plan-run.ts';
 import { printFindings, SITE_ARGUMENT, siteFile, uploadSite } from '../site.ts';

@@ -3,7 +3,7 @@ import { commandOf } from '@rolecall/protocol/recipe-title';
 import type { RunView } from '@rolecall/protocol/run-view';
 import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import type { GivenParameters } from '@rolecall/roles/evaluator';
-import { isPlaybook } from '../playbook/is-playbook.ts';
+import { isPlaybook } from '../is-playbook.ts';
 import { printable } from './printable.ts';
 
 /** Returns the advice for continuing a failed run. `site` is the argument as the user typed it, if it is known. */
