@@ -54,12 +54,9 @@ test('host tasks use results, trigger handlers only after a change, and hide wha
   for (const host of fleet.lab.hosts) await out(host, 'mkdir', '-p', '/srv/app');
   const vault = ['--vault-password-file', join(FIXTURE, 'vault-password')];
   await succeed(fleet, ['import', 'ansible', project, '-e', 'release=1 dir=/srv/app', ...vault]);
-  for (const kind of ['ansible.module', 'ansible.task']) {
-    const { stderr } = await fleet.cli(['plan', site]);
-    expect(stderr).toContain(`uses kind ${kind} from pack`);
-    await succeed(fleet, ['packs', 'trust', /(?<=packs trust )[0-9a-f]{64}/.exec(stderr)?.[0] ?? '']);
-  }
   const runs = [await succeed(fleet, ['plan', site, '--diff'])];
+  for (const kind of ['ansible.module', 'ansible.task'])
+    expect(runs[0]?.stderr).toContain(`Trusted the pack for ${kind}`);
   expect(await out(fleet.host('web1'), 'ls', '/srv/app')).toBe('');
   for (let i = 0; i < 2; i++) runs.push(await succeed(fleet, ['apply', site, '-y', '-v']));
   for (const { stdout, stderr } of runs) expect(`${stdout}${stderr}`).not.toContain('hidden-token');

@@ -1,6 +1,6 @@
 import type { Context } from '../context.ts';
-import { runCommand } from '../standalone/options.ts';
 import { isPlaybook } from '../is-playbook.ts';
+import { runCommand } from '../standalone/options.ts';
 import { type PlaybookOptions, refusePlaybookOptions, type SiteCommand } from './options.ts';
 
 /** Runs a command on a site or a playbook, and returns its exit code. */
