@@ -77,6 +77,21 @@ async function checkVault(): Promise<void> {
   expect(await contentsOn('web1')).toEqual([expect.stringMatching(/^app .*ansible\/token.*ansible\/key/)]);
 }
 
+async function checkPasswords(): Promise<void> {
+  const { findings, secrets } = convert({
+    'credentials/web1': 'first\n',
+    'credentials/web2': 'second\n',
+    'group_vars/all.yml': `own: "{{ lookup('password', 'credentials/' + inventory_hostname) }}"`,
+    'templates/a.j2': '{{ own }} {{ shared }}',
+    'site.yml': `- hosts: all
+  vars: { shared: "{{ lookup('password', 'credentials/shared length=9') }}" }
+  tasks: [{ template: { src: a.j2, dest: /a } }]`,
+  });
+  expect(findings.left).toEqual([]);
+  expect(secrets.map(({ value }) => value)).toEqual([expect.stringMatching(/^\w{9}$/), 'first', 'second']);
+  expect(await contentsOn('web2')).toEqual([expect.stringMatching(/ansible\/own-2.*ansible\/shared/)]);
+}
+
 async function checkProjectFiles(): Promise<void> {
   const { findings } = convert({
     'group_vars/all.yml': '# On a group\na: 1',
@@ -150,6 +165,7 @@ describe.each(['2.16', '2.19'])('ansible-core %s', (version) => {
 
   test('the import runs no lookup with side effects', checkLookups);
   test("a role's encrypted variables become secrets", checkVault);
+  test('password lookups in plays and in the inventory become secrets', checkPasswords);
   test('a project keeps its comments, and the files that its lookups read', checkProjectFiles);
   test("each of Ansible's built-in variables and facts is defined or reported", checkBuiltIns);
 

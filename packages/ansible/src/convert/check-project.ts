@@ -5,8 +5,6 @@ import { Variables } from '../variables.ts';
 import type { AnsibleCall, LoadedProject } from './load-project.ts';
 import { loopKeyword } from './loop.ts';
 import { parseWithAnsible } from './parse-with-ansible.ts';
-import { PasswordLookups } from './password-lookups.ts';
-import { valuesOf } from './plan-host-tasks.ts';
 import type { ProjectRoles } from './project-roles.ts';
 import type { ReadPlay } from './read-play.ts';
 import type { Finding } from './report.ts';
@@ -99,38 +97,6 @@ export function checkParsing(
     what,
   }));
   return { ...vaults, left: [...left, ...vaults.left] };
-}
-
-/** Replaces the variables of roles that are `password` lookups with secrets, and reports each. */
-export function replacePasswordLookups(
-  project: LoadedProject,
-  plays: readonly ReadPlay[],
-  roles: ProjectRoles,
-  secrets: Secrets,
-): readonly Finding[] {
-  const lookups = new PasswordLookups();
-  return plays.flatMap((play) => {
-    const { directory, hosts } = play.loaded;
-    const places = { inventory_dir: project.inventoryDirectory, playbook_dir: directory };
-    const values = hosts.map((host) => ({ ...valuesOf(project, play, roles, host), ...places }));
-    const owners = roles
-      .of(play)
-      .flatMap(({ name, folder }) =>
-        (['defaults', 'vars'] as const).map((part) => ({ role: name, part, own: folder[part] })),
-      );
-    return owners.flatMap(({ role, part, own }) =>
-      Object.entries(own).flatMap(([name, value]) => {
-        const found = lookups.find(value, values, directory);
-        if (found === undefined) return [];
-        Object.assign(own, secrets.inPlay({ [name]: found.secret }));
-        for (const [path, password] of lookups.generated) secrets.newPasswords.set(path, password);
-        const source = found.isNew
-          ? `is newly generated, because ${found.path} does not exist`
-          : `comes from ${found.path}`;
-        return [{ role, at: `${part}/main.yml`, what: `${name} is now a secret, whose value ${source}` }];
-      }),
-    );
-  });
 }
 
 /** Returns true if a play only checks variables, and the checks pass with the import's variables. */

@@ -1,13 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Dict } from '../jinja/values.ts';
-import {
-  checkParsing,
-  checkSettings,
-  checkVariableFiles,
-  onlyHasPassingChecks,
-  replacePasswordLookups,
-} from './check-project.ts';
+import { checkParsing, checkSettings, checkVariableFiles, onlyHasPassingChecks } from './check-project.ts';
 import { checkValues } from './check-values.ts';
 import type { Usage } from './context.ts';
 import { missingFilters, writeFilters } from './custom-filters.ts';
@@ -15,6 +9,7 @@ import { convertInto, type ImportedRole, type ImportOptions } from './import-rol
 import { type AnsibleCall, type LoadedProject, loadProject } from './load-project.ts';
 import { LocalReads } from './local-reads.ts';
 import { type PackedModule, packModules } from './own-modules.ts';
+import { replacePasswordLookups } from './password-variables.ts';
 import { sharedFacts, valuesOf, withPlan } from './plan-host-tasks.ts';
 import { type PlayContents, problemsOf, sharesHosts } from './play-problems.ts';
 import { playTags } from './play-tags.ts';

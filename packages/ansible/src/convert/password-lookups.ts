@@ -11,6 +11,8 @@ import { tryFill } from './subjects.ts';
 const LOOKUP = /^\{\{\s*lookup\(\s*['"](ansible\.builtin\.)?password['"][^{]*\}\}$/;
 const CHARACTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789';
 
+export const isPasswordLookup = (value: unknown): boolean => typeof value === 'string' && LOOKUP.test(value);
+
 /** Finds the passwords that Ansible's `password` lookup keeps in files, so that they can become secrets. */
 export class PasswordLookups {
   readonly #passwords = new Map<string, string>();
@@ -26,7 +28,7 @@ export class PasswordLookups {
    * @param values the variables of each host
    */
   find(value: unknown, values: readonly Dict[], directory: string) {
-    if (typeof value !== 'string' || !LOOKUP.test(value)) return undefined;
+    if (!isPasswordLookup(value)) return undefined;
     const paths = new Set<string>();
     const lookup = new Callable(([plugin, term], { length, encrypt, chars, seed }) => {
       const [, name, inline] = /^(\S+)(?:\s+length=(\d+))?$/.exec(textOf(term)) ?? [];
