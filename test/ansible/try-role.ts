@@ -87,13 +87,6 @@ async function planWithReadings(
   }
 }
 
-/** Approves the pack of bundled Ansible modules, so that hosts may run them. */
-async function admitPacks(cli: (...words: readonly string[]) => Promise<CommandResult>, site: string): Promise<void> {
-  const { stderr } = await cli('plan', site);
-  const pack = /controller packs (?:show|trust) ([0-9a-f]{8,64})/.exec(stderr)?.[1];
-  if (pack !== undefined) await cli('packs', 'trust', pack);
-}
-
 /**
  * Sets up two hosts with Ansible and a third with the converted role, and reports the differences that the conversion
  * caused.
@@ -116,7 +109,6 @@ export async function tryRole({ role, vars, packages }: Trial): Promise<Tried> {
     const cli = (...args: readonly string[]) => fleet.cli(args, { timeoutMs: 900_000 });
     const ansible = await hosts.playbook(playbook);
     if (ansible.exitCode !== 0) throw new Error(`Ansible failed:\n${ansible.stdout.slice(-3000)}${ansible.stderr}`);
-    await admitPacks(cli, siteOf('a'));
     const planOn = (host: string) =>
       planWithReadings(fleet.host('a'), (readings) => {
         writeFileSync(siteOf(host), siteFor(host, converted, given, readings));

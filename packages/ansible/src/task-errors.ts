@@ -1,6 +1,6 @@
 let collected: unknown[] | undefined;
 
-/** Evaluates a play and returns its errors. A task that fails is left out, so that the later ones are checked too. */
+/** Evaluates a play and returns its errors. A task that fails is omitted, so that the later ones are checked too. */
 export function collectTaskErrors(evaluate: () => void): readonly unknown[] {
   const errors: unknown[] = [];
   collected = errors;

@@ -4,8 +4,8 @@ import type { Client } from './client/client.ts';
 import type { Context } from './context.ts';
 
 /**
- * Trusts the undecided packs that are identical to this installation's own, if the operator may trust packs. Whoever
- * runs this program as an admin already trusts its code. Returns true if there were any.
+ * Trusts the undecided packs that are identical to this installation's own, if the operator may trust packs. An admin who
+ * runs this program already trusts its code. Returns true if there were any.
  */
 export async function trustShippedPacks(client: Client, { stderr }: Context): Promise<boolean> {
   try {
@@ -19,7 +19,7 @@ export async function trustShippedPacks(client: Client, { stderr }: Context): Pr
     }
     return shipped.length > 0;
   } catch (error) {
-    // The caller's own error says what an admin has to do.
+    // The caller's own error has the instructions for an admin.
     if (error instanceof Error && 'fault' in error) return false;
     throw error;
   }

@@ -11,7 +11,7 @@ import { findingAt } from './source-of.ts';
 /** Per play. Hosts in the same groups rarely fail differently, so one of them stands for all. */
 const MAX_HOSTS = 10;
 const RHEL = { id: 'rocky', name: 'Rocky Linux', version: '9.4', codename: '' };
-/** The import lists what is left, and a real plan runs the commands whose output is missing here. */
+/** The import lists unconverted tasks, and a real plan runs the commands whose output is missing here. */
 const EXPECTED = /was not converted|does not work there yet/;
 
 const [file = '', family] = process.argv.slice(2);

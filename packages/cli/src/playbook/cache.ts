@@ -40,7 +40,7 @@ export function writeToCache<Result>(write: (into: string) => Result): { directo
     const result = write(scratch);
     writeFileSync(join(scratch, 'package.json'), '{ "type": "module" }\n');
     const directory = join(playbookCache(), hashOfDirectory(scratch));
-    // Errors name files in the cache, so somebody may have edited them.
+    // Errors name files in the cache, so the user may have edited them.
     if (existsSync(directory) && !directory.endsWith(hashOfDirectory(directory)))
       rmSync(directory, { recursive: true });
     try {
@@ -56,7 +56,7 @@ export function writeToCache<Result>(write: (into: string) => Result): { directo
 }
 
 /**
- * Names a secret after its value, so that a plan never replaces a secret that hosts use. The key keeps those who see the
+ * Names a secret after its value, so that a plan never replaces a secret that hosts use. The key keeps readers of the
  * name from testing guesses. Losing it only leads to new names.
  */
 export function fingerprint(value: string): string {

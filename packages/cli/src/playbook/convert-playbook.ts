@@ -26,7 +26,7 @@ const MAX_NAME_LENGTH = 12;
 export interface ConvertedPlaybook extends ImportedProject {
   readonly site: string;
   readonly inventories: readonly string[];
-  /** Why the site would not do what the playbook does. */
+  /** The differences and errors that keep the playbook from running. */
   readonly reasons: readonly Finding[];
   readonly warnings: readonly Finding[];
 }
@@ -63,7 +63,7 @@ export async function convertPlaybook(
   );
   const site = join(directory, 'site.ts');
   const { reasons, warnings } = judge(project, result, options);
-  // What is left is a type error by design.
+  // An unconverted task is a type error by design.
   const errors = result.findings.left.length > 0 || result.hosts.size === 0 ? [] : await compileErrors(site);
   return { ...result, site, inventories: project.inventories, reasons: [...reasons, ...errors], warnings };
 }

@@ -56,6 +56,9 @@ export async function runPlaybook<Options extends PlaybookOptions>(
   stderr.write(findingLines(converted.warnings, 'warning: '));
   const hosts = [...converted.hosts.values()];
   if (hosts.length === 0) {
+    // A script would take an earlier file, or the empty output, for the plan.
+    if (options.json || 'out' in options)
+      throw new ControllerError('usage', 'no task is selected, so there is no plan');
     stderr.write('Nothing to do: no task is selected for any host.\n');
     return EXIT.success;
   }

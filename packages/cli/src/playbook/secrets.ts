@@ -38,7 +38,7 @@ export async function storeSecrets(client: Client, { secrets, newPasswords }: Im
     await client.call('secrets.set', { name: name as SecretName, value: Buffer.from(value).toString('base64') });
   for (const [path, content] of newPasswords) {
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
-    // If another command has created the file meanwhile, this one must not apply a different password.
+    // If another command has just created the file, this one must not apply a different password.
     writeFileSync(path, `${content.trimEnd()}\n`, { mode: 0o600, flag: 'wx' });
   }
 }
