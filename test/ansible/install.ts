@@ -43,3 +43,9 @@ export function ensureAnsible(): void {
   if (spawnSync('ansible-playbook', ['--version'], { env: process.env }).error === undefined) return;
   process.env.PATH = `${process.env.PATH}:${installAnsible('2.19')}`;
 }
+
+/** Installs the library behind the `password_hash` filter, and returns a directory for PYTHONPATH. */
+export function installPasslib(): string {
+  const directory = join(CACHE, 'passlib');
+  return once(directory, () => run(join(installAnsible('2.19'), 'pip'), 'install', '--target', directory, 'passlib'));
+}

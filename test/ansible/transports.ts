@@ -5,7 +5,7 @@ import { BIN } from '../fleet/harness/controller-process.ts';
 import { type Fleet, out } from '../fleet/harness/fleet.ts';
 import { type CommandResult, run } from '../lab/machine/command.ts';
 import { startAnsibleFleet } from './hosts.ts';
-import { installAnsible } from './install.ts';
+import { installAnsible, installPasslib } from './install.ts';
 
 export type Transport = 'agents' | 'ssh';
 
@@ -35,6 +35,7 @@ export async function startTransports(): Promise<Transports> {
     `HOME=${directory}`,
     `ANSIBLE_REMOTE_TMP=${local}`,
     `ANSIBLE_ASYNC_DIR=${local}`,
+    `PYTHONPATH=${installPasslib()}`,
     'LC_ALL=C.UTF-8',
     'ANSIBLE_NOCOLOR=1',
     'ANSIBLE_GATHERING=explicit',
