@@ -42,7 +42,7 @@ export const TARGETS: readonly string[] = [
   'want_json_modules_posix',
   'tempfile',
   'task_ordering',
-  'stat',
+  'filter_urlsplit',
   'raw',
   'facts_d',
   'script',
