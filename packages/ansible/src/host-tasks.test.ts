@@ -229,3 +229,23 @@ test('a role keeps the comments of its defaults and tasks', async () => {
   expect(code).toMatch(/\/\/ Why, with todo\(later\)\n +\/\/ How\n +\/\/ \(tasks/);
   expect((await declaredBy(...role))[0]?.params.argv).toEqual(['echo', role[1], '#', 'data']);
 });
+
+test('a plan only checks the host tasks whose inputs it can know, and hides diffs that derive from no_log', async () => {
+  const tasks = `
+- { slurp: { src: /a }, register: hidden, no_log: true }
+- { copy: { dest: /b, content: "{{ hidden.content }}" } }
+- { block: [{ slurp: { src: /a }, register: late }], check_mode: false }
+- { copy: { dest: /c, content: "{{ late.content }}" } }
+- { copy: { dest: /d, content: d }, register: own, failed_when: own.size > 1 }
+- { copy: { dest: /e, content: "{{ 9 | random }}" } }
+`;
+  const [, ...resources] = await declaredBy(...roleWith(tasks), {}, {}, OPTIONS);
+  expect(resources.map(({ params }) => params.task.check?.showsDiff)).toEqual([
+    false,
+    false,
+    undefined,
+    undefined,
+    true,
+    undefined,
+  ]);
+});

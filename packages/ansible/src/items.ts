@@ -22,6 +22,7 @@ export type KindName =
   | 'locale'
   | 'package'
   | 'packageUpdates'
+  | 'reboot'
   | 'selinuxBoolean'
   | 'selinuxFileContext'
   | 'selinuxPort'

@@ -7,7 +7,7 @@ import { transactionsOf } from './package-transaction.ts';
  */
 export function shownDifferences(change: Pick<Change, 'kind' | 'differences'>): readonly Difference[] {
   const { kind, differences } = change;
-  if (kind === 'command') return differences.filter(({ property }) => property !== 'done');
+  if (kind === 'command' || kind === 'ansible.task') return differences.filter(({ property }) => property !== 'done');
   const hasSteps = transactionsOf(change).some(({ steps }) => steps.length > 0);
   return hasSteps ? differences.filter(({ property }) => property !== 'outdated') : differences;
 }

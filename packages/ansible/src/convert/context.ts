@@ -27,6 +27,7 @@ export interface HostTaskDecisions {
   readonly flow: { isRead(name: string): boolean; closure(names: readonly string[]): readonly string[] };
   readsRecorded(names: readonly string[]): boolean;
   reasonFor(entry: Entry): string | undefined;
+  mayCheck(entry: Entry): boolean;
   watchedBy(entry: Entry): readonly string[];
   registeredInside(entry: Entry): readonly string[];
   conditionReason(entry: Entry): string | undefined;

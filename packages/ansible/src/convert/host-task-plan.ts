@@ -1,10 +1,10 @@
 import { HOST_VALUE } from '../jinja/host-filters.ts';
 import type { Dict } from '../jinja/values.ts';
 import { type ForeignFile, foreignFiles } from './directory-owners.ts';
-import { HostTaskReasons, isOn } from './host-task-reasons.ts';
+import { HostTaskReasons, isOn, keywordsAround } from './host-task-reasons.ts';
 import { inexactReason } from './inexact-tasks.ts';
 import { READS_INNER_ITEM, readsInnerItem } from './item-conditions.ts';
-import { tagsOf } from './keywords.ts';
+import { isYes, tagsOf } from './keywords.ts';
 import { mergeDifference } from './merged-tasks.ts';
 import { outcomeReason, READ_ONLY_MODULES } from './module-categories.ts';
 import { type Entry, isPlanned } from './read-task.ts';
@@ -71,6 +71,8 @@ export class HostTaskPlan {
   /** For a task, why it runs on the host. For a block, include or role, why the host evaluates its conditions. */
   readonly #reasons = new Map<Entry, string>();
   readonly #differences = new Map<Entry, string>();
+  /** The tasks that undo each other, so that check mode would always find a change. */
+  readonly #procedures = new Set<Entry>();
 
   constructor({ graph, roots, definitions, reads, isExact = false }: PlanInput) {
     this.#graph = graph;
@@ -97,6 +99,7 @@ export class HostTaskPlan {
     const pairs = claimPairs(claims.flat());
     for (const [earlier, later] of pairs.filter((pair) => this.#isProcedure(...pair))) {
       for (const { node } of [earlier, later]) this.#require(node, `several tasks change ${later.subject} in turn`);
+      this.#procedures.add(earlier.node.entry).add(later.node.entry);
     }
     // Resources are merged at the position of the first, which would move the others across a host task.
     const related = pairs.filter(
@@ -130,6 +133,14 @@ export class HostTaskPlan {
   conditionReason(entry: Entry): string | undefined {
     const node = this.#graph.nodeOf(entry);
     return node !== undefined && readsInnerItem(node, this.flow) ? READS_INNER_ITEM : undefined;
+  }
+
+  /** Returns true if plans may run a host task in check mode, and show its diff. */
+  mayCheck(entry: Entry): boolean {
+    const node = this.#graph.nodeOf(entry);
+    if (node === undefined || this.#procedures.has(entry) || this.flow.namesOf(entry).includes(HOST_VALUE))
+      return false;
+    return keywordsAround(node).every(({ check_mode: mode, diff = true }) => mode === undefined && isYes(diff));
   }
 
   /** Returns true if only the host knows a variable. */

@@ -12,16 +12,19 @@ import {
   READ_ONLY_MODULES,
 } from './module-categories.ts';
 import { unsupportedParameter } from './parameters.ts';
-import { isPlanned, type Task } from './read-task.ts';
+import { type Entry, isPlanned, type Task } from './read-task.ts';
 import { memberReason, membersRead } from './results.ts';
 import { ancestorsOf, conditionsIn, namesInOutcomeOf, type TaskNode } from './task-graph.ts';
 import type { VariableFlow } from './variable-flow.ts';
 
-/** Returns true if a node has a keyword, or may inherit it. */
+/** Returns the keywords of a node, and those that it may inherit. */
+export const keywordsAround = (node: TaskNode): readonly Entry[] =>
+  [node, ...ancestorsOf(node)].flatMap(({ entry, task, isLeaf }) =>
+    !isLeaf && isDict(task?.given.apply) ? [entry, task.given.apply] : [entry],
+  );
+
 export const isOn = (node: TaskNode, keyword: string): boolean =>
-  [node, ...ancestorsOf(node)]
-    .flatMap(({ entry, task, isLeaf }) => (!isLeaf && isDict(task?.given.apply) ? [entry, task.given.apply] : [entry]))
-    .some((keywords) => !isNo(keywords[keyword] ?? false));
+  keywordsAround(node).some((keywords) => !isNo(keywords[keyword] ?? false));
 
 /** Only the host knows where a user's home is. Resources for files assume that of root. */
 function usesHome(node: TaskNode, { module, given }: Task): boolean {
@@ -121,7 +124,7 @@ export class HostTaskReasons {
     const isIdle = READ_ONLY_MODULES.test(module) || NO_OP_MODULES.includes(module);
     if ((isOn(node, 'rescue') || isOn(node, 'always')) && !NO_OP_MODULES.includes(module))
       return 'its block has `rescue` or `always`';
-    if (module === 'script' || module === 'getent') return `no resource does what ${module} does`;
+    if (/^(script|getent|reboot)$/.test(module)) return `no resource does what ${module} does`;
     if (isOn(node, 'no_log') && !SHOWS_NO_VALUES.test(module) && !isIdle) return '`no_log` must hide its values';
     // A `command` resource rejects that, because the host's other users can see it, as they could under Ansible.
     if (isCommand(module) && this.#flow.hasSecret([task.given, entry[loopKeyword(entry) ?? '']]))

@@ -147,6 +147,6 @@ export function tryRead(path: string): readonly (readonly [string, YamlFile])[] 
   }
 }
 
-/** Reads the comments of variable files. Those of encrypted files stay secret. */
+/** Reads the comments of variable files. Encrypted files are skipped. */
 export const commentsIn = (paths: readonly string[]): Comments =>
   commentsOfFiles(paths.flatMap(tryRead).map(([, file]) => file));

@@ -25,7 +25,7 @@ export interface Findings {
 function procedureIn(outcomes: readonly Outcome[]): readonly Difference[] {
   const steps = outcomes.filter(({ is }) => is === 'on the host');
   const count = steps.length === 1 ? '1 task is a step' : `${steps.length} tasks are steps`;
-  const what = `${count} of a procedure and not a desired state. Plans list host tasks without predicting their effects, and rollbacks do not undo them`;
+  const what = `${count} of a procedure and not a desired state. Plans predict host tasks only as far as check mode can, and rollbacks do not undo them`;
   return steps[0] === undefined ? [] : [{ at: steps[0].at, what }];
 }
 

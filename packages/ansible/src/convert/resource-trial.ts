@@ -67,7 +67,7 @@ export function resourceTrialReason(node: TaskNode, hosts: readonly Dict[]): str
   const { task } = node;
   if (task === undefined || task.isLocal || !Object.hasOwn(modules, task.module) || noEquivalentReason(task))
     return undefined;
-  // The variables of the play itself are among those of the hosts.
+  // Each host already has the play's own variables.
   const scoped = [...ancestorsOf(node)].filter(({ parents }) => parents.length > 0).map(({ entry }) => entry.vars);
   const inherited: Dict = Object.assign({}, ...scoped.filter(isDict).toReversed());
   return hosts

@@ -104,7 +104,7 @@ export const lacksPlaybookFile = (role: RoleFolder, name: string): boolean =>
   !role.playbookSources?.has(name);
 
 /**
- * @param decryptsLater leaves out encrypted files of variables, instead of rejecting them
+ * @param decryptsLater omits encrypted files of variables, instead of rejecting them
  * @throws UnreadableFile
  */
 export function readRole(folder: string, decryptsLater = false): RoleFolder {

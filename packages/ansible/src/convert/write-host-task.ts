@@ -15,7 +15,7 @@ import { targetFamilies } from './target-families.ts';
 import { factsSetBy } from './variable-flow.ts';
 
 /** Modules that need the machine that runs Ansible, or that steer the play. */
-const NOT_ON_HOST = /^(fetch|synchronize|assemble|patch|add_host|group_by|import_playbook|reboot|wait_for_connection)$/;
+const NOT_ON_HOST = /^(fetch|synchronize|assemble|patch|add_host|group_by|import_playbook|wait_for_connection)$/;
 
 const nameOf = ({ module, fullName }: Task): string =>
   /^ansible\.(builtin|legacy)\./.test(fullName) ? module : fullName;
@@ -28,6 +28,22 @@ function fileReason({ module, given, keywords }: Task, plan: HostTaskDecisions):
   const names = namesInTexts(given.src);
   const loop = keyword !== undefined && names.includes('item') ? namesInTexts(keywords[keyword]) : [];
   return plan.readsRecorded([...names, ...loop]) ? 'the name of its source file is only known on the host' : undefined;
+}
+
+/** The values that `reboot` supports. The agent reconnects automatically, and Ansible rounds the first delay down to minutes. */
+const REBOOT_ARGUMENTS: Readonly<Record<string, RegExp>> = {
+  msg: /^/,
+  connect_timeout: /^/,
+  reboot_timeout: /^/,
+  pre_reboot_delay: /^[0-5]?\d$/,
+  post_reboot_delay: /^[0-4]?\d?\d$/,
+  test_command: /^(whoami|uptime)$/,
+};
+
+function rebootReason({ given, keywords }: Task): string | undefined {
+  const name =
+    loopKeyword(keywords) ?? Object.keys(given).find((key) => !REBOOT_ARGUMENTS[key]?.test(String(given[key])));
+  return name && `\`${name}\` of reboot`;
 }
 
 /** Returns the reason why a task that the host would have to evaluate can't be converted, if any. */
@@ -56,7 +72,8 @@ export function hostTaskReason(
   const names = EVALUATED.includes(module) ? [] : [moduleToRun(nameOf(task)), ...(mayNeedFile ? ['file'] : [])];
   const error = names.map((name) => context.packingError(name)).find((reason) => reason !== undefined);
   return (
-    fileReason(task, plan) ?? (error && `${plan.reasonFor(entry)}, and the Ansible module cannot be used: ${error}`)
+    (module === 'reboot' ? rebootReason(task) : fileReason(task, plan)) ??
+    (error && `${plan.reasonFor(entry)}, and the Ansible module cannot be used: ${error}`)
   );
 }
 
@@ -103,6 +120,7 @@ export function writeHostTask(code: Code, title: string, entry: Entry, task: Tas
     delay: keywords.delay,
     ...inheritedFrom(keywords),
     timeout: keywords.timeout ?? (keywords.async || undefined),
+    check: plan.mayCheck(entry) || undefined,
     readOnly: (task.isAssumedReadOnly && !READ_ONLY.test(module)) || undefined,
     ...(prompt && {
       module: 'fail',

@@ -168,6 +168,7 @@ export class Execution {
     };
     if (call.directory !== undefined) return copyDirectory(call.directory, request, this.#effects.run);
     const result = await this.#effects.run(request);
+    if (module === 'reboot') return { ...result, rebooted: result.rc === 0 };
     return module === 'pause' ? { ...result, changed: false } : result;
   }
 }

@@ -25,6 +25,8 @@ export interface HostTask extends Keywords {
   readonly watches?: readonly string[];
   /** Marks a command that changes nothing, although its result counts as changed. */
   readonly readOnly?: true;
+  /** Lets plans and drift checks run the module in check mode. Otherwise every plan lists the task. */
+  readonly check?: true;
   readonly changed_when?: readonly string[];
   readonly failed_when?: readonly string[];
   readonly until?: readonly string[];

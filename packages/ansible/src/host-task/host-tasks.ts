@@ -53,7 +53,7 @@ export class HostTasks {
       else runner.results.skip([register]);
       if (!isOnHost && !this.sharesFacts) continue;
       const spec = { ...specOf({ module: 'set_fact', when: ['false'], register }, scope, {}), flags };
-      const data = { spec, packed: {}, changesNothing: true, topics: [] };
+      const data = { spec, packed: {}, changesNothing: true, topics: [], sets: [register], mayCheck: true };
       runner.addHostTask(`register ${register} as skipped`, data, runner.keywords({}, ['delegate_to']), at);
     }
   }
@@ -75,7 +75,13 @@ export class HostTasks {
       variables.add(Object.fromEntries([...registered, ...sets].map((variable) => [variable, missing])), 'set_fact');
       return;
     }
-    this.record([...registered, ...sets, ...(module === 'set_fact' ? Object.keys(args) : [])]);
+    const outputs = [...registered, ...sets, ...(module === 'set_fact' ? Object.keys(args) : [])];
+    this.record(outputs);
+    const reboot =
+      module === 'reboot'
+        ? { path: `/run/${this.#newFact('reboot')}`, delaySeconds: Number(args.post_reboot_delay ?? 0) }
+        : undefined;
+    const call = reboot ? { ...task, args: { argv: ['touch', reboot.path] } } : task;
     const scope = {
       variables,
       role,
@@ -83,7 +89,7 @@ export class HostTasks {
       keywords: () => keywords('become', 'become_user', 'remote_user'),
     };
     const flags = { ...this.#recovery.flags, ...this.#includes };
-    const spec = { ...specOf(task, scope, options), ...this.#recovery, flags };
+    const spec = { ...specOf(call, scope, options), ...this.#recovery, flags };
     const isSkipped = spec.calls.length > 0 && spec.calls.every(({ when }) => when[0] === 'false');
     if (isSkipped && register === undefined) return;
     if (!isSkipped) runner.taskCount++;
@@ -93,14 +99,19 @@ export class HostTasks {
     const packed = Object.fromEntries(names.map((needed) => [needed, role.packed(needed)]));
     const changesNothing =
       READ_ONLY.test(spec.module) || task.readOnly === true || String(task.changed_when) === 'false';
-    runner.addHostTask(name, { spec, packed, changesNothing, topics }, options, at);
+    runner.addHostTask(
+      name,
+      { spec, packed, changesNothing, topics, sets: outputs, mayCheck: task.check === true, reboot },
+      options,
+      at,
+    );
   }
 
   /** Evaluates conditions once on the host, and applies the outcome to all the tasks of `then`. */
   when(conditions: readonly string[], then: () => void, at: Place): void {
     const fact = this.#newFact('include');
     const name = `check ${conditions.join(' and ')}`.slice(0, 150);
-    this.run(name, { module: 'set_fact', args: { [fact]: true }, when: conditions, notify: [] }, at);
+    this.run(name, { module: 'set_fact', args: { [fact]: true }, when: conditions, notify: [], check: true }, at);
     // The tasks of a skipped block register their results, but the tasks of a skipped include do not.
     const previous = this.#includes;
     this.#includes = { ...previous, [fact]: true };

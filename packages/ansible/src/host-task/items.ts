@@ -2,7 +2,9 @@ import { createHash } from 'node:crypto';
 import { programText } from '@rolecall/roles';
 import type { Item } from '../items.ts';
 import type { Packed } from '../role-assets.ts';
-import type { TaskSpec } from './spec.ts';
+import { checkSpecs } from './check-specs.ts';
+import { type RebootRequest, rebootItems } from './reboot.ts';
+import type { CheckSpec, TaskSpec } from './spec.ts';
 
 const LAUNCHER = programText(new URL('./run-task.py', import.meta.url));
 const DIRECTORY = '/run/rolecall-ansible';
@@ -15,6 +17,10 @@ export interface HostTaskData {
   readonly packed: Readonly<Record<string, Packed>>;
   readonly changesNothing: boolean;
   readonly topics: readonly string[];
+  /** The variables that the task may set. */
+  readonly sets: readonly string[];
+  readonly mayCheck: boolean;
+  readonly reboot?: RebootRequest | undefined;
   readonly marker?: string;
 }
 
@@ -54,15 +60,27 @@ export interface Results {
   readonly isRead: boolean;
 }
 
-function hostTaskParams(item: Item, play: string): Item {
+function followedBy(item: Item): readonly string[] {
+  const watched = dataOf(item).spec.calls.flatMap(({ watches }) => Object.values(watches).flat());
+  return [...new Set([...(item.guard.changed ?? []), ...watched])];
+}
+
+function checksOf(tasks: readonly Item[]): ReadonlyMap<Item, CheckSpec | undefined> {
+  const isIndependent = (item: Item) => (item.guard.shell ?? item.guard.changed ?? followedBy(item)[0]) === undefined;
+  const checks = checkSpecs(
+    tasks.map((task) => ({ ...dataOf(task), mayCheck: dataOf(task).mayCheck && isIndependent(task) })),
+  );
+  return new Map(tasks.map((task, index) => [task, checks[index]]));
+}
+
+function hostTaskParams(item: Item, play: string, check: CheckSpec | undefined): Item {
   const { spec, changesNothing, topics, marker } = dataOf(item);
   const { shell, changed } = item.guard;
-  const watched = spec.calls.flatMap(({ watches }) => Object.values(watches).flat());
-  const follows = [...new Set([...(changed ?? []), ...watched])];
+  const follows = followedBy(item);
   const params = {
     directory: DIRECTORY,
     play,
-    task: { ...spec, guard: shell },
+    task: { ...spec, guard: shell, check },
     runOn: changed,
     follows: follows.length === 0 ? undefined : follows,
     marker,
@@ -86,12 +104,23 @@ export function withHostTasks(items: readonly Item[], results: Results, at: Item
     params: {
       directory: DIRECTORY,
       play,
-      start: { launcher: LAUNCHER, modules, factsFrom, keepsFacts },
+      start: {
+        launcher: LAUNCHER,
+        modules,
+        factsFrom,
+        keepsFacts,
+        runsAlways: tasks.some(({ guard }) => guard.changed === undefined),
+      },
       changesNothing: true,
     },
     guard: {},
     notify: [],
     at,
   };
-  return [start, ...items.map((item) => (item.kind === 'ansible.task' ? hostTaskParams(item, play) : item))];
+  const checks = checksOf(tasks);
+  const resourcesOf = (task: Item): readonly Item[] => {
+    const { reboot } = dataOf(task);
+    return [hostTaskParams(task, play, checks.get(task)), ...(reboot ? rebootItems(task, reboot, DIRECTORY) : [])];
+  };
+  return [start, ...items.flatMap((item) => (item.kind === 'ansible.task' ? resourcesOf(item) : item))];
 }

@@ -1,16 +1,17 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type Host,
+  type Observed,
   type ParamsOf,
   type Provider,
   pendingRestarts,
   ResourceError,
-  readEach,
 } from '@rolecall/roles/provider';
 import { JinjaError } from '../jinja/error.ts';
 import { type Dict, isDict, isList, representation } from '../jinja/values.ts';
 import { dateTimeFact } from './date-time.ts';
 import { Execution, SKIPPED } from './execution.ts';
+import { predictor } from './predict.ts';
 import type { ansibleTask } from './resource.ts';
 import { runModule } from './run-module.ts';
 import type { TaskSpec } from './spec.ts';
@@ -107,20 +108,53 @@ async function write(host: Host, params: Params): Promise<Outcome> {
 const isIdle = async (host: Host, params: Params): Promise<boolean> =>
   params.runOn !== undefined && params.task?.register === undefined && (await changesOf(host, params)).length === 0;
 
-/** Runs tasks that depend on what earlier tasks found. Reading runs nothing, so every plan lists them. */
-export const provider: Provider<Params, { readonly done: boolean }> = {
+interface State {
+  readonly done: boolean;
+  /** Only set if check mode has found a change. Drift checks look for it. */
+  readonly checkMode?: string;
+  readonly content?: string;
+}
+
+/** Only the module knows the desired state, so `read` passes it on to `want`. */
+const predicted = new WeakMap<Params, Partial<State>>();
+
+/** A plan reads all tasks that can be checked in one batch, which starts with the resource that has their modules. */
+async function read(host: Host, resources: readonly Params[]): Promise<readonly Observed<State>[]> {
+  const start = resources[0]?.start;
+  const predict = host.isPlan && start && predictor(host, start);
+  const found: Observed<State>[] = [];
+  for (const params of resources) {
+    const prediction = params.task && (await predict?.(params.task as unknown as TaskSpec));
+    predicted.set(params, prediction?.changed ? { checkMode: 'ok', content: prediction.after } : {});
+    if (prediction?.changed)
+      found.push({ is: 'present', state: { done: true, checkMode: 'changed', content: prediction.before } });
+    else
+      found.push(
+        prediction || (await isIdle(host, params)) ? { is: 'present', state: { done: true } } : { is: 'absent' },
+      );
+  }
+  return found;
+}
+
+/** Runs tasks that depend on what earlier tasks found. An apply runs them whatever its plan has predicted. */
+export const provider: Provider<Params, State> = {
   action: 'run',
   provable: () => false,
   repeatable: ({ changesNothing = false }) => changesNothing,
   changesNothing: ({ changesNothing = false }) => changesNothing,
   listensTo: ({ follows = [] }) => follows.map((because) => ({ action: 'run', because })),
-  warnings: ({ notifies }, state) =>
-    notifies === undefined || state?.done ? [] : [`if it changes something, it triggers ${notifies.join(', ')}`],
-  want: () => ({ done: true }),
-  read: (host, resources) =>
-    readEach(resources, async (params) =>
-      (await isIdle(host, params)) ? { is: 'present', state: { done: true } } : { is: 'absent' },
-    ),
+  warnings({ notifies, start }, state) {
+    // The controller recognizes these words, and then applies even an empty plan.
+    if (start?.runsAlways) return ['each host task runs on every apply'];
+    return notifies === undefined || (state?.done && !state.checkMode)
+      ? []
+      : [`if it changes something, it triggers ${notifies.join(', ')}`];
+  },
+  warningAfterChanges: ({ task, changesNothing }) =>
+    task?.check && !changesNothing ? 'check mode found nothing to do, but did not see the earlier changes' : undefined,
+  textProperties: ['content'],
+  want: (params) => ({ done: true, ...predicted.get(params) }),
+  read,
   async write(host, changes) {
     const outcomes: Outcome[] = [];
     for (const { params } of changes) outcomes.push(await write(host, params));

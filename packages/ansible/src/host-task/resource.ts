@@ -14,6 +14,7 @@ export const ansibleTask = defineKind({
         launcher: z.string().max(20_000),
         modules: z.record(z.string(), z.strictObject({ module: z.string(), code: z.string().max(4_000_000) })),
         keepsFacts: z.boolean(),
+        runsAlways: z.boolean().optional(),
         factsFrom: z.array(z.string().max(100)),
       })
       .optional()
@@ -31,7 +32,7 @@ export const ansibleTask = defineKind({
   example: `t.onHost('Clone the release', { module: 'git', args: { repo, dest, version: '{{ tag.stdout }}' } })`,
   notes: [
     'The host needs Python 3 and any libraries that the module requires.',
-    'A plan cannot tell what the task will do, so it lists the task every time.',
+    'A plan lists the task unless check mode finds nothing to do.',
     'Removing this resource from the site changes nothing on the host.',
   ],
   provider: new URL('./provider.ts', import.meta.url),

@@ -19,7 +19,7 @@ export interface ModuleRequest {
 }
 
 /** Parses the last line that is a JSON object, because libraries may print other output. */
-function resultIn(output: string): Dict | undefined {
+export function resultIn(output: string): Dict | undefined {
   for (const line of output.split('\n').toReversed()) {
     try {
       const parsed = line.startsWith('{') ? JSON.parse(line) : undefined;
@@ -39,25 +39,29 @@ async function isUnpacked(host: Host, { module, args }: ModuleRequest): Promise<
   return (await host.query(['test', '-e', path])).exitCode === 0;
 }
 
+/** Returns the input of run-task.py. Without a file for the result, the module runs in check mode and prints it. */
+export function inputOf(
+  { args, environment, user, file, noLog }: ModuleRequest,
+  packed: object | undefined,
+  result?: string,
+): string {
+  const isCheck = result === undefined;
+  const all = { ...args, _ansible_check_mode: isCheck, _ansible_no_log: noLog, _ansible_diff: isCheck };
+  return JSON.stringify({ ...packed, arguments: all, environment, user, file, result });
+}
+
 /** Runs a module and returns its result. A module that crashes or times out has a failed result, as in Ansible. */
 export async function runModule(host: Host, store: Store, request: ModuleRequest): Promise<Dict> {
-  const { module, args, environment, user, file, noLog, timeoutMs } = request;
+  const { module, args, timeoutMs } = request;
   if (await isUnpacked(host, request)) return { changed: false, skipped: true, msg: `${args.creates} exists` };
   const packed = await store.read(`module-${module}`);
   if (packed === undefined) {
     throw new ResourceError('unknown_state', `the module ${module} is not on this host`, { hint: 'Apply again.' });
   }
-  const input = {
-    ...JSON.parse(packed),
-    arguments: { ...args, _ansible_check_mode: false, _ansible_no_log: noLog, _ansible_diff: false },
-    environment,
-    user,
-    file,
-    result: store.pathOf('result'),
-  };
+  const input = inputOf(request, JSON.parse(packed), store.pathOf('result'));
   await store.remove('result');
   const argv = ['python3', '-I', store.pathOf('launcher')];
-  const { stderr, timedOut } = await host.run({ argv, input: JSON.stringify(input), timeoutMs });
+  const { stderr, timedOut } = await host.run({ argv, input, timeoutMs });
   const output = (await store.read('result')) ?? stderr;
   await store.remove('result');
   if (timedOut) return { failed: true, msg: `timed out after ${timeoutMs / 1000} s` };

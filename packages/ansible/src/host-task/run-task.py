@@ -1,6 +1,7 @@
 """Runs an Ansible module for an `ansible.task` resource.
 
 Standard input is JSON; run-module.ts describes it. The result goes to a file, because output is copied to the run's log.
+In check mode it is printed.
 """
 import sys
 
@@ -20,6 +21,7 @@ except ImportError as error:
 EXIT_CODE = 75
 FILE_PLACEHOLDER = "\ue002file\ue002"
 BINARY_MARKER = "\ue002base64\ue002"
+MAX_DIFF_BYTES = 100_000
 
 
 def become(name):
@@ -36,12 +38,34 @@ def write(path, content, mode):
     return path
 
 
+def check_copy(arguments, content):
+    """Exits if the content differs, as Ansible's action plugin does. The module has no diff, and would create directories."""
+    dest = os.path.expanduser(os.path.expandvars(arguments["dest"]))
+    if dest.endswith("/") or os.path.isdir(dest):
+        dest = os.path.join(dest, arguments["_original_basename"])
+    before = b""
+    if os.path.exists(dest):
+        with open(dest, "rb") as file:
+            before = file.read(max(len(content), MAX_DIFF_BYTES) + 1)
+        if before == content or str(arguments.get("force")).lower() in ("false", "no", "off", "n", "f", "0"):
+            return
+    is_text = all(len(side) <= MAX_DIFF_BYTES and b"\0" not in side for side in (before, content))
+    diff = {"before": before.decode(errors="replace"), "after": content.decode(errors="replace")} if is_text else {}
+    print(json.dumps({"changed": True, "diff": diff}))
+    sys.exit(0)
+
+
 def run(request, folder):
+    is_check = request["arguments"]["_ansible_check_mode"]
+    if is_check:  # Otherwise a module may create ~/.ansible.
+        request["arguments"]["_ansible_tmpdir"] = folder
     archive = write(os.path.join(folder, "module.zip"), base64.b64decode(request["code"]), 0o600)
     arguments = json.dumps({"ANSIBLE_MODULE_ARGS": request["arguments"]})
     if request.get("file") is not None:
         text = request["file"]
         content = base64.b64decode(text[len(BINARY_MARKER) :]) if text.startswith(BINARY_MARKER) else text.encode()
+        if is_check:
+            check_copy(request["arguments"], content)
         path = write(os.path.join(folder, "file"), content, 0o700)
         arguments = arguments.replace(json.dumps(FILE_PLACEHOLDER)[1:-1], path)
     sys.path.insert(0, archive)
@@ -56,9 +80,10 @@ def run(request, folder):
 
 
 def child(request):
-    output = os.open(request["result"], os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
-    os.dup2(output, 1)
-    os.dup2(output, 2)
+    if "result" in request:
+        output = os.open(request["result"], os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
+        os.dup2(output, 1)
+        os.dup2(output, 2)
     user = request.get("user")
     become(user or "root")
     os.chdir("/" if user else "/root")

@@ -31,11 +31,20 @@ export interface LoopSpec {
   readonly over?: unknown;
 }
 
+/** The settings for running a task in check mode. */
+export interface CheckSpec {
+  /** The variables that it reads from earlier tasks, and the ones it may set. */
+  readonly needs: readonly string[];
+  readonly sets: readonly string[];
+  readonly showsDiff: boolean;
+}
+
 /** A task that the host evaluates when it reaches it. */
 export interface TaskSpec {
   /** `set_fact`, `fail`, `assert`, or the name of a packed module. */
   readonly module: string;
   readonly calls: readonly Call[];
+  readonly check?: CheckSpec | undefined;
   readonly loop?: LoopSpec | undefined;
   readonly register?: string | undefined;
   readonly failedWhen?: readonly string[] | undefined;

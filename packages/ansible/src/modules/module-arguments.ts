@@ -8,6 +8,7 @@ const RUNS: Readonly<Record<string, string>> = {
   raw: 'command',
   script: 'command',
   pause: 'command',
+  reboot: 'command',
   template: 'copy',
   service: 'systemd',
   package: 'apt',

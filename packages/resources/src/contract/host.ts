@@ -228,6 +228,8 @@ export interface Host {
   protections?(paths: readonly string[]): Promise<ReadonlyMap<string, Protection>>;
   /** Removes a file, a symlink or an empty directory. */
   removeEntry(path: string): Promise<void>;
+  /** Set in a plan or drift check, which never writes. Agents up to 0.2.0 omit it. */
+  readonly isPlan?: true;
   /** Runs a read-only command directly, with a 30 s timeout. It runs as root in `/` unless `as` overrides that. */
   query(argv: readonly string[], as?: Asker): Promise<Completed>;
   /** Like `query`, on a read-only file system. Omitted by hosts that have none. Call it through `runGuard`. */

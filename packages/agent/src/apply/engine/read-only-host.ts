@@ -16,6 +16,7 @@ function once<T>(query: () => Promise<T>): () => Promise<T> {
  */
 export function readOnlyHost(host: Host, plannedRestarts: (service: string) => readonly PendingRestart[]): Host {
   return {
+    isPlan: true,
     stat: (path) => host.stat(path),
     list: (path) => host.list(path),
     readFile: (path, only) => host.readFile(path, only),

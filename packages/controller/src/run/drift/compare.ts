@@ -85,7 +85,7 @@ function followsAgentUpgrade(change: Change): boolean {
   );
 }
 
-/** Filters changes down to drift: a declared resource differs, or a command's guard no longer passes. */
+/** Filters changes down to drift: a resource differs, a command's guard fails, or a module's check mode finds a change. */
 export async function driftIn(
   { database, blobs }: Stores,
   { site, instance }: Pick<Target, 'site' | 'instance'>,
@@ -100,6 +100,7 @@ export async function driftIn(
     if (followsAgentUpgrade(change)) return false;
     const params = declared.get(idOf(change))?.params;
     if (params === undefined || change.action !== 'run') return params !== undefined;
+    if (change.kind === 'ansible.task') return change.differences.some(({ property }) => property === 'checkMode');
     return change.kind === 'command' && !isCluster && (params.unless ?? params.creates) !== undefined;
   });
 }

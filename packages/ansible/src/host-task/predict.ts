@@ -1,0 +1,66 @@
+import type { Host } from '@rolecall/roles/provider';
+import { type Dict, isDict } from '../jinja/values.ts';
+import { Execution } from './execution.ts';
+import { inputOf, type ModuleRequest, resultIn } from './run-module.ts';
+import type { TaskSpec } from './spec.ts';
+
+/** The controller waits three minutes for a part of a plan. */
+const MAX_DURATION_MS = 120_000;
+
+/** The outcome of a task in check mode, with the texts to compare. */
+export interface Prediction {
+  changed: boolean;
+  before: string;
+  after: string;
+}
+
+interface Programs {
+  readonly launcher: string;
+  readonly modules: Readonly<Record<string, object>>;
+}
+
+const unknown = (): Promise<never> => Promise.reject(new Error('check mode cannot predict this task'));
+
+const shown = (side: unknown = ''): string => (typeof side === 'string' ? side : `${JSON.stringify(side, null, 1)}\n`);
+
+/** Returns a function that checks the tasks of a play in order. It resolves to undefined if the outcome is unknown. */
+export function predictor(host: Host, { launcher, modules }: Programs) {
+  const deadline = Date.now() + MAX_DURATION_MS;
+  const facts: Record<string, unknown> = {};
+
+  async function runInCheckMode(request: ModuleRequest): Promise<Dict> {
+    const { module, args } = request;
+    const isAction = /^(command|unarchive)$/.test(module) || /^(touch|restarted|reloaded)$/.test(String(args.state));
+    if (isAction || Date.now() > deadline) return unknown();
+    const { stdout } = await host.query(['python3', '-I', '-c', launcher], {
+      input: inputOf(request, modules[module]),
+    });
+    const result = resultIn(stdout);
+    // A failure may only mean that the earlier tasks have not run yet.
+    return result === undefined || result.failed || result.skipped ? unknown() : result;
+  }
+
+  return async (task: TaskSpec): Promise<Prediction | undefined> => {
+    const { check } = task;
+    if (check === undefined) return undefined;
+    const prediction = { changed: false, before: '', after: '' };
+    const run = async (request: ModuleRequest) => {
+      const result = await runInCheckMode(request);
+      prediction.changed ||= result.changed === true;
+      for (const { before, after } of result.changed && check.showsDiff ? [result.diff].flat().filter(isDict) : []) {
+        prediction.before += shown(before);
+        prediction.after += shown(after);
+      }
+      return result;
+    };
+    const hasInputs = check.needs.every((name) => Object.hasOwn(facts, name));
+    const execution = new Execution(task, facts, { run, sleep: unknown, changed: [] });
+    // The plan then lists the task, and the apply reports any error.
+    const result = hasInputs ? await execution.run().catch(() => undefined) : undefined;
+    const isKnown = result !== undefined && !result.failed && result.changed === prediction.changed;
+    // In check mode, the result of a change is incomplete.
+    if (isKnown && !prediction.changed) Object.assign(facts, execution.facts);
+    else for (const name of check.sets) delete facts[name];
+    return isKnown ? prediction : undefined;
+  };
+}
