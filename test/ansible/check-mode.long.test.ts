@@ -50,7 +50,7 @@ test('plans and drift checks find the changes of host tasks, and an empty plan s
   const first = await cli('plan', site, '--diff');
   expect(first).toMatch(/\+ ?first.*\+ ?path 0/s);
   expect(first).not.toContain('hidden-token');
-  expect(await shell('ls /srv')).toBe('');
+  expect(await shell('ls /srv')).toBe('mirror\n');
   await cli('apply', site, '-y');
   expect(await cli('plan', site)).toContain('nothing to change');
   await shell('echo edited >/srv/app/tool');

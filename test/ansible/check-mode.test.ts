@@ -50,7 +50,7 @@ test('a plan omits unchanged and skipped tasks, and never runs a task with check
   expect(await planWith({ changed: false })).toMatchObject({
     keys: ['forced'],
     calls: [{ path: '~/a', _ansible_check_mode: true }],
-    warnings: [{ sentence: 'each host task runs on every apply' }],
+    warnings: [{ sentence: expect.stringMatching(/runs on every apply$/) }],
   });
 });
 
@@ -69,4 +69,10 @@ test('nothing runs without the resource that brings the modules, which an unappr
     calls: [],
     keys: ['edit', 'react', 'forced'],
   });
+});
+
+test('a failed check is marked for drift checks', async () => {
+  expect((await planWith({ failed: true })).changes[0]?.differences).toMatchObject([
+    { property: 'checkMode', from: 'failed' },
+  ]);
 });

@@ -84,8 +84,12 @@ async function checkPasswords(): Promise<void> {
     'group_vars/all.yml': `own: "{{ lookup('password', 'credentials/' + inventory_hostname) }}"`,
     'templates/a.j2': '{{ own }} {{ shared }}',
     'site.yml': `- hosts: all
-  vars: { shared: "{{ lookup('password', 'credentials/shared length=9') }}" }
-  tasks: [{ template: { src: a.j2, dest: /a } }]`,
+  vars:
+    shared: "{{ lookup('password', 'credentials/shared length=9') }}"
+    expanded: "{{ lookup('password', '$STORE/a') }}"
+    database: first
+    scoped: "{{ lookup('password', database) }}"
+  tasks: [{ set_fact: { database: other } }, { template: { src: a.j2, dest: /a } }]`,
   });
   expect(findings.left).toEqual([]);
   expect(secrets.map(({ value }) => value)).toEqual([expect.stringMatching(/^\w{9}$/), 'first', 'second']);

@@ -202,6 +202,13 @@ test.each([
   expect(resources.at(-1)?.kind).toBe('ansible.task');
 });
 
+test('an edit is not hidden by changed_when, and shows no diff of a file that has a no_log line', async () => {
+  const tasks =
+    '[{ lineinfile: { path: ~/a, line: a }, changed_when: false }, { lineinfile: { path: ~/a, line: b }, no_log: true }]';
+  const [, edit] = await declaredBy(...roleWith(tasks), {}, {}, OPTIONS);
+  expect(edit?.params).toMatchObject({ changesNothing: false, task: { check: { showsDiff: false } } });
+});
+
 test('a regular expression that cannot be translated is reported', () => {
   expect(outcomesOf(`[{ command: a, when: "a is search('(a)?(?(1)b)')" }]`)).toEqual([
     expect.stringContaining('is not valid in JavaScript'),

@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { homedir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { JinjaError } from '../jinja/error.ts';
 import { ansibleEngine } from '../jinja/index.ts';
 import { Callable, type Dict, textOf } from '../jinja/values.ts';
@@ -36,11 +37,13 @@ export class PasswordLookups {
         !/password$/.test(textOf(plugin)) ||
         name === undefined ||
         name === '/dev/null' ||
+        /^~(?!\/)|\$/.test(name) ||
         (encrypt ?? chars ?? seed) !== undefined
       )
         throw new JinjaError('unsupported', 'this lookup is not a plain password');
-      paths.add(resolve(directory, name));
-      return this.#passwordIn(resolve(directory, name), Number(length ?? inline ?? 20));
+      const file = name.startsWith('~/') ? join(homedir(), name.slice(1)) : resolve(directory, name);
+      paths.add(file);
+      return this.#passwordIn(file, Number(length ?? inline ?? 20));
     });
     const engine = ansibleEngine(undefined, { lookup }, { realpath: (path) => resolve(directory, textOf(path)) });
     const [text, ...others] = values.map((own) => {

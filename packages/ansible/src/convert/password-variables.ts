@@ -1,12 +1,17 @@
 import { basename } from 'node:path';
+import { ansibleEngine } from '../jinja/index.ts';
+import { namesInTexts } from '../jinja/names.ts';
 import type { Dict } from '../jinja/values.ts';
+import { Variables } from '../variables.ts';
 import type { LoadedProject } from './load-project.ts';
 import { isPasswordLookup, PasswordLookups } from './password-lookups.ts';
 import { valuesOf } from './plan-host-tasks.ts';
 import type { ProjectRoles } from './project-roles.ts';
 import type { ReadPlay } from './read-play.ts';
+import { readTask } from './read-task.ts';
 import type { Finding } from './report.ts';
 import type { Secrets } from './secrets.ts';
+import { entriesOf } from './usage.ts';
 
 /** A dictionary of variables, and the plays that see it. */
 interface Owner extends Pick<Finding, 'role' | 'at'> {
@@ -39,6 +44,22 @@ function* ownersIn(project: LoadedProject, plays: readonly ReadPlay[], roles: Pr
     };
 }
 
+/** Returns true if a value may depend on a task or a role entry, or on which role reads it. */
+function readsScopedVariable(value: unknown, values: Dict, play: ReadPlay, roles: ProjectRoles): boolean {
+  const variables = new Variables(ansibleEngine());
+  variables.add(values, 'inventory');
+  const folders = roles.of(play).map(({ folder }) => folder);
+  const tasks = [play, ...folders]
+    .flatMap(entriesOf)
+    .map((entry) => [entry.vars, readTask(entry)?.module === 'set_fact' && readTask(entry)?.given]);
+  const scoped = JSON.stringify([play.entry.roles, tasks, folders.map((role) => [role.meta?.value, role.variables])]);
+  const isInSeveralRoles = (name: string) =>
+    folders.filter(({ defaults, vars }) => name in defaults || name in vars).length > 1;
+  return [...variables.closure(namesInTexts(value))].some(
+    (name) => scoped.includes(`"${name}":`) || isInSeveralRoles(name),
+  );
+}
+
 /** Replaces each variable that is a `password` lookup with a secret, if it has one value wherever it is used. */
 export function replacePasswordLookups(
   project: LoadedProject,
@@ -54,6 +75,7 @@ export function replacePasswordLookups(
       ...valuesOf(project, play, roles, host),
       ...places,
     }));
+    if (values.some((own) => readsScopedVariable(value, own, play, roles))) return undefined;
     return lookups.find(value, values, directory);
   };
   const active = plays.filter(({ loaded }) => loaded.hosts.length > 0);

@@ -1,4 +1,5 @@
 import { secretsIn } from '@rolecall/protocol/secret-marker';
+import type { Dict } from '../jinja/values.ts';
 import type { CheckSpec, TaskSpec } from './spec.ts';
 
 interface Candidate {
@@ -6,6 +7,11 @@ interface Candidate {
   readonly sets: readonly string[];
   readonly mayCheck: boolean;
 }
+
+const hasSecrets = (spec: TaskSpec): boolean => spec.noLog || secretsIn(JSON.stringify(spec)).length > 0;
+
+const pathsOf = ({ calls }: TaskSpec): readonly unknown[] =>
+  calls.flatMap(({ args }) => (args as Dict).dest ?? (args as Dict).path ?? []);
 
 function needsOf({ calls, loop, register, flags }: TaskSpec): readonly string[] {
   // `failed_when` reads the task's own result, but anywhere else that name means an earlier one.
@@ -18,12 +24,15 @@ function needsOf({ calls, loop, register, flags }: TaskSpec): readonly string[] 
 /** Decides which of a play's host tasks a plan can check. All their inputs must come from checked tasks. */
 export function checkSpecs(tasks: readonly Candidate[]): readonly (CheckSpec | undefined)[] {
   const [known, sensitive] = [new Set<string>(), new Set<string>()];
+  const secretPaths = new Set(tasks.flatMap(({ spec }) => (hasSecrets(spec) ? pathsOf(spec) : [])));
   return tasks.map(({ spec, sets, mayCheck }) => {
     const needs = needsOf(spec);
     const isChecked = mayCheck && needs.every((name) => known.has(name));
     // The agent hides secrets, but not the values that are derived from them.
     const isSensitive =
-      spec.noLog || secretsIn(JSON.stringify(spec)).length > 0 || needs.some((name) => sensitive.has(name));
+      hasSecrets(spec) ||
+      pathsOf(spec).some((path) => secretPaths.has(path)) ||
+      needs.some((name) => sensitive.has(name));
     for (const name of sets) {
       known[isChecked ? 'add' : 'delete'](name);
       if (isSensitive) sensitive.add(name);

@@ -97,8 +97,10 @@ export class HostTasks {
     const needsFile = setsDirectories(args) && spec.calls.some(({ directory }) => directory !== undefined);
     const names = EVALUATED.includes(spec.module) ? [] : [moduleToRun(module), ...(needsFile ? ['file'] : [])];
     const packed = Object.fromEntries(names.map((needed) => [needed, role.packed(needed)]));
+    // `changed_when: false` must not hide the edit of a file from the plan.
+    const editsFile = task.check === true && /^(copy|template|replace|\w*file)$/.test(spec.module);
     const changesNothing =
-      READ_ONLY.test(spec.module) || task.readOnly === true || String(task.changed_when) === 'false';
+      READ_ONLY.test(spec.module) || task.readOnly === true || (String(task.changed_when) === 'false' && !editsFile);
     runner.addHostTask(
       name,
       { spec, packed, changesNothing, topics, sets: outputs, mayCheck: task.check === true, reboot },

@@ -10,6 +10,7 @@ const MAX_DURATION_MS = 120_000;
 /** The outcome of a task in check mode, with the texts to compare. */
 export interface Prediction {
   changed: boolean;
+  hasFailed?: true;
   before: string;
   after: string;
 }
@@ -30,22 +31,28 @@ export function predictor(host: Host, { launcher, modules }: Programs) {
 
   async function runInCheckMode(request: ModuleRequest): Promise<Dict> {
     const { module, args } = request;
-    const isAction = /^(command|unarchive)$/.test(module) || /^(touch|restarted|reloaded)$/.test(String(args.state));
-    if (isAction || Date.now() > deadline) return unknown();
+    const isAction =
+      /^(command|unarchive|get_url)$/.test(module) ||
+      args.update_cache ||
+      /^(touch|restarted|reloaded)$/.test(String(args.state));
+    if (isAction) return unknown();
+    if (Date.now() > deadline) return { failed: true };
     const { stdout } = await host.query(['python3', '-I', '-c', launcher], {
       input: inputOf(request, modules[module]),
     });
-    const result = resultIn(stdout);
-    // A failure may only mean that the earlier tasks have not run yet.
-    return result === undefined || result.failed || result.skipped ? unknown() : result;
+    const result = resultIn(stdout) ?? { failed: true };
+    return result.skipped ? unknown() : result;
   }
 
   return async (task: TaskSpec): Promise<Prediction | undefined> => {
     const { check } = task;
     if (check === undefined) return undefined;
-    const prediction = { changed: false, before: '', after: '' };
+    const prediction: Prediction = { changed: false, before: '', after: '' };
     const run = async (request: ModuleRequest) => {
       const result = await runInCheckMode(request);
+      // The task may still succeed after the earlier ones, but the host is not known to be as wanted.
+      if (result.failed && !(task.ignoreErrors || task.failedWhen || task.catches)) prediction.hasFailed = true;
+      if (result.failed) return unknown();
       prediction.changed ||= result.changed === true;
       for (const { before, after } of result.changed && check.showsDiff ? [result.diff].flat().filter(isDict) : []) {
         prediction.before += shown(before);
@@ -57,10 +64,11 @@ export function predictor(host: Host, { launcher, modules }: Programs) {
     const execution = new Execution(task, facts, { run, sleep: unknown, changed: [] });
     // The plan then lists the task, and the apply reports any error.
     const result = hasInputs ? await execution.run().catch(() => undefined) : undefined;
-    const isKnown = result !== undefined && !result.failed && result.changed === prediction.changed;
+    const isKnown = result !== undefined && !result.failed && (prediction.changed || !result.changed);
     // In check mode, the result of a change is incomplete.
     if (isKnown && !prediction.changed) Object.assign(facts, execution.facts);
     else for (const name of check.sets) delete facts[name];
+    if (prediction.hasFailed) return { ...prediction, changed: true };
     return isKnown ? prediction : undefined;
   };
 }

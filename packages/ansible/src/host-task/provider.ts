@@ -110,7 +110,7 @@ const isIdle = async (host: Host, params: Params): Promise<boolean> =>
 
 interface State {
   readonly done: boolean;
-  /** Only set if check mode has found a change. Drift checks look for it. */
+  /** Only set if check mode has found a change, or has failed. Drift checks look for it. */
   readonly checkMode?: string;
   readonly content?: string;
 }
@@ -127,7 +127,10 @@ async function read(host: Host, resources: readonly Params[]): Promise<readonly 
     const prediction = params.task && (await predict?.(params.task as unknown as TaskSpec));
     predicted.set(params, prediction?.changed ? { checkMode: 'ok', content: prediction.after } : {});
     if (prediction?.changed)
-      found.push({ is: 'present', state: { done: true, checkMode: 'changed', content: prediction.before } });
+      found.push({
+        is: 'present',
+        state: { done: true, checkMode: prediction.hasFailed ? 'failed' : 'changed', content: prediction.before },
+      });
     else
       found.push(
         prediction || (await isIdle(host, params)) ? { is: 'present', state: { done: true } } : { is: 'absent' },
@@ -145,13 +148,12 @@ export const provider: Provider<Params, State> = {
   listensTo: ({ follows = [] }) => follows.map((because) => ({ action: 'run', because })),
   warnings({ notifies, start }, state) {
     // The controller recognizes these words, and then applies even an empty plan.
-    if (start?.runsAlways) return ['each host task runs on every apply'];
+    if (start?.runsAlways)
+      return ['check mode cannot see the effects of earlier tasks, so each host task runs on every apply'];
     return notifies === undefined || (state?.done && !state.checkMode)
       ? []
       : [`if it changes something, it triggers ${notifies.join(', ')}`];
   },
-  warningAfterChanges: ({ task, changesNothing }) =>
-    task?.check && !changesNothing ? 'check mode found nothing to do, but did not see the earlier changes' : undefined,
   textProperties: ['content'],
   want: (params) => ({ done: true, ...predicted.get(params) }),
   read,
