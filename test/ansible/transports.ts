@@ -21,8 +21,8 @@ export interface Transports extends AsyncDisposable {
 
 export async function startTransports(): Promise<Transports> {
   const hosts = ['testhost', 'testhost2'];
-  const { fleet, lines, remove } = await startAnsibleFleet(['sudo', 'acl'], { hosts, reached: hosts });
-  await Promise.all(fleet.lab.hosts.map((host) => out(host, 'apt-get', 'install', '-y', '-q', 'sudo', 'acl')));
+  const { fleet, lines, remove } = await startAnsibleFleet(['sudo', 'acl', 'file'], { hosts, reached: hosts });
+  await Promise.all(fleet.lab.hosts.map((host) => out(host, 'apt-get', 'install', '-y', '-q', 'sudo', 'acl', 'file')));
   const directory = mkdtempSync(join(tmpdir(), 'transports-'));
   const inventory = join(directory, 'hosts');
   // Without this, tasks on localhost would use the real home directory.

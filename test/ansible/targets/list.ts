@@ -43,6 +43,7 @@ export const TARGETS: readonly string[] = [
   'tempfile',
   'task_ordering',
   'filter_urlsplit',
+  'stat',
   'raw',
   'facts_d',
   'script',
