@@ -155,6 +155,18 @@ test(
 );
 
 test(
+  'refuses a host that only shares its name with an enrolled one',
+  async () => {
+    writeFileSync(join(lab.directory, 'staging'), 'testhost ansible_host=127.0.0.2\n');
+    const tasks = [{ raw: 'echo ran >>/root/staging' }];
+    await expect(play(tasks, undefined, ['-i', 'staging'])).rejects.toThrow('but the enrolled host testhost is at');
+    await play(tasks, undefined, ['--match-names', '-i', 'staging']);
+    expect(await out(lab.fleet.host('testhost'), 'cat', '/root/staging')).toBe('ran\n');
+  },
+  TIMEOUT_MS,
+);
+
+test(
   'reports an offline host as unreachable',
   async () => {
     await out(lab.fleet.host('testhost2'), 'systemctl', 'stop', 'rolecall-agent');

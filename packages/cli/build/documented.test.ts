@@ -39,6 +39,8 @@ function validateCommand(code: string): string | undefined {
   const args = splitArgs(code);
   const command = program.commands.find((candidate) => candidate.name() === args[0]);
   if (command === undefined) return `there is no command ${args[0]}`;
+  // These pass their options on to Ansible.
+  if (['ansible', 'ansible-playbook'].includes(command.name())) return undefined;
   const subcommand = command.commands.find((candidate) => candidate.name() === args[1]);
   const known = [...command.options, ...(subcommand?.options ?? [])].flatMap(({ short, long }) => [short, long]);
   const unknownOption = args.find((word) => /^--?[a-z]/i.test(word) && !known.includes(word.split('=')[0]));

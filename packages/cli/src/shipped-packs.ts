@@ -9,7 +9,10 @@ import type { Context } from './context.ts';
  */
 export async function trustShippedPacks(client: Client, { stderr }: Context): Promise<boolean> {
   try {
-    const undecided = (await client.call('packs.list', {})).filter(({ state }) => state === 'asked');
+    const packs = await client.call('packs.list', {});
+    // An upgrade changes a pack's hash, which must not undo its revocation.
+    const revoked = packs.filter(({ state }) => state !== 'asked' && state !== 'admitted').map(({ kind }) => kind);
+    const undecided = packs.filter(({ state, kind }) => state === 'asked' && !revoked.includes(kind));
     const kinds = ansibleKinds.filter(({ kind }) => undecided.some((row) => row.kind === kind));
     const hashes = await Promise.all(kinds.map(packHashOf));
     const shipped = undecided.filter(({ pack }) => hashes.includes(pack));

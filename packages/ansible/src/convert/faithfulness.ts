@@ -18,7 +18,7 @@ const IRRELEVANT = [
 /** These concern the order among hosts. */
 const BETWEEN_HOSTS = /^`(serial|throttle|any_errors_fatal|max_fail_percentage|run_once)`|wait for `run_once`/;
 
-/** These affect what is shown or checked, or fail the plan unless the playbook provides a default. */
+/** These affect what is shown or checked. */
 const WARNINGS = [
   MINOR_DIFFERENCES,
   /^omitted, because no host matches/,
@@ -26,7 +26,6 @@ const WARNINGS = [
   /^tasks without `become` run as root/,
   /^`(tags` from a variable|throttle` becomes|delegate_to` splits)/,
   /^the (role|play)'s arguments are not validated/,
-  /^`hostvars` has|^the fact `|are placeholders$|` is undefined$/,
   /^the variable ansible_python_interpreter|^the setting \w+_PATH is not applied/,
 ];
 

@@ -1,4 +1,5 @@
 import type { AnsibleResult, HostName } from '@rolecall/protocol';
+import { NotEnrolled } from './host-resolver.ts';
 
 /** A host's entry in the inventory. */
 export interface InventoryHost {
@@ -36,11 +37,13 @@ const toHostName = (name: string) =>
 
 /** Replaces the inventory's hosts in a message with the controller's names for them. */
 export async function withHostNames({ hosts, result, recap }: CallbackMessage, resolve: ResolveHost) {
-  // The connection plugin reports why a host cannot be resolved.
+  // The connection plugin reports why a host cannot be resolved, but a play must not start with a doubtful one.
   const find = (host: InventoryHost) =>
     Promise.resolve(host)
       .then(({ withoutAgent, ...target }) => (withoutAgent ? undefined : resolve(target)))
-      .catch(() => undefined);
+      .catch((error: unknown) =>
+        hosts === undefined || error instanceof NotEnrolled ? undefined : Promise.reject(error),
+      );
   const enrolled = async (list: readonly InventoryHost[]) =>
     (await Promise.all(list.map(find))).flatMap((name) => name ?? []);
   const nameOf = async (host: InventoryHost) => (await find(host)) ?? toHostName(host.name);

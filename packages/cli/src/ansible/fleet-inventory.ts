@@ -5,7 +5,7 @@ const FACTS = ['hostname', 'os', 'kernel', 'virtualisation', 'cpu', 'mem', 'disk
 const groupName = (text: string): string => text.replace(/\W/g, '_');
 
 /** Describes the enrolled hosts for the inventory plugin. Offline hosts are included, so that Ansible reports them. */
-export async function fleetInventory(client: Client): Promise<object> {
+export async function fleetInventory(client: Client): Promise<{ readonly hosts: readonly object[] }> {
   const [rows, selected] = await Promise.all([
     client.call('hosts.list', {}),
     client.call('query', { where: '*', select: ['role', ...FACTS] }),
@@ -22,7 +22,6 @@ export async function fleetInventory(client: Client): Promise<object> {
       ];
       const variables = {
         ansible_host: address,
-        rolecall_host: name,
         rolecall_labels: labels,
         rolecall_roles: roles,
         rolecall_facts: facts,

@@ -5,6 +5,8 @@ import { promisify } from 'node:util';
 import { PLUGIN_DIRECTORY } from '@rolecall/ansible/plugins';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 
+const SSH_TRANSPORT = /^(ansible\.(builtin|legacy)\.)?(ssh|smart|paramiko(_ssh)?)$/;
+
 interface Setting {
   readonly name?: string;
   readonly origin: string;
@@ -26,7 +28,7 @@ export async function pluginEnvironment(
     ROLECALL_ANSIBLE_ALLOW_SSH: allowSsh ? '1' : undefined,
   };
   // A default of `local` or `docker` specifies where tasks must run, so it stays.
-  if (/ssh|smart|paramiko/.test(String(listOf('DEFAULT_TRANSPORT')))) environment.ANSIBLE_TRANSPORT = 'rolecall';
+  if (SSH_TRANSPORT.test(String(listOf('DEFAULT_TRANSPORT')))) environment.ANSIBLE_TRANSPORT = 'rolecall';
   for (const type of ['CONNECTION', 'INVENTORY', 'CALLBACK', 'VARS']) {
     const paths = [join(PLUGIN_DIRECTORY, type.toLowerCase()), ...listOf(`DEFAULT_${type}_PLUGIN_PATH`)];
     environment[`ANSIBLE_${type}_PLUGINS`] = paths.join(':');

@@ -6,6 +6,7 @@ import type { Target } from './host-resolver.ts';
 
 export interface PluginHandlers {
   callback(message: unknown): Promise<object>;
+  warn(text: string): void;
   inventory(): Promise<object>;
   resolve(target: Target): Promise<HostName>;
   exchange(host: HostName, request: ExchangeRequest, signal: AbortSignal): Promise<ExchangeResponse>;
@@ -13,7 +14,11 @@ export interface PluginHandlers {
 
 type Message =
   | { readonly type: 'callback' | 'inventory' }
-  | { readonly type: 'exchange'; readonly target: Target; readonly request: ExchangeRequest };
+  | {
+      readonly type: 'exchange';
+      readonly target: Target & { readonly hasUser: boolean };
+      readonly request: ExchangeRequest;
+    };
 
 const HANG_UP_MS = 2_000;
 
@@ -47,18 +52,15 @@ async function serve(socket: Socket, handlers: PluginHandlers): Promise<void> {
     if (message.type !== 'exchange')
       return message.type === 'callback' ? handlers.callback(message) : handlers.inventory();
     const host = await handlers.resolve(message.target);
+    if (!message.target.hasUser)
+      handlers.warn('no remote user is set, so tasks run as root: set ansible_user, or pass -u');
     const { process, stdoutAt, stderrAt } = message.request;
     hangUp = () =>
       handlers.exchange(host, { process, stdoutAt, stderrAt, hangUp: true }, AbortSignal.timeout(HANG_UP_MS));
-    try {
-      const response = await handlers.exchange(host, message.request, closed.signal);
-      if ('failure' in response) throw new Error(`${host}: ${response.failure}`);
-      if (response.exitCode !== null) hangUp = undefined;
-      return response;
-    } catch (error) {
-      hangUp = undefined;
-      throw error;
-    }
+    const response = await handlers.exchange(host, message.request, closed.signal);
+    if ('failure' in response) throw new Error(`${host}: ${response.failure}`);
+    if (response.exitCode !== null) hangUp = undefined;
+    return response;
   };
   for await (const line of linesOf(socket)) {
     const response = await answer(JSON.parse(line)).catch((error: Error) => ({ error: error.message }));

@@ -50,9 +50,15 @@ export class RunRecord {
     this.run = run;
   }
 
+  /** Stops Ansible because of an error that it would only print as a warning, and rethrows it. */
+  readonly abort = (error: unknown): never => {
+    this.#stop.abort(error);
+    throw error;
+  };
+
   /** Handles a message from the callback plugin, and returns the reply. */
   readonly receive = async (message: unknown): Promise<{ readonly stop: boolean }> => {
-    const { hosts, result, recap } = await withHostNames(message as CallbackMessage, this.#resolve);
+    const { hosts, result, recap } = await withHostNames(message as CallbackMessage, this.#resolve).catch(this.abort);
     // A recap counts only if no further playbook starts after it.
     this.#recap = recap;
     if (hosts !== undefined) {

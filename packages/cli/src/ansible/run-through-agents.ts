@@ -18,6 +18,7 @@ export interface AnsibleOptions {
   readonly args: readonly string[];
   readonly overrideWindow?: string;
   readonly allowSsh?: boolean;
+  readonly matchNames?: boolean;
 }
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
@@ -29,16 +30,23 @@ export async function runThroughAgents(context: Context, options: AnsibleOptions
   using directory = mkdtempDisposableSync(join(tmpdir(), 'rolecall-ansible-'));
   const socket = join(directory.path, 'socket');
   const environment = await pluginEnvironment(context.environment, directory.path, options.allowSsh === true);
-  const resolve = hostResolver(
-    () => client.call('hosts.list', {}),
-    (text) => context.stderr.write(`warning: ${text}\n`),
-  );
+  const warned = new Set<string>();
+  const warn = (text: string): void => {
+    if (!warned.has(text)) context.stderr.write(`warning: ${text}\n`);
+    warned.add(text);
+  };
+  const resolve = hostResolver({ list: () => client.call('hosts.list', {}), warn, matchNames: options.matchNames });
   const record = await openRunRecord(client, { ...options, resolve });
   let exitCode: number = EXIT.refused;
   try {
     using _server = await servePlugins(socket, {
       callback: (message) => record.receive(message),
-      inventory: () => fleetInventory(client),
+      async inventory() {
+        const inventory = await fleetInventory(client).catch(record.abort);
+        context.stderr.write(`Using all enrolled hosts (${inventory.hosts.length}) as the inventory.\n`);
+        return inventory;
+      },
+      warn,
       resolve,
       exchange: (host, request, signal) => exchangeWithRetries(client, { run: record.run, host, request }, signal),
     });

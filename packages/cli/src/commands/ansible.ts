@@ -15,6 +15,7 @@ export const define: Define = (command, context) => {
     .argument('<args...>', `the arguments for ${program}`)
     .option('--override-window <reason>', 'run during a freeze or outside a maintenance window')
     .option('--allow-ssh', 'let hosts that set ansible_connection=ssh bypass the agents')
+    .option('--match-names', 'match hosts by name, even if their addresses differ')
     .allowUnknownOption()
     .passThroughOptions()
     .addHelpText('after', EXAMPLES)

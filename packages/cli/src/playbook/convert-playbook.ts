@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import {
@@ -37,7 +38,10 @@ export function projectNameOf(playbook: string): string {
   const isRoot = (directory: string) => ['ansible.cfg', '.git'].some((name) => existsSync(join(directory, name)));
   let root = own;
   while (root !== dirname(root) && !isRoot(root)) root = dirname(root);
-  return roleNameOf(roleNameOf(basename(root) || basename(own)).slice(0, MAX_NAME_LENGTH));
+  const name = roleNameOf(basename(root) || basename(own));
+  if (name.length <= MAX_NAME_LENGTH) return name;
+  // infrastructure-prod and infrastructure-staging must not share a site.
+  return `${roleNameOf(name.slice(0, MAX_NAME_LENGTH - 5))}-${hash('sha256', name).slice(0, 4)}`;
 }
 
 /** @throws UnreadableFile */

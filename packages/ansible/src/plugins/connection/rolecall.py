@@ -198,6 +198,7 @@ class Connection(ConnectionBase):
             "name": self.get_option("inventory_name"),
             "address": self.get_option("host"),
             "port": self.get_option("port"),
+            "hasUser": bool(self.get_option("remote_user")),
         }
         start = {"command": command, "user": self.get_option("remote_user") or "root", "tty": tty}
         display.vvv(f"EXEC as {start['user']}: {command}", host=target["name"])

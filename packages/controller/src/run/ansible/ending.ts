@@ -1,6 +1,7 @@
 import type { Fault, Input, InstanceId, Outcome, RunEvent, RunEventOf } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { RunState } from '../state/state.ts';
+import type { Results } from './results.ts';
 
 /** How Ansible exited, or why the controller ended the run. */
 export type Ending = Omit<Input<'ansible.finish'>, 'run'> | { readonly fault: Fault };
@@ -16,8 +17,9 @@ const CANCELLED_CODES = [99, 130, 143];
 export function endingEvents(
   { instances, cancelling }: RunState,
   ending: Ending,
-  changed: ReadonlyMap<InstanceId, boolean> = new Map(),
+  results?: Pick<Results, 'changed' | 'unreachable'>,
 ): readonly RunEvent[] {
+  const changed = results?.changed ?? new Map<InstanceId, boolean>();
   const { recap, exitCode = -1 } = 'fault' in ending ? {} : ending;
   const isCancelled = cancelling > 0 || CANCELLED_CODES.includes(exitCode);
   const [failed, unreachable] = [new Set(recap?.failed), new Set(recap?.unreachable)];
@@ -25,7 +27,7 @@ export function endingEvents(
     const { host } = partsOfInstance(instance);
     if (isCancelled) return 'cancelled';
     if (failed.has(host)) return 'failed';
-    if (unreachable.has(host)) return 'unreachable';
+    if (unreachable.has(host) || (results?.unreachable.has(instance) && !changed.get(instance))) return 'unreachable';
     if (!changed.has(instance)) return instances.get(instance)?.phase === 'waiting' ? 'skipped' : 'unknown';
     if (recap === undefined) return 'unknown';
     return changed.get(instance) ? 'changed' : 'ok';

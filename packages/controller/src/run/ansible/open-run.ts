@@ -92,7 +92,7 @@ export class OpenRun {
   end(ending: Ending): Promise<void> {
     return this.#writing.run(async () => {
       const { state } = this.#log;
-      if (state.finished === null) await this.#log.appendAll(endingEvents(state, ending, this.#results.changed));
+      if (state.finished === null) await this.#log.appendAll(endingEvents(state, ending, this.#results));
     });
   }
 

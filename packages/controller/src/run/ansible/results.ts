@@ -16,6 +16,8 @@ const TRUNCATED: RunEvent = {
 export class Results {
   /** For each instance with a result, whether a task has changed it. */
   readonly changed = new Map<InstanceId, boolean>();
+  /** Ansible's recap omits these with `ignore_unreachable`, and if they were delegated to. */
+  readonly unreachable = new Set<InstanceId>();
   readonly #isReserved: (host: HostName) => boolean;
   #received = 0;
   #listed = 0;
@@ -32,6 +34,7 @@ export class Results {
     for (const [instance, result] of placed) {
       if (!this.changed.has(instance) && this.changed.size >= MAX_INSTANCES) continue;
       this.changed.set(instance, this.changed.get(instance) === true || result.outcome === 'changed');
+      if (result.outcome === 'unreachable') this.unreachable.add(instance);
       const index = this.#listed + events.length;
       if (index < MAX_LISTED[result.outcome]) events.push(resultEvent(log.run, instance, result, index));
     }
