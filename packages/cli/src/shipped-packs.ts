@@ -11,7 +11,7 @@ export async function trustShippedPacks(client: Client, { stderr }: Context): Pr
   try {
     const packs = await client.call('packs.list', {});
     // An upgrade changes a pack's hash, which must not undo its revocation.
-    const revoked = packs.filter(({ state }) => state !== 'asked' && state !== 'admitted').map(({ kind }) => kind);
+    const revoked = packs.filter(({ state }) => state === 'revoked').map(({ kind }) => kind);
     const undecided = packs.filter(({ state, kind }) => state === 'asked' && !revoked.includes(kind));
     const kinds = ansibleKinds.filter(({ kind }) => undecided.some((row) => row.kind === kind));
     const hashes = await Promise.all(kinds.map(packHashOf));

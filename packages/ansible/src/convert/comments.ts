@@ -2,11 +2,11 @@ import { isMap, isNode, isScalar, isSeq, type LineCounter, Parser } from 'yaml';
 
 /** The comments of a YAML value, without their `#`. */
 export interface Comments {
-  /** Those above it and on its first line. */
+  /** The comments above it and on its first line. */
   readonly before: string[];
   /** By key or index. */
   readonly children: Map<string, Comments>;
-  /** Those at the end of a file. */
+  /** The comments at the end of a file. */
   readonly after: string[];
 }
 

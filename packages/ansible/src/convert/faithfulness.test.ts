@@ -1,5 +1,6 @@
 import { judgeFindings } from './faithfulness.ts';
 import { verdictsOn } from './keywords.ts';
+import { specialVariablesOf } from './variable-checks.ts';
 
 const SURROUNDINGS = {
   level: 'play',
@@ -26,3 +27,15 @@ test.each([
   const { reasons, warnings } = judgeFindings({ left: [], differences }, hasSeveralHosts);
   expect([reasons.length, warnings.length]).toEqual(counts);
 });
+
+test.each(['ansible_fqdn', 'playbook_dir', "hostvars.db.token | default('')"])(
+  '%s may differ, so it is refused',
+  (code) => {
+    const differences = [...specialVariablesOf([`{{ ${code} }}`]).keys()].map((what) => ({
+      role: 'web',
+      at: '',
+      what,
+    }));
+    expect(judgeFindings({ left: [], differences }, false).reasons).toHaveLength(1);
+  },
+);

@@ -7,7 +7,7 @@ const IRRELEVANT = [
   /of a procedure and not a desired state/,
   /^copied to project\//,
   /^it reads the site's project\.ts/,
-  /is now a secret/,
+  /^(?!.*is newly generated).*is now a secret/,
   /^tasks without `become` run as the remote user/,
   /^`(environment` reaches|ignore_errors` only covers|order: shuffle`)/,
   /^the host repeats the check/,
@@ -18,9 +18,10 @@ const IRRELEVANT = [
 /** These concern the order among hosts. */
 const BETWEEN_HOSTS = /^`(serial|throttle|any_errors_fatal|max_fail_percentage|run_once)`|wait for `run_once`/;
 
-/** These affect what is shown or checked. */
+/** These do not make a host end up differently, or the operator can act on them. */
 const WARNINGS = [
   MINOR_DIFFERENCES,
+  /is newly generated/,
   /^omitted, because no host matches/,
   /^`no_log` hides|^`diff: false`|in plain text/,
   /^tasks without `become` run as root/,

@@ -71,7 +71,6 @@ export function resourceTrialReason(node: TaskNode, hosts: readonly Dict[]): str
   const scoped = [...ancestorsOf(node)].filter(({ parents }) => parents.length > 0).map(({ entry }) => entry.vars);
   const inherited: Dict = Object.assign({}, ...scoped.filter(isDict).toReversed());
   return hosts
-    .values()
     .flatMap((values) =>
       forEachItem(node, { ...values, ...inherited }, (variables) => tryResource(node, task, variables)),
     )

@@ -1,6 +1,6 @@
 // The program behind `trialPlan`. It takes a site file and an OS family, and prints findings as JSON.
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { JsonObject, SiteDocument } from '@rolecall/protocol';
+import type { HostName, JsonObject, SiteDocument } from '@rolecall/protocol';
 import type { RoleError } from '@rolecall/roles';
 import { evaluate } from '@rolecall/roles/testing';
 import { collectTaskErrors } from '../task-errors.ts';
@@ -36,7 +36,7 @@ function evaluatePlays(call: ReturnType<typeof evaluate>): void {
     const peers = (select.by === 'name' ? select.hosts : []).map((name) => ({
       name,
       address: '192.0.2.5',
-      labels: site.hosts[name]?.labels ?? {},
+      labels: site.hosts[name as HostName]?.labels ?? {},
       facts: { ...FACTS, hostname: name, os } as unknown as JsonObject,
     }));
     const params = call({ call: 'params', use, params: given }) as JsonObject;
