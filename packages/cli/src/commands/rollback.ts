@@ -15,7 +15,7 @@ interface Options extends ApplyOptions, StandaloneOptions {
   readonly to?: string;
 }
 
-type Target = Exclude<Subject, { readonly site: unknown }>;
+type Target = Exclude<Subject, { readonly site: unknown } | { hosts: unknown }>;
 
 const USAGE = 'controller rollback RUN undoes a run, and controller rollback SITE --to VERSION returns to a version';
 
