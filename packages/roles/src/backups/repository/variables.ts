@@ -1,6 +1,6 @@
 import { ProgramError } from '../../program/errors.ts';
 
-type Name = `BACKUP_${'ID' | 'DIRECTORY' | 'MANIFEST' | 'REPOSITORY' | 'KEY'}`;
+type Name = 'BACKUP_ID' | 'BACKUP_DIRECTORY' | 'BACKUP_MANIFEST' | 'BACKUP_REPOSITORY' | 'BACKUP_KEY';
 
 /** Reads a variable that the SDK's backup program passes to a role's commands. Throws if the command was run by hand. */
 export function backupVariable(name: Name, environment: NodeJS.ProcessEnv = process.env): string {
