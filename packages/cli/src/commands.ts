@@ -122,7 +122,7 @@ export const commands: readonly Listed[] = [
     {
       name: 'ansible-playbook',
       summary: 'run an Ansible playbook through the agents',
-      load: () => import('./commands/ansible.ts'),
+      load: () => import('./commands/ansible-playbook.ts'),
     },
     { name: 'cp', summary: 'copy a file to or from hosts', load: () => import('./commands/cp.ts') },
     { name: 'shell', summary: 'open a terminal on a host', load: () => import('./commands/shell.ts') },
