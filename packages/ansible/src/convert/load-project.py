@@ -255,9 +255,11 @@ try:
     base = os.path.dirname(playbook_path)
     add_all_plugin_dirs(base)
     AnsibleCollectionConfig.playbook_paths = [base]
-    # By default, Ansible only warns about a source that it cannot parse, and continues without its hosts.
+    # By default, Ansible only warns if it can parse no source, and continues without hosts.
     if context.CLIARGS["inventory"] and list(context.CLIARGS["inventory"]) != ["/etc/ansible/hosts"]:
-        C.INVENTORY_ANY_UNPARSED_IS_FAILED = True
+        C.INVENTORY_UNPARSED_IS_FAILED = True
+        if "ROLECALL_WHOLE_INVENTORY" in os.environ:
+            C.INVENTORY_ANY_UNPARSED_IS_FAILED = True
     loader, inventory, manager = cli._play_prereqs()
     plays = Playbook.load(playbook_path, variable_manager=manager, loader=loader).get_plays()
     loader.set_basedir(base)

@@ -178,7 +178,8 @@ export function loadProject({
   ];
   const { status, output, stderr, error } = spawnSync(checkedPython(), [LOAD, ...args], {
     cwd: direct === undefined ? folder : undefined,
-    env: ansibleEnvironment(),
+    // An import reports a single unreadable source, but a playbook would be applied without its hosts.
+    env: { ...ansibleEnvironment(), ...(direct && { ROLECALL_WHOLE_INVENTORY: '1' }) },
     encoding: 'utf8',
     timeout: TIMEOUT_MS,
     maxBuffer: 512 * 1024 * 1024,
