@@ -18,7 +18,7 @@ import { setBy, VariableFlow } from './variable-flow.ts';
 interface Root {
   readonly node: TaskNode;
   readonly hosts: readonly string[];
-  /** The variables of its first host, and those of a sample of the others. */
+  /** The variables of its first host, and of a sample of the others. */
   readonly values: Dict;
   readonly otherValues?: readonly Dict[];
 }

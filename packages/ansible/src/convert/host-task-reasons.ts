@@ -17,7 +17,7 @@ import { memberReason, membersRead } from './results.ts';
 import { ancestorsOf, conditionsIn, namesInOutcomeOf, type TaskNode } from './task-graph.ts';
 import type { VariableFlow } from './variable-flow.ts';
 
-/** Returns the keywords of a node, and those that it may inherit. */
+/** Returns a node's own and inherited keywords. */
 export const keywordsAround = (node: TaskNode): readonly Entry[] =>
   [node, ...ancestorsOf(node)].flatMap(({ entry, task, isLeaf }) =>
     !isLeaf && isDict(task?.given.apply) ? [entry, task.given.apply] : [entry],

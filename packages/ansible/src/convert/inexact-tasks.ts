@@ -8,7 +8,7 @@ import { ancestorsOf, type TaskNode } from './task-graph.ts';
 /** The differences between resources and modules that lead to the same packages and files. */
 export const MINOR_DIFFERENCES = /^package lists are refreshed|^Rolecall's own rules for downgrades/;
 
-/** Returns why only Ansible's own module does exactly what a task does, if that is so. */
+/** Returns the reason why a resource would differ from Ansible's module, if any. */
 export function inexactReason(node: TaskNode): string | undefined {
   const { task, isLeaf } = node;
   if (task === undefined || !isLeaf || task.isLocal || !Object.hasOwn(modules, task.module)) return undefined;

@@ -62,6 +62,10 @@ export async function runPlaybook<Options extends PlaybookOptions>(
     stderr.write('Nothing to do: no task is selected for any host.\n');
     return EXIT.success;
   }
+  if (!options.ssh && !options.local)
+    stderr.write(
+      'warning: hosts are matched to enrolled hosts by name only: check that the inventory is for this fleet\n',
+    );
   const { tags: _, skipTags: __, inventory: ___, vaultPasswordFile, user, ...others } = options;
   const login = options.ssh && { inventory: converted.inventories, inventoryArgs, vaultPasswordFile, user };
   // Without a limit, the run would also concern the hosts of earlier playbooks and inventories.

@@ -1,6 +1,7 @@
 import json
 import os
 import socket
+import sys
 
 from ansible.errors import AnsibleParserError
 from ansible.plugins.inventory import BaseInventoryPlugin
@@ -33,6 +34,9 @@ class InventoryModule(BaseInventoryPlugin):
 
     def parse(self, inventory, loader, path, cache=True):
         super().parse(inventory, loader, path, cache)
+        if loader.load_from_file(path) != {"plugin": "rolecall"}:
+            # An ignored filter would select the whole fleet, and Ansible only warns about a parser's error.
+            sys.exit(f"{path} must contain only `plugin: rolecall`. To select hosts, use --limit.")
         with socket.socket(socket.AF_UNIX) as connection:
             connection.settimeout(TIMEOUT_SECONDS)
             connection.connect(os.environ["ROLECALL_ANSIBLE_SOCKET"])

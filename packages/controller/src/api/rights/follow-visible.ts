@@ -5,7 +5,7 @@ import type { Limited } from '../../auth/operators/visibility.ts';
 /** How long a stream caches host labels. */
 const LABEL_CACHE_MS = 60_000;
 
-/** Omits hosts outside the caller's scope, including those that leave it while the stream is open. */
+/** Omits hosts outside the caller's scope, even if they leave it while the stream is open. */
 export async function* followVisible(
   input: Input<'hosts.follow'>,
   next: (input: Input<'hosts.follow'>) => AsyncIterable<FollowedHosts>,

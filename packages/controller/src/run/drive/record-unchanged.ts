@@ -1,3 +1,4 @@
+import { MAX_WARNINGS } from '@rolecall/protocol/limit-warnings';
 import { loadSite, mapWithConcurrency, type PlanDeps } from '../../plan/index.ts';
 import { jobFoundDone, jobRecord } from '../../store/applied/jobs.ts';
 import { commit, commitBatched } from '../../store/core/commit.ts';
@@ -14,7 +15,12 @@ const jobsOf = ({ instances }: RunState) => instances.values().flatMap(({ job })
 export const hasRoutineCommands = ({ instances }: RunState): boolean =>
   instances
     .values()
-    .some(({ planned }) => planned?.warnings.some(({ sentence }) => sentence.endsWith('runs on every apply')));
+    .map(({ planned }) => planned?.warnings ?? [])
+    // A full list may have lost that warning.
+    .some(
+      (warnings) =>
+        warnings.length >= MAX_WARNINGS || warnings.some(({ sentence }) => sentence.endsWith('runs on every apply')),
+    );
 
 /**
  * Whether the jobs of a plan without changes are already recorded as done. Otherwise the apply may have to wait for an
