@@ -17,7 +17,11 @@ import { conditionsIn, descendantsOf, type TaskNode } from './task-graph.ts';
 import { specialVariablesIn } from './variable-checks.ts';
 
 /** Returns the findings about Ansible's settings and connections. */
-export function checkSettings(project: LoadedProject, folder: string): Record<'left' | 'differences', Finding[]> {
+export function checkSettings(
+  project: LoadedProject,
+  folder: string,
+  usedHosts: ReadonlySet<string>,
+): Record<'left' | 'differences', Finding[]> {
   const found = { left: [] as Finding[], differences: [] as Finding[] };
   for (const setting of project.settings) {
     const verdict = verdictOnSetting(setting);
@@ -26,6 +30,7 @@ export function checkSettings(project: LoadedProject, folder: string): Record<'l
       role: 'site',
       at: locationOf(setting, folder),
       what: verdict.why,
+      impact: verdict.impact,
     });
   }
   for (const {
@@ -34,14 +39,21 @@ export function checkSettings(project: LoadedProject, folder: string): Record<'l
   } of project.hosts) {
     if (/(^|\.)(ssh|smart|paramiko)/.test(String(connection))) continue;
     const what = `it uses the connection ${connection}, but its tasks now run on the host that enrolls under this name`;
-    found.differences.push({ role: 'site', at: `host ${name}`, what });
+    const isSameHost = !usedHosts.has(name) || connection === project.direct?.connection;
+    found.differences.push({ role: 'site', at: `host ${name}`, what, impact: isSameHost ? 'none' : undefined });
   }
   const firstHosts = new Map(
     project.hosts.toReversed().flatMap(({ name, vars }) => Object.keys(vars).map((variable) => [variable, name])),
   );
   for (const [variable, host] of firstHosts) {
     if (!/^ansible_(become_(flags|exe|method)|(sudo|su)_(user|flags|exe)|python_interpreter)$/.test(variable)) continue;
-    const finding = { role: 'site', at: `host ${host}`, what: `the variable ${variable} is not applied` };
+    const impact = variable === 'ansible_python_interpreter' ? 'warning' : undefined;
+    const finding: Finding = {
+      role: 'site',
+      at: `host ${host}`,
+      what: `the variable ${variable} is not applied`,
+      impact,
+    };
     found[variable.endsWith('_user') ? 'left' : 'differences'].push(finding);
   }
   return found;
@@ -59,7 +71,7 @@ export function checkVariableFiles({ files, plays, exposed }: LoadedProject, fol
   );
   const inPlainText = Object.entries(exposed).map(([name, file]) => ({
     at: relative(folder, file),
-    what: exposedVariable(name),
+    ...exposedVariable(name),
   }));
   return [...inPlainText, ...found].map((difference) => ({ role: 'site', ...difference }));
 }

@@ -1,4 +1,5 @@
 import type { Locals } from './expression.ts';
+import type { Impact, Rated } from './faithfulness.ts';
 import type { Level, Surroundings } from './keywords.ts';
 import type { Entry, Task } from './read-task.ts';
 import type { YamlFile } from './read-yaml.ts';
@@ -16,7 +17,7 @@ export interface Outcome {
 }
 
 /** Something that was converted, but does not behave exactly as it does in Ansible. */
-export interface Difference {
+export interface Difference extends Rated {
   /** `tasks/main.yml:12` */
   readonly at: string;
   readonly what: string;
@@ -84,7 +85,7 @@ export interface Context {
   /** Returns those `vars` of a role entry that take effect. */
   readonly entryVars: (role: string, vars: Entry) => Entry;
   readonly told: (outcome: Outcome) => void;
-  readonly differs: (at: string, what: string) => void;
+  readonly differs: (at: string, what: string, impact?: Impact) => void;
   /** Records a notification, so that the play can be checked for its handler. */
   readonly notifies: (at: string, topic: string) => void;
 }

@@ -19,11 +19,7 @@ test.each([
   [{ no_log: true }, true, 0, 1],
   [{ ignore_errors: true }, true, 0, 0],
 ])('%j (several hosts: %s) gives %i reasons to refuse and %i warnings', (entry, hasSeveralHosts, ...counts) => {
-  const differences = verdictsOn({ ...SURROUNDINGS, entry }).map(({ why }) => ({
-    role: 'web',
-    at: 'site.yml:1',
-    what: why,
-  }));
+  const differences = verdictsOn({ ...SURROUNDINGS, entry });
   const { reasons, warnings } = judgeFindings({ left: [], differences }, hasSeveralHosts);
   expect([reasons.length, warnings.length]).toEqual(counts);
 });
@@ -31,11 +27,7 @@ test.each([
 test.each(['ansible_fqdn', 'playbook_dir', "hostvars.db.token | default('')"])(
   '%s may differ, so it is refused',
   (code) => {
-    const differences = [...specialVariablesOf([`{{ ${code} }}`]).keys()].map((what) => ({
-      role: 'web',
-      at: '',
-      what,
-    }));
+    const differences = [...specialVariablesOf([`{{ ${code} }}`]).values()];
     expect(judgeFindings({ left: [], differences }, false).reasons).toHaveLength(1);
   },
 );

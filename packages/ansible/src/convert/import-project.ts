@@ -108,12 +108,12 @@ class ProjectImport {
   run(): ImportedProject {
     const [project, { folder, into }] = [this.#project, this.#options];
     mkdirSync(into, { recursive: true });
-    const settings = checkSettings(project, folder);
+    for (const play of this.#tasks.roots.keys()) this.#convertPlay(play);
+    const settings = checkSettings(project, folder, this.#usedHosts);
     this.#left.push(...settings.left, ...this.#tasks.problems, ...this.#filters.values());
     this.#differences.push(...settings.differences);
     if (this.#filters.size > 0) writeFilters(into, this.#filters);
     if (this.#localReads.isUsed) this.#differences.push(...this.#localReads.copy.write());
-    for (const play of this.#tasks.roots.keys()) this.#convertPlay(play);
     const names = hostNames(project.hosts.map(({ name }) => name));
     writeFileSync(join(into, 'inventory.ts'), writeInventory(project, this.#secrets, names));
     const secrets = this.#secrets.found;
@@ -155,7 +155,7 @@ class ProjectImport {
     const empty = loaded.hosts.length === 0 ? { at, why: `omitted, because no host matches ${pattern}` } : undefined;
     const skipped = omitted ?? empty;
     if (skipped !== undefined) {
-      this.#differences.push({ role: 'site', at: skipped.at, what: skipped.why });
+      this.#differences.push({ role: 'site', at: skipped.at, what: skipped.why, impact: omitted ? 'none' : 'warning' });
       return;
     }
     const local = loaded.hosts.find((host) => !this.#hostVars.has(host));
@@ -163,10 +163,11 @@ class ProjectImport {
     if (local !== undefined) {
       const what = `the play runs on ${local}, the machine that runs Ansible`;
       const isIdle = onlyHasPassingChecks(root, valuesOf(this.#project, play, this.#roles, local));
-      const finding = {
+      const finding: Finding = {
         role: 'site',
         at,
         what: isIdle ? `omitted, because ${what}, and its checks of variables pass` : what,
+        impact: isIdle ? 'none' : undefined,
       };
       (isIdle ? this.#differences : this.#left).push(finding);
       return;
@@ -201,8 +202,8 @@ class ProjectImport {
       ...play.loaded.vars,
       ...this.#project.extra,
     }));
-    const warning = loginUserWarning(play, defaults, hosts);
-    if (warning !== undefined) this.#differences.push({ role: name, at: play.at, what: warning });
+    const warning = loginUserWarning(play, defaults, hosts, this.#project.direct?.logsIn);
+    if (warning !== undefined) this.#differences.push({ role: name, ...warning });
     const [root, names] = [this.#tasks.roots.get(play) as TaskNode, hostNames([...this.#hostVars.keys()])];
     const entryVars = roleImportsIn(root).map(({ name: role, vars }) => this.#entryVars(role, vars, play));
     const mismatch = this.#tasks.mismatches.get(play);

@@ -1,4 +1,5 @@
 import { type Dict, isDict } from '../jinja/values.ts';
+import type { Impact, Rated } from './faithfulness.ts';
 import { batchesOf } from './serial.ts';
 
 const SUDO_PROGRAMS = ['sudo', 'sudo.ws', 'sudo-rs'].flatMap((name) => [name, `/usr/bin/${name}`]);
@@ -7,7 +8,7 @@ const SUDO_PROGRAMS = ['sudo', 'sudo.ws', 'sudo-rs'].flatMap((name) => [name, `/
 export type Level = 'play' | 'role' | 'block' | 'import' | 'include' | 'task';
 
 /** The consequence of one keyword for its play, role, block or task. Undefined means that nothing is lost. */
-export interface Verdict {
+export interface Verdict extends Rated {
   /** `left` for the user to convert, `omitted` because Ansible would not run it, or converted although it `differs`. */
   readonly is: 'left' | 'omitted' | 'differs';
   readonly why: string;
@@ -37,7 +38,8 @@ export const isYes = (value: unknown): boolean => /^(y|yes|t|true|on|1)$/i.test(
 export const isNo = (value: unknown): boolean => value === null || /^(n|no|f|false|off|0)$/i.test(String(value));
 
 const left = (why: string): Verdict => ({ is: 'left', why });
-const differs = (why: string): Verdict => ({ is: 'differs', why });
+const differs = (why: string, impact?: Impact): Verdict => ({ is: 'differs', why, impact });
+const omit = (reason: string): Verdict => ({ is: 'omitted', why: `omitted, because ${reason}`, impact: 'none' });
 
 /** The generated code implements it. */
 const converted: Rule = () => undefined;
@@ -59,20 +61,21 @@ export const tagsOf = (tags: unknown): readonly string[] =>
 const tags: Rule = (value, { mayRunAlways, skipTags = [], isSelected }) => {
   const all = tagsOf(value);
   const skipped = all.find((tag) => skipTags.includes(tag));
-  if (skipped !== undefined) return { is: 'omitted', why: `omitted, because the tag ${skipped} is skipped` };
+  if (skipped !== undefined) return omit(`the tag ${skipped} is skipped`);
   if (!isSelected && skipTags.length > 0 && all.some((tag) => tag.includes('{{')))
     return left('its `tags` come from a variable, and may be skipped');
-  if (all.some((tag) => tag.includes('{{'))) return differs('`tags` from a variable are ignored, including `never`');
+  if (all.some((tag) => tag.includes('{{')))
+    return differs('`tags` from a variable are ignored, including `never`', 'warning');
   if (isSelected || !all.includes('never') || all.includes('always')) return undefined;
   if (mayRunAlways()) return left('it is tagged `never`, but the tag `always` may override that');
-  return { is: 'omitted', why: 'omitted, because it is tagged `never`' };
+  return omit('it is tagged `never`');
 };
 
 const checkMode: Rule = (value, { level, entry, mayLeaveCheckMode }) => {
   if (isNo(value)) return undefined;
   const hasEffects = level === 'task' ? (entry.register ?? entry.notify) !== undefined : mayLeaveCheckMode();
   if (!isYes(value) || hasEffects) return left('`check_mode`');
-  return { is: 'omitted', why: 'omitted, because `check_mode: true` keeps it from changing anything' };
+  return omit('`check_mode: true` keeps it from changing anything');
 };
 
 const serial: Rule = (value) => {
@@ -81,6 +84,7 @@ const serial: Rule = (value) => {
   return differs(
     '`serial` becomes a rollout: without `max_fail_percentage` it stops at the first failure, its batches can have other hosts in another order, ' +
       'and `run_once` and `ansible_play_batch` refer to the whole play',
+    'between hosts',
   );
 };
 
@@ -90,6 +94,7 @@ const throttle: Rule = (value, { hasSite }) => {
     return left('`throttle`: all hosts would run it at once. Set `rollout` in the site');
   return differs(
     '`throttle` becomes a rollout of the whole play: it stops at the first failure, and a task that waits for a later host times out',
+    'warning',
   );
 };
 
@@ -100,6 +105,7 @@ const anyErrorsFatal: Rule = (value, { hasSite }) => {
   if (isNo(value)) return undefined;
   return differs(
     hasSite ? ANY_ERRORS_FATAL : '`any_errors_fatal` is lost: set `rollout: { maxFailed: 1 }` in the site',
+    'between hosts',
   );
 };
 
@@ -108,6 +114,7 @@ const noLog: Rule = (value, { hasHostTasks }) => {
   return hasHostTasks
     ? differs(
         "`no_log` hides arguments and output from plans and logs, but only secrets are kept out of the site's files",
+        'warning',
       )
     : differs('`no_log` is lost: plans and logs show every value that is not a secret');
 };
@@ -131,7 +138,7 @@ const vars: Rule = (value) => {
 const onContainers =
   (why: string): Rule =>
   (value, { level }) =>
-    isNo(value) || level === 'task' || level === 'include' ? undefined : differs(why);
+    isNo(value) || level === 'task' || level === 'include' ? undefined : differs(why, 'none');
 
 /** The decision for every playbook keyword. A key that is missing here is never ignored: its task is left. */
 export const KEYWORDS: Readonly<Record<string, Rule>> = {
@@ -161,7 +168,8 @@ export const KEYWORDS: Readonly<Record<string, Rule>> = {
   delegate_facts: irrelevant,
   delegate_to: (value) =>
     /^\{\{\s*inventory_hostname\s*\}\}$/.test(String(value)) ? undefined : left('`delegate_to`'),
-  diff: (value) => (isNo(value) ? differs('`diff: false` is lost: plan --diff shows the content') : undefined),
+  diff: (value) =>
+    isNo(value) ? differs('`diff: false` is lost: plan --diff shows the content', 'warning') : undefined,
   environment: onContainers('`environment` reaches commands and Ansible modules, but not package installations'),
   fact_path: () => differs('`fact_path` is lost: `ansible_local` is not available'),
   failed_when: converted,
@@ -181,12 +189,14 @@ export const KEYWORDS: Readonly<Record<string, Rule>> = {
     differs(
       '`max_fail_percentage` becomes `maxFailed` of a rollout, which counts the failures of all batches together. ' +
         'Hosts that have started the play finish it, and later plays do not start after any failure',
+      'between hosts',
     ),
   module_defaults: () => left('`module_defaults`'),
   name: converted,
   no_log: noLog,
   notify: converted,
-  order: (value) => (value === 'shuffle' ? differs('`order: shuffle` becomes the order of the inventory') : undefined),
+  order: (value) =>
+    value === 'shuffle' ? differs('`order: shuffle` becomes the order of the inventory', 'none') : undefined,
   poll: converted,
   port: irrelevant,
   post_tasks: converted,
@@ -199,6 +209,7 @@ export const KEYWORDS: Readonly<Record<string, Rule>> = {
   run_once: unlessOff(
     differs(
       'the other hosts do not wait for `run_once` tasks, and compute their own facts. With --limit, the tasks are skipped unless it includes the first host',
+      'between hosts',
     ),
   ),
   serial,
@@ -211,7 +222,7 @@ export const KEYWORDS: Readonly<Record<string, Rule>> = {
   throttle,
   timeout: converted,
   until: converted,
-  validate_argspec: unlessOff(differs("the play's arguments are not validated")),
+  validate_argspec: unlessOff(differs("the play's arguments are not validated", 'warning')),
   vars,
   vars_files: converted,
   // The play checks whether extra variables answer the prompts.

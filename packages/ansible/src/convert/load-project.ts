@@ -33,6 +33,10 @@ export interface DirectRun {
   readonly name: string;
   /** Further options for ansible-playbook. Their paths are relative to the current directory. */
   readonly args: readonly string[];
+  /** The value of `ansible_connection`, other than SSH, that leads to the same host as this run. */
+  readonly connection?: string;
+  /** True if the run logs in as Ansible would, so that root cannot stand in for an unknown user. */
+  readonly logsIn?: boolean;
   /** Returns a suffix for the name of a secret with this value. */
   readonly fingerprint: (value: string) => string;
 }

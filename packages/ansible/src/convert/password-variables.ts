@@ -88,7 +88,12 @@ export function replacePasswordLookups(
       const source = found.isNew
         ? `is newly generated, because ${found.path} does not exist`
         : `comes from ${found.path}`;
-      findings.push({ role, at, what: `${name} is now a secret, whose value ${source}` });
+      findings.push({
+        role,
+        at,
+        what: `${name} is now a secret, whose value ${source}`,
+        impact: found.isNew ? 'warning' : 'none',
+      });
     }
   }
   for (const [path, password] of lookups.generated) secrets.newPasswords.set(path, password);

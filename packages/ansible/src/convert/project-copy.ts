@@ -122,6 +122,7 @@ export class ProjectCopy implements Disk {
       role: 'site',
       at: name.replace(HOME, '~'),
       what: `copied to project/${name}, in plain text. The site does not see later changes to the original`,
+      impact: 'none',
     }));
   }
 }

@@ -1,10 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Difference, Outcome } from './context.ts';
+import type { Rated } from './faithfulness.ts';
 import type { ConvertedRole } from './role-writer.ts';
 
 /** Something that the user must know about, and where it is in the Ansible project. */
-export interface Finding {
+export interface Finding extends Rated {
   /** The role or play. */
   readonly role: string;
   readonly at: string;
@@ -26,7 +27,7 @@ function procedureIn(outcomes: readonly Outcome[]): readonly Difference[] {
   const steps = outcomes.filter(({ is }) => is === 'on the host');
   const count = steps.length === 1 ? '1 task is a step' : `${steps.length} tasks are steps`;
   const what = `${count} of a procedure and not a desired state. Plans predict host tasks only as far as check mode can, and rollbacks do not undo them`;
-  return steps[0] === undefined ? [] : [{ at: steps[0].at, what }];
+  return steps[0] === undefined ? [] : [{ at: steps[0].at, what, impact: 'none' }];
 }
 
 /** Collects the findings of converted roles and plays, after those that concern the whole project. */

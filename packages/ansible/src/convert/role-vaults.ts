@@ -10,8 +10,10 @@ import { vaultArguments } from './vault-arguments.ts';
 
 const DECRYPT = join(import.meta.dirname, 'decrypt-variables.py');
 
-export const exposedVariable = (name: string): string =>
-  `${name} is encrypted, but its numbers, booleans and dictionary keys are written to the site in plain text`;
+export const exposedVariable = (name: string): Pick<Finding, 'what' | 'impact'> => ({
+  what: `${name} is encrypted, but its numbers, booleans and dictionary keys are written to the site in plain text`,
+  impact: 'warning',
+});
 
 const hasOnlyStrings = (value: unknown): boolean =>
   isList(value) ? value.every(hasOnlyStrings) : value === null || value instanceof VaultText;
@@ -50,7 +52,7 @@ export function decryptRoleVariables(
       continue;
     }
     const exposed = file.isEncrypted ? Object.keys(value).filter((name) => !hasOnlyStrings(value[name])) : [];
-    found.differences.push(...exposed.map((name) => ({ ...place, what: exposedVariable(name) })));
+    found.differences.push(...exposed.map((name) => ({ ...place, ...exposedVariable(name) })));
     Object.assign(dictIn(file), secrets.inPlay(file.isEncrypted ? value : (withDecrypted(file.value, value) as Dict)));
   }
   return found;

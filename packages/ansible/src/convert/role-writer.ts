@@ -89,7 +89,7 @@ export class RoleWriter {
         return Object.fromEntries(matching.map(([file, path]) => [file, this.#functionFor(path)]));
       },
       told: (outcome) => this.#outcomes.push(outcome),
-      differs: (at, what) => this.#differences.push({ at, what }),
+      differs: (at, what, impact) => this.#differences.push({ at, what, impact }),
       notifies: (at, topic) => this.#notifications.push({ at, topic }),
     };
     const onHost = new Set([...usage.registered].filter((variable) => !usage.reads.has(variable)));

@@ -37,11 +37,17 @@ const UNSUPPORTED: Readonly<Record<string, (value: unknown) => boolean>> = {
 /** Returns the verdict for a changed setting. Undefined means that nothing is lost. */
 export function verdictOnSetting({ name, value }: Setting): Verdict | undefined {
   if (CONVERTED.test(name) || IRRELEVANT.test(name)) return undefined;
-  if (name === 'ANY_ERRORS_FATAL') return isNo(value) ? undefined : { is: 'differs', why: ANY_ERRORS_FATAL };
+  if (name === 'ANY_ERRORS_FATAL')
+    return isNo(value) ? undefined : { is: 'differs', why: ANY_ERRORS_FATAL, impact: 'between hosts' };
   if (/_become_plugin\.user$|^ANSIBLE_SU(DO)?_USER$/.test(name))
     return { is: 'left', why: `the setting ${name} is not supported: use become_user` };
   const isHarmless = UNSUPPORTED[name];
-  if (isHarmless === undefined) return { is: 'differs', why: `the setting ${name} is not applied` };
+  if (isHarmless === undefined)
+    return {
+      is: 'differs',
+      why: `the setting ${name} is not applied`,
+      impact: name.endsWith('_PATH') ? 'warning' : undefined,
+    };
   return isHarmless(value) ? undefined : { is: 'left', why: `the setting ${name} = ${value} is not supported` };
 }
 

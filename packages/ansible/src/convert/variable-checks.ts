@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LOOKUP_NAMES } from '../lookups.ts';
 import type { Difference } from './context.ts';
+import type { Impact } from './faithfulness.ts';
 import { MISSING_FACT, MISSING_VARIABLE } from './missing-variables.ts';
 import { readTask } from './read-task.ts';
 import { filesBelow, type RoleFolder } from './role-folder.ts';
@@ -43,7 +44,7 @@ export function mentionedIn(role: RoleFolder, more: unknown = null): ReadonlySet
 }
 
 /** Built-in variables that have another value here. Those that are missing fail the plan, unless a default hides it. */
-const SPECIAL: readonly (readonly [RegExp, string])[] = [
+const SPECIAL: readonly (readonly [RegExp, string, Impact?])[] = [
   [/\bhostvars\b/, '`hostvars` has facts only for the hosts of the same play, and nothing that tasks have set'],
   [
     /\b(playbook_dir|role_path)\b(?!\s*\}\}\/(templates|files|tasks|vars)\/)/,
@@ -64,10 +65,12 @@ const SPECIAL: readonly (readonly [RegExp, string])[] = [
       `\\b(?:lookup|query|q)\\(\\s*['"](?!(?:ansible\\.builtin\\.|community\\.general\\.)?(?:${LOOKUP_NAMES.join('|')})['"])([\\w.]+)['"]`,
     ),
     'a plan fails if it needs this `$1` lookup, unless the import has made it a secret',
+    'fails the plan',
   ],
   [
     /\b(?:lookup|query|q)\(\s*['"](?:ansible\.builtin\.)?file['"],\s*['"][~/]/,
     'a plan cannot read this file on your machine, unless the import has copied it to project/',
+    'fails the plan',
   ],
   [/\bansible_(?:facts\W+)?(distribution_version)\b/, 'the fact `$1` has no minor version on Debian'],
   [/\bansible_(?:facts\W+)?(fqdn|domain)\b/, 'the fact `$1` comes from the host name, without a DNS lookup'],
@@ -76,7 +79,11 @@ const SPECIAL: readonly (readonly [RegExp, string])[] = [
     /(?<![\w.])(packages|services)\s*(?:is (?:not |un)?defined|\|\s*d(?:efault)?\()/,
     '`$1` is always defined: unless you set it, it is the list that `package_facts` or `service_facts` gathers',
   ],
-  [/\bis (?:not )?version(?:_compare)?\(.*\b(version_type)\b/, '`$1` is not supported, so a plan that needs it fails'],
+  [
+    /\bis (?:not )?version(?:_compare)?\(.*\b(version_type)\b/,
+    '`$1` is not supported, so a plan that needs it fails',
+    'fails the plan',
+  ],
   [/\b(ansible_(?:facts\W+)?user_(id|dir))\b/, '`$1` is always that of root'],
   [
     /lookup\(\s*['"](ansible\.builtin\.)?env['"]/,
@@ -88,24 +95,34 @@ const SPECIAL: readonly (readonly [RegExp, string])[] = [
 export function specialVariablesIn(directory: string, paths: readonly string[]): readonly Difference[] {
   return paths
     .filter((path) => existsSync(join(directory, path)))
-    .flatMap((path) => {
+    .flatMap((path): readonly Difference[] => {
       const lines = readFileSync(join(directory, path), 'utf8').split('\n');
       if (/^(files|templates)\//.test(path) && lines[0]?.startsWith('$ANSIBLE_VAULT'))
-        return [{ at: `${path}:1`, what: 'the file is encrypted, so a plan that reads it fails: use a secret' }];
+        return [
+          {
+            at: `${path}:1`,
+            what: 'the file is encrypted, so a plan that reads it fails: use a secret',
+            impact: 'fails the plan',
+          },
+        ];
       if (path.startsWith('files/')) return [];
-      return [...specialVariablesOf(lines)].map(([what, line]) => ({ at: `${path}:${line}`, what }));
+      return [...specialVariablesOf(lines)].map(([what, { line, impact }]) => ({
+        at: `${path}:${line}`,
+        what,
+        impact,
+      }));
     });
 }
 
 /** Returns each difference with the number of the first line that it applies to. */
-export function specialVariablesOf(lines: readonly string[]): ReadonlyMap<string, number> {
-  const found = new Map<string, number>();
-  for (const [pattern, text] of SPECIAL) {
+export function specialVariablesOf(lines: readonly string[]) {
+  const found = new Map<string, { line: number; impact: Impact | undefined }>();
+  for (const [pattern, text, impact] of SPECIAL) {
     const everywhere = new RegExp(pattern, 'g');
     for (const [index, line] of lines.entries()) {
       const matches = /^\s*#[^{]*$/.test(line) ? [] : [...line.matchAll(everywhere)];
       for (const what of matches.map(([, name = '']) => text.replace('$1', name)))
-        found.set(what, found.get(what) ?? index + 1);
+        found.set(what, found.get(what) ?? { line: index + 1, impact });
     }
   }
   return found;

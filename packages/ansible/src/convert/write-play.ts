@@ -2,6 +2,7 @@ import { type Dict, isDict } from '../jinja/values.ts';
 import type { Delegation } from '../parts.ts';
 import { Code } from './code.ts';
 import { allComments, commentsByKey, commentsOn } from './comments.ts';
+import type { Difference } from './context.ts';
 import { labelOf, literal, SourceCode, writeData } from './expression.ts';
 import { inheritedFrom, isYes, verdictsOn } from './keywords.ts';
 import type { LoadedVarsFile } from './load-project.ts';
@@ -73,7 +74,8 @@ export function writePlay(input: PlayInput, options: RoleOptions): ConvertedRole
   const { context } = writer;
   const verdicts = verdictsOnPlay(play, context.usage);
   const problems = [...verdicts.filter(({ is }) => is === 'left'), ...input.problems];
-  for (const verdict of verdicts) if (verdict.is === 'differs') context.differs(verdict.at, verdict.why);
+  for (const verdict of verdicts)
+    if (verdict.is === 'differs') context.differs(verdict.at, verdict.why, verdict.impact);
   for (const problem of problems) context.told({ ...problem, name: '', is: 'left' });
   for (const role of new Set(loaded.importedRoles.filter((name, i, all) => all.indexOf(name) !== i))) {
     context.differs(
@@ -144,12 +146,22 @@ function varsFileData({ names, files }: LoadedVarsFile, { varsModule }: PlayInpu
 }
 
 /** Returns a warning if a play's tasks run as the user that logs in, unless that is known to be root. */
-export function loginUserWarning({ entry }: ReadPlay, defaults: Dict, hosts: readonly Dict[]): string | undefined {
+export function loginUserWarning(
+  { entry, at }: ReadPlay,
+  defaults: Dict,
+  hosts: readonly Dict[],
+  logsIn = false,
+): Difference | undefined {
   const { become, remote_user: remoteUser } = { ...defaults, ...entry };
   const users = hosts
     .filter((vars) => !isYes(vars.ansible_become ?? become))
     .map((vars) => vars.ansible_ssh_user ?? vars.ansible_user ?? remoteUser);
-  if (users.includes(undefined)) return 'tasks without `become` run as root, because no remote user is set';
+  if (users.includes(undefined)) {
+    return logsIn
+      ? { at, what: 'the user for tasks without `become` is unknown: set ansible_user, or use -u' }
+      : { at, what: 'tasks without `become` run as root, because no remote user is set', impact: 'warning' };
+  }
   if (users.every((user) => user === 'root')) return undefined;
-  return 'tasks without `become` run as the remote user, not as root. If you use --become, add `become: true`';
+  const what = 'tasks without `become` run as the remote user, not as root. If you use --become, add `become: true`';
+  return { at, what, impact: 'none' };
 }

@@ -89,7 +89,7 @@ function writeEntry(
       : new Results(context).reason(keywords, undefined));
   const isOmitted = verdicts[0]?.is === 'omitted';
   if (left !== undefined && !isOmitted && !conditions.some(({ node }) => isForOtherSystems(node))) return left;
-  for (const { is, why } of verdicts) if (is !== 'left') context.differs(at, why);
+  for (const { is, why, impact } of verdicts) if (is !== 'left') context.differs(at, why, impact);
   const names = conditions.flatMap(({ node }) => namesIn(node));
   if (names.some((variable) => context.usage.isSetInside(variable, keywords, 'role'))) context.differs(at, SET_INSIDE);
   if (isOmitted) code.line(`// ${at}: ${verdicts[0]?.why}`);

@@ -42,9 +42,10 @@ export function writeRole(role: RoleFolder, ansibleName: string, options: RoleOp
   writeHandlers(steps, handlers, context, writer.locals);
   const functions = writer.functions();
   if (existsSync(join(role.folder, 'meta/argument_specs.yml')) || dictIn(role.meta).argument_specs !== undefined) {
-    context.differs('meta/argument_specs.yml:1', "the role's arguments are not validated");
+    context.differs('meta/argument_specs.yml:1', "the role's arguments are not validated", 'warning');
   }
-  for (const { at, what } of specialVariablesIn(role.folder, jinjaFilesOf(role))) context.differs(at, what);
+  for (const { at, what, impact } of specialVariablesIn(role.folder, jinjaFilesOf(role)))
+    context.differs(at, what, impact);
   const code = new Code();
   const properties = (): void => {
     code.line(`name: ${literal(name)},`);

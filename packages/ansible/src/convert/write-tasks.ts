@@ -5,6 +5,7 @@ import type { Code } from './code.ts';
 import { allComments, commentsOn } from './comments.ts';
 import type { Context, Outcome, Place } from './context.ts';
 import { dataCode, entriesCode, literal, writeData } from './expression.ts';
+import { MINOR_DIFFERENCES } from './inexact-tasks.ts';
 import { inheritedFrom, isNo } from './keywords.ts';
 import { LANGUAGE } from './language.ts';
 import { loopKeyword, notifiesByItem } from './loop.ts';
@@ -110,19 +111,20 @@ export class TaskWriter {
     const id = this.#context.usage.delegations?.idOf(entry);
     if (first?.is !== 'omitted') {
       if (task?.module === 'pause' && promptOf(task.given)) this.#context.differs(at, PROMPT_DIFFERENCE);
-      if (task?.isLocal || this.#context.usage.localReads?.isResolved(entry)) this.#context.differs(at, FROM_PROJECT);
+      if (task?.isLocal || this.#context.usage.localReads?.isResolved(entry))
+        this.#context.differs(at, FROM_PROJECT, 'none');
       this.#scopes.call('t.delegate', id === undefined ? {} : { id, to: entry.delegate_to }, () => {
         if (task?.isLocal) this.#localTask(step, task);
         else if (isOnHost && step.level === 'task') this.#hostTask(step);
         else this.#scopes.call('t.register', this.#resultOf(step), () => this.#write(step, conditions, place, scope));
       });
-      if (this.#context.usage.mayMissFirstHost?.(entry)) this.#context.differs(at, FIRST_HOST_ONLY);
-      if (id !== undefined) this.#context.differs(at, DELEGATED);
+      if (this.#context.usage.mayMissFirstHost?.(entry)) this.#context.differs(at, FIRST_HOST_ONLY, 'between hosts');
+      if (id !== undefined) this.#context.differs(at, DELEGATED, 'warning');
       if (notifiesByItem(entry)) this.#context.differs(at, NOTIFIES_BY_ITEM);
       const difference = this.#context.usage.plan?.differenceOf(entry);
       if (difference !== undefined) this.#context.differs(at, difference);
     }
-    for (const { why } of verdicts) this.#context.differs(at, why);
+    for (const { why, impact } of verdicts) this.#context.differs(at, why, impact);
   }
 
   #isRead = (name: unknown): name is string =>
@@ -169,6 +171,7 @@ export class TaskWriter {
       this.#context.differs(
         at,
         'the host repeats the check behind this condition for each resource, so it sees later changes',
+        'none',
       );
     }
     const isTriggered = outer.isTriggered === true || dependences.includes('change');
@@ -274,7 +277,7 @@ export class TaskWriter {
     };
     const found = Object.entries(differences).flatMap(([what, applies]) => (applies ? [what] : []));
     for (const what of [...found, ...(isOwn || module === 'stat' ? [] : parameterDifferences(module, given))])
-      this.#context.differs(step.at, what);
+      this.#context.differs(step.at, what, MINOR_DIFFERENCES.test(what) ? 'warning' : undefined);
     const isReadOnly = module === 'stat' || isReadOnlyCommand(task);
     this.#told(step, isOwn ? 'by its module' : isReadOnly ? 'only looks' : 'converted');
   }

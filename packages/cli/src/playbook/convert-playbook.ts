@@ -8,7 +8,6 @@ import {
   forFamilies,
   type ImportedProject,
   judgeFindings,
-  type LoadedProject,
   loadProject,
   roleNameOf,
 } from '@rolecall/ansible/convert';
@@ -55,7 +54,13 @@ export async function convertPlaybook(
     playbook,
     vaultIds,
     vaultPasswordFile: options.vaultPasswordFile && resolve(options.vaultPasswordFile),
-    direct: { name: projectNameOf(playbook), args: selectionArguments(options), fingerprint },
+    direct: {
+      name: projectNameOf(playbook),
+      args: selectionArguments(options),
+      fingerprint,
+      connection: options.local ? 'local' : 'rolecall',
+      logsIn: Boolean(options.ssh),
+    },
   };
   const loaded = withLoginUser(loadProject(call), options);
   if (loaded.hosts.length === 0 && loaded.plays.some(({ hosts }) => hosts.length === 0))
@@ -66,26 +71,13 @@ export async function convertPlaybook(
     forFamilies(familiesIn(options.families), () => convertProject(project, { ...call, into, withModules: true })),
   );
   const site = join(directory, 'site.ts');
-  const { reasons, warnings } = judge(project, result, options);
+  const { reasons, warnings } = judgeFindings(
+    result.findings,
+    project.plays.some(({ hosts }) => hosts.length > 1),
+  );
   // An unconverted task is a type error by design.
   const errors = result.findings.left.length > 0 || result.hosts.size === 0 ? [] : await compileErrors(site);
   return { ...result, site, inventories: project.inventories, reasons: [...reasons, ...errors], warnings };
-}
-
-function judge({ plays }: LoadedProject, { findings, hosts }: ImportedProject, options: PlaybookOptions) {
-  const differences = findings.differences.filter(({ at, what }) => {
-    const connection = /^it uses the connection (\S+),/.exec(what)?.[1];
-    if (connection === undefined) return true;
-    return hosts.has(at.replace(/^host /, '')) && connection !== (options.local ? 'local' : 'rolecall');
-  });
-  const unknownUsers = differences
-    .filter(({ what }) => options.ssh && what.includes('no remote user is set'))
-    .map((finding) => ({
-      ...finding,
-      what: 'the user for tasks without `become` is unknown: set ansible_user, or use -u',
-    }));
-  const hasSeveralHosts = plays.some((play) => play.hosts.length > 1);
-  return judgeFindings({ left: [...findings.left, ...unknownUsers], differences }, hasSeveralHosts);
 }
 
 async function compileErrors(site: string): Promise<readonly Finding[]> {
