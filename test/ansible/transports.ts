@@ -4,8 +4,11 @@ import { join } from 'node:path';
 import { BIN } from '../fleet/harness/controller-process.ts';
 import { type Fleet, out } from '../fleet/harness/fleet.ts';
 import { type CommandResult, run } from '../lab/machine/command.ts';
+import { ensurePackages } from '../lab/requirements.ts';
 import { startAnsibleFleet } from './hosts.ts';
-import { installAnsible, installPasslib } from './install.ts';
+import { installAnsible, installPasslib, installPosixCollection } from './install.ts';
+
+const PACKAGES = ['sudo', 'acl', 'file', 'rsync'];
 
 export type Transport = 'agents' | 'ssh';
 
@@ -20,9 +23,10 @@ export interface Transports extends AsyncDisposable {
 }
 
 export async function startTransports(): Promise<Transports> {
+  await ensurePackages({ rsync: 'rsync', unzip: 'unzip' });
   const hosts = ['testhost', 'testhost2'];
-  const { fleet, lines, remove } = await startAnsibleFleet(['sudo', 'acl', 'file'], { hosts, reached: hosts });
-  await Promise.all(fleet.lab.hosts.map((host) => out(host, 'apt-get', 'install', '-y', '-q', 'sudo', 'acl', 'file')));
+  const { fleet, lines, remove } = await startAnsibleFleet(PACKAGES, { hosts, reached: hosts });
+  await Promise.all(fleet.lab.hosts.map((host) => out(host, 'apt-get', 'install', '-y', '-q', ...PACKAGES)));
   const directory = mkdtempSync(join(tmpdir(), 'transports-'));
   const inventory = join(directory, 'hosts');
   // Without this, tasks on localhost would use the real home directory.
@@ -36,6 +40,7 @@ export async function startTransports(): Promise<Transports> {
     `ANSIBLE_REMOTE_TMP=${local}`,
     `ANSIBLE_ASYNC_DIR=${local}`,
     `PYTHONPATH=${installPasslib()}`,
+    `ANSIBLE_COLLECTIONS_PATH=${installPosixCollection()}`,
     'LC_ALL=C.UTF-8',
     'ANSIBLE_NOCOLOR=1',
     'ANSIBLE_GATHERING=explicit',

@@ -113,6 +113,11 @@ export class Project {
     return this.#disk.text(this.#require(path));
   }
 
+  /** Returns an archive that the import has made, or undefined if there is none. */
+  archive(name: string): string | undefined {
+    return this.#disk.kindOf(name) === 'file' ? this.#disk.text(name) : undefined;
+  }
+
   variables(path: string): Dict | undefined {
     return this.knows(path) ? this.#disk.variables(this.#require(path)) : undefined;
   }

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Host } from '@rolecall/roles';
+import { ansiblePython } from '../ansible-python.ts';
 import { ansibleFacts } from '../facts.ts';
 import { JinjaError } from '../jinja/error.ts';
 import { ansibleEngine } from '../jinja/index.ts';
@@ -9,7 +10,7 @@ import { type Dict, Float, isDict, isList } from '../jinja/values.ts';
 import { includedTemplate, LOOKUP_NAMES, lookups } from '../lookups.ts';
 import { Variables } from '../variables.ts';
 import { isNamedForOtherSystem } from './other-systems.ts';
-import { ansiblePython, runScript } from './own-modules.ts';
+import { runScript } from './own-modules.ts';
 import { VaultText } from './read-yaml.ts';
 import { filesBelow, type RoleFolder } from './role-folder.ts';
 

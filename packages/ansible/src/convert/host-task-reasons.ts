@@ -124,7 +124,7 @@ export class HostTaskReasons {
     const isIdle = READ_ONLY_MODULES.test(module) || NO_OP_MODULES.includes(module);
     if ((isOn(node, 'rescue') || isOn(node, 'always')) && !NO_OP_MODULES.includes(module))
       return 'its block has `rescue` or `always`';
-    if (/^(script|getent|reboot)$/.test(module)) return `no resource does what ${module} does`;
+    if (/^(script|getent|reboot|synchronize)$/.test(module)) return `no resource does what ${module} does`;
     if (isOn(node, 'no_log') && !SHOWS_NO_VALUES.test(module) && !isIdle) return '`no_log` must hide its values';
     // A `command` resource rejects that, because the host's other users can see it, as they could under Ansible.
     if (isCommand(module) && this.#flow.hasSecret([task.given, entry[loopKeyword(entry) ?? '']]))

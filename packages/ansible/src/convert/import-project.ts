@@ -29,7 +29,7 @@ import { defaultKeywords, isFatalByDefault, settingVariables } from './settings.
 import type { TaskNode } from './task-graph.ts';
 import { jinjaFilesOf, specialVariablesIn } from './variable-checks.ts';
 import { VarsModules } from './vars-modules.ts';
-import { hostNames, writeInventory } from './write-inventory.ts';
+import { siteHostNames, writeInventory } from './write-inventory.ts';
 import { loginUserWarning, playNameOf, verdictsOnPlay, writePlay } from './write-play.ts';
 import { writeRole } from './write-role.ts';
 import { directSiteName, type SiteInput, writeSite } from './write-site.ts';
@@ -114,7 +114,7 @@ class ProjectImport {
     this.#differences.push(...settings.differences);
     if (this.#filters.size > 0) writeFilters(into, this.#filters);
     if (this.#localReads.isUsed) this.#differences.push(...this.#localReads.copy.write());
-    const names = hostNames(project.hosts.map(({ name }) => name));
+    const names = siteHostNames(project);
     writeFileSync(join(into, 'inventory.ts'), writeInventory(project, this.#secrets, names));
     const secrets = this.#secrets.found;
     for (const { name } of secrets.filter(({ value }) => /\{[{%]/.test(value))) {
@@ -204,7 +204,7 @@ class ProjectImport {
     }));
     const warning = loginUserWarning(play, defaults, hosts, this.#project.direct?.logsIn);
     if (warning !== undefined) this.#differences.push({ role: name, ...warning });
-    const [root, names] = [this.#tasks.roots.get(play) as TaskNode, hostNames([...this.#hostVars.keys()])];
+    const [root, names] = [this.#tasks.roots.get(play) as TaskNode, siteHostNames(this.#project)];
     const entryVars = roleImportsIn(root).map(({ name: role, vars }) => this.#entryVars(role, vars, play));
     const mismatch = this.#tasks.mismatches.get(play);
     const input = {

@@ -1,7 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
+import { ansiblePython } from '../ansible-python.ts';
 import { type Dict, floatOf, isDict } from '../jinja/values.ts';
-import { ansibleEnvironment, ansiblePython, lastLines } from './own-modules.ts';
+import { ansibleEnvironment, lastLines } from './own-modules.ts';
 import { UnreadableFile, VaultText, verbatim } from './read-yaml.ts';
 import { vaultArguments } from './vault-arguments.ts';
 
@@ -111,6 +112,8 @@ export interface LoadedProject {
   readonly tags: readonly string[];
   /** The user that SSH chooses if Ansible names none. */
   readonly loginUser?: string;
+  /** The names under which inventory hosts are enrolled, where they are known. */
+  readonly enrolledNames?: ReadonlyMap<string, string> | undefined;
   readonly inventories: readonly string[];
   readonly direct?: DirectRun | undefined;
   readonly warnings: readonly string[];

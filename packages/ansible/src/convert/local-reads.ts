@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { syncSourceOf } from '../host-task/synchronize.ts';
 import { JinjaError } from '../jinja/error.ts';
 import { ansibleEngine } from '../jinja/index.ts';
 import { lookupsIn, namesIn } from '../jinja/names.ts';
@@ -12,6 +13,7 @@ import { PLAYBOOK, Project } from '../project.ts';
 import type { RoleAssets } from '../role-assets.ts';
 import { projectSource, readRoleFile } from '../sources.ts';
 import { Literal, Variables } from '../variables.ts';
+import { keywordsAround } from './host-task-reasons.ts';
 import { loopKeyword } from './loop.ts';
 import { ProjectCopy } from './project-copy.ts';
 import type { Entry } from './read-task.ts';
@@ -68,7 +70,7 @@ export class LocalReads {
     this.#readers = new Set(readers.map(([name]) => name));
   }
 
-  /** Returns the reason why a local `stat` or `find` cannot be answered from the project, if any. */
+  /** Returns the reason why a local `stat`, `find` or `synchronize` cannot be answered from the project, if any. */
   reasonFor(entry: Entry): string | undefined {
     return this.#reasons.get(entry);
   }
@@ -102,7 +104,7 @@ export class LocalReads {
           .toReversed()
           .map(({ entry }) => (isDict(entry.vars) ? entry.vars : {}));
         const restore = variables.add(Object.assign({ role_path: '/roles/role' }, ...scoped.slice(1)), 'task vars');
-        this.#evaluate(node, variables, role);
+        this.#evaluate(node, variables, role, directory);
         restore();
       }
     }
@@ -124,7 +126,12 @@ export class LocalReads {
     if (task === undefined || !isLeaf) return false;
     const hasVariableSource =
       task.module in SOURCE_FOLDERS && /\{\{/.test(String(task.given.src).replace(PLAYBOOK_DIR, ''));
-    return task.isLocal === true || task.module === 'include_vars' || hasVariableSource || this.#looksUp(node);
+    return (
+      task.isLocal === true ||
+      /^(include_vars|synchronize)$/.test(task.module) ||
+      hasVariableSource ||
+      this.#looksUp(node)
+    );
   }
 
   #assetsOf({ folder }: Source, project: Project): Assets {
@@ -144,7 +151,7 @@ export class LocalReads {
     return { file, files, variables: {}, project };
   }
 
-  #evaluate(node: TaskNode, variables: Variables, role: Assets): void {
+  #evaluate(node: TaskNode, variables: Variables, role: Assets, playbookDirectory: string): void {
     const { entry, task } = node;
     if (task === undefined) return;
     if (task.isLocal) {
@@ -158,6 +165,7 @@ export class LocalReads {
       const name = String((entry.loop_control as Dict | undefined)?.loop_var ?? 'item');
       const restore = variables.add(item === undefined ? {} : { [name]: new Literal(item) }, 'scoped built in');
       attempt(() => this.#evaluateOnce(node, variables, role));
+      if (task.module === 'synchronize') this.#pack(node, variables, playbookDirectory);
       restore();
     };
     attempt(() => {
@@ -166,6 +174,17 @@ export class LocalReads {
         keyword === undefined ? [undefined] : keyword === 'loop' ? itemsOf(over) : itemsFor(keyword, over, role);
       for (const item of items) forItem(item);
     });
+  }
+
+  #pack(node: TaskNode, variables: Variables, playbookDirectory: string): void {
+    const { entry, task, source } = node;
+    if (keywordsAround(node).some((keywords) => (keywords.delegate_to ?? keywords.local_action) !== undefined))
+      this.#reasons.set(entry, '`delegate_to` of synchronize is not supported');
+    if (this.#reasons.has(entry)) return;
+    const origin = { owner: source.folder, playbookDirectory };
+    const why = attempt(() => this.copy.archives.add(syncSourceOf(task?.given ?? {}, variables), origin));
+    if (why === undefined) this.#resolved.add(entry);
+    else this.#reasons.set(entry, why);
   }
 
   #evaluateOnce(node: TaskNode, variables: Variables, role: Assets): void {

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { accessSync, constants, existsSync, readFileSync, realpathSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
+import { ansiblePython } from '../ansible-python.ts';
 import { UnreadableFile } from './read-yaml.ts';
 
 const PACK = join(import.meta.dirname, 'pack-modules.py');
@@ -8,25 +8,6 @@ const TIMEOUT_MS = 600_000;
 
 /** An Ansible module packed with its imports, or the reason why it can't be packed. */
 export type PackedModule = { readonly module: string; readonly code: string } | { readonly error: string };
-
-/** Returns the Python interpreter of the user's Ansible, or undefined if Ansible isn't installed. */
-export function ansiblePython(path = process.env.PATH ?? ''): string | undefined {
-  for (const dir of path.split(':')) {
-    const program = join(dir, 'ansible');
-    try {
-      accessSync(program, constants.X_OK);
-    } catch {
-      continue;
-    }
-    const [, interpreter = '', argument] = /^#![ \t]*(\S+)[ \t]*(\S+)?/.exec(readFileSync(program, 'utf8')) ?? [];
-    if (/python[\d.]*$/.test(interpreter)) return interpreter;
-    if (interpreter.endsWith('/env') && argument?.startsWith('python')) return argument;
-    // pyenv, and pip for long paths, install a shell script instead.
-    const sibling = join(dirname(realpathSync(program)), 'python3');
-    return existsSync(sibling) ? sibling : 'python3';
-  }
-  return undefined;
-}
 
 /** Ansible refuses to start without a UTF-8 locale. */
 export const ansibleEnvironment = (): NodeJS.ProcessEnv => ({

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
+import { ansiblePython } from '../ansible-python.ts';
 import { type Dict, isDict, isList } from '../jinja/values.ts';
 import { revive } from './load-project.ts';
-import { ansiblePython, runScript } from './own-modules.ts';
+import { runScript } from './own-modules.ts';
 import { useParsedAction } from './read-task.ts';
 import type { YamlFile } from './read-yaml.ts';
 

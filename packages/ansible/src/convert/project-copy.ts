@@ -10,6 +10,7 @@ import { writeData } from './expression.ts';
 import { hasVault, readProjectFile, readYaml } from './read-yaml.ts';
 import type { Finding } from './report.ts';
 import { dictIn } from './role-folder.ts';
+import { SyncArchives } from './sync-archives.ts';
 
 /** The most files that a site can bundle from one directory. */
 const MAX_FILES = 1000;
@@ -17,6 +18,7 @@ const MAX_FILES = 1000;
 /** Reads the project's real files, and records the ones that plans will need. */
 export class ProjectCopy implements Disk {
   readonly copied = new Set<string>();
+  readonly archives = new SyncArchives();
   readonly loaded: Record<string, Dict> = {};
   readonly #folder: string;
   readonly #into: string;
@@ -100,27 +102,36 @@ export class ProjectCopy implements Disk {
       mkdirSync(dirname(path), { recursive: true });
       copyFileSync(this.#pathOf(name), path);
     }
+    for (const [name, { content }] of this.archives.all) {
+      const path = join(this.#into, 'project', name);
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, content);
+    }
+    const origins = [
+      ...[...this.copied].map((name) => ({ name, at: name.replace(HOME, '~') })),
+      ...[...this.archives.all].map(([name, { src }]) => ({ name, at: src })),
+    ];
     encodeBinaries(join(this.#into, 'project'));
     const known = [...this.#known].filter((name, _, all) => !all.some((other) => name.startsWith(`${other}/`)));
     const listed = [...this.#listed].filter((name) => !this.copied.has(name) && !(name in this.loaded));
     const code = new Code();
     code.line("import type { ProjectFiles } from '@rolecall/ansible';");
-    if (this.copied.size > 0) code.line("import { fileNames, fileText } from '@rolecall/roles';");
+    if (origins.length > 0) code.line("import { fileNames, fileText } from '@rolecall/roles';");
     code.line('');
     code.line('/** The files outside of roles that tasks read on the machine that ran Ansible. */');
     const properties = (): void => {
       writeData(code, 'known: ', known.sort(), ',');
       if (listed.length > 0) writeData(code, 'listed: ', listed.sort(), ',');
       if (Object.keys(this.loaded).length > 0) writeData(code, 'variables: ', this.loaded, ',');
-      if (this.copied.size === 0) return;
+      if (origins.length === 0) return;
       code.line("names: () => fileNames('project/**'),");
       code.line(`text: (name) => fileText(\`project/\${name}\`),`);
     };
     code.block('export const project: ProjectFiles = {', properties, '};');
     writeFileSync(join(this.#into, 'project.ts'), code.text());
-    return [...this.copied].map((name) => ({
+    return origins.map(({ name, at }) => ({
       role: 'site',
-      at: name.replace(HOME, '~'),
+      at,
       what: `copied to project/${name}, in plain text. The site does not see later changes to the original`,
       impact: 'none',
     }));

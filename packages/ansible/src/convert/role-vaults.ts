@@ -1,7 +1,8 @@
 import { join, relative } from 'node:path';
+import { ansiblePython } from '../ansible-python.ts';
 import { type Dict, isDict, isList } from '../jinja/values.ts';
 import { type AnsibleCall, revive } from './load-project.ts';
-import { ansiblePython, runScript } from './own-modules.ts';
+import { runScript } from './own-modules.ts';
 import { hasVault, VaultText, type YamlFile } from './read-yaml.ts';
 import type { Finding } from './report.ts';
 import { dictIn } from './role-folder.ts';

@@ -15,7 +15,7 @@ import { targetFamilies } from './target-families.ts';
 import { factsSetBy } from './variable-flow.ts';
 
 /** Modules that need the machine that runs Ansible, or that steer the play. */
-const NOT_ON_HOST = /^(fetch|synchronize|assemble|patch|add_host|group_by|import_playbook|wait_for_connection)$/;
+const NOT_ON_HOST = /^(fetch|assemble|patch|add_host|group_by|import_playbook|wait_for_connection)$/;
 
 const nameOf = ({ module, fullName }: Task): string =>
   /^ansible\.(builtin|legacy)\./.test(fullName) ? module : fullName;
@@ -46,6 +46,9 @@ function rebootReason({ given, keywords }: Task): string | undefined {
   return name && `\`${name}\` of reboot`;
 }
 
+const synchronizeReason = (entry: Entry, { usage: { localReads } }: Context): string | undefined =>
+  localReads === undefined ? 'synchronize needs a playbook: import the whole project' : localReads.reasonFor(entry);
+
 /** Returns the reason why a task that the host would have to evaluate can't be converted, if any. */
 export function hostTaskReason(
   entry: Entry,
@@ -57,6 +60,8 @@ export function hostTaskReason(
   const other = plan.resultOfOtherHost(entry);
   if (other !== undefined) return `${other} is only known on the host that ran its \`run_once\` task`;
   if (NOT_ON_HOST.test(module)) return `module ${module} has no equivalent`;
+  const obstacle = module === 'synchronize' ? synchronizeReason(entry, context) : undefined;
+  if (obstacle !== undefined) return obstacle;
   if (module === 'debug' && (given.var !== undefined || !isNo(given.verbosity ?? 0)))
     return 'the result of `debug` is only available with `msg`, and without `verbosity`';
   if (module === 'include_vars' || module === 'meta')

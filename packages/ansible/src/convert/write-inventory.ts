@@ -17,6 +17,17 @@ export function hostNames(hosts: readonly string[]): ReadonlyMap<string, string>
   return new Map(hosts.map((host) => [host, byShortName.get(short(host))?.length === 1 ? short(host) : full(host)]));
 }
 
+/** Like `hostNames`, but enrolled hosts keep their names. */
+export function siteHostNames({ hosts, enrolledNames = new Map() }: LoadedProject): ReadonlyMap<string, string> {
+  const taken = new Set(enrolledNames.values());
+  return new Map(
+    [...hostNames(hosts.map(({ name }) => name))].map(([name, own]) => [
+      name,
+      enrolledNames.get(name) ?? (taken.has(own) ? `${own}-not-enrolled` : own),
+    ]),
+  );
+}
+
 /** Matches the connection settings that may hold credentials. Others stay, since tasks read `ansible_ssh_port` and the like. */
 const CONNECTION = /^ansible_(connection|(\w+_)?(pass|password|passphrase|private_key)|(ssh|scp|sftp)_\w*args)$/;
 

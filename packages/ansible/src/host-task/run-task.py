@@ -55,6 +55,19 @@ def check_copy(arguments, content):
     sys.exit(0)
 
 
+def unpack_source(path, folder):
+    """Restores the source of a `synchronize` task, and returns its path."""
+    import tarfile
+
+    with tarfile.open(path) as archive:
+        # Newer Pythons would drop owners, modes and absolute links.
+        archive.extraction_filter = lambda member, _: member
+        archive.extractall(folder)
+        for link in filter(tarfile.TarInfo.issym, archive):
+            os.utime(os.path.join(folder, link.name), (link.mtime, link.mtime), follow_symlinks=False)
+        return os.path.join(folder, archive.pax_headers["ROLECALL.source"])
+
+
 def run(request, folder):
     is_check = request["arguments"]["_ansible_check_mode"]
     if is_check:  # Otherwise a module may create ~/.ansible.
@@ -64,9 +77,13 @@ def run(request, folder):
     if request.get("file") is not None:
         text = request["file"]
         content = base64.b64decode(text[len(BINARY_MARKER) :]) if text.startswith(BINARY_MARKER) else text.encode()
-        if is_check:
-            check_copy(request["arguments"], content)
         path = write(os.path.join(folder, "file"), content, 0o700)
+        if request["module"].endswith(".synchronize"):
+            request["arguments"].pop("use_ssh_args", None)
+            request["arguments"]["src"] = unpack_source(path, os.path.join(folder, "source"))
+            arguments = json.dumps({"ANSIBLE_MODULE_ARGS": request["arguments"]})
+        elif is_check:
+            check_copy(request["arguments"], content)
         arguments = arguments.replace(json.dumps(FILE_PLACEHOLDER)[1:-1], path)
     sys.path.insert(0, archive)
     sys.argv = [request["module"]]

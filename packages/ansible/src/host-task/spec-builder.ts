@@ -11,6 +11,7 @@ import { Literal, Recorded, type Variables } from '../variables.ts';
 import { CallBuilder } from './call-builder.ts';
 import type { HostTask } from './host-task.ts';
 import type { Call, TaskSpec } from './spec.ts';
+import { syncArchiveOf } from './synchronize.ts';
 
 /** The context of a host task in its play. */
 export interface TaskScope {
@@ -45,6 +46,8 @@ function sourceOf(
   builder: CallBuilder,
 ): Pick<Call, 'file' | 'directory'> {
   const module = shortName(name);
+  if (/^(ansible\.posix\.)?synchronize$/.test(module))
+    return { file: { $text: syncArchiveOf(args, variables, role.project) } };
   const fill = (value: unknown) => known(variables.fill(value));
   const isLocal = module === 'template' || (module === 'copy' && !yes({ remote: fill(args.remote_src) }, 'remote'));
   const source = module === 'script' ? String(args._raw_params ?? args.cmd).match(/(\{\{.*?\}\}|\S)+/)?.[0] : args.src;

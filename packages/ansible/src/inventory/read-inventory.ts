@@ -1,7 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { ansiblePython } from '../ansible-python.ts';
 import { warningsIn } from '../convert/load-project.ts';
-import { ansibleEnvironment, ansiblePython, lastLines } from '../convert/own-modules.ts';
+import { ansibleEnvironment, lastLines } from '../convert/own-modules.ts';
 import { UnreadableFile } from '../convert/read-yaml.ts';
 import { hostNames } from '../convert/write-inventory.ts';
 

@@ -1,11 +1,20 @@
 import { execFile } from 'node:child_process';
-import { chmodSync, copyFileSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { chmodSync, copyFileSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { PLUGIN_DIRECTORY } from '@rolecall/ansible/plugins';
+import { ansiblePython } from '@rolecall/ansible/python';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 
 const SSH_TRANSPORT = /^(ansible\.(builtin|legacy)\.)?(ssh|smart|paramiko(_ssh)?)$/;
+
+const PLUGIN_TYPES = ['CONNECTION', 'INVENTORY', 'CALLBACK', 'VARS'];
+const SETTINGS = [
+  'INVENTORY_ENABLED',
+  'DEFAULT_TRANSPORT',
+  'DEFAULT_HOST_LIST',
+  ...PLUGIN_TYPES.map((type) => `DEFAULT_${type}_PLUGIN_PATH`),
+];
 
 interface Setting {
   readonly name?: string;
@@ -26,10 +35,12 @@ export async function pluginEnvironment(
     ANSIBLE_INVENTORY_ENABLED: ['rolecall', ...listOf('INVENTORY_ENABLED')].join(','),
     ANSIBLE_LOAD_CALLBACK_PLUGINS: '1',
     ROLECALL_ANSIBLE_ALLOW_SSH: allowSsh ? '1' : undefined,
+    ROLECALL_ANSIBLE_PROGRAMS: join(directory, 'bin'),
   };
+  installProgram(join(PLUGIN_DIRECTORY, 'rsync-shell.py'), join(directory, 'bin/ssh'));
   // A default of `local` or `docker` specifies where tasks must run, so it stays.
   if (SSH_TRANSPORT.test(String(listOf('DEFAULT_TRANSPORT')))) environment.ANSIBLE_TRANSPORT = 'rolecall';
-  for (const type of ['CONNECTION', 'INVENTORY', 'CALLBACK', 'VARS']) {
+  for (const type of PLUGIN_TYPES) {
     const paths = [join(PLUGIN_DIRECTORY, type.toLowerCase()), ...listOf(`DEFAULT_${type}_PLUGIN_PATH`)];
     environment[`ANSIBLE_${type}_PLUGINS`] = paths.join(':');
   }
@@ -44,9 +55,14 @@ export async function pluginEnvironment(
   environment.ANSIBLE_CONNECTION_PLUGINS = `${directory}:${environment.ANSIBLE_CONNECTION_PLUGINS}`;
   // Older releases still load their own plugin for `ansible.builtin.ssh`, so make it fail with an explanation.
   environment.ANSIBLE_SSH_EXECUTABLE = join(directory, 'refuse-ssh');
-  copyFileSync(join(import.meta.dirname, 'refuse-ssh.sh'), environment.ANSIBLE_SSH_EXECUTABLE);
-  chmodSync(environment.ANSIBLE_SSH_EXECUTABLE, 0o700);
+  installProgram(join(import.meta.dirname, 'refuse-ssh.sh'), environment.ANSIBLE_SSH_EXECUTABLE);
   return environment;
+}
+
+function installProgram(source: string, path: string): void {
+  mkdirSync(dirname(path), { recursive: true });
+  copyFileSync(source, path);
+  chmodSync(path, 0o700);
 }
 
 /** Distributions ship an /etc/ansible/hosts that has only comments. */
@@ -58,7 +74,13 @@ function hasContent(path: string): boolean {
 async function readSettings(env: NodeJS.ProcessEnv): Promise<ReadonlyMap<string | undefined, Setting>> {
   try {
     const options = { env: { ...env, ANSIBLE_VERBOSITY: '0', ANSIBLE_DEBUG: '0' }, timeout: 120_000 };
-    const { stdout } = await promisify(execFile)('ansible-config', ['dump', '--format', 'json'], options);
+    const run = (program: string, ...args: readonly string[]) => promisify(execFile)(program, args, options);
+    const python = ansiblePython(env.PATH);
+    const dump = () => run('ansible-config', 'dump', '--format', 'json');
+    // Behind a wrapper script, as with Nix, only Ansible's own programs can import it.
+    const { stdout } = await (python === undefined
+      ? dump()
+      : run(python, join(PLUGIN_DIRECTORY, 'read-settings.py'), ...SETTINGS).catch(dump));
     return new Map((JSON.parse(stdout) as readonly Setting[]).map((setting) => [setting.name, setting]));
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException;

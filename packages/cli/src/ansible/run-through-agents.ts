@@ -42,7 +42,7 @@ export async function runThroughAgents(context: Context, options: AnsibleOptions
     using _server = await servePlugins(socket, {
       callback: (message) => record.receive(message),
       async inventory() {
-        const inventory = await fleetInventory(client).catch(record.abort);
+        const inventory = await fleetInventory(client, warn).catch(record.abort);
         context.stderr.write(`Using all enrolled hosts (${inventory.hosts.length}) as the inventory.\n`);
         return inventory;
       },

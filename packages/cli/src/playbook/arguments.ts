@@ -2,6 +2,9 @@ import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import type { GlobalOptions } from '../context.ts';
 import type { PlaybookOptions } from './options.ts';
 
+/** Values of `-e` that must stay out of CI logs. */
+const MAY_BE_SECRET = /^(?!@).*(pass|pwd|secret|token|key|credential|auth|:\/\/.*@)/is;
+
 /** Repeats an option for each of its values. */
 export const each = (option: string, values: string | readonly string[] | undefined): readonly string[] =>
   [values ?? []].flat().flatMap((value) => [option, value]);
@@ -28,6 +31,7 @@ export function fallbackText(
 ): string {
   const command = [
     'ansible-playbook',
+    ...flag('--match-names', options.matchNames),
     playbook,
     ...selectionArguments(options),
     ...each('--vault-password-file', options.vaultPasswordFile),
@@ -41,7 +45,13 @@ export function fallbackText(
   const connection = (['controller', 'context', 'data', 'token', 'ca'] as const).flatMap((name) =>
     each(`--${name}`, global[name]),
   );
-  const line = ['controller', ...connection, ...command].map((word) => quoteIfNeeded(word)).join(' ');
+  const hidden = (options.extraVars ?? []).filter((values) => MAY_BE_SECRET.test(values));
+  // The shell stops if the variable is not set, so a pasted command never runs without the values.
+  const shown = (word: string) =>
+    hidden.includes(word)
+      ? `"\${EXTRA_VARS_${hidden.indexOf(word) + 1}:?set this to your value of -e}"`
+      : quoteIfNeeded(word);
+  const line = ['controller', ...connection, ...command].map(shown).join(' ');
   const note =
     (options.ssh ?? options.local)
       ? 'That needs a controller and enrolled hosts. Without them, use ansible-playbook itself.\n'

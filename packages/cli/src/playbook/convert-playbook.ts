@@ -14,9 +14,11 @@ import {
 import { bundleSite } from '@rolecall/compiler/bundle-site';
 import { checkTypes } from '@rolecall/compiler/check-types';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import type { ResolverOptions } from '../ansible/host-resolver.ts';
 import { selectionArguments } from './arguments.ts';
 import { fingerprint, writeToCache } from './cache.ts';
 import { familiesIn } from './conversion.ts';
+import { type EnrolledNames, findEnrolledNames, targetsOf } from './enrolled-names.ts';
 import { withLoginUser } from './login-users.ts';
 import type { PlaybookOptions } from './options.ts';
 
@@ -25,6 +27,7 @@ const MAX_NAME_LENGTH = 12;
 
 export interface ConvertedPlaybook extends ImportedProject {
   readonly site: string;
+  readonly enrolled: EnrolledNames;
   readonly inventories: readonly string[];
   /** The differences and errors that keep the playbook from running. */
   readonly reasons: readonly Finding[];
@@ -48,6 +51,7 @@ export async function convertPlaybook(
   playbook: string,
   options: PlaybookOptions,
   vaultIds: readonly string[],
+  list: ResolverOptions['list'],
 ): Promise<ConvertedPlaybook> {
   const call = {
     folder: relative('.', playbook).startsWith('..') ? dirname(resolve(playbook)) : process.cwd(),
@@ -65,8 +69,14 @@ export async function convertPlaybook(
   const loaded = withLoginUser(loadProject(call), options);
   if (loaded.hosts.length === 0 && loaded.plays.some(({ hosts }) => hosts.length === 0))
     throw new ControllerError('usage', 'the inventory has no hosts', { hint: 'name one with -i, or in ansible.cfg' });
+  const targets = options.ssh || options.local ? [] : targetsOf(loaded, options);
+  const enrolled = await findEnrolledNames(targets, { list, matchNames: options.matchNames });
   // The tags of ansible.cfg are part of `loaded.tags`.
-  const project = { ...loaded, settings: loaded.settings.filter(({ name }) => name !== 'TAGS_RUN') };
+  const project = {
+    ...loaded,
+    enrolledNames: enrolled.names,
+    settings: loaded.settings.filter(({ name }) => name !== 'TAGS_RUN'),
+  };
   const { directory, result } = writeToCache((into) =>
     forFamilies(familiesIn(options.families), () => convertProject(project, { ...call, into, withModules: true })),
   );
@@ -77,7 +87,7 @@ export async function convertPlaybook(
   );
   // An unconverted task is a type error by design.
   const errors = result.findings.left.length > 0 || result.hosts.size === 0 ? [] : await compileErrors(site);
-  return { ...result, site, inventories: project.inventories, reasons: [...reasons, ...errors], warnings };
+  return { ...result, site, enrolled, inventories: project.inventories, reasons: [...reasons, ...errors], warnings };
 }
 
 async function compileErrors(site: string): Promise<readonly Finding[]> {

@@ -12,6 +12,7 @@ export interface PlaybookOptions extends StandaloneOptions, PlanOptions, Paramet
   readonly vaultId?: readonly string[];
   readonly askVaultPassword?: true;
   readonly become?: true;
+  readonly matchNames?: true;
   readonly families?: string;
 }
 
@@ -30,6 +31,7 @@ const ownOptions = (): readonly Option[] => [
   new Option('--vault-id <id>', 'a vault identity, such as prod@FILE; may be repeated').argParser(collect),
   new Option('-J, --ask-vault-password', 'prompt for the vault password'),
   new Option('--ask-vault-pass').implies({ askVaultPassword: true }).hideHelp(),
+  new Option('--match-names', 'match hosts by name, even if their addresses differ'),
   new Option('--families <names>', 'the families of your hosts: debian (the default), rhel or debian,rhel'),
 ];
 

@@ -46,10 +46,13 @@ export async function runPlaybook<Options extends PlaybookOptions>(
     ...each('--vault-id', vaultIds),
     ...each('-e', options.extraVars),
   ];
-  const converted = await convertPlaybook(playbook, { ...options, inventoryArgs }, vaultIds).catch((error: unknown) => {
-    if (error instanceof UnreadableFile) return error;
-    throw error;
-  });
+  const listHosts = async () => openClient(context).call('hosts.list', {});
+  const converted = await convertPlaybook(playbook, { ...options, inventoryArgs }, vaultIds, listHosts).catch(
+    (error: unknown) => {
+      if (error instanceof UnreadableFile) return error;
+      throw error;
+    },
+  );
   if (converted instanceof Error) return refuse(`  ${printable(converted.message)}\n`);
   if (converted.reasons.length > 0) return refuse(allReasons(converted.reasons, converted, options));
   for (const warning of converted.findings.warnings) stderr.write(`warning: Ansible: ${printable(warning)}\n`);
@@ -62,10 +65,8 @@ export async function runPlaybook<Options extends PlaybookOptions>(
     stderr.write('Nothing to do: no task is selected for any host.\n');
     return EXIT.success;
   }
-  if (!options.ssh && !options.local)
-    stderr.write(
-      'warning: hosts are matched to enrolled hosts by name only: check that the inventory is for this fleet\n',
-    );
+  for (const warning of converted.enrolled.check(converted.hosts.keys()))
+    stderr.write(`warning: ${printable(warning)}\n`);
   const { tags: _, skipTags: __, inventory: ___, vaultPasswordFile, user, ...others } = options;
   const login = options.ssh && { inventory: converted.inventories, inventoryArgs, vaultPasswordFile, user };
   // Without a limit, the run would also concern the hosts of earlier playbooks and inventories.

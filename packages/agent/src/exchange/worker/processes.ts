@@ -4,6 +4,7 @@ import { RemoteProcess } from './remote-process.ts';
 
 /** Longer than a caller keeps trying to reconnect. */
 const ABANDONED_MS = 120_000;
+const MAX_PROCESSES = 20_000;
 
 /** The processes of all runs on this host. Ended ones are kept for a while, in case their last response was lost. */
 export class Processes {
@@ -16,6 +17,7 @@ export class Processes {
   async exchange(request: ExchangeRequest): Promise<ExchangeResponse> {
     const { process: id, start } = request;
     if (start !== undefined && !this.#entries.has(id)) {
+      if (this.#entries.size >= MAX_PROCESSES) return { failure: 'too many commands in two minutes: use fewer forks' };
       const started = loginOf(start.user, start.command).then((login) => new RemoteProcess(login, start.tty));
       this.#entries.set(id, { started, expiry: setTimeout(() => this.#hangUp(id), ABANDONED_MS).unref() });
     }

@@ -2,6 +2,7 @@ import base64
 import contextlib
 import io
 import json
+import multiprocessing
 import os
 import shlex
 import shutil
@@ -73,6 +74,9 @@ options:
     env: [{name: ANSIBLE_TIMEOUT}, {name: ANSIBLE_SSH_TIMEOUT}]
     vars: [{name: ansible_ssh_timeout}]
     cli: [{name: timeout}]
+  ssh_args: {description: Always empty. C(synchronize) reads it.}
+  ssh_common_args: {description: Always empty. C(synchronize) reads it.}
+  ssh_extra_args: {description: Always empty. C(synchronize) reads it.}
 """
 
 # MAX_EXCHANGE_BYTES in the protocol.
@@ -136,8 +140,17 @@ class RemoteProcess:
 
 
 class Connection(ConnectionBase):
-    transport = "rolecall"
+    # `synchronize` only accepts the transports that it knows.
+    transport = "ssh"
     has_pipelining = True
+
+    def set_options(self, *args, **kwargs):
+        """Each task has a process of its own, so this environment only reaches the rsync that the task may start."""
+        super().set_options(*args, **kwargs)
+        programs = os.environ.get("ROLECALL_ANSIBLE_PROGRAMS")
+        if programs and multiprocessing.parent_process():
+            os.environ["ROLECALL_ANSIBLE_TARGET"] = json.dumps(self._target())
+            os.environ["PATH"] = os.pathsep.join(dict.fromkeys([programs, *os.get_exec_path()]))
 
     def _connect(self):
         self._connected = True
@@ -191,15 +204,18 @@ class Connection(ConnectionBase):
         if process.exit_code != 0:
             raise AnsibleError(f"failed to transfer file {to_text(path)}: {to_text(process.stderr.getvalue())}")
 
-    @contextlib.contextmanager
-    def _open(self, command, stdout, tty=False):
-        target = {
+    def _target(self):
+        return {
             "enrolledName": self.get_option("enrolled_name"),
             "name": self.get_option("inventory_name"),
             "address": self.get_option("host"),
             "port": self.get_option("port"),
             "hasUser": bool(self.get_option("remote_user")),
         }
+
+    @contextlib.contextmanager
+    def _open(self, command, stdout, tty=False):
+        target = self._target()
         start = {"command": command, "user": self.get_option("remote_user") or "root", "tty": tty}
         display.vvv(f"EXEC as {start['user']}: {command}", host=target["name"])
         with socket.socket(socket.AF_UNIX) as connection:
