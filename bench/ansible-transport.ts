@@ -25,6 +25,7 @@ const TASKS = [
 await using lab = await startTransports();
 const tasks = Array.from({ length: Number(options.tasks) }, (_, i) => TASKS[i % TASKS.length]);
 writeFileSync(join(lab.directory, 'bench.yml'), JSON.stringify([{ hosts: 'all', gather_facts: true, tasks }]));
+const total = { agents: 0, ssh: 0 };
 for (let round = 0; round <= Number(options.runs); round++) {
   for (const transport of ['agents', 'ssh'] as const) {
     const started = performance.now();
@@ -35,8 +36,9 @@ for (let round = 0; round <= Number(options.runs); round++) {
       'bench.yml',
     ]);
     if (exitCode !== 0) throw new Error(`the playbook failed over ${transport}:\n${stdout}${stderr}`);
-    process.stdout.write(
-      `${round || 'warm-up'}\t${transport}\t${((performance.now() - started) / 1_000).toFixed(1)} s\n`,
-    );
+    const seconds = (performance.now() - started) / 1_000;
+    if (round > 0) total[transport] += seconds;
+    process.stdout.write(`${round || 'warm-up'}\t${transport}\t${seconds.toFixed(1)} s\n`);
   }
 }
+process.stdout.write(`agents / ssh: ${(total.agents / total.ssh).toFixed(2)}\n`);

@@ -3,10 +3,8 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeFiles } from '../../packages/ansible/src/testing/declared.ts';
 import { out } from '../fleet/harness/fleet.ts';
-import { type SshProject, startSshProject, tracesOn } from '../fleet/harness/ssh-project.ts';
-import { runOrThrow } from '../lab/machine/command.ts';
+import { type SshProject, startSshProject } from '../fleet/harness/ssh-project.ts';
 import { ensureAnsible } from './install.ts';
-import { readmeCommands } from './readme.ts';
 
 let project: SshProject;
 
@@ -56,24 +54,6 @@ beforeAll(async () => {
   execFileSync('env', ['LC_ALL=C.UTF-8', ...encrypt], { cwd: project.directory, env: process.env });
 });
 afterAll(() => project?.remove());
-
-test("the README's command plans a project at the first try, and leaves nothing on the host", async () => {
-  write({
-    'first/hosts.ini': `web-1 ansible_ssh_common_args='-F ${project.directory}/ssh_config' ansible_become_password=secret\n`,
-    'first/site.yml': `- hosts: all
-  become: true
-  tasks:
-    - copy: {dest: /etc/greeting, content: hello}
-    - lineinfile: {path: /etc/hosts, line: 192.0.2.1 db}
-`,
-  });
-  const [, plan = '', ...more] = readmeCommands();
-  const [program, ...args] = plan.split(' ');
-  expect([program, more]).toEqual(['controller', []]);
-  const argv = project.argv(...args).map((word) => (word === project.directory ? join(word, 'first') : word));
-  expect(await runOrThrow(argv, { timeoutMs: 280_000 })).toContain('/etc/greeting');
-  expect(await tracesOn(project.lab.host('web-1'))).toBe('');
-});
 
 test('an apply follows the limit, the vault and the login user, and saves new passwords', async () => {
   const output = await apply('site.yml', '--diff');

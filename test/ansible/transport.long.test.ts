@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { succeed } from '../fleet/harness/commands.ts';
-import { out } from '../fleet/harness/fleet.ts';
+import { out, until } from '../fleet/harness/fleet.ts';
 import { run } from '../lab/machine/command.ts';
 import { startTransports, type Transports } from './transports.ts';
 
@@ -162,6 +162,22 @@ test(
     await expect(play(tasks, undefined, ['-i', 'staging'])).rejects.toThrow('but the enrolled host testhost is at');
     await play(tasks, undefined, ['--match-names', '-i', 'staging']);
     expect(await out(lab.fleet.host('testhost'), 'cat', '/root/staging')).toBe('ran\n');
+  },
+  TIMEOUT_MS,
+);
+
+test(
+  'continues after a reboot, and uses SSH only with --allow-ssh',
+  async () => {
+    const host = lab.fleet.host('testhost');
+    // A lab host that reboots stays down until the lab starts it.
+    const restarted = until('the host went down', async () => !host.isRunning(), 90_000).then(() => host.start());
+    const gone = prints('gone', { raw: 'test -e /run/before || echo gone' });
+    await Promise.all([play([{ raw: 'touch /run/before' }, { reboot: {} }, gone]), restarted]);
+    await out(host, 'systemctl', 'start', 'ssh');
+    const task = { raw: 'env | grep -c ^SSH_CONNECTION', connection: 'ssh' };
+    await play([prints('0', task)]);
+    await play([prints('1', task)], undefined, ['--allow-ssh', '-i', lab.inventory]);
   },
   TIMEOUT_MS,
 );

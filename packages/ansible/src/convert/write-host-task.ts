@@ -11,6 +11,7 @@ import { loopKeyword } from './loop.ts';
 import { conditionsOf } from './names.ts';
 import { CONFIRMED, promptOf } from './prompts.ts';
 import type { Entry, Task } from './read-task.ts';
+import { rebootReason } from './reboot-arguments.ts';
 import { targetFamilies } from './target-families.ts';
 import { factsSetBy } from './variable-flow.ts';
 
@@ -28,22 +29,6 @@ function fileReason({ module, given, keywords }: Task, plan: HostTaskDecisions):
   const names = namesInTexts(given.src);
   const loop = keyword !== undefined && names.includes('item') ? namesInTexts(keywords[keyword]) : [];
   return plan.readsRecorded([...names, ...loop]) ? 'the name of its source file is only known on the host' : undefined;
-}
-
-/** The values that `reboot` supports. The agent reconnects automatically, and Ansible rounds the first delay down to minutes. */
-const REBOOT_ARGUMENTS: Readonly<Record<string, RegExp>> = {
-  msg: /^/,
-  connect_timeout: /^/,
-  reboot_timeout: /^/,
-  pre_reboot_delay: /^[0-5]?\d$/,
-  post_reboot_delay: /^[0-4]?\d?\d$/,
-  test_command: /^(whoami|uptime)$/,
-};
-
-function rebootReason({ given, keywords }: Task): string | undefined {
-  const name =
-    loopKeyword(keywords) ?? Object.keys(given).find((key) => !REBOOT_ARGUMENTS[key]?.test(String(given[key])));
-  return name && `\`${name}\` of reboot`;
 }
 
 const synchronizeReason = (entry: Entry, { usage: { localReads } }: Context): string | undefined =>

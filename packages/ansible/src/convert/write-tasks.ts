@@ -22,6 +22,7 @@ import { isForOtherSystems } from './other-systems.ts';
 import { parameterDifferences } from './parameters.ts';
 import { PROMPT_DIFFERENCE, promptOf } from './prompts.ts';
 import { type Entry, readTask, type Task } from './read-task.ts';
+import { hasOwnTimeout, REBOOT_TIMEOUT } from './reboot-arguments.ts';
 import { Results } from './results.ts';
 import { levelOf, type Step, StepChecks } from './step-checks.ts';
 import { optionsOf } from './task-options.ts';
@@ -110,6 +111,7 @@ export class TaskWriter {
     }
     const id = this.#context.usage.delegations?.idOf(entry);
     if (first?.is !== 'omitted') {
+      if (task?.module === 'reboot' && hasOwnTimeout(task)) this.#context.differs(at, REBOOT_TIMEOUT, 'warning');
       if (task?.module === 'pause' && promptOf(task.given)) this.#context.differs(at, PROMPT_DIFFERENCE);
       if (task?.isLocal || this.#context.usage.localReads?.isResolved(entry))
         this.#context.differs(at, FROM_PROJECT, 'none');
