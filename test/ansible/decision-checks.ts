@@ -2,9 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { hasFilter, KEYWORDS } from '@rolecall/ansible/convert';
 
 /** These get a `todo` in filters.ts. All but urlize need the machine that runs Ansible, its vault or its list of secrets. */
-const LEFT_FILTERS = 'expanduser expandvars fileglob mask_secrets realpath register_secret unvault urlize vault'.split(
-  ' ',
-);
+const LEFT_FILTERS = 'expandvars fileglob mask_secrets realpath register_secret unvault urlize vault'.split(' ');
 
 function documented(type: string, ...collection: readonly string[]): readonly string[] {
   const listed = execFileSync('ansible-doc', ['-t', type, '-l', '-j', ...collection], {

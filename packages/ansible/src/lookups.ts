@@ -2,7 +2,7 @@ import { requireTextFile } from './binary-files.ts';
 import { JinjaError } from './jinja/error.ts';
 import { expressionOf } from './jinja/regular-expression.ts';
 import { Callable, type Dict, isDict, isList, isTrue, textOf } from './jinja/values.ts';
-import { itemsFor, LOOP_NAMES } from './loops.ts';
+import { combine, itemsFor, LOOP_NAMES } from './loops.ts';
 import type { RoleAssets } from './role-assets.ts';
 import { lookUpFile } from './sources.ts';
 import { asData, type Variables } from './variables.ts';
@@ -83,12 +83,6 @@ function runLookup([type, ...terms]: readonly unknown[], { errors, wantlist: _, 
     if (error instanceof JinjaError && errors === 'ignore' && !isOurs) return [];
     throw error;
   }
-}
-
-/** Unwraps a single value, and joins several strings with commas. */
-function combine(values: readonly unknown[]): unknown {
-  if (values.length === 1) return values[0];
-  return values.every((value) => typeof value === 'string') ? values.join(',') : values;
 }
 
 /** Creates `lookup` and `query`. `query` always returns a list. */

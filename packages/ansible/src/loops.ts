@@ -10,6 +10,8 @@ import { parseLiteral } from './templated-types.ts';
 
 type Files = Pick<RoleAssets, 'files' | 'variables' | 'project'>;
 
+export const NO_FILES: Files = { files: () => [], variables: {} };
+
 const engine = ansibleEngine();
 const applyFilter = (name: string, value: unknown, ...args: readonly unknown[]): readonly unknown[] =>
   listFilters[name]?.(value, args, {}, engine) as readonly unknown[];
@@ -88,6 +90,20 @@ export const LOOP_NAMES: readonly string[] =
     ' ',
   );
 
+/** Returns the short name of a lookup if it only rearranges its arguments, so that a host can run it too. */
+export function listLookup(type: unknown): string | undefined {
+  const name = String(type).replace(/^(ansible\.builtin|community\.general)\./, '');
+  return /^(items|list|flattened|dict|indexed_items|nested|cartesian|together|subelements)$/.test(name)
+    ? name
+    : undefined;
+}
+
+/** Unwraps a single value of a lookup, and joins several strings with commas. */
+export function combine(values: readonly unknown[]): unknown {
+  if (values.length === 1) return values[0];
+  return values.every((value) => typeof value === 'string') ? values.join(',') : values;
+}
+
 /**
  * Returns the items of a `with_*` loop.
  * @throws JinjaError if the loop isn't supported
@@ -117,6 +133,8 @@ export function itemsFor(word: string, given: unknown, files: Files, isLegacy = 
     }
     case 'with_together': {
       const [first, ...rest] = itemsOf(over).map(listOf);
+      if (first === undefined && !isLegacy)
+        throw new JinjaError('value', 'with_together requires at least one element in each list');
       return applyFilter('zip_longest', first ?? [], ...rest);
     }
     case 'with_subelements': {

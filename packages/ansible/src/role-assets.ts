@@ -8,8 +8,10 @@ import type { Result } from './registered.ts';
 export interface Packed {
   /** The Python module name. */
   readonly module: string;
-  /** A base64-encoded zip archive. */
+  /** A base64-encoded zip archive, or a program if there is a `style`. */
   readonly code: string;
+  /** The format of the file from which a standalone program reads its arguments. */
+  readonly style?: 'json' | 'pairs';
 }
 
 /** A converted role's assets: everything other than its tasks. */

@@ -25,7 +25,14 @@ export interface Difference extends Rated {
 
 /** The questions that code generation asks a `HostTaskPlan`, which documents them. */
 export interface HostTaskDecisions {
-  readonly flow: { isRead(name: string): boolean; closure(names: readonly string[]): readonly string[] };
+  readonly flow: {
+    isRead(name: string): boolean;
+    readsMember(name: string, members: RegExp): boolean;
+    closure(names: readonly string[]): readonly string[];
+  };
+  readonly isExact: boolean;
+  isUnobserved(entry: Entry): boolean;
+  propertiesOf(entry: Entry): Entry;
   readsRecorded(names: readonly string[]): boolean;
   reasonFor(entry: Entry): string | undefined;
   mayCheck(entry: Entry): boolean;

@@ -2,7 +2,7 @@ import { HOST_VALUE } from '../jinja/host-filters.ts';
 import type { Dict } from '../jinja/values.ts';
 import { type ForeignFile, foreignFiles } from './directory-owners.ts';
 import { HostTaskReasons, isOn, keywordsAround } from './host-task-reasons.ts';
-import { inexactReason } from './inexact-tasks.ts';
+import { blockKeyword, inexactReason } from './inexact-tasks.ts';
 import { READS_INNER_ITEM, readsInnerItem } from './item-conditions.ts';
 import { isYes, tagsOf } from './keywords.ts';
 import { mergeDifference } from './merged-tasks.ts';
@@ -12,7 +12,7 @@ import { resourceTrialReason } from './resource-trial.ts';
 import { staleResults } from './stale-results.ts';
 import { type Claim, claimsOf, contradict, haveConflictingLines } from './subjects.ts';
 import { descendantsOf, type TaskGraph, type TaskNode } from './task-graph.ts';
-import { setBy, VariableFlow } from './variable-flow.ts';
+import { factsSetBy, setBy, VariableFlow } from './variable-flow.ts';
 
 /** A play, or a role that is imported alone. */
 interface Root {
@@ -32,6 +32,7 @@ export interface PlanInput {
   readonly reads: ReadonlySet<string>;
   /** Prefers a host task to a resource that behaves differently. */
   readonly isExact?: boolean;
+  readonly isUnobserved?: (node: TaskNode, flow: VariableFlow) => boolean;
 }
 
 const overlap = (one: Root, other: Root): boolean =>
@@ -66,6 +67,8 @@ export class HostTaskPlan {
     HOST_VALUE,
   ]);
   readonly flow: VariableFlow;
+  readonly isExact: boolean;
+  readonly #isUnobserved: PlanInput['isUnobserved'];
   readonly #graph: TaskGraph;
   readonly #rules: HostTaskReasons;
   /** For a task, why it runs on the host. For a block, include or role, why the host evaluates its conditions. */
@@ -74,15 +77,17 @@ export class HostTaskPlan {
   /** The tasks that undo each other, so that check mode would always find a change. */
   readonly #procedures = new Set<Entry>();
 
-  constructor({ graph, roots, definitions, reads, isExact = false }: PlanInput) {
+  constructor({ graph, roots, definitions, reads, isExact = false, isUnobserved }: PlanInput) {
+    this.isExact = isExact;
+    this.#isUnobserved = isUnobserved;
     this.#graph = graph;
-    this.flow = new VariableFlow(graph, definitions);
+    this.flow = new VariableFlow(graph, definitions, isExact);
     this.#rules = new HostTaskReasons(this.flow, reads);
     for (const node of this.flow.nodes) this.#require(node, this.#rules.reasonFor(node));
     for (const { node: root, values, otherValues = [] } of roots)
       for (const node of descendantsOf(root))
         if (!this.#reasons.has(node.entry)) this.#require(node, resourceTrialReason(node, [values, ...otherValues]));
-    if (isExact) for (const node of this.flow.nodes) this.#require(node, inexactReason(node));
+    if (isExact) for (const node of this.flow.nodes) this.#require(node, inexactReason(node, this.flow));
     for (const [index, later] of roots.entries()) {
       const earlier = roots.slice(0, index).filter((root) => overlap(root, later));
       for (const name of earlier.flatMap(({ node }) => this.flow.factsBetween(node, later.node)))
@@ -140,7 +145,24 @@ export class HostTaskPlan {
     const node = this.#graph.nodeOf(entry);
     if (node === undefined || this.#procedures.has(entry) || this.flow.namesOf(entry).includes(HOST_VALUE))
       return false;
+    // Their results depend on all the earlier ones.
+    if (/^(add_host|group_by)$/.test(node.task?.module ?? '')) return false;
     return keywordsAround(node).every(({ check_mode: mode, diff = true }) => mode === undefined && isYes(diff));
+  }
+
+  /** Returns true for an `add_host` or `group_by` that can be a host task. */
+  isUnobserved(entry: Entry): boolean {
+    const node = this.#graph.nodeOf(entry);
+    return this.isExact && node !== undefined && this.#isUnobserved?.(node, this.flow) === true;
+  }
+
+  /** Returns the properties of a host task that depend on the tasks around it. */
+  propertiesOf(entry: Entry): Entry {
+    const node = this.#graph.nodeOf(entry);
+    if (node?.task === undefined) return {};
+    const sets = [...(node.task.module === 'set_fact' ? [] : factsSetBy(node.task)), ...this.flow.mayAlsoSet(node)];
+    const modes = { check_mode: blockKeyword(node, 'check_mode'), diff: blockKeyword(node, 'diff') };
+    return { sets, ...(this.isExact && { exact: true, ...modes, async: entry.async }) };
   }
 
   /** Returns true if only the host knows a variable. */
@@ -211,7 +233,7 @@ export class HostTaskPlan {
         const set = setBy(node).find((name) => this.recorded.has(name));
         const isUnused =
           task !== undefined &&
-          (READ_ONLY_MODULES.test(task.module) || task.module === 'debug') &&
+          (READ_ONLY_MODULES.test(task.module) || /^(debug|ping|setup)$/.test(task.module)) &&
           (set ?? outcomeReason(task)) === undefined;
         if (!isUnused) this.#require(node, (read && `it reads ${read}`) ?? (set && `a later task reads ${set}`));
         if (this.#reasons.has(entry)) this.#spreadFrom(node);
@@ -223,7 +245,7 @@ export class HostTaskPlan {
 
   #spreadFrom(node: TaskNode): void {
     const { flow, recorded } = this;
-    for (const name of setBy(node)) if (flow.isRead(name)) recorded.add(name);
+    for (const name of [...setBy(node), ...flow.mayAlsoSet(node)]) if (flow.isRead(name)) recorded.add(name);
     for (const name of flow.namesOf(node.entry)) {
       if (flow.isResult(name) && !recorded.has(name) && !this.#rules.canWatch(node, name)) recorded.add(name);
     }

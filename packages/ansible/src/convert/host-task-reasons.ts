@@ -2,6 +2,7 @@ import { namesIn } from '../jinja/names.ts';
 import { isDict } from '../jinja/values.ts';
 import { fitsGuard } from './guard-syntax.ts';
 import { isNo } from './keywords.ts';
+import { librarySource } from './library-modules.ts';
 import { loopKeyword } from './loop.ts';
 import {
   isCommand,
@@ -116,7 +117,7 @@ export class HostTaskReasons {
       return 'its condition reads a secret';
     if (task === undefined || !isLeaf) return this.#resultReason(node);
     const { module } = task;
-    if (module === 'debug')
+    if (/^(debug|ping|setup)$/.test(module))
       return outcomeReason(task) || this.#flow.isRead(String(entry.register))
         ? 'other tasks depend on its outcome'
         : undefined;
@@ -125,6 +126,7 @@ export class HostTaskReasons {
     if ((isOn(node, 'rescue') || isOn(node, 'always')) && !NO_OP_MODULES.includes(module))
       return 'its block has `rescue` or `always`';
     if (/^(script|getent|reboot|synchronize)$/.test(module)) return `no resource does what ${module} does`;
+    if (librarySource(node)?.includes('module_utils') === false) return 'its module has no check mode';
     if (isOn(node, 'no_log') && !SHOWS_NO_VALUES.test(module) && !isIdle) return '`no_log` must hide its values';
     // A `command` resource rejects that, because the host's other users can see it, as they could under Ansible.
     if (isCommand(module) && this.#flow.hasSecret([task.given, entry[loopKeyword(entry) ?? '']]))

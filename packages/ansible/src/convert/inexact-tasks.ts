@@ -1,23 +1,49 @@
 import { modules } from '../modules/index.ts';
 import { keywordsAround } from './host-task-reasons.ts';
 import { isNo, isOnlyForChecks } from './keywords.ts';
-import { isCommand } from './module-categories.ts';
+import { LANGUAGE } from './language.ts';
+import { isCommand, NO_OP_MODULES } from './module-categories.ts';
 import { parameterDifferences } from './parameters.ts';
 import { ancestorsOf, type TaskNode } from './task-graph.ts';
+import { mayStopPlay, type VariableFlow } from './variable-flow.ts';
 
 /** The differences between resources and modules that lead to the same packages and files. */
 export const MINOR_DIFFERENCES = /^package lists are refreshed|^Rolecall's own rules for downgrades/;
 
-/** Returns the reason why a resource would differ from Ansible's module, if any. */
-export function inexactReason(node: TaskNode): string | undefined {
-  const { task, isLeaf } = node;
-  if (task === undefined || !isLeaf || task.isLocal || !Object.hasOwn(modules, task.module)) return undefined;
+/** Returns a keyword of a task, or of the blocks directly around it. */
+export function blockKeyword({ entry, parents: [parent] }: TaskNode, name: string): unknown {
+  return entry[name] ?? (parent?.entry.block === undefined ? undefined : blockKeyword(parent, name));
+}
+
+/** Resources only imitate the parts of a result that say whether they have changed something. */
+function needsResult({ entry: { register } }: TaskNode, module: string, flow: VariableFlow): boolean {
+  if (typeof register !== 'string') return false;
+  const isChecked = ({ task, entry }: TaskNode) =>
+    /^(assert|fail)$/.test(task?.module ?? '') && flow.namesOf(entry).includes(register);
+  return (
+    isCommand(module) ||
+    (flow.isRead(register) && (module === 'stat' || module in LANGUAGE || flow.nodes.some(isChecked)))
+  );
+}
+
+/** Returns the reason why a resource or a plan would differ from Ansible's module, if any. */
+export function inexactReason(node: TaskNode, flow: VariableFlow): string | undefined {
+  const { task, isLeaf, entry: own } = node;
+  if (task === undefined || !isLeaf || task.isLocal) return undefined;
+  const inherits = (keyword: string) =>
+    [...ancestorsOf(node)].some(({ entry }) => !isNo(entry[keyword] ?? false) && !isOnlyForChecks(entry[keyword]));
+  if (needsResult(node, task.module, flow)) return 'only Ansible has its exact result';
+  if (mayStopPlay(node)) return 'it may fail';
+  if (/^(assert|fail)$/.test(task.module) && inherits('ignore_errors')) return 'it inherits `ignore_errors`';
+  if (task.module in LANGUAGE || NO_OP_MODULES.includes(task.module)) return undefined;
+  if (!Object.hasOwn(modules, task.module)) return `no resource does what ${task.module} does`;
+  if (!isNo(blockKeyword(node, 'check_mode') ?? false)) return 'it has `check_mode`';
+  if ((own.until ?? own.retries) !== undefined) return 'it has `retries`';
   if (/^(line|block)infile$/.test(task.module)) return 'edits of one file must stay separate and in order';
   if (isCommand(task.module) && keywordsAround(node).some(({ check_mode: mode }) => isNo(mode ?? true)))
     return 'it has `check_mode: false`, so a plan must not run it';
-  const inherits = (keyword: string) =>
-    [...ancestorsOf(node)].some(({ entry }) => !isNo(entry[keyword] ?? false) && !isOnlyForChecks(entry[keyword]));
   if (inherits('ignore_errors')) return 'it inherits `ignore_errors`';
-  if (inherits('environment') && /^(apt|dnf|yum|package)$/.test(task.module)) return 'it inherits `environment`';
+  if ((own.environment || inherits('environment')) && /^(apt|dnf|yum|package)$/.test(task.module))
+    return 'it has `environment`';
   return parameterDifferences(task.module, task.given).find((what) => !MINOR_DIFFERENCES.test(what));
 }

@@ -71,8 +71,13 @@ const tags: Rule = (value, { mayRunAlways, skipTags = [], isSelected }) => {
   return omit('it is tagged `never`');
 };
 
-const checkMode: Rule = (value, { level, entry, mayLeaveCheckMode }) => {
+const checkMode: Rule = (value, { level, entry, mayLeaveCheckMode, isSelected }) => {
   if (isNo(value)) return undefined;
+  if (isSelected) {
+    // Host tasks only inherit it from the blocks directly around them.
+    const isPlainBlock = level === 'block' && !/(include|import)(_tasks|_role)?":/.test(JSON.stringify(entry));
+    return level === 'task' || isPlainBlock ? undefined : left('`check_mode`');
+  }
   const hasEffects = level === 'task' ? (entry.register ?? entry.notify) !== undefined : mayLeaveCheckMode();
   if (!isYes(value) || hasEffects) return left('`check_mode`');
   return omit('`check_mode: true` keeps it from changing anything');

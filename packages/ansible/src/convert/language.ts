@@ -6,6 +6,7 @@ import type { Context, Place } from './context.ts';
 import { dataCode, key, literal, valueCode } from './expression.ts';
 import { isYes } from './keywords.ts';
 import { conditionsOf } from './names.ts';
+import { isNamedForOtherSystem } from './other-systems.ts';
 import { CONFIRMED, promptOf } from './prompts.ts';
 import type { Entry } from './read-task.ts';
 
@@ -29,8 +30,9 @@ const included: Write = (params, code, { name, locals }, { functionOf, choices }
     return undefined;
   }
   const functionName = functionOf(file, name);
-  if (functionName === undefined) return `file ${file} not found`;
-  code.line(`${functionName}(t, vars);`);
+  if (functionName === undefined && !isNamedForOtherSystem(file)) return `file ${file} not found`;
+  // The files for other systems are not converted, so a plan fails if it reaches one.
+  code.line(functionName === undefined ? `t.include_tasks({}, ${literal(file)});` : `${functionName}(t, vars);`);
   return undefined;
 };
 

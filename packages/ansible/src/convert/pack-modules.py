@@ -28,6 +28,19 @@ def python_name(found, code):
         return path[: -len(".py")].replace("/", ".")
 
 
+def pack_program(name, path):
+    """Packs a module that does not use Ansible's Python library. It reads its arguments from a file."""
+    with open(path, "rb") as file:
+        code = file.read()
+    is_binary = code.startswith(b"\x7fELF")
+    # The modules of action plugins only hold documentation.
+    is_script = code.startswith(b"#!/") and not loader.action_loader.has_plugin(name)
+    if not (is_binary or is_script) or b"<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>" in code:
+        return {"error": "it is not a program that runs on the host"}
+    style = "json" if is_binary or b"WANT_JSON" in code else "pairs"
+    return {"module": name, "code": base64.b64encode(code).decode(), "style": style}
+
+
 def pack(name):
     found = loader.module_loader.find_plugin_with_context(name, collection_list=["ansible.builtin", "ansible.legacy"])
     if not found.resolved:
@@ -43,7 +56,7 @@ def pack(name):
     )
     zipped = ZIP.search(built[0] if isinstance(built, tuple) else built.b_module_data)
     if zipped is None:
-        return {"error": "it is not a Python module that runs on the host"}
+        return pack_program(name, found.plugin_resolved_path)
     code = b"".join(zipped.group(1).split()).decode()
     return {"module": python_name(found, code), "code": code}
 

@@ -2,6 +2,7 @@ import type { Dict } from '../jinja/values.ts';
 import type { Usage } from './context.ts';
 import { Delegations } from './delegations.ts';
 import { HostTaskPlan } from './host-task-plan.ts';
+import { isUnobserved } from './inventory-changes.ts';
 import { moveItemConditions } from './item-conditions.ts';
 import type { LoadedProject } from './load-project.ts';
 import { sharesHosts } from './play-problems.ts';
@@ -97,7 +98,14 @@ export function planProject(project: LoadedProject, plays: readonly ReadPlay[], 
     ...folders.flatMap(definitionsOf),
   ];
   const reads = readableIn([...plays, ...folders].flatMap(entriesOf));
-  const plan = new HostTaskPlan({ graph, roots, definitions, reads, isExact: project.direct !== undefined });
+  const plan = new HostTaskPlan({
+    graph,
+    roots,
+    definitions,
+    reads,
+    isExact: project.direct !== undefined,
+    isUnobserved: (node, flow) => isUnobserved(node, project, roots, flow),
+  });
   if (moveItemConditions(plan.flow)) return planProject(project, plays, roles);
   const delegating = roots.map(({ play, node, hosts }) => ({
     node,

@@ -1,10 +1,13 @@
 import { cpSync, existsSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import { splitScript } from '../modules/module-arguments.ts';
 import { readTask } from './read-task.ts';
 import { readProjectFile, readYaml } from './read-yaml.ts';
 import { PLAYBOOK_DIR, type RoleFolder } from './role-folder.ts';
 import { sourceName } from './role-writer.ts';
 import { entriesIn, entriesOf } from './usage.ts';
+
+const ROLE_PATH = /^\{\{\s*role_path\s*\}\}\//;
 
 const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 
@@ -28,20 +31,24 @@ export function withPlaybookTasks(role: RoleFolder, directory: string): RoleFold
 }
 
 /**
- * Copies a role's templates and files to `into`, with the files that Ansible finds next to the playbook instead. Returns
- * the role as it is if there are none.
+ * Copies a role's templates and files to `into`, with the files that Ansible finds elsewhere in the role or next to
+ * the playbook. Returns the role as it is if there are none.
  */
 export function withPlaybookSources(role: RoleFolder, directory: string, into: string): RoleFolder {
   const found = entriesOf(role).flatMap((entry) => {
     const { module = '', given = {} } = readTask(entry) ?? {};
-    const folder = { template: 'templates', copy: 'files' }[module];
-    const [source, path] = [String(given.src), String(given.src).replace(PLAYBOOK_DIR, '')];
+    const folder = { template: 'templates', copy: 'files', script: 'files' }[module];
+    const source = String(module === 'script' ? splitScript(String(given._raw_params ?? given.cmd))[0] : given.src);
+    const path = source.replace(PLAYBOOK_DIR, '').replace(ROLE_PATH, '');
     if (folder === undefined || given.remote_src || /\{\{|^\/|^\.\./.test(path)) return [];
     const name = sourceName(folder, path);
     if (/^(templates|files)\//.test(name) || existsSync(join(role.folder, folder, name))) return [];
     const places = PLAYBOOK_DIR.test(source)
       ? [join(directory, path)]
-      : [join(directory, folder, path), join(directory, path)];
+      : [
+          join(role.folder, path),
+          ...(ROLE_PATH.test(source) ? [] : [join(directory, folder, path), join(directory, path)]),
+        ];
     const from = places.find(isFile);
     return from === undefined ? [] : [{ source, from, folder, name }];
   });

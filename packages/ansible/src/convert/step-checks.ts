@@ -78,6 +78,12 @@ export class StepChecks {
     if (task === undefined) return plan ? undefined : this.#results.reason(entry, task);
     if ('_variable_params' in task.given || ('_raw_params' in task.given && !FREE_FORM.includes(task.module)))
       return 'its arguments come from a variable';
+    if (
+      task.module === 'assert' &&
+      typeof task.given.that === 'string' &&
+      /^\{\{\s*[\w.]+\s*\}\}\s*$/.test(task.given.that)
+    )
+      return 'its conditions come from a variable';
     if (task.isLocal) return this.#localReason(entry, task);
     if (this.#lacksFile(entry, task)) return "a role cannot use the playbook's files: move the file into the role";
     if (task.module === 'getent' && !plan) return 'getent sets facts that are only known on the host';

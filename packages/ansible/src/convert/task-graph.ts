@@ -232,7 +232,12 @@ export function namesInValuesOf(node: TaskNode): readonly string[] {
   const { entry, task, isLeaf } = node;
   const { that: _, ...given }: Dict = isLeaf ? (task?.given ?? {}) : {};
   const keyword = loopKeyword(entry);
-  return [...namesInTexts([given, keyword && entry[keyword], entry.environment]), ...inTemplatesOf(node, namesIn)];
+  const names = task?.module === 'set_fact' ? Object.keys(given) : [];
+  const shown = task?.module === 'debug' && given.var ? `{{ ${given.var} }}` : '';
+  return [
+    ...namesInTexts([given, names, shown, keyword && entry[keyword], entry.environment, entry.check_mode]),
+    ...inTemplatesOf(node, namesIn),
+  ];
 }
 
 /** Returns a node's conditions, including the `that` of `assert`. */

@@ -1,6 +1,8 @@
 import { namesIn, namesInTexts } from '../jinja/names.ts';
 import { type Dict, isDict } from '../jinja/values.ts';
+import { librarySource } from './library-modules.ts';
 import { NO_OP_MODULES, outcomeReason } from './module-categories.ts';
+import { mayResolveTo } from './names.ts';
 import { type Entry, isPlanned, type Task } from './read-task.ts';
 import { hasVault } from './read-yaml.ts';
 import { PLAY_SECRETS } from './secrets.ts';
@@ -26,14 +28,28 @@ export const setBy = ({ entry, task, isLeaf }: TaskNode): readonly string[] =>
     ? []
     : [...(typeof entry.register === 'string' ? [entry.register] : []), ...factsSetBy(task)];
 
-/** `debug` is only kept if it does more than print. */
+/** Returns true if a task that changes nothing can fail on purpose, or for a `rescue`. */
+export function mayStopPlay(node: TaskNode): boolean {
+  const { module = '', given = {} } = node.task ?? {};
+  if (!/^(debug|ping)$/.test(module)) return false;
+  const isRescued = ({ entry, parents }: TaskNode) =>
+    parents.some((parent) => parent.entry.rescue && [parent.entry.block].flat().includes(entry));
+  return (
+    /\|\s*mandatory\b|\bundef\(|"data":/.test(JSON.stringify(given)) || [node, ...ancestorsOf(node)].some(isRescued)
+  );
+}
+
+/** These are only kept if other tasks may depend on them. */
 const hasOutcome = (task: Task): boolean =>
-  task.module === 'debug' && (task.keywords.register ?? outcomeReason(task)) !== undefined;
+  /^(debug|ping|setup)$/.test(task.module) && (task.keywords.register ?? outcomeReason(task)) !== undefined;
 
 const isDropped = ({ task }: TaskNode): boolean =>
   task?.module === 'meta'
     ? /^(noop|reset_connection)$/.test(String(task.given._raw_params))
     : task !== undefined && NO_OP_MODULES.includes(task.module) && factsSetBy(task).length === 0 && !hasOutcome(task);
+
+const BUILT_IN =
+  /^(ansible_.*|inventory_.*|item|loop|omit|lookup|query|q|range|dict|now|groups|group_names|(host)?vars|role_(name|path)|playbook_dir)$| /;
 
 /** Knows which tasks set and read each variable. Variables are matched by name across the whole project. */
 export class VariableFlow {
@@ -47,12 +63,12 @@ export class VariableFlow {
   readonly #read: ReadonlySet<string>;
 
   /** @param definitions every dictionary of variables, apart from the `vars` of tasks and role entries */
-  constructor(graph: TaskGraph, definitions: readonly Dict[]) {
+  constructor(graph: TaskGraph, definitions: readonly Dict[], isExact = false) {
     const own = graph.nodes.flatMap(({ entry }) => (isDict(entry.vars) ? [entry.vars] : []));
     for (const [name, value] of [...definitions, ...own].flatMap(Object.entries))
       this.#references.set(name, [...new Set([...this.referencesOf(name), ...namesInTexts(value)])]);
     for (const [name, value] of definitions.flatMap(Object.entries)) if (hasVault(value)) this.#secrets.add(name);
-    this.nodes = graph.nodes.filter((node) => !isDropped(node));
+    this.nodes = graph.nodes.filter((node) => !isDropped(node) || (isExact && mayStopPlay(node)));
     for (const node of this.nodes) {
       for (const name of setBy(node)) this.#producers.set(name, [...this.producersOf(name), node]);
       const values = namesInValuesOf(node);
@@ -103,6 +119,27 @@ export class VariableFlow {
       for (const { entry, task } of this.producersOf(name))
         for (const other of isPlanned(task) ? this.namesInValuesOf(entry) : []) names.add(other);
     return [...names].some((name) => name === PLAY_SECRETS || this.#secrets.has(name));
+  }
+
+  /** Returns the variables that a task may set under names that only show when it runs. */
+  mayAlsoSet(node: TaskNode): readonly string[] {
+    const { module = '', given = {} } = node.task ?? {};
+    const candidates = () => [...this.#read].filter((name) => !BUILT_IN.test(name));
+    if (module === 'set_fact') {
+      const patterns = Object.keys(given).filter((name) => name.includes('{{'));
+      return patterns.flatMap((pattern) => candidates().filter((name) => mayResolveTo(pattern, name)));
+    }
+    if (
+      NO_OP_MODULES.includes(module) ||
+      !(module.endsWith('_facts') || librarySource(node)?.includes('ansible_facts'))
+    )
+      return [];
+    return candidates().filter((name) => !this.#references.has(name) && !this.#producers.has(name));
+  }
+
+  /** Returns true if a task that reads a result also mentions one of these members. */
+  readsMember(name: string, members: RegExp): boolean {
+    return this.nodes.some(({ entry }) => this.namesOf(entry).includes(name) && members.test(JSON.stringify(entry)));
   }
 
   isRead(name: string): boolean {

@@ -16,7 +16,11 @@ import { targetFamilies } from './target-families.ts';
 import { factsSetBy } from './variable-flow.ts';
 
 /** Modules that need the machine that runs Ansible, or that steer the play. */
-const NOT_ON_HOST = /^(fetch|assemble|patch|add_host|group_by|import_playbook|wait_for_connection)$/;
+const NOT_ON_HOST = /^(fetch|assemble|patch|import_playbook|async_status|gather_facts)$/;
+
+const JOB_MEMBERS = /\b(ansible_job_id|results_file|started|finished)\b/;
+/** The options that Ansible's action plugins handle, and ours do not. */
+const TEMPLATE_OPTIONS = /_string$|^(newline_sequence|output_encoding)$/;
 
 const nameOf = ({ module, fullName }: Task): string =>
   /^ansible\.(builtin|legacy)\./.test(fullName) ? module : fullName;
@@ -24,7 +28,11 @@ const nameOf = ({ module, fullName }: Task): string =>
 function fileReason({ module, given, keywords }: Task, plan: HostTaskDecisions): string | undefined {
   const isRemote = isYes(given.remote_src) || isNo(given.copy ?? true);
   if (module === 'unarchive') return isRemote ? undefined : 'the archive is in the role: publish it as an artifact';
+  if (module === 'uri' && given.src && !isRemote) return '`src` of uri';
   if (!/^(template|copy)$/.test(module) || isRemote) return undefined;
+  const option =
+    given.mode === 'preserve' ? 'mode: preserve' : Object.keys(given).find((name) => TEMPLATE_OPTIONS.test(name));
+  if (option !== undefined) return `\`${option}\` of ${module}`;
   const keyword = loopKeyword(keywords);
   const names = namesInTexts(given.src);
   const loop = keyword !== undefined && names.includes('item') ? namesInTexts(keywords[keyword]) : [];
@@ -47,15 +55,17 @@ export function hostTaskReason(
   if (NOT_ON_HOST.test(module)) return `module ${module} has no equivalent`;
   const obstacle = module === 'synchronize' ? synchronizeReason(entry, context) : undefined;
   if (obstacle !== undefined) return obstacle;
-  if (module === 'debug' && (given.var !== undefined || !isNo(given.verbosity ?? 0)))
-    return 'the result of `debug` is only available with `msg`, and without `verbosity`';
+  if (/^(add_host|group_by)$/.test(module) && !plan.isUnobserved(entry)) return `module ${module} has no equivalent`;
+  if (plan.isExact && !isNo(entry.async ?? 0) && plan.flow.readsMember(String(entry.register), JOB_MEMBERS))
+    return 'the job behind `async` is not available';
   if (module === 'include_vars' || module === 'meta')
     return `${module} cannot run as a host task, but ${plan.reasonFor(entry)}`;
   if (module === 'pause' && promptOf(given) !== undefined) {
     const isHandled = /rescue|later task reads/.test(plan.reasonFor(entry) ?? '');
     return isHandled ? `an apply cannot ask for input, and ${plan.reasonFor(entry)}` : undefined;
   }
-  if (factsSetBy(task).some((name) => name.includes('{{'))) return 'the name of the variable is only known on the host';
+  if (module !== 'set_fact' && factsSetBy(task).some((name) => name.includes('{{')))
+    return 'the name of the variable is only known on the host';
   if (module === 'package' && targetFamilies().includes('rhel'))
     return 'on the host, `package` always runs apt: use `dnf` or `apt`';
   const mayNeedFile = module === 'copy' && given.src !== undefined && setsDirectories(given);
@@ -101,7 +111,7 @@ export function writeHostTask(code: Code, title: string, entry: Entry, task: Tas
     ...taskData(entry, task),
     args: module === 'assert' ? { ...given, that: textsOf(given.that ?? []) } : module === 'set_fact' ? facts : given,
     index_var: control.index_var,
-    sets: module === 'set_fact' ? [] : factsSetBy(task),
+    ...plan.propertiesOf(entry),
     watches: plan.watchedBy(entry),
     changed_when: task.isAssumedReadOnly ? undefined : textsOf(keywords.changed_when),
     failed_when: textsOf(keywords.failed_when),

@@ -4,9 +4,11 @@ import { filtersIn, lookupsIn, namesIn } from '../jinja/names.ts';
 import { templateOf, textParts } from '../jinja/parse-cache.ts';
 import { readExpression } from '../jinja/read-template.ts';
 import { type Dict, isDict, isList, OnHost } from '../jinja/values.ts';
+import { listLookup } from '../loops.ts';
 import { known } from '../modules/values.ts';
 import { HostCondition, Registered } from '../registered.ts';
 import { Implied, Literal, Recorded, type Variables } from '../variables.ts';
+import { jinjaGap } from './jinja-gaps.ts';
 import { type Call, encode, lookupKey, mapChildren } from './spec.ts';
 
 /** Returns true if any of the variables is recorded on the host, or refers to a recorded variable. */
@@ -31,8 +33,10 @@ export class CallBuilder {
   readonly #watches: Record<string, readonly string[]> = {};
   readonly #seen = new Set<string>();
   readonly #texts: string[] = [];
+  readonly #isExact: boolean;
 
-  constructor(variables: Variables) {
+  constructor(variables: Variables, isExact = false) {
+    this.#isExact = isExact;
     this.#variables = variables;
   }
 
@@ -74,6 +78,11 @@ export class CallBuilder {
     return conditions;
   }
 
+  /** Sends the variables of a template that the host evaluates in any case. */
+  text(text: string): void {
+    this.#send(text, textParts(text));
+  }
+
   /** Sends a variable to the host even if no expression mentions it. */
   variable(name: string): void {
     this.#send(name, { is: 'name', name });
@@ -88,6 +97,16 @@ export class CallBuilder {
         this.#lookups[key] = known(this.#variables.compute(call));
       } catch (error) {
         if (!(error instanceof JinjaError)) throw error;
+        const [type] = call.args.positional;
+        if (
+          type?.is === 'literal' &&
+          listLookup(type.value) &&
+          !call.args.named.errors &&
+          error.code !== 'unsupported'
+        ) {
+          this.#addLookups(call.args);
+          continue;
+        }
         throw new JinjaError('unsupported', `the plan must run this \`${name}\` for the host, but ${error.message}`);
       }
     }
@@ -102,6 +121,8 @@ export class CallBuilder {
     if (filter !== undefined) {
       throw new JinjaError('unsupported', `the filter ${filter} is not available on the host: move it into a variable`);
     }
+    const gap = this.#isExact && jinjaGap(parsed);
+    if (gap) throw new JinjaError('unsupported', gap);
     this.#texts.push(text);
     for (const name of names) {
       if (this.#seen.has(name)) continue;
@@ -110,11 +131,17 @@ export class CallBuilder {
     }
   }
 
+  /** The variables of a later task or role also apply as long as the host has not set the variable. */
+  #fallbackOf(name: string, { fallback }: Recorded): unknown {
+    const raw = fallback === undefined ? this.#variables.raw(name, 'include_vars') : fallback;
+    return raw instanceof Recorded ? undefined : raw;
+  }
+
   #addVariable(name: string): void {
     if (name === 'hostvars') return;
     const top = this.#variables.raw(name);
     if (top instanceof Recorded) this.#facts.add(name);
-    const raw = top instanceof Recorded ? top.fallback : top;
+    const raw = top instanceof Recorded ? this.#fallbackOf(name, top) : top;
     const ids = watchedIds(raw);
     if (ids !== undefined) this.#watches[name] = ids;
     else if (name === 'ansible_facts') this.#values[name] = encode(withoutHostValues(raw));

@@ -8,12 +8,13 @@ interface Candidate {
   readonly mayCheck: boolean;
 }
 
-const hasSecrets = (spec: TaskSpec): boolean => spec.noLog || secretsIn(JSON.stringify(spec)).length > 0;
+export const hasSecrets = (spec: TaskSpec): boolean => spec.noLog || secretsIn(JSON.stringify(spec)).length > 0;
 
 const pathsOf = ({ calls }: TaskSpec): readonly unknown[] =>
   calls.flatMap(({ args }) => (args as Dict).dest ?? (args as Dict).path ?? []);
 
-function needsOf({ calls, loop, register, flags }: TaskSpec): readonly string[] {
+/** Returns the variables that a task reads from earlier tasks. */
+export function needsOf({ calls, loop, register, flags }: TaskSpec): readonly string[] {
   // `failed_when` reads the task's own result, but anywhere else that name means an earlier one.
   const inputs = JSON.stringify([loop?.over, calls.map(({ facts: _, ...call }) => call)]);
   const own = [loop?.variable, loop?.index, inputs.match(/\w+/g)?.includes(register ?? '') ? undefined : register];

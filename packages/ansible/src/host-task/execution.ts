@@ -1,8 +1,9 @@
 import { JinjaError } from '../jinja/error.ts';
-import { assertKnown, type Dict, isDict, isList, omit, textOf } from '../jinja/values.ts';
-import { itemsFor, loopItems } from '../loops.ts';
-import { argumentsFor, contentOf, floatsAsText, moduleToRun } from '../modules/module-arguments.ts';
-import { factValue, Literal, Variables } from '../variables.ts';
+import { type Dict, isDict, textOf } from '../jinja/values.ts';
+import { itemsFor, loopItems, NO_FILES } from '../loops.ts';
+import { argumentError, argumentsFor, contentOf, floatsAsText, moduleToRun } from '../modules/module-arguments.ts';
+import { Literal, Variables } from '../variables.ts';
+import { ACTIONS, assertion, complete, messageOf } from './actions.ts';
 import { copyDirectory } from './copy-directory.ts';
 import { hostEngine } from './host-engine.ts';
 import { FILE_PLACEHOLDER, type ModuleRequest } from './run-module.ts';
@@ -12,44 +13,68 @@ import { type Call, decode, type TaskSpec } from './spec.ts';
 export interface Effects {
   readonly run: (request: ModuleRequest) => Promise<Dict>;
   readonly sleep: (ms: number) => Promise<unknown>;
-  /** The IDs of the watched resources that have changed. */
-  readonly changed: readonly string[];
 }
 
-export const SKIPPED: Dict = { changed: false, skipped: true, skip_reason: 'Conditional result was False' };
+/** Yields whenever it needs the host, so that a plan can evaluate the tasks that never do. */
+type Steps = Generator<(effects: Effects) => Promise<unknown>, Dict, Dict>;
 
-const NO_FILES = { files: () => [], variables: {} };
+export const SKIPPED: Dict = { changed: false, skipped: true, skip_reason: 'Conditional result was False' };
 
 /** Runs one task the way that Ansible's task executor does: loop, conditions, retries, and the verdict on the result. */
 export class Execution {
   /** The host's facts, including this task's changes. */
   readonly facts: Record<string, unknown>;
   readonly #task: TaskSpec;
-  readonly #effects: Effects;
+  readonly #changed: readonly string[];
   /** The variables that this task has set so far. */
   readonly #own = new Set<string>();
 
-  constructor(task: TaskSpec, facts: Dict, effects: Effects) {
+  /** @param changed the IDs of the watched resources that have changed */
+  constructor(task: TaskSpec, facts: Dict, changed: readonly string[] = []) {
     this.#task = task;
     this.facts = { ...facts };
-    this.#effects = effects;
+    this.#changed = changed;
   }
 
   /** Returns the task's result, and registers it. */
-  async run(): Promise<Dict> {
-    const { loop, calls } = this.#task;
-    const result = await failOnJinjaError(async () => {
-      if (loop === undefined) return calls[0] === undefined ? SKIPPED : this.#item(calls[0], {});
-      const results: Dict[] = [];
-      for (const [index, [call, item]] of this.#items().entries()) {
-        const scope = { [loop.variable]: item, ...(loop.index === undefined ? {} : { [loop.index]: index }) };
-        const own = await failOnJinjaError(() => this.#item(call, scope));
-        results.push({ ...own, ...scope, ansible_loop_var: loop.variable });
-      }
-      return summaryOf(results);
-    });
+  async run(effects: Effects): Promise<Dict> {
+    const steps = this.steps();
+    let step = steps.next();
+    while (!step.done) step = steps.next((await step.value(effects)) as Dict);
+    return step.value;
+  }
+
+  *steps(): Steps {
+    const result = yield* failOnJinjaError(this.#loop());
     this.register(result);
     return result;
+  }
+
+  *#loop(): Steps {
+    const { loop, calls } = this.#task;
+    if (loop === undefined) return calls[0] === undefined ? SKIPPED : yield* this.#item(calls[0], {});
+    const results: Dict[] = [];
+    for (const [index, [call, item]] of this.#items().entries()) {
+      const scope = { [loop.variable]: item, ...(loop.index === undefined ? {} : { [loop.index]: index }) };
+      const own = yield* failOnJinjaError(this.#item(call, scope));
+      results.push({
+        ...own,
+        ...scope,
+        ansible_loop_var: loop.variable,
+        ...(loop.index && { ansible_index_var: loop.index }),
+      });
+    }
+    return summaryOf(results);
+  }
+
+  /** Records a failure for the enclosing block. */
+  catch(result: Dict, message: string): void {
+    const { name, module: action, catches } = this.#task;
+    Object.assign(this.facts, {
+      ansible_failed_result: result,
+      ansible_failed_task: { name, action },
+      [String(catches)]: message,
+    });
   }
 
   register(result: Dict): void {
@@ -84,7 +109,7 @@ export class Execution {
     const facts = [...call.facts, ...this.#own].filter(isSet).map((name) => [name, this.facts[name]]);
     const watched = Object.entries(call.watches).map(([name, ids]) => [
       name,
-      { changed: ids.some((id) => this.#effects.changed.includes(id)), failed: false },
+      { changed: ids.some((id) => this.#changed.includes(id)), failed: false },
     ]);
     const known = { ...Object.fromEntries([...watched, ...facts]), ...scope };
     variables.add(planned, 'inventory');
@@ -97,23 +122,24 @@ export class Execution {
     return variables;
   }
 
-  async #item(call: Call, scope: Dict): Promise<Dict> {
+  *#item(call: Call, scope: Dict): Steps {
     const variables = this.#variables(call, scope);
     if (!holds(variables, call.when)) return SKIPPED;
+    if (call.error !== undefined) throw new JinjaError('value', call.error);
     const { retry } = this.#task;
     for (let attempts = 1; ; attempts++) {
-      const result = this.#judge(call, scope, await this.#invoke(call, variables), retry && attempts);
-      if (retry === undefined) return result;
+      const result = this.#judge(call, scope, yield* this.#invoke(call, variables), retry && attempts);
+      if (retry === undefined || (this.#task.isExact && result.timedout)) return result;
       const isDone = retry.until.length === 0 ? !result.failed : holds(this.#variables(call, scope), retry.until);
       if (isDone) return result;
       if (attempts > retry.times) return { ...result, failed: true, attempts: retry.times };
-      await this.#effects.sleep(retry.delayMs);
+      yield ({ sleep }) => sleep(retry.delayMs);
     }
   }
 
   /** Completes a module's result, and applies `changed_when` and `failed_when` to it. */
   #judge(call: Call, scope: Dict, raw: Dict, attempts: number | undefined): Dict {
-    const { changedWhen, failedWhen } = this.#task;
+    const { changedWhen, failedWhen, module, minorVersion, isExact } = this.#task;
     const result: Record<string, unknown> = { changed: false, failed: (raw.rc ?? 0) !== 0, ...raw };
     for (const stream of ['stdout', 'stderr']) {
       const text = raw[stream];
@@ -122,42 +148,51 @@ export class Execution {
     }
     if (attempts !== undefined) result.attempts = attempts;
     this.register(result);
-    if (isDict(raw.ansible_facts) && !result.failed) this.#setFacts(raw.ansible_facts);
-    if (raw.skipped === true) return result;
-    if (changedWhen !== undefined) result.changed = holds(this.#variables(call, scope), changedWhen);
-    if (failedWhen !== undefined) {
-      result.failed = holds(this.#variables(call, scope), failedWhen);
-      result.failed_when_result = result.failed;
+    if (isDict(raw.ansible_facts) && !result.failed && module !== 'debug') this.#setFacts(raw.ansible_facts);
+    if (raw.skipped === true || (isExact && raw.timedout)) return result;
+    let key = 'changed_when_result';
+    try {
+      if (changedWhen !== undefined) result.changed = holds(this.#variables(call, scope), changedWhen);
+      key = 'failed_when_result';
+      if (failedWhen !== undefined) {
+        result.failed = holds(this.#variables(call, scope), failedWhen);
+        result[key] = result.failed;
+      }
+    } catch (error) {
+      Object.assign(result, { failed: true, [key]: expectedMessage(error) });
+    }
+    if (minorVersion >= 19 && (result.failed || raw.failed)) {
+      delete result.exception;
+      result[result.failed ? 'exception' : 'failed_when_suppressed_exception'] = '(traceback unavailable)';
     }
     return result;
   }
 
   #setFacts(values: Dict): void {
     Object.assign(this.facts, values);
-    if (this.#task.module !== 'set_fact')
-      this.facts.ansible_facts = { ...(this.facts.ansible_facts as Dict), ...values };
+    if (this.#task.module === 'set_fact') return;
+    const short = Object.entries(values).map(([name, value]) => [name.replace(/^ansible_(?!local$)/, ''), value]);
+    this.facts.ansible_facts = { ...(this.facts.ansible_facts as Dict), ...Object.fromEntries(short) };
   }
 
-  async #invoke(call: Call, variables: Variables): Promise<Dict> {
-    const { module, noLog, timeoutMs, minorVersion } = this.#task;
+  *#invoke(call: Call, variables: Variables): Steps {
+    const { module, noLog, timeoutMs, isExact } = this.#task;
     if (module === 'assert') return assertion(decode(call.args) as Dict, variables);
-    const { content, ...args } = evaluated(variables, call.args) as Dict;
-    const all = content === undefined ? args : { content, ...args };
-    if (module === 'fail') return { failed: true, msg: args.msg ?? 'Failed as requested from task' };
-    if (module === 'debug') return { msg: args.msg === undefined ? 'Hello world!' : args.msg };
-    if (module === 'set_fact') {
-      const entries = Object.entries(all).map(([name, value]) => [name, factValue(value, minorVersion < 19)]);
-      return { ansible_facts: Object.fromEntries(entries) };
-    }
+    const all = evaluated(variables, call.args) as Dict;
+    const action = Object.hasOwn(ACTIONS, module) ? ACTIONS[module] : undefined;
+    if (action !== undefined) return action(all, variables, this.facts);
+    const error = isExact && argumentError(module, all);
+    if (error) return { failed: true, msg: error };
+    const [{ content }, { directory }] = [all, call];
     const source = decode(call.file);
     const rendered = typeof source === 'string' ? variables.render(source) : variables.fill(source);
     const given = module === 'copy' && content !== undefined ? content : rendered;
     const file = given === undefined ? undefined : contentOf(given);
     const environment = (evaluated(variables, call.environment) as readonly unknown[]).flat().filter(isDict);
-    const hasFile = (file ?? call.directory) !== undefined;
+    const hasFile = (file ?? directory) !== undefined;
     const request = {
       module: moduleToRun(module),
-      args: floatsAsText(argumentsFor(module, all, hasFile ? FILE_PLACEHOLDER : undefined)) as Dict,
+      args: floatsAsText(argumentsFor(module, all, hasFile ? FILE_PLACEHOLDER : undefined, isExact)) as Dict,
       environment: Object.fromEntries(
         environment.flatMap(Object.entries).map(([name, value]) => [name, textOf(value)]),
       ),
@@ -165,9 +200,10 @@ export class Execution {
       file,
       noLog,
       timeoutMs,
+      ...(isExact && { action: module, ...optionsOf(evaluated(variables, call.options) as Dict) }),
     };
-    if (call.directory !== undefined) return copyDirectory(call.directory, request, this.#effects.run);
-    const result = await this.#effects.run(request);
+    const result = yield ({ run }) => (directory === undefined ? run(request) : copyDirectory(directory, request, run));
+    if (module === 'wait_for_connection' && !result.failed) return { elapsed: Number(all.delay ?? 0) };
     if (module === 'reboot') return { ...result, rebooted: result.rc === 0 };
     return module === 'pause' ? { ...result, changed: false } : result;
   }
@@ -176,38 +212,30 @@ export class Execution {
 const holds = (variables: Variables, conditions: readonly string[]): boolean =>
   conditions.every((condition) => variables.holds(condition));
 
-/** Evaluates a value completely, and removes the entries that are `omit`. */
-function evaluated(variables: Variables, encoded: unknown): unknown {
-  const complete = (value: unknown): unknown => {
-    assertKnown(value);
-    if (isList(value)) return value.map(complete);
-    if (!isDict(value)) return value;
-    return Object.fromEntries(
-      Object.entries(value).flatMap(([key, item]) => (item === omit ? [] : [[key, complete(item)]])),
-    );
-  };
-  return complete(variables.fill(decode(encoded)));
+const evaluated = (variables: Variables, encoded: unknown): unknown => complete(variables.fill(decode(encoded)));
+
+function optionsOf({
+  interpreter = 'auto',
+  checkMode = false,
+  diff = false,
+}: Dict): Pick<ModuleRequest, 'interpreter' | 'checkMode' | 'diff'> {
+  const isOn = (value: unknown) => !/^(n|no|f|false|off|0|None)$/i.test(textOf(value));
+  const python = textOf(interpreter);
+  return { interpreter: /^auto(_|$)/.test(python) ? undefined : python, checkMode: isOn(checkMode), diff: isOn(diff) };
 }
 
-function assertion({ that, fail_msg: message, msg = message }: Dict, variables: Variables): Dict {
-  const failed = (that as readonly string[]).find((condition) => !holds(variables, [condition]));
-  if (failed === undefined) return { msg: 'All assertions passed' };
-  return {
-    failed: true,
-    assertion: failed,
-    msg: textOf(variables.fill(msg ?? `Assertion failed: ${failed.replaceAll('{', '(')}`)),
-  };
+/** A gap in our Jinja is not a failure that the playbook expects, so it is thrown again and nothing can handle it. */
+function expectedMessage(error: unknown): string {
+  if (!(error instanceof JinjaError) || error.code === 'unsupported' || error.code === 'syntax') throw error;
+  return messageOf(error);
 }
 
 /** As in Ansible, an invalid expression fails the task, which `ignore_errors` and `rescue` can handle. */
-async function failOnJinjaError(work: () => Promise<Dict>): Promise<Dict> {
+function* failOnJinjaError(steps: Steps): Steps {
   try {
-    return await work();
+    return yield* steps;
   } catch (error) {
-    if (!(error instanceof JinjaError)) throw error;
-    // A gap in our Jinja is not a failure that the playbook expects, so nothing may handle it.
-    if (error.code === 'unsupported' || error.code === 'syntax') throw error;
-    return { changed: false, failed: true, msg: error.message };
+    return { changed: false, failed: true, msg: expectedMessage(error) };
   }
 }
 
@@ -218,6 +246,7 @@ function summaryOf(results: readonly Dict[]): Dict {
     results,
     changed: results.some(({ changed }) => changed === true),
     skipped,
+    ...(results.length === 0 && { skipped_reason: 'No items in the list' }),
     ...(hasFailed ? { failed: true } : {}),
     msg: hasFailed ? 'One or more items failed' : skipped ? 'All items skipped' : 'All items completed',
   };

@@ -5,6 +5,7 @@ import { passwordHash } from '../jinja/filters/password-hash.ts';
 import { randomFilters } from '../jinja/filters/random.ts';
 import { ansibleEngine } from '../jinja/index.ts';
 import { Callable, type Dict, representation } from '../jinja/values.ts';
+import { combine, itemsFor, listLookup, NO_FILES } from '../loops.ts';
 import { lookupKey } from './spec.ts';
 
 const FILTERS: Engine['filters'] = {
@@ -22,6 +23,12 @@ export function hostEngine(lookups: Dict = {}): Engine {
     new Callable((positional, named) => {
       const key = lookupKey(name, positional, named);
       if (Object.hasOwn(lookups, key)) return lookups[key];
+      const [type, ...terms] = positional;
+      const list = listLookup(type);
+      if (list !== undefined) {
+        const items = itemsFor(`with_${list}`, terms.length === 1 ? terms[0] : terms, NO_FILES);
+        return name === 'lookup' && named.wantlist !== true ? combine(items) : items;
+      }
       throw new JinjaError('unsupported', `the plan has no result for the ${representation(positional[0])} lookup`);
     });
   return ansibleEngine(undefined, { now, lookup: replay('lookup'), query: replay('query'), q: replay('q') }, FILTERS);

@@ -27,6 +27,15 @@ export interface HostTask extends Keywords {
   readonly readOnly?: true;
   /** Lets plans and drift checks run the module in check mode. Otherwise every plan lists the task. */
   readonly check?: true;
+  /**
+   * Follows Ansible in more details: `ansible_python_interpreter` applies, and `raw` and `script` keep their final line
+   * break. The plan fails if the task is certain to fail, or has Jinja that the host cannot evaluate.
+   */
+  readonly exact?: true;
+  /** These apply to every run, and need `exact`. */
+  readonly check_mode?: unknown;
+  readonly diff?: unknown;
+  readonly async?: unknown;
   readonly changed_when?: readonly string[];
   readonly failed_when?: readonly string[];
   readonly until?: readonly string[];

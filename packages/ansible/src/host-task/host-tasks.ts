@@ -12,7 +12,7 @@ import { specOf } from './spec-builder.ts';
 
 /** Modules that change nothing on the host. */
 export const READ_ONLY =
-  /^(set_fact|fail|assert|debug|pause|wait_for|stat|find|slurp|getent|.*_facts|.*_info|(community\.postgresql\.)?postgresql_ping)$/;
+  /^(set_fact|fail|assert|debug|add_host|group_by|ping|setup|pause|wait_for(_connection)?|stat|find|slurp|getent|.*_facts|.*_info|(community\.postgresql\.)?postgresql_ping)$/;
 
 /** Declares the tasks that the host evaluates, and tracks which variables they set there. */
 export class HostTasks {
@@ -24,6 +24,8 @@ export class HostTasks {
   /** The facts that are set if the host has reached the enclosing includes. */
   #includes: TaskSpec['flags'] = {};
   #count = 0;
+  /** The failure flags that no task has mentioned yet. */
+  readonly #newFlags: string[] = [];
   /** True if a later play reads this one's results. */
   sharesFacts = false;
 
@@ -76,6 +78,7 @@ export class HostTasks {
       return;
     }
     const outputs = [...registered, ...sets, ...(module === 'set_fact' ? Object.keys(args) : [])];
+    const fresh = outputs.filter((output) => !(variables.raw(output, 'set_fact') instanceof Recorded));
     this.record(outputs);
     const reboot =
       module === 'reboot'
@@ -89,7 +92,7 @@ export class HostTasks {
       keywords: () => keywords('become', 'become_user', 'remote_user'),
     };
     const flags = { ...this.#recovery.flags, ...this.#includes };
-    const spec = { ...specOf(call, scope, options), ...this.#recovery, flags };
+    const spec = { ...specOf(call, scope, options), ...this.#recovery, flags, name: task.exact && name };
     const isSkipped = spec.calls.length > 0 && spec.calls.every(({ when }) => when[0] === 'false');
     if (isSkipped && register === undefined) return;
     if (!isSkipped) runner.taskCount++;
@@ -101,9 +104,10 @@ export class HostTasks {
     const editsFile = task.check === true && /^(copy|template|replace|\w*file)$/.test(spec.module);
     const changesNothing =
       READ_ONLY.test(spec.module) || task.readOnly === true || (String(task.changed_when) === 'false' && !editsFile);
+    const introduces = [...fresh, ...this.#newFlags.splice(0)];
     runner.addHostTask(
       name,
-      { spec, packed, changesNothing, topics, sets: outputs, mayCheck: task.check === true, reboot },
+      { spec, packed, changesNothing, topics, sets: outputs, introduces, mayCheck: task.check === true, reboot },
       options,
       at,
     );
@@ -127,6 +131,7 @@ export class HostTasks {
   recover({ block, rescue, always }: RecoverableBlock, at: Place): void {
     const failed = this.#newFact('failure');
     const unhandled = rescue === undefined ? failed : this.#newFact('failure');
+    this.#newFlags.push(failed, unhandled);
     this.#with({ [failed]: false }, failed, block);
     this.record(['ansible_failed_result', 'ansible_failed_task', unhandled]);
     if (rescue !== undefined) this.#with({ [failed]: true, [unhandled]: false }, unhandled, rescue);
@@ -137,7 +142,8 @@ export class HostTasks {
       ignore_errors: false,
       notify: [],
       run_once: false,
-    };
+      check: true,
+    } as const;
     this.#runner.withoutConditions(() =>
       this.#with({ [unhandled]: true }, this.#recovery.catches, () => this.run('the end of the block', task, at)),
     );

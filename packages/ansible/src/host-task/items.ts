@@ -4,9 +4,12 @@ import type { Item } from '../items.ts';
 import type { Packed } from '../role-assets.ts';
 import { checkSpecs } from './check-specs.ts';
 import { type RebootRequest, rebootItems } from './reboot.ts';
+import { rehearse } from './rehearsal.ts';
 import type { CheckSpec, TaskSpec } from './spec.ts';
 
-const LAUNCHER = programText(new URL('./run-task.py', import.meta.url));
+const RUN_MODULE = programText(new URL('../module-kind/run-module.py', import.meta.url));
+const RUN_TASK = programText(new URL('./run-task.py', import.meta.url));
+const LAUNCHER = `RUN_MODULE = ${JSON.stringify(RUN_MODULE)}\n${RUN_TASK}`;
 const DIRECTORY = '/run/rolecall-ansible';
 /** On disk, so that a handler is still due after a reboot. */
 const MARKERS = '/var/lib/rolecall-ansible';
@@ -20,6 +23,7 @@ export interface HostTaskData {
   /** The variables that the task may set. */
   readonly sets: readonly string[];
   readonly mayCheck: boolean;
+  readonly introduces?: readonly string[];
   readonly reboot?: RebootRequest | undefined;
   readonly marker?: string;
 }
@@ -97,6 +101,7 @@ export function withHostTasks(items: readonly Item[], results: Results, at: Item
   const keepsFacts = part > 0;
   const tasks = items.filter(({ kind }) => kind === 'ansible.task');
   if (tasks.length === 0 && (!isRead || keepsFacts)) return items;
+  rehearse(tasks.map((task) => ({ ...task, ...dataOf(task) })));
   const modules = Object.assign({}, ...tasks.map((task) => dataOf(task).packed));
   const start: Item = {
     kind: 'ansible.task',

@@ -54,16 +54,18 @@ export function predictor(host: Host, { launcher, modules }: Programs) {
       if (result.failed && !(task.ignoreErrors || task.failedWhen || task.catches)) prediction.hasFailed = true;
       if (result.failed) return unknown();
       prediction.changed ||= result.changed === true;
-      for (const { before, after } of result.changed && check.showsDiff ? [result.diff].flat().filter(isDict) : []) {
+      for (const { before, after, prepared } of result.changed && check.showsDiff
+        ? [result.diff].flat().filter(isDict)
+        : []) {
         prediction.before += shown(before);
-        prediction.after += shown(after);
+        prediction.after += shown(after ?? prepared);
       }
       return result;
     };
     const hasInputs = check.needs.every((name) => Object.hasOwn(facts, name));
-    const execution = new Execution(task, facts, { run, sleep: unknown, changed: [] });
+    const execution = new Execution(task, facts);
     // The plan then lists the task, and the apply reports any error.
-    const result = hasInputs ? await execution.run().catch(() => undefined) : undefined;
+    const result = hasInputs ? await execution.run({ run, sleep: unknown }).catch(() => undefined) : undefined;
     const isKnown = result !== undefined && !result.failed && (prediction.changed || !result.changed);
     // In check mode, the result of a change is incomplete.
     if (isKnown && !prediction.changed) Object.assign(facts, execution.facts);

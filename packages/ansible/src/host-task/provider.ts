@@ -8,9 +8,10 @@ import {
   ResourceError,
 } from '@rolecall/roles/provider';
 import { JinjaError } from '../jinja/error.ts';
-import { type Dict, isDict, isList, representation } from '../jinja/values.ts';
+import { type Dict, isList } from '../jinja/values.ts';
 import { dateTimeFact } from './date-time.ts';
 import { Execution, SKIPPED } from './execution.ts';
+import { failedItem, failureReason } from './failure.ts';
 import { predictor } from './predict.ts';
 import type { ansibleTask } from './resource.ts';
 import { runModule } from './run-module.ts';
@@ -47,16 +48,9 @@ async function passesGuard(host: Host, { guard }: TaskSpec, name: string): Promi
 function failure(name: string, result: Dict, { noLog }: TaskSpec): ResourceError {
   const hint = 'Fix the error and apply again. Earlier steps remain applied.';
   if (noLog) return new ResourceError('command_failed', `${name} failed; \`no_log\` hides the reason`, { hint });
-  const item = (isList(result.results) ? result.results : []).filter(isDict).find(({ failed }) => failed) ?? result;
-  const message = typeof item.msg === 'string' || item.msg === undefined ? item.msg : representation(item.msg);
-  const reasons = [
-    item.failed_when_result === true ? '`failed_when` is true' : '',
-    item.attempts === undefined ? '' : `gave up after ${item.attempts} attempts`,
-    message,
-    item.rc === undefined ? '' : `exit code ${item.rc}`,
-  ];
+  const item = failedItem(result);
   const lastLines = [item.stdout_lines, item.stderr_lines].flatMap((lines) => (isList(lines) ? lines.slice(-10) : []));
-  const detail = reasons.filter(Boolean).join('; ').slice(0, 2000);
+  const detail = failureReason(result);
   return new ResourceError('command_failed', `${name} failed: ${detail}`, { hint, lastLines: lastLines.map(String) });
 }
 
@@ -74,17 +68,14 @@ async function runTask(host: Host, params: Params, task: TaskSpec): Promise<Outc
     await settle();
     return UNCHANGED;
   }
-  const execution = new Execution(task, facts, { run: (request) => runModule(host, store, request), sleep, changed });
+  const execution = new Execution({ name, ...task }, facts, changed);
   const isDue = (runOn?.some((id) => changed.includes(id)) ?? true) && (await passesGuard(host, task, name));
-  const result = isDue ? await execution.run() : SKIPPED;
+  const result = isDue ? await execution.run({ run: (request) => runModule(host, store, request), sleep }) : SKIPPED;
   execution.register(result);
   const error = result.failed === true ? failure(name, result, task) : undefined;
   const isFatal = error !== undefined && !task.ignoreErrors;
   if (isFatal && task.catches === undefined) throw error;
-  if (isFatal) {
-    const caught = { ansible_failed_result: result, ansible_failed_task: { name } };
-    Object.assign(execution.facts, caught, { [String(task.catches)]: error.message });
-  }
+  if (isFatal) execution.catch(result, error.message);
   if (marker !== undefined && result.changed === true && error === undefined) await writePrivate(host, marker, '');
   await store.saveFacts(execution.facts);
   await settle();

@@ -1,6 +1,11 @@
 import { defineKind, z } from '@rolecall/roles';
 
 const ids = z.array(z.string().max(5_000));
+const packed = z.strictObject({
+  module: z.string(),
+  code: z.string().max(4_000_000),
+  style: z.enum(['json', 'pairs']).optional(),
+});
 
 export const ansibleTask = defineKind({
   kind: 'ansible.task',
@@ -12,7 +17,7 @@ export const ansibleTask = defineKind({
     start: z
       .strictObject({
         launcher: z.string().max(20_000),
-        modules: z.record(z.string(), z.strictObject({ module: z.string(), code: z.string().max(4_000_000) })),
+        modules: z.record(z.string(), packed),
         keepsFacts: z.boolean(),
         runsAlways: z.boolean().optional(),
         factsFrom: z.array(z.string().max(100)),

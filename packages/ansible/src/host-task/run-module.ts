@@ -16,6 +16,11 @@ export interface ModuleRequest {
   readonly file: string | undefined;
   readonly noLog: boolean;
   readonly timeoutMs: number;
+  /** The task's module, if run-task.py must imitate its action plugin. */
+  readonly action?: string | undefined;
+  readonly interpreter?: string | undefined;
+  readonly checkMode?: boolean | undefined;
+  readonly diff?: boolean | undefined;
 }
 
 /** Parses the last line that is a JSON object, because libraries may print other output. */
@@ -41,13 +46,18 @@ async function isUnpacked(host: Host, { module, args }: ModuleRequest): Promise<
 
 /** Returns the input of run-task.py. Without a file for the result, the module runs in check mode and prints it. */
 export function inputOf(
-  { args, environment, user, file, noLog }: ModuleRequest,
+  { args, environment, user, file, noLog, action, interpreter, checkMode = false, diff = false }: ModuleRequest,
   packed: object | undefined,
   result?: string,
 ): string {
   const isCheck = result === undefined;
-  const all = { ...args, _ansible_check_mode: isCheck, _ansible_no_log: noLog, _ansible_diff: isCheck };
-  return JSON.stringify({ ...packed, arguments: all, environment, user, file, result });
+  const all = {
+    ...args,
+    _ansible_check_mode: isCheck || checkMode,
+    _ansible_no_log: noLog,
+    _ansible_diff: isCheck || diff,
+  };
+  return JSON.stringify({ ...packed, arguments: all, environment, user, file, action, interpreter, result });
 }
 
 /** Runs a module and returns its result. A module that crashes or times out has a failed result, as in Ansible. */
@@ -64,7 +74,8 @@ export async function runModule(host: Host, store: Store, request: ModuleRequest
   const { stderr, timedOut } = await host.run({ argv, input, timeoutMs });
   const output = (await store.read('result')) ?? stderr;
   await store.remove('result');
-  if (timedOut) return { failed: true, msg: `timed out after ${timeoutMs / 1000} s` };
+  const period = timeoutMs / 1000;
+  if (timedOut) return { failed: true, msg: `Task failed: Timed out after ${period} second(s).`, timedout: { period } };
   const lastLines = output.trim().split('\n').slice(-5).join('\n');
   const { invocation: _, ...result } = resultIn(output) ?? { failed: true, msg: `no result: ${lastLines}` };
   return result;

@@ -1,7 +1,7 @@
 """Runs an Ansible module for an `ansible.task` resource.
 
 Standard input is JSON; run-module.ts describes it. The result goes to a file, because output is copied to the run's log.
-In check mode it is printed.
+During a plan it is printed. items.ts defines RUN_MODULE, the text of run-module.py.
 """
 import sys
 
@@ -10,8 +10,10 @@ try:
     import json
     import os
     import pwd
-    import runpy
+    import re
+    import shlex
     import shutil
+    import subprocess
     import tempfile
     import traceback
 except ImportError as error:
@@ -30,6 +32,11 @@ def become(name):
     os.setgid(user.pw_gid)
     os.setuid(user.pw_uid)
     os.environ.update(HOME=user.pw_dir, USER=name, LOGNAME=name, SHELL=user.pw_shell)
+
+
+def finish(result):
+    print(json.dumps(result))
+    sys.exit(0)
 
 
 def write(path, content, mode):
@@ -51,8 +58,76 @@ def check_copy(arguments, content):
             return
     is_text = all(len(side) <= MAX_DIFF_BYTES and b"\0" not in side for side in (before, content))
     diff = {"before": before.decode(errors="replace"), "after": content.decode(errors="replace")} if is_text else {}
-    print(json.dumps({"changed": True, "diff": diff}))
-    sys.exit(0)
+    finish({"changed": True, "diff": [diff]})
+
+
+def check_script(arguments):
+    """Exits if Ansible's action plugin would not run the script."""
+    creates, removes = arguments.pop("creates", None), arguments.pop("removes", None)
+    if creates and os.path.exists(os.path.expandvars(os.path.expanduser(creates))):
+        finish({"skipped": True, "msg": f"{creates} exists, matching creates option"})
+    if removes and not os.path.exists(os.path.expandvars(os.path.expanduser(removes))):
+        finish({"skipped": True, "msg": f"{removes} does not exist, matching removes option"})
+    if arguments["_ansible_check_mode"]:
+        skipped = {"skipped": True, "msg": "Check mode is not supported for this task."}
+        finish({"changed": True} if creates or removes else skipped)
+
+
+def command_for(request, arguments, folder):
+    """Returns the command line and the standard input of the module."""
+    python, style = shlex.split(request.get("interpreter", "")), request.get("style")
+    if style is None:
+        options = [] if python or "PYTHONPATH" in request["environment"] else ["-I"]
+        given = {"zip": request["code"], "name": request["module"], "arguments": arguments}
+        # With -c, Python would import from the working directory.
+        program = write(os.path.join(folder, "run-module.py"), RUN_MODULE.encode(), 0o600)
+        return [*(python or [sys.executable]), *options, program], json.dumps(given).encode()
+    if arguments["_ansible_check_mode"] and "result" not in request:
+        finish({"skipped": True})  # Nothing makes such a module respect check mode.
+    code = base64.b64decode(request["code"])
+    shebang = shlex.split(code[2:].split(b"\n")[0].decode()) if code.startswith(b"#!") else []
+    if shebang and os.path.basename(shebang[0]) == "python":
+        shebang[:1] = python or [sys.executable]
+    pairs = "".join(f"{name}={shlex.quote(str(value))} " for name, value in arguments.items())
+    path = write(os.path.join(folder, "args"), (pairs if style == "pairs" else json.dumps(arguments)).encode(), 0o600)
+    return [*shebang, write(os.path.join(folder, "module"), code, 0o700), path], b""
+
+
+def execute(argv, stdin, folder):
+    # A daemon that the module starts could keep a pipe open.
+    with tempfile.TemporaryFile(dir=folder) as out, tempfile.TemporaryFile(dir=folder) as err:
+        try:
+            code = subprocess.run(argv, input=stdin, stdout=out, stderr=err).returncode
+        except FileNotFoundError:
+            finish({"failed": True, "rc": 127, "msg": f"The module interpreter {argv[0]!r} was not found."})
+        out.seek(0)
+        err.seek(0)
+        return code, out.read().decode(errors="replace"), err.read().decode(errors="replace")
+
+
+def message_of(summary):
+    """Since Ansible 2.19, modules report errors and warnings as objects."""
+    return summary["event"]["msg"] if isinstance(summary, dict) and "event" in summary else summary
+
+
+def result_of(code, stdout, stderr):
+    """Returns the last JSON object in the output, because libraries may print other things."""
+    result, end = None, 0
+    for start in (match.end() for match in re.finditer(r"(?m)^[ \t]*(?=\{)", stdout)):
+        try:
+            if start >= end:
+                result, end = json.JSONDecoder().raw_decode(stdout, start)
+        except ValueError:
+            continue
+    if result is None:
+        reason = re.sub(r"^[\w.]*(Error|Exception): ", "", stderr.strip().split("\n")[-1]) or "it printed no result"
+        result = {"failed": True, "rc": code, "module_stdout": stdout, "module_stderr": stderr, "exception": reason}
+    if result.get("exception"):
+        result["exception"] = message_of(result["exception"])
+        result.setdefault("msg", f"Task failed: Module failed: {result['exception']}")
+    if isinstance(result.get("warnings"), list):
+        result["warnings"] = [message_of(warning) for warning in result["warnings"]]
+    return result
 
 
 def unpack_source(path, folder):
@@ -69,31 +144,24 @@ def unpack_source(path, folder):
 
 
 def run(request, folder):
-    is_check = request["arguments"]["_ansible_check_mode"]
-    if is_check:  # Otherwise a module may create ~/.ansible.
-        request["arguments"]["_ansible_tmpdir"] = folder
-    archive = write(os.path.join(folder, "module.zip"), base64.b64decode(request["code"]), 0o600)
-    arguments = json.dumps({"ANSIBLE_MODULE_ARGS": request["arguments"]})
+    arguments = {**request["arguments"], "_ansible_module_name": request["module"].split(".")[-1]}
+    if arguments["_ansible_check_mode"]:  # Otherwise a module may create ~/.ansible.
+        arguments["_ansible_tmpdir"] = folder
+    if request.get("action") == "script":
+        check_script(arguments)
     if request.get("file") is not None:
         text = request["file"]
         content = base64.b64decode(text[len(BINARY_MARKER) :]) if text.startswith(BINARY_MARKER) else text.encode()
-        path = write(os.path.join(folder, "file"), content, 0o700)
+        # Some programs for `validate` go by the extension.
+        extension = re.search(r"(\.[A-Za-z0-9]+)?$", str(arguments.get("dest"))).group()
+        path = write(os.path.join(folder, f".source{extension}"), content, 0o700)
         if request["module"].endswith(".synchronize"):
-            request["arguments"].pop("use_ssh_args", None)
-            request["arguments"]["src"] = unpack_source(path, os.path.join(folder, "source"))
-            arguments = json.dumps({"ANSIBLE_MODULE_ARGS": request["arguments"]})
-        elif is_check:
-            check_copy(request["arguments"], content)
-        arguments = arguments.replace(json.dumps(FILE_PLACEHOLDER)[1:-1], path)
-    sys.path.insert(0, archive)
-    sys.argv = [request["module"]]
-    from ansible.module_utils import basic
-
-    basic._ANSIBLE_ARGS = arguments.encode()
-    # Ansible 2.19 and later require a serialization profile.
-    basic._ANSIBLE_PROFILE = "legacy"
-    known = {"_module_fqn": request["module"], "_modlib_path": archive}
-    runpy.run_module(request["module"], init_globals=known, run_name="__main__", alter_sys=True)
+            arguments.pop("use_ssh_args", None)
+            arguments["src"] = unpack_source(path, os.path.join(folder, "source"))
+        elif arguments["_ansible_check_mode"]:
+            check_copy(arguments, content)
+        arguments = json.loads(json.dumps(arguments).replace(json.dumps(FILE_PLACEHOLDER)[1:-1], path))
+    finish(result_of(*execute(*command_for(request, arguments, folder), folder)))
 
 
 def child(request):

@@ -2,12 +2,12 @@ import { JinjaError } from '../jinja/error.ts';
 import { namesInCondition, namesInTexts } from '../jinja/names.ts';
 import { type Dict, isList, itemsOf, textOf } from '../jinja/values.ts';
 import { itemsFor } from '../loops.ts';
-import { EVALUATED } from '../modules/module-arguments.ts';
+import { EVALUATED, splitScript } from '../modules/module-arguments.ts';
 import { NO_TIMEOUT_SECONDS } from '../modules/task-user.ts';
 import { known, type ModuleParams, text, yes } from '../modules/values.ts';
 import type { RoleAssets } from '../role-assets.ts';
 import { readRoleDirectory, readRoleFile } from '../sources.ts';
-import { Literal, Recorded, type Variables } from '../variables.ts';
+import { isTemplate, Literal, Recorded, type Variables } from '../variables.ts';
 import { CallBuilder } from './call-builder.ts';
 import type { HostTask } from './host-task.ts';
 import type { Call, TaskSpec } from './spec.ts';
@@ -24,6 +24,10 @@ export interface TaskScope {
   /** Returns the task's effective keywords, which can depend on the loop item. */
   readonly keywords: () => ModuleParams;
 }
+
+const MAX_TIMEOUT_SECONDS = 100_000_000;
+/** Longer timers overflow. */
+const MAX_TIMER_SECONDS = 2_000_000;
 
 export const shortName = (module: string): string => module.replace(/^ansible\.(builtin|legacy)\./, '');
 
@@ -50,7 +54,7 @@ function sourceOf(
     return { file: { $text: syncArchiveOf(args, variables, role.project) } };
   const fill = (value: unknown) => known(variables.fill(value));
   const isLocal = module === 'template' || (module === 'copy' && !yes({ remote: fill(args.remote_src) }, 'remote'));
-  const source = module === 'script' ? String(args._raw_params ?? args.cmd).match(/(\{\{.*?\}\}|\S)+/)?.[0] : args.src;
+  const source = module === 'script' ? splitScript(String(args._raw_params ?? args.cmd ?? ''))[0] : args.src;
   if ((!isLocal && module !== 'script') || source === undefined) return {};
   const path = textOf(fill(source));
   const directory = module === 'copy' ? readRoleDirectory(path, role) : undefined;
@@ -62,11 +66,29 @@ function sourceOf(
   return { file: builder.template(header === '' ? template : `#jinja2: ${header}\n${template}`) };
 }
 
+/** Returns the message with which Ansible rejects a task's keywords. */
+function keywordError({ module, timeout = 0, async: limit }: HostTask): string | undefined {
+  if (Number(timeout) < 0 || Number(timeout) > MAX_TIMEOUT_SECONDS)
+    return `Task failed: Timeout ${timeout} is invalid, it must be between 0 and ${MAX_TIMEOUT_SECONDS}.`;
+  const isAction = /^(script|raw|copy|template|unarchive|pause)$/.test(module) || EVALUATED.includes(module);
+  return isAction && Number(limit) > 0 ? `This action (${module}) does not support async.` : undefined;
+}
+
+function optionsOf({ module, exact, check_mode: checkMode, diff }: HostTask, variables: Variables): Dict | undefined {
+  if (!exact || EVALUATED.includes(module)) return undefined;
+  const usesPython = !/^(raw|script|pause|reboot)$/.test(module) && variables.raw('ansible_python_interpreter');
+  return { checkMode, diff, interpreter: usesPython ? '{{ ansible_python_interpreter }}' : undefined };
+}
+
 function callOf(task: HostTask, scope: TaskScope, builder: CallBuilder): Call {
   const { args = {}, when = [], failed_when = [], changed_when = [], until = [] } = task;
   const conditions = [...scope.conditions, ...when];
   if (isSkipped(conditions, scope.variables))
     return { when: ['false'], args: {}, environment: [], ...builder.finish() };
+  const error = task.exact && keywordError(task);
+  if (error) return { when: builder.conditions(conditions), error, args: {}, environment: [], ...builder.finish() };
+  if (task.module === 'set_fact') for (const name of Object.keys(args).filter(isTemplate)) builder.text(name);
+  if (task.module === 'debug' && args.var) builder.conditions([textOf(scope.variables.fill(args.var))]);
   builder.conditions([...failed_when, ...changed_when, ...until]);
   const { that, ...others } = args;
   const isAssertion = shortName(task.module) === 'assert';
@@ -78,6 +100,7 @@ function callOf(task: HostTask, scope: TaskScope, builder: CallBuilder): Call {
       : builder.value(shell ? { executable: shell, ...args } : args),
     environment: builder.value([...scope.environments, task.environment].filter((level) => level !== undefined)),
     user: EVALUATED.includes(shortName(task.module)) ? undefined : text(scope.keywords(), 'become_user'),
+    options: builder.value(optionsOf(task, scope.variables)),
     ...sourceOf(task, scope, builder),
     ...builder.finish(),
   };
@@ -104,7 +127,8 @@ function itemsIn(
 
 function loopOf(task: HostTask, scope: TaskScope): Pick<TaskSpec, 'calls' | 'loop'> {
   const { variables } = scope;
-  if (task.loop === undefined) return { calls: [callOf(task, scope, new CallBuilder(variables))] };
+  const newBuilder = () => new CallBuilder(variables, task.exact);
+  if (task.loop === undefined) return { calls: [callOf(task, scope, newBuilder())] };
   const loop = { variable: task.loop_var ?? 'item', index: task.index_var };
   const callWith = (item: unknown, index: unknown, builder: CallBuilder): Call => {
     const values = { [loop.variable]: item, ...(loop.index === undefined ? {} : { [loop.index]: index }) };
@@ -120,9 +144,9 @@ function loopOf(task: HostTask, scope: TaskScope): Pick<TaskSpec, 'calls' | 'loo
   if (items !== undefined)
     return {
       loop,
-      calls: items.map((item, i) => callWith(new Literal(variables.fillKeys(item)), i, new CallBuilder(variables))),
+      calls: items.map((item, i) => callWith(new Literal(variables.fillKeys(item)), i, newBuilder())),
     };
-  const builder = new CallBuilder(variables);
+  const builder = newBuilder();
   const over = builder.value(task.loop);
   const call = callWith(new Recorded(undefined), new Recorded(undefined), builder);
   return { loop: { ...loop, keyword: task.loop_with ?? 'loop', over }, calls: [call] };
@@ -137,6 +161,7 @@ export function specOf(task: HostTask, scope: TaskScope, keywords: ModuleParams)
   const times = number(task.retries, 3);
   return {
     module: shortName(task.module),
+    isExact: task.exact,
     ...loopOf(task, scope),
     register: task.register,
     failedWhen: task.failed_when,
@@ -145,7 +170,7 @@ export function specOf(task: HostTask, scope: TaskScope, keywords: ModuleParams)
       isRetried && times > 0 ? { until: task.until ?? [], times, delayMs: number(task.delay, 5) * 1000 } : undefined,
     ignoreErrors: yes(keywords, 'ignore_errors') === true,
     noLog: yes(keywords, 'no_log') === true,
-    timeoutMs: (Number(text(keywords, 'timeout')) || NO_TIMEOUT_SECONDS) * 1000,
+    timeoutMs: Math.min(Number(text(keywords, 'timeout')) || NO_TIMEOUT_SECONDS, MAX_TIMER_SECONDS) * 1000,
     minorVersion: variables.minorVersion,
   };
 }

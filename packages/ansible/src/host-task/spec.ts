@@ -9,6 +9,10 @@ export interface Call {
   /** Dictionaries, from the outermost to the innermost. */
   readonly environment: unknown;
   readonly user?: string | undefined;
+  /** `interpreter`, `checkMode` and `diff`, like `args`. */
+  readonly options?: unknown;
+  /** The message with which Ansible rejects the task when it reaches it. */
+  readonly error?: string | undefined;
   /** The content of a role's file, or the text of its template. */
   readonly file?: unknown;
   /** The files of a directory that `copy` copies: their paths below `dest`, and their contents. */
@@ -44,6 +48,10 @@ export interface TaskSpec {
   /** `set_fact`, `fail`, `assert`, or the name of a packed module. */
   readonly module: string;
   readonly calls: readonly Call[];
+  /** See `exact` of `HostTask`. */
+  readonly isExact?: true | undefined;
+  /** The task's name in the playbook, for `ansible_failed_task`. */
+  readonly name?: string | undefined;
   readonly check?: CheckSpec | undefined;
   readonly loop?: LoopSpec | undefined;
   readonly register?: string | undefined;

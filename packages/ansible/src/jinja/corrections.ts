@@ -1,6 +1,6 @@
 import type { Applied } from './engine.ts';
 import { attributeIn } from './filters/lists.ts';
-import { assertKnown, floatOf, isEqual, isFloat, isTrue, numberIn, textOf } from './values.ts';
+import { assertKnown, floatOf, isDict, isEqual, isFloat, isList, isTrue, numberIn, textOf } from './values.ts';
 
 type Table = Readonly<Record<string, Applied>>;
 type Correction = (original: Applied) => Applied;
@@ -42,6 +42,10 @@ const CORRECTIONS: Readonly<Record<string, Correction>> = {
     const result = original(value, positional, named, engine);
     return isFloat(value) || (named.method ?? 'common') !== 'common' ? result : numberIn(result);
   },
+  urlencode:
+    (original) =>
+    (value, ...rest) =>
+      (isList(value) || isDict(value)) && !isTrue(value) ? '' : original(value, ...rest),
   match: pythonAnchors,
   regex: pythonAnchors,
   regex_findall: pythonAnchors,

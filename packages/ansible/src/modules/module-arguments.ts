@@ -8,6 +8,7 @@ const RUNS: Readonly<Record<string, string>> = {
   raw: 'command',
   script: 'command',
   pause: 'command',
+  wait_for_connection: 'command',
   reboot: 'command',
   template: 'copy',
   service: 'systemd',
@@ -15,7 +16,7 @@ const RUNS: Readonly<Record<string, string>> = {
 };
 
 /** The modules that only work on variables. */
-export const EVALUATED: readonly string[] = ['set_fact', 'fail', 'assert', 'debug'];
+export const EVALUATED: readonly string[] = ['set_fact', 'fail', 'assert', 'debug', 'add_host', 'group_by'];
 
 /** Returns the name of the module to pack for a task. `name` is spelled as in the task. */
 export function moduleToRun(name: string): string {
@@ -30,9 +31,15 @@ function command({ cmd, ...args }: Dict, more: Dict = {}): Dict {
   return { ...without(args, 'warn'), ...(cmd === undefined ? {} : { _raw_params: cmd }), ...more };
 }
 
-/** The file is the script, and the first word of the command line is its name in the role. */
+/** Splits the command line of `script`. Its first word, which may be quoted, is the name of a file in the role. */
+export function splitScript(line: string): readonly [name: string | undefined, rest: string] {
+  const [, , quoted, name = quoted, rest = ''] =
+    /^\s*(?:(['"])(.*?)\1(?!\S)|((?:\{\{.*?\}\}|\S)+))\s*(.*)$/s.exec(line) ?? [];
+  return [name, rest];
+}
+
 function script({ cmd, _raw_params: line = cmd, executable, ...args }: Dict, file: string): Dict {
-  const words = [executable ?? [], file, textOf(line).replace(/^\s*\S+\s*/, '')].flat().map(textOf);
+  const words = [executable ?? [], file, splitScript(textOf(line))[1]].flat().map(textOf);
   return { ...without(args, 'decrypt'), _raw_params: words.join(' '), _uses_shell: true };
 }
 
@@ -63,19 +70,42 @@ export function floatsAsText(value: unknown): unknown {
 export const contentOf = (value: unknown): string =>
   isList(value) || isDict(value) ? json(value, undefined, false) : value === null ? '' : textOf(value);
 
+function copyError({ src, content = null, dest }: Dict): string | undefined {
+  if (!src && content === null) return 'src (or content) is required';
+  if (!dest) return 'dest is required';
+  if (content === null) return undefined;
+  if (src) return 'src and content are mutually exclusive';
+  return textOf(dest).endsWith('/') ? 'can not use content with a dir as dest' : undefined;
+}
+
+/** Returns the message with which an action plugin rejects its arguments. */
+export function argumentError(module: string, args: Dict): string | undefined {
+  if (module === 'copy') return copyError(args);
+  if (module === 'template' && !(args.src && args.dest)) return 'src and dest are required';
+  if (module === 'script' && !(args._raw_params ?? args.cmd))
+    return 'one of the following is required: _raw_params, cmd';
+  const invalid = Object.keys(without(args, 'connect_timeout', 'delay', 'sleep', 'timeout'));
+  return module === 'wait_for_connection' && invalid.length > 0
+    ? `Invalid options for ${module}: ${invalid}`
+    : undefined;
+}
+
 /**
  * Translates a task's arguments for the module that runs on the host, as Ansible's action plugins do.
  * @param file the path of the task's file on the host, if it has one
  */
-export function argumentsFor(module: string, args: Dict, file: string | undefined): Dict {
+export function argumentsFor(module: string, args: Dict, file: string | undefined, isExact = false): Dict {
+  const output = isExact && module !== 'shell' && { strip_empty_ends: false };
   switch (module) {
     case 'command':
       return command(args);
     case 'shell':
     case 'raw':
-      return command(args, { _uses_shell: true });
+      return command(args, { _uses_shell: true, ...output });
     case 'script':
-      return script(args, file ?? '');
+      return script({ ...args, ...output }, file ?? '');
+    case 'wait_for_connection':
+      return { argv: ['sleep', textOf(args.delay ?? 0)] };
     case 'pause':
       return { argv: ['sleep', args.seconds === undefined ? `${textOf(args.minutes)}m` : textOf(args.seconds)] };
     case 'template':

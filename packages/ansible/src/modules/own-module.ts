@@ -1,4 +1,5 @@
 import { programText } from '@rolecall/roles';
+import { JinjaError } from '../jinja/error.ts';
 import { isDict, textOf } from '../jinja/values.ts';
 import type { Packed } from '../role-assets.ts';
 import { pathExists } from './commands.ts';
@@ -16,6 +17,8 @@ const commandArguments = ({ cmd, ...rest }: ModuleParams): ModuleParams =>
 export const ownModule =
   (module: string, packed: (name: string) => Packed): Module['run'] =>
   (given, { add, name, options, where, isLegacy }) => {
+    if (packed(module).style !== undefined)
+      throw new JinjaError('unsupported', `the module ${module} has no check mode: use t.onHost`);
     const { environment } = options;
     const variables = Object.entries(isDict(environment) ? environment : {}).filter(([, value]) => isGiven(value));
     const user = text(options, 'become_user');

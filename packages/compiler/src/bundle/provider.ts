@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import type { BundledProvider } from '@rolecall/agent/pack';
+import { MAX_PACK_BYTES } from '@rolecall/protocol';
 import type { Metafile, Plugin } from 'esbuild';
 import { hashOf } from './hash.ts';
 import type { LocalFile } from './local-files.ts';
@@ -42,11 +43,18 @@ export async function bundleProvider(path: string, plugins: Plugin[]): Promise<L
   const provider: BundledProvider = {
     package: manifest.name,
     version: manifest.version,
-    code: withoutPathComments(result.outputFiles[0]?.text ?? '', inputs),
+    code: await fitted(withoutPathComments(result.outputFiles[0]?.text ?? '', inputs), manifest),
   };
   const content = Buffer.from(JSON.stringify(provider));
   const name = `kinds/${hashOf(content).slice(0, 32)}/provider.json`;
   return { path, name, content, inputs: [...inputs.map((input) => join(manifest.folder, input)), ...manifest.files] };
+}
+
+/** Removes whitespace from our own large packs, so that they fit. Others stay readable, and keep their trusted hash. */
+async function fitted(code: string, { name }: Manifest): Promise<string> {
+  if (!name.startsWith('@rolecall/') || code.length < MAX_PACK_BYTES * 0.75) return code;
+  const { transform } = await import('esbuild');
+  return (await transform(code, { minifyWhitespace: true, lineLimit: 120, charset: 'utf8' })).code;
 }
 
 /** Removes esbuild's path comments, which differ between installations. */

@@ -32,8 +32,13 @@ function splitDrive(path: string): readonly [drive: string, rest: string] {
 export const locationFilters: Readonly<Record<string, Applied>> = {
   urlsplit: (value, [part = ''], named) => {
     const [parts, name] = [urlParts(textOf(value)), textOf(named.query ?? part)];
-    if (name !== '' && !Object.hasOwn(parts, name)) throw new JinjaError('value', `a URL has no part named ${name}`);
+    if (name !== '' && !Object.hasOwn(parts, name))
+      throw new JinjaError('value', `urlsplit: unknown URL component: ${name}`);
     return name === '' ? parts : parts[name];
+  },
+  expanduser: (value) => {
+    if (!textOf(value).startsWith('~')) return value;
+    throw new JinjaError('unsupported', 'expanduser needs the machine that runs Ansible: replace ~ with a path');
   },
   commonpath: (value) => commonPath(itemsOf(value).map(textOf)),
   win_splitdrive: (value) => splitDrive(textOf(value)),

@@ -1,0 +1,13 @@
+import { readFileSync } from 'node:fs';
+import { join, parse } from 'node:path';
+import { filesBelow } from './role-folder.ts';
+import type { TaskNode } from './task-graph.ts';
+
+/** Returns the source of a task's module, if it is in the `library` of its role or playbook. */
+export function librarySource({ task, source }: TaskNode): string | undefined {
+  const path = [source.folder, source.directory ?? []]
+    .flat()
+    .flatMap((owner) => filesBelow(join(owner, 'library')).map((name) => join(owner, 'library', name)))
+    .find((file) => parse(file).name === task?.module && !/\.(ps1|ya?ml|md)$/.test(file));
+  return path && readFileSync(path, 'latin1');
+}
