@@ -173,7 +173,8 @@ async function referencedFile(
 }
 
 /** A published package references `.ts` files that were compiled to `.js`. */
-const asBuilt = (path: string): string => (path.endsWith('.ts') && !isFile(path) ? path.replace(/\.ts$/, '.js') : path);
+export const asBuilt = (path: string): string =>
+  path.endsWith('.ts') && !isFile(path) ? path.replace(/\.ts$/, '.js') : path;
 
 /** Formats esbuild's first error with its location, or returns the message of any other error. */
 function firstError(cause: unknown): string {

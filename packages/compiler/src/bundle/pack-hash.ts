@@ -5,10 +5,11 @@ import { canonical } from '@rolecall/protocol/canonical';
 import { broughtKind } from '@rolecall/roles/declare';
 import { providerAt } from './build.ts';
 import { hashOf } from './hash.ts';
+import { asBuilt } from './local-files.ts';
 
 /** Returns the hash of the pack that a controller of this version builds for a kind. */
 export async function packHashOf(kind: Parameters<typeof broughtKind>[0]): Promise<Sha256> {
-  const { name, content } = await providerAt(fileURLToPath(kind.provider));
+  const { name, content } = await providerAt(asBuilt(fileURLToPath(kind.provider)));
   const described = broughtKind(
     { ...kind, provider: new URL(name, 'file:///') },
     { file: 'site.ts', line: 1, column: 1 },
