@@ -9,6 +9,7 @@ import { JinjaError } from './jinja/error.ts';
 import { type Dict, textOf } from './jinja/values.ts';
 import type { Keywords } from './keywords.ts';
 import { includeLegacyRole } from './legacy-include.ts';
+import { type Extended, loopVariables, mapValues } from './loop-variables.ts';
 import { itemsFor, loopItems } from './loops.ts';
 import { type ModuleName, modules } from './modules/index.ts';
 import { ownModule } from './modules/own-module.ts';
@@ -20,6 +21,7 @@ import type { Current, IncludeOptions, RoleAssets, TaskOptions } from './role-as
 import type { RoleScopes } from './role-scopes.ts';
 import { failTask } from './task-errors.ts';
 import type { TaskRunner } from './task-runner.ts';
+import { variablesFrom } from './variable-files.ts';
 import { asData, factValue, type Variables } from './variables.ts';
 
 /** The API that a converted role's tasks are written against. */
@@ -104,11 +106,19 @@ export class Tasks {
   }
 
   /** Iterates over a list, and exposes each item to expressions as `name`. */
-  *loop(over: unknown, name = 'item', index?: string): Generator<Item['params'][string] & Vars[string]> {
-    const items = this.#runner.at(placeOf(this.loop), () => loopItems(over, this.#scopes === undefined));
-    for (const [i, raw] of items.entries()) {
-      const item = this.#runner.at(placeOf(this.loop), () => this.#variables.fillKeys(raw));
-      const values = { [name]: this.#asData(item), ...(index === undefined ? {} : { [index]: i }) };
+  *loop(
+    over: unknown,
+    name = 'item',
+    index?: string,
+    extended?: Extended,
+  ): Generator<Item['params'][string] & Vars[string]> {
+    const items = this.#runner.at(placeOf(this.loop), () =>
+      loopItems(over, this.#scopes === undefined).map((item) => this.#variables.fillKeys(item)),
+    );
+    for (const [i, item] of items.entries()) {
+      const values = mapValues(loopVariables({ variable: name, index, extended }, items, i), (value) =>
+        this.#asData(value),
+      );
       const restore = this.#variables.add(values, 'scoped built in');
       this.#runner.loopItems.push(item);
       try {
@@ -223,18 +233,12 @@ export class Tasks {
 
   /** Loads the variables from a file in `vars/`. */
   include_vars(file: unknown, as?: string): void {
-    const name = textOf(file).replace(/^.*vars\/|^.*\/(?=defaults\/)/, '');
-    const { project, variables } = this.#role;
-    const values = project?.variables(textOf(file)) ?? variables[name] ?? variables[`${name}.yml`];
-    if (values !== undefined) {
-      this.#runner.at(placeOf(this.include_vars), () =>
-        this.#assign('include_vars', () => (as === undefined ? values : { [as]: values })),
-      );
-      return;
-    }
-    const all = Object.keys(this.#role.variables).join(', ') || 'none';
-    throw new RoleError('bad_params', `${this.#role.name} has no file vars/${name} (available: ${all})`, {
-      at: placeOf(this.include_vars),
+    const at = placeOf(this.include_vars);
+    const found = variablesFrom(textOf(file), this.#role, at);
+    const values = as === undefined ? found : { [as]: found };
+    this.#runner.at(at, () => {
+      if (this.#hostTasks.mayNotReach) this.#hostTasks.includeVars(textOf(file), values, at);
+      else this.#assign('include_vars', () => values);
     });
   }
 

@@ -8,7 +8,8 @@ import { templateOf, textParts } from './jinja/parse-cache.ts';
 import { readExpression } from './jinja/read-template.ts';
 import { render } from './jinja/render.ts';
 import type { Names } from './jinja/scope.ts';
-import { type Dict, Float, isDict, isList, isTrue, textOf, Undefined } from './jinja/values.ts';
+import { type Dict, Float, isDict, isList, isTrue, omit, textOf, Undefined } from './jinja/values.ts';
+import { Recorded } from './recorded.ts';
 import { hasOwnText, isFloatConstant, parseLiteral } from './templated-types.ts';
 
 /** Maximum depth of variables that refer to other variables. */
@@ -29,16 +30,6 @@ export class Implied {
 
   constructor(value: unknown) {
     this.value = value;
-  }
-}
-
-/** Stands for a variable that a host task sets. Only other host tasks can read it. */
-export class Recorded {
-  /** The unevaluated value that applies if the task is skipped. */
-  readonly fallback: unknown;
-
-  constructor(fallback: unknown) {
-    this.fallback = fallback;
   }
 }
 
@@ -212,7 +203,7 @@ export class Variables implements Names {
     if (value instanceof Literal) return value.value;
     if (value instanceof Implied) return this.fill(value.value);
     if (isList(value)) return value.map((item) => this.fill(item));
-    if (!isDict(value)) return value;
+    if (!isDict(value) || value === omit) return value;
     for (const key of Object.keys(value)) if (isTemplate(key)) this.#templatedKeys.add(key);
     return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, this.fill(item)]));
   }

@@ -3,7 +3,7 @@ import { isDict } from '../jinja/values.ts';
 import { fitsGuard } from './guard-syntax.ts';
 import { isNo } from './keywords.ts';
 import { librarySource } from './library-modules.ts';
-import { loopKeyword } from './loop.ts';
+import { controlOf, loopKeyword } from './loop.ts';
 import {
   isCommand,
   isReadOnlyCommand,
@@ -133,7 +133,11 @@ export class HostTaskReasons {
       return 'its command line has a secret, which other users of the host can see';
     const argument = argumentReason(node, task);
     if (argument !== undefined) return argument;
-    if (isPlanned(task) && isGuarded) return 'only the host can evaluate its condition';
+    if (isCommand(module) && keywordsAround(node).some(({ check_mode: mode }) => isNo(mode ?? true)))
+      return 'it has `check_mode: false`, so a plan must not run it';
+    if ((controlOf(entry).pause ?? controlOf(entry).break_when) !== undefined && !NO_OP_MODULES.includes(module))
+      return 'its loop pauses or ends early';
+    if ((isPlanned(task) || module === 'include_vars') && isGuarded) return 'only the host can evaluate its condition';
     const canBeTriggered =
       (isCommand(module) || CAN_BE_TRIGGERED.test(module)) && noEquivalentReason(task) === undefined;
     if (isTriggered && !canBeTriggered && !isIdle) return 'it runs in response to a change';
@@ -183,7 +187,7 @@ export class HostTaskReasons {
   }
 
   /** A host task can find out whether ordinary resources have changed, but nothing else about them. */
-  canWatch({ entry, isLeaf }: TaskNode, name: string): boolean {
+  canWatch({ entry, task, isLeaf }: TaskNode, name: string): boolean {
     const { name: _, register: __, ...keywords } = entry;
     const text = JSON.stringify(keywords).replaceAll('\\n', ' ');
     const members = membersRead(text, name);
@@ -194,6 +198,7 @@ export class HostTaskReasons {
       this.#provides(producer, name, members);
     return (
       isLeaf &&
+      task?.module !== 'include_vars' &&
       members.length === text.match(new RegExp(`(?<![\\w.])${name}\\b`, 'g'))?.length &&
       members.every((member) => /^(changed?|defined|succe\w+)$/.test(member)) &&
       this.#flow.producersOf(name).every(isExact)

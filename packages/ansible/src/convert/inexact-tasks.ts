@@ -1,8 +1,7 @@
 import { modules } from '../modules/index.ts';
-import { keywordsAround } from './host-task-reasons.ts';
 import { isNo, isOnlyForChecks } from './keywords.ts';
 import { LANGUAGE } from './language.ts';
-import { isCommand, NO_OP_MODULES } from './module-categories.ts';
+import { isCommand, NO_OP_MODULES, noEquivalentReason } from './module-categories.ts';
 import { parameterDifferences } from './parameters.ts';
 import { ancestorsOf, type TaskNode } from './task-graph.ts';
 import { mayStopPlay, type VariableFlow } from './variable-flow.ts';
@@ -40,10 +39,11 @@ export function inexactReason(node: TaskNode, flow: VariableFlow): string | unde
   if (!isNo(blockKeyword(node, 'check_mode') ?? false)) return 'it has `check_mode`';
   if ((own.until ?? own.retries) !== undefined) return 'it has `retries`';
   if (/^(line|block)infile$/.test(task.module)) return 'edits of one file must stay separate and in order';
-  if (isCommand(task.module) && keywordsAround(node).some(({ check_mode: mode }) => isNo(mode ?? true)))
-    return 'it has `check_mode: false`, so a plan must not run it';
   if (inherits('ignore_errors')) return 'it inherits `ignore_errors`';
   if ((own.environment || inherits('environment')) && /^(apt|dnf|yum|package)$/.test(task.module))
     return 'it has `environment`';
-  return parameterDifferences(task.module, task.given).find((what) => !MINOR_DIFFERENCES.test(what));
+  return (
+    noEquivalentReason(task) ??
+    parameterDifferences(task.module, task.given).find((what) => !MINOR_DIFFERENCES.test(what))
+  );
 }

@@ -124,9 +124,12 @@ const noLog: Rule = (value, { hasHostTasks }) => {
     : differs('`no_log` is lost: plans and logs show every value that is not a secret');
 };
 
-const loopControl: Rule = (value) => {
-  const names = Object.keys(isDict(value) ? value : {});
-  const unsupported = names.find((name) => !['loop_var', 'index_var', 'label', 'pause'].includes(name));
+const loopControl: Rule = (value, { level, hasHostTasks }) => {
+  const onHost = hasHostTasks && level === 'task' ? ['pause', 'break_when'] : [];
+  const names = Object.keys(isDict(value) ? value : {}).filter((name) => !onHost.includes(name));
+  const unsupported = names.find((name) => !/^(loop_var|index_var|label|pause|extended(_allitems)?)$/.test(name));
+  if (isDict(value) && /\{\{/.test(`${value.loop_var}${value.index_var}`))
+    return left('the name of the loop variable is a template');
   if (unsupported !== undefined) return left(`\`${unsupported}\` of \`loop_control\``);
   return names.includes('pause') ? differs('the loop does not pause between items') : undefined;
 };

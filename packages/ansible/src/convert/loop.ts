@@ -1,6 +1,8 @@
 import { namesInTexts } from '../jinja/names.ts';
 import { isDict } from '../jinja/values.ts';
-import { type Locals, literal, valueCode } from './expression.ts';
+import type { Extended } from '../loop-variables.ts';
+import { dataCode, type Locals, literal, valueCode } from './expression.ts';
+import { isNo } from './keywords.ts';
 import type { Entry } from './read-task.ts';
 import { isFreeIdentifier } from './role-names.ts';
 
@@ -8,7 +10,7 @@ import { isFreeIdentifier } from './role-names.ts';
 export interface Loop {
   /** The loop variable. */
   readonly name: string;
-  /** The loop variable and the index variable, if there is one. */
+  /** The variables that the loop defines. */
   readonly names: readonly string[];
   /** Its name in the generated code. */
   readonly identifier: string;
@@ -21,6 +23,13 @@ export interface Loop {
 export const loopKeyword = (entry: Entry): string | undefined =>
   Object.keys(entry).find((name) => name === 'loop' || name.startsWith('with_'));
 
+export const controlOf = (entry: Entry): Entry => (isDict(entry.loop_control) ? entry.loop_control : {});
+
+export function extendedOf(entry: Entry): Extended | undefined {
+  const { extended = false, extended_allitems: hasAll = true } = controlOf(entry);
+  return isNo(extended) ? undefined : !isNo(hasAll) || 'without allitems';
+}
+
 /** Returns true if a task with a loop may notify other handlers for each item. */
 export const notifiesByItem = (entry: Entry): boolean =>
   loopKeyword(entry) !== undefined && namesInTexts(entry.notify).length > 0;
@@ -32,17 +41,19 @@ export const notifiesByItem = (entry: Entry): boolean =>
 export function loopOf(entry: Entry, locals: Locals): Loop | undefined {
   const keyword = loopKeyword(entry);
   if (keyword === undefined) return undefined;
-  const control = isDict(entry.loop_control) ? entry.loop_control : {};
+  const control = controlOf(entry);
   const name = typeof control.loop_var === 'string' ? control.loop_var : 'item';
   const over = valueCode(entry[keyword], locals);
+  const extended = extendedOf(entry);
   const index = typeof control.index_var === 'string' ? `, ${literal(control.index_var)}` : '';
+  const options = extended === undefined ? index : `${index || ', undefined'}, ${dataCode(extended)}`;
   const items = keyword === 'loop' ? over : `t.items(${literal(keyword)}, ${over})`;
   return {
     name,
-    names: typeof control.index_var === 'string' ? [name, control.index_var] : [name],
+    names: [name, 'ansible_loop', 'ansible_loop_var', ...(index === '' ? [] : [String(control.index_var)])],
     identifier: isFreeIdentifier(name) ? name : '_',
     reads: namesInTexts(entry[keyword]),
-    code: `t.loop(${items}${name === 'item' && index === '' ? '' : `, ${literal(name)}`}${index})`,
+    code: `t.loop(${items}${name === 'item' && options === '' ? '' : `, ${literal(name)}`}${options})`,
   };
 }
 

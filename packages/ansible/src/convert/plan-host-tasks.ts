@@ -7,8 +7,8 @@ import { moveItemConditions } from './item-conditions.ts';
 import type { LoadedProject } from './load-project.ts';
 import { sharesHosts } from './play-problems.ts';
 import type { ProjectRole, ProjectRoles } from './project-roles.ts';
-import type { ReadPlay } from './read-play.ts';
-import type { Entry, Task } from './read-task.ts';
+import { includedVariables, type ReadPlay } from './read-play.ts';
+import { type Entry, readTask, type Task } from './read-task.ts';
 import type { RoleFolder } from './role-folder.ts';
 import { type Source, TaskGraph, type TaskNode } from './task-graph.ts';
 import { entriesOf, usageOf } from './usage.ts';
@@ -84,6 +84,10 @@ export function planProject(project: LoadedProject, plays: readonly ReadPlay[], 
       folder: loaded.directory,
       tasks,
       roles: entries,
+      variables: includedVariables(
+        entriesOf(play).flatMap((own) => readTask(own) ?? []),
+        loaded.directory,
+      ),
       roleNamed: (name: string) => sourceOf(name, play),
     };
     const node = graph.addRoot(source, { ...entry, when: loaded.when }, play.at, true);

@@ -2,7 +2,7 @@ import { cpSync, existsSync, globSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { isDict, isList } from '../jinja/values.ts';
 import type { LoadedPlay } from './load-project.ts';
-import { type Entry, readTask } from './read-task.ts';
+import { type Entry, readTask, type Task } from './read-task.ts';
 import { readProjectFile, readYaml, UnreadableFile, type YamlFile } from './read-yaml.ts';
 import { dictIn, filesBelow, ownModulesIn, type RoleFolder } from './role-folder.ts';
 import { sourceName } from './role-writer.ts';
@@ -85,24 +85,30 @@ export function playFolder({ loaded: { directory }, tasks }: ReadPlay, project: 
     }
     if ((sources.length > 0 || readsFiles) && existsSync(join(directory, folder))) copy(join(directory, folder), '');
   }
-  const variables = used
-    .filter(({ module }) => module === 'include_vars')
-    .flatMap(({ given }) =>
-      [directory, join(directory, 'vars')].flatMap((place) => matches(String(given.file ?? given._raw_params), place)),
-    )
-    .filter(
-      (path) => isFile(path) && /\.(ya?ml|json)$/.test(path) && !readProjectFile(path).startsWith('$ANSIBLE_VAULT'),
-    )
-    .map((path) => [relative(directory, path).replace(/^.*vars\//, ''), dictIn(readFile(path))]);
   return {
     folder: into,
     tasks,
     includeDirectory: relative(project, directory) || '.',
     defaults: {},
     vars: {},
-    variables: Object.fromEntries(variables),
+    variables: includedVariables(used, directory),
     hasTemplates: filesBelow(join(into, 'templates')).length > 0,
     hasFiles: filesBelow(join(into, 'files')).length > 0,
     ownModules: ownModulesIn(directory),
   };
+}
+
+/** Returns the files that a play's own `include_vars` tasks may load. */
+export function includedVariables(tasks: readonly Task[], directory: string): RoleFolder['variables'] {
+  const files = tasks
+    .filter(({ module }) => module === 'include_vars')
+    .flatMap(({ given }) =>
+      [directory, join(directory, 'vars')].flatMap((place) => matches(String(given.file ?? given._raw_params), place)),
+    )
+    .filter(
+      (path) => isFile(path) && /\.(ya?ml|json)$/.test(path) && !readProjectFile(path).startsWith('$ANSIBLE_VAULT'),
+    );
+  return Object.fromEntries(
+    files.map((path) => [relative(directory, path).replace(/^.*vars\//, ''), dictIn(readFile(path))]),
+  );
 }

@@ -6,14 +6,14 @@ import { templateOf } from '../jinja/parse-cache.ts';
 import { type Dict, isDict, isList } from '../jinja/values.ts';
 import { isYes } from './keywords.ts';
 import { entryPointOf } from './language.ts';
-import { loopKeyword } from './loop.ts';
+import { controlOf, loopKeyword } from './loop.ts';
 import { type Condition, conditionsOf, mayResolveTo } from './names.ts';
 import { isForOtherSystems, isNamedForOtherSystem } from './other-systems.ts';
 import { type Entry, readTask, type Task } from './read-task.ts';
 import { filesBelow, PLAYBOOK_DIR, type RoleFolder } from './role-folder.ts';
 
 /** A role, or a play's own tasks. */
-export interface Source extends Pick<RoleFolder, 'folder' | 'tasks'> {
+export interface Source extends Pick<RoleFolder, 'folder' | 'tasks'>, Partial<Pick<RoleFolder, 'variables'>> {
   /** Returns the role that a name refers to here, or undefined if it is not part of the import. */
   readonly roleNamed: (name: string) => Source | undefined;
   /** The playbook's directory, where Ansible also looks for a role's templates. */
@@ -248,7 +248,7 @@ export const conditionsIn = ({ conditions, task }: TaskNode): readonly Condition
 
 /** Returns the variables that a task reads to judge its outcome, other than its own result. */
 export const namesInOutcomeOf = ({ entry }: TaskNode): readonly string[] =>
-  [entry.failed_when, entry.changed_when, entry.until]
+  [entry.failed_when, entry.changed_when, entry.until, controlOf(entry).break_when]
     .flatMap((conditions) => namesIn(parsedConditions(conditions).map(({ node }) => node)))
     .filter((name) => name !== entry.register);
 

@@ -1,6 +1,8 @@
 import { namesIn, namesInTexts } from '../jinja/names.ts';
 import { type Dict, isDict } from '../jinja/values.ts';
+import { variableFileName } from '../variable-files.ts';
 import { librarySource } from './library-modules.ts';
+import { controlOf } from './loop.ts';
 import { NO_OP_MODULES, outcomeReason } from './module-categories.ts';
 import { mayResolveTo } from './names.ts';
 import { type Entry, isPlanned, type Task } from './read-task.ts';
@@ -28,10 +30,11 @@ export const setBy = ({ entry, task, isLeaf }: TaskNode): readonly string[] =>
     ? []
     : [...(typeof entry.register === 'string' ? [entry.register] : []), ...factsSetBy(task)];
 
-/** Returns true if a task that changes nothing can fail on purpose, or for a `rescue`. */
+/** Returns true if a task that changes nothing pauses, or can fail on purpose or for a `rescue`. */
 export function mayStopPlay(node: TaskNode): boolean {
   const { module = '', given = {} } = node.task ?? {};
   if (!/^(debug|ping)$/.test(module)) return false;
+  if (controlOf(node.entry).pause) return true;
   const isRescued = ({ entry, parents }: TaskNode) =>
     parents.some((parent) => parent.entry.rescue && [parent.entry.block].flat().includes(entry));
   return (
@@ -124,6 +127,13 @@ export class VariableFlow {
   /** Returns the variables that a task may set under names that only show when it runs. */
   mayAlsoSet(node: TaskNode): readonly string[] {
     const { module = '', given = {} } = node.task ?? {};
+    if (module === 'include_vars') {
+      const pattern = variableFileName(String(given.file ?? given._raw_params));
+      const files = Object.entries(node.source.variables ?? {}).filter(([file]) =>
+        mayResolveTo(`${pattern}{{ }}`, file),
+      );
+      return given.name === undefined ? files.flatMap(([, values]) => Object.keys(values)) : [String(given.name)];
+    }
     const candidates = () => [...this.#read].filter((name) => !BUILT_IN.test(name));
     if (module === 'set_fact') {
       const patterns = Object.keys(given).filter((name) => name.includes('{{'));

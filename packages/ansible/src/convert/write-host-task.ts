@@ -1,13 +1,13 @@
 import { READ_ONLY } from '../host-task/host-tasks.ts';
 import { namesInTexts } from '../jinja/names.ts';
-import { isDict } from '../jinja/values.ts';
 import type { LocalTask } from '../local-tasks.ts';
 import { EVALUATED, moduleToRun, setsDirectories } from '../modules/module-arguments.ts';
 import type { Code } from './code.ts';
 import type { Context, HostTaskDecisions } from './context.ts';
 import { literal, writeData } from './expression.ts';
 import { inheritedFrom, isNo, isYes } from './keywords.ts';
-import { loopKeyword } from './loop.ts';
+import { controlOf, extendedOf, loopKeyword } from './loop.ts';
+import { outcomeReason } from './module-categories.ts';
 import { conditionsOf } from './names.ts';
 import { CONFIRMED, promptOf } from './prompts.ts';
 import type { Entry, Task } from './read-task.ts';
@@ -58,6 +58,13 @@ export function hostTaskReason(
   if (/^(add_host|group_by)$/.test(module) && !plan.isUnobserved(entry)) return `module ${module} has no equivalent`;
   if (plan.isExact && !isNo(entry.async ?? 0) && plan.flow.readsMember(String(entry.register), JOB_MEMBERS))
     return 'the job behind `async` is not available';
+  const hasOutcome = outcomeReason(task) !== undefined || plan.flow.isRead(String(entry.register));
+  if (
+    module === 'include_vars' &&
+    !hasOutcome &&
+    !plan.readsRecorded(namesInTexts([given, entry[loopKeyword(entry) ?? '']]))
+  )
+    return undefined;
   if (module === 'include_vars' || module === 'meta')
     return `${module} cannot run as a host task, but ${plan.reasonFor(entry)}`;
   if (module === 'pause' && promptOf(given) !== undefined) {
@@ -83,7 +90,7 @@ const textsOf = (conditions: unknown): readonly string[] | undefined =>
 /** Returns what host tasks and local tasks have in common. Their Jinja stays as it is. */
 export function taskData(entry: Entry, task: Task): LocalTask {
   const keyword = loopKeyword(entry);
-  const control = isDict(entry.loop_control) ? entry.loop_control : {};
+  const control = controlOf(entry);
   return withoutEmpty({
     module: nameOf(task),
     args: task.given,
@@ -104,13 +111,16 @@ function withoutEmpty(data: Entry): Entry {
 /** Writes a call of `t.onHost`. */
 export function writeHostTask(code: Code, title: string, entry: Entry, task: Task, plan: HostTaskDecisions): void {
   const { module, given, keywords } = task;
-  const control = isDict(entry.loop_control) ? entry.loop_control : {};
+  const control = controlOf(entry);
   const { cacheable: _, ...facts } = given;
   const prompt = module === 'pause' ? promptOf(given) : undefined;
   const data = {
     ...taskData(entry, task),
     args: module === 'assert' ? { ...given, that: textsOf(given.that ?? []) } : module === 'set_fact' ? facts : given,
     index_var: control.index_var,
+    extended: extendedOf(entry),
+    pause: control.pause,
+    break_when: textsOf(control.break_when),
     ...plan.propertiesOf(entry),
     watches: plan.watchedBy(entry),
     changed_when: task.isAssumedReadOnly ? undefined : textsOf(keywords.changed_when),

@@ -9,8 +9,8 @@ export const ADDED = 'rolecall_inventory';
 /** Rejects undefined parts of a value, and removes the entries that are `omit`. */
 export function complete(value: unknown): unknown {
   assertKnown(value);
-  if (isList(value)) return value.map(complete);
-  if (!isDict(value)) return value;
+  if (isList(value)) return value.filter((item) => item !== omit).map(complete);
+  if (!isDict(value) || value === omit) return value;
   return Object.fromEntries(
     Object.entries(value).flatMap(([key, item]) => (item === omit ? [] : [[key, complete(item)]])),
   );
@@ -62,7 +62,8 @@ export const ACTIONS: Readonly<Record<string, Action>> = {
   set_fact(args, variables) {
     const entries = Object.entries(args).map(([key, value]) => {
       const name = textOf(variables.fill(key));
-      if (!/^[A-Za-z_]\w*$/.test(name)) throw new JinjaError('value', `Invalid variable name '${name}'.`);
+      if (!/^(?!(True|False|None|true|false|none|not)$)[A-Za-z_]\w*$/.test(name))
+        throw new JinjaError('value', `Invalid variable name '${name}'.`);
       return [name, factValue(value, variables.minorVersion < 19)];
     });
     return { ansible_facts: Object.fromEntries(entries) };

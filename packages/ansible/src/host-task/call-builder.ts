@@ -6,8 +6,9 @@ import { readExpression } from '../jinja/read-template.ts';
 import { type Dict, isDict, isList, OnHost } from '../jinja/values.ts';
 import { listLookup } from '../loops.ts';
 import { known } from '../modules/values.ts';
+import { Conditional, Recorded } from '../recorded.ts';
 import { HostCondition, Registered } from '../registered.ts';
-import { Implied, Literal, Recorded, type Variables } from '../variables.ts';
+import { Implied, Literal, type Variables } from '../variables.ts';
 import { jinjaGap } from './jinja-gaps.ts';
 import { type Call, encode, lookupKey, mapChildren } from './spec.ts';
 
@@ -31,6 +32,7 @@ export class CallBuilder {
   readonly #lookups: Record<string, unknown> = {};
   readonly #facts = new Set<string>();
   readonly #watches: Record<string, readonly string[]> = {};
+  readonly #overrides: NonNullable<Call['overrides']>[number][] = [];
   readonly #seen = new Set<string>();
   readonly #texts: string[] = [];
   readonly #isExact: boolean;
@@ -131,10 +133,21 @@ export class CallBuilder {
     }
   }
 
-  /** The variables of a later task or role also apply as long as the host has not set the variable. */
-  #fallbackOf(name: string, { fallback }: Recorded): unknown {
-    const raw = fallback === undefined ? this.#variables.raw(name, 'include_vars') : fallback;
-    return raw instanceof Recorded ? undefined : raw;
+  /** Returns the value that applies as long as the host has not set a variable, and sends the conditional ones. */
+  #fallbackOf(name: string, top: Recorded): unknown {
+    // The variables of a later task, role or file apply too.
+    const below = this.#variables.raw(name, 'include_vars');
+    let raw =
+      top.fallback === undefined ||
+      top instanceof Conditional ||
+      (below instanceof Conditional && below.covers(top.fallback))
+        ? below
+        : top.fallback;
+    for (; raw instanceof Conditional; raw = raw.fallback) {
+      this.#facts.add(raw.flag);
+      this.#overrides.unshift([raw.flag, name, this.value(raw.value)]);
+    }
+    return raw instanceof Recorded ? raw.fallback : raw;
   }
 
   #addVariable(name: string): void {
@@ -175,10 +188,16 @@ export class CallBuilder {
     );
   }
 
-  finish(): Pick<Call, 'variables' | 'lookups' | 'facts' | 'watches'> {
+  finish(): Pick<Call, 'variables' | 'lookups' | 'overrides' | 'facts' | 'watches'> {
     const hostvars = this.#seen.has('hostvars') ? { hostvars: this.#hostvars() } : {};
     const lookups = Object.keys(this.#lookups).length === 0 ? {} : { lookups: encode(this.#lookups) };
-    return { variables: { ...this.#values, ...hostvars }, ...lookups, facts: [...this.#facts], watches: this.#watches };
+    return {
+      variables: { ...this.#values, ...hostvars },
+      ...lookups,
+      ...(this.#overrides.length > 0 && { overrides: this.#overrides }),
+      facts: [...this.#facts],
+      watches: this.#watches,
+    };
   }
 }
 

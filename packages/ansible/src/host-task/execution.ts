@@ -1,5 +1,6 @@
 import { JinjaError } from '../jinja/error.ts';
 import { type Dict, isDict, textOf } from '../jinja/values.ts';
+import { loopVariables } from '../loop-variables.ts';
 import { itemsFor, loopItems, NO_FILES } from '../loops.ts';
 import { argumentError, argumentsFor, contentOf, floatsAsText, moduleToRun } from '../modules/module-arguments.ts';
 import { Literal, Variables } from '../variables.ts';
@@ -54,15 +55,13 @@ export class Execution {
     const { loop, calls } = this.#task;
     if (loop === undefined) return calls[0] === undefined ? SKIPPED : yield* this.#item(calls[0], {});
     const results: Dict[] = [];
-    for (const [index, [call, item]] of this.#items().entries()) {
-      const scope = { [loop.variable]: item, ...(loop.index === undefined ? {} : { [loop.index]: index }) };
-      const own = yield* failOnJinjaError(this.#item(call, scope));
-      results.push({
-        ...own,
-        ...scope,
-        ansible_loop_var: loop.variable,
-        ...(loop.index && { ansible_index_var: loop.index }),
-      });
+    const iterations = this.#items();
+    const items = iterations.map(([, item]) => item);
+    for (const [index, [call]] of iterations.entries()) {
+      const scope = loopVariables(loop, items, index);
+      if (index > 0 && loop.pauseMs) yield ({ sleep }) => sleep(Number(loop.pauseMs));
+      results.push({ ...(yield* failOnJinjaError(this.#item(call, scope))), ...scope });
+      if (loop.breakWhen && holds(this.#variables(call, scope), loop.breakWhen)) break;
     }
     return summaryOf(results);
   }
@@ -113,6 +112,8 @@ export class Execution {
     ]);
     const known = { ...Object.fromEntries([...watched, ...facts]), ...scope };
     variables.add(planned, 'inventory');
+    for (const [flag, name, value] of call.overrides ?? [])
+      if (isSet(flag)) variables.add({ [name]: decode(value) }, 'include_vars');
     variables.add(
       Object.fromEntries(Object.entries(known).map(([name, value]) => [name, new Literal(value)])),
       'set_fact',

@@ -1,5 +1,6 @@
 import type { Dict } from '../jinja/values.ts';
 import type { Keywords } from '../keywords.ts';
+import type { Extended } from '../loop-variables.ts';
 
 /**
  * A task that the host evaluates when it reaches it, because it depends on what earlier tasks have found. Its strings
@@ -18,6 +19,10 @@ export interface HostTask extends Keywords {
   /** @default 'item' */
   readonly loop_var?: string;
   readonly index_var?: string;
+  /** These three come from `loop_control`. */
+  readonly extended?: Extended;
+  readonly pause?: unknown;
+  readonly break_when?: readonly string[];
   readonly register?: string;
   /** The variables that the module sets without `register`, such as `getent_passwd`. */
   readonly sets?: readonly string[];

@@ -1,11 +1,13 @@
 import type { Place } from '../items.ts';
 import { JinjaError } from '../jinja/error.ts';
+import type { Dict } from '../jinja/values.ts';
 import { EVALUATED, moduleToRun, setsDirectories } from '../modules/module-arguments.ts';
 import { notified, yes } from '../modules/values.ts';
+import { Conditional, Recorded } from '../recorded.ts';
 import { HostMember } from '../registered.ts';
 import type { Current } from '../role-assets.ts';
 import type { TaskRunner } from '../task-runner.ts';
-import { Recorded, type Variables } from '../variables.ts';
+import type { Variables } from '../variables.ts';
 import type { HostTask, RecoverableBlock } from './host-task.ts';
 import type { TaskSpec } from './spec.ts';
 import { specOf } from './spec-builder.ts';
@@ -126,6 +128,24 @@ export class HostTasks {
     } finally {
       this.#includes = previous;
     }
+  }
+
+  /** True if only the host knows whether the current task runs. */
+  get mayNotReach(): boolean {
+    return this.#runner.hostScope.conditions.length > 0 || Object.keys(this.#recovery.flags).length > 0;
+  }
+
+  /** Adds variables that later host tasks see if the host has reached this point. */
+  includeVars(file: string, values: Dict, at: Place): void {
+    if (this.#runner.isSkipped) return;
+    const [flag, variables] = [this.#newFact('vars'), this.#variables];
+    const task = { module: 'set_fact', args: { [flag]: true }, notify: [], check: true } as const;
+    this.run(`include the variables of ${file}`.slice(0, 150), task, at);
+    const entries = Object.entries(values).map(([name, value]) => [
+      name,
+      new Conditional(flag, value, variables.raw(name, 'include_vars')),
+    ]);
+    variables.add(Object.fromEntries(entries), 'include_vars');
   }
 
   recover({ block, rescue, always }: RecoverableBlock, at: Place): void {

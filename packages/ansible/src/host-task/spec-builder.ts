@@ -1,13 +1,15 @@
 import { JinjaError } from '../jinja/error.ts';
 import { namesInCondition, namesInTexts } from '../jinja/names.ts';
 import { type Dict, isList, itemsOf, textOf } from '../jinja/values.ts';
+import { loopVariables, mapValues } from '../loop-variables.ts';
 import { itemsFor } from '../loops.ts';
 import { EVALUATED, splitScript } from '../modules/module-arguments.ts';
 import { NO_TIMEOUT_SECONDS } from '../modules/task-user.ts';
 import { known, type ModuleParams, text, yes } from '../modules/values.ts';
+import { Recorded } from '../recorded.ts';
 import type { RoleAssets } from '../role-assets.ts';
 import { readRoleDirectory, readRoleFile } from '../sources.ts';
-import { isTemplate, Literal, Recorded, type Variables } from '../variables.ts';
+import { isTemplate, Literal, type Variables } from '../variables.ts';
 import { CallBuilder } from './call-builder.ts';
 import type { HostTask } from './host-task.ts';
 import type { Call, TaskSpec } from './spec.ts';
@@ -129,26 +131,40 @@ function loopOf(task: HostTask, scope: TaskScope): Pick<TaskSpec, 'calls' | 'loo
   const { variables } = scope;
   const newBuilder = () => new CallBuilder(variables, task.exact);
   if (task.loop === undefined) return { calls: [callOf(task, scope, newBuilder())] };
-  const loop = { variable: task.loop_var ?? 'item', index: task.index_var };
-  const callWith = (item: unknown, index: unknown, builder: CallBuilder): Call => {
-    const values = { [loop.variable]: item, ...(loop.index === undefined ? {} : { [loop.index]: index }) };
+  const loop = {
+    variable: task.loop_var ?? 'item',
+    index: task.index_var,
+    extended: task.extended,
+    breakWhen: task.break_when,
+    pauseMs: Number(textOf(variables.fill(task.pause ?? 0))) * 1000 || undefined,
+  };
+  const callWith = (values: Dict, builder: CallBuilder): Call => {
     const restore = variables.add(values, 'scoped built in');
     try {
       builder.variable(loop.variable);
+      builder.conditions(loop.breakWhen ?? []);
       return callOf(task, scope, builder);
     } finally {
       restore();
     }
   };
-  const items = itemsIn(task, scope);
+  const items = itemsIn(task, scope)?.map((item) => variables.fillKeys(item));
   if (items !== undefined)
     return {
       loop,
-      calls: items.map((item, i) => callWith(new Literal(variables.fillKeys(item)), i, newBuilder())),
+      calls: items.map((_, i) =>
+        callWith(
+          mapValues(loopVariables(loop, items, i), (value) => new Literal(value)),
+          newBuilder(),
+        ),
+      ),
     };
   const builder = newBuilder();
   const over = builder.value(task.loop);
-  const call = callWith(new Recorded(undefined), new Recorded(undefined), builder);
+  const call = callWith(
+    mapValues(loopVariables(loop, [], 0), () => new Recorded(undefined)),
+    builder,
+  );
   return { loop: { ...loop, keyword: task.loop_with ?? 'loop', over }, calls: [call] };
 }
 

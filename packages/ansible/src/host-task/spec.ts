@@ -1,5 +1,6 @@
 import { secretsIn } from '@rolecall/protocol/secret-marker';
 import { type Dict, Float, isDict, isList, isSecret, omit } from '../jinja/values.ts';
+import type { Extended } from '../loop-variables.ts';
 import { Literal } from '../variables.ts';
 
 /** The input of one run of a module. Whatever does not depend on the host is already evaluated. See `encode`. */
@@ -19,6 +20,8 @@ export interface Call {
   readonly directory?: readonly (readonly [path: string, content: string])[] | undefined;
   /** The variables that the task mentions. */
   readonly variables: Dict;
+  /** Values that override `variables` in this order, if the host has set their flag. */
+  readonly overrides?: readonly (readonly [flag: string, name: string, value: unknown])[];
   /** The results of its lookups, by `lookupKey`. */
   readonly lookups?: unknown;
   /** The variables that an earlier task may have set on the host. Their value in `variables` is the fallback. */
@@ -30,6 +33,9 @@ export interface Call {
 export interface LoopSpec {
   readonly variable: string;
   readonly index?: string | undefined;
+  readonly extended?: Extended | undefined;
+  readonly pauseMs?: number | undefined;
+  readonly breakWhen?: readonly string[] | undefined;
   /** Set if only the host knows the items. Otherwise there is one call for each. */
   readonly keyword?: string;
   readonly over?: unknown;

@@ -1,4 +1,5 @@
 import type { Applied } from './engine.ts';
+import { JinjaError } from './error.ts';
 import { attributeIn } from './filters/lists.ts';
 import { assertKnown, floatOf, isDict, isEqual, isFloat, isList, isTrue, numberIn, textOf } from './values.ts';
 
@@ -32,7 +33,15 @@ const keepFloats = (_: string, value: unknown, context?: { readonly source?: str
   typeof value === 'number' && /[.e]/i.test(context?.source ?? '') ? floatOf(value) : value;
 
 const CORRECTIONS: Readonly<Record<string, Correction>> = {
-  from_json: () => (value) => JSON.parse(textOf(value), keepFloats),
+  from_json: () => (value) => {
+    const text = textOf(value);
+    try {
+      return JSON.parse(text, keepFloats);
+    } catch {
+      // The original message would quote the text, which can hold secrets.
+      throw new JinjaError('value', 'from_json found invalid JSON');
+    }
+  },
   groupby: groupsIgnoringCase,
   list: (original) => (value, positional, named, engine) => {
     assertKnown(value);

@@ -1,0 +1,26 @@
+/** Stands for a variable that a host task sets. Only other host tasks can read it. */
+export class Recorded {
+  /** The unevaluated value that applies if the task is skipped. */
+  readonly fallback: unknown;
+
+  constructor(fallback: unknown) {
+    this.fallback = fallback;
+  }
+}
+
+/** A variable from a file that only applies if the host has set the fact `flag`. */
+export class Conditional extends Recorded {
+  readonly flag: string;
+  readonly value: unknown;
+
+  constructor(flag: string, value: unknown, fallback: unknown) {
+    super(fallback);
+    this.flag = flag;
+    this.value = value;
+  }
+
+  /** Returns true if `value` is the one that this file, and the conditional ones before it, override. */
+  covers(value: unknown): boolean {
+    return this.fallback instanceof Conditional ? this.fallback.covers(value) : this.fallback === value;
+  }
+}
