@@ -1,36 +1,133 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { type Fleet, startFleet } from '../fleet/harness/fleet.ts';
+import { dirname, join } from 'node:path';
+import { writeFiles } from '../../packages/ansible/src/testing/declared.ts';
+import { BIN } from '../fleet/harness/controller-process.ts';
+import { out } from '../fleet/harness/fleet.ts';
 import { install } from '../fleet/harness/install.ts';
-import { ensureAnsible } from './install.ts';
-import { PLAYBOOKS, TARGETS } from './targets/list.ts';
+import { run } from '../lab/machine/command.ts';
+import { type AnsibleFleet, startAnsibleFleet } from './hosts.ts';
+import { installAnsible } from './install.ts';
+import { TARGETS } from './targets/list.ts';
 import { prepareTarget, targetVariables } from './targets/source.ts';
 
-const PACKAGES = ['openssh-server', 'sudo', 'nftables', 'python3'];
+const PACKAGES = ['sudo', 'acl', 'file'];
+const TIMEOUT_MS = 600_000;
 
-let fleet: Fleet;
+/** The targets that need `controller ansible-playbook`, each with one of the reasons. */
+const REFUSED: Readonly<Record<string, RegExp>> = {
+  connection: /fetch/,
+  delegate_to: /delegate_to/,
+  fetch: /fetch/,
+  become: /ansible_become_method/,
+  async: /poll: 0/,
+  async_fail: /the job behind `async`/,
+  wait_for_connection: /the machine that runs Ansible/,
+};
+const PASSING = TARGETS.filter((name) => !(name in REFUSED));
+
+let lab: AnsibleFleet;
 let folder: string;
 
 beforeAll(async () => {
-  ensureAnsible();
   folder = mkdtempSync(join(tmpdir(), 'playbook-targets-'));
-  fleet = await startFleet({ hosts: ['testhost'], cachedPackages: PACKAGES });
-  await install(fleet.host('testhost'), ['python3', 'sudo']);
-});
+  lab = await startAnsibleFleet(PACKAGES, { hosts: ['testhost'], reached: ['testhost'] });
+  await install(lab.fleet.host('testhost'), PACKAGES);
+  writeFileSync(join(folder, 'hosts'), lab.lines.join('\n'));
+}, 900_000);
+
 afterAll(async () => {
-  await fleet?.remove();
+  await lab?.remove();
   rmSync(folder, { recursive: true, force: true });
+}, 120_000);
+
+async function apply(playbook: string) {
+  const options = ['--yes', '-i', join(folder, 'hosts'), '-e', JSON.stringify(targetVariables(dirname(playbook)))];
+  const controller = [process.execPath, BIN, '--data', lab.fleet.controller.data];
+  const env = ['env', '-C', dirname(playbook), `PATH=${installAnsible('2.19')}:${process.env.PATH}`];
+  const { exitCode, stdout, stderr } = await run([...env, ...controller, 'apply', playbook, ...options], {
+    timeoutMs: TIMEOUT_MS,
+  });
+  return { exitCode, output: stdout + stderr };
+}
+
+async function expectSuccess(playbook: string): Promise<void> {
+  const { exitCode, output } = await apply(playbook);
+  expect(exitCode === 0 ? 'passed' : output).toBe('passed');
+}
+
+/** Every host task writes to /run/rolecall-ansible. */
+const SNAPSHOT =
+  'find /etc /home /root /srv /tmp /run/rolecall-ansible -mindepth 1 -printf "%p %C@\\n" | grep -v systemd-private | sort';
+
+async function expectRefusal(playbook: string, reason: RegExp): Promise<void> {
+  const snapshot = () => out(lab.fleet.host('testhost'), 'sh', '-c', SNAPSHOT);
+  const before = await snapshot();
+  expect(before).toContain('/etc/passwd');
+  const { exitCode, output } = await apply(playbook);
+  expect(output).toContain('Nothing was changed');
+  expect(/Nothing was changed(.*)To run it/s.exec(output)?.[1]).toMatch(reason);
+  expect(exitCode).toBe(1);
+  expect(await snapshot()).toBe(before);
+}
+
+test('at least three in four targets are expected to pass', () => {
+  expect(PASSING.length / TARGETS.length).toBeGreaterThanOrEqual(0.75);
 });
 
-test.each(TARGETS.filter((name) => !(name in PLAYBOOKS)))(
-  '%s passes, or is refused before any change',
+test.each(PASSING)(
+  '%s passes',
   async (name) => {
-    const directory = join(folder, name);
-    const [playbook = ''] = prepareTarget(name, directory);
-    const options = ['--yes', '-i', 'testhost,', '-e', JSON.stringify(targetVariables(directory))];
-    const { exitCode, stdout, stderr } = await fleet.cli(['apply', playbook, ...options]);
-    process.stderr.write(`${name} exited with ${exitCode}:\n${stderr.slice(-800)}${stdout.slice(-300)}\n`);
-    expect(exitCode === 0 ? 'passed' : stdout + stderr).toMatch(/^passed$|Nothing was changed/);
+    for (const playbook of prepareTarget(name, join(folder, name))) await expectSuccess(playbook);
   },
+  TIMEOUT_MS,
+);
+
+test.each(Object.entries(REFUSED))(
+  '%s is refused before any change',
+  async (name, reason) => {
+    const [first = ''] = prepareTarget(name, join(folder, name));
+    await expectRefusal(first, reason);
+  },
+  TIMEOUT_MS,
+);
+
+test.each([
+  ['ping', "result.ping == 'testing'", 4],
+  ['lookup_indexed_items', "x4 == 'set'", 4],
+  ['lookup_nested', "bd == 'x'", 1],
+  ['filter_urlsplit', '_bad_urlsplit_filter is failed', 1],
+])(
+  '%s fails if its assertion %s is negated',
+  async (name, condition, exitCode) => {
+    const [playbook = ''] = prepareTarget(name, join(folder, `negated-${name}`));
+    const tasks = join(dirname(playbook), 'roles', name, 'tasks/main.yml');
+    writeFileSync(tasks, readFileSync(tasks, 'utf8').replace(condition, `not (${condition})`));
+    expect(await apply(playbook)).toEqual({ exitCode, output: expect.stringMatching(/assertion failed/i) });
+  },
+  TIMEOUT_MS,
+);
+
+test(
+  'own modules, templated includes, check mode and loops work as in Ansible',
+  async () => {
+    cpSync(join(import.meta.dirname, 'playbook-cases'), join(folder, 'cases'), { recursive: true });
+    await expectSuccess(join(folder, 'cases/site.yml'));
+  },
+  TIMEOUT_MS,
+);
+
+test.each([
+  ['test', '{assert: {that: made.stdout is mount}}', /the test mount/],
+  ['group', '{group_by: {key: web}}', /group_by/],
+])(
+  'a playbook that would go wrong halfway is refused: %s',
+  async (name, task, reason) => {
+    writeFiles(join(folder, name), {
+      'site.yml': `- {hosts: testhost, tasks: [{command: touch /srv/made, register: made}, ${task}]}\n`,
+      'group_vars/web.yml': 'port: 80\n',
+    });
+    await expectRefusal(join(folder, name, 'site.yml'), reason);
+  },
+  TIMEOUT_MS,
 );

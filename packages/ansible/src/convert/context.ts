@@ -84,7 +84,7 @@ export interface Context {
   /** Returns the name of the function generated for an included task file, or undefined if the file doesn't exist. */
   readonly functionOf: (file: string, from: string) => string | undefined;
   /** Returns the task files that a templated file name could resolve to, by name. */
-  readonly choices: (written: string) => Readonly<Record<string, string>>;
+  readonly choices: (written: string, from: string) => Readonly<Record<string, string>>;
   /** Returns the identifier under which a role is imported, or undefined if it isn't part of this conversion. */
   readonly roleOf: (name: string) => string | undefined;
   /** Returns the function for one of this role's own task files, if `role` names this role. */

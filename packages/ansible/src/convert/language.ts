@@ -22,7 +22,7 @@ const included: Write = (params, code, { name, locals }, { functionOf, choices }
   if (file === '') return 'no file specified';
   if (/\s\w+=/.test(file.replace(/\{\{.*?\}\}/g, ''))) return 'variables after the file name';
   if (/\{\{/.test(file)) {
-    const all = Object.entries(choices(file)).map(
+    const all = Object.entries(choices(file, name)).map(
       ([fileName, functionName]) => `${literal(fileName)}: ${functionName}`,
     );
     if (all.length === 0) return `no files match ${file}`;

@@ -81,8 +81,11 @@ export class RoleWriter {
       ownFunction: (other, file) => (other === name ? functionOf(file, 'tasks/main.yml') : undefined),
       entryVars: options.entryVars ?? ((_, vars) => vars),
       functionOf,
-      choices: (template) => {
-        const named = paths.map((path) => [posix.relative(includeDirectory, path), path] as const);
+      choices: (template, from) => {
+        // Later entries win, and Ansible first looks next to the including file.
+        const named = [includeDirectory, posix.dirname(from)].flatMap((directory) =>
+          paths.map((path) => [posix.relative(directory, path), path] as const),
+        );
         const matching = named.filter(
           ([file]) => !/^(\.\.\/|main\.ya?ml$)|#/.test(file) && mayResolveTo(template, file),
         );

@@ -137,12 +137,8 @@ export class CallBuilder {
   #fallbackOf(name: string, top: Recorded): unknown {
     // The variables of a later task, role or file apply too.
     const below = this.#variables.raw(name, 'include_vars');
-    let raw =
-      top.fallback === undefined ||
-      top instanceof Conditional ||
-      (below instanceof Conditional && below.covers(top.fallback))
-        ? below
-        : top.fallback;
+    const isOverridden = top instanceof Conditional || (below instanceof Conditional && below.covers(top.fallback));
+    let raw = top.fallback === undefined || isOverridden ? below : top.fallback;
     for (; raw instanceof Conditional; raw = raw.fallback) {
       this.#facts.add(raw.flag);
       this.#overrides.unshift([raw.flag, name, this.value(raw.value)]);

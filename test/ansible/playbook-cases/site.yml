@@ -1,0 +1,30 @@
+# Checks its own results, and passes under ansible-playbook too.
+- hosts: testhost
+  gather_facts: false
+  vars: { port: 1, flavour: steps }
+  tasks:
+    - { tempfile: { state: directory }, register: tmp }
+    - { command: echo new, register: version, changed_when: false, check_mode: false }
+    - { debug: { var: version.stdout }, register: shown }
+    - { include_vars: new.yml, when: version.stdout == 'new' }
+    - { include_vars: old.yml, when: version.stdout == 'old' }
+    - include_tasks: "tasks/{{ flavour }}.yml"
+    - site_facts:
+    - { copy: { dest: "{{ tmp.path }}/a", content: a, mode: "{{ missing | default(omit) }}" }, register: copied }
+    - check_mode: true
+      block:
+        - { file: { path: "{{ tmp.path }}/a", state: absent }, register: checked }
+    - { stat: { path: "{{ tmp.path }}/a" }, register: kept }
+    - { set_fact: { "is_{{ version.stdout }}": true } }
+    - { debug: { var: item }, loop: [1, 2, 3], loop_control: { break_when: item == 2, pause: 0.1 }, register: short }
+    - { file: { path: "{{ tmp.path }}", state: absent } }
+    - assert:
+        that:
+          - shown['version.stdout'] == 'new'
+          - port == 2 and url == 'http://localhost:2'
+          - included == [2, 1]
+          - rack == 'r7' and ansible_facts.rack == 'r7'
+          - copied.mode == '0644'
+          - checked is changed and kept.stat.exists
+          - is_new and is_old is undefined
+          - short.results | length == 2

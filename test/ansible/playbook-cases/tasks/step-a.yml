@@ -1,0 +1,1 @@
+- set_fact: { included: "{{ included | default([]) + [ansible_loop.revindex] }}" }

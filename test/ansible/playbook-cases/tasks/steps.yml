@@ -1,0 +1,3 @@
+- include_tasks: "step-{{ item }}.yml"
+  loop: [a, a]
+  loop_control: { extended: true }
