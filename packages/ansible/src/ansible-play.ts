@@ -40,6 +40,7 @@ export interface AnsiblePlay
       | 'project'
       | 'playbook_dir'
       | 'delegations'
+      | 'direct'
       | 'includes'
       | 'reads'
       | 'handlers'
@@ -102,7 +103,11 @@ function inParts(role: PlayRole, delegations: readonly Delegation[]): PlayRole {
     const members: readonly string[] = [where].flat();
     const delegates = [...new Set(delegations.flatMap(({ hosts }) => hosts))].filter((host) => !members.includes(host));
     const use = (part: number, more: typeof options) =>
-      role.on([...members, ...delegates], { ...params, part, delegates }, { ...options, ...more });
+      role.on(
+        [...members, ...delegates],
+        { ...params, part, delegates: [...delegates, ...(params.delegates ?? [])] },
+        { ...options, ...more },
+      );
     let previous = use(0, {});
     for (let part = 1; part <= 2 * delegations.length; part++)
       previous = use(part, { as: `${options.as ?? role.name}-part-${part}`, after: [previous] });

@@ -1,3 +1,4 @@
+import type { UnconvertedTask } from './direct/unconverted.ts';
 import type { HostTask, RecoverableBlock } from './host-task/host-task.ts';
 import type { LocalTask } from './local-tasks.ts';
 import type { COMMANDS, ModuleName } from './modules/index.ts';
@@ -20,6 +21,8 @@ export interface HostCalls {
   readonly inProject: (task: LocalTask) => void;
   /** Evaluates conditions once on the host, as for an include. All the tasks in `then` must be host tasks. */
   readonly whenOnHost: (conditions: readonly string[], then: () => void) => void;
+  /** Fails the plan if the host reaches the task. */
+  readonly unconverted: (task: UnconvertedTask) => void;
   /** Declares a block with `rescue` or `always`. */
   readonly recover: (parts: RecoverableBlock) => void;
   /** Runs the tasks in `then` on another host. `id` must be one of the play's `delegations`. */

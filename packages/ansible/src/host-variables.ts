@@ -1,4 +1,6 @@
 import { type Host, type NetworkedHost, z } from '@rolecall/roles';
+import type { ExactVariables } from './direct/exact-variables.ts';
+import { Unavailable } from './direct/unavailable.ts';
 import { ansibleFacts } from './facts.ts';
 import { HostPackages, HostServices } from './host-lists.ts';
 import type { Dict } from './jinja/values.ts';
@@ -64,16 +66,26 @@ function inventoryVariables(host: string, { vars, groupVars = {}, groups, hosts 
 }
 
 /** Adds the inventory's variables, the host's facts, and the variables that Ansible provides itself. */
-export function addHostVariables(variables: Variables, role: AnsibleRole, context: HostContext): void {
+export function addHostVariables(
+  variables: Variables,
+  role: AnsibleRole,
+  context: HostContext,
+  exact?: ExactVariables,
+): void {
   const { host, params: given } = context;
   const isLegacy = role.format === undefined;
   const facts = ansibleFacts(host);
-  variables.add(ANSIBLE, 'play defaults');
+  variables.add({ ...ANSIBLE, ...exact?.special }, 'play defaults');
   if (isLegacy) variables.add(role.defaults ?? {}, 'role defaults');
   else variables.add({ ansible_host: given.names?.[host.name] ?? host.name }, 'play defaults');
   variables.add(inventoryVariables(host.name, given), 'inventory');
-  variables.add({ ...facts, ansible_facts: { ...(facts.ansible_facts as Dict), ...LISTS } }, 'inventory');
-  variables.add(builtIn(context, isLegacy, variables), 'built in');
+  variables.add(
+    exact?.factsOf(host, LISTS) ?? { ...facts, ansible_facts: { ...(facts.ansible_facts as Dict), ...LISTS } },
+    'inventory',
+  );
+  variables.add(builtIn(context, isLegacy, variables, exact), 'built in');
+  if (exact?.hasHostvars === false)
+    variables.add({ hostvars: new Unavailable('`hostvars` is not available in this play') }, 'built in');
   if (isLegacy) {
     variables.add({ ansible_host: host.address, role_name: role.name, role_path: `/roles/${role.name}` }, 'built in');
     variables.add(role.vars ?? {}, 'role vars');
@@ -82,7 +94,7 @@ export function addHostVariables(variables: Variables, role: AnsibleRole, contex
 }
 
 /** The lists are computed lazily, because otherwise every host would iterate over all the others. */
-function builtIn(context: HostContext, isLegacy: boolean, variables: Variables): Dict {
+function builtIn(context: HostContext, isLegacy: boolean, variables: Variables, exact?: ExactVariables): Dict {
   const { host, peers, params: given } = context;
   const nameOf = (name: string): string => given.names?.[name] ?? name;
   const names = (): readonly string[] => (isLegacy ? peers.map(({ name }) => name) : playHosts(context).map(nameOf));
@@ -128,10 +140,12 @@ function builtIn(context: HostContext, isLegacy: boolean, variables: Variables):
       ]);
       const entries = [...known].map((name) => {
         const peer = peerOf.get(name);
-        const facts = peer && { ...ansibleFacts(peer), ...(isLegacy && { ansible_host: peer.address }) };
+        const facts =
+          exact?.sharedBy(name, peer, host) ??
+          (peer && { ...ansibleFacts(peer), ...(isLegacy && { ansible_host: peer.address }) });
         const own = isLegacy ? { inventory_hostname: name } : { ...given.play, ...identity(name) };
         const values = { ...inventoryVariables(name, given), ...facts, ...own };
-        return [nameOf(name), isLegacy ? values : evaluatedLazily(values, all, variables)];
+        return [nameOf(name), isLegacy ? values : evaluatedLazily(values, [exact?.special ?? {}, all], variables)];
       });
       if (isLegacy) return Object.fromEntries(entries);
       hostvars = new Literal(Object.fromEntries(entries));
@@ -142,9 +156,9 @@ function builtIn(context: HostContext, isLegacy: boolean, variables: Variables):
 }
 
 /** Returns a host's variables for `hostvars`. Each is evaluated when it is read, with the variables of that host. */
-function evaluatedLazily(values: Dict, builtIns: Dict, like: Variables): Dict {
+function evaluatedLazily(values: Dict, builtIns: readonly Dict[], like: Variables): Dict {
   const variables = like.empty();
-  for (const layer of [ANSIBLE, builtIns, values]) variables.add(layer, 'inventory');
+  for (const layer of [ANSIBLE, ...builtIns, values]) variables.add(layer, 'inventory');
   const getters = Object.keys(values).map((name) => [name, { enumerable: true, get: () => variables.get(name) }]);
   return Object.defineProperties({}, Object.fromEntries(getters));
 }

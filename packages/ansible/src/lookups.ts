@@ -1,8 +1,10 @@
 import { requireTextFile } from './binary-files.ts';
+import { allUnavailable } from './direct/unavailable.ts';
 import { JinjaError } from './jinja/error.ts';
 import { expressionOf } from './jinja/regular-expression.ts';
 import { Callable, type Dict, isDict, isList, isTrue, textOf } from './jinja/values.ts';
 import { combine, itemsFor, LOOP_NAMES } from './loops.ts';
+import type { LookupCall } from './outside-lookups.ts';
 import type { RoleAssets } from './role-assets.ts';
 import { lookUpFile } from './sources.ts';
 import { asData, type Variables } from './variables.ts';
@@ -11,6 +13,8 @@ import { asData, type Variables } from './variables.ts';
 export interface Found {
   readonly variables: () => Variables;
   readonly role: () => Pick<RoleAssets, 'file' | 'files' | 'variables' | 'project'>;
+  /** Returns undefined to leave the call to the built-in lookups. */
+  readonly outside?: (call: LookupCall) => readonly unknown[] | undefined;
 }
 
 /**
@@ -53,7 +57,12 @@ const LOOKUPS: Readonly<Record<string, Lookup>> = {
     if (option !== undefined)
       throw new JinjaError('unsupported', `\`${option}\` of the template lookup is not supported`);
     const values = Object.entries(own as Dict).map(([name, value]) => [name, asData(value)]);
-    const restore = variables().add(Object.fromEntries(values), 'scoped built in');
+    // Those of the enclosing template would be wrong here.
+    const paths = ['template_path', 'template_destpath'].filter((name) => variables().raw(name) !== undefined);
+    const restore = variables().add(
+      { ...allUnavailable(paths, 'is not available in a lookup'), ...Object.fromEntries(values) },
+      'scoped built in',
+    );
     try {
       return terms.map((term) => variables().render(lookUpFile('templates', textOf(term), role())));
     } finally {
@@ -72,6 +81,8 @@ export const LOOKUP_NAMES: readonly string[] = [...Object.keys(LOOKUPS), ...LOOP
 function runLookup([type, ...terms]: readonly unknown[], { errors, wantlist: _, ...named }: Dict, found: Found) {
   const name = textOf(type).replace(/^ansible\.builtin\.|^community\.general\.(?=flattened$|cartesian$)/, '');
   try {
+    const results = found.outside?.({ name, terms, named });
+    if (results !== undefined) return results;
     const plugin = LOOKUPS[name];
     if (plugin !== undefined) return plugin(terms, named, found);
     if (!LOOP_NAMES.includes(name)) throw new JinjaError('unsupported', `the \`${name}\` lookup is not available`);

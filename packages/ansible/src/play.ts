@@ -1,6 +1,7 @@
 import { placeOf } from '@rolecall/roles/declare';
 import { type Calls, type Command, type HostCalls, titleOf } from './calls.ts';
 import { conditionCalls } from './condition-calls.ts';
+import { assertSkipped } from './direct/unconverted.ts';
 import type { Place } from './items.ts';
 import { JinjaError } from './jinja/error.ts';
 import { namesInCondition } from './jinja/names.ts';
@@ -48,6 +49,10 @@ function hostCalls({ runner, hostTasks, parts, variables, current }: PlayState):
       runLocalTask(task, variables, current.role, !runner.isSkipped);
     }),
     whenOnHost: located((at, conditions, then) => hostTasks.when(conditions, then, at)),
+    unconverted: located((at, task) => {
+      assertSkipped(task, runner, variables);
+      hostTasks.skip(task.registers, at);
+    }),
     recover: located((at, block) => hostTasks.recover(block, at)),
     delegate: located((_, { id, to }, then) => {
       runner.assertPlanned('a delegated task');

@@ -1,5 +1,6 @@
 import { RoleError } from '@rolecall/roles';
 import { readStored, withoutBinarySuffix } from './binary-files.ts';
+import type { DirectPlay } from './direct/direct-play.ts';
 import type { Handler, Vars } from './handlers.ts';
 import { JinjaError } from './jinja/error.ts';
 import type { Dict } from './jinja/values.ts';
@@ -60,6 +61,7 @@ export interface AnsibleRole {
   readonly playbook_dir?: string;
   /** The tasks of a play that have `delegate_to`, in the order in which they run. */
   readonly delegations?: readonly Delegation[];
+  readonly direct?: DirectPlay;
   /** Roles that this role includes. */
   readonly includes?: readonly object[];
   /** The `register` names of read-only commands, which run on the hosts before each plan. */

@@ -2,6 +2,9 @@ import { OS_FAMILIES } from '@rolecall/protocol/os-family';
 import { type Answered, ask, defineRole } from '@rolecall/roles';
 import { placeOf } from '@rolecall/roles/declare';
 import { declareItem } from './declare-items.ts';
+import { type Outputs, programsOf } from './direct/direct-play.ts';
+import { ExactVariables } from './direct/exact-variables.ts';
+import { rejectLocalPaths } from './direct/local-paths.ts';
 import { HostTasks } from './host-task/host-tasks.ts';
 import { withHostTasks } from './host-task/items.ts';
 import { ansibleTask } from './host-task/resource.ts';
@@ -14,6 +17,7 @@ import { templateOf } from './jinja/parse-cache.ts';
 import { assertKnown } from './jinja/values.ts';
 import { includedTemplate, lookups } from './lookups.ts';
 import { ansibleModule } from './module-kind/resource.ts';
+import { replayLookup } from './outside-lookups.ts';
 import { Parts } from './parts.ts';
 import { playOf } from './play.ts';
 import { diskOf, Project } from './project.ts';
@@ -36,6 +40,7 @@ import { Variables } from './variables.ts';
 /** Information about the host that a play runs for. */
 interface HostInfo extends HostContext {
   readonly answers?: Readings['answers'];
+  readonly outputs?: Outputs | undefined;
   readonly note?: Readings['note'];
 }
 
@@ -62,13 +67,17 @@ function run(role: AnsibleRole, start: Start, info: HostInfo): Play {
   const current = { role: assetsOf(role, project), include };
   const engine = ansibleEngine(
     (name) => templateOf(current.role.file(includedTemplate(name, current.role.files('templates')))),
-    lookups({ variables: () => variables, role: () => current.role }),
+    lookups({
+      variables: () => variables,
+      role: () => current.role,
+      outside: (call) => replayLookup(call, variables, role.direct !== undefined),
+    }),
     role.filters && withDefinedInput(role.filters),
     isLegacy,
   );
   const parts = new Parts(role.delegations ?? []);
   const variables: Variables = new Variables(engine, isLegacy);
-  addHostVariables(variables, role, info);
+  addHostVariables(variables, role, info, role.direct && new ExactVariables(role.direct, info.outputs));
   const runner: TaskRunner = new TaskRunner({
     variables,
     engine,
@@ -115,6 +124,35 @@ const questionOf = (argv: readonly string[]) =>
     parse: ({ exitCode, stdout, stderr }): Answer => ({ rc: exitCode, stdout, stderr }),
   });
 
+type Question = (context: HostInfo) => ReturnType<typeof questionOf> | null;
+
+function questionsOf(role: AnsibleRole, start: Start, reads: readonly string[]): Record<string, Question> {
+  const ofTasks = reads.map((name, i): [string, Question] => [
+    `read${i}`,
+    (context) => {
+      if (context.params.delegates?.includes(context.host.name)) return null;
+      const program = programOf(role, start, name, context);
+      return program === undefined ? null : questionOf(program);
+    },
+  ]);
+  const ofVariables = programsOf(role.direct).map(({ argv, hosts }, i): [string, Question] => [
+    `variable${i}`,
+    ({ host }) => (hosts?.includes(host.name) === false ? null : questionOf(argv)),
+  ]);
+  return Object.fromEntries([...ofTasks, ...ofVariables]);
+}
+
+/** The agent truncates output that is somewhat longer. */
+const MAX_OUTPUT_LENGTH = 64 * 1024;
+
+const outputsOf = (role: AnsibleRole, answerTo: (key: string) => Answered<Answer> | undefined): Outputs[string] =>
+  Object.fromEntries(
+    programsOf(role.direct)
+      .flatMap(({ name }, i) => resultEntry(name, answerTo(`variable${i}`)))
+      .filter(([, { rc, stdout }]) => rc === 0 && stdout.length <= MAX_OUTPUT_LENGTH)
+      .map(([name, { stdout }]) => [name, stdout.trim()]),
+  );
+
 /** Returns the items to declare on a host. `itemsOf` evaluates the tasks for any of the play's hosts. */
 type Complete = (itemsOf: (host: string) => readonly Item[], context: HostContext) => readonly Item[];
 
@@ -141,17 +179,11 @@ export function defineConverted(role: AnsibleRole, start: Start, complete: Compl
     params,
     ...(kinds.length === 0 ? {} : { kinds }),
     ...(all.some(({ runsOnce }) => runsOnce) && { limitWarning: RUN_ONCE_WARNING }),
-    observe: Object.fromEntries(
-      reads.map((name, i) => [
-        `read${i}`,
-        (context: HostInfo) => {
-          if (context.params.delegates?.includes(context.host.name)) return null;
-          const program = programOf(role, start, name, context);
-          return program === undefined ? null : questionOf(program);
-        },
-      ]),
-    ),
+    observe: questionsOf(role, start, reads),
     decide: ({ answers, peers }) => ({
+      ...(role.direct && {
+        outputs: Object.fromEntries(peers.map(({ name }) => [name, outputsOf(role, (key) => answers[key]?.[name])])),
+      }),
       answers: Object.fromEntries(
         peers.map((peer) => [
           peer.name,
@@ -164,9 +196,14 @@ export function defineConverted(role: AnsibleRole, start: Start, complete: Compl
       const itemsOf = (name: string): readonly Item[] => {
         const answers = { ...Object.fromEntries(fallbacks), ...decided.answers[name] };
         const member = name === host.name ? host : (peers.find((peer) => peer.name === name) ?? host);
-        return run(role, start, { host: member, peers, params: given, answers }).finish();
+        return run(role, start, { host: member, peers, params: given, answers, outputs: decided.outputs }).finish();
       };
       const items = complete(itemsOf, { host, peers, params: given });
+      if (role.direct)
+        rejectLocalPaths(
+          items,
+          all.map(({ name, role_name }) => role_name ?? name),
+        );
       return (role.format === undefined ? items : items.map(keptWhenSkipped)).map(declareItem);
     },
   });

@@ -15,10 +15,12 @@ export function failTask(error: unknown): void {
   collected.push(error);
 }
 
-export function attemptTask(declare: () => void): void {
+/** Within `collectTaskErrors`, returns undefined after an error. */
+export function attemptTask<Value>(work: () => Value): Value | undefined {
   try {
-    declare();
+    return work();
   } catch (error) {
     failTask(error);
+    return undefined;
   }
 }

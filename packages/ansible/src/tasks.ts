@@ -19,7 +19,7 @@ import { rejectProcedures } from './procedures.ts';
 import { HostCondition } from './registered.ts';
 import type { Current, IncludeOptions, RoleAssets, TaskOptions } from './role-assets.ts';
 import type { RoleScopes } from './role-scopes.ts';
-import { failTask } from './task-errors.ts';
+import { attemptTask, failTask } from './task-errors.ts';
 import type { TaskRunner } from './task-runner.ts';
 import { variablesFrom } from './variable-files.ts';
 import { asData, factValue, type Variables } from './variables.ts';
@@ -77,7 +77,8 @@ export class Tasks {
 
   /** Evaluates a Jinja expression. */
   jinja(expression: string): unknown {
-    return this.#runner.at(placeOf(this.jinja), () => this.#variables.evaluate(expression));
+    const at = placeOf(this.jinja);
+    return attemptTask(() => this.#runner.at(at, () => this.#variables.evaluate(expression)));
   }
 
   /** Evaluates a condition that doesn't depend on the host. */

@@ -24,7 +24,7 @@ export function checkSettings(
 ): Record<'left' | 'differences', Finding[]> {
   const found = { left: [] as Finding[], differences: [] as Finding[] };
   for (const setting of project.settings) {
-    const verdict = verdictOnSetting(setting);
+    const verdict = verdictOnSetting(setting, project.direct !== undefined);
     if (verdict === undefined) continue;
     found[verdict.is === 'left' ? 'left' : 'differences'].push({
       role: 'site',

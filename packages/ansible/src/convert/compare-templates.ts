@@ -4,10 +4,12 @@ import type { Host } from '@rolecall/roles';
 import { ansiblePython } from '../ansible-python.ts';
 import { ansibleFacts } from '../facts.ts';
 import { JinjaError } from '../jinja/error.ts';
+import { refuseInPlan } from '../jinja/host-filters.ts';
 import { ansibleEngine } from '../jinja/index.ts';
 import { templateOf } from '../jinja/parse-cache.ts';
 import { type Dict, Float, isDict, isList } from '../jinja/values.ts';
 import { includedTemplate, LOOKUP_NAMES, lookups } from '../lookups.ts';
+import type { LookupCall } from '../outside-lookups.ts';
 import { Variables } from '../variables.ts';
 import { isNamedForOtherSystem } from './other-systems.ts';
 import { runScript } from './own-modules.ts';
@@ -93,14 +95,18 @@ function renderWithAnsible(
   return runScript(python, RENDER, { folder, names, hosts: hosts.map(toJsonSafe), lookups: LOOKUP_NAMES });
 }
 
-function renderWithOurEngine(role: RoleFolder, name: string, given: Dict): string | JinjaError {
+/** Returns true for a lookup whose result only the plan has, so that its template cannot be compared. */
+type IsRecorded = (call: LookupCall) => boolean;
+
+function renderWithOurEngine(role: RoleFolder, name: string, given: Dict, isRecorded: IsRecorded): string | JinjaError {
   const file = (path: string) => readFileSync(join(role.folder, path), 'utf8');
   const files = (folder: string) => filesBelow(join(role.folder, folder)).map((entry) => `${folder}/${entry}`);
   const load = (included: string) => {
     const path = includedTemplate(included, files('templates'));
     return existsSync(join(role.folder, path)) ? templateOf(file(path)) : undefined;
   };
-  const found = { variables: () => variables, role: () => ({ variables: role.variables, file, files }) };
+  const outside = (call: LookupCall) => (isRecorded(call) ? refuseInPlan(call.name) : undefined);
+  const found = { outside, variables: () => variables, role: () => ({ variables: role.variables, file, files }) };
   const variables: Variables = new Variables(ansibleEngine(load, lookups(found)));
   variables.add(given, 'inventory');
   try {
@@ -128,6 +134,7 @@ export function compareTemplates(
   role: RoleFolder,
   hosts: Readonly<Record<string, Dict>>,
   hasOwnFilters = false,
+  isRecorded: IsRecorded = () => false,
 ): ComparedTemplates {
   const folder = join(role.folder, 'templates');
   const names = filesBelow(folder).filter((name) => isText(join(folder, name)));
@@ -140,7 +147,7 @@ export function compareTemplates(
   let same = 0;
   for (const [i, name] of names.entries()) {
     const results = variables.flatMap((hostVars, host) => {
-      const [text, actual] = [rendered?.[i]?.[host], renderWithOurEngine(role, name, hostVars)];
+      const [text, actual] = [rendered?.[i]?.[host], renderWithOurEngine(role, name, hostVars, isRecorded)];
       if (hasOwnFilters && actual instanceof JinjaError && actual.message.startsWith('unknown filter')) return [];
       if (hasOwnFilters && actual instanceof JinjaError && actual.code === 'on_host') return [];
       if (typeof text === 'string') return [difference(text, actual)];

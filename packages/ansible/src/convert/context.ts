@@ -1,3 +1,5 @@
+import type { UnconvertedTask } from '../direct/unconverted.ts';
+import type { LookupCall } from '../outside-lookups.ts';
 import type { Locals } from './expression.ts';
 import type { Impact, Rated } from './faithfulness.ts';
 import type { Level, Surroundings } from './keywords.ts';
@@ -62,9 +64,15 @@ export interface Usage {
   /** Undefined for a role that is imported without its project. */
   readonly delegations?: Record<'idOf' | 'reasonFor', (entry: Entry) => string | undefined>;
   /** See `LocalReads`. Undefined for a role that is imported without its project. */
-  readonly localReads?: { reasonFor(entry: Entry): string | undefined; isResolved(entry: Entry): boolean };
+  readonly localReads?: {
+    reasonFor(entry: Entry): string | undefined;
+    isResolved(entry: Entry): boolean;
+    readonly lookups: { handles(call: LookupCall): boolean };
+  };
   /** Returns true if a `run_once` task may be reached by other hosts and not by the first. */
   readonly mayMissFirstHost?: (entry: Entry) => boolean;
+  /** See `deferTask`. Only a direct run has it. */
+  readonly defer?: (entry: Entry) => Omit<UnconvertedTask, 'why'> | undefined;
   readonly surroundingsOf: (entry: Entry, level: Level) => Surroundings;
 }
 

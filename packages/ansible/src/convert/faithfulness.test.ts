@@ -24,7 +24,7 @@ test.each([
   expect([reasons.length, warnings.length]).toEqual(counts);
 });
 
-test.each(['ansible_fqdn', 'playbook_dir', "hostvars.db.token | default('')"])(
+test.each(['ansible_env.SSH_CLIENT', 'playbook_dir', 'role_path | dirname'])(
   '%s may differ, so it is refused',
   (code) => {
     const differences = [...specialVariablesOf([`{{ ${code} }}`]).values()];

@@ -5,9 +5,11 @@ import { checkParsing, checkSettings, checkVariableFiles, onlyHasPassingChecks }
 import { checkValues } from './check-values.ts';
 import type { Usage } from './context.ts';
 import { missingFilters, writeFilters } from './custom-filters.ts';
+import { describePlay, specialVariables } from './direct/describe-play.ts';
 import { convertInto, type ImportedRole, type ImportOptions } from './import-role.ts';
 import { type AnsibleCall, type LoadedProject, loadProject } from './load-project.ts';
 import { LocalReads } from './local-reads.ts';
+import { LookupRecorder } from './lookup-recorder.ts';
 import { type PackedModule, packModules } from './own-modules.ts';
 import { replacePasswordLookups } from './password-variables.ts';
 import { sharedFacts, valuesOf, withPlan } from './plan-host-tasks.ts';
@@ -94,11 +96,21 @@ class ProjectImport {
     this.#differences.push(...checkVariableFiles(project, options.folder), ...parsing.differences);
     this.#differences.push(...replacePasswordLookups(project, this.#readPlays, this.#roles, this.#secrets));
     this.#tasks = selectTasks(project, this.#readPlays, this.#roles);
-    this.#localReads = new LocalReads(options.folder, options.into, this.#tasks.plan.flow, this.#tasks.definitions);
+    const [{ plan, definitions }, recorder] = [
+      this.#tasks,
+      new LookupRecorder(this.#secrets.newPasswords, !!project.direct),
+    ];
+    this.#localReads = new LocalReads(options.folder, options.into, plan.flow, definitions, recorder);
     for (const [play, root] of this.#tasks.roots) {
-      const values = play.loaded.hosts.map((host) => valuesOf(project, play, this.#roles, host));
+      const special = project.direct && specialVariables(play.loaded);
+      const values = play.loaded.hosts.map((host) => ({
+        ansible_host: host,
+        ...special,
+        ...valuesOf(project, play, this.#roles, host),
+      }));
       this.#localReads.add({ root, directory: play.loaded.directory, values });
     }
+    this.#differences.push(...this.#tasks.differences, ...recorder.findings);
     const roleOf = ({ source }: TaskNode) =>
       this.#roles.all.find(({ folder }) => folder.folder === source.folder)?.name;
     this.#filters = missingFilters(this.#tasks, (node) => roleOf(node) ?? 'site');
@@ -178,13 +190,17 @@ class ProjectImport {
     const name = uniqueName(direct ? `${direct.name}-${playNameOf(play)}` : playNameOf(play), isTaken);
     const folder = playFolder(play, this.#options.folder, join(this.#options.into, 'plays', name));
     const roles = this.#roles.of(play);
-    const contents = { play, folders: [folder, ...roles.map((role) => role.folder)] };
+    const playbook = { ...this.#tasks, project: this.#project, roles: this.#roles };
+    const exact = direct && describePlay(play, this.#readPlays, playbook, this.#localReads.copy.loaded);
+    const contents = { play, direct: exact?.direct, folders: [folder, ...roles.map((role) => role.folder)] };
     const convertedRoles = roles.map((role) => this.#convertRole(role, play, usage));
     const converted = this.#writePlay(name, contents, folder, convertedRoles, usage);
     const rollout = rolloutOf(root, loaded.hosts.length, isFatalByDefault(this.#project));
+    // They would count towards the batches of a rollout.
+    const others = (rollout?.batch === undefined && exact?.others) || [];
     const delegates = this.#tasks.delegations.of(root).flatMap(({ hosts }) => hosts);
-    for (const host of [...loaded.hosts, ...delegates]) this.#usedHosts.add(host);
-    this.#plays.push({ ...contents, name, at, pattern, rollout, hosts: loaded.hosts, converted });
+    for (const host of [...loaded.hosts, ...delegates, ...others]) this.#usedHosts.add(host);
+    this.#plays.push({ ...contents, name, at, pattern, rollout, others, hosts: loaded.hosts, converted });
   }
 
   #writePlay(
@@ -214,11 +230,11 @@ class ProjectImport {
       projectDirectory: this.#localReads.directoryOf(root),
       hasFilters: this.#filters.size > 0,
       name,
-      play,
+      ...contents,
       folder,
       defaults,
       ...(usage.plan && sharedFacts(play, this.#plays, this.#tasks, names)),
-      vars: this.#secrets.inPlay(play.loaded.vars),
+      vars: this.#secrets.inPlay({ ...play.loaded.vars, ...this.#localReads.lookups.variablesOf(root) }),
       sharedVars: this.#isVersion14 ? Object.assign({}, ...entryVars) : {},
       prefixCommands: this.#project.direct !== undefined || this.#plays.some((other) => sharesHosts(play, other.play)),
       varsModule: (path: string) => this.#varsModules.use(path, play.loaded),

@@ -57,6 +57,7 @@ export function convertInto(
     { ...role, folder: role.assets ?? role.folder },
     hosts,
     rest.usage?.delegations !== undefined,
+    (call) => rest.usage?.localReads?.lookups.handles(call) === true,
   );
   const options = { ...rest, differing: templates.differing };
   const needed = new Set<string>();

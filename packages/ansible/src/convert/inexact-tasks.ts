@@ -34,6 +34,13 @@ export function inexactReason(node: TaskNode, flow: VariableFlow): string | unde
   if (needsResult(node, task.module, flow)) return 'only Ansible has its exact result';
   if (mayStopPlay(node)) return 'it may fail';
   if (/^(assert|fail)$/.test(task.module) && inherits('ignore_errors')) return 'it inherits `ignore_errors`';
+  const mayTransform = task.module === 'template' || /\||\{%/.test(JSON.stringify(task.given));
+  if (
+    mayTransform &&
+    /^(assert|set_fact|copy|template)$/.test(task.module) &&
+    flow.hasSecret(task.given, flow.namesOf(own))
+  )
+    return 'only the host can apply a filter to a secret';
   if (task.module in LANGUAGE || NO_OP_MODULES.includes(task.module)) return undefined;
   if (!Object.hasOwn(modules, task.module)) return `no resource does what ${task.module} does`;
   if (!isNo(blockKeyword(node, 'check_mode') ?? false)) return 'it has `check_mode`';

@@ -179,7 +179,7 @@ export const KEYWORDS: Readonly<Record<string, Rule>> = {
   diff: (value) =>
     isNo(value) ? differs('`diff: false` is lost: plan --diff shows the content', 'warning') : undefined,
   environment: onContainers('`environment` reaches commands and Ansible modules, but not package installations'),
-  fact_path: () => differs('`fact_path` is lost: `ansible_local` is not available'),
+  fact_path: () => differs('`fact_path` is lost: `ansible_local` is not available', 'none'),
   failed_when: converted,
   force_handlers: unlessOff(differs('after a failure, notified handlers wait for the next apply')),
   gather_facts: irrelevant,

@@ -90,14 +90,18 @@ export const LANGUAGE: Readonly<Record<string, Write>> = {
     code.line(`t.include_vars(${valueCode(path, locals)}${name === undefined ? '' : `, ${valueCode(name, locals)}`});`);
     return undefined;
   },
-  set_fact(params, code, { locals, isGuarded }) {
+  set_fact(params, code, { locals, isGuarded }, { usage }) {
     if (isGuarded) return GUARDED;
     const { cacheable: _, ...values } = params;
     // Values that depend on the host are kept verbatim and evaluated when they are used.
     const entries = Object.entries(values).map(([name, value]) => {
       const isOnHost = namesInTexts(value).some((variable) => locals.onHost.has(variable));
       const property = name.includes('{{') ? `[${valueCode(name, locals)}]` : key(name);
-      return [property, isOnHost || mayBeNumber(value) ? dataCode(value) : valueCode(value, locals)] as const;
+      // Nobody reads the code of a direct run, and as data, a value is evaluated only once.
+      return [
+        property,
+        usage.defer || isOnHost || mayBeNumber(value) ? dataCode(value) : valueCode(value, locals),
+      ] as const;
     });
     code.call('t.set_fact', [entries]);
     return undefined;

@@ -196,6 +196,21 @@ def compiled_tasks(items):
             yield {"name": plain(item._ds.get("name")), "module": str(item.action), "keywords": keywords, "imports": list(imports_of(item))}
 
 
+SPECIAL = """ansible_config_file ansible_dependent_role_names ansible_forks ansible_inventory_sources ansible_limit
+    ansible_play_name ansible_play_role_names ansible_playbook_python ansible_role_names ansible_run_tags ansible_skip_tags
+    role_names""".split()
+
+
+def special_variables(play, hosts):
+    values = manager.get_vars(play=play)
+    found = {name: plain(values[name]) for name in SPECIAL if name in values}
+    for name in ("inventory_dir", "inventory_file"):
+        places = {host.vars.get(name) for host in hosts}
+        if len(places) == 1 and None not in places:
+            found[name] = str(places.pop())
+    return found
+
+
 def describe_play(play):
     directory = os.path.abspath(play._included_path or base)
     loader.set_basedir(directory)
@@ -214,6 +229,7 @@ def describe_play(play):
         "hosts": [host.name for host in hosts],
         "vars": variables(play.get_vars()),
         "varsFiles": list(vars_files(play, hosts)),
+        "special": special_variables(play, hosts),
         "compiled": list(compiled_tasks(play.compile())),
         "when": plain(play._included_conditional or []),
         "tags": sorted(map(str, play.tags)),

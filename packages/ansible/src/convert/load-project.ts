@@ -74,6 +74,8 @@ export interface LoadedPlay {
   readonly vars: Dict;
   readonly when: readonly unknown[];
   readonly tags: readonly string[];
+  /** The special variables that are the same for all of its hosts and tasks. */
+  readonly special: Dict;
   readonly compiled: readonly CompiledTask[];
   readonly varsFiles: readonly LoadedVarsFile[];
   /** The directories of the roles that Ansible loads before the play starts, by name. */

@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import { syncSourceOf } from '../host-task/synchronize.ts';
 import { JinjaError } from '../jinja/error.ts';
 import { ansibleEngine } from '../jinja/index.ts';
-import { lookupsIn, namesIn } from '../jinja/names.ts';
+import { inTexts, lookupsIn, namesIn, namesInTexts } from '../jinja/names.ts';
 import { templateOf } from '../jinja/parse-cache.ts';
 import { type Dict, isDict, itemsOf, textOf } from '../jinja/values.ts';
 import { runLocalTask } from '../local-tasks.ts';
@@ -14,6 +14,8 @@ import type { RoleAssets } from '../role-assets.ts';
 import { projectSource, readRoleFile } from '../sources.ts';
 import { Literal, Variables } from '../variables.ts';
 import { keywordsAround } from './host-task-reasons.ts';
+import { inheritedFrom } from './keywords.ts';
+import type { LookupRecorder } from './lookup-recorder.ts';
 import { loopKeyword } from './loop.ts';
 import { ProjectCopy } from './project-copy.ts';
 import type { Entry } from './read-task.ts';
@@ -23,7 +25,8 @@ import { ancestorsOf, conditionsIn, descendantsOf, inTemplatesOf, type Source, t
 import type { VariableFlow } from './variable-flow.ts';
 import { taskData } from './write-host-task.ts';
 
-const READS_FILES = /\b(lookup|query|q)\(\s*\\?['"][\w.]*(file|template|first_found)|"with_(fileglob|first_found)"/;
+const READS_FILES =
+  /\b(lookup|query|q)\(\s*\\?['"][\w.]*(file|template|first_found|password|env|dig)|"with_(fileglob|first_found)"/;
 const SOURCE_FOLDERS: Readonly<Record<string, string>> = { template: 'templates', copy: 'files' };
 
 /** A play, with the variables that its files define for each host. */
@@ -50,6 +53,7 @@ function attempt(work: () => void): string | undefined {
  * project's variables, and ignores conditions. If it misses a file, the plan fails and names it.
  */
 export class LocalReads {
+  readonly lookups: LookupRecorder;
   readonly copy: ProjectCopy;
   readonly #folder: string;
   readonly #flow: VariableFlow;
@@ -60,7 +64,14 @@ export class LocalReads {
   readonly #directories = new Map<TaskNode, string>();
   readonly #names = new Map<string, readonly string[]>();
 
-  constructor(folder: string, into: string, flow: VariableFlow, definitions: readonly Dict[]) {
+  constructor(
+    folder: string,
+    into: string,
+    flow: VariableFlow,
+    definitions: readonly Dict[],
+    recorder: LookupRecorder,
+  ) {
+    this.lookups = recorder;
     this.copy = new ProjectCopy(folder, into);
     this.#folder = folder;
     this.#flow = flow;
@@ -90,12 +101,17 @@ export class LocalReads {
   }
 
   add({ root, directory, values }: Play): void {
-    const nodes = [...descendantsOf(root)].filter((node) => node.task?.module === 'set_fact' || this.#mayRead(node));
+    const nodes = [root, ...descendantsOf(root)].filter(
+      (node) => node.task?.module === 'set_fact' || this.#mayRead(node),
+    );
     if (!nodes.some((node) => this.#mayRead(node))) return;
     const project = new Project(this.copy, relative(this.#folder, directory) || '.');
     for (const own of values) {
       let role = this.#assetsOf(root.source, project);
-      const engine = ansibleEngine(undefined, lookups({ variables: () => variables, role: () => role }));
+      const engine = ansibleEngine(
+        undefined,
+        lookups({ variables: () => variables, role: () => role, outside: (call) => this.lookups.record(call, root) }),
+      );
       const variables: Variables = new Variables(engine);
       variables.add({ ...own, playbook_dir: PLAYBOOK }, 'inventory');
       for (const node of nodes) {
@@ -112,18 +128,26 @@ export class LocalReads {
     if (nodes.some(needsProject)) this.#directories.set(root, relative(this.#folder, directory) || '.');
   }
 
+  #readersOf(entry: Entry): readonly string[] {
+    const inKeywords = this.#flow.closure([
+      ...namesInTexts(inheritedFrom(entry)),
+      ...(entry.hosts ? ['ansible_user'] : []),
+    ]);
+    return [...this.#flow.namesOf(entry), ...inKeywords].filter((name) => this.#readers.has(name));
+  }
+
   #looksUp(node: TaskNode): boolean {
     const { entry } = node;
     return (
       READS_FILES.test(JSON.stringify(entry)) ||
       inTemplatesOf(node, namesIn).some((name) => /^(lookup|query|q)$/.test(name)) ||
-      this.#flow.namesOf(entry).some((name) => this.#readers.has(name))
+      this.#readersOf(entry).length > 0
     );
   }
 
   #mayRead(node: TaskNode): boolean {
     const { task, isLeaf } = node;
-    if (task === undefined || !isLeaf) return false;
+    if (task === undefined || !isLeaf) return this.#looksUp(node);
     const hasVariableSource =
       task.module in SOURCE_FOLDERS && /\{\{/.test(String(task.given.src).replace(PLAYBOOK_DIR, ''));
     return (
@@ -153,8 +177,7 @@ export class LocalReads {
 
   #evaluate(node: TaskNode, variables: Variables, role: Assets, playbookDirectory: string): void {
     const { entry, task } = node;
-    if (task === undefined) return;
-    if (task.isLocal) {
+    if (task?.isLocal) {
       // A condition that is false today may be true in a later plan, so look at the files in any case.
       const why = attempt(() => runLocalTask({ ...taskData(entry, task), when: [] }, variables, role));
       if (why !== undefined) this.#reasons.set(entry, why);
@@ -165,7 +188,7 @@ export class LocalReads {
       const name = String((entry.loop_control as Dict | undefined)?.loop_var ?? 'item');
       const restore = variables.add(item === undefined ? {} : { [name]: new Literal(item) }, 'scoped built in');
       attempt(() => this.#evaluateOnce(node, variables, role));
-      if (task.module === 'synchronize') this.#pack(node, variables, playbookDirectory);
+      if (task?.module === 'synchronize') this.#pack(node, variables, playbookDirectory);
       restore();
     };
     attempt(() => {
@@ -190,7 +213,11 @@ export class LocalReads {
   #evaluateOnce(node: TaskNode, variables: Variables, role: Assets): void {
     const { entry } = node;
     const { module = '', given = {} } = node.task ?? {};
-    for (const name of this.#flow.namesOf(entry)) if (this.#readers.has(name)) tryFill(variables, `{{ ${name} }}`);
+    for (const name of this.#readersOf(entry)) tryFill(variables, `{{ ${name} }}`);
+    // An expression that also needs a fact fails here, perhaps before it gets to its lookup.
+    inTexts([given, inheritedFrom(entry), this.#readersOf(entry).map((name) => variables.raw(name))], (parsed) =>
+      lookupsIn(parsed).flatMap((call) => attempt(() => variables.compute(call)) ?? []),
+    );
     for (const call of lookupsIn(conditionsIn(node))) attempt(() => variables.compute(call));
     const args = Object.fromEntries(Object.entries(given).map(([name, value]) => [name, tryFill(variables, value)]));
     const folder = SOURCE_FOLDERS[module];

@@ -10,17 +10,29 @@ import { DecryptedText } from './load-project.ts';
 import { tryFill } from './subjects.ts';
 
 const LOOKUP = /^\{\{\s*lookup\(\s*['"](ansible\.builtin\.)?password['"][^{]*\}\}$/;
-const CHARACTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789';
+const NOT_PLAIN = 'this lookup is not a plain password';
+const MAX_LENGTH = 4096;
+const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
+/** As in Python's `string` module. Without `{`, no password looks like Jinja. */
+const CHARACTER_SETS: Readonly<Record<string, string>> = {
+  ascii_lowercase: LETTERS,
+  ascii_uppercase: LETTERS.toUpperCase(),
+  ascii_letters: LETTERS + LETTERS.toUpperCase(),
+  digits: '0123456789',
+  hexdigits: '0123456789abcdefABCDEF',
+  octdigits: '01234567',
+  punctuation: '!"#$%&\'()*+,-./:;<=>?@[\\]^_`|}~',
+};
 
 export const isPasswordLookup = (value: unknown): boolean => typeof value === 'string' && LOOKUP.test(value);
 
 /** Finds the passwords that Ansible's `password` lookup keeps in files, so that they can become secrets. */
 export class PasswordLookups {
-  readonly #passwords = new Map<string, string>();
+  readonly #generated: Map<string, string>;
 
-  /** The passwords whose files do not exist, by path. */
-  get generated(): readonly (readonly [string, string])[] {
-    return [...this.#passwords].filter(([path]) => !existsSync(path));
+  /** @param generated receives the passwords whose files do not exist, by path */
+  constructor(generated: Map<string, string>) {
+    this.#generated = generated;
   }
 
   /**
@@ -31,19 +43,11 @@ export class PasswordLookups {
   find(value: unknown, values: readonly Dict[], directory: string) {
     if (!isPasswordLookup(value)) return undefined;
     const paths = new Set<string>();
-    const lookup = new Callable(([plugin, term], { length, encrypt, chars, seed }) => {
-      const [, name, inline] = /^(\S+)(?:\s+length=(\d+))?$/.exec(textOf(term)) ?? [];
-      if (
-        !/password$/.test(textOf(plugin)) ||
-        name === undefined ||
-        name === '/dev/null' ||
-        /^~(?!\/)|\$/.test(name) ||
-        (encrypt ?? chars ?? seed) !== undefined
-      )
-        throw new JinjaError('unsupported', 'this lookup is not a plain password');
-      const file = name.startsWith('~/') ? join(homedir(), name.slice(1)) : resolve(directory, name);
-      paths.add(file);
-      return this.#passwordIn(file, Number(length ?? inline ?? 20));
+    const lookup = new Callable(([plugin, term], named) => {
+      if (!/password$/.test(textOf(plugin))) throw new JinjaError('unsupported', NOT_PLAIN);
+      const { path, password } = this.lookUp(textOf(term), named, directory);
+      paths.add(path);
+      return password;
     });
     const engine = ansibleEngine(undefined, { lookup }, { realpath: (path) => resolve(directory, textOf(path)) });
     const [text, ...others] = values.map((own) => {
@@ -56,15 +60,35 @@ export class PasswordLookups {
     return { secret: new DecryptedText(text), path, isNew: !existsSync(path) };
   }
 
-  /** Like Ansible, generates a password if the file does not exist. */
-  #passwordIn(path: string, length: number): string {
-    const generate = () => Array.from({ length }, () => CHARACTERS.charAt(randomInt(CHARACTERS.length))).join('');
-    const read = () =>
-      readFileSync(path, 'utf8')
-        .trimEnd()
-        .replace(/ salt=.*$/, '');
-    const password = this.#passwords.get(path) ?? (existsSync(path) ? read() : generate());
-    this.#passwords.set(path, password);
-    return password;
+  /** Like Ansible, generates a password if the file does not exist. @throws JinjaError */
+  lookUp(term: string, named: Dict, directory: string): { path: string; password: string } {
+    const [name = '', ...words] = term.trim().split(/\s+/);
+    const inline: Dict = Object.fromEntries(words.map((word) => word.split(/=(.*)/)));
+    const { length = 20, chars = 'ascii_letters,digits', ...others } = { ...named, ...inline };
+    const size = Number(length);
+    if (
+      /^(\/dev\/null)?$|^~(?!\/)|\$|\{\{/.test(name) ||
+      Object.keys(others).length > 0 ||
+      /printable|whitespace|^,*$/.test(String(chars)) ||
+      !(size > 0 && size <= MAX_LENGTH)
+    )
+      throw new JinjaError('unsupported', NOT_PLAIN);
+    const path = name.startsWith('~/') ? join(homedir(), name.slice(1)) : resolve(directory, name);
+    if (existsSync(path))
+      return {
+        path,
+        password: readFileSync(path, 'utf8')
+          .trimEnd()
+          .replace(/ salt=.*$/, ''),
+      };
+    const characters = String(chars)
+      .split(',')
+      .map((set) => CHARACTER_SETS[set] ?? set)
+      .join('');
+    const password =
+      this.#generated.get(path) ??
+      Array.from({ length: size }, () => characters.charAt(randomInt(characters.length))).join('');
+    this.#generated.set(path, password);
+    return { path, password };
   }
 }

@@ -67,7 +67,7 @@ export function replacePasswordLookups(
   roles: ProjectRoles,
   secrets: Secrets,
 ): readonly Finding[] {
-  const lookups = new PasswordLookups();
+  const lookups = new PasswordLookups(secrets.newPasswords);
   const findIn = (play: ReadPlay, value: unknown, only: string | undefined) => {
     const { directory, hosts } = play.loaded;
     const places = { inventory_dir: project.inventoryDirectory, playbook_dir: directory };
@@ -96,6 +96,5 @@ export function replacePasswordLookups(
       });
     }
   }
-  for (const [path, password] of lookups.generated) secrets.newPasswords.set(path, password);
   return findings;
 }

@@ -7,9 +7,10 @@ import { moveItemConditions } from './item-conditions.ts';
 import type { LoadedProject } from './load-project.ts';
 import { sharesHosts } from './play-problems.ts';
 import type { ProjectRole, ProjectRoles } from './project-roles.ts';
-import { includedVariables, type ReadPlay } from './read-play.ts';
-import { type Entry, readTask, type Task } from './read-task.ts';
+import { alwaysIncluded, includedVariables, type ReadPlay } from './read-play.ts';
+import type { Entry, Task } from './read-task.ts';
 import type { RoleFolder } from './role-folder.ts';
+import { settingVariables } from './settings.ts';
 import { type Source, TaskGraph, type TaskNode } from './task-graph.ts';
 import { entriesOf, usageOf } from './usage.ts';
 import type { PlayInput } from './write-play.ts';
@@ -61,6 +62,7 @@ export function valuesOf(project: LoadedProject, play: ReadPlay, roles: ProjectR
     project.hosts.find(({ name }) => name === host)?.vars,
     ...ownVariablesOf(play),
     ...folders.map(({ vars }) => vars),
+    ...alwaysIncluded(play),
     project.extra,
     { inventory_hostname: host, ansible_play_hosts: play.loaded.hosts },
   );
@@ -84,10 +86,7 @@ export function planProject(project: LoadedProject, plays: readonly ReadPlay[], 
       folder: loaded.directory,
       tasks,
       roles: entries,
-      variables: includedVariables(
-        entriesOf(play).flatMap((own) => readTask(own) ?? []),
-        loaded.directory,
-      ),
+      variables: includedVariables(play),
       roleNamed: (name: string) => sourceOf(name, play),
     };
     const node = graph.addRoot(source, { ...entry, when: loaded.when }, play.at, true);
@@ -98,7 +97,9 @@ export function planProject(project: LoadedProject, plays: readonly ReadPlay[], 
   const definitions = [
     ...project.hosts.map(({ vars }) => vars),
     project.extra,
+    settingVariables(project),
     ...plays.flatMap(ownVariablesOf),
+    ...plays.flatMap((play) => Object.values(includedVariables(play))),
     ...folders.flatMap(definitionsOf),
   ];
   const reads = readableIn([...plays, ...folders].flatMap(entriesOf));

@@ -1,5 +1,6 @@
 import type { Dict } from '../jinja/values.ts';
 import type { Usage } from './context.ts';
+import { deferTask } from './direct/defer-task.ts';
 import type { LoadedProject } from './load-project.ts';
 import type { LocalReads } from './local-reads.ts';
 import type { ProjectTasks } from './plan-host-tasks.ts';
@@ -46,6 +47,7 @@ export function usageFor(play: ReadPlay, { project, projectRoles, tasks, localRe
     surroundingsOf,
     delegations,
     localReads,
+    ...(project.direct && { defer: (entry: Dict) => deferTask(entry, tasks) }),
     mayMissFirstHost: (entry: Dict) => mayMissFirstHost(graph.nodeOf(entry)),
   };
 }

@@ -2,7 +2,7 @@ import { cpSync, existsSync, globSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { isDict, isList } from '../jinja/values.ts';
 import type { LoadedPlay } from './load-project.ts';
-import { type Entry, readTask, type Task } from './read-task.ts';
+import { type Entry, readTask } from './read-task.ts';
 import { readProjectFile, readYaml, UnreadableFile, type YamlFile } from './read-yaml.ts';
 import { dictIn, filesBelow, ownModulesIn, type RoleFolder } from './role-folder.ts';
 import { sourceName } from './role-writer.ts';
@@ -64,7 +64,8 @@ export function readPlay(loaded: LoadedPlay, project: string): ReadPlay {
 }
 
 /** Copies the templates and files that a play uses to `into`, and returns that directory in the form of a role. */
-export function playFolder({ loaded: { directory }, tasks }: ReadPlay, project: string, into: string): RoleFolder {
+export function playFolder(play: ReadPlay, project: string, into: string): RoleFolder {
+  const [{ directory }, { tasks }] = [play.loaded, play];
   const used = entriesOf({ tasks }).flatMap((entry) => readTask(entry) ?? []);
   for (const [module, folder] of [
     ['template', 'templates'],
@@ -91,24 +92,44 @@ export function playFolder({ loaded: { directory }, tasks }: ReadPlay, project: 
     includeDirectory: relative(project, directory) || '.',
     defaults: {},
     vars: {},
-    variables: includedVariables(used, directory),
+    variables: includedVariables(play),
     hasTemplates: filesBelow(join(into, 'templates')).length > 0,
     hasFiles: filesBelow(join(into, 'files')).length > 0,
     ownModules: ownModulesIn(directory),
   };
 }
 
-/** Returns the files that a play's own `include_vars` tasks may load. */
-export function includedVariables(tasks: readonly Task[], directory: string): RoleFolder['variables'] {
-  const files = tasks
+const loadedVariables = new WeakMap<ReadPlay, readonly Entry[]>();
+
+/** Returns the variables that a play's sections load from files with fixed names, and without a condition. */
+export function alwaysIncluded(play: ReadPlay): readonly Entry[] {
+  const filesOf = (entry: Entry): readonly Entry[] => {
+    const { module, given = {} } = readTask(entry) ?? {};
+    if (module !== 'include_vars' || (entry.when ?? given.name) !== undefined) return [];
+    const [files, names] = [includedVariables(play), [given.file ?? given._raw_params, entry.loop ?? entry.with_items]];
+    return names.flat().flatMap((name) => files[String(name).replace(/^.*vars\//, '')] ?? []);
+  };
+  if (!loadedVariables.has(play))
+    loadedVariables.set(
+      play,
+      SECTIONS.flatMap((section) => play.entry[section])
+        .filter(isDict)
+        .flatMap(filesOf),
+    );
+  return loadedVariables.get(play) ?? [];
+}
+
+/** Returns the files that a play's own `include_vars` may load, by name. */
+export function includedVariables({ loaded: { directory }, tasks }: ReadPlay): RoleFolder['variables'] {
+  const variables = entriesOf({ tasks })
+    .flatMap((entry) => readTask(entry) ?? [])
     .filter(({ module }) => module === 'include_vars')
     .flatMap(({ given }) =>
       [directory, join(directory, 'vars')].flatMap((place) => matches(String(given.file ?? given._raw_params), place)),
     )
     .filter(
       (path) => isFile(path) && /\.(ya?ml|json)$/.test(path) && !readProjectFile(path).startsWith('$ANSIBLE_VAULT'),
-    );
-  return Object.fromEntries(
-    files.map((path) => [relative(directory, path).replace(/^.*vars\//, ''), dictIn(readFile(path))]),
-  );
+    )
+    .map((path) => [relative(directory, path).replace(/^.*vars\//, ''), dictIn(readFile(path))]);
+  return Object.fromEntries(variables);
 }

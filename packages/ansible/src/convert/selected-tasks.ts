@@ -1,4 +1,5 @@
 import { differenceFromCompiled } from './check-compiled.ts';
+import { rewriteTasks } from './direct/rewrite-tasks.ts';
 import type { LoadedProject } from './load-project.ts';
 import { type ProjectTasks, planProject } from './plan-host-tasks.ts';
 import type { ProjectRoles } from './project-roles.ts';
@@ -11,6 +12,7 @@ export interface SelectedTasks extends ProjectTasks {
   /** How each play differs from what Ansible has compiled. */
   readonly mismatches: ReadonlyMap<ReadPlay, string | undefined>;
   readonly problems: readonly Finding[];
+  readonly differences: readonly Finding[];
 }
 
 /** Plans the tasks of a project. For a direct run, `roots` only has the plays and tasks that its tags select. */
@@ -19,7 +21,7 @@ export function selectTasks(project: LoadedProject, plays: readonly ReadPlay[], 
   const roots = [...all.roots];
   const defaults = defaultKeywords(project);
   const mismatches = new Map(roots.map(([play, root]) => [play, differenceFromCompiled(root, play.loaded, defaults)]));
-  if (project.direct === undefined) return { ...all, mismatches, problems: [] };
+  if (project.direct === undefined) return { ...all, mismatches, problems: [], differences: [] };
   const withHosts = roots.filter(([play]) => play.loaded.hosts.length > 0);
   const tagged = new Map(withHosts.map(([play, root]) => [root, play.loaded.tags]));
   const { hasChanged, idlePlays, problems } = selectByTags(tagged, project);
@@ -27,5 +29,7 @@ export function selectTasks(project: LoadedProject, plays: readonly ReadPlay[], 
   const selected = roots
     .filter(([play, root]) => !idlePlays.includes(root) || mismatches.get(play))
     .map(([play]) => play);
-  return { ...(hasChanged ? planProject(project, selected, roles) : all), mismatches, problems };
+  const written = hasChanged ? planProject(project, selected, roles) : all;
+  const differences = rewriteTasks({ ...written, project, roles });
+  return { ...planProject(project, [...written.roots.keys()], roles), mismatches, problems, differences };
 }

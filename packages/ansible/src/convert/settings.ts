@@ -35,7 +35,8 @@ const UNSUPPORTED: Readonly<Record<string, (value: unknown) => boolean>> = {
 };
 
 /** Returns the verdict for a changed setting. Undefined means that nothing is lost. */
-export function verdictOnSetting({ name, value }: Setting): Verdict | undefined {
+export function verdictOnSetting({ name, value }: Setting, isDirect = false): Verdict | undefined {
+  if (isDirect && name === 'DEFAULT_MANAGED_STR' && !String(value).includes('%')) return undefined;
   if (CONVERTED.test(name) || IRRELEVANT.test(name)) return undefined;
   if (name === 'ANY_ERRORS_FATAL')
     return isNo(value) ? undefined : { is: 'differs', why: ANY_ERRORS_FATAL, impact: 'between hosts' };
@@ -77,12 +78,28 @@ export const defaultKeywords = (project: LoadedProject): Dict =>
 export const isFatalByDefault = ({ settings }: LoadedProject): boolean =>
   settings.some(({ name, value }) => name === 'ANY_ERRORS_FATAL' && !isNo(value));
 
+const MANAGED_FIELDS: Readonly<Record<string, string>> = {
+  '{{': '{',
+  '}}': '}',
+  '{file}': '{{ template_path }}',
+  '{host}': '{{ template_host }}',
+  '{uid}': '{{ template_uid }}',
+};
+
+/** The setting is a Python format string, whose result is a template. */
+function managedVariable(project: LoadedProject): Dict {
+  const { format } = named(project, { DEFAULT_MANAGED_STR: 'format' });
+  if (format === undefined) return {};
+  return { ansible_managed: String(format).replace(/\{\{|\}\}|\{\w+\}/g, (field) => MANAGED_FIELDS[field] ?? field) };
+}
+
 /** Returns the variables that describe the user's Ansible. */
 export function settingVariables(project: LoadedProject): Dict {
   const { version } = project;
   const [major, minor, revision] = version.split('.').map((part) => Number.parseInt(part, 10));
   return {
     ...named(project, { DEFAULT_MANAGED_STR: 'ansible_managed', DEFAULT_EXECUTABLE: 'ansible_shell_executable' }),
+    ...(project.direct && managedVariable(project)),
     ansible_version: { full: version, major, minor, revision, string: version },
   };
 }

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LOOKUP_NAMES } from '../lookups.ts';
+import { MISSING_FACT, MISSING_VARIABLE } from '../missing-variables.ts';
 import type { Difference } from './context.ts';
 import type { Impact } from './faithfulness.ts';
-import { MISSING_FACT, MISSING_VARIABLE } from './missing-variables.ts';
 import { readTask } from './read-task.ts';
 import { filesBelow, type RoleFolder } from './role-folder.ts';
 import { entriesOf } from './usage.ts';
@@ -45,20 +45,32 @@ export function mentionedIn(role: RoleFolder, more: unknown = null): ReadonlySet
 
 /** Built-in variables that have another value here. Those that are missing fail the plan, unless a default hides it. */
 const SPECIAL: readonly (readonly [RegExp, string, Impact?])[] = [
-  [/\bhostvars\b/, '`hostvars` has facts only for the hosts of the same play, and nothing that tasks have set'],
+  [
+    /\bhostvars\b/,
+    '`hostvars` has facts only for the hosts of the same play, and nothing that tasks have set',
+    'fails the plan',
+  ],
   [
     /\b(playbook_dir|role_path)\b(?!\s*\}\}\/(templates|files|tasks|vars)\/)/,
     '`playbook_dir` and `role_path` are placeholders',
+    'fails the plan',
   ],
-  [MISSING_VARIABLE, '`$1` is undefined'],
-  [MISSING_FACT, 'the fact `$1` is undefined'],
+  [/\b(playbook_dir|role_path|inventory_dir)\b(?!\s*(?:\}\}|[~+]\s*['"])\/)/, '`$1` can only be the start of a path'],
+  [
+    /\bansible_(?:facts\W{1,2})?env(?:['"]\])?(?:\.get\(|\.|\[)['"]?((?:SUDO|SSH|XDG|LC|DBUS)_\w+|LANG\w*|MAIL|PWD|SHELL|TERM)\b/,
+    '`ansible_env` lacks the $1 of a login session',
+  ],
+  [MISSING_VARIABLE, '`$1` is undefined', 'fails the plan'],
+  [MISSING_FACT, 'the fact `$1` is undefined', 'fails the plan'],
   [
     /\b(ansible_(local|date_time|env|mounts|devices|lsb|selinux|apparmor|python|python_version))\b/,
     'the fact `$1` may be missing or incomplete',
+    'fails the plan',
   ],
   [
     /\bansible_facts(?:\.|\[['"])(local|date_time|env|mounts|devices|lsb|selinux|apparmor|python)\b/,
     'the fact `$1` may be missing or incomplete',
+    'fails the plan',
   ],
   [
     new RegExp(
@@ -72,9 +84,13 @@ const SPECIAL: readonly (readonly [RegExp, string, Impact?])[] = [
     'a plan cannot read this file on your machine, unless the import has copied it to project/',
     'fails the plan',
   ],
-  [/\bansible_(?:facts\W+)?(distribution_version)\b/, 'the fact `$1` has no minor version on Debian'],
-  [/\bansible_(?:facts\W+)?(fqdn|domain)\b/, 'the fact `$1` comes from the host name, without a DNS lookup'],
-  [/\bansible_(?:facts\W+)?(default_ipv6)\b/, 'the fact `$1` is empty'],
+  [/\bansible_(?:facts\W+)?(distribution_version)\b/, 'the fact `$1` has no minor version on Debian', 'fails the plan'],
+  [
+    /\bansible_(?:facts\W+)?(fqdn|domain)\b/,
+    'the fact `$1` comes from the host name, without a DNS lookup',
+    'fails the plan',
+  ],
+  [/\bansible_(?:facts\W+)?(default_ipv6)\b/, 'the fact `$1` is empty', 'fails the plan'],
   [
     /(?<![\w.])(packages|services)\s*(?:is (?:not |un)?defined|\|\s*d(?:efault)?\()/,
     '`$1` is always defined: unless you set it, it is the list that `package_facts` or `service_facts` gathers',
@@ -84,10 +100,11 @@ const SPECIAL: readonly (readonly [RegExp, string, Impact?])[] = [
     '`$1` is not supported, so a plan that needs it fails',
     'fails the plan',
   ],
-  [/\b(ansible_(?:facts\W+)?user_(id|dir))\b/, '`$1` is always that of root'],
+  [/\b(ansible_(?:facts\W+)?user_(id|dir))\b/, '`$1` is always that of root', 'fails the plan'],
   [
     /lookup\(\s*['"](ansible\.builtin\.)?env['"]/,
     'the `env` lookup returns the values of root, not those of your machine',
+    'fails the plan',
   ],
 ];
 

@@ -18,9 +18,22 @@ import {
   type TaskNode,
 } from './task-graph.ts';
 
+/** The facts that later tasks read from a `setup` task, by its arguments. */
+export const gatheredFacts = new WeakMap<Entry, readonly string[]>();
+
+/** Matches the names of environment variables whose values become secrets. */
+export const SENSITIVE_NAME = /pass|pwd.|.pwd|secret|token|key|credential|auth/i;
+
+const SECRET_LOOKUP = new RegExp(
+  `\\b(lookup|query|q)\\(\\W+[\\w.]*(password|env\\W+\\w*(${SENSITIVE_NAME.source}))`,
+  'i',
+);
+const looksUpSecret = (value: unknown): boolean => SECRET_LOOKUP.test(JSON.stringify(value) ?? '');
+
 /** Returns the variables that a module sets without `register`. */
 export function factsSetBy({ module, given }: Task): readonly string[] {
   if (module === 'set_fact') return Object.keys(given).filter((name) => name !== 'cacheable');
+  if (gatheredFacts.has(given)) return gatheredFacts.get(given) ?? [];
   if (module === 'getent') return [`getent_${given.database}`];
   return { service_facts: ['services'], package_facts: ['packages'] }[module] ?? [];
 }
@@ -70,7 +83,8 @@ export class VariableFlow {
     const own = graph.nodes.flatMap(({ entry }) => (isDict(entry.vars) ? [entry.vars] : []));
     for (const [name, value] of [...definitions, ...own].flatMap(Object.entries))
       this.#references.set(name, [...new Set([...this.referencesOf(name), ...namesInTexts(value)])]);
-    for (const [name, value] of definitions.flatMap(Object.entries)) if (hasVault(value)) this.#secrets.add(name);
+    for (const [name, value] of definitions.flatMap(Object.entries))
+      if (hasVault(value) || looksUpSecret(value)) this.#secrets.add(name);
     this.nodes = graph.nodes.filter((node) => !isDropped(node) || (isExact && mayStopPlay(node)));
     for (const node of this.nodes) {
       for (const name of setBy(node)) this.#producers.set(name, [...this.producersOf(name), node]);
@@ -115,13 +129,16 @@ export class VariableFlow {
   }
 
   /** Returns true if a value may be, or contain, a secret, even through facts. */
-  hasSecret(value: unknown): boolean {
-    const names = new Set(this.closure(namesInTexts(value)));
+  hasSecret(value: unknown, alsoRead: readonly string[] = []): boolean {
+    const names = new Set(this.closure([...namesInTexts(value), ...alsoRead]));
     // Iterating a Set also visits entries that are added during the loop.
     for (const name of names)
       for (const { entry, task } of this.producersOf(name))
         for (const other of isPlanned(task) ? this.namesInValuesOf(entry) : []) names.add(other);
-    return [...names].some((name) => name === PLAY_SECRETS || this.#secrets.has(name));
+    const facts = [...names].flatMap((name) =>
+      this.producersOf(name).map(({ task }) => isPlanned(task) && task?.given),
+    );
+    return looksUpSecret([value, facts]) || [...names].some((name) => name === PLAY_SECRETS || this.#secrets.has(name));
   }
 
   /** Returns the variables that a task may set under names that only show when it runs. */
@@ -163,7 +180,8 @@ export class VariableFlow {
     for (const node of [later, ...descendantsOf(later)]) {
       for (const name of this.namesOf(node.entry)) if (set.has(name)) found.add(name);
       // After a task that always sets it, the earlier value no longer matters.
-      const isCertain = [node, ...ancestorsOf(node)].every(({ conditions }) => conditions.length === 0);
+      const isPartial = node.task?.module === 'setup' && Object.keys(node.task.given).length > 0;
+      const isCertain = !isPartial && [node, ...ancestorsOf(node)].every(({ conditions }) => conditions.length === 0);
       for (const name of setBy(node)) if (isCertain || name === node.entry.register) set.delete(name);
     }
     return [...found];

@@ -1,3 +1,4 @@
+import type { DirectPlay } from '../direct/direct-play.ts';
 import { type Dict, isDict } from '../jinja/values.ts';
 import type { Delegation } from '../parts.ts';
 import { Code } from './code.ts';
@@ -27,6 +28,7 @@ export interface PlayInput {
   readonly defaults: Dict;
   readonly prefixCommands: boolean;
   readonly factsFrom?: Dict;
+  readonly direct?: DirectPlay | undefined;
   readonly sharesFacts?: boolean;
   readonly delegations: readonly Delegation[];
   /** True if the site has a filters.ts. */
@@ -111,6 +113,7 @@ export function writePlay(input: PlayInput, options: RoleOptions): ConvertedRole
     ...(input.hasFilters && { filters: new SourceCode('filters') }),
     ...(projectDirectory !== undefined && { project: new SourceCode('project') }),
     ...((projectDirectory ?? '.') !== '.' && { playbook_dir: projectDirectory }),
+    direct: input.direct ?? {},
     factsFrom: input.factsFrom ?? {},
     ...(input.sharesFacts && { sharesFacts: true }),
     ...(input.prefixCommands && { prefixCommands: true }),

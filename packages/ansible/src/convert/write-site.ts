@@ -26,6 +26,8 @@ export interface SiteInput {
     readonly pattern: string;
     readonly rollout: PlayRollout | undefined;
     readonly hosts: readonly string[];
+    /** The hosts that run none of its tasks, but whose facts it reads. */
+    readonly others: readonly string[];
   }[];
 }
 
@@ -105,9 +107,11 @@ function writeUse(code: Code, index: number, { plays, groups, names, tags }: Sit
     ...(tags[index]?.length ? [['tags', dataCode(tags[index])] as const] : []),
     ...(rollout === undefined ? [] : [['rollout', dataCode(rollout)] as const]),
   ];
-  const parameters = isInOrder ? 'inventory' : `{ ...inventory, order: ${list} }`;
+  const others = play.others.length > 0 && dataCode(play.others.map((host) => names.get(host)));
+  const more = [...(isInOrder ? [] : [`order: ${list}`]), ...(others ? [`delegates: ${others}`] : [])];
+  const parameters = more.length === 0 ? 'inventory' : `{ ...inventory, ${more.join(', ')} }`;
   code.call(`${next === undefined ? '' : `const ${useOf(play.name)} = `}${playVariable(play.name)}.on`, [
-    list,
+    others ? `[...${list}, ...${others}]` : list,
     parameters,
     ...(options.length === 0 ? [] : [options]),
   ]);

@@ -236,6 +236,12 @@ export class TaskWriter {
   }
 
   #writeTodo({ entry, at, title, task }: Step, reason: string): void {
+    const deferred = this.#context.usage.defer?.(entry);
+    if (deferred !== undefined) {
+      const write = () => writeData(this.#code, 't.unconverted(', { why: reason, ...deferred }, ');');
+      this.#scopes.call('t.with', isDict(entry.vars) ? entry.vars : {}, write);
+      return;
+    }
     const isRead = typeof entry.register === 'string' && this.#context.usage.plan?.flow.isRead(entry.register);
     const why = isRead ? `${reason}. Later tasks need its result, ${entry.register}` : reason;
     this.#context.told({ at, name: title, is: 'left', why, ...(task && { module: task.module }) });

@@ -1,6 +1,7 @@
+import { availableIn, Unavailable, UnavailableError } from '../direct/unavailable.ts';
 import { JinjaError } from '../jinja/error.ts';
 import { given } from '../jinja/evaluate.ts';
-import { filtersIn, lookupsIn, namesIn } from '../jinja/names.ts';
+import { filtersIn, lookupsIn, membersIn, namesIn } from '../jinja/names.ts';
 import { templateOf, textParts } from '../jinja/parse-cache.ts';
 import { readExpression } from '../jinja/read-template.ts';
 import { type Dict, isDict, isList, OnHost } from '../jinja/values.ts';
@@ -34,6 +35,7 @@ export class CallBuilder {
   readonly #watches: Record<string, readonly string[]> = {};
   readonly #overrides: NonNullable<Call['overrides']>[number][] = [];
   readonly #seen = new Set<string>();
+  readonly #members = new Set<string>();
   readonly #texts: string[] = [];
   readonly #isExact: boolean;
 
@@ -126,6 +128,7 @@ export class CallBuilder {
     const gap = this.#isExact && jinjaGap(parsed);
     if (gap) throw new JinjaError('unsupported', gap);
     this.#texts.push(text);
+    for (const member of membersIn(parsed)) this.#members.add(member);
     for (const name of names) {
       if (this.#seen.has(name)) continue;
       this.#seen.add(name);
@@ -151,9 +154,12 @@ export class CallBuilder {
     const top = this.#variables.raw(name);
     if (top instanceof Recorded) this.#facts.add(name);
     const raw = top instanceof Recorded ? this.#fallbackOf(name, top) : top;
+    // The host has gathered this fact.
+    if (top instanceof Recorded && raw instanceof Unavailable) return;
     const ids = watchedIds(raw);
     if (ids !== undefined) this.#watches[name] = ids;
-    else if (name === 'ansible_facts') this.#values[name] = encode(withoutHostValues(raw));
+    else if (name === 'ansible_facts')
+      this.#values[name] = encode(withoutHostValues(raw instanceof Literal ? availableIn(raw.value as Dict) : raw));
     else if (raw instanceof OnHost) {
       if (!(top instanceof Recorded))
         throw new JinjaError('on_host', `${name} is not recorded on this host${raw.hint}`);
@@ -164,10 +170,24 @@ export class CallBuilder {
   #hostvars(): unknown {
     const words = new Set(`${this.#texts.join(' ')} ${JSON.stringify(this.#values)}`.match(/\w+/g));
     const isNeeded = (name: string) => words.has(name) || (name.startsWith('ansible_') && name !== 'ansible_facts');
+    const members = this.#members;
+    for (const value of Object.values(this.#values).flat()) if (typeof value === 'string') members.add(value);
+    // A name that is put together from `ansible_` usually means an interface.
+    if (members.has('ansible_')) members.add('ansible_interfaces');
+    const available = (value: unknown): unknown =>
+      isDict(value)
+        ? Object.fromEntries(
+            Object.entries(availableIn(value, (name) => members.has(name))).map(([name, item]) => [
+              name,
+              available(item),
+            ]),
+          )
+        : value;
     const entryOf = (own: Dict, name: string) => {
       try {
-        return [[name, known(own[name])]];
+        return [[name, known(available(own[name]))]];
       } catch (error) {
+        if ((error instanceof UnavailableError || name === 'ansible_managed') && !members.has(name)) return [];
         // The task fails on the host if it needs this variable.
         if (error instanceof JinjaError && error.code === 'undefined') return [];
         throw error;

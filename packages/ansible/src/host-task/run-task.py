@@ -157,6 +157,7 @@ def run(request, folder):
         path = write(os.path.join(folder, f".source{extension}"), content, 0o700)
         if request["module"].endswith(".synchronize"):
             arguments.pop("use_ssh_args", None)
+            arguments["dest"] = os.path.expanduser(arguments["dest"])
             arguments["src"] = unpack_source(path, os.path.join(folder, "source"))
         elif arguments["_ansible_check_mode"]:
             check_copy(arguments, content)

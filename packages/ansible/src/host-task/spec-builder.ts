@@ -48,12 +48,12 @@ function isSkipped(conditions: readonly string[], variables: Variables): boolean
 
 function sourceOf(
   { module: name, args = {} }: HostTask,
-  { variables, role }: TaskScope,
+  { variables, role, keywords }: TaskScope,
   builder: CallBuilder,
 ): Pick<Call, 'file' | 'directory'> {
   const module = shortName(name);
   if (/^(ansible\.posix\.)?synchronize$/.test(module))
-    return { file: { $text: syncArchiveOf(args, variables, role.project) } };
+    return { file: { $text: syncArchiveOf(args, variables, role.project, text(keywords(), 'become_user')) } };
   const fill = (value: unknown) => known(variables.fill(value));
   const isLocal = module === 'template' || (module === 'copy' && !yes({ remote: fill(args.remote_src) }, 'remote'));
   const source = module === 'script' ? splitScript(String(args._raw_params ?? args.cmd ?? ''))[0] : args.src;

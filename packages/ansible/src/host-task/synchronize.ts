@@ -52,11 +52,18 @@ export function syncSourceOf(args: Dict, variables: Variables): SyncSource {
 }
 
 /** Returns the archive that the conversion has made for a task. run-task.py unpacks it. */
-export function syncArchiveOf(args: Dict, variables: Variables, project: Project | undefined): string {
+export function syncArchiveOf(
+  args: Dict,
+  variables: Variables,
+  project: Project | undefined,
+  user: string | undefined,
+): string {
   const { src, archive } = syncSourceOf(args, variables);
   const dest = textOf(evaluate(args.dest, variables) ?? '');
   // Over SSH, these depend on the user that logs in, or on the environment of the other machine.
-  if (!/^\/[^:$*?[]*$/.test(dest)) throw unsupported(`the destination "${dest}"`);
+  const isLoginUser = (variables.get('ansible_ssh_user') ?? variables.get('ansible_user')) === (user ?? 'root');
+  if (!/^\/[^:$*?[]*$/.test(isLoginUser ? dest.replace(/^~/, '') : dest))
+    throw unsupported(`the destination "${dest}"`);
   const content = project?.archive(archive);
   if (content !== undefined) return content;
   throw new JinjaError('unsupported', `${src} was not packed for synchronize, because the conversion saw other values`);

@@ -5,11 +5,20 @@ import { textParts } from './parse-cache.ts';
 import { readExpression } from './read-template.ts';
 import { isDict, isList } from './values.ts';
 
+/** Treats `a.get(b)` as `a[b]`. */
+const asItem = (node: Expression): Expression =>
+  node.is === 'call' && node.of.is === 'attribute' && node.of.name === 'get' && node.args.positional[0]
+    ? { is: 'item', of: node.of.of, key: node.args.positional[0] }
+    : node;
+
 /** Returns the variables that an expression reads. */
 export function namesIn(node: unknown): readonly string[] {
   if (typeof node !== 'object' || node === null) return [];
-  const fact = 'is' in node ? factIn(node as Expression) : undefined;
-  const own = 'is' in node && node.is === 'name' && 'name' in node ? [String(node.name)] : (fact ?? []);
+  const fact = 'is' in node ? factIn(asItem(node as Expression)) : undefined;
+  const own =
+    'is' in node && node.is === 'name' && 'name' in node
+      ? [String(node.name)]
+      : (fact ?? []).flatMap((name) => [name, `ansible_${name}`]);
   const computed = 'is' in node && needsHost(node as Expression) ? [HOST_VALUE] : [];
   return [...own, ...computed, ...Object.values(node).flatMap(namesIn)];
 }
@@ -21,6 +30,17 @@ export function factIn(node: Expression): string[] | undefined {
   }
   if (node.is === 'attribute') return [node.name];
   return node.key.is === 'literal' ? [String(node.key.value)] : undefined;
+}
+
+/** Returns the attributes and strings with which an expression may select members, other than the host's own facts. */
+export function membersIn(node: unknown): readonly string[] {
+  if (typeof node !== 'object' || node === null) return [];
+  const own = asItem(node as Expression);
+  if (own.is === 'literal') return String(own.value).split('.');
+  if (factIn(own) !== undefined) return [];
+  if (own.is === 'call' && lookupsIn(own)[0] === own)
+    return membersIn({ ...own.args, positional: own.args.positional.slice(1) });
+  return [...(own.is === 'attribute' ? [own.name] : []), ...Object.values(node).flatMap(membersIn)];
 }
 
 /** Returns the calls of `lookup`, `query` and `q` in an expression. */

@@ -1,0 +1,39 @@
+import type { Dict } from '../../jinja/values.ts';
+import { PLAYBOOK } from '../../project.ts';
+import { loopKeyword } from '../loop.ts';
+import type { Finding } from '../report.ts';
+import { type Playbook, removeKeys } from './edit-tasks.ts';
+import { gatherFacts } from './gather-facts.ts';
+import { sendLocalRequests } from './local-requests.ts';
+import { failOnMissingHandlers } from './missing-handlers.ts';
+import { dropNeedlessRunOnce } from './run-once.ts';
+import { checkSharedFiles } from './shared-values.ts';
+
+function defineTemplatePaths({ plan: { flow } }: Playbook): void {
+  for (const { entry, task } of flow.nodes.filter((node) => node.task?.module === 'template')) {
+    // In Ansible, these loops yield absolute paths. With the placeholder, only the file's name can reach a host.
+    const root = /fileglob|first_found/.test(loopKeyword(entry) ?? '') ? `${PLAYBOOK}/` : '';
+    const paths = Object.entries({ template_path: `${root}${task?.given.src}`, template_destpath: task?.given.dest });
+    const read = paths.filter(([name]) => flow.namesOf(entry).includes(name));
+    if (read.length > 0) Object.assign(entry, { vars: { ...(entry.vars as Dict), ...Object.fromEntries(read) } });
+  }
+}
+
+function shortenLoopNames({ graph }: Playbook): void {
+  for (const { entry } of graph.nodes) {
+    const keyword = loopKeyword(entry) ?? '';
+    const short = keyword.replace(/ansible\.builtin\.|community\.general\.(?=flattened$|cartesian$)/, '');
+    if (short !== keyword) removeKeys(Object.assign(entry, { [short]: entry[keyword] }), keyword);
+  }
+}
+
+/** Spells out as tasks what Ansible does implicitly, or on its own machine. The tasks must be planned again afterwards. */
+export function rewriteTasks(playbook: Playbook): readonly Finding[] {
+  shortenLoopNames(playbook);
+  defineTemplatePaths(playbook);
+  const requests = sendLocalRequests(playbook);
+  dropNeedlessRunOnce(playbook);
+  const findings = [...requests, ...failOnMissingHandlers(playbook), ...checkSharedFiles(playbook)];
+  gatherFacts(playbook);
+  return findings;
+}

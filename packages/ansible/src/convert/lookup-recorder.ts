@@ -1,0 +1,88 @@
+import { existsSync, statSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { JinjaError } from '../jinja/error.ts';
+import { type Dict, textOf } from '../jinja/values.ts';
+import { known } from '../modules/values.ts';
+import { type LookupCall, lookupVariable } from '../outside-lookups.ts';
+import { asConstant, runLocally } from './direct/run-locally.ts';
+import { DecryptedText } from './load-project.ts';
+import { PasswordLookups } from './password-lookups.ts';
+import { hasVault, readProjectFile } from './read-yaml.ts';
+import type { Finding } from './report.ts';
+import type { TaskNode } from './task-graph.ts';
+import { SENSITIVE_NAME } from './variable-flow.ts';
+
+const isOutsideProject = (path: unknown): boolean => /^~\/|^\/(?!playbook\/|roles\/)/.test(String(path));
+
+function fileAt(name: string): unknown {
+  const path = name.replace(/^~/, homedir());
+  const text = statSync(path, { throwIfNoEntry: false })?.isFile() ? readProjectFile(path).trimEnd() : undefined;
+  if (text === undefined || text.startsWith('$ANSIBLE_VAULT'))
+    throw new JinjaError('unsupported', `cannot read ${name}`);
+  return path.endsWith('.pub') ? text : new DecryptedText(text);
+}
+
+/** Runs the lookups that need this machine and have no side effects, and keeps their results for `replayLookup`. */
+export class LookupRecorder {
+  readonly findings: Finding[] = [];
+  readonly #passwords: PasswordLookups;
+  readonly #isDirect: boolean;
+  readonly #results = new Map<TaskNode, Record<string, readonly unknown[]>>();
+
+  constructor(newPasswords: Map<string, string>, isDirect: boolean) {
+    this.#passwords = new PasswordLookups(newPasswords);
+    this.#isDirect = isDirect;
+  }
+
+  /** An imported site would keep a result forever, which is only right for passwords. */
+  handles({ name, terms, named }: LookupCall): boolean {
+    const isFile = name === 'file' && terms.every(isOutsideProject) && Object.keys(named).length === 0;
+    return name === 'password' || (this.#isDirect && (isFile || /^(env|(community\.general\.)?dig)$/.test(name)));
+  }
+
+  variablesOf(play: TaskNode): Dict {
+    return asConstant(this.#results.get(play) ?? {}) as Dict;
+  }
+
+  /** Returns the results, with a placeholder for each secret, or undefined if the call is not one to record. */
+  record(call: LookupCall, play: TaskNode): readonly unknown[] | undefined {
+    if (!this.handles(call) || hasVault(known([call.terms, call.named]))) return undefined;
+    const [results, variable] = [this.#results.get(play) ?? {}, lookupVariable(call)];
+    this.#results.set(play, results);
+    results[variable] ??= this.#run(call, play);
+    return results[variable].map((value) => (hasVault(value) ? 'secret' : value));
+  }
+
+  #run(call: LookupCall, { at, source }: TaskNode): readonly unknown[] {
+    const report = (what: string, impact: Finding['impact'] = 'warning') =>
+      this.findings.push({ role: 'site', at, what, impact });
+    const terms = call.terms.map((term) => textOf(term));
+    if (call.name === 'file') return terms.map(fileAt);
+    if (call.name === 'env') {
+      return terms.map((name) => {
+        const value = process.env[name];
+        if (value && SENSITIVE_NAME.test(name)) return new DecryptedText(value);
+        if (value && !/^(HOME|USER|LOGNAME|PWD)$/.test(name))
+          report(`the environment variable ${name} is stored in plain text`);
+        return value ?? (call.named.default === undefined ? '' : call.named.default);
+      });
+    }
+    if (call.name === 'password') {
+      return terms.map((term) => {
+        if (term.startsWith('/roles/')) throw new JinjaError('unsupported', 'the password file is inside a role');
+        const { path, password } = this.#passwords.lookUp(
+          term.replace(/^\/playbook\//, './'),
+          call.named,
+          source.folder,
+        );
+        if (existsSync(path)) report(`the password in ${path} is now a secret`, 'none');
+        else report(`a password is newly generated, because ${path} does not exist`);
+        return new DecryptedText(password);
+      });
+    }
+    const { value, error } = runLocally({ lookup: call });
+    if (error === undefined) return value as readonly unknown[];
+    report(`the \`${call.name}\` lookup failed: ${error}`);
+    throw new JinjaError('unsupported', error);
+  }
+}
