@@ -23,6 +23,8 @@ export interface HostCalls {
   readonly whenOnHost: (conditions: readonly string[], then: () => void) => void;
   /** Fails the plan if the host reaches the task. */
   readonly unconverted: (task: UnconvertedTask) => void;
+  /** Skips the rest of the play, including handlers. With `affectsOthers`, the play must have only one host. */
+  readonly endHost: (options?: { readonly affectsOthers: boolean }) => void;
   /** Declares a block with `rescue` or `always`. */
   readonly recover: (parts: RecoverableBlock) => void;
   /** Runs the tasks in `then` on another host. `id` must be one of the play's `delegations`. */

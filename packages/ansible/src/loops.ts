@@ -56,7 +56,12 @@ function firstFound(over: unknown, { files, variables, project }: Files, isLegac
     const [name, normal] = [withinRole(path), posix.normalize(path)];
     if (project !== undefined && normal.startsWith(`${PLAYBOOK}/`) && project.kindOf(normal) === 'file')
       return [normal];
-    if (all.includes(name) || Object.hasOwn(variables, name)) return [name];
+    // A file of variables often has the same name as a file of tasks.
+    if (
+      (all.includes(name) && (isLegacy || !/^(\/roles\/[^/]+\/|\.\.\/)?vars\//.test(normal))) ||
+      Object.hasOwn(variables, name)
+    )
+      return [name];
   }
   if (options?.skip === true) return [];
   throw new JinjaError('value', `none of these files exist: ${names.join(', ')}`);

@@ -53,6 +53,9 @@ function hostCalls({ runner, hostTasks, parts, variables, current }: PlayState):
       assertSkipped(task, runner, variables);
       hostTasks.skip(task.registers, at);
     }),
+    endHost: located((at, options?: { readonly affectsOthers: boolean }) =>
+      hostTasks.end(options?.affectsOthers === true, at),
+    ),
     recover: located((at, block) => hostTasks.recover(block, at)),
     delegate: located((_, { id, to }, then) => {
       runner.assertPlanned('a delegated task');

@@ -46,6 +46,8 @@ export class TaskRunner {
   readonly loopItems: unknown[] = [];
   /** The number of tasks so far that were not skipped. */
   taskCount = 0;
+  /** True after `meta: end_host`. */
+  hasEnded = false;
   readonly results: TaskResults;
   readonly #options: RunnerOptions;
   #guard: Guard = {};
@@ -64,6 +66,7 @@ export class TaskRunner {
 
   /** True if an earlier task has set a variable that makes an enclosing condition false. */
   get isSkipped(): boolean {
+    if (this.hasEnded) return true;
     return this.#levels.some((level) =>
       this.#split(level).planned.some((condition) => this.evaluate(condition) === false),
     );

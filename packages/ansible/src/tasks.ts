@@ -16,7 +16,7 @@ import { ownModule } from './modules/own-module.ts';
 import type { ModuleParams } from './modules/values.ts';
 import type { Parts } from './parts.ts';
 import { rejectProcedures } from './procedures.ts';
-import { HostCondition } from './registered.ts';
+import { resolveFact } from './resolve-fact.ts';
 import type { Current, IncludeOptions, RoleAssets, TaskOptions } from './role-assets.ts';
 import type { RoleScopes } from './role-scopes.ts';
 import { attemptTask, failTask } from './task-errors.ts';
@@ -134,7 +134,8 @@ export class Tasks {
   /** Sets variables. Their templates are evaluated immediately. */
   set_fact(values: Dict): void {
     const converts = this.#scopes !== undefined && this.#variables.minorVersion < 19;
-    const stored = (value: unknown) => this.#asData(factValue(this.#resolveFact(value), converts));
+    const stored = (value: unknown) =>
+      this.#asData(factValue(resolveFact(value, this.#variables, this.#runner), converts));
     const entries = () => Object.entries(values).map(([name, value]) => [name, stored(value)]);
     this.#runner.at(placeOf(this.set_fact), () => this.#assign('set_fact', () => Object.fromEntries(entries())));
   }
@@ -152,19 +153,6 @@ export class Tasks {
     this.#variables.add(values(), source);
   }
 
-  /** Evaluates a value. A host-dependent expression becomes a condition that is evaluated on use. */
-  #resolveFact(value: unknown): unknown {
-    try {
-      return this.#variables.fill(value);
-    } catch (error) {
-      const code = error instanceof JinjaError && error.code === 'on_host' && typeof value === 'string';
-      const condition = code ? /^\s*\{\{([\s\S]*)\}\}\s*$/.exec(value)?.[1] : undefined;
-      if (condition === undefined) throw error;
-      const judged = this.#runner.evaluate(condition);
-      return typeof judged === 'boolean' ? judged : new HostCondition('it', judged);
-    }
-  }
-
   /** Returns the items of a `with_*` loop, such as `with_dict`. */
   items(keyword: string, over: unknown): readonly unknown[] {
     return this.#runner.at(placeOf(this.items), () => itemsFor(keyword, over, this.#role, this.#scopes === undefined));
@@ -172,7 +160,7 @@ export class Tasks {
 
   /** Runs a task file whose name depends on variables. */
   include_tasks(files: Readonly<Record<string, (t: Play, vars: Vars) => void>>, name: unknown): void {
-    const run = files[textOf(name)];
+    const run = files[textOf(name).replace(`${this.#variables.get('role_path')}/tasks/`, '')];
     if (run !== undefined) {
       run(this as unknown as Play, this.vars);
       return;
@@ -268,6 +256,7 @@ export class Tasks {
   run(module: ModuleName, name: string, given: ModuleParams, options: TaskOptions, at: Place): void {
     this.#runner.at(at, () => {
       this.#hostTasks.assertOutsideRecovery(name);
+      this.#hostTasks.assertNotEnded(name);
       this.#runner.run(modules[module], name, given, { ...options }, at);
     });
   }
@@ -277,6 +266,7 @@ export class Tasks {
     const at = placeOf(this.module);
     this.#runner.at(at, () => {
       this.#hostTasks.assertOutsideRecovery(name);
+      this.#hostTasks.assertNotEnded(name);
       const own = { accepts: [], run: ownModule(name, this.#role.packed) };
       this.#runner.run(own, titleOf(name, given), given, { ...options }, at);
     });

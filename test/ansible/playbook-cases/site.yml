@@ -17,6 +17,9 @@
     - { stat: { path: "{{ tmp.path }}/a" }, register: kept }
     - { set_fact: { "is_{{ version.stdout }}": true } }
     - { debug: { var: item }, loop: [1, 2, 3], loop_control: { break_when: item == 2, pause: 0.1 }, register: short }
+    - { copy: { dest: "{{ tmp.path }}/b", content: "{{ '/wDp' | b64decode }}" } }
+    - { assemble: { src: "{{ tmp.path }}", dest: "{{ tmp.path }}/c", regexp: ^b } }
+    - { slurp: "{{ item }}", loop: [{ src: "{{ tmp.path }}/c" }], register: binary }
     - { file: { path: "{{ tmp.path }}", state: absent } }
     - assert:
         that:
@@ -28,3 +31,16 @@
           - checked is changed and kept.stat.exists
           - is_new and is_old is undefined
           - short.results | length == 2
+          - binary.results[0].content == '/wDp'
+    - { meta: end_host, when: version.stdout == 'old' }
+    - { command: echo on, register: went_on, notify: never }
+    - { meta: end_host, when: version.stdout == 'new' }
+    - command: /bin/false
+  handlers:
+    - { name: never, command: /bin/false }
+- hosts: testhost
+  gather_facts: false
+  tasks:
+    - assert: { that: went_on.stdout == 'on' }
+    - meta: end_play
+    - command: /bin/false

@@ -7,11 +7,11 @@ import { READS_INNER_ITEM, readsInnerItem } from './item-conditions.ts';
 import { isYes, tagsOf } from './keywords.ts';
 import { mergeDifference } from './merged-tasks.ts';
 import { outcomeReason, READ_ONLY_MODULES } from './module-categories.ts';
-import { type Entry, isPlanned } from './read-task.ts';
+import { type Entry, endsPlay, isPlanned } from './read-task.ts';
 import { resourceTrialReason } from './resource-trial.ts';
 import { staleResults } from './stale-results.ts';
 import { type Claim, claimsOf, contradict, haveConflictingLines } from './subjects.ts';
-import { descendantsOf, type TaskGraph, type TaskNode } from './task-graph.ts';
+import { descendantsOf, nodesAfter, type TaskGraph, type TaskNode } from './task-graph.ts';
 import { factsSetBy, setBy, VariableFlow } from './variable-flow.ts';
 
 /** A play, or a role that is imported alone. */
@@ -248,6 +248,10 @@ export class HostTaskPlan {
     for (const name of [...setBy(node), ...flow.mayAlsoSet(node)]) if (flow.isRead(name)) recorded.add(name);
     for (const name of flow.namesOf(node.entry)) {
       if (flow.isResult(name) && !recorded.has(name) && !this.#rules.canWatch(node, name)) recorded.add(name);
+    }
+    if (this.isExact && endsPlay(node.task)) {
+      for (const later of nodesAfter(node).filter(({ isLeaf, task }) => isLeaf && task?.module !== 'meta'))
+        if (flow.nodes.includes(later)) this.#require(later, `only the host knows whether the play ends at ${node.at}`);
     }
     if (node.isLeaf) return;
     for (const inside of descendantsOf(node)) {

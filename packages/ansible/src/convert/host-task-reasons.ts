@@ -13,7 +13,7 @@ import {
   READ_ONLY_MODULES,
 } from './module-categories.ts';
 import { unsupportedParameter } from './parameters.ts';
-import { type Entry, isPlanned, type Task } from './read-task.ts';
+import { type Entry, endsPlay, isPlanned, type Task } from './read-task.ts';
 import { memberReason, membersRead } from './results.ts';
 import { ancestorsOf, conditionsIn, namesInOutcomeOf, type TaskNode } from './task-graph.ts';
 import type { VariableFlow } from './variable-flow.ts';
@@ -137,7 +137,8 @@ export class HostTaskReasons {
       return 'it has `check_mode: false`, so a plan must not run it';
     if ((controlOf(entry).pause ?? controlOf(entry).break_when) !== undefined && !NO_OP_MODULES.includes(module))
       return 'its loop pauses or ends early';
-    if ((isPlanned(task) || module === 'include_vars') && isGuarded) return 'only the host can evaluate its condition';
+    if ((isPlanned(task) || module === 'include_vars' || endsPlay(task)) && isGuarded)
+      return 'only the host can evaluate its condition';
     const canBeTriggered =
       (isCommand(module) || CAN_BE_TRIGGERED.test(module)) && noEquivalentReason(task) === undefined;
     if (isTriggered && !canBeTriggered && !isIdle) return 'it runs in response to a change';
@@ -198,7 +199,7 @@ export class HostTaskReasons {
       this.#provides(producer, name, members);
     return (
       isLeaf &&
-      task?.module !== 'include_vars' &&
+      !/^(include_vars|meta)$/.test(task?.module ?? '') &&
       members.length === text.match(new RegExp(`(?<![\\w.])${name}\\b`, 'g'))?.length &&
       members.every((member) => /^(changed?|defined|succe\w+)$/.test(member)) &&
       this.#flow.producersOf(name).every(isExact)

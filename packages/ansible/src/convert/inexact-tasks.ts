@@ -44,6 +44,7 @@ export function inexactReason(node: TaskNode, flow: VariableFlow): string | unde
   if (task.module in LANGUAGE || NO_OP_MODULES.includes(task.module)) return undefined;
   if (!Object.hasOwn(modules, task.module)) return `no resource does what ${task.module} does`;
   if (!isNo(blockKeyword(node, 'check_mode') ?? false)) return 'it has `check_mode`';
+  if (/\bb64decode\b/.test(String(task.given.content))) return 'its content may be binary';
   if ((own.until ?? own.retries) !== undefined) return 'it has `retries`';
   if (/^(line|block)infile$/.test(task.module)) return 'edits of one file must stay separate and in order';
   if (inherits('ignore_errors')) return 'it inherits `ignore_errors`';

@@ -135,7 +135,8 @@ const loopControl: Rule = (value, { level, hasHostTasks }) => {
 };
 
 /** Variables that decide where or how a task runs. */
-const CONNECTION_VARIABLES = /^ansible_(connection|host|ssh_host|become_(method|flags|exe))$/;
+const CONNECTION_VARIABLES =
+  /^ansible_(connection|host|ssh_host|become_(method|flags|exe)|python_module_rlimit_nofile|facts_modules|package_use|(?!python_)\w+_interpreter)$/;
 
 const vars: Rule = (value) => {
   if (value !== null && !isDict(value)) return left('`vars` is not a dictionary');

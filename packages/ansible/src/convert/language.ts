@@ -133,10 +133,17 @@ export const LANGUAGE: Readonly<Record<string, Write>> = {
     code.line(`t.command('pause', { argv: ['sleep', ${time}] }, { changed_when: false });`);
     return undefined;
   },
-  meta(params, code, { isGuarded }) {
+  meta(params, code, { isGuarded }, { usage: { plan } }) {
     const action = String(params._raw_params ?? '').trim();
     if (action === 'flush_handlers' && isGuarded) return GUARDED;
     if (action === 'flush_handlers') code.line('t.flush_handlers();');
+    if (plan?.isExact && /^end_(host|play)$/.test(action)) {
+      const affectsOthers =
+        action === 'end_play' ||
+        ['ansible_play_hosts', 'ansible_play_batch', 'play_hosts'].some((name) => plan.flow.isRead(name));
+      code.line(`t.endHost(${affectsOthers ? dataCode({ affectsOthers }) : ''});`);
+      return undefined;
+    }
     return HARMLESS.includes(action) ? undefined : action;
   },
 };

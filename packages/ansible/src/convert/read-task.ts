@@ -80,6 +80,13 @@ const isLocalRead = ({ module, keywords: { delegate_to: host, connection, regist
 /** Returns true if the plan computes the variables that a task sets, unless they depend on the host. */
 export const isPlanned = (task: Task | undefined): boolean => task?.module === 'set_fact' || task?.isLocal === true;
 
+export const endsPlay = (task: Task | undefined): boolean =>
+  task?.module === 'meta' && /^end_(host|play)$/.test(String(task.given._raw_params));
+
+/** Returns true for a task such as `file: "{{ item }}"`. */
+export const hasVariableArguments = ({ module, given }: Task): boolean =>
+  '_variable_params' in given || ('_raw_params' in given && !FREE_FORM.includes(module));
+
 /** Parses a task. Returns undefined if it has no module. */
 export function readTask(entry: Entry): Task | undefined {
   const task = parseTask(entry);

@@ -6,12 +6,13 @@ import { LOOP_NAMES } from '../loops.ts';
 import type { Context } from './context.ts';
 import { runsAnywhere } from './delegations.ts';
 import { isTaskKeyword, type Level, type Verdict, verdictsOn } from './keywords.ts';
+import { LANGUAGE } from './language.ts';
 import { loopKeyword } from './loop.ts';
 import { canUseOriginalModule, noEquivalentReason, outcomeReason } from './module-categories.ts';
 import { conditionsOf } from './names.ts';
 import { patternErrorsIn } from './pattern-errors.ts';
 import { Procedures } from './procedures.ts';
-import { type Entry, FREE_FORM, type Task } from './read-task.ts';
+import { type Entry, hasVariableArguments, type Task } from './read-task.ts';
 import { hasVault } from './read-yaml.ts';
 import type { Results } from './results.ts';
 import { hostTaskReason } from './write-host-task.ts';
@@ -20,6 +21,10 @@ const errorsIn = (node: unknown): readonly string[] => [...argumentErrorsIn(node
 
 const needsHost = (entry: Entry): boolean =>
   [...namesInTexts(entry), ...namesIn(conditionsOf(entry.when))].includes(HOST_VALUE);
+
+/** The plan needs to know the arguments of the others, for example to find their files. */
+const takesAnyArguments = (task: Task): boolean =>
+  canUseOriginalModule(task) && !(task.module in LANGUAGE) && !/^(command|debug|getent|setup|uri)$/.test(task.module);
 
 export function levelOf(task: Task | undefined): Level {
   if (task === undefined) return 'block';
@@ -76,7 +81,7 @@ export class StepChecks {
     const { plan } = this.#context.usage;
     if (task === undefined && entry.block === undefined) return 'the task has no module';
     if (task === undefined) return plan ? undefined : this.#results.reason(entry, task);
-    if ('_variable_params' in task.given || ('_raw_params' in task.given && !FREE_FORM.includes(task.module)))
+    if (hasVariableArguments(task) && !(plan?.isExact && plan.reasonFor(entry) && takesAnyArguments(task)))
       return 'its arguments come from a variable';
     if (
       task.module === 'assert' &&

@@ -192,6 +192,13 @@ function reachable(node: TaskNode, next: (node: TaskNode) => readonly TaskNode[]
 export const descendantsOf = (node: TaskNode): ReadonlySet<TaskNode> => reachable(node, ({ children }) => children);
 export const ancestorsOf = (node: TaskNode): ReadonlySet<TaskNode> => reachable(node, ({ parents }) => parents);
 
+/** Returns the nodes that first run after this one, in the plays that run it. */
+export const nodesAfter = (node: TaskNode): readonly TaskNode[] =>
+  [...ancestorsOf(node)]
+    .filter(({ parents }) => parents.length === 0)
+    .map((root) => [...descendantsOf(root)])
+    .flatMap((all) => all.slice(all.indexOf(node) + 1));
+
 const stringsIn = (value: unknown): readonly string[] =>
   typeof value === 'string' ? [value] : isList(value) || isDict(value) ? Object.values(value).flatMap(stringsIn) : [];
 

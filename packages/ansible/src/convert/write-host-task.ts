@@ -10,13 +10,13 @@ import { controlOf, extendedOf, loopKeyword } from './loop.ts';
 import { outcomeReason } from './module-categories.ts';
 import { conditionsOf } from './names.ts';
 import { CONFIRMED, promptOf } from './prompts.ts';
-import type { Entry, Task } from './read-task.ts';
+import { type Entry, endsPlay, hasVariableArguments, type Task } from './read-task.ts';
 import { rebootReason } from './reboot-arguments.ts';
 import { targetFamilies } from './target-families.ts';
 import { factsSetBy } from './variable-flow.ts';
 
 /** Modules that need the machine that runs Ansible, or that steer the play. */
-const NOT_ON_HOST = /^(fetch|assemble|patch|import_playbook|async_status|gather_facts)$/;
+const NOT_ON_HOST = /^(fetch|patch|import_playbook|async_status|gather_facts)$/;
 
 const JOB_MEMBERS = /\b(ansible_job_id|results_file|started|finished)\b/;
 /** The options that Ansible's action plugins handle, and ours do not. */
@@ -28,6 +28,7 @@ const nameOf = ({ module, fullName }: Task): string =>
 function fileReason({ module, given, keywords }: Task, plan: HostTaskDecisions): string | undefined {
   const isRemote = isYes(given.remote_src) || isNo(given.copy ?? true);
   if (module === 'unarchive') return isRemote ? undefined : 'the archive is in the role: publish it as an artifact';
+  if (module === 'assemble' && !isYes(given.remote_src ?? true)) return '`remote_src: false` of assemble';
   if (module === 'uri' && given.src && !isRemote) return '`src` of uri';
   if (!/^(template|copy)$/.test(module) || isRemote) return undefined;
   const option =
@@ -58,6 +59,7 @@ export function hostTaskReason(
   if (/^(add_host|group_by)$/.test(module) && !plan.isUnobserved(entry)) return `module ${module} has no equivalent`;
   if (plan.isExact && !isNo(entry.async ?? 0) && plan.flow.readsMember(String(entry.register), JOB_MEMBERS))
     return 'the job behind `async` is not available';
+  if (plan.isExact && endsPlay(task)) return undefined;
   const hasOutcome = outcomeReason(task) !== undefined || plan.flow.isRead(String(entry.register));
   if (
     module === 'include_vars' &&
@@ -113,10 +115,12 @@ export function writeHostTask(code: Code, title: string, entry: Entry, task: Tas
   const { module, given, keywords } = task;
   const control = controlOf(entry);
   const { cacheable: _, ...facts } = given;
+  const { _raw_params: text, _variable_params: variable = text, ...named } = given;
   const prompt = module === 'pause' ? promptOf(given) : undefined;
   const data = {
     ...taskData(entry, task),
     args: module === 'assert' ? { ...given, that: textsOf(given.that ?? []) } : module === 'set_fact' ? facts : given,
+    ...(hasVariableArguments(task) && { args: { ...named, _variable_params: variable } }),
     index_var: control.index_var,
     extended: extendedOf(entry),
     pause: control.pause,

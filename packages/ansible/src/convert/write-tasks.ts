@@ -117,7 +117,8 @@ export class TaskWriter {
         this.#context.differs(at, FROM_PROJECT, 'none');
       this.#scopes.call('t.delegate', id === undefined ? {} : { id, to: entry.delegate_to }, () => {
         if (task?.isLocal) this.#localTask(step, task);
-        else if (isOnHost && step.level === 'task' && task?.module !== 'include_vars') this.#hostTask(step);
+        else if (isOnHost && step.level === 'task' && !/^(include_vars|meta)$/.test(task?.module ?? ''))
+          this.#hostTask(step);
         else this.#scopes.call('t.register', this.#resultOf(step), () => this.#write(step, conditions, place, scope));
       });
       if (this.#context.usage.mayMissFirstHost?.(entry)) this.#context.differs(at, FIRST_HOST_ONLY, 'between hosts');

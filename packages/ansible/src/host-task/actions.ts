@@ -38,7 +38,10 @@ function shownValue(expression: string, variables: Variables): unknown {
 }
 
 /** Ansible quotes the name of an undefined variable, and playbooks search for that. */
-export const messageOf = ({ message }: JinjaError): string => message.replace(/^\w+(?= is undefined$)/, "'$&'");
+export const messageOf = ({ message }: JinjaError): string =>
+  message
+    .replace(/^\w+(?= is undefined$)/, "'$&'")
+    .replace(/^the value\.(\w+)\S* is undefined$/, "the value has no attribute '$1'");
 
 /** Returns true if the entry is new. */
 function add(entry: unknown, facts: Record<string, unknown>): boolean {

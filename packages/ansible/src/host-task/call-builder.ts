@@ -68,7 +68,9 @@ export class CallBuilder {
 
   #evaluateOrSend(text: string, parsed: unknown, evaluate: () => unknown): unknown {
     try {
-      if (!this.isOnHost(namesIn(parsed))) return encode(known(evaluate()));
+      const value = this.isOnHost(namesIn(parsed)) ? undefined : encode(known(evaluate()));
+      // Only the host's `b64decode` keeps bytes that are not UTF-8.
+      if (value !== undefined && !JSON.stringify(value).includes('\ufffd')) return value;
     } catch (error) {
       // The host has the secrets, and it only needs the other values if the task is not skipped.
       if (!(error instanceof JinjaError) || error.code === 'unsupported' || error.code === 'syntax') throw error;

@@ -179,7 +179,9 @@ export class Execution {
   *#invoke(call: Call, variables: Variables): Steps {
     const { module, noLog, timeoutMs, isExact } = this.#task;
     if (module === 'assert') return assertion(decode(call.args) as Dict, variables);
-    const all = evaluated(variables, call.args) as Dict;
+    const { _variable_params: more = {}, ...named } = evaluated(variables, call.args) as Dict;
+    if (!isDict(more)) throw new JinjaError('value', 'the arguments of the task are not a dictionary');
+    const all = { ...more, ...named };
     const action = Object.hasOwn(ACTIONS, module) ? ACTIONS[module] : undefined;
     if (action !== undefined) return action(all, variables, this.facts);
     const error = isExact && argumentError(module, all);

@@ -1,15 +1,18 @@
 import type { Engine } from '../jinja/engine.ts';
 import { JinjaError } from '../jinja/error.ts';
+import { binaryFilters } from '../jinja/filters/binary.ts';
 import { dateFilters, now } from '../jinja/filters/dates.ts';
 import { passwordHash } from '../jinja/filters/password-hash.ts';
 import { randomFilters } from '../jinja/filters/random.ts';
 import { ansibleEngine } from '../jinja/index.ts';
+import { withSignatures } from '../jinja/signatures.ts';
 import { Callable, type Dict, representation } from '../jinja/values.ts';
 import { combine, itemsFor, listLookup, NO_FILES } from '../loops.ts';
 import { lookupKey } from './spec.ts';
 
 const FILTERS: Engine['filters'] = {
   ...dateFilters,
+  ...withSignatures(binaryFilters),
   ...randomFilters(true),
   password_hash: passwordHash,
 };

@@ -1,6 +1,6 @@
 import type { Place } from '../items.ts';
 import { JinjaError } from '../jinja/error.ts';
-import type { Dict } from '../jinja/values.ts';
+import { type Dict, itemsOf } from '../jinja/values.ts';
 import { EVALUATED, moduleToRun, setsDirectories } from '../modules/module-arguments.ts';
 import { notified, yes } from '../modules/values.ts';
 import { Conditional, Recorded } from '../recorded.ts';
@@ -25,6 +25,9 @@ export class HostTasks {
   #recovery: Pick<TaskSpec, 'flags' | 'catches'> = { flags: {} };
   /** The facts that are set if the host has reached the enclosing includes. */
   #includes: TaskSpec['flags'] = {};
+  /** The facts that are set if the host has ended the play. */
+  #ends: TaskSpec['flags'] = {};
+  #alwaysDepth = 0;
   #count = 0;
   /** The failure flags that no task has mentioned yet. */
   readonly #newFlags: string[] = [];
@@ -50,8 +53,8 @@ export class HostTasks {
   skip(names: readonly string[], at: Place): void {
     const [runner, variables, { role }] = [this.#runner, this.#variables, this.#current];
     const scope = { variables, role, conditions: [], environments: [], keywords: () => ({}) };
-    const flags = { ...this.#recovery.flags, ...this.#includes };
-    for (const register of names) {
+    const flags = { ...this.#recovery.flags, ...this.#includes, ...this.#ends };
+    for (const register of runner.hasEnded ? [] : names) {
       const isOnHost = variables.raw(register, 'set_fact') instanceof Recorded || Object.keys(flags).length > 0;
       if (isOnHost) this.record([register]);
       else runner.results.skip([register]);
@@ -73,6 +76,7 @@ export class HostTasks {
     runner.results.skip((task.watches ?? []).filter((watched) => variables.raw(watched) === undefined));
     const keywords = (...names: readonly string[]) => runner.keywords(own, names);
     const options = keywords('delegate_to', 'ignore_errors', 'no_log', 'notify', 'run_once', 'timeout');
+    if (options.delegate_to !== undefined) this.assertNotEnded('a delegated task');
     // As elsewhere, each host computes its own facts.
     if (yes(options, 'run_once') && !runner.isFirstHost && module !== 'set_fact') {
       const missing = new HostMember(register ?? '', ', because its task runs only on the first host');
@@ -93,7 +97,7 @@ export class HostTasks {
       ...runner.hostScope,
       keywords: () => keywords('become', 'become_user', 'remote_user'),
     };
-    const flags = { ...this.#recovery.flags, ...this.#includes };
+    const flags = { ...this.#recovery.flags, ...this.#includes, ...this.#ends };
     const spec = { ...specOf(call, scope, options), ...this.#recovery, flags, name: task.exact && name };
     const isSkipped = spec.calls.length > 0 && spec.calls.every(({ when }) => when[0] === 'false');
     if (isSkipped && register === undefined) return;
@@ -148,6 +152,21 @@ export class HostTasks {
     variables.add(Object.fromEntries(entries), 'include_vars');
   }
 
+  end(affectsOthers: boolean, at: Place): void {
+    const runner = this.#runner;
+    if (runner.isSkipped) return;
+    if (affectsOthers && itemsOf(this.#variables.get('ansible_play_hosts')).length > 1)
+      throw new JinjaError('unsupported', 'the other hosts cannot tell that this one has ended the play');
+    if (this.#alwaysDepth > 0) throw new JinjaError('unsupported', 'the play cannot end in `always`');
+    if (!this.mayNotReach && !runner.isGuarded) {
+      runner.hasEnded = true;
+      return;
+    }
+    const flag = this.#newFact('end');
+    this.run('end the play', { module: 'set_fact', args: { [flag]: true }, notify: [], check: true }, at);
+    this.#ends = { ...this.#ends, [flag]: false };
+  }
+
   recover({ block, rescue, always }: RecoverableBlock, at: Place): void {
     const failed = this.#newFact('failure');
     const unhandled = rescue === undefined ? failed : this.#newFact('failure');
@@ -155,7 +174,9 @@ export class HostTasks {
     this.#with({ [failed]: false }, failed, block);
     this.record(['ansible_failed_result', 'ansible_failed_task', unhandled]);
     if (rescue !== undefined) this.#with({ [failed]: true, [unhandled]: false }, unhandled, rescue);
+    this.#alwaysDepth++;
     always?.();
+    this.#alwaysDepth--;
     const task = {
       module: 'fail',
       args: { msg: `{{ ${unhandled} }}` },
@@ -173,6 +194,12 @@ export class HostTasks {
   assertOutsideRecovery(what: string): void {
     if (Object.keys(this.#recovery.flags).length === 0) return;
     throw new JinjaError('on_host', `${what} cannot be part of a block with \`rescue\` or \`always\`: use t.onHost`);
+  }
+
+  /** @throws JinjaError if only the host knows whether the play has ended */
+  assertNotEnded(what: string): void {
+    if (Object.keys(this.#ends).length === 0) return;
+    throw new JinjaError('on_host', `${what} cannot follow a task that may end the play`);
   }
 
   #newFact(purpose: string): string {

@@ -47,6 +47,8 @@ export function predictor(host: Host, { launcher, modules }: Programs) {
   return async (task: TaskSpec): Promise<Prediction | undefined> => {
     const { check } = task;
     if (check === undefined) return undefined;
+    if (Object.entries(task.flags).some(([flag, isSet]) => !isSet && facts[flag]))
+      return { changed: false, before: '', after: '' };
     const prediction: Prediction = { changed: false, before: '', after: '' };
     const run = async (request: ModuleRequest) => {
       const result = await runInCheckMode(request);

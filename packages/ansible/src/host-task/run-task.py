@@ -151,7 +151,10 @@ def run(request, folder):
         check_script(arguments)
     if request.get("file") is not None:
         text = request["file"]
-        content = base64.b64decode(text[len(BINARY_MARKER) :]) if text.startswith(BINARY_MARKER) else text.encode()
+        if text.startswith(BINARY_MARKER):
+            content = base64.b64decode(text[len(BINARY_MARKER) :])
+        else:
+            content = text.encode(errors="surrogateescape")
         # Some programs for `validate` go by the extension.
         extension = re.search(r"(\.[A-Za-z0-9]+)?$", str(arguments.get("dest"))).group()
         path = write(os.path.join(folder, f".source{extension}"), content, 0o700)
