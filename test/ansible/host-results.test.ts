@@ -46,6 +46,7 @@ test.each([
   ['include_tasks with a templated name', ['include_tasks: "more/step-{{ flavour }}.yml"'], 'b'],
   ['a templated name next to the including file', ['include_tasks: more/all.yml'], 'b'],
   ['include_vars under a condition of the host', [include('new'), include('old'), say('url')], 'host:2'],
+  ['a password that is not stored', [say("lookup('password', '/dev/null length=3 chars=x')")], 'xxx'],
   ['a skipped include_vars', [include('old'), say('port')], '1'],
   ['a fact whose name comes from a result', ['set_fact: { "is_{{ found.stdout }}": 7 }', say('is_new')], '7'],
   [

@@ -4,7 +4,6 @@ import { dirname, join } from 'node:path';
 import { writeFiles } from '../../packages/ansible/src/testing/declared.ts';
 import { BIN } from '../fleet/harness/controller-process.ts';
 import { out } from '../fleet/harness/fleet.ts';
-import { install } from '../fleet/harness/install.ts';
 import { run } from '../lab/machine/command.ts';
 import { type AnsibleFleet, startAnsibleFleet } from './hosts.ts';
 import { installAnsible } from './install.ts';
@@ -32,7 +31,7 @@ let folder: string;
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'playbook-targets-'));
   lab = await startAnsibleFleet(PACKAGES, { hosts: ['testhost'], reached: ['testhost'] });
-  await install(lab.fleet.host('testhost'), PACKAGES);
+  await out(lab.fleet.host('testhost'), 'apt-get', 'install', '-y', '-q', ...PACKAGES);
   writeFileSync(join(folder, 'hosts'), lab.lines.join('\n'));
 }, 900_000);
 

@@ -1,10 +1,12 @@
 import { requireTextFile } from './binary-files.ts';
 import { allUnavailable } from './direct/unavailable.ts';
 import { JinjaError } from './jinja/error.ts';
+import { isRandomPassword, refuseInPlan } from './jinja/host-filters.ts';
 import { expressionOf } from './jinja/regular-expression.ts';
 import { Callable, type Dict, isDict, isList, isTrue, textOf } from './jinja/values.ts';
 import { combine, itemsFor, LOOP_NAMES } from './loops.ts';
 import type { LookupCall } from './outside-lookups.ts';
+import { passwordTerm } from './password-term.ts';
 import type { RoleAssets } from './role-assets.ts';
 import { lookUpFile } from './sources.ts';
 import { asData, type Variables } from './variables.ts';
@@ -100,6 +102,7 @@ function runLookup([type, ...terms]: readonly unknown[], { errors, wantlist: _, 
 export function lookups(found: Found): Readonly<Record<string, Callable>> {
   const query = new Callable((all, named) => runLookup(all, named, found));
   const lookup = new Callable((all, named) => {
+    if (isRandomPassword(all) && passwordTerm(textOf(all[1]), named)) refuseInPlan('a random password');
     const values = runLookup(all, named, found);
     return named.wantlist === true && isList(values) ? values : combine(values);
   });

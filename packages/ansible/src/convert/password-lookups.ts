@@ -1,28 +1,15 @@
-import { randomInt } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { JinjaError } from '../jinja/error.ts';
 import { ansibleEngine } from '../jinja/index.ts';
 import { Callable, type Dict, textOf } from '../jinja/values.ts';
+import { NOT_PLAIN, passwordTerm } from '../password-term.ts';
 import { Variables } from '../variables.ts';
 import { DecryptedText } from './load-project.ts';
 import { tryFill } from './subjects.ts';
 
 const LOOKUP = /^\{\{\s*lookup\(\s*['"](ansible\.builtin\.)?password['"][^{]*\}\}$/;
-const NOT_PLAIN = 'this lookup is not a plain password';
-const MAX_LENGTH = 4096;
-const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
-/** As in Python's `string` module. Without `{`, no password looks like Jinja. */
-const CHARACTER_SETS: Readonly<Record<string, string>> = {
-  ascii_lowercase: LETTERS,
-  ascii_uppercase: LETTERS.toUpperCase(),
-  ascii_letters: LETTERS + LETTERS.toUpperCase(),
-  digits: '0123456789',
-  hexdigits: '0123456789abcdefABCDEF',
-  octdigits: '01234567',
-  punctuation: '!"#$%&\'()*+,-./:;<=>?@[\\]^_`|}~',
-};
 
 export const isPasswordLookup = (value: unknown): boolean => typeof value === 'string' && LOOKUP.test(value);
 
@@ -62,17 +49,8 @@ export class PasswordLookups {
 
   /** Like Ansible, generates a password if the file does not exist. @throws JinjaError */
   lookUp(term: string, named: Dict, directory: string): { path: string; password: string } {
-    const [name = '', ...words] = term.trim().split(/\s+/);
-    const inline: Dict = Object.fromEntries(words.map((word) => word.split(/=(.*)/)));
-    const { length = 20, chars = 'ascii_letters,digits', ...others } = { ...named, ...inline };
-    const size = Number(length);
-    if (
-      /^(\/dev\/null)?$|^~(?!\/)|\$|\{\{/.test(name) ||
-      Object.keys(others).length > 0 ||
-      /printable|whitespace|^,*$/.test(String(chars)) ||
-      !(size > 0 && size <= MAX_LENGTH)
-    )
-      throw new JinjaError('unsupported', NOT_PLAIN);
+    const { name, generate } = passwordTerm(term, named);
+    if (/^(\/dev\/null)?$|^~(?!\/)|\$|\{\{/.test(name)) throw new JinjaError('unsupported', NOT_PLAIN);
     const path = name.startsWith('~/') ? join(homedir(), name.slice(1)) : resolve(directory, name);
     if (existsSync(path))
       return {
@@ -81,13 +59,7 @@ export class PasswordLookups {
           .trimEnd()
           .replace(/ salt=.*$/, ''),
       };
-    const characters = String(chars)
-      .split(',')
-      .map((set) => CHARACTER_SETS[set] ?? set)
-      .join('');
-    const password =
-      this.#generated.get(path) ??
-      Array.from({ length: size }, () => characters.charAt(randomInt(characters.length))).join('');
+    const password = this.#generated.get(path) ?? generate();
     this.#generated.set(path, password);
     return { path, password };
   }

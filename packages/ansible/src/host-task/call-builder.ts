@@ -1,6 +1,7 @@
 import { availableIn, Unavailable, UnavailableError } from '../direct/unavailable.ts';
 import { JinjaError } from '../jinja/error.ts';
 import { given } from '../jinja/evaluate.ts';
+import { needsHost } from '../jinja/host-filters.ts';
 import { filtersIn, lookupsIn, membersIn, namesIn } from '../jinja/names.ts';
 import { templateOf, textParts } from '../jinja/parse-cache.ts';
 import { readExpression } from '../jinja/read-template.ts';
@@ -104,12 +105,8 @@ export class CallBuilder {
       } catch (error) {
         if (!(error instanceof JinjaError)) throw error;
         const [type] = call.args.positional;
-        if (
-          type?.is === 'literal' &&
-          listLookup(type.value) &&
-          !call.args.named.errors &&
-          error.code !== 'unsupported'
-        ) {
+        const runsOnHost = needsHost(call) || (type?.is === 'literal' && listLookup(type.value) !== undefined);
+        if (runsOnHost && !call.args.named.errors && error.code !== 'unsupported') {
           this.#addLookups(call.args);
           continue;
         }

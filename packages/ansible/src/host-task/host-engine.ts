@@ -4,10 +4,12 @@ import { binaryFilters } from '../jinja/filters/binary.ts';
 import { dateFilters, now } from '../jinja/filters/dates.ts';
 import { passwordHash } from '../jinja/filters/password-hash.ts';
 import { randomFilters } from '../jinja/filters/random.ts';
+import { isRandomPassword } from '../jinja/host-filters.ts';
 import { ansibleEngine } from '../jinja/index.ts';
 import { withSignatures } from '../jinja/signatures.ts';
 import { Callable, type Dict, representation } from '../jinja/values.ts';
 import { combine, itemsFor, listLookup, NO_FILES } from '../loops.ts';
+import { passwordTerm } from '../password-term.ts';
 import { lookupKey } from './spec.ts';
 
 const FILTERS: Engine['filters'] = {
@@ -27,6 +29,7 @@ export function hostEngine(lookups: Dict = {}): Engine {
       const key = lookupKey(name, positional, named);
       if (Object.hasOwn(lookups, key)) return lookups[key];
       const [type, ...terms] = positional;
+      if (isRandomPassword(positional)) return passwordTerm(String(terms[0]), named).generate();
       const list = listLookup(type);
       if (list !== undefined) {
         const items = itemsFor(`with_${list}`, terms.length === 1 ? terms[0] : terms, NO_FILES);

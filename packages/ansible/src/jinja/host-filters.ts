@@ -8,9 +8,18 @@ const HOST_FILTERS = ['password_hash', 'strftime', 'to_datetime'];
 /** An expression that needs the host counts as reading this variable, so that it is tracked like a task's result. */
 export const HOST_VALUE = 'a value that the host computes, such as a date, a password hash or a random number';
 
+/** Returns true for the arguments of a `password` lookup that stores nothing, so that each call has a new result. */
+export const isRandomPassword = ([type, term, ...others]: readonly unknown[]): boolean =>
+  /^(ansible\.builtin\.)?password$/.test(String(type)) &&
+  /^\/dev\/null(\s|$)/.test(String(term)) &&
+  others.length === 0;
+
 /** Returns true if only a host can evaluate this node, even if its operands are known. */
 export function needsHost(node: Expression): boolean {
-  if (node.is === 'call') return node.of.is === 'name' && node.of.name === 'now';
+  if (node.is === 'call' && node.of.is === 'name') {
+    const literals = node.args.positional.map((argument) => argument.is === 'literal' && argument.value);
+    return node.of.name === 'now' || (node.of.name === 'lookup' && isRandomPassword(literals));
+  }
   if (node.is !== 'filter') return false;
   const { positional, named } = node.args;
   const [first] = positional;
