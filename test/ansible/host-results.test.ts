@@ -12,6 +12,7 @@ const OPTIONS = {
 const FILES = {
   'defaults/main.yml': '{ port: 1, flavour: b }',
   'vars/new.yml': '{ port: 2, url: "host:{{ port }}" }',
+  'handlers/main.yml': '- { name: react, command: say notified }',
   'vars/old.yml': 'port: 3',
   'tasks/more/all.yml': '- include_tasks: "step-{{ flavour }}.yml"',
   'tasks/more/step-a.yml': '- command: say a',
@@ -47,6 +48,7 @@ test.each([
   ['a templated name next to the including file', ['include_tasks: more/all.yml'], 'b'],
   ['include_vars under a condition of the host', [include('new'), include('old'), say('url')], 'host:2'],
   ['a password that is not stored', [say("lookup('password', '/dev/null length=3 chars=x')")], 'xxx'],
+  ['a debug that inherits notify', ['{ block: [{ debug: {}, changed_when: true }], notify: react }'], 'notified'],
   ['a skipped include_vars', [include('old'), say('port')], '1'],
   ['a fact whose name comes from a result', ['set_fact: { "is_{{ found.stdout }}": 7 }', say('is_new')], '7'],
   [

@@ -13,7 +13,7 @@
     - { copy: { dest: "{{ tmp.path }}/a", content: a, mode: "{{ missing | default(omit) }}" }, register: copied }
     - check_mode: true
       block:
-        - { file: { path: "{{ tmp.path }}/a", state: absent }, register: checked }
+        - { file: { path: "{{ tmp.path }}/a", state: absent }, register: checked, check_mode: "{{ omit }}" }
     - { stat: { path: "{{ tmp.path }}/a" }, register: kept }
     - { set_fact: { "is_{{ version.stdout }}": true } }
     - { debug: { var: item }, loop: [1, 2, 3], loop_control: { break_when: item == 2, pause: 0.1 }, register: short }

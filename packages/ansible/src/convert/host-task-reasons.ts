@@ -118,7 +118,9 @@ export class HostTaskReasons {
     if (task === undefined || !isLeaf) return this.#resultReason(node);
     const { module } = task;
     if (/^(debug|ping|setup)$/.test(module))
-      return outcomeReason(task) || this.#flow.isRead(String(entry.register))
+      return outcomeReason(task) ||
+        (entry.changed_when && isOn(node, 'notify')) ||
+        this.#flow.isRead(String(entry.register))
         ? 'other tasks depend on its outcome'
         : undefined;
     const { isGuarded, isTriggered } = this.dependence(node);
@@ -133,7 +135,11 @@ export class HostTaskReasons {
       return 'its command line has a secret, which other users of the host can see';
     const argument = argumentReason(node, task);
     if (argument !== undefined) return argument;
-    if (isCommand(module) && keywordsAround(node).some(({ check_mode: mode }) => isNo(mode ?? true)))
+    if (
+      isCommand(module) &&
+      entry.register !== undefined &&
+      keywordsAround(node).some(({ check_mode: mode }) => isNo(mode ?? true))
+    )
       return 'it has `check_mode: false`, so a plan must not run it';
     if ((controlOf(entry).pause ?? controlOf(entry).break_when) !== undefined && !NO_OP_MODULES.includes(module))
       return 'its loop pauses or ends early';

@@ -1,7 +1,7 @@
 import { modules } from '../modules/index.ts';
 import { isNo, isOnlyForChecks } from './keywords.ts';
 import { LANGUAGE } from './language.ts';
-import { isCommand, NO_OP_MODULES, noEquivalentReason } from './module-categories.ts';
+import { isCommand, isReadOnlyCommand, NO_OP_MODULES, noEquivalentReason } from './module-categories.ts';
 import { parameterDifferences } from './parameters.ts';
 import { ancestorsOf, type TaskNode } from './task-graph.ts';
 import { mayStopPlay, type VariableFlow } from './variable-flow.ts';
@@ -9,9 +9,10 @@ import { mayStopPlay, type VariableFlow } from './variable-flow.ts';
 /** The differences between resources and modules that lead to the same packages and files. */
 export const MINOR_DIFFERENCES = /^package lists are refreshed|^Rolecall's own rules for downgrades/;
 
-/** Returns a keyword of a task, or of the blocks directly around it. */
-export function blockKeyword({ entry, parents: [parent] }: TaskNode, name: string): unknown {
-  return entry[name] ?? (parent?.entry.block === undefined ? undefined : blockKeyword(parent, name));
+/** Returns the values of a keyword, from the task outwards to the nearest include or role. */
+export function blockKeyword({ entry, parents: [parent] }: TaskNode, name: string): readonly unknown[] {
+  const inherits = parent !== undefined && (parent.entry.block !== undefined || parent.task?.module === 'import_tasks');
+  return [entry[name] ?? [], inherits ? blockKeyword(parent, name) : []].flat();
 }
 
 /** Resources only imitate the parts of a result that say whether they have changed something. */
@@ -31,7 +32,9 @@ export function inexactReason(node: TaskNode, flow: VariableFlow): string | unde
   if (task === undefined || !isLeaf || task.isLocal) return undefined;
   const inherits = (keyword: string) =>
     [...ancestorsOf(node)].some(({ entry }) => !isNo(entry[keyword] ?? false) && !isOnlyForChecks(entry[keyword]));
-  if (needsResult(node, task.module, flow)) return 'only Ansible has its exact result';
+  // `raw` often installs the Python that host tasks need.
+  const isBootstrap = task.module === 'raw' && !isReadOnlyCommand(task) && !flow.isRead(String(own.register));
+  if (!isBootstrap && needsResult(node, task.module, flow)) return 'only Ansible has its exact result';
   if (mayStopPlay(node)) return 'it may fail';
   if (/^(assert|fail)$/.test(task.module) && inherits('ignore_errors')) return 'it inherits `ignore_errors`';
   const mayTransform = task.module === 'template' || /\||\{%/.test(JSON.stringify(task.given));
@@ -43,9 +46,9 @@ export function inexactReason(node: TaskNode, flow: VariableFlow): string | unde
     return 'only the host can apply a filter to a secret';
   if (task.module in LANGUAGE || NO_OP_MODULES.includes(task.module)) return undefined;
   if (!Object.hasOwn(modules, task.module)) return `no resource does what ${task.module} does`;
-  if (!isNo(blockKeyword(node, 'check_mode') ?? false)) return 'it has `check_mode`';
+  if (!isNo(blockKeyword(node, 'check_mode')[0] ?? false)) return 'it has `check_mode`';
   if (/\bb64decode\b/.test(String(task.given.content))) return 'its content may be binary';
-  if ((own.until ?? own.retries) !== undefined) return 'it has `retries`';
+  if (!isBootstrap && (own.until ?? own.retries) !== undefined) return 'it has `retries`';
   if (/^(line|block)infile$/.test(task.module)) return 'edits of one file must stay separate and in order';
   if (inherits('ignore_errors')) return 'it inherits `ignore_errors`';
   if ((own.environment || inherits('environment')) && /^(apt|dnf|yum|package)$/.test(task.module))

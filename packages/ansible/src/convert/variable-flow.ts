@@ -57,7 +57,8 @@ export function mayStopPlay(node: TaskNode): boolean {
 
 /** These are only kept if other tasks may depend on them. */
 const hasOutcome = (task: Task): boolean =>
-  /^(debug|ping|setup)$/.test(task.module) && (task.keywords.register ?? outcomeReason(task)) !== undefined;
+  /^(debug|ping|setup)$/.test(task.module) &&
+  (task.keywords.register ?? outcomeReason(task) ?? (task.keywords.changed_when || undefined)) !== undefined;
 
 const isDropped = ({ task }: TaskNode): boolean =>
   task?.module === 'meta'

@@ -222,7 +222,7 @@ function optionsOf({
   checkMode = false,
   diff = false,
 }: Dict): Pick<ModuleRequest, 'interpreter' | 'checkMode' | 'diff'> {
-  const isOn = (value: unknown) => !/^(n|no|f|false|off|0|None)$/i.test(textOf(value));
+  const isOn = (value: unknown) => !/^(n|no|f|false|off|0|None)$/i.test(textOf([value].flat()[0] ?? false));
   const python = textOf(interpreter);
   return { interpreter: /^auto(_|$)/.test(python) ? undefined : python, checkMode: isOn(checkMode), diff: isOn(diff) };
 }

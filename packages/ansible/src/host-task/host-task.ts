@@ -37,7 +37,7 @@ export interface HostTask extends Keywords {
    * break. The plan fails if the task is certain to fail, or has Jinja that the host cannot evaluate.
    */
   readonly exact?: true;
-  /** These apply to every run, and need `exact`. */
+  /** These apply to every run, and need `exact`. In a list, the first value other than `omit` wins. */
   readonly check_mode?: unknown;
   readonly diff?: unknown;
   readonly async?: unknown;
