@@ -33,7 +33,12 @@ test(
   async () => {
     const [clone, prefix] = [join(project.directory, 'clone'), join(project.directory, 'prefix')];
     await runOrThrow(['git', 'clone', '--quiet', ROOT, clone]);
-    const path = [`${prefix}/bin`, ...process.env.PATH.split(':').filter((entry) => !entry.includes('node_modules'))];
+    const path = [
+      `${prefix}/bin`,
+      ...String(process.env.PATH)
+        .split(':')
+        .filter((entry) => !entry.includes('node_modules')),
+    ];
     const settings = [
       `npm_config_prefix=${prefix}`,
       `PATH=${path.join(':')}`,
@@ -43,7 +48,7 @@ test(
       runOrThrow(['env', '-C', directory, '-u', 'NODE_OPTIONS', ...settings, 'sh', '-c', line], {
         timeoutMs: TIMEOUT_MS,
       });
-    const [install, plan, ...more] = readmeCommands();
+    const [install = '', plan = '', ...more] = readmeCommands();
     expect(more).toEqual([]);
     await type(clone, install);
     expect(await type(project.directory, plan)).toMatch(/\/etc\/greeting.*lineinfile/s);

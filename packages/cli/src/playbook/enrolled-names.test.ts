@@ -1,11 +1,12 @@
+import type { HostName } from '@rolecall/protocol';
 import { findEnrolledNames } from './enrolled-names.ts';
 
-const find = (addresses, matchNames = false) =>
+const find = (addresses: Record<string, string>, matchNames = false) =>
   findEnrolledNames(
     Object.entries(addresses).map(([name, address]) => ({ name, address, enrolledName: null, port: null })),
     {
       matchNames,
-      list: async () => [1, 2].map((i) => ({ name: `web-${i}`, address: `127.0.1.${i}`, revoked: false })),
+      list: async () => [1, 2].map((i) => ({ name: `web-${i}` as HostName, address: `127.0.1.${i}`, revoked: false })),
     },
   );
 
