@@ -24,8 +24,18 @@ const SITE = `- hosts: all
     - {file: {path: /etc, state: directory}, notify: no such handler}
     - {copy: {dest: /etc/ansible/facts.d/, src: shop.fact}}
     - {copy: {dest: /tmp/result, content: "{{ shout }} {{ item }}"}, with_ansible.builtin.items: [[1]]}
+    - {shell: echo once >> /tmp/result, run_once: true}
+    - block:
+        - {command: hostname, register: delegate}
+        - {assert: {that: "delegate.stdout == 'web'"}}
+        - {slurp: {src: /etc/hostname}, register: of_web}
+      delegate_to: web
+      run_once: true
+    - {lineinfile: {path: /tmp/result, line: "{{ of_web.content }} {{ item }}"}, with_file: [shop.fact]}
 - name: Second
   hosts: web
+  vars:
+    nested: "{{ lookup('password', 'credentials/{{ inventory_hostname }}-2') }}"
   tasks:
     - template: {src: values.j2, dest: /tmp/result}
 `;
@@ -47,7 +57,9 @@ hostvars.db.own_name.content | b64decode
 hostvars.db.nothing | default('unset')
 lookup('env', 'SHOP_TOKEN') | upper
 lookup('file', inventory_dir + '/shop.fact')
-lookup('password', 'credentials/' + inventory_hostname + ' length=7 chars=digits')`;
+lookup('password', '/dev/null length=9') | length
+lookup('password', 'credentials/' + inventory_hostname + ' length=7 chars=digits')
+nested`;
 
 async function controller(...args: string[]) {
   const env = ['env', '-C', folder, `PATH=${process.env.PATH}`, 'SHOP_TOKEN=hidden'];
@@ -70,10 +82,10 @@ beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'playbook-'));
   writeFiles(folder, {
     'ansible.cfg': '[defaults]\ninventory = hosts\nansible_managed = From {{{{ template_path | basename }}}}\n',
-    hosts: HOSTS.join('\n'),
+    hosts: `${HOSTS.join('\n')}\n[all:vars]\nansible_become_method=sudo`,
     'shop.fact': '{"size": 3}',
     'site.yml': SITE.replace('URL', `http://127.0.0.1:${(server.address() as AddressInfo).port}/`),
-    'values.j2': VALUES.replace(/.+/g, '$&: {{ $& }}'),
+    'values.j2': VALUES.replace(/.+/g, '{{ $& }}'),
   });
 });
 afterAll(async () => {

@@ -80,9 +80,12 @@ const LOOKUPS: Readonly<Record<string, Lookup>> = {
 
 export const LOOKUP_NAMES: readonly string[] = [...Object.keys(LOOKUPS), ...LOOP_NAMES];
 
-function runLookup([type, ...terms]: readonly unknown[], { errors, wantlist: _, ...named }: Dict, found: Found) {
+function runLookup([type, ...written]: readonly unknown[], { errors, wantlist: _, ...named }: Dict, found: Found) {
   const name = textOf(type).replace(/^ansible\.builtin\.|^community\.general\.(?=flattened$|cartesian$)/, '');
   try {
+    // Ansible evaluates Jinja in a term, as in 'keys/{{ user }}'.
+    const isName = /^(env|file|password|template)$/.test(name);
+    const terms = isName ? written.map((term) => found.variables().fill(term)) : written;
     const results = found.outside?.({ name, terms, named });
     if (results !== undefined) return results;
     const plugin = LOOKUPS[name];

@@ -47,6 +47,8 @@ export function checkSettings(
   );
   for (const [variable, host] of firstHosts) {
     if (!/^ansible_(become_(flags|exe|method)|(sudo|su)_(user|flags|exe)|python_interpreter)$/.test(variable)) continue;
+    const values = project.hosts.map(({ vars }) => vars[variable] ?? 'sudo');
+    if (variable === 'ansible_become_method' && values.every((value) => value === 'sudo' || value === 'su')) continue;
     const impact = variable === 'ansible_python_interpreter' ? 'warning' : undefined;
     const finding: Finding = {
       role: 'site',

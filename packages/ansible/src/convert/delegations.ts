@@ -3,13 +3,16 @@ import { namesIn } from '../jinja/names.ts';
 import { type Dict, textOf } from '../jinja/values.ts';
 import type { Delegation } from '../parts.ts';
 import type { HostTaskPlan } from './host-task-plan.ts';
-import { isNo } from './keywords.ts';
+import { keywordsAround } from './host-task-reasons.ts';
+import { isNo, isYes } from './keywords.ts';
 import type { LoadedProject } from './load-project.ts';
 import { loopKeyword } from './loop.ts';
 import { NO_OP_MODULES } from './module-categories.ts';
 import type { Entry, Task } from './read-task.ts';
+import { defaultKeywords } from './settings.ts';
 import { forEachItem, tryFill } from './subjects.ts';
 import { ancestorsOf, descendantsOf, type TaskNode } from './task-graph.ts';
+import { setBy } from './variable-flow.ts';
 
 /** Returns true if it makes no difference where a task runs, because it only works on variables or the project's files. */
 export const runsAnywhere = (task: Task | undefined): boolean =>
@@ -48,7 +51,8 @@ export class Delegations {
         .map((node) => ({ play, node, hosts: this.#delegatesOf(node, play) })),
     );
     for (const { play, node, hosts } of found) {
-      const why = typeof hosts === 'string' ? hosts : this.#obstacle(node, play.node);
+      const why =
+        typeof hosts === 'string' ? hosts : (this.#obstacle(node, play.node) ?? this.#userObstacle(node, play, hosts));
       const known = this.#verdicts.get(node.entry);
       if (known === undefined || why !== undefined)
         this.#verdicts.set(node.entry, why === undefined ? { id: idOf(node) } : { why });
@@ -89,18 +93,49 @@ export class Delegations {
     return unknown === undefined ? all : `${unknown} is not in the inventory`;
   }
 
+  /** Returns true if the delegation makes `run_once` exact: all hosts wait for it, and none needs a variable from it. */
+  coversRunOnce(node: TaskNode): boolean {
+    const names = [node, ...descendantsOf(node)].flatMap(setBy).filter((name) => this.#plan.flow.isRead(name));
+    return this.idOf(node.entry) !== undefined && names.every((name) => this.#staysInside(name, node));
+  }
+
+  /** Returns true if a delegated block runs once, and only its own tasks set and read the variable. */
+  #staysInside(name: string, node: TaskNode): boolean {
+    const [{ flow }, inside] = [this.#plan, descendantsOf(node)];
+    const users = [...flow.producersOf(name), ...flow.nodes.filter(({ entry }) => flow.namesOf(entry).includes(name))];
+    return this.#project.direct !== undefined && isYes(node.entry.run_once) && users.every((user) => inside.has(user));
+  }
+
+  /** Ansible logs in as the delegate's user, but we use that of the delegating host. An import only reports that. */
+  #userObstacle(node: TaskNode, { hosts, valuesOf }: DelegatingPlay, delegates: readonly string[]): string | undefined {
+    if (this.#project.direct === undefined) return undefined;
+    const values = [...(isYes(node.entry.run_once) ? hosts.slice(0, 1) : hosts), ...delegates].map(valuesOf);
+    const becomes = (each: TaskNode) =>
+      isYes(
+        values[0]?.ansible_become ??
+          [...keywordsAround(each), defaultKeywords(this.#project)].find(({ become }) => become !== undefined)?.become,
+      );
+    const logins = [node, ...descendantsOf(node)].every(becomes) ? [] : ['ansible_user', 'ansible_ssh_user'];
+    const name = ['ansible_become', 'ansible_become_user', ...logins].find(
+      (variable) => new Set(values.map((own) => own[variable])).size > 1,
+    );
+    return name && `the other host has a different ${name}`;
+  }
+
   /** Results and changes stay on the host where they occur, and a part runs once, for all hosts together. */
   #obstacle(node: TaskNode, play: TaskNode): string | undefined {
     const [around, inside] = [[...ancestorsOf(node)], [node, ...descendantsOf(node)]];
     const has = (nodes: readonly TaskNode[], keyword: string) =>
       nodes.some(({ entry }) => !isNo(entry[keyword] ?? false));
     const conditions = around.flatMap((other) => namesIn(other.conditions.map((condition) => condition.node)));
+    const isPrivate = (name: string) => this.#plan.recorded.has(name) && this.#staysInside(name, node);
     const read = [
       ...this.#plan.flow.closure(conditions),
       ...inside.flatMap(({ entry }) => this.#plan.flow.namesOf(entry)),
-    ].find((name) => this.#plan.isFromHost(name));
+    ].find((name) => this.#plan.isFromHost(name) && !isPrivate(name));
     const shared = inside.find(
-      ({ entry }) => typeof entry.register === 'string' && this.#plan.flow.isRead(entry.register),
+      ({ entry }) =>
+        typeof entry.register === 'string' && this.#plan.flow.isRead(entry.register) && !isPrivate(entry.register),
     );
     const obstacles = {
       'with `serial`, it would run for all batches at once. For a load balancer, use `backends`': has([play], 'serial'),

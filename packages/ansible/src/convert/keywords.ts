@@ -22,6 +22,8 @@ export interface Surroundings {
   readonly hasHostTasks?: boolean;
   /** True if the import also writes the site, and with it the rollouts. */
   readonly hasSite?: boolean;
+  /** True if all hosts wait for the entry, and need nothing else from it. */
+  readonly isAwaited?: boolean;
   /** The tags to skip. They do not apply to handlers. */
   readonly skipTags?: readonly string[];
   /** True if the tasks that the tags do not select have already been removed. */
@@ -215,12 +217,13 @@ export const KEYWORDS: Readonly<Record<string, Rule>> = {
   rescue: (_, { hasHostTasks }) => (hasHostTasks ? undefined : left('a block with `rescue`')),
   retries: converted,
   roles: converted,
-  run_once: unlessOff(
-    differs(
-      'the other hosts do not wait for `run_once` tasks, and compute their own facts. With --limit, the tasks are skipped unless it includes the first host',
-      'between hosts',
-    ),
-  ),
+  run_once: (value, { isAwaited }) =>
+    isNo(value) || isAwaited
+      ? undefined
+      : differs(
+          'the other hosts do not wait for `run_once` tasks, and compute their own facts. With --limit, the tasks are skipped unless it includes the first host',
+          'between hosts',
+        ),
   serial,
   strategy: unlessOneOf(
     ['linear', 'free', 'host_pinned', 'debug', 'mitogen_linear', 'mitogen_free'],

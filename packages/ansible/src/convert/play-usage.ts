@@ -39,8 +39,17 @@ export function usageFor(play: ReadPlay, { project, projectRoles, tasks, localRe
   const skipTags = isSelected ? [UNSELECTED_TAG] : project.skipTags;
   const surroundingsOf: Usage['surroundingsOf'] = (entry, level) => {
     // A block is only outside the graph if it wraps a handler.
-    const isHandler = graph.nodeOf(entry)?.isHandler ?? level === 'block';
-    return { ...own.surroundingsOf(entry, level), hasSite: true, skipTags: isHandler ? [] : skipTags, isSelected };
+    const node = graph.nodeOf(entry);
+    const isHandler = node?.isHandler ?? level === 'block';
+    const isAwaited =
+      isSelected && node !== undefined && entry.run_once !== undefined && delegations.coversRunOnce(node);
+    return {
+      ...own.surroundingsOf(entry, level),
+      hasSite: true,
+      skipTags: isHandler ? [] : skipTags,
+      isSelected,
+      isAwaited,
+    };
   };
   return {
     ...own,

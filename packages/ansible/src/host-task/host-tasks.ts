@@ -78,7 +78,8 @@ export class HostTasks {
     const options = keywords('delegate_to', 'ignore_errors', 'no_log', 'notify', 'run_once', 'timeout');
     if (options.delegate_to !== undefined) this.assertNotEnded('a delegated task');
     // As elsewhere, each host computes its own facts.
-    if (yes(options, 'run_once') && !runner.isFirstHost && module !== 'set_fact') {
+    const isOwnFact = module === 'set_fact' && !(task.exact && options.delegate_to);
+    if (yes(options, 'run_once') && !runner.isFirstHost && !isOwnFact) {
       const missing = new HostMember(register ?? '', ', because its task runs only on the first host');
       variables.add(Object.fromEntries([...registered, ...sets].map((variable) => [variable, missing])), 'set_fact');
       return;

@@ -81,7 +81,7 @@ export function describePlay(
     graph.nodes.some(({ entry }) => entry.delegate_facts);
   const files = sharedFiles(playbook).filter(({ name }) => shared.has(name));
   const hostvars = {
-    assigned,
+    assigned: assigned.filter((name) => !files.some((file) => file.name === name)),
     withoutFacts: mayKnowMore ? [] : renamed([...names.keys()].filter((host) => !gathered.has(host))),
     files: Object.fromEntries(files.map(({ name, path, hosts }) => [name, { path, hosts: renamed(hosts) }])),
   };

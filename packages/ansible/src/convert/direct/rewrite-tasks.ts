@@ -6,8 +6,8 @@ import { type Playbook, removeKeys } from './edit-tasks.ts';
 import { gatherFacts } from './gather-facts.ts';
 import { sendLocalRequests } from './local-requests.ts';
 import { failOnMissingHandlers } from './missing-handlers.ts';
-import { dropNeedlessRunOnce } from './run-once.ts';
-import { checkSharedFiles } from './shared-values.ts';
+import { dropNeedlessRunOnce, waitForRunOnce } from './run-once.ts';
+import { checkSharedFiles, shareDelegatedFiles } from './shared-values.ts';
 
 function defineTemplatePaths({ plan: { flow } }: Playbook): void {
   for (const { entry, task } of flow.nodes.filter((node) => node.task?.module === 'template')) {
@@ -19,21 +19,33 @@ function defineTemplatePaths({ plan: { flow } }: Playbook): void {
   }
 }
 
-function shortenLoopNames({ graph }: Playbook): void {
-  for (const { entry } of graph.nodes) {
+function normalizeLoops({ graph }: Playbook): void {
+  for (const { entry, isLeaf } of graph.nodes) {
     const keyword = loopKeyword(entry) ?? '';
     const short = keyword.replace(/ansible\.builtin\.|community\.general\.(?=flattened$|cartesian$)/, '');
-    if (short !== keyword) removeKeys(Object.assign(entry, { [short]: entry[keyword] }), keyword);
+    const lookup = isLeaf && /^with_(env|file|password)$/.exec(short)?.[1];
+    if (lookup) {
+      const vars = { ...(entry.vars as Dict), rolecall_terms: [entry[keyword]] };
+      Object.assign(entry, { vars, loop: `{{ query('${lookup}', *(rolecall_terms | flatten(1))) }}` });
+    } else if (short !== keyword) Object.assign(entry, { [short]: entry[keyword] });
+    else continue;
+    removeKeys(entry, keyword);
   }
 }
 
 /** Spells out as tasks what Ansible does implicitly, or on its own machine. The tasks must be planned again afterwards. */
 export function rewriteTasks(playbook: Playbook): readonly Finding[] {
-  shortenLoopNames(playbook);
+  normalizeLoops(playbook);
   defineTemplatePaths(playbook);
   const requests = sendLocalRequests(playbook);
   dropNeedlessRunOnce(playbook);
-  const findings = [...requests, ...failOnMissingHandlers(playbook), ...checkSharedFiles(playbook)];
+  waitForRunOnce(playbook);
+  const findings = [
+    ...requests,
+    ...failOnMissingHandlers(playbook),
+    ...checkSharedFiles(playbook),
+    ...shareDelegatedFiles(playbook),
+  ];
   gatherFacts(playbook);
   return findings;
 }

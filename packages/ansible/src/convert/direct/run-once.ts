@@ -1,5 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { HOST_VALUE } from '../../jinja/host-filters.ts';
+import { isOn } from '../host-task-reasons.ts';
+import { isYes } from '../keywords.ts';
 import { readTask } from '../read-task.ts';
 import { ancestorsOf, type TaskNode } from '../task-graph.ts';
 import { alwaysRuns, nodesOf, type Playbook, removeKeys } from './edit-tasks.ts';
@@ -35,4 +37,14 @@ export function dropNeedlessRunOnce({ project, roots, plan: { flow } }: Playbook
   const onSeveral = new Set([...roots].flatMap(([{ loaded }, root]) => (loaded.hosts.length > 1 ? nodesOf(root) : [])));
   for (const node of flow.nodes.filter((each) => !onSeveral.has(each)))
     removeKeys(node.entry, 'run_once', 'serial', 'throttle');
+}
+
+/** Delegates `run_once` tasks to the host that runs them anyway, because all hosts wait for a delegated task. */
+export function waitForRunOnce({ plan: { flow } }: Playbook): void {
+  for (const node of flow.nodes) {
+    const { entry, isLeaf, parents } = node;
+    const isPlaced = ['delegate_to', 'local_action', 'connection'].some((keyword) => isOn(node, keyword));
+    if (isYes(entry.run_once) && (isLeaf || entry.block) && !isPlaced && parents.every(alwaysRuns))
+      Object.assign(entry, { delegate_to: '{{ ansible_play_hosts[0] }}' });
+  }
 }

@@ -1,11 +1,13 @@
 import { inTexts, namesIn } from '../../jinja/names.ts';
 import type { Expression } from '../../jinja/nodes.ts';
-import { isOn } from '../host-task-reasons.ts';
+import { isOn, keywordsAround } from '../host-task-reasons.ts';
 import type { ProjectTasks } from '../plan-host-tasks.ts';
 import type { Entry } from '../read-task.ts';
 import type { Finding } from '../report.ts';
-import { conditionsIn, inTemplatesOf, type TaskNode } from '../task-graph.ts';
+import { ancestorsOf, conditionsIn, inTemplatesOf, type TaskNode } from '../task-graph.ts';
 import { alwaysRuns, insertAfter, nodesOf, type Playbook, setAction, warningAt } from './edit-tasks.ts';
+
+const DELEGATED = 'rolecall_delegated_';
 
 function wordsAfterHostvars(node: unknown): readonly string[] {
   if (typeof node !== 'object' || node === null) return [];
@@ -33,25 +35,53 @@ export const checkOfReading = (value: string, other = 'hostvars[inventory_hostna
     fail_msg: `${value} has changed, but the plan has used its old value. Apply again.`,
   });
 
-/** Returns the `slurp` tasks whose files the plan can read ahead, for later tasks on other hosts. */
-export function sharedFiles(tasks: ProjectTasks) {
-  const order = [...tasks.roots].flatMap(([play, root]) =>
-    nodesOf(root).map((node) => ({ node, hosts: play.loaded.hosts })),
-  );
-  return order.flatMap(({ node, hosts }, index) => {
+/** Returns the `slurp` tasks whose files the plan can read ahead. */
+function readableFiles({ roots, plan: { flow } }: Playbook) {
+  const order = [...roots].flatMap(([play, root]) => nodesOf(root).map((node) => ({ node, play })));
+  return order.flatMap(({ node, play }, index) => {
     const { task, entry } = node;
     const [name, path] = [String(entry.register), String(task?.given.src ?? task?.given.path)];
-    if (task?.module !== 'slurp' || !/^\/[^{$]*$/.test(path) || tasks.plan.flow.producersOf(name).length !== 1)
-      return [];
-    if (!alwaysRuns(node) || ['no_log', 'run_once', 'delegate_to'].some((keyword) => isOn(node, keyword))) return [];
-    const firstReader = order.findIndex((other) => sharedNamesOf(other.node, tasks).includes(name));
-    return firstReader > index ? [{ node, name, path, hosts }] : [];
+    if (task?.module !== 'slurp' || !/^\/[^{$]*$/.test(path) || flow.producersOf(name).length !== 1) return [];
+    if (!alwaysRuns(node) || isOn(node, 'no_log')) return [];
+    const delegate = keywordsAround(node).find(({ delegate_to: host }) => host !== undefined)?.delegate_to;
+    if (delegate === undefined ? isOn(node, 'run_once') : !play.loaded.hosts.includes(String(delegate))) return [];
+    const hosts = delegate === undefined ? play.loaded.hosts : [String(delegate)];
+    const [before, after] = [order.slice(0, index + 1), order.slice(index + 1)];
+    return [{ node, play, name, path, hosts, isDelegated: delegate !== undefined, before, after }];
   });
 }
+
+/** Returns the files that later tasks read through `hostvars`. */
+export const sharedFiles = (playbook: Playbook) =>
+  readableFiles(playbook).filter(({ name, isDelegated, before, after }) => {
+    const reads = ({ node }: { node: TaskNode }) => sharedNamesOf(node, playbook).includes(name);
+    return isDelegated === name.startsWith(DELEGATED) && !before.some(reads) && after.some(reads);
+  });
+
+const storedWarning = (node: TaskNode, path: string): Finding =>
+  warningAt(node, `other hosts need ${path}, so the plan reads it, and stores it in plain text`);
 
 export function checkSharedFiles(playbook: Playbook): readonly Finding[] {
   return sharedFiles(playbook).map(({ node, name, path }) => {
     insertAfter(node, checkOfReading(`${name}.content`));
-    return warningAt(node, `other hosts need ${path}, so the plan reads it, and stores it in plain text`);
+    return storedWarning(node, path);
+  });
+}
+
+/** Turns the result of a `slurp` in a delegated block into a variable of its play, which reads it from `hostvars`. */
+export function shareDelegatedFiles(playbook: Playbook): readonly Finding[] {
+  const { plan, definitions } = playbook;
+  return readableFiles(playbook).flatMap(({ node, play, name, path, hosts, before, after }) => {
+    const reads = (other: { node: TaskNode }) => plan.flow.namesOf(other.node.entry).includes(name);
+    const block = [...ancestorsOf(node)].find(({ entry }) => entry.delegate_to !== undefined);
+    const outside = after.filter(reads).filter((other) => block && !ancestorsOf(other.node).has(block));
+    if (outside.length === 0 || outside.some((other) => other.play !== play) || before.some(reads)) return [];
+    const isShared = after.some((other) => sharedNamesOf(other.node, playbook).includes(name));
+    if (isShared || definitions.some((values) => Object.hasOwn(values, name))) return [];
+    const [register, owner] = [`${DELEGATED}${name}`, `hostvars['${hosts[0]}']`];
+    Object.assign(node.entry, { register });
+    Object.assign(play.loaded.vars, { [name]: `{{ ${owner}.${register} }}` });
+    insertAfter(node, checkOfReading(`${register}.content`, owner));
+    return storedWarning(node, path);
   });
 }
