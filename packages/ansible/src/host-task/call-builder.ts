@@ -1,4 +1,4 @@
-import { availableIn, Unavailable, UnavailableError } from '../direct/unavailable.ts';
+import { availableIn, Incomplete, UnavailableError } from '../direct/unavailable.ts';
 import { JinjaError } from '../jinja/error.ts';
 import { given } from '../jinja/evaluate.ts';
 import { needsHost } from '../jinja/host-filters.ts';
@@ -154,7 +154,7 @@ export class CallBuilder {
     if (top instanceof Recorded) this.#facts.add(name);
     const raw = top instanceof Recorded ? this.#fallbackOf(name, top) : top;
     // The host has gathered this fact.
-    if (top instanceof Recorded && raw instanceof Unavailable) return;
+    if (top instanceof Recorded && raw instanceof Incomplete) return;
     const ids = watchedIds(raw);
     if (ids !== undefined) this.#watches[name] = ids;
     else if (name === 'ansible_facts')
@@ -173,15 +173,7 @@ export class CallBuilder {
     for (const value of Object.values(this.#values).flat()) if (typeof value === 'string') members.add(value);
     // A name that is put together from `ansible_` usually means an interface.
     if (members.has('ansible_')) members.add('ansible_interfaces');
-    const available = (value: unknown): unknown =>
-      isDict(value)
-        ? Object.fromEntries(
-            Object.entries(availableIn(value, (name) => members.has(name))).map(([name, item]) => [
-              name,
-              available(item),
-            ]),
-          )
-        : value;
+    const available = (value: unknown) => (isDict(value) ? availableIn(value, (name) => members.has(name)) : value);
     const entryOf = (own: Dict, name: string) => {
       try {
         return [[name, known(available(own[name]))]];
