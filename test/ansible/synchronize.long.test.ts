@@ -58,7 +58,7 @@ test.each(['2.16', '2.19'])('Ansible %s pushes and pulls through the agent', asy
 
 test('a plan changes nothing, and an apply does what Ansible does over SSH', async () => {
   const before = await onHost(LIST);
-  expect(await succeed('agents', ['plan', 'site.yml', '--diff'])).toContain('synchronize in');
+  expect(await succeed('agents', ['plan', 'site.yml', '--diff'])).toContain('stale');
   expect(await onHost(LIST)).toBe(before);
   await succeed('agents', ['apply', 'site.yml', '--yes']);
   expect(await onHost(LIST)).toBe(overSsh);
@@ -68,13 +68,14 @@ test('a plan changes nothing, and an apply does what Ansible does over SSH', asy
 });
 
 test('an apply refuses the uses that need the other machine', async () => {
-  const tasks = [{ mode: 'pull' }, { rsync_opts: ['--exclude-from=list'] }, { src: 'missing/' }].map(
+  const tasks = [{ mode: 'pull' }, { rsync_opts: ['--exclude-from=list'] }, { src: 'missing/' }, { src: 'key' }].map(
     (args) => `  - synchronize: ${JSON.stringify({ src: 'roles/', dest: '/srv/app', delete: true, ...args })}\n`,
   );
+  writeFileSync(join(lab.directory, 'key'), '', { mode: 0o600 });
   writeFiles(lab.directory, { 'bad.yml': `- hosts: testhost\n  tasks:\n${tasks.join('')}` });
   const before = await onHost(LIST);
   await expect(succeed('agents', ['apply', 'bad.yml', '--yes'])).rejects.toThrow(
-    /mode: pull.*--exclude-from=list.*cannot send missing/s,
+    /mode: pull.*--exclude-from=list.*cannot send missing.*only its owner may read key/s,
   );
   expect(await onHost(LIST)).toBe(before);
 });

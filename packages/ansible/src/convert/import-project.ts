@@ -105,6 +105,7 @@ class ProjectImport {
       const special = project.direct && specialVariables(play.loaded);
       const values = play.loaded.hosts.map((host) => ({
         ansible_host: host,
+        ...(project.direct?.connection === 'local' && { ansible_connection: 'local' }),
         ...special,
         ...valuesOf(project, play, this.#roles, host),
       }));

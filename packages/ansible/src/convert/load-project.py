@@ -231,6 +231,7 @@ def describe_play(play):
         "varsFiles": list(vars_files(play, hosts)),
         "special": special_variables(play, hosts),
         "compiled": list(compiled_tasks(play.compile())),
+        "port": plain(play.port),
         "when": plain(play._included_conditional or []),
         "tags": sorted(map(str, play.tags)),
         "rolePaths": {role._role_name: role._role_path for role in roles}

@@ -76,6 +76,7 @@ export interface LoadedPlay {
   readonly tags: readonly string[];
   /** The special variables that are the same for all of its hosts and tasks. */
   readonly special: Dict;
+  readonly port?: unknown;
   readonly compiled: readonly CompiledTask[];
   readonly varsFiles: readonly LoadedVarsFile[];
   /** The directories of the roles that Ansible loads before the play starts, by name. */

@@ -13,7 +13,6 @@ import { PLAYBOOK, Project } from '../project.ts';
 import type { RoleAssets } from '../role-assets.ts';
 import { projectSource, readRoleFile } from '../sources.ts';
 import { Literal, Variables } from '../variables.ts';
-import { keywordsAround } from './host-task-reasons.ts';
 import { inheritedFrom } from './keywords.ts';
 import type { LookupRecorder } from './lookup-recorder.ts';
 import { loopKeyword } from './loop.ts';
@@ -21,6 +20,7 @@ import { ProjectCopy } from './project-copy.ts';
 import type { Entry } from './read-task.ts';
 import { filesBelow, PLAYBOOK_DIR } from './role-folder.ts';
 import { tryFill } from './subjects.ts';
+import { syncObstacle } from './sync-archives.ts';
 import { ancestorsOf, conditionsIn, descendantsOf, inTemplatesOf, type Source, type TaskNode } from './task-graph.ts';
 import type { VariableFlow } from './variable-flow.ts';
 import { taskData } from './write-host-task.ts';
@@ -201,8 +201,8 @@ export class LocalReads {
 
   #pack(node: TaskNode, variables: Variables, playbookDirectory: string): void {
     const { entry, task, source } = node;
-    if (keywordsAround(node).some((keywords) => (keywords.delegate_to ?? keywords.local_action) !== undefined))
-      this.#reasons.set(entry, '`delegate_to` of synchronize is not supported');
+    const obstacle = syncObstacle(node, variables);
+    if (obstacle !== undefined) this.#reasons.set(entry, obstacle);
     if (this.#reasons.has(entry)) return;
     const origin = { owner: source.folder, playbookDirectory };
     const why = attempt(() => this.copy.archives.add(syncSourceOf(task?.given ?? {}, variables), origin));

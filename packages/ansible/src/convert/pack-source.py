@@ -47,7 +47,10 @@ def pack(request):
     with tarfile.open(fileobj=output, mode="w", **settings) as archive:
         for member in list_names(source, options):
             path = os.path.join(parent, member)
-            if output.tell() + os.stat(path, follow_symlinks=archive.dereference).st_size > MAX_MEGABYTES * 2**20:
+            status = os.stat(path, follow_symlinks=archive.dereference)
+            if os.path.isfile(path) and not status.st_mode & 0o044:
+                raise OSError(f"only its owner may read {member}, but the site would store it in plain text")
+            if output.tell() + status.st_size > MAX_MEGABYTES * 2**20:
                 raise OSError(f"it is larger than {MAX_MEGABYTES} MB")
             if not (os.path.isfile(path) or os.path.isdir(path) or os.path.islink(path)):
                 raise OSError(f"{member} is a special file")

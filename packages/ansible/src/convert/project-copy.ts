@@ -132,8 +132,10 @@ export class ProjectCopy implements Disk {
     return origins.map(({ name, at }) => ({
       role: 'site',
       at,
-      what: `copied to project/${name}, in plain text. The site does not see later changes to the original`,
-      impact: 'none',
+      what: this.archives.all.has(name)
+        ? 'the site stores a copy of these files for synchronize, in plain text'
+        : `copied to project/${name}, in plain text. The site does not see later changes to the original`,
+      impact: this.archives.all.has(name) ? 'warning' : 'none',
     }));
   }
 }

@@ -2,7 +2,10 @@ import { join } from 'node:path';
 import { ansiblePython } from '../ansible-python.ts';
 import type { SyncSource } from '../host-task/synchronize.ts';
 import { JinjaError } from '../jinja/error.ts';
+import type { Variables } from '../variables.ts';
+import { isOn, keywordsAround } from './host-task-reasons.ts';
 import { runScript } from './own-modules.ts';
+import type { TaskNode } from './task-graph.ts';
 
 const PACK = join(import.meta.dirname, 'pack-source.py');
 
@@ -10,6 +13,19 @@ const PACK = join(import.meta.dirname, 'pack-source.py');
 interface Origin {
   readonly owner: string;
   readonly playbookDirectory: string;
+}
+
+/** Returns the reason why a task's source must not be packed before the run, if any. */
+export function syncObstacle(node: TaskNode, variables: Variables): string | undefined {
+  const around = keywordsAround(node);
+  if (around.some((keywords) => (keywords.delegate_to ?? keywords.local_action) !== undefined))
+    return '`delegate_to` of synchronize is not supported';
+  const connections = [variables.raw('ansible_connection'), ...around.map(({ connection }) => connection)];
+  if (connections.some((connection) => /\blocal\b/.test(String(connection))))
+    return 'with a local connection, earlier tasks could change the source of synchronize after it is packed';
+  return isOn(node, 'no_log')
+    ? 'synchronize has `no_log`, but the site would store its files in plain text'
+    : undefined;
 }
 
 /** The packed sources of `synchronize` tasks, by their names in the site's project/. */

@@ -3,7 +3,7 @@ import type { GlobalOptions } from '../context.ts';
 import type { PlaybookOptions } from './options.ts';
 
 /** Values of `-e` that must stay out of CI logs. */
-const MAY_BE_SECRET = /^(?!@).*(pass|pwd|secret|token|key|credential|auth|:\/\/.*@)/is;
+const MAY_BE_SECRET = /^(?!@).*(pass|pw|_pat\b|dsn|webhook|[a-z0-9]{20}|secret|token|key|credential|auth|:\/\/.*@)/is;
 
 /** Repeats an option for each of its values. */
 export const each = (option: string, values: string | readonly string[] | undefined): readonly string[] =>

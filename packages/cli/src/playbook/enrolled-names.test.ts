@@ -1,9 +1,15 @@
 import type { HostName } from '@rolecall/protocol';
-import { findEnrolledNames } from './enrolled-names.ts';
+import { findEnrolledNames, targetsOf } from './enrolled-names.ts';
 
 const find = (addresses: Record<string, string>, matchNames = false) =>
   findEnrolledNames(
-    Object.entries(addresses).map(([name, address]) => ({ name, address, enrolledName: null, port: null })),
+    Object.entries(addresses).map(([name, address]) => ({
+      name,
+      address,
+      enrolledName: null,
+      port: null,
+      isInPlay: true,
+    })),
     {
       matchNames,
       list: async () => [1, 2].map((i) => ({ name: `web-${i}` as HostName, address: `127.0.1.${i}`, revoked: false })),
@@ -26,5 +32,16 @@ test('finds a host by its address, with a warning', async () => {
 
 test('lists aliases and hosts that are not enrolled together', async () => {
   const { check } = await find({ a: '127.0.1.1', b: '127.0.1.1', c: '127.0.9.9' });
-  expect(() => check(['a', 'c'])).toThrow(/a and b are the same enrolled host, web-1\n {2}c is not enrolled/);
+  expect(check(['a'])).toHaveLength(1);
+  expect(() => check(['a', 'b', 'c'])).toThrow(/a and b are the same enrolled host, web-1\n {2}c is not enrolled/);
+});
+
+test.each([
+  ['a keyword', { port: 2222 }, []],
+  ['the variables of a play', { vars: { ansible_port: '2222' } }, []],
+  ['ansible.cfg', {}, [{ name: 'DEFAULT_REMOTE_PORT', value: 2222 }]],
+])('takes the port from %s, because it may be forwarded to another machine', (_, play, settings) => {
+  const hosts = [{ name: 'guest', vars: { ansible_host: '127.0.1.1' } }];
+  const project = { hosts, settings, extra: {}, plays: [{ hosts: ['guest'], varsFiles: [], ...play }] };
+  expect(targetsOf(project as never, {})).toMatchObject([{ address: '127.0.1.1', port: 2222 }]);
 });

@@ -16,33 +16,61 @@ export interface EnrolledNames {
   check(used: Iterable<string>): readonly string[];
 }
 
-const textOf = (value: unknown): string | null => (value === undefined || value === null ? null : String(value));
+type Settings = Partial<Record<'enrolledName' | 'address' | 'port', unknown>>;
 
-/** Describes the inventory's hosts. Ansible is only started if it has to evaluate an address or a port. */
-export function targetsOf({ hosts, inventories, extra }: LoadedProject, options: PlaybookOptions): readonly Target[] {
-  const raw = hosts.map(({ name, vars: own }) => {
-    const vars = { ...own, ...extra };
-    const [address, port] = [vars.ansible_ssh_host ?? vars.ansible_host, vars.ansible_ssh_port ?? vars.ansible_port];
-    return { name, enrolledName: textOf(vars.rolecall_host), address: address ?? name, port: port ?? null };
-  });
+interface PlayTarget extends Target {
+  readonly name: string;
+  /** False for a host that tasks can only be delegated to. */
+  readonly isInPlay: boolean;
+}
+
+/** Returns the parts of a target that these variables set. */
+function settingsIn(vars: Readonly<Record<string, unknown>>): Settings {
+  const settings = {
+    enrolledName: vars.rolecall_host,
+    address: vars.ansible_ssh_host ?? vars.ansible_host,
+    port: vars.ansible_ssh_port ?? vars.ansible_port,
+  };
+  return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));
+}
+
+/** Ansible is only started if it has to evaluate an address or a port. */
+function inventorySettings(
+  { hosts, inventories }: LoadedProject,
+  options: PlaybookOptions,
+): ReadonlyMap<string, Settings> {
+  const all = new Map(hosts.map(({ name, vars }) => [name, settingsIn(vars)]));
   // This also matches encrypted values, which are objects.
-  const isPlain = raw.every(({ address, port }) => !JSON.stringify([address, port]).includes('{'));
+  if (![...all.values()].some(({ address, port }) => JSON.stringify([address, port]).includes('{'))) return all;
   const request = { inventories, vaultPasswordFile: options.vaultPasswordFile, moreArgs: options.inventoryArgs };
-  const evaluated = new Map(
-    (isPlain ? [] : readInventory(request).hosts).map((host) => [
-      host.inventoryName,
-      'error' in host ? {} : host.settings,
-    ]),
-  );
-  return raw.map((host) => {
-    const { name, enrolledName, address, port } = { ...host, ...evaluated.get(host.name) };
-    return { name, enrolledName, address: String(address), port: port === null ? null : Number(port) };
+  for (const { inventoryName: name, ...host } of readInventory(request).hosts)
+    if ('settings' in host)
+      all.set(name, { ...all.get(name), address: host.settings.address, port: host.settings.port });
+  return all;
+}
+
+/** Describes each host of the inventory, once for every way in which plays connect to it. */
+export function targetsOf(project: LoadedProject, options: PlaybookOptions): readonly PlayTarget[] {
+  const defaultPort = project.settings.find(({ name }) => name === 'DEFAULT_REMOTE_PORT')?.value;
+  const plays = project.plays.map(({ hosts, port, vars, varsFiles }) => {
+    const files = varsFiles.flatMap((entry) => Object.values(entry.files)).map((file) => file.vars);
+    return { hosts: new Set(hosts), port, settings: settingsIn(Object.assign({}, vars, ...files)) };
+  });
+  return [...inventorySettings(project, options)].flatMap(([name, own]) => {
+    const itsPlays = plays.filter(({ hosts }) => hosts.has(name));
+    const targets = (itsPlays.length > 0 ? itsPlays : [undefined]).map((play) => {
+      const settings = { ...own, ...play?.settings, ...settingsIn(project.extra) };
+      const port = Number(settings.port ?? play?.port ?? defaultPort ?? 22);
+      const enrolledName = settings.enrolledName ? String(settings.enrolledName) : null;
+      return { name, enrolledName, address: String(settings.address ?? name), port, isInPlay: play !== undefined };
+    });
+    return [...new Map(targets.map((target) => [JSON.stringify(target), target])).values()];
   });
 }
 
 /** Finds the enrolled hosts as `controller ansible-playbook` does. Errors wait until it is known which hosts run tasks. */
 export async function findEnrolledNames(
-  targets: readonly Target[],
+  targets: readonly PlayTarget[],
   { list, matchNames }: Omit<ResolverOptions, 'warn'>,
 ): Promise<EnrolledNames> {
   const [names, warnings, errors] = [new Map<string, string>(), new Map<string, string>(), new Map<string, Error>()];
@@ -51,21 +79,21 @@ export async function findEnrolledNames(
     enrolled ??= list();
     return enrolled;
   };
-  const find = async (target: Target): Promise<void> => {
-    const name = target.name ?? target.address;
+  for (const target of targets) {
+    const { name } = target;
     const resolve = hostResolver({ list: listOnce, matchNames, warn: (text) => warnings.set(name, text) });
-    await resolve(target).then(
-      (found) => names.set(name, found),
-      (error: Error) => errors.set(name, error),
-    );
-  };
-  for (const target of targets) await find(target);
+    const found = await resolve(target).catch((error: Error) => error);
+    if (typeof found !== 'string') errors.set(name, found);
+    else if ((names.get(name) ?? found) === found) names.set(name, found);
+    else errors.set(name, new Error(`${name} is ${names.get(name)} in one play, and ${found} in another`));
+  }
+  // The first name that a play uses stands for the machine.
+  const inPlays = new Set(targets.filter(({ isInPlay }) => isInPlay).map(({ name }) => name));
   for (const [found, aliases] of Map.groupBy(names.keys(), (name) => names.get(name))) {
-    if (aliases.length === 1) continue;
-    const error = new ControllerError('usage', `${aliases.join(' and ')} are the same enrolled host, ${found}`);
-    for (const name of aliases) {
+    const kept = aliases.find((name) => inPlays.has(name)) ?? aliases[0];
+    for (const name of aliases.filter((alias) => alias !== kept)) {
       names.delete(name);
-      errors.set(name, error);
+      errors.set(name, new Error(`${kept} and ${name} are the same enrolled host, ${found}`));
     }
   }
   return {
