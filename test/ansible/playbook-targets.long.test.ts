@@ -16,13 +16,15 @@ const TIMEOUT_MS = 600_000;
 /** The targets that need `controller ansible-playbook`, each with one of the reasons. */
 const REFUSED: Readonly<Record<string, RegExp>> = {
   connection: /fetch/,
-  delegate_to: /delegate_to/,
+  delegate_to: /delegate_to|add_host|hostvars/,
   fetch: /fetch/,
   become: /ansible_become_method/,
   async: /poll: 0/,
   async_fail: /the job behind `async`/,
   wait_for_connection: /the machine that runs Ansible/,
 };
+/** These playbooks of refused targets only print a message or reconnect. */
+const HARMLESS = /delegate_and_nolog|test_reset_connection/;
 const PASSING = TARGETS.filter((name) => !(name in REFUSED));
 
 let lab: AnsibleFleet;
@@ -85,8 +87,8 @@ test.each(PASSING)(
 test.each(Object.entries(REFUSED))(
   '%s is refused before any change',
   async (name, reason) => {
-    const [first = ''] = prepareTarget(name, join(folder, name));
-    await expectRefusal(first, reason);
+    for (const playbook of prepareTarget(name, join(folder, name)))
+      await (HARMLESS.test(playbook) ? expectSuccess(playbook) : expectRefusal(playbook, reason));
   },
   TIMEOUT_MS,
 );

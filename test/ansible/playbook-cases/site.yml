@@ -1,4 +1,4 @@
-# Checks its own results, and passes under ansible-playbook too.
+# Checks its own results, and passes under ansible-playbook too. It needs the variable output_dir.
 - hosts: testhost
   gather_facts: false
   vars: { port: 1, flavour: steps }
@@ -42,5 +42,11 @@
   gather_facts: false
   tasks:
     - assert: { that: went_on.stdout == 'on' }
+    - command: mkdir -p {{ output_dir }}
+    - copy: { src: vars/old.yml, dest: "{{ output_dir }}" }
+    - copy: { dest: "{{ output_dir }}/again", content: a }
+    - command: rm {{ output_dir }}/again
+    - copy: { dest: "{{ output_dir }}/again", content: a }
+    - command: rm {{ output_dir }}/again {{ output_dir }}/old.yml
     - meta: end_play
     - command: /bin/false

@@ -7,6 +7,7 @@ import { READS_INNER_ITEM, readsInnerItem } from './item-conditions.ts';
 import { isYes, tagsOf } from './keywords.ts';
 import { mergeDifference } from './merged-tasks.ts';
 import { outcomeReason, READ_ONLY_MODULES } from './module-categories.ts';
+import { orderedTasks } from './ordered-tasks.ts';
 import { type Entry, endsPlay, isPlanned } from './read-task.ts';
 import { resourceTrialReason } from './resource-trial.ts';
 import { staleResults } from './stale-results.ts';
@@ -101,6 +102,8 @@ export class HostTaskPlan {
     const claims = roots.map(claimsIn);
     for (const file of claims.flatMap(foreignFiles))
       this.#placeForeignFile(isExact ? { ...file, needsRoot: true } : file);
+    for (const node of isExact ? roots.flatMap((root, i) => orderedTasks(root.node, claims[i] ?? [])) : [])
+      this.#require(node, 'other tasks change the same thing before or after it');
     const pairs = claimPairs(claims.flat());
     for (const [earlier, later] of pairs.filter((pair) => this.#isProcedure(...pair))) {
       for (const { node } of [earlier, later]) this.#require(node, `several tasks change ${later.subject} in turn`);

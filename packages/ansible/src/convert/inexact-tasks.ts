@@ -1,8 +1,10 @@
+import { posix } from 'node:path';
 import { modules } from '../modules/index.ts';
 import { isNo, isOnlyForChecks } from './keywords.ts';
 import { LANGUAGE } from './language.ts';
 import { isCommand, isReadOnlyCommand, NO_OP_MODULES, noEquivalentReason } from './module-categories.ts';
 import { parameterDifferences } from './parameters.ts';
+import type { Task } from './read-task.ts';
 import { ancestorsOf, type TaskNode } from './task-graph.ts';
 import { mayStopPlay, type VariableFlow } from './variable-flow.ts';
 
@@ -13,6 +15,13 @@ export const MINOR_DIFFERENCES = /^package lists are refreshed|^Rolecall's own r
 export function blockKeyword({ entry, parents: [parent] }: TaskNode, name: string): readonly unknown[] {
   const inherits = parent !== undefined && (parent.entry.block !== undefined || parent.task?.module === 'import_tasks');
   return [entry[name] ?? [], inherits ? blockKeyword(parent, name) : []].flat();
+}
+
+/** A file resource must know its path, but an earlier task may create `dest` as a directory. */
+function mayCopyIntoDirectory({ module, given: { src, dest } }: Task): boolean {
+  if (!/^(copy|template)$/.test(module) || typeof src !== 'string' || String(dest).endsWith('/')) return false;
+  const name = posix.basename(String(dest));
+  return !posix.basename(src).startsWith(name) && !/\.(?!d$)\w+$/.test(name);
 }
 
 /** Resources only imitate the parts of a result that say whether they have changed something. */
@@ -48,6 +57,7 @@ export function inexactReason(node: TaskNode, flow: VariableFlow): string | unde
   if (!Object.hasOwn(modules, task.module)) return `no resource does what ${task.module} does`;
   if (!isNo(blockKeyword(node, 'check_mode')[0] ?? false)) return 'it has `check_mode`';
   if (/\bb64decode\b/.test(String(task.given.content))) return 'its content may be binary';
+  if (mayCopyIntoDirectory(task)) return 'its destination may be a directory';
   if (!isBootstrap && (own.until ?? own.retries) !== undefined) return 'it has `retries`';
   if (/^(line|block)infile$/.test(task.module)) return 'edits of one file must stay separate and in order';
   if (inherits('ignore_errors')) return 'it inherits `ignore_errors`';

@@ -96,7 +96,7 @@ export const LANGUAGE: Readonly<Record<string, Write>> = {
     // Values that depend on the host are kept verbatim and evaluated when they are used.
     const entries = Object.entries(values).map(([name, value]) => {
       const isOnHost = namesInTexts(value).some((variable) => locals.onHost.has(variable));
-      const property = name.includes('{{') ? `[${valueCode(name, locals)}]` : key(name);
+      const property = name.includes('{{') ? `[String(${valueCode(name, locals)})]` : key(name);
       // Nobody reads the code of a direct run, and as data, a value is evaluated only once.
       return [
         property,
