@@ -4,9 +4,10 @@ import { JinjaError } from './jinja/error.ts';
 import { isRandomPassword, refuseInPlan } from './jinja/host-filters.ts';
 import { expressionOf } from './jinja/regular-expression.ts';
 import { Callable, type Dict, isDict, isList, isTrue, textOf } from './jinja/values.ts';
-import { combine, itemsFor, LOOP_NAMES } from './loops.ts';
+import { combine, itemsFor, LOOP_NAMES, listLookup, lookUpList } from './loops.ts';
 import type { LookupCall } from './outside-lookups.ts';
 import { passwordTerm } from './password-term.ts';
+import { assertNotComputed } from './recorded.ts';
 import type { RoleAssets } from './role-assets.ts';
 import { lookUpFile } from './sources.ts';
 import { asData, type Variables } from './variables.ts';
@@ -15,6 +16,8 @@ import { asData, type Variables } from './variables.ts';
 export interface Found {
   readonly variables: () => Variables;
   readonly role: () => Pick<RoleAssets, 'file' | 'files' | 'variables' | 'project'>;
+  /** Imported sites unwrap a single list among the terms, and turn an empty result into a string. */
+  readonly keepsLists?: boolean;
   /** Returns undefined to leave the call to the built-in lookups. */
   readonly outside?: (call: LookupCall) => readonly unknown[] | undefined;
 }
@@ -38,12 +41,14 @@ const LOOKUPS: Readonly<Record<string, Lookup>> = {
     }),
   vars: (terms, named, { variables }) =>
     terms.map((term) => {
+      assertNotComputed(variables().names(), textOf(term));
       const value = variables().get(textOf(term));
       if (value !== undefined) return value;
       if (named.default !== undefined) return named.default;
       throw new JinjaError('value', `variable ${textOf(term)} is undefined`);
     }),
   varnames: (terms, _, { variables }) => {
+    assertNotComputed(variables().names());
     const patterns = terms.map((term) => expressionOf(textOf(term)));
     return variables()
       .names()
@@ -91,6 +96,7 @@ function runLookup([type, ...written]: readonly unknown[], { errors, wantlist: _
     const plugin = LOOKUPS[name];
     if (plugin !== undefined) return plugin(terms, named, found);
     if (!LOOP_NAMES.includes(name)) throw new JinjaError('unsupported', `the \`${name}\` lookup is not available`);
+    if (found.keepsLists && listLookup(name)) return lookUpList(name, terms);
     // Every `with_*` loop is also a lookup.
     return itemsFor(`with_${name}`, terms.length === 1 ? terms[0] : terms, found.role());
   } catch (error) {
@@ -107,6 +113,7 @@ export function lookups(found: Found): Readonly<Record<string, Callable>> {
   const lookup = new Callable((all, named) => {
     if (isRandomPassword(all) && passwordTerm(textOf(all[1]), named)) refuseInPlan('a random password');
     const values = runLookup(all, named, found);
+    if (found.keepsLists && listLookup(all[0]) && values.length === 0) return values;
     return named.wantlist === true && isList(values) ? values : combine(values);
   });
   return { lookup, query, q: query };

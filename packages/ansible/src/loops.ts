@@ -103,6 +103,13 @@ export function listLookup(type: unknown): string | undefined {
     : undefined;
 }
 
+/** Runs a lookup that `listLookup` has named. */
+export function lookUpList(name: string, terms: readonly unknown[]): readonly unknown[] {
+  for (const term of terms) assertKnown(term);
+  const items = itemsFor(`with_${name}`, terms, NO_FILES);
+  return name === 'together' ? items.map(flattenOnce) : items;
+}
+
 /** Unwraps a single value of a lookup, and joins several strings with commas. */
 export function combine(values: readonly unknown[]): unknown {
   if (values.length === 1) return values[0];

@@ -70,6 +70,7 @@ function run(role: AnsibleRole, start: Start, info: HostInfo): Play {
     lookups({
       variables: () => variables,
       role: () => current.role,
+      keepsLists: role.direct !== undefined,
       outside: (call) => replayLookup(call, variables, role.direct !== undefined),
     }),
     role.filters && withDefinedInput(role.filters),

@@ -31,6 +31,9 @@
           - checked is changed and kept.stat.exists
           - is_new and is_old is undefined
           - short.results | length == 2
+          - binary.results[0].content | b64decode | hash('md5') == '9054d9639c27a3e1cdf01061c697ac98'
+          - query('list', [1, 2]) == [[1, 2]] and lookup('dict', {}) == []
+          - query('list', version.stdout_lines) == [['new']]
           - binary.results[0].content == '/wDp'
     - { meta: end_host, when: version.stdout == 'old' }
     - { command: echo on, register: went_on, notify: never }
@@ -41,7 +44,7 @@
 - hosts: testhost
   gather_facts: false
   tasks:
-    - assert: { that: went_on.stdout == 'on' }
+    - assert: { that: went_on.stdout == 'on' and is_new and rack == 'r7' }
     - command: mkdir -p {{ output_dir }}
     - copy: { src: vars/old.yml, dest: "{{ output_dir }}" }
     - copy: { dest: "{{ output_dir }}/again", content: a }

@@ -49,7 +49,8 @@ export function checkSettings(
     if (!/^ansible_(become_(flags|exe|method)|(sudo|su)_(user|flags|exe)|python_interpreter)$/.test(variable)) continue;
     const values = project.hosts.map(({ vars }) => vars[variable] ?? 'sudo');
     if (variable === 'ansible_become_method' && values.every((value) => value === 'sudo' || value === 'su')) continue;
-    const impact = variable === 'ansible_python_interpreter' ? 'warning' : undefined;
+    // A playbook's host tasks apply the interpreter, and its resources need no Python.
+    const impact = variable === 'ansible_python_interpreter' ? 'none' : undefined;
     const finding: Finding = {
       role: 'site',
       at: `host ${host}`,

@@ -29,10 +29,13 @@ export interface Difference extends Rated {
 export interface HostTaskDecisions {
   readonly flow: {
     isRead(name: string): boolean;
+    readonly dependsOnActiveHosts: boolean;
     readsMember(name: string, members: RegExp): boolean;
     closure(names: readonly string[]): readonly string[];
   };
   readonly isExact: boolean;
+  /** Returns the reason why other tasks could miss a variable that this host task sets, if any. */
+  hiddenVariableReason(entry: Entry): string | undefined;
   isUnobserved(entry: Entry): boolean;
   propertiesOf(entry: Entry): Entry;
   readsRecorded(names: readonly string[]): boolean;

@@ -5,6 +5,7 @@ import { HostTaskReasons, isOn, keywordsAround } from './host-task-reasons.ts';
 import { blockKeyword, inexactReason } from './inexact-tasks.ts';
 import { READS_INNER_ITEM, readsInnerItem } from './item-conditions.ts';
 import { isYes, tagsOf } from './keywords.ts';
+import { librarySource, returnsFacts } from './library-modules.ts';
 import { mergeDifference } from './merged-tasks.ts';
 import { outcomeReason, READ_ONLY_MODULES } from './module-categories.ts';
 import { orderedTasks } from './ordered-tasks.ts';
@@ -159,13 +160,27 @@ export class HostTaskPlan {
     return this.isExact && node !== undefined && this.#isUnobserved?.(node, this.flow) === true;
   }
 
+  hiddenVariableReason(entry: Entry): string | undefined {
+    const node = this.#graph.nodeOf(entry);
+    if (node === undefined || !(returnsFacts(node) || setBy(node).some((name) => name.includes('{{'))))
+      return undefined;
+    if (this.flow.isRead('vars')) return '`vars` would lack the variables that it sets';
+    const words: readonly string[] = librarySource(node)?.match(/\w+(?=["'=])/g) ?? [];
+    const name = this.flow.mustNotSet(node).find((other) => words.includes(other));
+    return name && `its module may return the fact ${name}, which also has another source`;
+  }
+
   /** Returns the properties of a host task that depend on the tasks around it. */
   propertiesOf(entry: Entry): Entry {
     const node = this.#graph.nodeOf(entry);
     if (node?.task === undefined) return {};
     const sets = [...(node.task.module === 'set_fact' ? [] : factsSetBy(node.task)), ...this.flow.mayAlsoSet(node)];
     const modes = { check_mode: blockKeyword(node, 'check_mode'), diff: blockKeyword(node, 'diff') };
-    return { sets, ...(this.isExact && { exact: true, ...modes, async: entry.async }) };
+    return {
+      sets,
+      ...(returnsFacts(node) && { mustNotSet: this.flow.mustNotSet(node), sets: [...sets, '{{ any fact }}'] }),
+      ...(this.isExact && { exact: true, ...modes, async: entry.async }),
+    };
   }
 
   /** Returns true if only the host knows a variable. */
@@ -233,7 +248,7 @@ export class HostTaskPlan {
       for (const node of this.flow.nodes) {
         const { entry, task } = node;
         const read = this.flow.namesOf(entry).find((name) => this.recorded.has(name));
-        const set = setBy(node).find((name) => this.recorded.has(name));
+        const set = this.flow.passedOnBy(node).find((name) => this.recorded.has(name));
         const isUnused =
           task !== undefined &&
           (READ_ONLY_MODULES.test(task.module) || /^(debug|ping|setup)$/.test(task.module)) &&
@@ -248,7 +263,9 @@ export class HostTaskPlan {
 
   #spreadFrom(node: TaskNode): void {
     const { flow, recorded } = this;
-    for (const name of [...setBy(node), ...flow.mayAlsoSet(node)]) if (flow.isRead(name)) recorded.add(name);
+    const computed = flow.mayAlsoSet(node);
+    if (computed.length > 0 && node.task?.module !== 'include_vars') flow.onHost.add(node);
+    for (const name of [...setBy(node), ...computed]) if (flow.isRead(name)) recorded.add(name);
     for (const name of flow.namesOf(node.entry)) {
       if (flow.isResult(name) && !recorded.has(name) && !this.#rules.canWatch(node, name)) recorded.add(name);
     }

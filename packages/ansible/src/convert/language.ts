@@ -138,9 +138,7 @@ export const LANGUAGE: Readonly<Record<string, Write>> = {
     if (action === 'flush_handlers' && isGuarded) return GUARDED;
     if (action === 'flush_handlers') code.line('t.flush_handlers();');
     if (plan?.isExact && /^end_(host|play)$/.test(action)) {
-      const affectsOthers =
-        action === 'end_play' ||
-        ['ansible_play_hosts', 'ansible_play_batch', 'play_hosts'].some((name) => plan.flow.isRead(name));
+      const affectsOthers = action === 'end_play' || plan.flow.dependsOnActiveHosts;
       code.line(`t.endHost(${affectsOthers ? dataCode({ affectsOthers }) : ''});`);
       return undefined;
     }

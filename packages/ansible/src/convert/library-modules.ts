@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join, parse } from 'node:path';
+import { NO_OP_MODULES } from './module-categories.ts';
 import { filesBelow } from './role-folder.ts';
 import type { TaskNode } from './task-graph.ts';
 
@@ -10,4 +11,13 @@ export function librarySource({ task, source }: TaskNode): string | undefined {
     .flatMap((owner) => filesBelow(join(owner, 'library')).map((name) => join(owner, 'library', name)))
     .find((file) => parse(file).name === task?.module && !/\.(ps1|ya?ml|md)$/.test(file));
   return path && readFileSync(path, 'latin1');
+}
+
+/** Returns true if a task's module returns facts whose names we do not know. */
+export function returnsFacts(node: TaskNode): boolean {
+  const module = node.task?.module ?? '';
+  return (
+    !NO_OP_MODULES.includes(module) &&
+    (module.endsWith('_facts') || librarySource(node)?.includes('ansible_facts') === true)
+  );
 }

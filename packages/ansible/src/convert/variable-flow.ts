@@ -1,7 +1,7 @@
 import { namesIn, namesInTexts } from '../jinja/names.ts';
 import { type Dict, isDict } from '../jinja/values.ts';
 import { variableFileName } from '../variable-files.ts';
-import { librarySource } from './library-modules.ts';
+import { returnsFacts } from './library-modules.ts';
 import { controlOf } from './loop.ts';
 import { NO_OP_MODULES, outcomeReason } from './module-categories.ts';
 import { mayResolveTo } from './names.ts';
@@ -72,6 +72,8 @@ const BUILT_IN =
 export class VariableFlow {
   /** All nodes except dropped tasks, such as `debug`. */
   readonly nodes: readonly TaskNode[];
+  /** The host tasks that may set variables under computed names. */
+  readonly onHost = new Set<TaskNode>();
   readonly #references = new Map<string, string[]>();
   readonly #producers = new Map<string, TaskNode[]>();
   readonly #inValues = new Map<Entry, readonly string[]>();
@@ -157,12 +159,40 @@ export class VariableFlow {
       const patterns = Object.keys(given).filter((name) => name.includes('{{'));
       return patterns.flatMap((pattern) => candidates().filter((name) => mayResolveTo(pattern, name)));
     }
-    if (
-      NO_OP_MODULES.includes(module) ||
-      !(module.endsWith('_facts') || librarySource(node)?.includes('ansible_facts'))
-    )
-      return [];
-    return candidates().filter((name) => !this.#references.has(name) && !this.#producers.has(name));
+    if (!returnsFacts(node)) return [];
+    const isOwn = (name: string) =>
+      name !== 'ansible_facts' && name.startsWith(`ansible_${/([a-z\d]+)\w*$/.exec(module)?.[1]}_`);
+    return [...candidates(), ...[...this.#read].filter(isOwn)].filter(
+      (name) => !this.#references.has(name) && !this.#producers.has(name),
+    );
+  }
+
+  /** Returns the variables that a module must not return as facts, because tasks read them from another source. */
+  mustNotSet(node: TaskNode): readonly string[] {
+    if (!returnsFacts(node)) return [];
+    const allowed = ['ansible_facts', ...setBy(node), ...this.mayAlsoSet(node)];
+    return [...this.#read].filter(
+      (name) => !allowed.includes(name) && (name.startsWith('ansible_') || !BUILT_IN.test(name)),
+    );
+  }
+
+  /** Returns the variables that later plays get from a task. */
+  passedOnBy(node: TaskNode): readonly string[] {
+    if (node.task?.module !== 'set_fact' && !this.onHost.has(node)) return setBy(node);
+    // A name such as `{{ item }}` matches every variable, which is no reason to leave them all to the host.
+    const isLikely = (name: string) =>
+      this.onHost.has(node) ||
+      JSON.stringify(node.entry).includes(`"${name}"`) ||
+      setBy(node).some((pattern) => !mayResolveTo(pattern, '') && mayResolveTo(pattern, name));
+    return [...setBy(node), ...this.mayAlsoSet(node).filter(isLikely)];
+  }
+
+  /** True if it matters which of a play's hosts are still running it. */
+  get dependsOnActiveHosts(): boolean {
+    return (
+      ['ansible_play_hosts', 'ansible_play_batch', 'play_hosts'].some((name) => this.isRead(name)) ||
+      this.nodes.some(({ entry }) => entry.run_once || String(entry.delegate_to).includes('{{'))
+    );
   }
 
   /** Returns true if a task that reads a result also mentions one of these members. */
@@ -176,7 +206,7 @@ export class VariableFlow {
 
   /** Returns the variables that a play reads from an earlier one. */
   factsBetween(earlier: TaskNode, later: TaskNode): readonly string[] {
-    const set = new Set([...descendantsOf(earlier)].flatMap(setBy));
+    const set = new Set([...descendantsOf(earlier)].flatMap((node) => this.passedOnBy(node)));
     const found = new Set<string>();
     for (const node of [later, ...descendantsOf(later)]) {
       for (const name of this.namesOf(node.entry)) if (set.has(name)) found.add(name);

@@ -53,6 +53,8 @@ export function hostTaskReason(
   const { module, given } = task;
   const other = plan.resultOfOtherHost(entry);
   if (other !== undefined) return `${other} is only known on the host that ran its \`run_once\` task`;
+  const hidden = plan.hiddenVariableReason(entry);
+  if (hidden !== undefined) return hidden;
   if (NOT_ON_HOST.test(module)) return `module ${module} has no equivalent`;
   const obstacle = module === 'synchronize' ? synchronizeReason(entry, context) : undefined;
   if (obstacle !== undefined) return obstacle;

@@ -11,6 +11,7 @@ import { known } from '../modules/values.ts';
 import { Conditional, Recorded } from '../recorded.ts';
 import { HostCondition, Registered } from '../registered.ts';
 import { Implied, Literal, type Variables } from '../variables.ts';
+import { factGap } from './fact-gaps.ts';
 import { jinjaGap } from './jinja-gaps.ts';
 import { type Call, encode, lookupKey, mapChildren } from './spec.ts';
 
@@ -69,8 +70,9 @@ export class CallBuilder {
 
   #evaluateOrSend(text: string, parsed: unknown, evaluate: () => unknown): unknown {
     try {
-      const value = this.isOnHost(namesIn(parsed)) ? undefined : encode(known(evaluate()));
       // Only the host's `b64decode` keeps bytes that are not UTF-8.
+      const mayBeBinary = this.#isExact && filtersIn(parsed).includes('b64decode');
+      const value = mayBeBinary || this.isOnHost(namesIn(parsed)) ? undefined : encode(known(evaluate()));
       if (value !== undefined && !JSON.stringify(value).includes('\ufffd')) return value;
     } catch (error) {
       // The host has the secrets, and it only needs the other values if the task is not skipped.
@@ -124,7 +126,7 @@ export class CallBuilder {
     if (filter !== undefined) {
       throw new JinjaError('unsupported', `the filter ${filter} is not available on the host: move it into a variable`);
     }
-    const gap = this.#isExact && jinjaGap(parsed);
+    const gap = this.#isExact && (jinjaGap(parsed) ?? factGap(parsed, this.#variables));
     if (gap) throw new JinjaError('unsupported', gap);
     this.#texts.push(text);
     for (const member of membersIn(parsed)) this.#members.add(member);

@@ -170,6 +170,8 @@ export class Execution {
   }
 
   #setFacts(values: Dict): void {
+    const taken = this.#task.mustNotSet?.find((name) => Object.hasOwn(values, name));
+    if (taken) throw new JinjaError('unsupported', `it returned the fact ${taken}, which the plan took from elsewhere`);
     Object.assign(this.facts, values);
     if (this.#task.module === 'set_fact') return;
     const short = Object.entries(values).map(([name, value]) => [name.replace(/^ansible_(?!local$)/, ''), value]);

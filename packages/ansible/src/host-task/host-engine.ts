@@ -8,7 +8,7 @@ import { isRandomPassword } from '../jinja/host-filters.ts';
 import { ansibleEngine } from '../jinja/index.ts';
 import { withSignatures } from '../jinja/signatures.ts';
 import { Callable, type Dict, representation } from '../jinja/values.ts';
-import { combine, itemsFor, listLookup, NO_FILES } from '../loops.ts';
+import { combine, listLookup, lookUpList } from '../loops.ts';
 import { passwordTerm } from '../password-term.ts';
 import { lookupKey } from './spec.ts';
 
@@ -32,8 +32,8 @@ export function hostEngine(lookups: Dict = {}): Engine {
       if (isRandomPassword(positional)) return passwordTerm(String(terms[0]), named).generate();
       const list = listLookup(type);
       if (list !== undefined) {
-        const items = itemsFor(`with_${list}`, terms.length === 1 ? terms[0] : terms, NO_FILES);
-        return name === 'lookup' && named.wantlist !== true ? combine(items) : items;
+        const items = lookUpList(list, terms);
+        return name === 'lookup' && named.wantlist !== true && items.length > 0 ? combine(items) : items;
       }
       throw new JinjaError('unsupported', `the plan has no result for the ${representation(positional[0])} lookup`);
     });

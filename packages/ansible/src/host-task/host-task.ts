@@ -26,6 +26,8 @@ export interface HostTask extends Keywords {
   readonly register?: string;
   /** The variables that the module sets without `register`, such as `getent_passwd`. */
   readonly sets?: readonly string[];
+  /** The host stops if the module returns one of these facts, because other tasks would not see it. */
+  readonly mustNotSet?: readonly string[];
   /** The results of ordinary tasks that it reads. Only `changed` is known of them. */
   readonly watches?: readonly string[];
   /** Marks a command that changes nothing, although its result counts as changed. */

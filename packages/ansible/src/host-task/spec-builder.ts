@@ -180,6 +180,7 @@ export function specOf(task: HostTask, scope: TaskScope, keywords: ModuleParams)
     isExact: task.exact,
     ...loopOf(task, scope),
     register: task.register,
+    mustNotSet: task.mustNotSet,
     failedWhen: task.failed_when,
     changedWhen: task.changed_when,
     retry:

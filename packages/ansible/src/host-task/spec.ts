@@ -61,6 +61,7 @@ export interface TaskSpec {
   readonly check?: CheckSpec | undefined;
   readonly loop?: LoopSpec | undefined;
   readonly register?: string | undefined;
+  readonly mustNotSet?: readonly string[] | undefined;
   readonly failedWhen?: readonly string[] | undefined;
   readonly changedWhen?: readonly string[] | undefined;
   readonly retry?: { readonly until: readonly string[]; readonly times: number; readonly delayMs: number } | undefined;

@@ -6,7 +6,7 @@ import { readExpression } from './read-template.ts';
 import { isDict, isList } from './values.ts';
 
 /** Treats `a.get(b)` as `a[b]`. */
-const asItem = (node: Expression): Expression =>
+export const asItem = (node: Expression): Expression =>
   node.is === 'call' && node.of.is === 'attribute' && node.of.name === 'get' && node.args.positional[0]
     ? { is: 'item', of: node.of.of, key: node.args.positional[0] }
     : node;

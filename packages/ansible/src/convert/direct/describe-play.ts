@@ -7,7 +7,6 @@ import { PLAYBOOK } from '../../project.ts';
 import type { LoadedPlay } from '../load-project.ts';
 import { includedVariables, type ReadPlay } from '../read-play.ts';
 import type { TaskNode } from '../task-graph.ts';
-import { setBy } from '../variable-flow.ts';
 import { siteHostNames } from '../write-inventory.ts';
 import { nodesOf, type Playbook } from './edit-tasks.ts';
 import { gathersFacts, isSetup } from './gather-facts.ts';
@@ -22,7 +21,7 @@ export function specialVariables({ special, directory }: LoadedPlay): Dict {
 /** Returns the variables that the tasks of these plays may set, or undefined if their names are unknown. */
 function assignedBy(
   plays: readonly ReadPlay[],
-  { roots, roles }: Playbook,
+  { roots, roles, plan }: Playbook,
   projectFiles: Dict,
 ): readonly string[] | undefined {
   const nodes = [...roots].flatMap(([play, root]) => (plays.includes(play) ? nodesOf(root) : []));
@@ -31,7 +30,7 @@ function assignedBy(
     ...roles.of(play).map(({ folder }) => folder.variables),
   ]);
   const names = [
-    ...nodes.flatMap((node) => (isSetup(node) ? (node.entry.register ?? []) : setBy(node))),
+    ...nodes.flatMap((node) => (isSetup(node) ? (node.entry.register ?? []) : plan.flow.passedOnBy(node))),
     ...nodes.flatMap(({ task }) => (task?.module === 'include_vars' ? (task.given.name ?? []) : [])),
     ...[...files, projectFiles].flatMap(Object.values).flatMap(Object.keys),
   ].map(String);

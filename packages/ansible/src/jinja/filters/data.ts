@@ -16,6 +16,7 @@ import {
   textOf,
   Undefined,
 } from '../values.ts';
+import { bytesOf } from './binary.ts';
 import { yamlText } from './yaml-text.ts';
 
 /** Serializes like Python's `json.dumps`. */
@@ -76,7 +77,7 @@ const requireDict = (value: unknown): Dict => {
 const hash =
   (algorithm: string): Applied =>
   (value) =>
-    createHash(algorithm).update(textOf(value)).digest('hex');
+    createHash(algorithm).update(bytesOf(value)).digest('hex');
 
 const ANSIBLE_NAMESPACE = '361E6D51-FAEC-444A-9079-341386DA8E2E';
 
