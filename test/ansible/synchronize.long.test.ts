@@ -67,6 +67,12 @@ test('a plan changes nothing, and an apply does what Ansible does over SSH', asy
   expect(await succeed('agents', ['plan', 'site.yml'])).toContain('nothing to change');
 });
 
+test('an apply sends files to the home of the user that logs in', async () => {
+  writeFiles(lab.directory, { 'home.yml': '- {hosts: testhost, tasks: [synchronize: {src: notes, dest: ~/}]}\n' });
+  await succeed('agents', ['apply', 'home.yml', '--yes', '-e', 'ansible_user=root']);
+  expect(await onHost('cat /root/notes')).toBe('notes');
+});
+
 test('an apply refuses the uses that need the other machine', async () => {
   const tasks = [{ mode: 'pull' }, { rsync_opts: ['--exclude-from=list'] }, { src: 'missing/' }, { src: 'key' }].map(
     (args) => `  - synchronize: ${JSON.stringify({ src: 'roles/', dest: '/srv/app', delete: true, ...args })}\n`,

@@ -105,7 +105,7 @@ function inParts(role: PlayRole, delegations: readonly Delegation[]): PlayRole {
     const use = (part: number, more: typeof options) =>
       role.on(
         [...members, ...delegates],
-        { ...params, part, delegates: [...delegates, ...(params.delegates ?? [])] },
+        { ...params, part, delegates: [...delegates, ...((params.delegates ?? []) as readonly string[])] },
         { ...options, ...more },
       );
     let previous = use(0, {});

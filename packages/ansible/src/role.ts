@@ -151,7 +151,8 @@ const outputsOf = (role: AnsibleRole, answerTo: (key: string) => Answered<Answer
     programsOf(role.direct)
       .flatMap(({ name }, i) => resultEntry(name, answerTo(`variable${i}`)))
       .filter(([, { rc, stdout }]) => rc === 0 && stdout.length <= MAX_OUTPUT_LENGTH)
-      .map(([name, { stdout }]) => [name, stdout.trim()]),
+      // `ip route get` ends with the ID of the temporary user, but a decision must be the same each time.
+      .map(([name, { stdout }]) => [name, stdout.replace(/ uid \d+.*/s, '').trim()]),
   );
 
 /** Returns the items to declare on a host. `itemsOf` evaluates the tasks for any of the play's hosts. */

@@ -26,6 +26,7 @@ from ansible.plugins.loader import add_all_plugin_dirs
 from ansible.release import __version__
 from ansible.template import Templar
 from ansible.utils.collection_loader import AnsibleCollectionConfig
+from ansible.utils.display import Display
 from ansible.vars.plugins import get_vars_from_inventory_sources, get_vars_from_path
 
 try:
@@ -43,6 +44,8 @@ MAGIC = set(
     group_names groups hostvars inventory_dir inventory_file inventory_hostname inventory_hostname_short omit
     playbook_dir vars""".split()
 )
+
+IS_DIRECT = "ROLECALL_WHOLE_INVENTORY" in os.environ
 
 encrypted_names = set()
 plain_files = set()
@@ -154,7 +157,21 @@ def vars_files(play, hosts):
                 break
             except (AnsibleError, ValueError, AttributeError) as error:
                 found["error"] = str(error).strip().splitlines()[0]
+        if IS_DIRECT and found.get("error") == "file not found" and not found["files"] and is_ignored(play, hosts[0], names):
+            Display().warning(f"vars_files: {', '.join(names)} does not exist, and is skipped")
+            continue
         yield found
+
+
+def is_ignored(play, host, names):
+    """Most versions of Ansible silently skip an entry of `vars_files` that does not exist."""
+    paths = [os.path.expandvars(os.path.expanduser(name)) for name in names]
+    if any("{" in path or os.path.exists(loader.path_dwim_relative(loader.get_basedir(), "vars", path)) for path in paths):
+        return False
+    try:
+        return bool(manager.get_vars(play=play, host=host))
+    except AnsibleError:
+        return False
 
 
 def matching_files(names):
@@ -275,7 +292,7 @@ try:
     # By default, Ansible only warns if it can parse no source, and continues without hosts.
     if context.CLIARGS["inventory"] and list(context.CLIARGS["inventory"]) != ["/etc/ansible/hosts"]:
         C.INVENTORY_UNPARSED_IS_FAILED = True
-        if "ROLECALL_WHOLE_INVENTORY" in os.environ:
+        if IS_DIRECT:
             C.INVENTORY_ANY_UNPARSED_IS_FAILED = True
     loader, inventory, manager = cli._play_prereqs()
     plays = Playbook.load(playbook_path, variable_manager=manager, loader=loader).get_plays()

@@ -1,6 +1,7 @@
 import { cpSync, existsSync, globSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { isDict, isList } from '../jinja/values.ts';
+import { variableFileName } from '../variable-files.ts';
 import type { LoadedPlay } from './load-project.ts';
 import { type Entry, readTask } from './read-task.ts';
 import { readProjectFile, readYaml, UnreadableFile, type YamlFile } from './read-yaml.ts';
@@ -107,7 +108,10 @@ export function alwaysIncluded(play: ReadPlay): readonly Entry[] {
     const { module, given = {} } = readTask(entry) ?? {};
     if (module !== 'include_vars' || (entry.when ?? given.name) !== undefined) return [];
     const [files, names] = [includedVariables(play), [given.file ?? given._raw_params, entry.loop ?? entry.with_items]];
-    return names.flat().flatMap((name) => files[String(name).replace(/^.*vars\//, '')] ?? []);
+    return names
+      .flat()
+      .map((name) => files[variableFileName(String(name))])
+      .filter(isDict);
   };
   if (!loadedVariables.has(play))
     loadedVariables.set(

@@ -1,11 +1,14 @@
+import { statSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
 import type { Dict } from '../../jinja/values.ts';
 import { PLAYBOOK } from '../../project.ts';
 import { loopKeyword } from '../loop.ts';
 import type { Finding } from '../report.ts';
-import { type Playbook, removeKeys } from './edit-tasks.ts';
+import { type Playbook, removeKeys, setAction } from './edit-tasks.ts';
 import { gatherFacts } from './gather-facts.ts';
 import { sendLocalRequests } from './local-requests.ts';
 import { failOnMissingHandlers } from './missing-handlers.ts';
+import { applyModuleDefaults } from './module-defaults.ts';
 import { dropNeedlessRunOnce, waitForRunOnce } from './run-once.ts';
 import { checkSharedFiles, shareDelegatedFiles } from './shared-values.ts';
 
@@ -16,6 +19,17 @@ function defineTemplatePaths({ plan: { flow } }: Playbook): void {
     const paths = Object.entries({ template_path: `${root}${task?.given.src}`, template_destpath: task?.given.dest });
     const read = paths.filter(([name]) => flow.namesOf(entry).includes(name));
     if (read.length > 0) Object.assign(entry, { vars: { ...(entry.vars as Dict), ...Object.fromEntries(read) } });
+  }
+}
+
+/** A source such as ../../nginx/templates/site.conf leads out of its role, so it is a file of the project. */
+function anchorSources({ graph }: Playbook): void {
+  for (const { entry, task, source } of graph.nodes) {
+    if (!task || !source.directory || !/^(copy|template)$/.test(task.module) || task.given.remote_src) continue;
+    const src = String(task.given.src);
+    const path = resolve(source.folder, 'files', src);
+    if (!src.startsWith('../../') || !statSync(path, { throwIfNoEntry: false })?.isFile()) continue;
+    setAction(entry, task.fullName, { ...task.given, src: `{{ playbook_dir }}/${relative(source.directory, path)}` });
   }
 }
 
@@ -35,8 +49,10 @@ function normalizeLoops({ graph }: Playbook): void {
 
 /** Spells out as tasks what Ansible does implicitly, or on its own machine. The tasks must be planned again afterwards. */
 export function rewriteTasks(playbook: Playbook): readonly Finding[] {
+  applyModuleDefaults(playbook);
   normalizeLoops(playbook);
   defineTemplatePaths(playbook);
+  anchorSources(playbook);
   const requests = sendLocalRequests(playbook);
   dropNeedlessRunOnce(playbook);
   waitForRunOnce(playbook);

@@ -35,8 +35,11 @@ export function dropNeedlessRunOnce({ project, roots, plan: { flow } }: Playbook
     }
   }
   const onSeveral = new Set([...roots].flatMap(([{ loaded }, root]) => (loaded.hosts.length > 1 ? nodesOf(root) : [])));
-  for (const node of flow.nodes.filter((each) => !onSeveral.has(each)))
-    removeKeys(node.entry, 'run_once', 'serial', 'throttle');
+  const alone = [
+    ...flow.nodes.filter((node) => !onSeveral.has(node)),
+    ...[...roots.keys()].filter(({ loaded }) => loaded.hosts.length === 1),
+  ];
+  for (const { entry } of alone) removeKeys(entry, 'run_once', 'serial', 'throttle');
 }
 
 /** Delegates `run_once` tasks to the host that runs them anyway, because all hosts wait for a delegated task. */

@@ -1,0 +1,88 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { importProject, judgeFindings } from '@rolecall/ansible/convert';
+import { writeFiles } from '../../packages/ansible/src/testing/declared.ts';
+import { ensureAnsible } from './install.ts';
+import { resourcesIn } from './model.ts';
+
+const CACHE = join(import.meta.dirname, '../../.cache');
+let folder: string;
+
+beforeAll(() => void ensureAnsible(), 900_000);
+beforeEach(() => {
+  // Write inside the repository, so that the generated code can resolve its imports.
+  mkdirSync(CACHE, { recursive: true });
+  folder = mkdtempSync(join(CACHE, 'rewrites-'));
+});
+afterEach(() => rmSync(folder, { recursive: true }));
+
+function convert(files: Record<string, string>, isDirect = true) {
+  writeFiles(folder, { hosts: 'web ansible_user=deploy\ndb ansible_user=admin\n', ...files });
+  const [playbook, inventory, into] = [join(folder, 'site.yml'), join(folder, 'hosts'), join(folder, 'out')];
+  const direct = isDirect && { direct: { name: 'shop', args: [], fingerprint: () => 'x' } };
+  const result = importProject({ folder, playbook, inventory, into, withModules: true, ...direct });
+  return { ...result, reasons: judgeFindings(result.findings, true).reasons.map(({ what }) => what) };
+}
+
+const resources = async () => resourcesIn((await import(join(folder, 'out/site.ts'))).default)('web');
+
+test("tasks get the nearest module_defaults, and can use another role's template", async () => {
+  const { reasons } = convert({
+    'site.yml': `- hosts: web
+  become: true
+  serial: 1
+  vars_files: [missing.yml]
+  module_defaults: {ansible.builtin.copy: {mode: "0600", content: outer}}
+  roles: [one]
+  tasks:
+    - copy: {dest: /a}
+    - copy: {dest: /b, content: own}
+    - {block: [copy: {dest: /c}], module_defaults: {copy: {content: inner}}}
+`,
+    'roles/one/tasks/main.yml': '- template: {src: ../../two/templates/a.j2, dest: /other}',
+    'roles/two/templates/a.j2': 'for {{ inventory_hostname }}',
+  });
+  expect(reasons).toEqual([]);
+  expect((await resources()).map(({ params }) => [params.content, params.mode === 0o600])).toEqual([
+    ['for web', false],
+    ['outer', true],
+    ['own', true],
+    ['inner', false],
+  ]);
+});
+
+test('refuses defaults that differ for a shared role, and a delegate with another user', () => {
+  const { reasons } = convert({
+    'site.yml': `- {hosts: web, roles: [one], module_defaults: {file: {mode: "0700"}}}
+- {hosts: db, roles: [one], tasks: [{command: whoami, delegate_to: web}]}`,
+    'roles/one/tasks/main.yml': '- file: {path: /a, state: directory}',
+  });
+  expect(reasons).toEqual(['`module_defaults`', expect.stringContaining('a different ansible_user')]);
+});
+
+test('hosts resolve a home from include_vars, check a planned host name, and fail for a missing handler', async () => {
+  convert({
+    'config.yml': 'base: "~"',
+    'files/web': 'own',
+    'site.yml': `- hosts: web
+  tasks:
+    - {include_vars: "{{ item }}", loop: [config.yml]}
+    - {name: Home, file: {path: "{{ base }}/a", state: absent}}
+    - {name: Rename, hostname: {name: shop}, notify: nobody}
+    - copy: {src: "{{ ansible_hostname }}", dest: /a}
+`,
+  });
+  const all = await resources();
+  const task = (name: string) => all.find(({ key }) => key.endsWith(name))?.params.task;
+  expect(task('Home').calls).toMatchObject([{ args: { path: '~/a' }, user: 'deploy' }]);
+  expect(task('ansible_hostname is as planned').calls).toMatchObject([{ variables: { ansible_hostname: 'web' } }]);
+  expect(task('Rename').failedWhen).toEqual([expect.stringContaining('is changed')]);
+});
+
+test('the import turns an inline password lookup into a secret', async () => {
+  const site = `- {hosts: web, become: true, tasks: [copy: {dest: /a, mode: "600", content: "is {{ lookup('password', 'stored') }}"}]}`;
+  const { secrets } = convert({ 'site.yml': site, stored: 'opensesame\n' }, false);
+  expect(secrets).toMatchObject([{ value: 'opensesame' }]);
+  expect((await resources())[0]?.params.content).toContain(secrets[0]?.name);
+  expect(readFileSync(join(folder, 'out/plays/tasks-on-web/play.ts'), 'utf8')).not.toContain('opensesame');
+});
