@@ -39,7 +39,7 @@ test("tasks get the nearest module_defaults, and can use another role's template
     - copy: {dest: /b, content: own}
     - {block: [copy: {dest: /c}], module_defaults: {copy: {content: inner}}}
 `,
-    'roles/one/tasks/main.yml': '- template: {src: ../../two/templates/a.j2, dest: /other}',
+    'roles/one/tasks/main.yml': '- template: {src: ../../two/templates/a.j2, dest: /other.conf}',
     'roles/two/templates/a.j2': 'for {{ inventory_hostname }}',
   });
   expect(reasons).toEqual([]);
@@ -85,4 +85,40 @@ test('the import turns an inline password lookup into a secret', async () => {
   expect(secrets).toMatchObject([{ value: 'opensesame' }]);
   expect((await resources())[0]?.params.content).toContain(secrets[0]?.name);
   expect(readFileSync(join(folder, 'out/plays/tasks-on-web/play.ts'), 'utf8')).not.toContain('opensesame');
+});
+
+const play = (...tasks: string[]) => ({ 'site.yml': `- hosts: all\n  become: true\n  tasks: [${tasks.join(', ')}]` });
+const write = (code: string, more = '') => `{copy: {dest: /a, mode: "600", content: "{{ ${code} }}"}, ${more}}`;
+const SLURP = '{slurp: {src: /etc/key}, register: key}';
+
+test.each([
+  ['`pipe` lookup', [write("lookup('pipe', 'true', errors='ignore')")]],
+  ['`packages` is set', ['package_facts: {}', write("hostvars.db.ansible_facts.packages | default('')")]],
+  ['have localhost', [write("hostvars.localhost.release | default('')")]],
+  ['have localhost', [write("ansible_fqdn ~ hostvars.localhost.release | default('')")]],
+  ['`key` is set', [SLURP, write('hostvars.db.key.content', 'no_log: true')]],
+  ['`key` is set', ['shell: date > /etc/key', SLURP, write('hostvars.db.key.content')]],
+  ['`playbook_dir`', [write("'/backup' ~ playbook_dir ~ '/a'")]],
+])('the plan fails with "%s" (%#)', async (message, tasks) => {
+  convert(play(...tasks));
+  await expect(resources()).rejects.toThrow(message);
+});
+
+test('refuses a local request, parts of a project path, and variables that are loaded once', () => {
+  const tasks = [
+    '{uri: {url: "http://127.0.0.1:1/"}, delegate_to: localhost, register: page, run_once: true}',
+    write('conf | dirname | basename', 'vars: {conf: "{{ playbook_dir }}/conf"}'),
+    '{run_once: true, block: [include_vars: own.yml]}',
+  ];
+  const reasons = convert({ ...play(...tasks), 'own.yml': 'a: 1' }).reasons.join('\n');
+  for (const text of ['-e rolecall_local_requests', 'conf holds a path', '`run_once`']) expect(reasons).toContain(text);
+});
+
+test('hosts wait for the check of a shared file, and the environment stays secret', () => {
+  process.env.SHOP_URL = 'postgres://shop';
+  const { secrets, reasons } = convert(play(SLURP, write("hostvars.db.key.content ~ lookup('env', 'SHOP_URL')")));
+  expect([reasons, secrets]).toMatchObject([[], [{ value: 'postgres://shop' }]]);
+  expect(readFileSync(join(folder, 'out/plays/shop-tasks-on-all/play.ts'), 'utf8')).toMatch(
+    /is as planned.*t\.delegate.*SHOP_URL/s,
+  );
 });

@@ -20,6 +20,7 @@ const SITE = `- hosts: all
     - {uri: {url: "URL", return_content: true}, register: page, delegate_to: localhost, run_once: true}
     - {set_fact: {shout: "{{ page.content | upper }}"}, run_once: true}
     - {slurp: {src: /etc/hostname}, register: own_name}
+    - {copy: {dest: /tmp/peer, content: "{{ hostvars.db.own_name.content }}"}}
     - {fetch: {src: /etc/hostname, dest: fetched}, when: "ansible_distribution_version is version('5', '<')"}
     - {file: {path: /etc, state: directory}, notify: no such handler}
     - {copy: {dest: /etc/ansible/facts.d/, src: shop.fact}}
@@ -95,7 +96,7 @@ afterAll(async () => {
 });
 
 test("facts, special variables, hostvars and lookups have Ansible's values", async () => {
-  const ours = await resultsOf('apply', 'site.yml', '--yes');
+  const ours = await resultsOf('apply', 'site.yml', '--yes', '-e', 'rolecall_local_requests=true');
   expect(readFileSync(join(folder, 'credentials/web'), 'utf8')).toMatch(/^\d{7}\n$/);
   expect(ours).toEqual(await resultsOf('ansible-playbook', 'site.yml'));
 });
@@ -104,6 +105,8 @@ test('values that the plan lacks refuse the playbook, even with a default', asyn
   writeFiles(folder, {
     'refused.yml': `- hosts: all
   tasks:
+    - {slurp: {src: /etc/shadow}, register: private}
+    - copy: {dest: /e, content: "{{ hostvars.db.private.content }}"}
     - set_fact: {token: "{{ inventory_hostname }}"}
     - copy: {dest: /a, content: "{{ hostvars.db.token | default('') }}"}
     - lineinfile: {path: /b, line: "{{ hostvars.db.ansible_mounts is defined }} {{ ansible_fqdn }}"}
@@ -117,6 +120,7 @@ test('values that the plan lacks refuse the playbook, even with a default', asyn
   const { exitCode, output } = await controller('apply', 'refused.yml', '--yes');
   for (const text of [
     'Nothing was changed',
+    'world-readable',
     '`token`',
     '`ansible_mounts`',
     '`role_uuid`',

@@ -1,6 +1,6 @@
 import { type Host, type NetworkedHost, z } from '@rolecall/roles';
 import type { ExactVariables } from './direct/exact-variables.ts';
-import { Unavailable } from './direct/unavailable.ts';
+import { Unavailable, withImplicitHosts } from './direct/unavailable.ts';
 import { ansibleFacts } from './facts.ts';
 import { HostPackages, HostServices } from './host-lists.ts';
 import type { Dict } from './jinja/values.ts';
@@ -148,7 +148,7 @@ function builtIn(context: HostContext, isLegacy: boolean, variables: Variables, 
         return [nameOf(name), isLegacy ? values : evaluatedLazily(values, [exact?.special ?? {}, all], variables)];
       });
       if (isLegacy) return Object.fromEntries(entries);
-      hostvars = new Literal(Object.fromEntries(entries));
+      hostvars = new Literal(exact ? withImplicitHosts(Object.fromEntries(entries)) : Object.fromEntries(entries));
       return hostvars;
     },
   };

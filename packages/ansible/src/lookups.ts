@@ -18,6 +18,7 @@ export interface Found {
   readonly role: () => Pick<RoleAssets, 'file' | 'files' | 'variables' | 'project'>;
   /** Imported sites unwrap a single list among the terms, and turn an empty result into a string. */
   readonly keepsLists?: boolean;
+  readonly isExact?: boolean;
   /** Returns undefined to leave the call to the built-in lookups. */
   readonly outside?: (call: LookupCall) => readonly unknown[] | undefined;
 }
@@ -102,6 +103,7 @@ function runLookup([type, ...written]: readonly unknown[], { errors, wantlist: _
   } catch (error) {
     // Ansible may succeed where we cannot run the lookup, so that is not an error to ignore.
     const isOurs = error instanceof JinjaError && error.code === 'unsupported' && found.role().project !== undefined;
+    if (found.isExact && error instanceof JinjaError && !/^(value|undefined)$/.test(error.code)) throw error;
     if (error instanceof JinjaError && errors === 'ignore' && !isOurs) return [];
     throw error;
   }

@@ -71,6 +71,7 @@ function run(role: AnsibleRole, start: Start, info: HostInfo): Play {
       variables: () => variables,
       role: () => current.role,
       keepsLists: role.direct !== undefined,
+      isExact: role.direct !== undefined,
       outside: (call) => replayLookup(call, variables, role.direct !== undefined),
     }),
     role.filters && withDefinedInput(role.filters),
@@ -118,9 +119,9 @@ function programOf(role: AnsibleRole, start: Start, name: string, context: HostI
 
 type Answer = NonNullable<Result['answer']>;
 
-const questionOf = (argv: readonly string[]) =>
+const questionOf = (argv: readonly string[], readsAll = true) =>
   ask.command(argv, {
-    reads: 'everything',
+    ...(readsAll && { reads: 'everything' as const }),
     timeoutMs: 20_000,
     parse: ({ exitCode, stdout, stderr }): Answer => ({ rc: exitCode, stdout, stderr }),
   });
@@ -136,9 +137,9 @@ function questionsOf(role: AnsibleRole, start: Start, reads: readonly string[]):
       return program === undefined ? null : questionOf(program);
     },
   ]);
-  const ofVariables = programsOf(role.direct).map(({ argv, hosts }, i): [string, Question] => [
+  const ofVariables = programsOf(role.direct).map(({ argv, hosts, readsAll = false }, i): [string, Question] => [
     `variable${i}`,
-    ({ host }) => (hosts?.includes(host.name) === false ? null : questionOf(argv)),
+    ({ host }) => (hosts?.includes(host.name) === false ? null : questionOf(argv, readsAll)),
   ]);
   return Object.fromEntries([...ofTasks, ...ofVariables]);
 }
@@ -205,6 +206,7 @@ export function defineConverted(role: AnsibleRole, start: Start, complete: Compl
         rejectLocalPaths(
           items,
           all.map(({ name, role_name }) => role_name ?? name),
+          role.direct.readsPaths,
         );
       return (role.format === undefined ? items : items.map(keptWhenSkipped)).map(declareItem);
     },

@@ -95,7 +95,10 @@ export class Delegations {
 
   /** Returns true if the delegation makes `run_once` exact: all hosts wait for it, and none needs a variable from it. */
   coversRunOnce(node: TaskNode): boolean {
-    const names = [node, ...descendantsOf(node)].flatMap(setBy).filter((name) => this.#plan.flow.isRead(name));
+    const inside = [node, ...descendantsOf(node)];
+    if (inside.some((each) => each.task?.module === 'include_vars' || this.#plan.flow.mayAlsoSet(each).length > 0))
+      return false;
+    const names = inside.flatMap(setBy).filter((name) => this.#plan.flow.isRead(name));
     return this.idOf(node.entry) !== undefined && names.every((name) => this.#staysInside(name, node));
   }
 

@@ -123,7 +123,7 @@ class ProjectImport {
     mkdirSync(into, { recursive: true });
     for (const play of this.#tasks.roots.keys()) this.#convertPlay(play);
     const settings = checkSettings(project, folder, this.#usedHosts);
-    this.#left.push(...settings.left, ...this.#tasks.problems, ...this.#filters.values());
+    this.#left.unshift(...settings.left, ...this.#tasks.problems, ...this.#filters.values());
     this.#differences.push(...settings.differences);
     if (this.#filters.size > 0) writeFilters(into, this.#filters);
     if (this.#localReads.isUsed) this.#differences.push(...this.#localReads.copy.write());

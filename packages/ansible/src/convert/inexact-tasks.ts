@@ -57,6 +57,8 @@ export function inexactReason(node: TaskNode, flow: VariableFlow): string | unde
   if (!Object.hasOwn(modules, task.module)) return `no resource does what ${task.module} does`;
   if (!isNo(blockKeyword(node, 'check_mode')[0] ?? false)) return 'it has `check_mode`';
   if (/\bb64decode\b/.test(String(task.given.content))) return 'its content may be binary';
+  if (/^(copy|template)$/.test(task.module) && String(task.given.dest).endsWith('/'))
+    return 'it may create its directory';
   if (mayCopyIntoDirectory(task)) return 'its destination may be a directory';
   if (!isBootstrap && (own.until ?? own.retries) !== undefined) return 'it has `retries`';
   if (/^(line|block)infile$/.test(task.module)) return 'edits of one file must stay separate and in order';

@@ -10,7 +10,9 @@ import { PasswordLookups } from './password-lookups.ts';
 import { hasVault, readProjectFile } from './read-yaml.ts';
 import type { Finding } from './report.ts';
 import type { TaskNode } from './task-graph.ts';
-import { SENSITIVE_NAME } from './variable-flow.ts';
+import { PUBLIC_ENVIRONMENT } from './variable-flow.ts';
+
+const HIDDEN = 'rolecall-hidden-result';
 
 const isOutsideProject = (path: unknown): boolean => /^~\/|^\/(?!playbook\/|roles\/)/.test(String(path));
 
@@ -47,10 +49,11 @@ export class LookupRecorder {
   /** Returns the results, with a placeholder for each secret, or undefined if the call is not one to record. */
   record(call: LookupCall, play: TaskNode): readonly unknown[] | undefined {
     if (!this.handles(call) || hasVault(known([call.terms, call.named]))) return undefined;
+    if (JSON.stringify(call).includes(HIDDEN)) return undefined;
     const [results, variable] = [this.#results.get(play) ?? {}, lookupVariable(call)];
     this.#results.set(play, results);
     results[variable] ??= this.#run(call, play);
-    return results[variable].map((value) => (hasVault(value) ? 'secret' : value));
+    return results[variable].map((value) => (hasVault(value) ? HIDDEN : value));
   }
 
   #run(call: LookupCall, { at, source }: TaskNode): readonly unknown[] {
@@ -61,9 +64,7 @@ export class LookupRecorder {
     if (call.name === 'env') {
       return terms.map((name) => {
         const value = process.env[name];
-        if (value && SENSITIVE_NAME.test(name)) return new DecryptedText(value);
-        if (value && !/^(HOME|USER|LOGNAME|PWD)$/.test(name))
-          report(`the environment variable ${name} is stored in plain text`);
+        if (value && !PUBLIC_ENVIRONMENT.includes(name)) return new DecryptedText(value);
         return value ?? (call.named.default === undefined ? '' : call.named.default);
       });
     }

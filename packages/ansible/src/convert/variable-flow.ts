@@ -21,12 +21,11 @@ import {
 /** The facts that later tasks read from a `setup` task, by its arguments. */
 export const gatheredFacts = new WeakMap<Entry, readonly string[]>();
 
-/** Matches the names of environment variables whose values become secrets. */
-export const SENSITIVE_NAME = /pass|pwd.|.pwd|secret|token|key|credential|auth/i;
+/** The environment variables whose values do not become secrets. */
+export const PUBLIC_ENVIRONMENT: readonly string[] = ['HOME', 'LOGNAME', 'PATH', 'PWD', 'USER'];
 
 const SECRET_LOOKUP = new RegExp(
-  `\\b(lookup|query|q)\\(\\W+[\\w.]*(password|env\\W+\\w*(${SENSITIVE_NAME.source}))`,
-  'i',
+  `\\b(lookup|query|q)\\(\\W+[\\w.]*(password|env\\b(?!\\W+(${PUBLIC_ENVIRONMENT.join('|')})\\b))`,
 );
 const looksUpSecret = (value: unknown): boolean => SECRET_LOOKUP.test(JSON.stringify(value) ?? '');
 

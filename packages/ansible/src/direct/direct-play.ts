@@ -8,10 +8,15 @@ export const FACT_PROGRAMS: Readonly<Record<string, readonly string[]>> = {
   ansible_default_ipv4: ['ip', '-4', 'route', 'get', '8.8.8.8'],
 };
 
+/** The variables whose values are placeholders. */
+export const LOCAL_PATHS: readonly string[] = ['playbook_dir', 'inventory_dir', 'role_path'];
+
 /** Marks a play that runs without a review. Each variable then has Ansible's value, or fails the plan when it is read. */
 export interface DirectPlay {
   /** The special variables that Ansible has reported. */
   readonly variables: Dict;
+  /** Set if a task may read one of `LOCAL_PATHS`. Their values are then also rejected inside other paths. */
+  readonly readsPaths: boolean;
   /** Keys of `FACT_PROGRAMS`. */
   readonly readFacts: readonly string[];
   /** Undefined if `hostvars` is unavailable. It uses Rolecall's host names. */
@@ -31,10 +36,16 @@ export type Outputs = Readonly<Record<string, Readonly<Record<string, string>>>>
 /** Returns the read-only programs that run before the plan. Those without `hosts` run on every host. */
 export function programsOf(
   play: DirectPlay | undefined,
-): readonly { name: string; argv: readonly string[]; hosts?: readonly string[] }[] {
+): readonly { name: string; argv: readonly string[]; hosts?: readonly string[]; readsAll?: boolean }[] {
   const files = Object.entries(play?.hostvars?.files ?? {});
   return [
     ...(play?.readFacts ?? []).map((name) => ({ name, argv: FACT_PROGRAMS[name] ?? [] })),
-    ...files.map(([name, { path, hosts }]) => ({ name, hosts, argv: ['base64', '-w0', '--', path] })),
+    // The output is stored, so the file must be one that every user can read, or a public key.
+    ...files.map(([name, { path, hosts }]) => ({
+      name,
+      hosts,
+      readsAll: path.endsWith('.pub'),
+      argv: ['base64', '-w0', '--', path],
+    })),
   ];
 }

@@ -55,7 +55,7 @@ export class ExactVariables {
     const { ansible_facts: _, ...approximate } = ansibleFacts(host);
     const facts = { ...approximate, ...NOT_GATHERED, ...this.#readFacts(host.name, approximate) };
     const short = Object.entries(facts).map(([name, value]) => [name.replace(/^ansible_(?!local$)/, ''), value]);
-    return { ...facts, ansible_facts: withLazyMembers({ ...Object.fromEntries(short), ...more }) };
+    return { ...facts, ansible_facts: withLazyMembers({ ...more, ...Object.fromEntries(short) }) };
   }
 
   #readFacts(host: string, approximate: Dict): Dict {
@@ -87,7 +87,9 @@ export class ExactVariables {
       .filter(([, { hosts }]) => hosts.includes(name))
       .map(([variable, { path }]) => {
         const content = this.#outputs === undefined ? '' : this.#outputs[name]?.[variable];
-        const missing = new Unavailable(`other hosts need ${path} of ${name}, which cannot be read before the play`);
+        const missing = new Unavailable(
+          `other hosts need ${path} of ${name}, which must exist before the play, and be world-readable or a *.pub file`,
+        );
         return [
           variable,
           content === undefined
@@ -95,13 +97,14 @@ export class ExactVariables {
             : { changed: false, content, encoding: 'base64', failed: false, source: path },
         ];
       });
+    const ofTasks = allUnavailable(assigned, 'is set by a task, so `hostvars` does not have it');
     const facts = () =>
       peer
-        ? this.factsOf(peer)
+        ? this.factsOf(peer, ofTasks)
         : allUnavailable(Object.keys(this.factsOf(reader)), `of ${name} is not known in this play`);
     return {
-      ...(!withoutFacts.includes(name) && facts()),
-      ...allUnavailable(assigned, 'is set by a task, so `hostvars` does not have it'),
+      ...(withoutFacts.includes(name) ? { ansible_facts: withLazyMembers(ofTasks) } : facts()),
+      ...ofTasks,
       ...Object.fromEntries(results),
     };
   }

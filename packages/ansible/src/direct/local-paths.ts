@@ -4,7 +4,7 @@ import type { Item } from '../items.ts';
 import { inTexts, lookupsIn, namesIn } from '../jinja/names.ts';
 import type { Dict } from '../jinja/values.ts';
 
-function namesOutsideLookups(parsed: unknown): readonly string[] {
+export function namesOutsideLookups(parsed: unknown): readonly string[] {
   const names = [...namesIn(parsed)];
   for (const name of namesIn(lookupsIn(parsed))) names.splice(names.indexOf(name), 1);
   return names;
@@ -29,9 +29,10 @@ function effectOf({ kind, key, params }: Item): unknown {
  * `playbook_dir`, `inventory_dir` and `role_path` are placeholders, which only serve to find the project's files.
  * @throws RoleError if one would reach a host
  */
-export function rejectLocalPaths(items: readonly Item[], roles: readonly string[]): void {
+export function rejectLocalPaths(items: readonly Item[], roles: readonly string[], readsPaths: boolean): void {
   const names = roles.map((name) => `|roles/${name.replace(/\W/g, '\\$&')}`).join('');
-  const placeholder = new RegExp(`(?:[^\\w.}]|\\\\[nt]|\\s-\\w)/(playbook${names})[/"]`);
+  const start = readsPaths ? '' : '(?:[^\\w.}]|\\\\[nt]|\\s-\\w)';
+  const placeholder = new RegExp(`${start}/(playbook${names})(?![\\w.-])`);
   const item = items.find((each) => placeholder.test(JSON.stringify(effectOf(each))));
   if (item === undefined) return;
   const message = '`playbook_dir`, `inventory_dir` and `role_path` can only name files that are read from the project';

@@ -186,7 +186,10 @@ export class CallBuilder {
         throw error;
       }
     };
-    return mapChildren(this.#variables.get('hostvars'), (own) =>
+    const hostvars = this.#variables.get('hostvars') as Dict;
+    // This throws for an implicit localhost, which is not among the keys.
+    for (const name of members) Reflect.get(hostvars, name);
+    return mapChildren(hostvars, (own) =>
       encode(
         Object.fromEntries(
           Object.keys(own as Dict)

@@ -36,7 +36,7 @@ export function factIn(node: Expression): string[] | undefined {
 export function membersIn(node: unknown): readonly string[] {
   if (typeof node !== 'object' || node === null) return [];
   const own = asItem(node as Expression);
-  if (own.is === 'literal') return String(own.value).split('.');
+  if (own.is === 'literal') return [String(own.value), ...String(own.value).split('.')];
   if (factIn(own) !== undefined) return [];
   if (own.is === 'call' && lookupsIn(own)[0] === own)
     return membersIn({ ...own.args, positional: own.args.positional.slice(1) });

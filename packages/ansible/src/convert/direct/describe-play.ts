@@ -1,6 +1,6 @@
 import { hostname } from 'node:os';
 import { relative } from 'node:path';
-import { type DirectPlay, FACT_PROGRAMS } from '../../direct/direct-play.ts';
+import { type DirectPlay, FACT_PROGRAMS, LOCAL_PATHS } from '../../direct/direct-play.ts';
 import { namesInTexts } from '../../jinja/names.ts';
 import type { Dict } from '../../jinja/values.ts';
 import { PLAYBOOK } from '../../project.ts';
@@ -62,6 +62,7 @@ export function describePlay(
   const shared = new Set(nodes.flatMap((node) => sharedNamesOf(node, playbook)));
   const own = {
     variables: Object.fromEntries(Object.entries(specialVariables(play.loaded)).filter(([name]) => read.has(name))),
+    readsPaths: LOCAL_PATHS.some((name) => read.has(name)),
     readFacts: Object.keys(FACT_PROGRAMS).filter(
       (name) => shared.has(name) || (name === 'ansible_distribution_version' && read.has(name)),
     ),

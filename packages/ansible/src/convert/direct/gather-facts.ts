@@ -8,7 +8,7 @@ import { isSelected } from '../tag-selection.ts';
 import type { TaskNode } from '../task-graph.ts';
 import { gatheredFacts, type VariableFlow } from '../variable-flow.ts';
 import { nodesOf, type Playbook, prependTo, setAction } from './edit-tasks.ts';
-import { checkOfReading, sharedNamesOf } from './shared-values.ts';
+import { checkOfReading, sharedNamesOf, waitForChecks } from './shared-values.ts';
 
 const GATHERED = 'rolecall_gathered';
 
@@ -86,6 +86,7 @@ export function gatherFacts(playbook: Playbook): void {
     const keywords = { name: 'Gathering Facts', ...(names.length > 0 && { register: GATHERED }) };
     const setup = asSetup(keywords, { gather_subset, gather_timeout, fact_path }, facts);
     const checks = names.map((name) => checkOfReading(name, `${GATHERED}.ansible_facts`));
-    prependTo(play, [setup, ...checks, ...(sharesFqdn ? [checkOfReading('ansible_fqdn')] : [])]);
+    const wait = renames && index > 0 ? waitForChecks('ansible_fqdn', play, playbook) : [];
+    prependTo(play, [setup, ...checks, ...(sharesFqdn ? [checkOfReading('ansible_fqdn'), ...wait] : [])]);
   }
 }

@@ -9,6 +9,7 @@ import { gatherFacts } from './gather-facts.ts';
 import { sendLocalRequests } from './local-requests.ts';
 import { failOnMissingHandlers } from './missing-handlers.ts';
 import { applyModuleDefaults } from './module-defaults.ts';
+import { pathOperations } from './path-operations.ts';
 import { dropNeedlessRunOnce, waitForRunOnce } from './run-once.ts';
 import { checkSharedFiles, shareDelegatedFiles } from './shared-values.ts';
 
@@ -58,6 +59,7 @@ export function rewriteTasks(playbook: Playbook): readonly Finding[] {
   waitForRunOnce(playbook);
   const findings = [
     ...requests,
+    ...pathOperations(playbook),
     ...failOnMissingHandlers(playbook),
     ...checkSharedFiles(playbook),
     ...shareDelegatedFiles(playbook),

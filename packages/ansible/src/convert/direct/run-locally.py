@@ -17,7 +17,7 @@ def request(args):
     result = json.loads(done.stdout)
     if result.get("failed"):
         raise RuntimeError(result.get("msg"))
-    result.pop("invocation", None)
+    result = {name: value for name, value in result.items() if name != "invocation" and "cookie" not in name}
     return {"changed": False, "failed": False, **result}
 
 

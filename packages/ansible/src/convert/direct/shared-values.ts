@@ -2,6 +2,7 @@ import { inTexts, namesIn } from '../../jinja/names.ts';
 import type { Expression } from '../../jinja/nodes.ts';
 import { isOn, keywordsAround } from '../host-task-reasons.ts';
 import type { ProjectTasks } from '../plan-host-tasks.ts';
+import type { ReadPlay } from '../read-play.ts';
 import type { Entry } from '../read-task.ts';
 import type { Finding } from '../report.ts';
 import { ancestorsOf, conditionsIn, inTemplatesOf, type TaskNode } from '../task-graph.ts';
@@ -35,6 +36,16 @@ export const checkOfReading = (value: string, other = 'hostvars[inventory_hostna
     fail_msg: `${value} has changed, but the plan has used its old value. Apply again.`,
   });
 
+/** Returns a task that keeps the hosts of a play from using a shared value before all of them have checked theirs. */
+export function waitForChecks(name: string, play: ReadPlay, playbook: Playbook): readonly Entry[] {
+  const [first, ...others] = play.loaded.hosts;
+  const isRead = nodesOf(playbook.roots.get(play) as TaskNode).some((node) =>
+    sharedNamesOf(node, playbook).includes(name),
+  );
+  const keywords = { name: 'Wait for all hosts', run_once: true, delegate_to: first };
+  return isRead && others.length > 0 ? [setAction(keywords, 'stat', { path: '/' })] : [];
+}
+
 /** Returns the `slurp` tasks whose files the plan can read ahead. */
 function readableFiles({ roots, plan: { flow } }: Playbook) {
   const order = [...roots].flatMap(([play, root]) => nodesOf(root).map((node) => ({ node, play })));
@@ -47,6 +58,14 @@ function readableFiles({ roots, plan: { flow } }: Playbook) {
     if (delegate === undefined ? isOn(node, 'run_once') : !play.loaded.hosts.includes(String(delegate))) return [];
     const hosts = delegate === undefined ? play.loaded.hosts : [String(delegate)];
     const [before, after] = [order.slice(0, index + 1), order.slice(index + 1)];
+    const mayWrite = ({ node: { task: other } }: { node: TaskNode }) =>
+      other !== undefined &&
+      !/^(fetch|file|stat|slurp|wait_for)$/.test(other.module) &&
+      !other.given.creates &&
+      JSON.stringify(other.given).includes(path);
+    const hides = ({ node: other }: { node: TaskNode }) =>
+      isOn(other, 'no_log') && flow.namesOf(other.entry).some((read) => read === name || read === 'hostvars');
+    if (before.some(mayWrite) || after.some(hides)) return [];
     return [{ node, play, name, path, hosts, isDelegated: delegate !== undefined, before, after }];
   });
 }
@@ -62,7 +81,8 @@ const storedWarning = (node: TaskNode, path: string): Finding =>
   warningAt(node, `other hosts need ${path}, so the plan reads it, and stores it in plain text`);
 
 export function checkSharedFiles(playbook: Playbook): readonly Finding[] {
-  return sharedFiles(playbook).map(({ node, name, path }) => {
+  return sharedFiles(playbook).map(({ node, play, name, path }) => {
+    for (const task of waitForChecks(name, play, playbook)) insertAfter(node, task);
     insertAfter(node, checkOfReading(`${name}.content`));
     return storedWarning(node, path);
   });
