@@ -21,7 +21,7 @@ export class Conditional extends Recorded {
     this.value = value;
   }
 
-  /** Returns true if `value` is the one that this file, and the conditional ones before it, override. */
+  /** Returns true if this file, or a conditional file before it, overrides `value`. */
   covers(value: unknown): boolean {
     return this.fallback instanceof Conditional ? this.fallback.covers(value) : this.fallback === value;
   }

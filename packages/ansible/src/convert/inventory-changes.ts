@@ -7,7 +7,7 @@ import type { VariableFlow } from './variable-flow.ts';
 
 const INVENTORY_VARIABLES = ['groups', 'group_names', 'hostvars', 'vars'];
 
-/** Returns the names of hosts and groups, including those that only have a file of variables. */
+/** Returns the names of hosts and groups, including groups that only have a file of variables. */
 function takenNames({ hosts, groups, inventories, plays }: LoadedProject): readonly string[] {
   const files = [
     ...inventories,

@@ -178,7 +178,7 @@ export class VariableFlow {
   /** Returns the variables that later plays get from a task. */
   passedOnBy(node: TaskNode): readonly string[] {
     if (node.task?.module !== 'set_fact' && !this.onHost.has(node)) return setBy(node);
-    // A name such as `{{ item }}` matches every variable, which is no reason to leave them all to the host.
+    // A name such as `{{ item }}` matches every variable, but that must not move every task to the host.
     const isLikely = (name: string) =>
       this.onHost.has(node) ||
       JSON.stringify(node.entry).includes(`"${name}"`) ||

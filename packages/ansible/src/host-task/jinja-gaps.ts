@@ -6,7 +6,7 @@ import { hostEngine } from './host-engine.ts';
 
 const { filters, tests } = hostEngine();
 
-/** Those of dates, `loop` and `cycler`, followed by those of plain values. */
+/** The methods of dates, `loop`, `cycler` and plain values. */
 const METHODS = [
   ...'total_seconds strftime isoformat timestamp weekday cycle changed next reset'.split(' '),
   ...Object.keys({ ...textMethods, ...listMethods, ...dictMethods }),
