@@ -68,7 +68,7 @@ test('hosts resolve a home from include_vars, check a planned host name, and fai
   tasks:
     - {include_vars: "{{ item }}", loop: [config.yml]}
     - {name: Home, file: {path: "{{ base }}/a", state: absent}}
-    - {name: Rename, hostname: {name: shop}, notify: nobody}
+    - {name: Rename, hostname: {name: shop}, notify: missing}
     - copy: {src: "{{ ansible_hostname }}", dest: /a}
 `,
   });

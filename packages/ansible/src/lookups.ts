@@ -65,7 +65,7 @@ const LOOKUPS: Readonly<Record<string, Lookup>> = {
     if (option !== undefined)
       throw new JinjaError('unsupported', `\`${option}\` of the template lookup is not supported`);
     const values = Object.entries(own as Dict).map(([name, value]) => [name, asData(value)]);
-    // Those of the enclosing template would be wrong here.
+    // The paths of the enclosing template would be wrong here.
     const paths = ['template_path', 'template_destpath'].filter((name) => variables().raw(name) !== undefined);
     const restore = variables().add(
       { ...allUnavailable(paths, 'is not available in a lookup'), ...Object.fromEntries(values) },

@@ -1,4 +1,4 @@
-/** What a difference means for a playbook that runs without a review. Without one, the playbook is refused. */
+/** The effect of a difference on a playbook that runs without a review. Without one, the playbook is refused. */
 export type Impact =
   /** It only concerns a site that replaces the playbook, or a host task makes up for it. */
   | 'none'

@@ -97,7 +97,7 @@ export const LANGUAGE: Readonly<Record<string, Write>> = {
     const entries = Object.entries(values).map(([name, value]) => {
       const isOnHost = namesInTexts(value).some((variable) => locals.onHost.has(variable));
       const property = name.includes('{{') ? `[String(${valueCode(name, locals)})]` : key(name);
-      // Nobody reads the code of a direct run, and as data, a value is evaluated only once.
+      // Data is evaluated only once, and the code of a direct run need not be readable.
       return [
         property,
         usage.defer || isOnHost || mayBeNumber(value) ? dataCode(value) : valueCode(value, locals),

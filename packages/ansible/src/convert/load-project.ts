@@ -36,7 +36,7 @@ export interface DirectRun {
   readonly args: readonly string[];
   /** The value of `ansible_connection`, other than SSH, that leads to the same host as this run. */
   readonly connection?: string;
-  /** True if the run logs in as Ansible would, so that root cannot stand in for an unknown user. */
+  /** True if the run logs in as Ansible would, so that an unknown user must not default to root. */
   readonly logsIn?: boolean;
   /** Returns a suffix for the name of a secret with this value. */
   readonly fingerprint: (value: string) => string;

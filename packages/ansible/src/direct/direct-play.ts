@@ -40,7 +40,7 @@ export function programsOf(
   const files = Object.entries(play?.hostvars?.files ?? {});
   return [
     ...(play?.readFacts ?? []).map((name) => ({ name, argv: FACT_PROGRAMS[name] ?? [] })),
-    // The output is stored, so the file must be one that every user can read, or a public key.
+    // The output is stored, so the file must be world-readable, or a public key.
     ...files.map(([name, { path, hosts }]) => ({
       name,
       hosts,

@@ -45,7 +45,7 @@ export function availableIn(values: Dict, isRequired: (name: string) => boolean 
   return Object.fromEntries(entries);
 }
 
-/** Ansible makes up these hosts when they are asked for, and gives them the variables of the group `all`. */
+/** Ansible creates these hosts on demand, and gives them the variables of the group `all`. */
 export function withImplicitHosts(hostvars: Dict): Dict {
   for (const name of ['localhost', '127.0.0.1', '::1'].filter((host) => !Object.hasOwn(hostvars, host)))
     Object.defineProperty(hostvars, name, { get: () => new Unavailable(`\`hostvars\` does not have ${name}`).value });

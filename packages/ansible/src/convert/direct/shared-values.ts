@@ -18,7 +18,7 @@ function wordsAfterHostvars(node: unknown): readonly string[] {
   return words.flatMap((word) => [word, `ansible_${word}`]);
 }
 
-/** Returns the variables that a task seems to read from `hostvars`. One that is missed here fails the plan. */
+/** Returns the variables that a task seems to read from `hostvars`. Reading any other fails the plan. */
 export function sharedNamesOf(node: TaskNode, { plan, definitions }: ProjectTasks): readonly string[] {
   const names = plan.flow.namesOf(node.entry);
   if (!names.includes('hostvars')) return [];
@@ -29,7 +29,7 @@ export function sharedNamesOf(node: TaskNode, { plan, definitions }: ProjectTask
   ];
 }
 
-/** Returns a task that fails if a value is no longer the one that the plan has used. */
+/** Returns a task that fails if a value has changed since the plan. */
 export const checkOfReading = (value: string, other = 'hostvars[inventory_hostname]'): Entry =>
   setAction({ name: `Check that ${value} is as planned`, ignore_errors: false }, 'assert', {
     that: [`${value} == ${other}.${value}`],
