@@ -16,7 +16,7 @@ const TIMEOUT_MS = 600_000;
 /** The targets that need `controller ansible-playbook`, each with one of the reasons. */
 const REFUSED: Readonly<Record<string, RegExp>> = {
   connection: /fetch/,
-  delegate_to: /delegate_to|add_host|hostvars/,
+  delegate_to: /`delegate_to`|the play runs on localhost/,
   fetch: /fetch/,
   become: /ansible_become_method/,
   async: /poll: 0/,

@@ -51,5 +51,9 @@
     - command: rm {{ output_dir }}/again
     - copy: { dest: "{{ output_dir }}/again", content: a }
     - command: rm {{ output_dir }}/again {{ output_dir }}/old.yml
+    - shell: touch ~/acl && setfacl -m nobody:r ~/acl
+    - lineinfile: { path: ~/acl, line: a }
+    - copy: { dest: ~/acl, content: b }
+    - shell: getfacl ~/acl | grep nobody && rm ~/acl
     - meta: end_play
     - command: /bin/false

@@ -23,6 +23,7 @@ except ImportError as error:
 EXIT_CODE = 75
 FILE_PLACEHOLDER = "\ue002file\ue002"
 BINARY_MARKER = "\ue002base64\ue002"
+REMOTE_TMP = "~/.ansible/tmp"
 MAX_DIFF_BYTES = 100_000
 
 
@@ -147,6 +148,8 @@ def run(request, folder):
     arguments = {**request["arguments"], "_ansible_module_name": request["module"].split(".")[-1]}
     if arguments["_ansible_check_mode"]:  # Otherwise a module may create ~/.ansible.
         arguments["_ansible_tmpdir"] = folder
+    elif os.access(os.path.expanduser("~"), os.W_OK):
+        arguments["_ansible_remote_tmp"] = REMOTE_TMP
     if request.get("action") == "script":
         check_script(arguments)
     if request.get("file") is not None:
@@ -168,6 +171,17 @@ def run(request, folder):
     finish(result_of(*execute(*command_for(request, arguments, folder), folder)))
 
 
+def make_folder(request):
+    """Prefers Ansible's directory, because a file loses its ACLs if its new content comes from another file system."""
+    if "result" in request and not request.get("user"):
+        try:
+            os.makedirs(os.path.expanduser(REMOTE_TMP), 0o700, exist_ok=True)
+            return tempfile.mkdtemp(prefix="rolecall-task-", dir=os.path.expanduser(REMOTE_TMP))
+        except OSError:
+            pass  # The home directory may be read-only or full.
+    return tempfile.mkdtemp(prefix="rolecall-task-")
+
+
 def child(request):
     if "result" in request:
         output = os.open(request["result"], os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
@@ -176,7 +190,7 @@ def child(request):
     user = request.get("user")
     become(user or "root")
     os.chdir("/" if user else "/root")
-    folder = tempfile.mkdtemp(prefix="rolecall-task-")
+    folder = make_folder(request)
     os.environ.update(request["environment"])
     try:
         run(request, folder)
