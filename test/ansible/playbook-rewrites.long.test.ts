@@ -122,3 +122,28 @@ test('hosts wait for the check of a shared file, and the environment stays secre
     /is as planned.*t\.delegate.*SHOP_URL/s,
   );
 });
+
+test('warns about facts that Ansible would gather again after a change', () => {
+  const { findings } = convert({
+    'site.yml': `- {hosts: web, tasks: [command: "mkswap {{ ansible_swaptotal_mb }}"]}
+- hosts: web
+  vars: {device: wg0}
+  tasks:
+    - {command: "echo {{ ansible_os_family }}", when: ansible_docker0 is defined}
+    - command: "echo {{ ansible_facts[device].mtu }}"`,
+  });
+  const warnings = judgeFindings(findings, false).warnings.map(({ what }) => what.split(' has its value from')[0]);
+  expect(warnings).toEqual(['ansible_docker0', 'ansible_facts']);
+});
+
+test('an imported site keeps the lists of a lookup', async () => {
+  const task = `copy: {dest: /a, content: "{{ query('list', [1, 2]) | length }}"}`;
+  convert({ 'site.yml': `- {hosts: web, become: true, tasks: [${task}]}` }, false);
+  expect((await resources())[0]?.params.content).toBe('1');
+});
+
+test('an imported site does not ignore a lookup that it cannot run', async () => {
+  const task = `copy: {dest: /a, content: "{{ lookup('pipe', 'true', errors='ignore') }}"}`;
+  convert({ 'site.yml': `- {hosts: web, become: true, tasks: [${task}]}` }, false);
+  await expect(resources()).rejects.toThrow('the `pipe` lookup is not available');
+});

@@ -16,8 +16,8 @@ import { asData, type Variables } from './variables.ts';
 export interface Found {
   readonly variables: () => Variables;
   readonly role: () => Pick<RoleAssets, 'file' | 'files' | 'variables' | 'project'>;
-  /** Imported sites unwrap a single list among the terms, and turn an empty result into a string. */
-  readonly keepsLists?: boolean;
+  /** Sites imported by 0.1.0 unwrap a single list among the terms, turn an empty result into a string, and can ignore an unavailable lookup. */
+  readonly isLegacy?: boolean;
   readonly isExact?: boolean;
   /** Returns undefined to leave the call to the built-in lookups. */
   readonly outside?: (call: LookupCall) => readonly unknown[] | undefined;
@@ -97,12 +97,13 @@ function runLookup([type, ...written]: readonly unknown[], { errors, wantlist: _
     const plugin = LOOKUPS[name];
     if (plugin !== undefined) return plugin(terms, named, found);
     if (!LOOP_NAMES.includes(name)) throw new JinjaError('unsupported', `the \`${name}\` lookup is not available`);
-    if (found.keepsLists && listLookup(name)) return lookUpList(name, terms);
+    if (!found.isLegacy && listLookup(name)) return lookUpList(name, terms);
     // Every `with_*` loop is also a lookup.
     return itemsFor(`with_${name}`, terms.length === 1 ? terms[0] : terms, found.role());
   } catch (error) {
     // Ansible may succeed where we cannot run the lookup, so that is not an error to ignore.
     const isOurs = error instanceof JinjaError && error.code === 'unsupported' && found.role().project !== undefined;
+    if (!found.isLegacy && !LOOKUP_NAMES.includes(name)) throw error;
     if (found.isExact && error instanceof JinjaError && !/^(value|undefined)$/.test(error.code)) throw error;
     if (error instanceof JinjaError && errors === 'ignore' && !isOurs) return [];
     throw error;
@@ -115,7 +116,7 @@ export function lookups(found: Found): Readonly<Record<string, Callable>> {
   const lookup = new Callable((all, named) => {
     if (isRandomPassword(all) && passwordTerm(textOf(all[1]), named)) refuseInPlan('a random password');
     const values = runLookup(all, named, found);
-    if (found.keepsLists && listLookup(all[0]) && values.length === 0) return values;
+    if (!found.isLegacy && listLookup(all[0]) && values.length === 0) return values;
     return named.wantlist === true && isList(values) ? values : combine(values);
   });
   return { lookup, query, q: query };

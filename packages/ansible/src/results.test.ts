@@ -84,7 +84,10 @@ test("copy writes a dictionary as Python's json.dumps does", async () => {
 test.each([
   ['[{ command: a, with_zip_cycle: [[a], [b]] }]', '`with_zip_cycle` needs a lookup'],
   ['[{ import_tasks: inner.yml, when: item is defined }]', 'reads the loop variable of a task inside'],
-  ['[{ debug: { var: a }, register: shown }, { command: "b {{ shown.msg }}" }]', 'Later tasks need its result, shown'],
+  [
+    '[{ fetch: { src: a, dest: b }, register: shown }, { command: "b {{ shown.msg }}" }]',
+    'Later tasks need its result, shown',
+  ],
   ['[{ command: a, when: "1 < {{ limit }}" }]', '{{ }} in the middle'],
   ['[{ copy: { src: tree, dest: /srv } }]', 'the empty directory empty'],
   ['[{ command: a, loop: [a], notify: "restart {{ item }}" }]', '`notify` depends on the loop item'],

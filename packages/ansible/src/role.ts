@@ -70,7 +70,7 @@ function run(role: AnsibleRole, start: Start, info: HostInfo): Play {
     lookups({
       variables: () => variables,
       role: () => current.role,
-      keepsLists: role.direct !== undefined,
+      isLegacy,
       isExact: role.direct !== undefined,
       outside: (call) => replayLookup(call, variables, role.direct !== undefined),
     }),

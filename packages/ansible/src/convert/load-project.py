@@ -28,9 +28,8 @@ from ansible.utils.collection_loader import AnsibleCollectionConfig
 from ansible.utils.display import Display
 from ansible.vars.plugins import get_vars_from_inventory_sources, get_vars_from_path
 
-# PYTHONSAFEPATH would hide this directory, which may also be read-only.
+# PYTHONSAFEPATH would hide this directory.
 sys.path.append(os.path.dirname(__file__))
-sys.dont_write_bytecode = True
 from plain_values import encrypted_names, exposed, load_and_record_encryption, load_from_file, plain, plain_files, variables
 
 IS_DIRECT = "ROLECALL_WHOLE_INVENTORY" in os.environ

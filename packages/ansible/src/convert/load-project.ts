@@ -115,7 +115,7 @@ export interface LoadedProject {
   readonly tags: readonly string[];
   /** The user that SSH chooses if Ansible names none. */
   readonly loginUser?: string;
-  /** The names under which inventory hosts are enrolled, where they are known. */
+  /** The names under which inventory hosts are enrolled, if they are known. */
   readonly enrolledNames?: ReadonlyMap<string, string> | undefined;
   readonly inventories: readonly string[];
   readonly direct?: DirectRun | undefined;
@@ -186,7 +186,7 @@ export function loadProject({
     ...extraVars.map((values) => `--extra-vars=${values}`),
     ...(direct?.args ?? []),
   ];
-  const { status, output, stderr, error } = spawnSync(checkedPython(), [LOAD, ...args], {
+  const { status, output, stderr, error } = spawnSync(checkedPython(), ['-B', LOAD, ...args], {
     cwd: direct === undefined ? folder : undefined,
     // An import reports a single unreadable source, but a playbook would be applied without its hosts.
     env: { ...ansibleEnvironment(), ...(direct && { ROLECALL_WHOLE_INVENTORY: '1' }) },

@@ -9,7 +9,7 @@ import type { TaskNode } from './task-graph.ts';
 
 const PACK = join(import.meta.dirname, 'pack-source.py');
 
-/** Where Ansible looks for a relative source. `owner` is the directory of the task's role or play. */
+/** The directories in which Ansible looks for a relative source. `owner` is that of the task's role or play. */
 interface Origin {
   readonly owner: string;
   readonly playbookDirectory: string;

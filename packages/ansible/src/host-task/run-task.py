@@ -1,7 +1,7 @@
 """Runs an Ansible module for an `ansible.task` resource.
 
 Standard input is JSON; run-module.ts describes it. The result goes to a file, because output is copied to the run's log.
-During a plan it is printed. items.ts defines RUN_MODULE, the text of run-module.py.
+During a plan it is printed.
 """
 import sys
 
@@ -25,6 +25,8 @@ FILE_PLACEHOLDER = "\ue002file\ue002"
 BINARY_MARKER = "\ue002base64\ue002"
 REMOTE_TMP = "~/.ansible/tmp"
 MAX_DIFF_BYTES = 100_000
+# The text of run-module.py, which items.ts defines in front of this program.
+RUN_MODULE = globals()["RUN_MODULE"]
 
 
 def become(name):

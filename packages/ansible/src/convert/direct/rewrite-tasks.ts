@@ -12,6 +12,7 @@ import { applyModuleDefaults } from './module-defaults.ts';
 import { pathOperations } from './path-operations.ts';
 import { dropNeedlessRunOnce, waitForRunOnce } from './run-once.ts';
 import { checkSharedFiles, shareDelegatedFiles } from './shared-values.ts';
+import { staleFacts } from './stale-facts.ts';
 
 function defineTemplatePaths({ plan: { flow } }: Playbook): void {
   for (const { entry, task } of flow.nodes.filter((node) => node.task?.module === 'template')) {
@@ -59,6 +60,7 @@ export function rewriteTasks(playbook: Playbook): readonly Finding[] {
   waitForRunOnce(playbook);
   const findings = [
     ...requests,
+    ...staleFacts(playbook),
     ...pathOperations(playbook),
     ...failOnMissingHandlers(playbook),
     ...checkSharedFiles(playbook),
