@@ -2,6 +2,7 @@ import { RoleError } from '@rolecall/roles';
 import type { Item } from '../items.ts';
 import { JinjaError } from '../jinja/error.ts';
 import type { Dict } from '../jinja/values.ts';
+import { attemptTask } from '../task-errors.ts';
 import { hasSecrets, needsOf } from './check-specs.ts';
 import { Execution } from './execution.ts';
 import { failureReason } from './failure.ts';
@@ -56,7 +57,8 @@ export function rehearse(tasks: readonly Rehearsed[]): void {
     const flags = Object.entries(spec.flags);
     if (flags.some(([flag, isSet]) => known.has(flag) && Object.hasOwn(facts, flag) !== isSet)) continue;
     const hasInputs = [...needsOf(spec), ...Object.keys(spec.flags)].every((name) => known.has(name));
-    const after: Dict | undefined = hasInputs && isSelfContained(task) ? factsAfter(task, facts) : undefined;
+    const after: Dict | undefined =
+      hasInputs && isSelfContained(task) ? attemptTask(() => factsAfter(task, facts)) : undefined;
     const caught = spec.catches === undefined ? [] : [spec.catches, 'ansible_failed_result', 'ansible_failed_task'];
     for (const name of [...sets, ...caught]) {
       if (after === undefined) known.delete(name);
