@@ -10,6 +10,7 @@ import { precheckParentDirectory } from '../host/precheck-parent.ts';
 import { reasonOf } from '../host/read-each.ts';
 import { insteadOf, needFolder } from '../host/regular-file.ts';
 import { isNonEmptyDirectory, removeTree } from '../host/remove-tree.ts';
+import { setgidWarnings } from '../host/setgid.ts';
 import { followLink } from './follow-link.ts';
 import type { DirectoryParams } from './resource.ts';
 
@@ -98,6 +99,7 @@ export const directoryProvider: Provider<DirectoryParams, DirectoryState> = {
   together: true,
   canOverlap: () => true,
   write,
+  affects: setgidWarnings,
   foresee: (host, change, folders) =>
     precheckParentDirectory(host, change.params.path, ownershipAfter(change, DEFAULT_MODE), folders),
   footprint: ({ path, parents = false }) => ({ paths: [path], createsParents: parents }),

@@ -12,6 +12,7 @@ import { type Ownership, ownershipAfter, ownershipOf, ownershipText, statedText 
 import { precheckParentDirectory } from '../host/precheck-parent.ts';
 import { readEach } from '../host/read-each.ts';
 import { bytesOf, insteadOf, putFiles, textOf } from '../host/regular-file.ts';
+import { setgidWarnings } from '../host/setgid.ts';
 import { cloudInitWarnings } from '../hostsEntry/cloud-init.ts';
 import { DPKG_STATUS, shippedHash } from '../package-manager/apt/dpkg-status.ts';
 import { isAsPackaged } from '../package-manager/dnf/inventory.ts';
@@ -268,6 +269,7 @@ export const fileProvider: Provider<FileParams, FileState> = {
   write,
   affects: async (host, planned) => [
     ...(await durabilityWarnings(host, planned)),
+    ...(await setgidWarnings(host, planned)),
     ...(await cloudInitWarnings(host, planned)),
   ],
   footprint: ({ path }) => ({ paths: [path] }),

@@ -126,3 +126,18 @@ test('a plan warns that earlier changes may trigger a reboot that is not needed 
   ]);
   expect(await warnings(host, [unchanged, reboot, changed])).toEqual([]);
 });
+
+test('a plan warns that new entries do not inherit the group of a setgid directory', async () => {
+  const host = new FakeHost({ files: { '/srv': { type: 'directory', group: 'app', mode: '2755' }, '/srv/old': '' } });
+  const site: readonly Declared[] = [
+    ['file', { path: '/srv/new', content: 'a', keepOwnership: true }],
+    ['file', { path: '/srv/old', content: 'a', keepOwnership: true }],
+    ['directory', { path: '/srv/a/b', parents: true }],
+    ['directory', { path: '/srv/own', group: 'root' }],
+  ];
+  expect(await warnings(host, site)).toEqual(
+    ['/srv/new', '/srv/a/b'].map(
+      (path) => `${path}: It does not inherit the group app from the setgid directory /srv. Set \`group\``,
+    ),
+  );
+});

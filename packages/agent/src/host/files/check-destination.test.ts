@@ -1,4 +1,4 @@
-import { chmodSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync, linkSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { Accounts } from '../accounts.ts';
@@ -7,7 +7,7 @@ import { refusePlace } from './check-destination.ts';
 const accounts = new Accounts();
 const { username, gid } = userInfo();
 
-test('rejects a world-writable directory, but not a missing directory or user', async () => {
+test('rejects a world-writable directory and a hard link, but not a missing directory or user', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'place-'));
   const ownership = { owner: username, group: String(gid) };
   try {
@@ -19,6 +19,11 @@ test('rejects a world-writable directory, but not a missing directory or user', 
     await refusePlace(join(directory, 'file'), ownership, accounts);
     await refusePlace(join(directory, 'none/file'), ownership, accounts);
     await refusePlace(join(directory, 'file'), { ...ownership, owner: 'nobody-yet' }, accounts);
+    writeFileSync(join(directory, 'file'), '');
+    linkSync(join(directory, 'file'), join(directory, 'link'));
+    await expect(refusePlace(join(directory, 'file'), ownership, accounts)).rejects.toMatchObject({
+      code: 'many_names',
+    });
   } finally {
     rmSync(directory, { recursive: true });
   }
