@@ -99,6 +99,19 @@ test('errors that only the plan finds are listed together, before any change', a
   expect(await onHost('find', '/etc', '-name', 'new-*')).toBe('');
 });
 
+test("hard links, a user's directory and setgid directories are written as in Ansible", async () => {
+  await onHost('sh', '-ec', 'cd /srv; echo old >one; ln one two; install -d -g deploy -m 2755 shared');
+  const paths = ['/srv/one', '/home/deploy/of-root', '/srv/shared/a', '/srv/new/a'];
+  const tasks = [
+    'file: {path: /srv/new, state: directory, group: deploy, mode: "2755"}',
+    ...paths.map((path) => `copy: {dest: ${path}, content: new}`),
+  ];
+  write({ 'paths.yml': `- hosts: web\n  become: true\n  tasks:\n${tasks.map((task) => `    - ${task}\n`).join('')}` });
+  await apply('paths.yml');
+  expect(await onHost('stat', '--printf', '%U:%G ', ...paths)).toBe('root:root root:root root:deploy root:deploy ');
+  expect(await onHost('cat', '/srv/one', '/srv/two')).toBe('newold\n');
+});
+
 test('a revoked pack stays revoked', async () => {
   const { packs } = JSON.parse((await project.cli('--standalone', 'packs', '--json')).stdout);
   await project.cli('--standalone', 'packs', 'revoke', packs[0].pack);

@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 import { isOn } from './host-task-reasons.ts';
 import type { Claim } from './subjects.ts';
+import type { TaskNode } from './task-graph.ts';
 
 /** A file that root writes into a directory of another user. The agent does not let root own such a file. */
 export interface ForeignFile {
@@ -29,4 +30,16 @@ export function foreignFiles(claims: readonly Claim[]): readonly ForeignFile[] {
     if (!isRoot(owner) || !isRoot(group) || (owner === undefined && isOn(node, 'become_user'))) return [];
     return [{ claim, directoryOwner, needsRoot: (owner ?? group) !== undefined || isPrivate(mode) }];
   });
+}
+
+/** Returns true if a mode has the setgid bit, or lets the group or others write. */
+function isShared(mode: unknown): boolean {
+  const bits = typeof mode === 'number' ? mode : Number.parseInt(String(mode), 8);
+  return (bits & 0o2022) !== 0 || /[goa]u?[+=][rxX]*[ws]/.test(String(mode));
+}
+
+/** Returns the tasks that write below a directory that the playbook shares. A plan may not see that directory yet. */
+export function inSharedDirectories(claims: readonly Claim[]): readonly TaskNode[] {
+  const shared = claims.filter(({ attributes }) => isShared(attributes?.mode)).map(({ subject }) => `${subject}/`);
+  return claims.filter(({ subject }) => shared.some((prefix) => subject.startsWith(prefix))).map(({ node }) => node);
 }

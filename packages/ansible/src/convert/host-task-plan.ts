@@ -1,6 +1,6 @@
 import { HOST_VALUE } from '../jinja/host-filters.ts';
 import type { Dict } from '../jinja/values.ts';
-import { type ForeignFile, foreignFiles } from './directory-owners.ts';
+import { type ForeignFile, foreignFiles, inSharedDirectories } from './directory-owners.ts';
 import { HostTaskReasons, isOn, keywordsAround } from './host-task-reasons.ts';
 import { blockKeyword, inexactReason } from './inexact-tasks.ts';
 import { READS_INNER_ITEM, readsInnerItem } from './item-conditions.ts';
@@ -34,6 +34,8 @@ export interface PlanInput {
   readonly reads: ReadonlySet<string>;
   /** Prefers a host task to a resource that behaves differently. */
   readonly isExact?: boolean;
+  /** The tasks whose resources an earlier plan has found unsuitable. */
+  readonly obstructed?: readonly TaskNode[];
   readonly isUnobserved?: (node: TaskNode, flow: VariableFlow) => boolean;
 }
 
@@ -79,7 +81,7 @@ export class HostTaskPlan {
   /** The tasks that undo each other, so that check mode would always find a change. */
   readonly #procedures = new Set<Entry>();
 
-  constructor({ graph, roots, definitions, reads, isExact = false, isUnobserved }: PlanInput) {
+  constructor({ graph, roots, definitions, reads, isExact = false, obstructed = [], isUnobserved }: PlanInput) {
     this.isExact = isExact;
     this.#isUnobserved = isUnobserved;
     this.#graph = graph;
@@ -105,6 +107,8 @@ export class HostTaskPlan {
       this.#placeForeignFile(isExact ? { ...file, needsRoot: true } : file);
     for (const node of isExact ? roots.flatMap((root, i) => orderedTasks(root.node, claims[i] ?? [])) : [])
       this.#require(node, 'other tasks change the same thing before or after it');
+    for (const node of isExact ? [...obstructed, ...inSharedDirectories(claims.flat())] : [])
+      this.#require(node, 'no resource can write its path as Ansible does');
     const pairs = claimPairs(claims.flat());
     for (const [earlier, later] of pairs.filter((pair) => this.#isProcedure(...pair))) {
       for (const { node } of [earlier, later]) this.#require(node, `several tasks change ${later.subject} in turn`);

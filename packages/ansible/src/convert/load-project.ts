@@ -38,6 +38,8 @@ export interface DirectRun {
   readonly connection?: string;
   /** True if the run logs in as Ansible would, so that an unknown user must not default to root. */
   readonly logsIn?: boolean;
+  /** The tasks that must be host tasks because of a host's state, as `FILE:LINE`. */
+  readonly hostTasks?: readonly string[];
   /** Returns a suffix for the name of a secret with this value. */
   readonly fingerprint: (value: string) => string;
 }

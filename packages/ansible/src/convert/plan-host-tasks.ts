@@ -1,6 +1,7 @@
 import type { Dict } from '../jinja/values.ts';
 import type { Usage } from './context.ts';
 import { Delegations } from './delegations.ts';
+import { warningAt } from './direct/edit-tasks.ts';
 import { HostTaskPlan } from './host-task-plan.ts';
 import { isUnobserved } from './inventory-changes.ts';
 import { moveItemConditions } from './item-conditions.ts';
@@ -109,6 +110,9 @@ export function planProject(project: LoadedProject, plays: readonly ReadPlay[], 
     definitions,
     reads,
     isExact: project.direct !== undefined,
+    obstructed: graph.nodes.filter(
+      (node) => node.isLeaf && project.direct?.hostTasks?.some((at) => at === warningAt(node, '').at),
+    ),
     isUnobserved: (node, flow) => isUnobserved(node, project, roots, flow),
   });
   if (moveItemConditions(plan.flow)) return planProject(project, plays, roles);

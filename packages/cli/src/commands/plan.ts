@@ -1,4 +1,5 @@
 import type { RunId } from '@rolecall/protocol';
+import type { RunView } from '@rolecall/protocol/run-view';
 import { Option } from 'commander';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
@@ -107,7 +108,13 @@ export async function makePlan(
   given: PlanOptions &
     ParameterOptions &
     RolloutFlags &
-    ReviewOptions & { readonly resume?: string; readonly simulate?: boolean; readonly playbook?: string },
+    ReviewOptions & {
+      readonly resume?: string;
+      readonly simulate?: boolean;
+      readonly playbook?: string;
+      /** Returns another site to plan instead, if the plan shows that this one is unsuitable. */
+      readonly revise?: (plan: RunView) => Promise<string | undefined>;
+    },
 ): Promise<MadePlan | undefined> {
   const options = await withResumedParameters(client, given);
   const git = gitOriginOf(given.playbook ?? siteFile(site), context);
@@ -132,5 +139,12 @@ export async function makePlan(
     ...overridesOf(options),
     ...rolloutOf(options),
   };
-  return planRun(client, context, request, options.jsonl === true ? eventView(context.stdout) : silentView());
+  const planned = await planRun(
+    client,
+    context,
+    request,
+    options.jsonl === true ? eventView(context.stdout) : silentView(),
+  );
+  const revised = await given.revise?.(planned.view);
+  return revised === undefined ? planned : makePlan(client, context, revised, given);
 }

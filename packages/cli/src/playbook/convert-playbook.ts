@@ -52,6 +52,7 @@ export async function convertPlaybook(
   options: PlaybookOptions,
   vaultIds: readonly string[],
   list: ResolverOptions['list'],
+  hostTasks: readonly string[] = [],
 ): Promise<ConvertedPlaybook> {
   const call = {
     folder: relative('.', playbook).startsWith('..') ? dirname(resolve(playbook)) : process.cwd(),
@@ -62,6 +63,7 @@ export async function convertPlaybook(
       name: projectNameOf(playbook),
       args: selectionArguments(options),
       fingerprint,
+      hostTasks,
       connection: options.local ? 'local' : 'rolecall',
       logsIn: Boolean(options.ssh),
     },

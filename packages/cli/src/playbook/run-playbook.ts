@@ -19,6 +19,7 @@ import { each, fallbackText } from './arguments.ts';
 import { writeToCache } from './cache.ts';
 import { familiesIn, findingLines, siteHooks } from './conversion.ts';
 import { type ConvertedPlaybook, convertPlaybook, projectNameOf } from './convert-playbook.ts';
+import { reviser } from './obstructed-tasks.ts';
 import type { PlaybookOptions, SiteCommand } from './options.ts';
 import { storeSecrets, vaultIdsOf } from './secrets.ts';
 
@@ -47,12 +48,12 @@ export async function runPlaybook<Options extends PlaybookOptions>(
     ...each('-e', options.extraVars),
   ];
   const listHosts = async () => openClient(context).call('hosts.list', {});
-  const converted = await convertPlaybook(playbook, { ...options, inventoryArgs }, vaultIds, listHosts).catch(
-    (error: unknown) => {
-      if (error instanceof UnreadableFile) return error;
-      throw error;
-    },
-  );
+  const convert = (hostTasks?: readonly string[]) =>
+    convertPlaybook(playbook, { ...options, inventoryArgs }, vaultIds, listHosts, hostTasks);
+  const converted = await convert().catch((error: unknown) => {
+    if (error instanceof UnreadableFile) return error;
+    throw error;
+  });
   if (converted instanceof Error) return refuse(`  ${printable(converted.message)}\n`);
   if (converted.reasons.length > 0) return refuse(allReasons(converted.reasons, converted, options));
   for (const warning of converted.findings.warnings) stderr.write(`warning: Ansible: ${printable(warning)}\n`);
@@ -73,7 +74,7 @@ export async function runPlaybook<Options extends PlaybookOptions>(
   const own = { ...others, ...login, playbook, limit: limitFor(hosts) } as unknown as Options;
   const run = async (inner: Context): Promise<number> => {
     await storeSecrets(openClient(inner), converted);
-    return action(inner, converted.site, own);
+    return action(inner, converted.site, { ...own, revise: reviser(openClient(inner), convert) });
   };
   return runCommand(context, own, { subject: { hosts }, applies, action: run }).catch((error: RefusedError) => {
     // The second plan of --twice follows an apply.
