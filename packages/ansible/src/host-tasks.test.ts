@@ -130,6 +130,13 @@ test('an edit that moves to an earlier task for the same file is reported', () =
   ]);
 });
 
+test('a file task that is repeated after a command is reported', () => {
+  const copy = '- copy: { dest: /a, content: a }\n';
+  expect(importRole(...roleWith(`${copy}${copy}- command: rm /a\n${copy}`), OPTIONS).differences).toEqual([
+    { at: 'tasks/main.yml:4', what: expect.stringContaining('does not restore /a after the command') },
+  ]);
+});
+
 test("a file of root in a user's directory keeps its owner, or is reported", () => {
   const tasks = `- { file: { path: /srv/app, state: directory, owner: app } }
 - { copy: { dest: /srv/app/a, content: a, mode: "0644" } }

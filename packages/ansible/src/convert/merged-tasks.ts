@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isCommand } from './module-categories.ts';
+import { isCommand, isReadOnlyCommand } from './module-categories.ts';
 import type { Claim } from './subjects.ts';
 import type { TaskNode } from './task-graph.ts';
 
@@ -8,6 +8,9 @@ import type { TaskNode } from './task-graph.ts';
  * @param between the tasks that Ansible runs between the two
  */
 export function mergeDifference(earlier: Claim, later: Claim, between: readonly TaskNode[]): string | undefined {
+  const command = between.find(({ task }) => task && isCommand(task.module) && !isReadOnlyCommand(task));
+  if (command && earlier.state === later.state && /^(content|directory|link)$/.test(later.state ?? ''))
+    return `it is merged into the task at ${earlier.node.at}, so it does not restore ${later.subject} after the command at ${command.at}`;
   if (earlier.state !== 'lines' || later.state !== 'lines' || earlier.node === later.node) return undefined;
   const differ = (read: (node: TaskNode) => unknown) => !isDeepStrictEqual(read(earlier.node), read(later.node));
   const usesFile = ({ task }: TaskNode) =>
