@@ -147,3 +147,18 @@ test('an imported site does not ignore a lookup that it cannot run', async () =>
   convert({ 'site.yml': `- {hosts: web, become: true, tasks: [${task}]}` }, false);
   await expect(resources()).rejects.toThrow('the `pipe` lookup is not available');
 });
+
+test('a debug task is kept if its variable is defined nowhere, and otherwise skipped with a warning', async () => {
+  const { findings } = convert({
+    'site.yml': `- hosts: web
+  vars: {app: {}}
+  tasks:
+    - {name: Missing, debug: {msg: "{{ release }}"}}
+    - {name: Member, debug: {msg: "{{ app.port }}"}}
+`,
+  });
+  expect(judgeFindings(findings, false).warnings).toMatchObject([
+    { at: 'site.yml:5', what: expect.stringContaining('`debug` is skipped') },
+  ]);
+  await expect(resources()).rejects.toThrow("Missing would fail: 'release' is undefined");
+});

@@ -44,7 +44,7 @@ export function inexactReason(node: TaskNode, flow: VariableFlow): string | unde
   // `raw` often installs the Python that host tasks need.
   const isBootstrap = task.module === 'raw' && !isReadOnlyCommand(task) && !flow.isRead(String(own.register));
   if (!isBootstrap && needsResult(node, task.module, flow)) return 'only Ansible has its exact result';
-  if (mayStopPlay(node)) return 'it may fail';
+  if (mayStopPlay(node) || flow.printsUndefined(node)) return 'it may fail';
   if (/^(assert|fail)$/.test(task.module) && inherits('ignore_errors')) return 'it inherits `ignore_errors`';
   const mayTransform = task.module === 'template' || /\||\{%/.test(JSON.stringify(task.given));
   if (

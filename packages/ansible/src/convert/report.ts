@@ -57,6 +57,7 @@ const ALWAYS_DIFFERENT = [
   'Hosts do not wait for each other between the tasks of a play. A play starts when the previous one has succeeded on all of its hosts.',
   'A failed `assert` or `fail` that only depends on variables and facts fails the plan for all hosts.',
   'Tasks that manage the same file, package, user or service become one resource, at the position of the first.',
+  '`debug` is omitted, so an undefined variable in its message does not stop the host. Use `assert`.',
   'A handler that was notified before a failure runs at the next apply.',
   'A file that a task manages as a non-root user belongs to that user, unless the task sets `owner`.',
   'A file without `owner` belongs to the owner of its directory, if the play sets that. In any other directory of a user, the plan rejects a file of root.',

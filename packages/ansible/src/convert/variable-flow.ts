@@ -78,6 +78,7 @@ export class VariableFlow {
   readonly #inValues = new Map<Entry, readonly string[]>();
   readonly #names = new Map<Entry, readonly string[]>();
   readonly #secrets = new Set<string>();
+  readonly #defined: ReadonlySet<unknown>;
   readonly #read: ReadonlySet<string>;
 
   /** @param definitions every dictionary of variables, apart from the `vars` of tasks and role entries */
@@ -87,7 +88,11 @@ export class VariableFlow {
       this.#references.set(name, [...new Set([...this.referencesOf(name), ...namesInTexts(value)])]);
     for (const [name, value] of definitions.flatMap(Object.entries))
       if (hasVault(value) || looksUpSecret(value)) this.#secrets.add(name);
-    this.nodes = graph.nodes.filter((node) => !isDropped(node) || (isExact && mayStopPlay(node)));
+    const assigned = graph.nodes.flatMap((node) => [...setBy(node), ...Object.values(controlOf(node.entry))]);
+    this.#defined = new Set([...this.#references.keys(), ...assigned]);
+    this.nodes = graph.nodes.filter(
+      (node) => !isDropped(node) || (isExact && (mayStopPlay(node) || this.printsUndefined(node))),
+    );
     for (const node of this.nodes) {
       for (const name of setBy(node)) this.#producers.set(name, [...this.producersOf(name), node]);
       const values = namesInValuesOf(node);
@@ -96,6 +101,14 @@ export class VariableFlow {
       this.#names.set(node.entry, this.closure([...values, ...conditions, ...namesInOutcomeOf(node)]));
     }
     this.#read = new Set([...this.#names.values()].flat());
+  }
+
+  /** Returns true for a `debug` whose message needs a variable that the project does not define. */
+  printsUndefined({ task }: TaskNode): boolean {
+    const message = task?.module === 'debug' && !task.isLocal ? task.given.msg : undefined;
+    if (message === undefined || /\|\s*d(efault)?\b|\bis (not |un)?defined\b/.test(JSON.stringify(message)))
+      return false;
+    return namesInTexts(message).some((name) => !BUILT_IN.test(name) && !this.#defined.has(name));
   }
 
   /** Returns the variables that the definitions of a variable mention. */

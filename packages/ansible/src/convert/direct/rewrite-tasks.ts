@@ -4,6 +4,7 @@ import type { Dict } from '../../jinja/values.ts';
 import { PLAYBOOK } from '../../project.ts';
 import { loopKeyword } from '../loop.ts';
 import type { Finding } from '../report.ts';
+import { omittedMessages } from './debug-tasks.ts';
 import { type Playbook, removeKeys, setAction } from './edit-tasks.ts';
 import { gatherFacts } from './gather-facts.ts';
 import { sendLocalRequests } from './local-requests.ts';
@@ -60,6 +61,7 @@ export function rewriteTasks(playbook: Playbook): readonly Finding[] {
   waitForRunOnce(playbook);
   const findings = [
     ...requests,
+    ...omittedMessages(playbook),
     ...staleFacts(playbook),
     ...pathOperations(playbook),
     ...failOnMissingHandlers(playbook),
