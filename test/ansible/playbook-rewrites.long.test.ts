@@ -162,3 +162,11 @@ test('a debug task is kept if its variable is defined nowhere, and otherwise ski
   ]);
   await expect(resources()).rejects.toThrow("Missing would fail: 'release' is undefined");
 });
+
+test('refuses a command that leaves a program in the background', () => {
+  const tasks = ['nohup app >log 2>&1 &', 'a &&\nb 2>&1', 'a &\nwait'].map((shell) => ({ shell }));
+  const { reasons } = convert({
+    'site.yml': `- hosts: web\n  tasks:\n${tasks.map((task) => `    - ${JSON.stringify(task)}\n`).join('')}`,
+  });
+  expect(reasons).toEqual([expect.stringContaining('in the background')]);
+});

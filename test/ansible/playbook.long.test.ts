@@ -112,6 +112,19 @@ test("hard links, a user's directory and setgid directories are written as in An
   expect(await onHost('cat', '/srv/one', '/srv/two')).toBe('newold\n');
 });
 
+test('a shell task sees /etc/environment, and a host task reports the daemon that was stopped', async () => {
+  await onHost('sh', '-c', `echo 'APP_HOME="/srv/my app"' >>/etc/environment`);
+  write({
+    'session.yml': `- hosts: web
+  tasks:
+    - shell: echo $APP_HOME >/home/deploy/seen
+    - {shell: setsid -f sleep 600 >/dev/null 2>&1, register: started}
+`,
+  });
+  expect(await apply('session.yml')).toContain('in the background were stopped');
+  expect(await onHost('cat', '/home/deploy/seen')).toBe('/srv/my app\n');
+});
+
 test('a revoked pack stays revoked', async () => {
   const { packs } = JSON.parse((await project.cli('--standalone', 'packs', '--json')).stdout);
   await project.cli('--standalone', 'packs', 'revoke', packs[0].pack);

@@ -56,7 +56,7 @@ function failure(name: string, result: Dict, { noLog }: TaskSpec): ResourceError
 
 const UNCHANGED = { changed: false } as const;
 
-/** A string is a warning that the task has failed without stopping the host. Undefined means that it made a change. */
+/** A string is a warning, for example about an ignored failure. Undefined means that it made a change. */
 type Outcome = string | typeof UNCHANGED | undefined;
 
 async function runTask(host: Host, params: Params, task: TaskSpec): Promise<Outcome> {
@@ -70,7 +70,11 @@ async function runTask(host: Host, params: Params, task: TaskSpec): Promise<Outc
   }
   const execution = new Execution({ name, ...task }, facts, changed);
   const isDue = (runOn?.some((id) => changed.includes(id)) ?? true) && (await passesGuard(host, task, name));
-  const result = isDue ? await execution.run({ run: (request) => runModule(host, store, request), sleep }) : SKIPPED;
+  const warnings: string[] = [];
+  const warn = (warning: string) => warnings.push(warning);
+  const result = isDue
+    ? await execution.run({ run: (request) => runModule(host, store, request, warn), sleep })
+    : SKIPPED;
   execution.register(result);
   const error = result.failed === true ? failure(name, result, task) : undefined;
   const isFatal = error !== undefined && !task.ignoreErrors;
@@ -80,7 +84,8 @@ async function runTask(host: Host, params: Params, task: TaskSpec): Promise<Outc
   await store.saveFacts(execution.facts);
   await settle();
   if (error !== undefined) return `${error.message} (${isFatal ? 'handled by its block' : 'ignored'})`;
-  return result.changed === true ? undefined : UNCHANGED;
+  if (warnings.length > 0 && /^(command|shell|script|raw)$/.test(task.module)) return warnings[0];
+  return result.changed === true ? warnings[0] : UNCHANGED;
 }
 
 async function write(host: Host, params: Params): Promise<Outcome> {

@@ -61,7 +61,12 @@ export function inputOf(
 }
 
 /** Runs a module and returns its result. A module that crashes or times out has a failed result, as in Ansible. */
-export async function runModule(host: Host, store: Store, request: ModuleRequest): Promise<Dict> {
+export async function runModule(
+  host: Host,
+  store: Store,
+  request: ModuleRequest,
+  warn: (warning: string) => void,
+): Promise<Dict> {
   const { module, args, timeoutMs } = request;
   if (await isUnpacked(host, request)) return { changed: false, skipped: true, msg: `${args.creates} exists` };
   const packed = await store.read(`module-${module}`);
@@ -71,7 +76,8 @@ export async function runModule(host: Host, store: Store, request: ModuleRequest
   const input = inputOf(request, JSON.parse(packed), store.pathOf('result'));
   await store.remove('result');
   const argv = ['python3', '-I', store.pathOf('launcher')];
-  const { stderr, timedOut } = await host.run({ argv, input, timeoutMs });
+  const { stderr, timedOut, backgroundNotice } = await host.run({ argv, input, timeoutMs });
+  if (backgroundNotice !== undefined) warn(backgroundNotice);
   const output = (await store.read('result')) ?? stderr;
   await store.remove('result');
   const period = timeoutMs / 1000;

@@ -37,6 +37,16 @@ def become(name):
     os.environ.update(HOME=user.pw_dir, USER=name, LOGNAME=name, SHELL=user.pw_shell)
 
 
+def load_environment():
+    """Reads /etc/environment, as PAM does for an SSH session."""
+    try:
+        with open("/etc/environment", errors="surrogateescape") as file:
+            for name, _, value in re.findall(r"""^[ \t]*(?:export )?(\w+)=(["']?)(.*?)\2$""", file.read(), re.M):
+                os.environ[name] = value
+    except FileNotFoundError:
+        pass
+
+
 def finish(result):
     print(json.dumps(result))
     sys.exit(0)
@@ -190,6 +200,8 @@ def child(request):
         os.dup2(output, 1)
         os.dup2(output, 2)
     user = request.get("user")
+    if request.get("action"):
+        load_environment()
     become(user or "root")
     os.chdir("/" if user else "/root")
     folder = make_folder(request)

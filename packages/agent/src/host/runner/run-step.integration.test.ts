@@ -116,6 +116,12 @@ describe('runStep', () => {
     expect(printed('stderr')).toBe(`[rolecall: ${backgroundNotice}]\n`);
   });
 
+  it('reports them after another exit code too, but not in the output', async () => {
+    const { backgroundNotice } = await run(['sh', '-c', 'sleep 30 >/dev/null 2>&1 & echo own >&2; exit 75']);
+    expect(backgroundNotice).toContain('sleep (pid');
+    expect(printed('stderr')).toBe('own\n');
+  });
+
   it('terminates the program when the runner receives SIGTERM', async () => {
     const runner = start(['sh', '-c', 'echo up; sleep 60']);
     for (let round = 0; round < 200 && !(existsSync(join(spool, 'stdout')) && printed('stdout') !== ''); round++) {

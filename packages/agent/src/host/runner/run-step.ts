@@ -41,10 +41,10 @@ export async function runStep(dir: string): Promise<void> {
   });
   limit.stop();
   keyboard?.close();
+  const hasExited = ended.exitCode !== null && !limit.isDue() && request.interactive === undefined;
+  const backgroundNotice = hasExited ? await backgroundNoticeFor(processes) : undefined;
   // After a failure, the notice would take the place of the program's own last line in error messages.
-  const isSuccess = ended.exitCode === 0 && !limit.isDue() && request.interactive === undefined;
-  const backgroundNotice = isSuccess ? await backgroundNoticeFor(processes) : undefined;
-  if (backgroundNotice !== undefined)
+  if (backgroundNotice !== undefined && ended.exitCode === 0)
     spools.show(request.tty ? 'terminal' : 'stderr', Buffer.from(`[rolecall: ${backgroundNotice}]\n`));
   await endLeftOvers(processes);
   writeResult({ ...ended, timedOut: limit.wasReached(), backgroundNotice, ...spools.end() }, request.spool, dir);

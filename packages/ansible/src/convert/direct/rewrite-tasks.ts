@@ -4,6 +4,7 @@ import type { Dict } from '../../jinja/values.ts';
 import { PLAYBOOK } from '../../project.ts';
 import { loopKeyword } from '../loop.ts';
 import type { Finding } from '../report.ts';
+import { backgroundPrograms } from './background-programs.ts';
 import { omittedMessages } from './debug-tasks.ts';
 import { type Playbook, removeKeys, setAction } from './edit-tasks.ts';
 import { gatherFacts } from './gather-facts.ts';
@@ -61,6 +62,7 @@ export function rewriteTasks(playbook: Playbook): readonly Finding[] {
   waitForRunOnce(playbook);
   const findings = [
     ...requests,
+    ...backgroundPrograms(playbook),
     ...omittedMessages(playbook),
     ...staleFacts(playbook),
     ...pathOperations(playbook),
