@@ -125,6 +125,16 @@ test('a shell task sees /etc/environment, and a host task reports the daemon tha
   expect(await onHost('cat', '/home/deploy/seen')).toBe('/srv/my app\n');
 });
 
+test("commands start in the login user's home, and a plan checks `creates` without running them", async () => {
+  write({ 'home.yml': '- {hosts: web, become: true, tasks: [command: touch relative creates=relative]}\n' });
+  const found = () => onHost('find', '/', '-xdev', '-maxdepth', '3', '-name', 'relative');
+  expect(await succeed('plan', 'home.yml', ...OPTIONS)).toContain('command in home.yml');
+  expect(await found()).toBe('');
+  await apply('home.yml');
+  expect(await found()).toBe('/home/deploy/relative\n');
+  expect(await succeed('plan', 'home.yml', ...OPTIONS)).toContain('nothing to change');
+});
+
 test('a revoked pack stays revoked', async () => {
   const { packs } = JSON.parse((await project.cli('--standalone', 'packs', '--json')).stdout);
   await project.cli('--standalone', 'packs', 'revoke', packs[0].pack);

@@ -41,19 +41,25 @@ export function inherit(
   return withUser ? { ...merged, become_user: userOf(merged, variables) } : merged;
 }
 
+/** Only the variables that matter are read, because the others may be unknown until the task runs. */
+function withVariables(keywords: ModuleParams, variables: Variables, ...names: readonly string[]): ModuleParams {
+  const isSet = (name: string) => !(variables.raw(name) instanceof Implied);
+  return { ...keywords, ...Object.fromEntries(names.filter(isSet).map((name) => [name, variables.get(name)])) };
+}
+
+const LOGIN_VARIABLES = ['ansible_ssh_user', 'ansible_user'];
+
+export const loginUserOf = (keywords: ModuleParams, variables: Variables): string | undefined =>
+  text(withVariables(keywords, variables, ...LOGIN_VARIABLES), ...LOGIN_VARIABLES, 'remote_user');
+
 /**
  * Returns the user that runs a task, or undefined for root. As in Ansible, connection variables override keywords, and
  * `become_user` has no effect without `become`.
  */
 function userOf(keywords: ModuleParams, variables: Variables): string | undefined {
-  // Only read the variables that matter, because the others may be unknown until the task runs.
-  const withVariables = (...names: readonly string[]): ModuleParams => {
-    const isSet = (name: string) => !(variables.raw(name) instanceof Implied);
-    return { ...keywords, ...Object.fromEntries(names.filter(isSet).map((name) => [name, variables.get(name)])) };
-  };
-  const user = yes(withVariables('ansible_become'), 'ansible_become', 'become')
-    ? text(withVariables('ansible_become_user'), 'ansible_become_user', 'become_user')
-    : text(withVariables('ansible_ssh_user', 'ansible_user'), 'ansible_ssh_user', 'ansible_user', 'remote_user');
+  const user = yes(withVariables(keywords, variables, 'ansible_become'), 'ansible_become', 'become')
+    ? text(withVariables(keywords, variables, 'ansible_become_user'), 'ansible_become_user', 'become_user')
+    : loginUserOf(keywords, variables);
   return user === 'root' ? undefined : user;
 }
 

@@ -59,8 +59,7 @@ export function inexactReason(node: TaskNode, flow: VariableFlow): string | unde
   if (/\bb64decode\b/.test(String(task.given.content))) return 'its content may be binary';
   if (/^(copy|template)$/.test(task.module) && String(task.given.dest).endsWith('/'))
     return 'it may create its directory';
-  if (task.module === 'shell' && /\$\{?([A-Z]|\w+_proxy)/.test(JSON.stringify(task.given)))
-    return 'it may read a variable from /etc/environment';
+  if (/^(command|shell)$/.test(task.module)) return 'it needs the environment and working directory of a login';
   if (mayCopyIntoDirectory(task)) return 'its destination may be a directory';
   if (!isBootstrap && (own.until ?? own.retries) !== undefined) return 'it has `retries`';
   if (/^(line|block)infile$/.test(task.module)) return 'edits of one file must stay separate and in order';

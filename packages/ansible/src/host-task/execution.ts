@@ -221,12 +221,18 @@ const evaluated = (variables: Variables, encoded: unknown): unknown => complete(
 
 function optionsOf({
   interpreter = 'auto',
+  login = 'root',
   checkMode = false,
   diff = false,
-}: Dict): Pick<ModuleRequest, 'interpreter' | 'checkMode' | 'diff'> {
+}: Dict): Pick<ModuleRequest, 'interpreter' | 'login' | 'checkMode' | 'diff'> {
   const isOn = (value: unknown) => !/^(n|no|f|false|off|0|None)$/i.test(textOf([value].flat()[0] ?? false));
   const python = textOf(interpreter);
-  return { interpreter: /^auto(_|$)/.test(python) ? undefined : python, checkMode: isOn(checkMode), diff: isOn(diff) };
+  return {
+    login: textOf(login),
+    interpreter: /^auto(_|$)/.test(python) ? undefined : python,
+    checkMode: isOn(checkMode),
+    diff: isOn(diff),
+  };
 }
 
 /** A gap in our Jinja is not a failure that the playbook expects, so it is thrown again and nothing can handle it. */

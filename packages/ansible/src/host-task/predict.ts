@@ -31,8 +31,9 @@ export function predictor(host: Host, { launcher, modules }: Programs) {
 
   async function runInCheckMode(request: ModuleRequest): Promise<Dict> {
     const { module, args } = request;
+    const hasGuard = /^(command|shell)$/.test(request.action ?? '') && (args.creates ?? args.removes) !== undefined;
     const isAction =
-      /^(command|unarchive|get_url)$/.test(module) ||
+      (/^(command|unarchive|get_url)$/.test(module) && !hasGuard) ||
       args.update_cache ||
       /^(touch|restarted|reloaded)$/.test(String(args.state));
     if (isAction) return unknown();

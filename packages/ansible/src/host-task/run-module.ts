@@ -19,6 +19,8 @@ export interface ModuleRequest {
   /** The task's module, if run-task.py must imitate its action plugin. */
   readonly action?: string | undefined;
   readonly interpreter?: string | undefined;
+  /** The user whose home is the working directory, even with `become`. */
+  readonly login?: string | undefined;
   readonly checkMode?: boolean | undefined;
   readonly diff?: boolean | undefined;
 }
@@ -46,7 +48,7 @@ async function isUnpacked(host: Host, { module, args }: ModuleRequest): Promise<
 
 /** Returns the input of run-task.py. Without a file for the result, the module runs in check mode and prints it. */
 export function inputOf(
-  { args, environment, user, file, noLog, action, interpreter, checkMode = false, diff = false }: ModuleRequest,
+  { args, environment, user, file, noLog, action, interpreter, login, checkMode = false, diff = false }: ModuleRequest,
   packed: object | undefined,
   result?: string,
 ): string {
@@ -57,7 +59,7 @@ export function inputOf(
     _ansible_no_log: noLog,
     _ansible_diff: isCheck || diff,
   };
-  return JSON.stringify({ ...packed, arguments: all, environment, user, file, action, interpreter, result });
+  return JSON.stringify({ ...packed, arguments: all, environment, user, file, action, interpreter, login, result });
 }
 
 /** Runs a module and returns its result. A module that crashes or times out has a failed result, as in Ansible. */

@@ -37,14 +37,23 @@ def become(name):
     os.environ.update(HOME=user.pw_dir, USER=name, LOGNAME=name, SHELL=user.pw_shell)
 
 
-def load_environment():
-    """Reads /etc/environment, as PAM does for an SSH session."""
+def read_variables(path):
     try:
-        with open("/etc/environment", errors="surrogateescape") as file:
-            for name, _, value in re.findall(r"""^[ \t]*(?:export )?(\w+)=(["']?)(.*?)\2$""", file.read(), re.M):
-                os.environ[name] = value
+        with open(path, errors="surrogateescape") as file:
+            lines = re.findall(r"""^[ \t]*(?:export )?(\w+)=(["']?)(.*?)\2$""", file.read(), re.M)
     except FileNotFoundError:
-        pass
+        return {}
+    return {name: value for name, _, value in lines}
+
+
+def log_in(name):
+    """Sets the environment and the working directory of an SSH session."""
+    variables = {**read_variables("/etc/environment"), **read_variables("/etc/default/locale")}
+    if "LANG" in variables:
+        os.environ.pop("LC_ALL", None)
+    os.environ.update(variables)
+    home = os.path.expanduser(f"~{name}")
+    os.chdir(home if os.path.isdir(home) else "/")
 
 
 def finish(result):
@@ -200,10 +209,10 @@ def child(request):
         os.dup2(output, 1)
         os.dup2(output, 2)
     user = request.get("user")
-    if request.get("action"):
-        load_environment()
-    become(user or "root")
     os.chdir("/" if user else "/root")
+    if "login" in request:
+        log_in(request["login"])
+    become(user or "root")
     folder = make_folder(request)
     os.environ.update(request["environment"])
     try:

@@ -1,6 +1,7 @@
 import { JinjaError } from '../jinja/error.ts';
 import { namesInCondition, namesInTexts } from '../jinja/names.ts';
 import { type Dict, isList, itemsOf, textOf } from '../jinja/values.ts';
+import { loginUserOf } from '../keywords.ts';
 import { loopVariables, mapValues } from '../loop-variables.ts';
 import { itemsFor } from '../loops.ts';
 import { EVALUATED, splitScript } from '../modules/module-arguments.ts';
@@ -10,7 +11,7 @@ import { Recorded } from '../recorded.ts';
 import type { RoleAssets } from '../role-assets.ts';
 import { readRoleDirectory, readRoleFile } from '../sources.ts';
 import { isTemplate, Literal, type Variables } from '../variables.ts';
-import { CallBuilder } from './call-builder.ts';
+import { CallBuilder, readsRecorded } from './call-builder.ts';
 import type { HostTask } from './host-task.ts';
 import type { Call, TaskSpec } from './spec.ts';
 import { syncArchiveOf } from './synchronize.ts';
@@ -76,10 +77,16 @@ function keywordError({ module, timeout = 0, async: limit }: HostTask): string |
   return isAction && Number(limit) > 0 ? `This action (${module}) does not support async.` : undefined;
 }
 
-function optionsOf({ module, exact, check_mode: checkMode, diff }: HostTask, variables: Variables): Dict | undefined {
+function optionsOf(
+  { module, exact, check_mode: checkMode, diff }: HostTask,
+  { variables, keywords }: TaskScope,
+): Dict | undefined {
   if (!exact || EVALUATED.includes(module)) return undefined;
   const usesPython = !/^(raw|script|pause|reboot)$/.test(module) && variables.raw('ansible_python_interpreter');
-  return { checkMode, diff, interpreter: usesPython ? '{{ ansible_python_interpreter }}' : undefined };
+  // A playbook may choose its login user on the host, for example after trying one.
+  const isKnown = !readsRecorded(['ansible_user', 'ansible_ssh_user'], variables);
+  const login = isKnown ? loginUserOf(keywords(), variables) : "{{ ansible_ssh_user | d(ansible_user) | d('root') }}";
+  return { checkMode, diff, login, interpreter: usesPython ? '{{ ansible_python_interpreter }}' : undefined };
 }
 
 function callOf(task: HostTask, scope: TaskScope, builder: CallBuilder): Call {
@@ -102,7 +109,7 @@ function callOf(task: HostTask, scope: TaskScope, builder: CallBuilder): Call {
       : builder.value(shell ? { executable: shell, ...args } : args),
     environment: builder.value([...scope.environments, task.environment].filter((level) => level !== undefined)),
     user: EVALUATED.includes(shortName(task.module)) ? undefined : text(scope.keywords(), 'become_user'),
-    options: builder.value(optionsOf(task, scope.variables)),
+    options: builder.value(optionsOf(task, scope)),
     ...sourceOf(task, scope, builder),
     ...builder.finish(),
   };

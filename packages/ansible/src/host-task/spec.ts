@@ -10,7 +10,7 @@ export interface Call {
   /** Dictionaries, from the outermost to the innermost. */
   readonly environment: unknown;
   readonly user?: string | undefined;
-  /** `interpreter`, `checkMode` and `diff`, like `args`. */
+  /** `interpreter`, `login`, `checkMode` and `diff`, like `args`. */
   readonly options?: unknown;
   /** The message with which Ansible rejects the task when it reaches it. */
   readonly error?: string | undefined;
