@@ -1,10 +1,10 @@
 import { type Host, type NetworkedHost, z } from '@rolecall/roles';
 import type { ExactVariables } from './direct/exact-variables.ts';
-import { Unavailable, withImplicitHosts } from './direct/unavailable.ts';
 import { ansibleFacts } from './facts.ts';
 import { HostPackages, HostServices } from './host-lists.ts';
 import type { Dict } from './jinja/values.ts';
 import type { AnsibleRole } from './role-definition.ts';
+import { Unavailable, withImplicitHosts } from './unavailable.ts';
 import { Literal, type Variables } from './variables.ts';
 
 const values = z.record(z.string(), z.unknown());

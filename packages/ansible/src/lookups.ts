@@ -1,5 +1,4 @@
 import { requireTextFile } from './binary-files.ts';
-import { allUnavailable } from './direct/unavailable.ts';
 import { JinjaError } from './jinja/error.ts';
 import { isRandomPassword, refuseInPlan } from './jinja/host-filters.ts';
 import { expressionOf } from './jinja/regular-expression.ts';
@@ -10,6 +9,7 @@ import { passwordTerm } from './password-term.ts';
 import { assertNotComputed } from './recorded.ts';
 import type { RoleAssets } from './role-assets.ts';
 import { lookUpFile } from './sources.ts';
+import { allUnavailable } from './unavailable.ts';
 import { asData, type Variables } from './variables.ts';
 
 /** The data that lookups can access. */

@@ -2,8 +2,8 @@ import type { Host } from '@rolecall/roles';
 import { ansibleFacts } from '../facts.ts';
 import type { Dict } from '../jinja/values.ts';
 import { INEXACT_FACTS, MISSING_VARIABLES } from '../missing-variables.ts';
+import { allUnavailable, Unavailable, withLazyMembers } from '../unavailable.ts';
 import type { DirectPlay, Outputs } from './direct-play.ts';
-import { allUnavailable, Unavailable, withLazyMembers } from './unavailable.ts';
 
 const NOT_GATHERED = allUnavailable(
   INEXACT_FACTS,

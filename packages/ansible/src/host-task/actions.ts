@@ -63,12 +63,11 @@ export const ACTIONS: Readonly<Record<string, Action>> = {
     return { msg: msg === undefined ? 'Hello world!' : msg };
   },
   set_fact(args, variables) {
-    const entries = Object.entries(args).map(([key, value]) => {
-      const name = textOf(variables.fill(key));
-      if (!/^(?!(True|False|None|true|false|none|not)$)[A-Za-z_]\w*$/.test(name))
-        throw new JinjaError('value', `Invalid variable name '${name}'.`);
-      return [name, factValue(value, variables.minorVersion < 19)];
-    });
+    const entries = Object.entries(args).map(
+      ([key, value]) => [textOf(variables.fill(key)), factValue(value, variables.minorVersion < 19)] as const,
+    );
+    const invalid = entries.find(([name]) => !/^(?!(True|False|None|true|false|none|not)$)[A-Za-z_]\w*$/.test(name));
+    if (invalid !== undefined) return { failed: true, msg: `Invalid variable name '${invalid[0]}'.` };
     return { ansible_facts: Object.fromEntries(entries) };
   },
   // These two are only converted if nothing depends on the inventory afterwards.

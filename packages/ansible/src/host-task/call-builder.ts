@@ -1,4 +1,3 @@
-import { availableIn, Incomplete, UnavailableError } from '../direct/unavailable.ts';
 import { JinjaError } from '../jinja/error.ts';
 import { given } from '../jinja/evaluate.ts';
 import { needsHost } from '../jinja/host-filters.ts';
@@ -10,6 +9,7 @@ import { listLookup } from '../loops.ts';
 import { known } from '../modules/values.ts';
 import { Conditional, Recorded } from '../recorded.ts';
 import { HostCondition, Registered } from '../registered.ts';
+import { availableIn, Incomplete, UnavailableError } from '../unavailable.ts';
 import { Implied, Literal, type Variables } from '../variables.ts';
 import { factGap } from './fact-gaps.ts';
 import { jinjaGap } from './jinja-gaps.ts';

@@ -1,6 +1,6 @@
-import { JinjaError } from '../jinja/error.ts';
-import { type Dict, isDict } from '../jinja/values.ts';
-import { Literal } from '../variables.ts';
+import { JinjaError } from './jinja/error.ts';
+import { type Dict, isDict } from './jinja/values.ts';
+import { Literal } from './variables.ts';
 
 export class UnavailableError extends JinjaError {}
 
