@@ -1,7 +1,6 @@
 import type { Dict } from '../jinja/values.ts';
 import type { Usage } from './context.ts';
 import { Delegations } from './delegations.ts';
-import { warningAt } from './direct/edit-tasks.ts';
 import { HostTaskPlan } from './host-task-plan.ts';
 import { isUnobserved } from './inventory-changes.ts';
 import { moveItemConditions } from './item-conditions.ts';
@@ -12,7 +11,7 @@ import { alwaysIncluded, includedVariables, type ReadPlay } from './read-play.ts
 import type { Entry, Task } from './read-task.ts';
 import type { RoleFolder } from './role-folder.ts';
 import { settingVariables } from './settings.ts';
-import { type Source, TaskGraph, type TaskNode } from './task-graph.ts';
+import { positionOf, type Source, TaskGraph, type TaskNode } from './task-graph.ts';
 import { entriesOf, usageOf } from './usage.ts';
 import type { PlayInput } from './write-play.ts';
 import { dependenciesOf } from './write-role.ts';
@@ -111,7 +110,7 @@ export function planProject(project: LoadedProject, plays: readonly ReadPlay[], 
     reads,
     isExact: project.direct !== undefined,
     obstructed: graph.nodes.filter(
-      (node) => node.isLeaf && project.direct?.hostTasks?.some((at) => at === warningAt(node, '').at),
+      (node) => node.isLeaf && project.direct?.hostTasks?.some((at) => at === positionOf(node)),
     ),
     isUnobserved: (node, flow) => isUnobserved(node, project, roots, flow),
   });

@@ -192,6 +192,12 @@ function reachable(node: TaskNode, next: (node: TaskNode) => readonly TaskNode[]
 export const descendantsOf = (node: TaskNode): ReadonlySet<TaskNode> => reachable(node, ({ children }) => children);
 export const ancestorsOf = (node: TaskNode): ReadonlySet<TaskNode> => reachable(node, ({ parents }) => parents);
 
+/** Returns `FILE:LINE`. For a play's own tasks, `at` names their section instead of the playbook. */
+export function positionOf(node: TaskNode): string {
+  const playbook = [...ancestorsOf(node)].find(({ parents }) => parents.length === 0)?.at.replace(/:\d+$/, '') ?? '';
+  return node.at.replace(/^#\w+/, playbook);
+}
+
 /** Returns the nodes that first run after this one, in the plays that run it. */
 export const nodesAfter = (node: TaskNode): readonly TaskNode[] =>
   [...ancestorsOf(node)]

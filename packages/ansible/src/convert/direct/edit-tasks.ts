@@ -7,7 +7,7 @@ import type { ProjectRoles } from '../project-roles.ts';
 import type { ReadPlay } from '../read-play.ts';
 import { type Entry, readTask, useParsedAction } from '../read-task.ts';
 import type { Finding } from '../report.ts';
-import { ancestorsOf, descendantsOf, type TaskNode } from '../task-graph.ts';
+import { ancestorsOf, descendantsOf, positionOf, type TaskNode } from '../task-graph.ts';
 
 /** A playbook whose parsed tasks are being edited. The graph still describes them as they were. */
 export interface Playbook extends ProjectTasks {
@@ -18,10 +18,12 @@ export interface Playbook extends ProjectTasks {
 /** Returns a play and everything in it, in order. */
 export const nodesOf = (root: TaskNode): readonly TaskNode[] => [root, ...descendantsOf(root)];
 
-export function warningAt(node: TaskNode, what: string): Finding {
-  const playbook = [...ancestorsOf(node)].find(({ parents }) => parents.length === 0)?.at.replace(/:\d+$/, '') ?? '';
-  return { role: basename(node.source.folder), at: node.at.replace(/^#\w+/, playbook), what, impact: 'warning' };
-}
+export const warningAt = (node: TaskNode, what: string): Finding => ({
+  role: basename(node.source.folder),
+  at: positionOf(node),
+  what,
+  impact: 'warning',
+});
 
 /** Returns true if every host of the play runs the task exactly once, unless an earlier task fails. */
 export const alwaysRuns = (node: TaskNode): boolean =>
