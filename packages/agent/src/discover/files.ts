@@ -23,7 +23,7 @@ import { textDiff } from '@rolecall/resources/text-diff';
 import { ownsTree, pathsOf } from '../apply/managed/resources.ts';
 import { networkMounts } from '../facts/mount-table.ts';
 import { namesById } from './accounts.ts';
-import { DEFAULT_LINES, GENERATED, isGeneratedLink, templatesOf } from './noise.ts';
+import { DEFAULT_LINES, DEFAULT_LINKS, GENERATED, isGeneratedLink, templatesOf } from './noise.ts';
 import { packagedPaths } from './packages.ts';
 import { linesOf, ROOT, type Scan, textAt } from './scan.ts';
 import { inspectUnitLink } from './units.ts';
@@ -113,6 +113,11 @@ export class FileScanner {
     for (const [path, digest] of this.#packaged) {
       if (digest && path.startsWith('/etc/') && !this.#managed.has(path) && !GENERATED.test(path) && !existsSync(path))
         this.#add(path, 'deleted', { resources: [{ call: 'absent', key: path, params: {} }] });
+    }
+    for (const [link, target] of DEFAULT_LINKS) {
+      const isDeleted = this.#packaged.has(target) && lstatSync(link, { throwIfNoEntry: false }) === undefined;
+      if (isDeleted && !this.#managed.has(link))
+        this.#add(link, 'deleted', { resources: [{ call: 'absent', key: link, params: {} }] });
     }
     for (const [path, resource] of this.#managed) this.#scan.attempt(path, () => this.#compare(path, resource));
   }

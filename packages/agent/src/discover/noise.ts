@@ -49,6 +49,12 @@ export const DEFAULT_LINES: readonly (readonly [RegExp, RegExp])[] = [
   ],
 ];
 
+/** The links that installation scripts create, with their packaged targets. Deleting one turns something off. */
+export const DEFAULT_LINKS: readonly (readonly [link: string, target: string])[] = [
+  '/etc/nginx/sites-enabled/default',
+  '/etc/apache2/sites-enabled/000-default.conf',
+].map((link) => [link, link.replace('-enabled', '-available')]);
+
 /** Whether an installation script would have created this link. */
 export const isGeneratedLink = (path: string, target: string): boolean =>
   /\/zoneinfo\/(Etc\/)?UTC$|^\/usr\/share\/(ca-certificates|fontconfig)\/|^\/etc\/alternatives\/|\/run\/systemd\/resolve\//.test(

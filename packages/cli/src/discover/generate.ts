@@ -71,12 +71,27 @@ function whySkipped(finding: Discovered): string | undefined {
     : undefined;
 }
 
+/** Returns a message for each path that a unit or cron job uses, in the directories that are not scanned. */
+function unscannedPaths(finding: Discovered): readonly string[] {
+  const { kind, name, resources = [] } = finding;
+  const text = Buffer.concat(resources.map(contentOf)).toString();
+  const lines =
+    kind === 'unit'
+      ? text.match(/^(Exec\w+|WorkingDirectory|EnvironmentFile)=(.*\\\n)*.*/gm)
+      : kind === 'cron'
+        ? text.match(/^[\d*@].*/gm)
+        : null;
+  const paths = (lines ?? []).join('\n').match(/(?<![\w./])\/(srv|home|root|data|mnt|var\/www)\/[\w./-]+/g) ?? [];
+  return paths.map((path) => `${path}: ${name} uses it, but its directory is not scanned`);
+}
+
 function entriesOf(hosts: Collected['hosts'], { skipped, suggestions }: GeneratedSite): readonly Entry[] {
   const entries = new Map<string, Entry>();
   for (const [host, findings] of hosts) {
     for (const finding of findings.filter(({ accepted }) => accepted === undefined)) {
       const reason = whySkipped(finding);
       if (reason !== undefined) skipped.add(`${finding.kind} ${finding.name}: ${reason}`);
+      for (const message of reason === undefined ? unscannedPaths(finding) : []) skipped.add(message);
       const role = bundledRoleFor(finding, findings);
       const bundled = role?.fits ? role : undefined;
       if (role?.fits === false) suggestions.add(`${role.module} can manage ${finding.name}`);
