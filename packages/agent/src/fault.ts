@@ -1,9 +1,8 @@
 import type { Fault } from '@rolecall/protocol';
+import { MIN_REDACTED_LENGTH } from '@rolecall/protocol/limits';
 import { ResourceError } from '@rolecall/resources/error';
 import { AgentError, codeOf, messageOf } from './error.ts';
 
-/** Shorter secrets aren't redacted, because they would match inside ordinary words. */
-const MIN_REDACTED_LENGTH = 6;
 const HIDDEN = '‹secret›';
 
 /** Returns the values to redact from reports, longest first. */

@@ -158,3 +158,6 @@ export const REVISION_OF_EXCHANGES = 16;
 
 /** Maximum input or output per exchange, so that it fits in a frame as base64. */
 export const MAX_EXCHANGE_BYTES = 168 * 1024;
+
+/** Shorter secrets are not redacted. A four-digit PIN would also match port numbers, and masking those would reveal it. */
+export const MIN_REDACTED_LENGTH = 6;

@@ -1,6 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { MIN_REDACTED_LENGTH } from '@rolecall/protocol/limits';
 import { trimSavedValue } from '@rolecall/protocol/saved-text';
 import { confirm } from '../confirm.ts';
 import type { Define } from '../define.ts';
@@ -32,6 +33,10 @@ export const define: Define = (command, context) => {
         force,
       });
       context.stdout.write(`stored ${name} (version ${version})\n`);
+      if (value.toString().length < MIN_REDACTED_LENGTH)
+        context.stderr.write(
+          `warning: ${name} is shorter than ${MIN_REDACTED_LENGTH} characters, so it is not redacted from output and logs\n`,
+        );
     });
   for (const listCommand of [
     command,

@@ -1,8 +1,4 @@
-/**
- * Shorter secrets are not redacted. A four-digit PIN would also match port numbers, and masking those would reveal it.
- * The agent warns when it receives such a secret.
- */
-export const MIN_REDACTED_LENGTH = 6;
+import { MIN_REDACTED_LENGTH } from '@rolecall/protocol/limits';
 
 /** Returns every encoding in which the secrets might appear in a program's output, longest first. */
 export function secretPatterns(secrets: readonly string[]): readonly Buffer[] {

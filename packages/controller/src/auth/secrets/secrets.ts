@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { type HostName, type SealedSecret, SecretName, type SecretVersion } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { MIN_REDACTED_LENGTH } from '@rolecall/protocol/limits';
 import { seal } from '@rolecall/protocol/sealed-box';
 import { Decrypter, Encrypter, identityToRecipient } from 'age-encryption';
 import type { SecretSealer } from '../../contract/hub.ts';
@@ -14,8 +15,6 @@ import { ageIdentity } from './key-file.ts';
 
 /** Small enough that several sealed values fit in one message. */
 const MAX_VALUE_BYTES = 32_768;
-/** Minimum length for redaction, the same as on agents. Shorter values would match inside ordinary words. */
-export const MIN_REDACTED_LENGTH = 6;
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
 
 /** Returns extra changes to commit together with a new version. */

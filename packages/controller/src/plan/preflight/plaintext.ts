@@ -1,5 +1,5 @@
 import { fillSecrets, type Json, type SiteDocument } from '@rolecall/protocol';
-import { MIN_REDACTED_LENGTH } from '../../auth/secrets/secrets.ts';
+import { MIN_REDACTED_LENGTH } from '@rolecall/protocol/limits';
 
 /** A plaintext string in a site, with a human-readable location. */
 interface PlaintextValue {
