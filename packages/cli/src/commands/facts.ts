@@ -5,11 +5,14 @@ import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { openClient } from '../open.ts';
 import { parsePastTime } from '../options/parse-time.ts';
+import { hardwareText } from '../views/hardware-text.ts';
 import { historyText } from '../views/history-text.ts';
 import { printable } from '../views/printable.ts';
 
 /** Maximum number of changes per request. More than a distribution upgrade produces. */
 const MAX_CHANGES = 5_000;
+/** The facts that queries know, but that are not in a host's document. */
+const QUERIED = /^(package|label|cve)\.|^(host|role|address|linked)$/;
 
 interface Options {
   readonly json?: true;
@@ -28,7 +31,7 @@ interface HistoryResult extends Output<'facts.history'> {
 export const define: Define = (command, context) => {
   command
     .argument('<host>')
-    .argument('[path]', 'for example mem.total, net.interfaces.0.name, or package.openssl with --history')
+    .argument('[path]', 'for example mem.total, net.interfaces.0.name or package.openssl')
     .option('--history', 'show changes, newest first')
     .option('--since <time>', 'with --history: start time, for example 1d or 2026-12-20')
     .option('--until <time>', 'with --history: end time')
@@ -38,7 +41,12 @@ export const define: Define = (command, context) => {
       const misplaced = (['since', 'until'] as const).find((name) => options[name] !== undefined);
       if (misplaced !== undefined) throw new ControllerError('usage', `--${misplaced} requires --history`);
       const { facts, at } = await openClient(context).call('facts.get', { host });
-      const value = path === undefined ? (facts as Json) : valueAt(facts as Json, path, host);
+      if (path === undefined && options.json !== true && context.stdout.isTTY === true) {
+        context.stdout.write(`${hardwareText(host, facts)}\nFor all facts, run: controller facts ${host} | less\n`);
+        return;
+      }
+      const queried = path !== undefined && QUERIED.test(path) ? await queriedValue(context, host, path) : undefined;
+      const value = queried ?? (path === undefined ? (facts as Json) : valueAt(facts as Json, path, host));
       const document = { schema: 'rolecall/facts/1', host, at, path: path ?? null, value };
       context.stdout.write(options.json === true ? `${JSON.stringify(document)}\n` : `${show(value)}\n`);
     });
@@ -80,6 +88,21 @@ function historyFooter({ host, path, since, known, changes, more }: HistoryResul
   const about = known > since ? '; earlier history is not available' : '';
   const found = changes.length === 0 ? `no changes to ${what}` : 'showing all changes';
   return `${found} since ${showTime(Math.max(known, since))}${about}`;
+}
+
+async function queriedValue(context: Context, host: HostName, path: string): Promise<Json> {
+  const [row] = await openClient(context).call('query', {
+    where: `host = "${host}"`,
+    select: [path],
+    withUnknown: true,
+  });
+  if (row === undefined || row.incomplete !== undefined)
+    throw new ControllerError('no_facts', `${path} of ${host} is unknown`, {
+      hint: 'check the host with: controller hosts',
+    });
+  const value = row.values[path] ?? null;
+  if (value === null) throw new ControllerError('no_fact', `${host} does not have ${path}`);
+  return value;
 }
 
 function valueAt(facts: Json, path: string, host: string): Json {

@@ -69,7 +69,9 @@ export const define: Define = (command, context) => {
         throw new ControllerError('usage', `--${misplaced} requires --live`, {
           hint: 'to filter by stored facts, use the expression',
         });
-      const ask = () => showStored(openClient(context), where, query, when);
+      // Scripts read one host name per line.
+      const showsMentioned = context.stdout.isTTY === true && isHumanReadable(options);
+      const ask = () => showStored(openClient(context), where, { ...query, showsMentioned }, when);
       if (options.watch === true) {
         const render = async () => {
           const { text, note } = await ask();

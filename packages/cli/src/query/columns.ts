@@ -5,6 +5,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 export interface Column {
   readonly name: string;
   readonly path: string;
+  readonly maxWidth?: number;
 }
 
 /** Parses `--select`, a comma-separated list of paths with optional aliases, such as `mem.total,release=os.version`. */

@@ -31,12 +31,18 @@ export interface FoundStored {
 export async function findStored(
   client: Client,
   where: string,
-  { paths, shown }: { readonly paths: readonly string[]; readonly shown: readonly string[] },
+  {
+    paths,
+    shown,
+    withMentioned,
+  }: { readonly paths: readonly string[]; readonly shown: readonly string[]; readonly withMentioned?: boolean },
   when: When,
 ): Promise<FoundStored> {
   const select = [...new Set(paths)].filter((path) => path !== CHANGED.path);
   if (when === undefined) {
-    const rows = await client.call('query', { where, select, withUnknown: true });
+    const ask = (more = {}) => client.call('query', { where, select, withUnknown: true, ...more });
+    // Older controllers reject the option. Any other error occurs again.
+    const rows = await (withMentioned ? ask({ withMentioned }).catch(() => ask()) : ask());
     const unknown = rows.filter((row) => row.unknown).map(({ host }) => host);
     const [cve] = cvesIn(where);
     const command = cve === undefined ? `facts ${unknown[0]}` : `vulnerabilities ${cve}`;

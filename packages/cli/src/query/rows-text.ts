@@ -34,15 +34,20 @@ export const cellsOf = (
   isExact: boolean,
 ): readonly [HostName, ...string[]] => [
   host,
-  ...columns.map(({ path }) => (isExact ? exact(values[path]) : showValue(values[path], path))),
+  ...columns.map(({ path, maxWidth }) =>
+    isExact ? exact(values[path]) : shorten(showValue(values[path], path), maxWidth),
+  ),
 ];
+
+const shorten = (text: string, width = text.length): string =>
+  text.length > width ? `${text.slice(0, width - 1)}…` : text;
 
 /**
  * Formats a value without rounding, as JSON unless it is a string. Control characters are escaped so that the file is
  * safe to view in a terminal.
  */
 const exact = (value: Json | undefined): string =>
-  printable(value === undefined || value === null ? '-' : typeof value === 'string' ? value : JSON.stringify(value));
+  printable(value === undefined || value === null ? '' : typeof value === 'string' ? value : JSON.stringify(value));
 
 /** Groups hosts by their value at `path`, largest group first. */
 export function groupsOf(rows: readonly Row[], path: string): readonly Group[] {

@@ -23,10 +23,24 @@ test.each<[string, Partial<QueryOutputOptions>, string]>([
   ['mem.total,cores=cpu.count', {}, 'HOST  mem.total  cores\na     16 GiB     8\nb     8 GiB      8\n'],
   ['memory=mem.total', { sort: 'memory' }, 'HOST  memory\nb     8 GiB\na     16 GiB\n'],
   ['memory=mem.total', { csv: true }, 'HOST,memory\r\na,17179869184\r\nb,8589934592\r\n'],
+  ['package.none', { csv: true }, 'HOST,package.none\r\na,\r\nb,\r\n'],
   ['cores=cpu.count', { groupBy: 'cores' }, 'cores  HOSTS\n8      2\n'],
   ['', { count: true }, '2\n'],
 ])('--select "%s" with %j', async (select, options, text) => {
   expect(await shown(select, options)).toBe(text);
+});
+
+test.each([
+  [true, `HOST  role\na     ${'x'.repeat(49)}…\n`],
+  [false, 'HOST\na\n'],
+])('shows the mentioned facts if the controller can find them: %s', async (isSupported, text) => {
+  const call = async (_: string, { withMentioned }: Input<'query'>) => {
+    if (withMentioned && !isSupported) throw new Error('unknown key');
+    return [{ host: 'a', values: withMentioned ? { role: 'x'.repeat(80) } : {} }];
+  };
+  expect(await showStored({ call } as never, 'role exists', { columns: [], showsMentioned: true })).toMatchObject({
+    text,
+  });
 });
 
 test('JSON output has exact values, keyed by alias or path', async () => {

@@ -4,6 +4,9 @@ import { CHANGED, type FoundStored, findStored, type When } from './find-stored.
 import { compareValues } from './order.ts';
 import { groupsOf, groupsText, rowsText } from './rows-text.ts';
 
+/** A list such as `services.running` would fill the screen. */
+const MENTIONED_WIDTH = 50;
+
 /** Output options for a query. */
 export interface QueryOutputOptions {
   readonly columns: readonly Column[];
@@ -12,6 +15,8 @@ export interface QueryOutputOptions {
   readonly json?: true;
   readonly groupBy?: string;
   readonly sort?: string;
+  /** Shows the facts that the expression mentions, unless there are `columns`. */
+  readonly showsMentioned?: boolean;
 }
 
 /** A formatted query result, and any caveats to show with it. */
@@ -37,8 +42,14 @@ export async function showStored(
   const [by, order] = [groupBy, sort].map((name) => (name === undefined ? undefined : pathOf(columns, name)));
   const paths = [...columns.map(({ path }) => path), by, order].filter((path) => path !== undefined);
   const shown = options.columns.map(({ path }) => path);
-  const found = await findStored(client, where, { paths, shown }, when);
-  const result = format(found, { where, when, columns, by, order }, options);
+  const withMentioned = options.showsMentioned === true && columns.length === 0 && by === undefined;
+  const found = await findStored(client, where, { paths, shown, withMentioned }, when);
+  const mentioned = Object.keys(found.hosts[0]?.values ?? {}).map((path) => ({
+    name: path,
+    path,
+    maxWidth: MENTIONED_WIDTH,
+  }));
+  const result = format(found, { where, when, columns: withMentioned ? mentioned : columns, by, order }, options);
   return found.isIncomplete === true ? { ...result, note: found.note, isIncomplete: true } : result;
 }
 

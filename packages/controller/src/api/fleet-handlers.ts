@@ -5,6 +5,7 @@ import type { AgentUpgrades } from '../agents/upgrade/upgrades.ts';
 import type { Handlers } from '../contract/handler.ts';
 import { Mutex } from '../mutex.ts';
 import { checkPath } from '../query/check-paths.ts';
+import { mentionedPaths, mentionedValues } from '../query/mentioned.ts';
 import { classifyHosts, isIncomplete, loadPaths, selected, selectHosts, viewHosts } from '../query/select.ts';
 import { commandInBatches } from '../run/rollout/ad-hoc.ts';
 import { recordAuditEntry } from '../store/access/audit.ts';
@@ -69,17 +70,22 @@ export const fleetHandlers = (
         return { host, at: stored.at, facts: { ...(await detailsOf(database, host)), ...stored.facts } };
       throw new ControllerError('no_facts', `${host} has not reported any facts yet`);
     },
-    query: async ({ where, select, withUnknown }, { reach }) => {
+    query: async ({ where, select, withUnknown, withMentioned }, { reach }) => {
       for (const path of select) checkPath(path);
       const { fitting, unknown } = withUnknown
         ? await classifyHosts(database, hub.isLinked, where, reach)
         : { fitting: await selectHosts(database, hub.isLinked, where, undefined, reach), unknown: [] };
-      await loadPaths(fitting, select);
+      const mentioned = withMentioned ? mentionedPaths(where) : [];
+      await loadPaths(fitting, [...select, ...mentioned]);
       return [
         ...fitting.map((view) => {
           const values = Object.fromEntries(select.map((path) => [path, selected(view, path)]));
           const incomplete = withUnknown ? select.filter((path) => isIncomplete(view, path)) : [];
-          return { host: view.host.name, values, ...(incomplete.length === 0 ? {} : { incomplete }) };
+          return {
+            host: view.host.name,
+            values: { ...mentionedValues(view, mentioned), ...values },
+            ...(incomplete.length === 0 ? {} : { incomplete }),
+          };
         }),
         ...unknown.map((host) => ({ host, values: {}, unknown: true as const })),
       ];

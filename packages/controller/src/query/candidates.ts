@@ -36,8 +36,8 @@ export async function candidates(
         .map(([host]) => host),
     );
   }
-  // The index does not support network matching or partial timestamps.
-  if (!plainPaths.has(path) || value.type === 'address' || value.type === 'time') return undefined;
+  // The index does not support networks, partial timestamps or parts of a string.
+  if (!plainPaths.has(path) || value.type === 'address' || value.type === 'time' || value.separator) return undefined;
   switch (how) {
     case '=':
       return hostsWithValue(database, path, value.text, value.number);

@@ -23,6 +23,13 @@ export function checkPaths(query: string, expression: Expression): void {
 
 /** Throws a `QueryError` if the fact path is unknown. `query` defaults to the path itself. */
 export function checkPath(path: string, query = path, column = 1): void {
+  if (/[*?]/.test(path))
+    throw new QueryError(
+      query,
+      column,
+      `the name of a fact cannot be a pattern: "${path}"`,
+      'name each one, and join the conditions with `or`',
+    );
   if (isKnownPath(path)) return;
   throw new QueryError(query, column, `unknown fact "${path}"`, `did you mean ${nearestPath(path)}?`);
 }

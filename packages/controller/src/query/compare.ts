@@ -23,6 +23,7 @@ export function compares(
       matchesGlob(value.text, spelling),
     );
   if (value.type === 'address' && how === '=') return isIn(text, value.text);
+  if (how === '=' && value.separator !== undefined && text.split(value.separator).includes(value.text)) return true;
   const order = orderOf(fact, value, how === '=' || how === '!=', usesRpm);
   if (Number.isNaN(order)) return undefined;
   switch (how) {
@@ -53,7 +54,7 @@ function orderOf(fact: Plain, { type, text, number }: Literal, isEquality: boole
   if (type === 'time') return text.startsWith(fact) || fact.startsWith(text) ? 0 : naturalOrder(fact, text);
   if (fact === text) return 0;
   // A label or local fact may hold a quantity as text: 512MiB is less than 2GiB.
-  const hasUnit = /\d[A-Za-z]+$/.test(fact) && /\d[A-Za-z]+$/.test(text);
+  const hasUnit = /\d ?[A-Za-z]+$/.test(fact) && /\d ?[A-Za-z]+$/.test(text);
   const difference = (numberOf(fact) ?? Number.NaN) - (number ?? Number.NaN);
   return type === undefined && !isEquality && hasUnit && !Number.isNaN(difference)
     ? difference

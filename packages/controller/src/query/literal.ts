@@ -16,6 +16,7 @@ export function numberOf(text: string): number | undefined {
 
 /** Prints a literal so that it parses back to the same value. */
 export function printLiteral({ text, number }: Literal): string {
-  const plain = /^[^\s(),=!<>~"'\\]+$/.test(text) && !KEYWORDS.has(text) && numberOf(text) === number;
+  const plain =
+    (number !== undefined || /^[^\s(),=!<>~"'\\]+$/.test(text)) && !KEYWORDS.has(text) && numberOf(text) === number;
   return plain ? text : `"${text.replaceAll(/["\\]/g, '\\$&')}"`;
 }

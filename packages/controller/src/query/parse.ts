@@ -1,8 +1,10 @@
+import { EVERYDAY_NAMES } from '../store/fact-values/paths.ts';
 import { type Comparison, type Expression, KEYWORDS, type Literal } from './expression.ts';
 import { literal } from './literal.ts';
 import { namedHosts } from './named-hosts.ts';
 import { QueryError } from './query-error.ts';
 import { type Token, tokensOf } from './tokens.ts';
+import { isQuantity } from './units.ts';
 
 /** Maximum nesting of parentheses and `not`. */
 const MAX_DEPTH = 64;
@@ -83,7 +85,9 @@ class Parser {
     const next = this.#peek();
     if (next.is === 'sign' && COMPARISONS.has(next.text)) {
       this.#position++;
-      return { is: 'compare', path, how: next.text as Comparison, value: this.#value(), column };
+      // `memory=high` selects by a label.
+      const fact = this.#listDepth === 0 && /^[<>]/.test(next.text) ? EVERYDAY_NAMES.get(path) : undefined;
+      return { is: 'compare', path: fact ?? path, how: next.text as Comparison, value: this.#value(), column };
     }
     if (this.#accept('word', 'exists')) return { is: 'exists', path, column };
     if (this.#accept('word', 'in')) return { is: 'in', path, values: this.#values(), column };
@@ -136,7 +140,11 @@ class Parser {
   #value(): Literal {
     const token = this.#next();
     if (token.is === 'quoted') return literal(token.text, true);
-    if (token.is === 'word') return literal(token.text, false);
+    if (token.is === 'word') {
+      const { text: unit } = this.#peek();
+      const hasUnit = isQuantity(`${token.text} ${unit}`) && this.#accept('word', unit);
+      return literal(hasUnit ? `${token.text} ${unit}` : token.text, false);
+    }
     return this.#fail(token, token.is === 'end' ? 'expected a value' : `expected a value, found "${token.text}"`);
   }
 

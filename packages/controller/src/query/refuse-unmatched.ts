@@ -37,6 +37,12 @@ export function refuseUnmatched(expression: Expression, hostsOf: () => readonly 
 }
 
 function noHost({ value: { text } }: Named, hosts: readonly Labelled[]): ControllerError {
+  // Enrollment turns the groups of an Ansible inventory into such labels.
+  const group = [text, text.replaceAll('_', '-')].find((name) => hosts.some(({ labels }) => labels[name] === 'yes'));
+  if (group !== undefined)
+    return new ControllerError('no_host', `${text} is a group, not a host`, {
+      hint: `select its hosts with: ${group}=yes`,
+    });
   const near = nearestFirst(
     hosts.map(({ name }) => name),
     text,

@@ -56,7 +56,16 @@ test.each<[string, Json, readonly string[], readonly string[]]>([
   ],
   ['net.address', 'fd00::1', ['= FD00:0::1'], ['= 10.0.0.0/8']],
   ['ports.unit', 'php8.2-fpm.service', ['= php8.2-fpm'], ['= php']],
-  ['label.memory', '512MiB', ['< 2GiB'], ['> 1gb']],
+  ['label.memory', '512MiB', ['< 2GiB', '< 2 GiB'], ['> 1gb']],
+  ['mem.total', 3e9, ['< 4 GB and *', 'in (1 GB, 3 GB)'], ['< 2.5 GiB']],
+  [
+    'certificates.expires',
+    new Date(Date.now() + 10 * 86_400_000).toISOString(),
+    ['< 30d', '> 9 days'],
+    ['< 1w', '< 0d'],
+  ],
+  ['mounts.options', 'rw,noexec', ['= noexec', '= "rw,noexec"', 'in (ro, rw)'], ['= exec', '!= noexec']],
+  ['kernel.commandLine', 'ro audit=1 quiet', ['= quiet', '= "audit=1"'], ['= audit']],
   ['local.raid.clean', true, ['= yes'], ['= no']],
 ])('%s = %j', (path, value, holding, failing) => {
   const answers = (conditions: readonly string[]) =>
@@ -75,7 +84,10 @@ test.each([
   ['package.nginx = 1.22*', 1, 'does not expand the pattern'],
   ['os.codename >= jammy', 1, 'cannot be compared with >='],
   ['os.version >= jammy', 1, 'expected a version'],
-  ['certificates.expires < 30d', 1, 'expected a date'],
+  ['certificates.expires = 30d', 1, 'expected a date'],
+  ['certificates.expires < 30', 1, 'expected a date'],
+  ['updates.lists < 30d', 1, 'expected a date'],
+  ['db-1 and package.libc* exists', 10, 'cannot be a pattern'],
   ['certificates.expires < 2027-02-30', 1, 'expected a date'],
   ['ports.transport in (tcp, sctp)', 1, 'one of tcp, udp'],
   ['net.address = 10.0.0', 1, 'an address or a network'],
@@ -84,6 +96,11 @@ test.each([
   expect(() => checkedQuery(query)).toThrow(
     expect.objectContaining({ column, message: expect.stringContaining(problem) }),
   );
+});
+
+test('reads memory as a fact in a comparison of size, and as a label otherwise', () => {
+  expect(checkedQuery('memory < 4 GB')).toMatchObject({ path: 'mem.total', value: { number: 4e9 } });
+  expect(checkedQuery('memory=high')).toMatchObject({ path: 'label.memory' });
 });
 
 test('treats an incomparable local fact as unknown, even when negated', () => {

@@ -1,3 +1,4 @@
+import { showTime } from '@rolecall/protocol/show-value';
 import { knownPaths } from '../store/fact-values/paths.ts';
 import { choicesOf, type FactType, typeOf } from '../store/fact-values/types.ts';
 import { isNetwork } from './address.ts';
@@ -16,6 +17,8 @@ const ARCHITECTURES: Readonly<Record<string, string>> = { x86_64: 'amd64', 'x86-
 
 /** Facts in which `*` is an ordinary character. */
 const HAS_STARS = /^(certificates\.|ports\.address$|kernel\.commandLine$|users\.keys\.comment$)/;
+
+const SEPARATORS: Readonly<Record<string, string>> = { 'mounts.options': ',', 'kernel.commandLine': ' ' };
 
 type Refuse = (problem: string, hint?: string) => never;
 
@@ -103,7 +106,12 @@ function read(
     case 'release':
       return /^\d/.test(text) || !isOrdering(how) ? {} : unsuitable('a version, such as 22.04');
     case 'time':
-      return { text: timeOf(text) ?? unsuitable('a date or a time in UTC, such as 2027-02-01 or 2027-02-01T18:30') };
+      return {
+        text:
+          timeOf(text) ??
+          deadlineOf(path, how, text) ??
+          unsuitable('a date or a time in UTC, such as 2027-02-01 or 2027-02-01T18:30'),
+      };
     case 'address':
       // A host may be reached by name, and a port may listen on `*`.
       return isNetwork(text) || !/^[\d./]+$|:/.test(text) || isOrdering(how)
@@ -120,8 +128,15 @@ function read(
       };
     }
     case 'text':
-      return {};
+      return { separator: SEPARATORS[path] };
   }
+}
+
+/** Reads `30d` as 30 days from now. For a time in the past, it would be unclear which way `<` points. */
+function deadlineOf(path: string, how: Comparison, text: string): string | undefined {
+  const ms =
+    path.endsWith('.expires') && isOrdering(how) && /[a-z]$/i.test(text) ? amountOf(text, 'duration') : undefined;
+  return ms === undefined ? undefined : timeOf(showTime(Date.now() + ms));
 }
 
 /** Normalises a time to ISO 8601, keeping the precision of the input. */

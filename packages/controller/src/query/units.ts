@@ -41,3 +41,7 @@ export function truthOf(text: string): number | undefined {
   if (/^(true|yes|on|1)$/i.test(text)) return 1;
   return /^(false|no|off|0)$/i.test(text) ? 0 : undefined;
 }
+
+/** Returns true for a number with any of the known units. */
+export const isQuantity = (text: string): boolean =>
+  (['size', 'duration', 'speed'] as const).some((type) => amountOf(text, type) !== undefined);

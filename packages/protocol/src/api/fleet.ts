@@ -147,6 +147,8 @@ export const fleetRoutes = {
       select: z.array(z.string().max(256)).max(64),
       /** Also returns hosts for which the match can't be determined, marked as `unknown`. */
       withUnknown: z.literal(true).optional(),
+      /** Also selects the first six facts that the expression mentions. */
+      withMentioned: z.literal(true).optional(),
     }),
     z.array(
       z.strictObject({

@@ -72,8 +72,14 @@ export const schemaOf = (path: string): Shape | undefined =>
       SHAPES,
     )[0];
 
+export const EVERYDAY_NAMES: ReadonlyMap<string, string> = new Map([
+  ['memory', 'mem.total'],
+  ['cpus', 'cpu.count'],
+]);
+
 /** Returns the known path that is most similar to `path`. */
-export const nearestPath = (path: string): string => nearestFirst([...knownPaths], path)[0] ?? 'host';
+export const nearestPath = (path: string): string =>
+  EVERYDAY_NAMES.get(path) ?? nearestFirst([...knownPaths], path)[0] ?? 'host';
 
 /** Returns the id in a path such as `cve.CVE-2024-6387`. */
 export const cveIn = (path: string): string | undefined => /^cve\.([A-Z][\w:-]+)$/.exec(path)?.[1];
