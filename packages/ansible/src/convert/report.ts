@@ -58,6 +58,7 @@ const ALWAYS_DIFFERENT = [
   'A failed `assert` or `fail` that only depends on variables and facts fails the plan for all hosts.',
   'Tasks that manage the same file, package, user or service become one resource, at the position of the first.',
   '`debug` is omitted, so an undefined variable in its message does not stop the host. Use `assert`.',
+  'Commands do not start in the home of the login user, and do not see /etc/environment. Use `chdir` and `environment`.',
   'A handler that was notified before a failure runs at the next apply.',
   'A file that a task manages as a non-root user belongs to that user, unless the task sets `owner`.',
   'A file without `owner` belongs to the owner of its directory, if the play sets that. In any other directory of a user, the plan rejects a file of root.',
