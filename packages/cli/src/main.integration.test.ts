@@ -20,6 +20,7 @@ test('help lists every command under its group', () => {
   for (const { name, group } of commands)
     expect(stdout.split(`\n${group}\n`)[1]?.split('\n\n')[0]).toMatch(new RegExp(`^  ${name} `, 'm'));
   expect(controller('--help').stdout).toBe(stdout);
+  expect(stdout.slice(0, stdout.indexOf('Options:')).match(/^ {2}controller \w+/gm)).toHaveLength(10);
 });
 
 test.each([

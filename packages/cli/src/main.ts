@@ -3,6 +3,7 @@ import { Command, CommanderError } from 'commander';
 import { findCommandName } from './command-name.ts';
 import { commands } from './commands.ts';
 import type { Context, GlobalOptions } from './context.ts';
+import { EVERYDAY_HELP } from './everyday-help.ts';
 import { EXIT } from './exit.ts';
 import { printError } from './print-error.ts';
 
@@ -11,6 +12,7 @@ export async function main(rawArgv: readonly string[]): Promise<void> {
   process.stdout.on('error', onStdoutError);
   process.stderr.on('error', onStderrError);
   const program = describeProgram();
+  program.description(`${program.description()}\n\n${EVERYDAY_HELP}`);
   const argv = rewriteHelpCommand(rawArgv);
   const context = contextOf(program);
   try {

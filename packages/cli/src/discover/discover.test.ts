@@ -82,7 +82,7 @@ test('private crontabs and files in private directories become secrets', () => {
 test.each([
   ['unit', '[Service]\nExecStart=/usr/bin/node /srv/shop/app.js --web /opt/srv/x\n'],
   ['cron', '# /srv/old\n0 3 * * * root /srv/shop/app.js\n'],
-] as const)('warns that the program of a %s is left out', (kind, text) => {
+] as const)('warns that the program of a %s is omitted', (kind, text) => {
   const { skipped } = generateSite('found', new Map([['a', [{ ...file('/etc/shop', text), kind }]]]));
   expect([...skipped]).toEqual(['/srv/shop/app.js: /etc/shop uses it, but its directory is not scanned']);
 });

@@ -1,6 +1,6 @@
 import { hardwareText } from './hardware-text.ts';
 
-test('fits many disks on a screen, and says why a fact is unknown', () => {
+test('fits many disks on a screen, and reports why a fact is unknown', () => {
   const unknown = { unknown: 'timed out' };
   const facts = {
     ...{ os: unknown, kernel: unknown, hardware: unknown, virtualisation: unknown, net: { interfaces: [] } },

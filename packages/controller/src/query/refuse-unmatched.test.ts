@@ -1,7 +1,7 @@
 import { refuseUnmatched } from './refuse-unmatched.ts';
 import { checkedQuery } from './select.ts';
 
-test('says how to select a group that is named like a host', () => {
+test('explains how to select a group that is named like a host', () => {
   const check = (query: string) =>
     refuseUnmatched(checkedQuery(query), () => [{ name: 'web-1', labels: { 'web-servers': 'yes' } }]);
   expect(() => check('web_servers')).toThrow(
