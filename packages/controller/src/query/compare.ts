@@ -23,7 +23,7 @@ export function compares(
       matchesGlob(value.text, spelling),
     );
   if (value.type === 'address' && how === '=') return isIn(text, value.text);
-  if (how === '=' && value.separator !== undefined && text.split(value.separator).includes(value.text)) return true;
+  if (how === '=' && value.separator !== undefined && hasItems(text, value.text, value.separator)) return true;
   const order = orderOf(fact, value, how === '=' || how === '!=', usesRpm);
   if (Number.isNaN(order)) return undefined;
   switch (how) {
@@ -42,6 +42,9 @@ export function compares(
   }
 }
 
+const hasItems = (list: string, items: string, separator: string): boolean =>
+  items.split(separator).every((item) => list.split(separator).includes(item));
+
 /** Returns a negative number, zero or a positive number, or NaN if the values are not comparable. */
 function orderOf(fact: Plain, { type, text, number }: Literal, isEquality: boolean, usesRpm: () => boolean): number {
   if (typeof fact === 'boolean') return Number(fact) - (truthOf(text) ?? Number.NaN);
@@ -54,7 +57,7 @@ function orderOf(fact: Plain, { type, text, number }: Literal, isEquality: boole
   if (type === 'time') return text.startsWith(fact) || fact.startsWith(text) ? 0 : naturalOrder(fact, text);
   if (fact === text) return 0;
   // A label or local fact may hold a quantity as text: 512MiB is less than 2GiB.
-  const hasUnit = /\d ?[A-Za-z]+$/.test(fact) && /\d ?[A-Za-z]+$/.test(text);
+  const hasUnit = /\d[A-Za-z]+$/.test(fact) && /\d[A-Za-z]+$/.test(text);
   const difference = (numberOf(fact) ?? Number.NaN) - (number ?? Number.NaN);
   return type === undefined && !isEquality && hasUnit && !Number.isNaN(difference)
     ? difference

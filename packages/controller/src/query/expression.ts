@@ -7,7 +7,7 @@ export interface Literal {
   readonly text: string;
   /** Numeric value: `8GiB` in bytes, `2h` in milliseconds, `true` as 1. Undefined for other text. */
   readonly number: number | undefined;
-  /** Set if the fact is a list in one string. It then also equals each of its items. */
+  /** Set if the fact is a list in one string. It then also equals any selection of its items. */
   readonly separator?: string | undefined;
 }
 

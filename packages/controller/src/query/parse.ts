@@ -36,6 +36,8 @@ class Parser {
   #depth = 0;
   /** Number of list functions that enclose the current position. */
   #listDepth: number;
+  /** The path of the current condition, or of its outermost list. */
+  #subject = '';
 
   constructor(query: string, lists = 0) {
     this.#query = query;
@@ -82,6 +84,7 @@ class Parser {
   }
 
   #pathOrHost({ text: path, column }: Token): Expression {
+    if (this.#listDepth === 0) this.#subject = path;
     const next = this.#peek();
     if (next.is === 'sign' && COMPARISONS.has(next.text)) {
       this.#position++;
@@ -103,6 +106,7 @@ class Parser {
     const list = this.#next();
     if (list.is !== 'word' || KEYWORDS.has(list.text)) this.#fail(list, `${how}(…) expects a list, such as mounts`);
     const { text: path, column } = list;
+    if (this.#listDepth === 0) this.#subject = path;
     if (how === 'count') return this.#count(path, column);
     if (!this.#accept('sign', ',')) this.#fail(this.#peek(), `expected "," and a condition after ${how}(${path}`);
     const part = this.#elementCondition();
@@ -142,7 +146,9 @@ class Parser {
     if (token.is === 'quoted') return literal(token.text, true);
     if (token.is === 'word') {
       const { text: unit } = this.#peek();
-      const hasUnit = isQuantity(`${token.text} ${unit}`) && this.#accept('word', unit);
+      // Labels and local facts may be text, in which the space would matter.
+      const hasUnit =
+        !/^(label|local)\./.test(this.#subject) && isQuantity(`${token.text} ${unit}`) && this.#accept('word', unit);
       return literal(hasUnit ? `${token.text} ${unit}` : token.text, false);
     }
     return this.#fail(token, token.is === 'end' ? 'expected a value' : `expected a value, found "${token.text}"`);

@@ -56,7 +56,7 @@ test.each<[string, Json, readonly string[], readonly string[]]>([
   ],
   ['net.address', 'fd00::1', ['= FD00:0::1'], ['= 10.0.0.0/8']],
   ['ports.unit', 'php8.2-fpm.service', ['= php8.2-fpm'], ['= php']],
-  ['label.memory', '512MiB', ['< 2GiB', '< 2 GiB'], ['> 1gb']],
+  ['label.memory', '512MiB', ['< 2GiB'], ['> 1gb']],
   ['mem.total', 3e9, ['< 4 GB and *', 'in (1 GB, 3 GB)'], ['< 2.5 GiB']],
   [
     'certificates.expires',
@@ -64,7 +64,7 @@ test.each<[string, Json, readonly string[], readonly string[]]>([
     ['< 30d', '> 9 days'],
     ['< 1w', '< 0d'],
   ],
-  ['mounts.options', 'rw,noexec', ['= noexec', '= "rw,noexec"', 'in (ro, rw)'], ['= exec', '!= noexec']],
+  ['mounts.options', 'rw,noexec', ['= noexec', '= "noexec,rw"', 'in (ro, rw)'], ['= "noexec,nosuid"', '!= noexec']],
   ['kernel.commandLine', 'ro audit=1 quiet', ['= quiet', '= "audit=1"'], ['= audit']],
   ['local.raid.clean', true, ['= yes'], ['= no']],
 ])('%s = %j', (path, value, holding, failing) => {
@@ -86,6 +86,10 @@ test.each([
   ['os.version >= jammy', 1, 'expected a version'],
   ['certificates.expires = 30d', 1, 'expected a date'],
   ['certificates.expires < 30', 1, 'expected a date'],
+  ['certificates.expires < 3m', 1, 'expected a date'],
+  ['any(mounts, options ~ *discard*)', 13, 'do not report the mount option "discard"'],
+  ['mounts.options != soft', 1, 'do not report the mount option'],
+  ['label.speed > 100 Mbit', 19, 'found "Mbit"'],
   ['updates.lists < 30d', 1, 'expected a date'],
   ['db-1 and package.libc* exists', 10, 'cannot be a pattern'],
   ['certificates.expires < 2027-02-30', 1, 'expected a date'],
@@ -154,7 +158,7 @@ test('evaluates or rejects every operator on every fact, and accepts every spell
         const typed =
           how === '~' && (type === 'time' || type === 'unit') ? SAMPLES[type](b)[0] : forms[form % forms.length];
         const got = answer(path, value, how === 'in' ? `in (${typed})` : `${how} ${typed}`);
-        const hasChoices = /transport|engine|password/.test(path);
+        const hasChoices = /transport|engine|password|^mounts.options$/.test(path);
         if (got === 'refused' && (how !== '=' || hasChoices)) return;
         const [x, y] = type === 'boolean' ? [a % 2, b % 2] : [a, b];
         expect([path, how, typed, got]).toEqual([path, how, typed, OPERATORS[how]?.(x, y)]);

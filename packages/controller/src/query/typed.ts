@@ -19,6 +19,8 @@ const ARCHITECTURES: Readonly<Record<string, string>> = { x86_64: 'amd64', 'x86-
 const HAS_STARS = /^(certificates\.|ports\.address$|kernel\.commandLine$|users\.keys\.comment$)/;
 
 const SEPARATORS: Readonly<Record<string, string>> = { 'mounts.options': ',', 'kernel.commandLine': ' ' };
+/** The kernel lists these for each mount. Agents do not report the options of its file system. */
+const MOUNT_FLAGS = 'ro rw nosuid nodev noexec noatime nodiratime relatime nosymfollow idmapped'.split(' ');
 
 type Refuse = (problem: string, hint?: string) => never;
 
@@ -65,6 +67,7 @@ function typed(path: string, how: Comparison, value: Literal, refuse: Refuse): L
     const inner = [...knownPaths].filter((known) => known.startsWith(`${path}.`));
     refuse(`${path} is a group of facts and cannot be compared`, `use one of ${inner.join(', ') || `${path}.NAME`}`);
   }
+  if (path === 'mounts.options') checkMountFlags(how, value.text, refuse);
   if (how === '~') return pattern(path, type, value, refuse);
   if (/[*?]/.test(value.text) && !HAS_STARS.test(path)) {
     refuse(`${how} does not expand the pattern "${value.text}"`, `use ${path} ~ "${value.text}"`);
@@ -74,6 +77,13 @@ function typed(path: string, how: Comparison, value: Literal, refuse: Refuse): L
   }
   const unsuitable = (what: string): never => refuse(`invalid value "${value.text}" for ${path}: expected ${what}`);
   return { type, number: undefined, text: value.text, ...read(path, type, how, value.text, unsuitable) };
+}
+
+function checkMountFlags(how: Comparison, text: string, refuse: Refuse): void {
+  const isFlag = (word: string) => MOUNT_FLAGS.some((flag) => (how === '~' ? flag.includes(word) : flag === word));
+  const other = text.match(/[^,*?]+/g)?.find((word) => !isFlag(word));
+  if (other !== undefined)
+    refuse(`hosts do not report the mount option "${other}"`, `use one of ${MOUNT_FLAGS.join(', ')}`);
 }
 
 function pattern(path: string, type: FactType, { text }: Literal, refuse: Refuse): Literal {
@@ -132,10 +142,13 @@ function read(
   }
 }
 
-/** Reads `30d` as 30 days from now. For a time in the past, it would be unclear which way `<` points. */
+/**
+ * Reads `30d` as 30 days from now. `3m` could be meant as months, and for a time in the past, it would be unclear which
+ * way `<` points.
+ */
 function deadlineOf(path: string, how: Comparison, text: string): string | undefined {
   const ms =
-    path.endsWith('.expires') && isOrdering(how) && /[a-z]$/i.test(text) ? amountOf(text, 'duration') : undefined;
+    path.endsWith('.expires') && isOrdering(how) && /[a-ln-z]$/i.test(text) ? amountOf(text, 'duration') : undefined;
   return ms === undefined ? undefined : timeOf(showTime(Date.now() + ms));
 }
 
