@@ -38,7 +38,7 @@ test('publishes JavaScript with declarations and every entry point', () => {
 });
 
 test('serves the manual', () => {
-  const { stdout } = installed.run('curl', '-fsSk', '--noproxy', '*', `${url}/manual/how-to/install`);
+  const { stdout } = installed.run('curl', '-fsSk', '--noproxy', '*', `${url}/manual/how-to/controller/install`);
   expect(stdout).toContain('<title>Install the controller | Rolecall</title>');
 });
 

@@ -9,7 +9,7 @@ export interface Page {
 }
 
 export interface Manual {
-  /** By route, such as `/how-to/drift`. The start page is `/`. */
+  /** By route, such as `/how-to/fleet/drift`. The start page is `/`. */
   readonly pages: ReadonlyMap<string, Page>;
   /** The path in the repository of each image, by route. */
   readonly images: ReadonlyMap<string, string>;

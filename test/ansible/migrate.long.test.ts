@@ -5,7 +5,7 @@ import { succeed } from '../fleet/harness/commands.ts';
 import { out } from '../fleet/harness/fleet.ts';
 import { type AnsibleFleet, startAnsibleFleet } from './hosts.ts';
 
-/** Follows docs/how-to/import-ansible-playbooks.md for a project with three roles, group variables and a vault. */
+/** Follows docs/how-to/ansible/import-ansible-playbooks.md for a project with three roles, group variables and a vault. */
 let hosts: AnsibleFleet;
 let project: string;
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { type Fleet, startFleet, until } from './harness/fleet.ts';
 
 /** Runs every example query in the manual against a host that has none of the roles that they mention. */
-const MANUAL = readFileSync(join(import.meta.dirname, '../../docs/how-to/ask-the-fleet.md'), 'utf8');
+const MANUAL = readFileSync(join(import.meta.dirname, '../../docs/how-to/fleet/ask-the-fleet.md'), 'utf8');
 const QUESTIONS = [...MANUAL.matchAll(/^\| ([^|]+\?) \| `controller (.+)` \|$/gm)].map(
   ([, question = '', command = '']) => [question, command.replace(/role = \w+/, 'db-1')] as const,
 );

@@ -18,7 +18,7 @@ import type { DowntimeSamples } from './harness/load.ts';
 import { shareDirectory } from './harness/shared-directory.ts';
 import { underLoad } from './harness/under-load.ts';
 
-/** Follows docs/how-to/upgrade-elasticsearch.md from Wire's Elasticsearch 6.8 to 9. The tests build on each other. */
+/** Follows docs/how-to/clusters/upgrade-elasticsearch.md from Wire's Elasticsearch 6.8 to 9. The tests build on each other. */
 let fleet: Fleet;
 let first: LabHost;
 let client: ElasticsearchClient;

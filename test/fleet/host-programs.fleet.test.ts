@@ -8,7 +8,7 @@ import { CHANGED, outputOf, runIn } from './harness/one-role.ts';
 import { rebootWithoutAgents } from './harness/without-agent.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-const PAGE = 'docs/how-to/host-programs.md';
+const PAGE = 'docs/how-to/roles/host-programs.md';
 const DIRECTORY = join(ROOT, '.cache', `host-programs-${process.pid}`);
 const SITE = join(DIRECTORY, 'site.ts');
 const samples = samplesIn(PAGE, readFileSync(join(ROOT, PAGE), 'utf8'));

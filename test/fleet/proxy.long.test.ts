@@ -30,7 +30,7 @@ const isConnected = async (host: string) =>
 
 /** Returns a code block of the how-to, so that the documented configuration is the tested one. */
 function documented(language: string): string {
-  const page = readFileSync(join(import.meta.dirname, '../../docs/how-to/proxies.md'), 'utf8');
+  const page = readFileSync(join(import.meta.dirname, '../../docs/how-to/hosts/proxies.md'), 'utf8');
   const block = page.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
   return block.replaceAll('7443', String(controller.port)).replaceAll('10.0.0.5', lab.gateway);
 }

@@ -9,7 +9,7 @@ import { allowOpenFiles } from './harness/elasticsearch-packaged.ts';
 import { type Fleet, out, until } from './harness/fleet.ts';
 import { CHANGED, failureOf, LONG_MS, longTest, outputOf } from './harness/one-role.ts';
 
-const PAGE = readFileSync(join(import.meta.dirname, '../../docs/how-to/recover-a-lost-site.md'), 'utf8');
+const PAGE = readFileSync(join(import.meta.dirname, '../../docs/how-to/backups/recover-a-lost-site.md'), 'utf8');
 const [KEYGEN = '', RESTORE = '', ENROLL = '', ...REST] = [...PAGE.matchAll(/```sh\n(.*?)\n```/gs)].flatMap(
   ([, block = '']) => block.split('\n'),
 );

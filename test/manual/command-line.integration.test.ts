@@ -25,14 +25,16 @@ async function lastLineOnTerminal(args: string): Promise<string | undefined> {
 }
 
 test("links an error to the controller's manual, but only on a terminal", async () => {
-  expect(await lastLineOnTerminal('secrets show none')).toBe(`See the manual: ${fleet.live.url}/manual/how-to/secrets`);
+  expect(await lastLineOnTerminal('secrets show none')).toBe(
+    `See the manual: ${fleet.live.url}/manual/how-to/sites/secrets`,
+  );
   const { stderr } = await fleet.run('secrets', 'show', 'none', '--raw');
   expect(stderr).toMatch(/^error: the secret none is not set\n.*\n$/);
 });
 
 test("names the page's file if there is no usable controller", async () => {
   expect(await lastLineOnTerminal(`--controller ${fleet.live.url} hosts`)).toBe(
-    'See the manual: docs/how-to/operators.md#use-the-controller-from-another-machine',
+    'See the manual: docs/how-to/controller/operators.md#use-the-controller-from-another-machine',
   );
 });
 
@@ -40,6 +42,6 @@ test('links the failure of a run', async () => {
   fleet.site(SITE);
   fleet.host('web-1').agent.behaviour.fault = () => ({ code: 'disk_full', message: 'The disk is full.' });
   expect(await lastLineOnTerminal('apply -y')).toBe(
-    `See the manual: ${fleet.live.url}/manual/how-to/when-something-fails#a-disk-is-full`,
+    `See the manual: ${fleet.live.url}/manual/how-to/apply/when-something-fails#a-disk-is-full`,
   );
 });

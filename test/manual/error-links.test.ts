@@ -36,6 +36,6 @@ test('every link in the web console leads to a page of the manual', () => {
     .filter((file) => /^packages\/web\/.*\.tsx$/.test(file))
     .flatMap((file) => [...readFileSync(join(ROOT, file), 'utf8').matchAll(/(?:manual|ManualLink page)="([^"]+)"/g)])
     .map(([, page]) => `/how-to/${page}`);
-  expect(routes).toContain('/how-to/runbooks');
+  expect(routes).toContain('/how-to/automate/runbooks');
   expect([...collectManual(ROOT).pages.keys()]).toEqual(expect.arrayContaining(routes));
 });

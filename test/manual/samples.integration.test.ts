@@ -30,7 +30,7 @@ test('every TypeScript sample type-checks, given the names in samples/context.ts
   expect(samples.length).toBeGreaterThan(200);
   expect(errors.filter((error) => !error.startsWith('mistake-'))).toEqual([
     // This sample shows that `t.todo` does not compile.
-    expect.stringMatching(/^docs\/how-to\/import-ansible-playbooks\.md:.* has no equivalent.* type 'never'/),
+    expect.stringMatching(/^docs\/how-to\/ansible\/import-ansible-playbooks\.md:.* has no equivalent.* type 'never'/),
   ]);
 });
 

@@ -43,13 +43,13 @@ test('a visitor who is not signed in can navigate and search', async () => {
     .getByRole('link', { name: /Replace a conflicting package/ })
     .click();
   await page.getByRole('heading', { name: 'Install and remove packages' }).waitFor();
-  expect(page.url()).toBe(`${live.url}/manual/how-to/packages#replace-a-conflicting-package`);
+  expect(page.url()).toBe(`${live.url}/manual/how-to/sites/packages#replace-a-conflicting-package`);
   expect(problems).toEqual([]);
 });
 
 test.each([
-  ['/manual/how-to/files-variables-loops', '{{'],
-  ['/manual/how-to/web', 'controller web'],
+  ['/manual/how-to/sites/files-variables-loops', '{{'],
+  ['/manual/how-to/fleet/web', 'controller web'],
   ['/manual/roles/redis', 'maxMemory'],
   ['/manual/reference/kinds/kubernetes.object', 'kubeObject'],
   ['/manual/examples/three-tier/site-ts', 'defineSite'],

@@ -44,7 +44,7 @@ const allTo = (instances: readonly Instance[], version: Version): Targets =>
 
 export const isSuccess = (outcome: string): boolean => outcome === 'ok' || outcome === 'changed';
 
-/** The versions of a site and its hosts, as docs/how-to/versions.md describes them. */
+/** The versions of a site and its hosts, as docs/how-to/apply/versions.md describes them. */
 export class SiteModel {
   /** The instances of the role `app`, one for each host. */
   readonly hosts: Instance[] = [{ name: 'a' }, { name: 'b' }];

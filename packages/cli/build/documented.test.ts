@@ -4,7 +4,7 @@ import { Command } from 'commander';
 import { commands } from '../src/commands.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
-const PAGES = ['*.md', 'docs/*.md', 'docs/{how-to,decisions}/*.md', '{packages,roles,examples}/*/README.md'];
+const PAGES = ['*.md', 'docs/*.md', 'docs/{how-to/*,decisions}/*.md', '{packages,roles,examples}/*/README.md'];
 
 /** Extracts `controller` commands from a Markdown page: from inline code, and from lines of shell blocks. */
 const commandsIn = (text: string): string[] => {

@@ -6,7 +6,7 @@ import { evaluate } from '@rolecall/roles/testing';
 import { checkTypes } from './types/check-types.ts';
 
 const DOCS = join(import.meta.dirname, '../../../docs/how-to');
-const PAGES = ['files-variables-loops.md', 'outputs.md', 'ansible-equivalents.md'];
+const PAGES = ['sites/files-variables-loops.md', 'sites/outputs.md', 'ansible/ansible-equivalents.md'];
 /** Files that the snippets refer to. */
 const FILES = {
   'files/motd': 'Welcome.\n',

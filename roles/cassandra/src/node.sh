@@ -62,7 +62,7 @@ restore_options() {
 }
 unfinished_restore() {
   [ ! -e "$data/restore-unfinished" ] ||
-    echo "A restore is unfinished on $name, so data may be missing. Rerun controller restore to finish it (docs/how-to/cassandra.md)."
+    echo "A restore is unfinished on $name, so data may be missing. Rerun controller restore to finish it (docs/how-to/clusters/cassandra.md)."
 }
 
 run() {

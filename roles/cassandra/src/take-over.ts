@@ -21,7 +21,7 @@ export interface Candidate extends ExistingRing {
   readonly warnings: readonly string[];
 }
 
-const HOW_TO = 'docs/how-to/upgrade-cassandra.md';
+const HOW_TO = 'docs/how-to/clusters/upgrade-cassandra.md';
 const answerOf = <T>(answers: Answers<T> | undefined, host: string): T | undefined =>
   valuesByHost(answers).find(([name]) => name === host)?.[1];
 

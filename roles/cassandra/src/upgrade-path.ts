@@ -12,7 +12,7 @@ export interface MajorUpgrade {
   readonly mixed: boolean;
 }
 
-const HOW_TO = 'docs/how-to/upgrade-cassandra.md';
+const HOW_TO = 'docs/how-to/clusters/upgrade-cassandra.md';
 const INCREMENTAL =
   'incremental_backups is on, and the role never deletes those files. Unless another tool does, the disks fill up';
 

@@ -26,6 +26,6 @@ function kindFromModule(module: object, file: string): KindDescription {
     (value): value is KindDescription => 'params' in value && 'provider' in value,
   );
   if (kind === undefined) throw new Error(`roles/${file} defines no kind`);
-  const originNote = `Provided by the ${file.split('/')[0]} role, in a pack that an admin must trust. See [Custom kinds](../../how-to/custom-kinds.md).`;
+  const originNote = `Provided by the ${file.split('/')[0]} role, in a pack that an admin must trust. See [Custom kinds](../../how-to/roles/custom-kinds.md).`;
   return { ...kind, notes: [originNote, ...(kind.notes ?? [])] };
 }

@@ -4,7 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 const BIN = join(import.meta.dirname, '../../../controller/bin/controller.js');
-const PAGE = readFileSync(join(import.meta.dirname, '../../../../docs/how-to/test-and-publish-a-role.md'), 'utf8');
+const PAGE = readFileSync(
+  join(import.meta.dirname, '../../../../docs/how-to/roles/test-and-publish-a-role.md'),
+  'utf8',
+);
 const [ROLE = '', TEST = '', MANIFEST = ''] = [...PAGE.matchAll(/^```(?:ts|json)\n(.*?)^```/gms)].map(
   ([, code]) => code,
 );

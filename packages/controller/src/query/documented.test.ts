@@ -6,7 +6,7 @@ import { checkedQuery } from './select.ts';
 const page = (name: string) => readFileSync(join(import.meta.dirname, '../../../../docs/how-to', name), 'utf8');
 
 /** The last code cell in each table row. Operators are listed before their examples. */
-const EXPRESSIONS = [...page('expressions.md').matchAll(/^\|(?: [^|]+ \|)? `([^`]+)` \| [^|]+ \|$/gm)].flatMap(
+const EXPRESSIONS = [...page('fleet/expressions.md').matchAll(/^\|(?: [^|]+ \|)? `([^`]+)` \| [^|]+ \|$/gm)].flatMap(
   ([, expression = '']) => expression,
 );
 
@@ -17,7 +17,7 @@ test.each(EXPRESSIONS)('parses the documented example %s', (expression) => {
 });
 
 test('documents every fact', () => {
-  const rows = page('facts.md')
+  const rows = page('fleet/facts.md')
     .split('\n')
     .filter((line) => line.startsWith('| `'));
   const paths = [...knownPaths].filter((path) => !/^(host|address|linked|role)$/.test(path));

@@ -84,7 +84,7 @@ export const packageKind = defineKind({
   },
   holdsData: false,
   notes: [
-    'These notes describe apt. [The RHEL family](../../how-to/rhel.md#packages) lists what differs with dnf.',
+    'These notes describe apt. [The RHEL family](../../how-to/hosts/rhel.md#packages) lists what differs with dnf.',
     'The plan lists every package that apt will install, upgrade, downgrade or remove. If apt would do anything else, the apply stops. After a refresh of stale lists, it may install other versions of the same packages and reports them, unless the plan was saved or approved.',
     'apt may remove another package only if it is listed in `replaces` or declared `absent`. A package that a role on the host declares is never removed as a side effect, and keeps its declared `version`.',
     'A virtual name is satisfied by any installed provider. Otherwise its only provider is installed, and stays after a removal or a rollback. Name the real package to choose between several, or to manage its version or hold.',

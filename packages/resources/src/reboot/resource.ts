@@ -60,7 +60,7 @@ reboot('huge pages', { when: 'once' })`,
     'The condition is checked again during the apply. If an earlier step installs a kernel or requests a reboot, the host reboots. The plan warns about that whenever an earlier step of the role changes.',
     'If a reboot is still needed afterwards, the step fails. It is not retried automatically.',
     'Other Rolecall work on the host (ad hoc commands, package managers) finishes first, and this run starts nothing new.',
-    'It follows the rules of [every cluster on the host](../../how-to/reboots-and-clusters.md), whichever role declares it.',
+    'It follows the rules of [every cluster on the host](../../how-to/clusters/reboots-and-clusters.md), whichever role declares it.',
   ],
 });
 

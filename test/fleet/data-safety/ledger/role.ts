@@ -3,7 +3,7 @@ import { act, ask, check, defineRole, directory, file, programText, service, tim
 const PROGRAM = '/usr/local/bin/ledger';
 const SCRIPT = programText(new URL('./ledger.sh', import.meta.url));
 
-/** A role as a user would write it from docs/how-to/declare-data.md. */
+/** A role as a user would write it from docs/how-to/roles/declare-data.md. */
 export const ledger = defineRole({
   name: 'ledger',
   data: () => ({ name: 'ledger', unit: 'ledger.service', paths: ['/var/lib/ledger'], count: [PROGRAM, 'count'] }),

@@ -23,7 +23,7 @@ export const SECTIONS: readonly Section[] = [
   },
   {
     title: 'Roles',
-    introduction: 'A role turns parameters into resources. See [Write a role](../how-to/write-a-role.md).',
+    introduction: 'A role turns parameters into resources. See [Write a role](../how-to/roles/write-a-role.md).',
     names: names(
       'defineRole Definition ClusterInput Role UseOptions declareRole Declaration',
       'Host NetworkedHost HostContext ClusterContext ClusterRecord Decided Passing AtBackend refuse RoleError',
@@ -31,7 +31,7 @@ export const SECTIONS: readonly Section[] = [
   },
   {
     title: 'Parameters and secrets',
-    introduction: "Schemas and helpers for a role's `params`. See [Secrets](../how-to/secrets.md).",
+    introduction: "Schemas and helpers for a role's `params`. See [Secrets](../how-to/sites/secrets.md).",
     names: names(
       'z bytes Size duration Duration releaseParam forHost refuseUnknownHosts',
       'secretParam containsSecret Secret SecretOptions servicesAuthority',
@@ -40,7 +40,7 @@ export const SECTIONS: readonly Section[] = [
   },
   {
     title: 'Outputs',
-    introduction: 'Outputs pass values from one role to another. See [Outputs](../how-to/outputs.md).',
+    introduction: 'Outputs pass values from one role to another. See [Outputs](../how-to/sites/outputs.md).',
     names: names('Used Ref Later LaterParams'),
   },
   {
@@ -52,7 +52,7 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
   },
   {
     title: 'Custom resource kinds',
-    introduction: 'A role can provide its own kinds. See [Custom kinds](../how-to/custom-kinds.md).',
+    introduction: 'A role can provide its own kinds. See [Custom kinds](../how-to/roles/custom-kinds.md).',
     names: names('defineKind KindInput kindFunction'),
   },
   {
@@ -65,12 +65,12 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
   },
   {
     title: 'Facts',
-    introduction: 'Facts are the data that an agent collects about its host. See [Facts](../how-to/facts.md).',
+    introduction: 'Facts are the data that an agent collects about its host. See [Facts](../how-to/fleet/facts.md).',
     names: names('requireFact defineFact fact FactInput'),
   },
   {
     title: 'Distributions',
-    introduction: 'These let one role serve Debian, Ubuntu and [the RHEL family](../how-to/rhel.md).',
+    introduction: 'These let one role serve Debian, Ubuntu and [the RHEL family](../how-to/hosts/rhel.md).',
     names: names('byFamily distributionOf Distribution prerequisites withSelinux scriptsContext rhelScript'),
   },
   {
@@ -80,7 +80,7 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
   },
   {
     title: 'Clusters',
-    introduction: "Helpers for a role's `decide` and `order`, and for [its data](../how-to/declare-data.md).",
+    introduction: "Helpers for a role's `decide` and `order`, and for [its data](../how-to/roles/declare-data.md).",
     names: names(
       'agreed anyAnswered valuesByHost Answers Answered bootstrapNode replicasFirst',
       'DataSet LocalCopies guardData guardProgram dataProgram reclaimData withLocationCheck',
@@ -89,30 +89,31 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
   {
     title: 'Backups',
     introduction:
-      "A site's `backups` and a role's `backup`. See [Back up, restore and drill](../how-to/backups-and-drills.md).",
+      "A site's `backups` and a role's `backup`. See [Back up, restore and drill](../how-to/backups/backups-and-drills.md).",
     names: names(
       'BackupsInput SiteBackupsInput UseBackupsInput BackupSource ClusterBackups Restoring Upgrading StoredBackup StoredFile',
     ),
   },
   {
     title: 'Jobs and actions',
-    introduction: 'Jobs run once per cluster. See [Jobs and locks](../how-to/jobs-and-locks.md).',
+    introduction: 'Jobs run once per cluster. See [Jobs and locks](../how-to/roles/jobs-and-locks.md).',
     names: names('job JobInput check CheckInput Job Lock act'),
   },
   {
     title: 'Recipes',
     introduction: `Recipes are the procedures behind commands such as \`controller replace\`. See
-[Move and replace](../how-to/move-and-replace.md).`,
+[Move and replace](../how-to/clusters/move-and-replace.md).`,
     names: names('Recipes Recipe RecipeContext Leaving Replacement Members Cannot step Step statelessRecipes'),
   },
   {
     title: 'Runbooks',
-    introduction: 'Runbooks are procedures that operators start by name. See [Runbooks](../how-to/runbooks.md).',
+    introduction:
+      'Runbooks are procedures that operators start by name. See [Runbooks](../how-to/automate/runbooks.md).',
     names: names('defineRunbook RunbookInput RunbookContext'),
   },
   {
     title: 'Preflight requirements',
-    introduction: 'Roles and sites state what they require of hosts. See [Preflight](../how-to/preflight.md).',
+    introduction: 'Roles and sites state what they require of hosts. See [Preflight](../how-to/apply/preflight.md).',
     names: names(
       'NeedsInput DiskInput PortInput ReachInput WantsInput SizeInput ServerInput NameInput CertificateInput',
     ),

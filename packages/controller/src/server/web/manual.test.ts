@@ -23,7 +23,8 @@ afterEach(() => {
 
 /** Writes a manual in which each file contains its own name. */
 function build(): void {
-  for (const name of ['index.html', '404.html', 'roles.html', 'roles/redis.html', 'assets/app.js', '../outside.html']) {
+  const pages = ['index.html', '404.html', 'roles.html', 'roles/redis.html', 'how-to/clusters/redis.html'];
+  for (const name of [...pages, 'assets/app.js', '../outside.html']) {
     mkdirSync(dirname(join(root, 'manual', name)), { recursive: true });
     writeFileSync(join(root, 'manual', name), name);
   }
@@ -65,4 +66,10 @@ test('compresses assets, and lets browsers cache them', async () => {
 
 test('redirects /manual to /manual/', async () => {
   expect((await request('/manual')).headers.location).toBe('/manual/');
+});
+
+test('redirects the address that a how-to page had in 0.2.0', async () => {
+  build();
+  expect((await request('/manual/how-to/redis')).headers.location).toBe('/manual/how-to/clusters/redis');
+  expect((await request('/manual/how-to/edis')).statusCode).toBe(404);
 });

@@ -60,8 +60,18 @@ async function loadFile(path: string): Promise<WebFile> {
   return { type: TYPES[extname(path)] ?? 'application/octet-stream', body, brotli };
 }
 
+/** Release 0.2.0 printed links such as `how-to/drift`, without the page's directory. */
+function movedPage(files: Files, name: string): string | undefined {
+  const page = /^how-to(\/[a-z-]+)(\.html)?$/.exec(name)?.[1];
+  if (page === undefined) return undefined;
+  const file = [...files.keys()].find((path) => path.startsWith('how-to/') && path.endsWith(`${page}.html`));
+  return file?.slice(0, -'.html'.length);
+}
+
 async function serve(files: Files, name: string, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const found = files.get(name) ?? files.get(`${name || 'index'}.html`);
+  const moved = found === undefined ? movedPage(files, name) : undefined;
+  if (moved !== undefined) return void response.writeHead(308, { location: `/manual/${moved}` }).end();
   const file = await (found ?? files.get('404.html'))?.();
   if (file === undefined) return sendNotBuilt(response);
   const acceptsBrotli = /\bbr\b/.test(String(request.headers['accept-encoding']));

@@ -50,7 +50,7 @@ export default function BackupsPage() {
       <Known answer={useApiQuery('backups.list', { cached: true }, 15_000)}>
         {(list) =>
           list.uses.length === 0 ? (
-            <EmptyState title="Nothing to back up" manual="monitor-backups">
+            <EmptyState title="Nothing to back up" manual="backups/monitor-backups">
               Roles that store data appear here once they are applied.
             </EmptyState>
           ) : (

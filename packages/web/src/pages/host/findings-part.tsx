@@ -21,7 +21,7 @@ export function FindingsPart({ host }: { readonly host: HostName }) {
       <p class="quiet">
         A scan lists the packages, files, users, keys and jobs that neither the distribution nor a site accounts for. It
         changes nothing{mayScan || ', but needs permission to run commands'}.{' '}
-        <ManualLink page="discover">Turn findings into code</ManualLink>
+        <ManualLink page="fleet/discover">Turn findings into code</ManualLink>
       </p>
       {result?.gaps.map((gap) => (
         <p key={gap} class="notice">

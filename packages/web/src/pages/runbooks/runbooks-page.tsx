@@ -19,7 +19,7 @@ export default function RunbooksPage() {
       <Known answer={useApiQuery('runbooks.list', {})}>
         {(rows) =>
           rows.length === 0 ? (
-            <EmptyState title="No runbooks yet" manual="runbooks">
+            <EmptyState title="No runbooks yet" manual="automate/runbooks">
               Add a procedure to a site with <code>defineRunbook</code>, and apply the site.
             </EmptyState>
           ) : (

@@ -67,7 +67,7 @@ function Schedules() {
       <Known answer={schedules}>
         {(rows) =>
           rows.length === 0 ? (
-            <EmptyState title="No schedules yet" manual="schedules">
+            <EmptyState title="No schedules yet" manual="automate/schedules">
               Run applies, drift checks, patching, backups, drills and runbooks at set times.
             </EmptyState>
           ) : (

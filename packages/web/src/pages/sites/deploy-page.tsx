@@ -45,7 +45,7 @@ function NewVersion({ origins }: { readonly origins: readonly Origin[] }) {
   const origin = origins.length === 1 ? origins[0] : origins.find(({ run }) => run === selected);
   if (origins.length === 0)
     return (
-      <EmptyState title="There is no applied version to start from" manual="web">
+      <EmptyState title="There is no applied version to start from" manual="fleet/web">
         Apply the site once with <code>controller apply</code>.
       </EmptyState>
     );

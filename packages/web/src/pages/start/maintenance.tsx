@@ -91,7 +91,7 @@ export const Backups = () => (
     <Known answer={useApiQuery('backups.list', { cached: true }, 60_000)}>
       {(list) =>
         list.uses.length === 0 ? (
-          <EmptyState title="Nothing to back up" manual="backups-and-drills">
+          <EmptyState title="Nothing to back up" manual="backups/backups-and-drills">
             Clusters appear here if their role supports backups.
           </EmptyState>
         ) : (

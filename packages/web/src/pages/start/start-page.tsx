@@ -22,7 +22,7 @@ export default function StartPage() {
   if (overview.data?.hosts === 0)
     return (
       <Page title="Dashboard">
-        <EmptyState title="No hosts yet" manual="enrol-hosts">
+        <EmptyState title="No hosts yet" manual="hosts/enrol-hosts">
           <a href="/admin/enrolment">Create an enrolment command</a>, or run <code>controller enroll</code>.
         </EmptyState>
       </Page>

@@ -48,7 +48,7 @@ export default function VulnerabilitiesPage() {
           defaultValue={search}
           onChange={({ currentTarget }) => find(currentTarget.value.trim())}
         />
-        <ManualLink page="vulnerabilities">Import advisories</ManualLink>
+        <ManualLink page="fleet/vulnerabilities">Import advisories</ManualLink>
       </search>
       <Known answer={summary}>{(known) => <VulnerabilityTable {...known} />}</Known>
     </Page>
