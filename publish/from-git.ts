@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { ROOT, readJson } from './packages.ts';
-import { buildProgram, PROGRAM } from './program.ts';
+import { binField, buildProgram, PROGRAM } from './program.ts';
 
 /**
  * Builds the program during `npm install` from git, and rewrites package.json so that npm packs the build instead of
@@ -12,5 +12,5 @@ const manifest = readJson<object>(join(PROGRAM, 'package.json'));
 const program = relative(ROOT, PROGRAM);
 writeFileSync(
   join(ROOT, 'package.json'),
-  JSON.stringify({ ...manifest, bin: { controller: `${program}/bin/controller` }, man: [], files: [program] }, null, 2),
+  JSON.stringify({ ...manifest, bin: binField(`${program}/bin/controller`), man: [], files: [program] }, null, 2),
 );

@@ -37,6 +37,8 @@ fi
 
 "node_modules/$node" publish/from-git.ts
 
-# npm read package.json before it was rewritten, so it will not link the binary. It does remove this link on uninstall.
+# npm read package.json before it was rewritten, so it will not link the binary. It does remove these links on uninstall.
 mkdir -p "$programs"
-ln -sfn "$modules/rolecall/dist/program/bin/controller" "$programs/controller"
+for name in controller rolecall; do
+  ln -sfn "$modules/rolecall/dist/program/bin/controller" "$programs/$name"
+done

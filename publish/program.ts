@@ -10,6 +10,13 @@ import { type Manifest, publishedPackages, ROOT, readJson } from './packages.ts'
 /** Output directory: `bin/controller`, and its dependencies in `lib`. */
 export const PROGRAM = join(ROOT, 'dist/program');
 
+/** The names under which the program is installed. */
+export const PROGRAM_NAMES = ['controller', 'rolecall'] as const;
+
+/** Returns the `bin` field of a package.json. */
+export const binField = (path: string): Record<string, string> =>
+  Object.fromEntries(PROGRAM_NAMES.map((name) => [name, path]));
+
 /**
  * Builds a self-contained controller for this platform, with its roles, Node and dependencies. The result is both a
  * dependency-free npm package and the content of the Debian package.
@@ -53,7 +60,7 @@ const manifestOf = (workspaceManifest: Manifest | undefined): object => {
   const { name, description, license } = readJson<Manifest>(join(ROOT, 'package.json'));
   return {
     ...{ name, version: workspaceManifest?.version, description, license },
-    bin: { controller: 'bin/controller' },
+    bin: binField('bin/controller'),
     man: ['lib/node_modules/@rolecall/controller/man/controller.1'],
     ...{ os: ['linux'], cpu: [process.arch], libc: ['glibc'] },
   };

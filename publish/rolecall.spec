@@ -21,9 +21,11 @@ cp -al "%{program_tree}/." "%{buildroot}"
 
 %files
 /usr/bin/controller
+/usr/bin/rolecall
 /usr/lib/rolecall
 /usr/lib/systemd/system/%{unit}
 %doc /usr/share/man/man1/controller.1
+%doc /usr/share/man/man1/rolecall.1
 
 %post
 if [ -d /run/systemd/system ]; then systemctl daemon-reload || :; fi

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { SERVICE, unitText } from '../packages/cli/src/install/unit.ts';
 import { ROOT_DATA } from '../packages/controller/src/store/disk/data-directory.ts';
 import { ROOT } from './packages.ts';
-import { PROGRAM } from './program.ts';
+import { PROGRAM, PROGRAM_NAMES } from './program.ts';
 
 /** Installation directory of the program. */
 const HOME = '/usr/lib/rolecall';
@@ -13,10 +13,12 @@ export function fillSystemTree(tree: string, launcher: readonly string[] = []): 
   rmSync(tree, { recursive: true, force: true });
   cpSync(PROGRAM, join(tree, HOME), { recursive: true });
   mkdirSync(join(tree, 'usr/bin'));
-  symlinkSync(`..${HOME.slice('/usr'.length)}/bin/controller`, join(tree, 'usr/bin/controller'));
   const pages = join(tree, 'usr/share/man/man1');
   mkdirSync(pages, { recursive: true });
-  cpSync(join(ROOT, 'packages/controller/man/controller.1'), join(pages, 'controller.1'));
+  for (const name of PROGRAM_NAMES) {
+    symlinkSync(`..${HOME.slice('/usr'.length)}/bin/controller`, join(tree, 'usr/bin', name));
+    cpSync(join(ROOT, 'packages/controller/man/controller.1'), join(pages, `${name}.1`));
+  }
   const program = [...launcher, `${HOME}/lib/node`, `${HOME}/lib/node_modules/@rolecall/controller/bin/controller.js`];
   const units = join(tree, 'usr/lib/systemd/system');
   mkdirSync(units, { recursive: true });
