@@ -133,3 +133,53 @@ describe('facts and labels', () => {
     expect(await secretNames()).not.toContain('prod/billing');
   });
 });
+
+describe('a role with jobs that also runs on another host', () => {
+  const apply = async (parameters: Record<string, string>) =>
+    fleet.apply(await fleet.upload('shared-job', parameters), staging, { limit: 'staging-1' });
+  const assigned = async () =>
+    (await fleet.takeMessages())['staging-1'].flatMap((message) =>
+      message.type === 'apply' ? message.assignment : [],
+    );
+
+  beforeAll(async () => fleet.apply(await fleet.upload('shared-job')));
+  beforeEach(() => fleet.takeMessages());
+
+  test('can be applied while its jobs are done', async () => {
+    await apply({ text: '2' });
+    expect(await assigned()).toEqual([expect.stringContaining('shop@staging-1')]);
+  });
+
+  test('is refused if a job has a new key', async () => {
+    await expect(apply({ text: '3', schema: '2' })).rejects.toThrow('stage may not run jobs of shop');
+    expect(await assigned()).toEqual([]);
+  });
+
+  test('does not run a job whose probe no longer passes', async () => {
+    fleet.hosts['staging-1'].agent.behaviour.answer = () => ({
+      is: 'value',
+      value: { exitCode: 1, stdout: '', stderr: '' },
+    });
+    await expect(apply({ text: '2' })).rejects.toThrow('stage may not run jobs of shop');
+    expect((await assigned()).filter((id) => id.includes('index'))).toEqual([]);
+  });
+});
+
+test('a limited operator sees only the copied files that they sent', async () => {
+  const send = (digit: string, token?: string) =>
+    fleet.call('artifacts.begin', { sha256: digit.repeat(64), size: 1, name: 'cp', version: null }, token);
+  const seenBy = async (token?: string) =>
+    (await fleet.call('artifacts.list', {}, token)).uploads.map(({ sha256 }) => sha256[0]).sort();
+  await send('a');
+  await send('b', staging);
+  expect([await seenBy(), await seenBy(staging)]).toEqual([['a', 'b'], ['b']]);
+});
+
+test('a member outside the scope is not called offline', async () => {
+  const token = await fleet.token('watching', GRANT, { access: 'view' });
+  await expect(fleet.plan(await fleet.upload('shared-cluster'), token, { limit: 'staging-1' })).rejects.toThrow(
+    "cannot bootstrap db: prod-1 is outside the operator's scope",
+  );
+  const plan = await fleet.plan(await fleet.upload('shared-job'), token, { limit: 'staging-1' });
+  expect(JSON.stringify(await fleet.events(plan))).not.toContain('offline');
+});

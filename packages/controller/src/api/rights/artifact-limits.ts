@@ -6,11 +6,17 @@ import { uploadingHost } from '../../auth/operators/backups.ts';
 import type { Limited } from '../../auth/operators/visibility.ts';
 import { type Artifact, artifactOf, uploadOf } from '../../store/content/artifacts.ts';
 
-/** Files added by operators are visible to all operators. Backups belong to the host that created them. */
-function isVisible(artifact: Pick<Artifact, 'operator'> | undefined, { reach }: Limited): boolean {
+/** The name under which `controller cp` stores a file on its way to hosts. */
+const COPIED_FILE = 'cp';
+
+function isForeignBackup(artifact: Pick<Artifact, 'operator'> | undefined, { reach }: Limited): boolean {
   const host = uploadingHost(artifact);
-  return host === undefined || reach.has(host);
+  return host !== undefined && !reach.has(host);
 }
+
+/** Backups belong to the host that created them, and copied files to their sender. Other files are visible to everyone. */
+const isVisible = (artifact: Pick<Artifact, 'name' | 'operator'> | undefined, by: Limited): boolean =>
+  artifact?.name === COPIED_FILE ? artifact.operator === by.operator : !isForeignBackup(artifact, by);
 
 export const visibleArtifacts = (artifacts: readonly ArtifactRow[], by: Limited): ArtifactRow[] =>
   artifacts
@@ -34,6 +40,6 @@ export const visibleArtifactList = async (
  * @throws ControllerError `not_allowed`
  */
 export async function checkNotForeignBackup(sha256: Sha256, by: Limited): Promise<void> {
-  if (isVisible((await artifactOf(by.database, sha256)) ?? (await uploadOf(by.database, sha256)), by)) return;
+  if (!isForeignBackup((await artifactOf(by.database, sha256)) ?? (await uploadOf(by.database, sha256)), by)) return;
   throw new ControllerError('not_allowed', `${by.operator} may not change the backup of another operator's host`);
 }

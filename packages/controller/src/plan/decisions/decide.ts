@@ -8,6 +8,7 @@ import {
 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Services } from '../../contract/services.ts';
+import { whyOffline } from '../../contract/why-offline.ts';
 import type { Evaluator } from '../evaluator/evaluator.ts';
 import { formsCluster } from '../graph/forms-cluster.ts';
 import { appliedHosts, recordFor } from '../history/moved-names.ts';
@@ -103,11 +104,12 @@ async function withAppliedHosts(
 function requireAllOnline({ hub }: Services, use: string, hosts: readonly HostName[]): void {
   const offline = hosts.find((host) => !hub.isLinked(host));
   if (offline === undefined) return;
+  const hint = hub.isOutOfScope?.(offline)
+    ? `use a token that covers every host of ${use}`
+    : `bring the host back online, or remove it from ${use}`;
   throw new ControllerError(
     'not_observed',
-    `cannot bootstrap ${use}: ${offline} is offline and may already hold the cluster's data`,
-    {
-      hint: `bring the host back online, or remove it from ${use}`,
-    },
+    `cannot bootstrap ${use}: ${whyOffline(hub, offline)} and may already hold the cluster's data`,
+    { hint },
   );
 }

@@ -1,5 +1,6 @@
 import type { Ask, EvaluatorAnswer } from '@rolecall/protocol';
 import { askHost } from '../../agents/hub/ask-host.ts';
+import { whyOffline } from '../../contract/why-offline.ts';
 import type { PlanDeps } from '../deps.ts';
 import type { Carried, Prepared, PreparedInstance } from '../prepared.ts';
 import { whyWithheld } from '../scope/withheld.ts';
@@ -24,7 +25,7 @@ export async function probeOf(
   const withheld = await whyWithheld(deps.services, { bundle: evaluator.bundle, use: context.use }, host, question);
   if (withheld !== undefined) return { holds: false, why: withheld };
   const [answer] = await askHost(deps.services, host, [question]);
-  if (answer === undefined) return { holds: false, why: `${host} is offline` };
+  if (answer === undefined) return { holds: false, why: whyOffline(deps.services.hub, host) };
   return evaluator.ask({ call: 'judge', ...context, host, probe, answer });
 }
 

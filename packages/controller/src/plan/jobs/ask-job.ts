@@ -1,5 +1,6 @@
 import { type HostName, partsOfInstance } from '@rolecall/protocol';
 import { askHost } from '../../agents/hub/ask-host.ts';
+import { whyOffline } from '../../contract/why-offline.ts';
 import type { PlanDeps } from '../deps.ts';
 import type { Prepared, PreparedInstance } from '../prepared.ts';
 import { whyWithheld } from '../scope/withheld.ts';
@@ -33,7 +34,7 @@ export async function askDone(
   const withheld = await whyWithheld(services, source, host, done);
   if (withheld !== undefined) return { is: 'unknown', why: withheld, withheld: true };
   const [answer] = await askHost(services, host, [done]);
-  if (answer === undefined) return { is: 'away', why: `${host} is offline` };
+  if (answer === undefined) return { is: 'away', why: whyOffline(services.hub, host) };
   if (answer.is === 'unknown') return { is: 'unknown', why: answer.reason };
   const { holds, why, done: progress } = await judgeDone(evaluator, found, host, answer);
   return holds ? { is: 'done', why: 'its `done` probe passes' } : { is: 'open', why, done: progress };

@@ -34,7 +34,10 @@ export async function runPreflight(
   const known = typeof from === 'string' ? await stored(services, site) : from;
   const subject = await subjectFrom(evaluator, site, known);
   const measured = from === 'live' ? await measureLive(services, subject) : known;
-  const findings = await preflightSelection({ ...subject, measured }, part);
+  // Hosts outside the operator's scope only appear to be offline.
+  const findings = (await preflightSelection({ ...subject, measured }, part)).filter(
+    ({ code, host }) => code !== 'away' || host === null || !services.hub.isOutOfScope?.(host),
+  );
   return { site, measured, findings: withoutHiddenFacts(findings, site, services.scope) };
 }
 

@@ -1,6 +1,7 @@
 import type { HostName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Services } from '../../contract/services.ts';
+import { whyOffline } from '../../contract/why-offline.ts';
 import { findHost } from '../../store/hosts/hosts.ts';
 
 /**
@@ -14,5 +15,5 @@ export function refuseAbsent({ database, hub }: Services, host: HostName, part: 
       hint: `enrol it with: controller enroll --host ${host}`,
     });
   }
-  if (!hub.isLinked(host)) throw new ControllerError('away', `${host} is offline, but it ${part}`);
+  if (!hub.isLinked(host)) throw new ControllerError('away', `${whyOffline(hub, host)}, but it ${part}`);
 }

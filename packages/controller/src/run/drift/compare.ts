@@ -9,6 +9,7 @@ import { filterAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { Planned } from '../../contract/hub.ts';
 import type { Services } from '../../contract/services.ts';
+import { whyOffline } from '../../contract/why-offline.ts';
 import { needsOf } from '../../plan/catalog/catalog.ts';
 import { clusterRecord } from '../../store/applied/cluster-records.ts';
 import type { DriftFinding } from '../../store/applied/drift-results.ts';
@@ -29,7 +30,7 @@ export async function compare(services: Services, target: Target): Promise<Compa
   const empty = { changes: [], okCount: 0, drains: false, simulated: null, warnings: [], fault: null };
   const base = { event: 'planned' as const, instance, ...empty };
   try {
-    if (!services.hub.isLinked(host)) throw new ControllerError('unreachable', `${host} is offline`);
+    if (!services.hub.isLinked(host)) throw new ControllerError('unreachable', whyOffline(services.hub, host));
     const results = new Map<Sha256, Planned>();
     for (const catalog of new Set([applied?.catalog, ...writes.map((write) => write.catalog)])) {
       if (catalog != null) results.set(catalog, await planCatalog(services, target, catalog));

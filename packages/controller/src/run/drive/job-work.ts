@@ -22,6 +22,7 @@ import {
 import { commit, type StoreWrite } from '../../store/core/commit.ts';
 import { claimLocks, dropKept, dropLocks, keepLocks, LocksTaken } from '../../store/runs/locks.ts';
 import { eventsOf } from '../../store/runs/runs.ts';
+import { isRecordedAsDone, sharedUseError, sharedUses } from '../prepare/shared-jobs.ts';
 import { asHolder, holderOf } from '../schedule/locks.ts';
 import type { RoundIndex } from '../schedule/round-index.ts';
 import type { InstanceState } from '../state/instance-state.ts';
@@ -187,7 +188,7 @@ export class JobWork {
     const found = instances.get(node.instance);
     if (found === undefined) throw new Error(`job ${node.instance} is no longer declared in the site`);
     const answerMs = Math.min(ANSWER_TIMEOUT_MS, proofMs);
-    return checkJob({
+    const result = await checkJob({
       planning,
       prepared,
       found,
@@ -204,6 +205,19 @@ export class JobWork {
         ? { limitMs: answerMs, leftMs: answerMs }
         : { limitMs: node.step?.limitMs ?? 0, leftMs: await this.#remainingMs(node) }),
     });
+    if (found.step === undefined && (result.is === 'open' || result.is === 'done'))
+      await this.#checkScope(node, found, result.is === 'done');
+    return result;
+  }
+
+  /** A limited operator's plan may contain a shared job that was done at the time. Its probe or record may say otherwise now. */
+  async #checkScope({ job }: JobState, found: PreparedInstance, isDone: boolean): Promise<void> {
+    const { planning, prepared, log } = this.#deps;
+    const { database, hub } = planning.services;
+    const limited = log.state.created?.scopes?.find(({ within }) => within !== undefined);
+    if (limited === undefined || (isDone && (await isRecordedAsDone(database, prepared, found)))) return;
+    const shared = await sharedUses(database, prepared, (host) => hub.isOutOfScope?.(host) === true);
+    if (shared.has(job.use)) throw sharedUseError(limited.operator, job.use, prepared.site.name);
   }
 
   /** Returns a wait step's remaining time in milliseconds, counted from its start even across controller restarts. */

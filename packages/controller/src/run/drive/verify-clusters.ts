@@ -78,10 +78,11 @@ async function canVerify(
   const peers = members[0] && instances.get(members[0].instance)?.context?.peers;
   const offline = peers?.find(({ name }) => !planning.services.hub.isLinked(name));
   if (offline === undefined) return true;
+  const state = planning.services.hub.isOutOfScope?.(offline.name) ? "outside the operator's scope" : 'not reachable';
   await log.append({
     event: 'noted',
     about: use,
-    note: `its health was not checked, because ${offline.name} is not reachable`,
+    note: `its health was not checked, because ${offline.name} is ${state}`,
   });
   return false;
 }

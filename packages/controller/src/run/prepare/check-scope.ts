@@ -1,14 +1,13 @@
 import type { HostName, Input, SiteDocument } from '@rolecall/protocol';
-import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { checkLabelsInScope } from '../../auth/operators/labels.ts';
 import { loadSite, type PlanDeps, type Prepared, tagFilterFor } from '../../plan/index.ts';
 import type { Reach } from '../../query/reach.ts';
-import { appliedOf } from '../../store/applied/applied.ts';
 import type { Database } from '../../store/core/database.ts';
 import { findHost } from '../../store/hosts/hosts.ts';
 import { hostsOfRun } from '../../store/runs/runs.ts';
 import { asResumed, resumedRuns } from '../state/resume.ts';
+import { isRecordedAsDone, sharedUseError, sharedUses } from './shared-jobs.ts';
 import { hostsOf } from './start.ts';
 
 /**
@@ -53,23 +52,19 @@ export async function checkPlanInScope(
 /** Job results and cluster records are stored per site and use, so they also count for members outside the plan. */
 async function checkSharedRecords(
   database: Database,
-  { site, graph, instances }: Prepared,
+  prepared: Prepared,
   operator: string,
   reach: Reach,
 ): Promise<void> {
-  const applied = [...(await appliedOf(database, site.name)).keys()].map(partsOfInstance);
-  const declared = [...graph.hosts].flatMap(([use, hosts]) => hosts.map((host) => ({ use, host })));
-  const withJobs = new Set(instances.flatMap(({ job }) => job?.use ?? []));
-  const outside = (members: typeof applied) => members.filter(({ host }) => !reach.has(host));
-  const shared =
-    outside([...applied, ...declared]).find(({ use }) => withJobs.has(use)) ??
-    outside(applied).find(({ use }) => Object.hasOwn(site.moved.uses, use));
-  if (shared === undefined) return;
-  throw new ControllerError(
-    'not_allowed',
-    `${operator} may not run jobs of ${shared.use} or rename it: in the site "${site.name}" it also runs on hosts outside their scope`,
-    { hint: 'give each environment its own site name, or ask an operator who has access to all of its hosts' },
-  );
+  const shared = await sharedUses(database, prepared, (host) => !reach.has(host));
+  const refuse = (use: string) => sharedUseError(operator, use, prepared.site.name);
+  for (const instance of prepared.instances) {
+    const use = instance.job?.use;
+    if (use !== undefined && shared.has(use) && !(await isRecordedAsDone(database, prepared, instance)))
+      throw refuse(use);
+  }
+  const renamed = Object.keys(prepared.site.moved.uses).find((use) => shared.has(use));
+  if (renamed !== undefined) throw refuse(renamed);
 }
 
 function checkSiteLabels(database: Database, site: SiteDocument, operator: string, reach: Reach): void {
