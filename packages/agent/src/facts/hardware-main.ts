@@ -2,8 +2,8 @@ import { setPriority } from 'node:os';
 import type { Facts } from '@rolecall/protocol';
 import { diskLayout } from 'systeminformation/lib/filesystem.js';
 import { graphics } from 'systeminformation/lib/graphics.js';
-import { memLayout } from 'systeminformation/lib/memory.js';
 import { bios, chassis, system } from 'systeminformation/lib/system.js';
+import { readMemoryModules } from './memory-modules.ts';
 
 /**
  * Entry point of the inventory child process. Gathers the inventory at the lowest priority and prints it as one line of
@@ -24,11 +24,13 @@ async function gatherHardware(): Promise<Facts['hardware']> {
     serial: normalize(machine.serial),
     chassis: normalize((await chassis()).type),
     bios: [firmware.vendor, firmware.version].map(normalize).filter(Boolean).join(' '),
-    memoryModules: (await memLayout()).slice(0, 256).map(({ size, type, bank }) => ({
-      size,
-      type: normalize(type),
-      bank: normalize(bank),
-    })),
+    memoryModules: readMemoryModules()
+      .slice(0, 256)
+      .map(({ size, type, bank }) => ({
+        size,
+        type: normalize(type),
+        bank: normalize(bank),
+      })),
     diskLayout: (await diskLayout()).slice(0, 1024).map(({ device, type, name, size }) => ({
       device: normalize(device),
       type: normalize(type),

@@ -1,11 +1,8 @@
-/** The four modules of systeminformation that the inventory needs. Importing its index would bundle all twenty. */
+/** The three modules of systeminformation that the inventory needs. Importing its index would bundle all twenty. */
 declare module 'systeminformation/lib/system.js' {
   export const system: typeof import('systeminformation').system;
   export const bios: typeof import('systeminformation').bios;
   export const chassis: typeof import('systeminformation').chassis;
-}
-declare module 'systeminformation/lib/memory.js' {
-  export const memLayout: typeof import('systeminformation').memLayout;
 }
 declare module 'systeminformation/lib/filesystem.js' {
   export const diskLayout: typeof import('systeminformation').diskLayout;
