@@ -10,7 +10,9 @@ let installed: Installation;
 let url: string;
 
 beforeAll(async () => {
-  execFileSync(process.execPath, ['publish/build.ts'], { cwd: ROOT, stdio: ['ignore', 'ignore', 'inherit'] });
+  // `npm run release` tests the build that it has just made.
+  if (process.env.PREBUILT !== '1')
+    execFileSync(process.execPath, ['publish/build.ts'], { cwd: ROOT, stdio: ['ignore', 'ignore', 'inherit'] });
   installed = new Installation();
   installed.install();
   copyFileSync(SITE, join(installed.site, 'site.ts'));
@@ -88,7 +90,7 @@ test('reports a misspelt parameter with its location', () => {
 
 test('init creates a valid site', () => {
   expect(installed.run('npx', 'controller', 'init', 'fresh')).toMatchObject({ status: 0 });
-  expect(installed.run('npx', 'controller', 'validate', 'fresh/site.ts')).toMatchObject({ status: 0 });
+  expect(installed.run('node_modules/.bin/rolecall', 'validate', 'fresh/site.ts')).toMatchObject({ status: 0 });
 });
 
 test('the CLI starts on Node 18 and switches to the bundled Node', () => {

@@ -13,7 +13,7 @@ export function buildTarball(): string {
   return `dist/${execFileSync('npm', args, { cwd: ROOT, encoding: 'utf8' }).trim()}`;
 }
 
-const BUILDERS = { deb: () => buildDeb(), rpm: () => buildRpm(), npm: buildTarball } as const;
+export const BUILDERS = { deb: () => buildDeb(), rpm: () => buildRpm(), npm: buildTarball } as const;
 
 /** `npm run package -- deb rpm npm` builds packages in `dist`. The RPM needs rpmbuild, so it is not a default. */
 if (import.meta.main) {

@@ -32,6 +32,8 @@ export async function firstApply(
   });
   if (applied.exitCode !== 0) throw new Error(`the first apply failed:\n${applied.stdout}${applied.stderr}`);
   expect(await host.readFile('/etc/motd')).toBe('hello');
+  const secondName = controller.map((word) => word.replace(/controller$/, 'rolecall'));
+  expect(await out(controllerHost, ...secondName, 'hosts')).toContain(host.name);
   await servesPage(`https://${controllerHost.address}:7443`, host);
 }
 
