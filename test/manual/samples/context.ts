@@ -36,8 +36,6 @@ export const PROPERTY_OWNERS: Readonly<Record<string, string>> = {
   resources: "defineRole({ name: 'sample',",
   jobs: "defineRole({ name: 'sample', resources: () => [],",
   recipes: "defineRole({ name: 'sample', resources: () => [],",
-  nodes: 'elasticsearch.on(members, { …,',
-  plugins: 'elasticsearch.on(members, { …,',
   snapshots: 'elasticsearch.on(members, { …,',
   pools: 'minio.on(members, { …,',
 };
@@ -65,7 +63,6 @@ export const PAGE_SCOPES: Readonly<Record<string, Names>> = {
   },
   'docs/how-to/sites/rotate-secrets.md': { password: SECRET, clients: 'string[]' },
   'docs/how-to/controller/staging-and-production.md': { shop: role(`{ domain: string; password: ${SECRET_INPUT} }`) },
-  'docs/how-to/clusters/upgrade-cassandra.md': { java11: useOf('java') },
   'docs/how-to/controller/watch-the-controller.md': { nodes: useOf('nodeExporter', 'node-exporter') },
   'docs/how-to/roles/write-a-role.md': { isDead: PREDICATE, enough: PREDICATE, withoutIt: PREDICATE },
   'docs/reference/kinds/aptRepository.md': { grafanaKey: 'string' },
