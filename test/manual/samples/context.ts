@@ -44,7 +44,6 @@ export const PROPERTY_OWNERS: Readonly<Record<string, string>> = {
 export const PAGE_SCOPES: Readonly<Record<string, Names>> = {
   'docs/how-to/ansible/ansible-equivalents.md': { web: role(), db: role(`{ password?: ${SECRET_INPUT} }`) },
   'docs/how-to/sites/files-variables-loops.md': { app: role('{ version: string; workers?: number }') },
-  'docs/how-to/roles/guards.md': { image: 'string' },
   'docs/how-to/ansible/import-ansible-playbooks.md': {
     t: "import('@rolecall/ansible').Play",
     vars: "import('@rolecall/ansible').Vars",
@@ -52,7 +51,6 @@ export const PAGE_SCOPES: Readonly<Record<string, Names>> = {
     apache: `ReturnType<${bundled('ansiblePlay', 'ansible')}>`,
     inventory: '{ groups: Record<string, string[]> }',
   },
-  'docs/how-to/roles/jobs-and-locks.md': { migrationTool: RESOURCE },
   'docs/how-to/clusters/kubernetes-objects.md': { migration: "import('@rolecall/kubernetes-objects').UnnamedManifest" },
   'docs/how-to/sites/outputs.md': { web: role('{ clients?: string[] }'), db: role() },
   'docs/how-to/hosts/rhel.md': { vendorKey: 'string' },
@@ -64,7 +62,7 @@ export const PAGE_SCOPES: Readonly<Record<string, Names>> = {
   'docs/how-to/sites/rotate-secrets.md': { password: SECRET, clients: 'string[]' },
   'docs/how-to/controller/staging-and-production.md': { shop: role(`{ domain: string; password: ${SECRET_INPUT} }`) },
   'docs/how-to/controller/watch-the-controller.md': { nodes: useOf('nodeExporter', 'node-exporter') },
-  'docs/how-to/roles/write-a-role.md': { isDead: PREDICATE, enough: PREDICATE, withoutIt: PREDICATE },
+  'docs/how-to/roles/cluster-roles.md': { enough: PREDICATE, withoutIt: PREDICATE },
   'docs/reference/kinds/aptRepository.md': { grafanaKey: 'string' },
   'docs/reference/kinds/file.md': { redisConf: '(decided: object) => string', decided: 'object' },
   'docs/reference/kinds/guardedFile.md': { lan: '(params: object) => string' },
@@ -76,7 +74,6 @@ export const PAGE_SCOPES: Readonly<Record<string, Names>> = {
     nginxService: RESOURCE,
     RELOAD: 'string',
   },
-  'packages/roles/README.md': { app: role('{ cache: { address: string; port: number }[] }') },
   'roles/acme/README.md': { mail: role('{ certificate: string }') },
   'roles/app/README.md': { db: useOf('postgresql') },
   'roles/control-plane/README.md': { nodes: 'string[]' },
