@@ -55,12 +55,10 @@ export const PAGE_SCOPES: Readonly<Record<string, Names>> = {
   'docs/how-to/sites/outputs.md': { web: role('{ clients?: string[] }'), db: role() },
   'docs/how-to/hosts/rhel.md': { vendorKey: 'string' },
   'docs/how-to/apply/rollouts.md': {
-    web: role(),
     release: `(version: string) => ${RESOURCE}`,
     serviceOf: `(version: string) => ${RESOURCE}[]`,
   },
   'docs/how-to/sites/rotate-secrets.md': { password: SECRET, clients: 'string[]' },
-  'docs/how-to/controller/staging-and-production.md': { shop: role(`{ domain: string; password: ${SECRET_INPUT} }`) },
   'docs/how-to/controller/watch-the-controller.md': { nodes: useOf('nodeExporter', 'node-exporter') },
   'docs/how-to/roles/cluster-roles.md': { enough: PREDICATE, withoutIt: PREDICATE },
   'docs/reference/kinds/aptRepository.md': { grafanaKey: 'string' },
