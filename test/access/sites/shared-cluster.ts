@@ -5,6 +5,7 @@ const db = defineRole({
   params: z.object({}),
   observe: () => ({ state: ask.command(['state']) }),
   decide: () => ({}),
+  cluster: { maxUnavailable: 1 },
   resources: () => [file('/etc/db', { content: '' })],
 });
 

@@ -34,10 +34,7 @@ export async function runPreflight(
   const known = typeof from === 'string' ? await stored(services, site) : from;
   const subject = await subjectFrom(evaluator, site, known);
   const measured = from === 'live' ? await measureLive(services, subject) : known;
-  // Hosts outside the operator's scope only appear to be offline.
-  const findings = (await preflightSelection({ ...subject, measured }, part)).filter(
-    ({ code, host }) => code !== 'away' || host === null || !services.hub.isOutOfScope?.(host),
-  );
+  const findings = await preflightSelection({ ...subject, measured }, part);
   return { site, measured, findings: withoutHiddenFacts(findings, site, services.scope) };
 }
 
