@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { convertProject, formatImport, importProject, loadProject } from '@rolecall/ansible/convert';
-import { checkTypes } from '@rolecall/compiler/check-types';
+import { checkSource } from '@rolecall/compiler/check-types';
 import { evaluate } from '@rolecall/roles/testing';
 import { checkDecisions } from './decision-checks.ts';
 import { compareWithAnsible, edgeCases, writeProject } from './differential.ts';
@@ -102,7 +102,7 @@ async function checkPlacement(project: string): Promise<void> {
   edit('filters.ts', /todo\(.*\)/, '(value) => value.toUpperCase()');
   edit('filters.ts', /todo\(.*\)/, 'String');
   edit('plays/join/play.ts', /t\.todo\(.*/g, '');
-  expect(await checkTypes(join(into, 'site.ts'))).toEqual([]);
+  expect(await checkSource(join(into, 'site.ts'))).toEqual({ findings: [], warnings: [] });
   const { default: site } = await import(join(into, 'site.ts'));
   expect(evaluate(site)({ call: 'site' })).toMatchObject({
     uses: [
@@ -240,7 +240,7 @@ async function checkProject(project: string): Promise<void> {
   });
   await formatImport(into);
   expect(spawnSync('grep', ['-r', 'battery', into]).status).toBe(1);
-  expect(await checkTypes(join(into, 'site.ts'))).toEqual([]);
+  expect(await checkSource(join(into, 'site.ts'))).toEqual({ findings: [], warnings: [] });
   const { default: site } = await import(join(into, 'site.ts'));
   expect(evaluate(site)({ call: 'site' })).toMatchObject({
     uses: [{ rollout: { batch: [1, '50%'], maxFailed: 1 } }, {}],

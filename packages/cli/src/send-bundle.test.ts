@@ -27,7 +27,7 @@ test('uploads and preloads a bundle during type checking, even if preloading is 
 
 test('sends nothing early if type checking has finished or bundling failed', async () => {
   const { client, calls } = controller(() => never);
-  expect(await sendAhead(client, bundled, Promise.resolve([]))).toBeUndefined();
+  expect(await sendAhead(client, bundled, Promise.resolve({ findings: [] }))).toBeUndefined();
   expect(await sendAhead(client, Promise.resolve({ ok: false, findings: [] }), never)).toBeUndefined();
   expect(calls).toEqual([]);
 });

@@ -19,7 +19,7 @@ export async function storeBundle(
 export async function sendAhead(
   client: Client,
   bundling: Promise<Bundled>,
-  checking: Promise<readonly Finding[]>,
+  checking: Promise<{ readonly findings: readonly Finding[] }>,
 ): Promise<(Disposable & { readonly stored: Promise<void> }) | undefined> {
   // If both results are cached, the type check wins the race, and nothing is sent ahead.
   const first = await Promise.race([checking, bundling]);

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { bundleSite } from '@rolecall/compiler/bundle-site';
-import { checkTypes } from '@rolecall/compiler/check-types';
+import { checkSource } from '@rolecall/compiler/check-types';
 import type { StatCache } from '@rolecall/compiler/content-cache';
 import type { Finding, Sha256 } from '@rolecall/protocol';
 import type { Client } from './client/client.ts';
@@ -12,7 +12,7 @@ import { showSource } from './views/source-location.ts';
 
 /** Result of uploading a site: the hash of its bundle, or its errors. */
 export type UploadedSite =
-  | { readonly ok: true; readonly bundle: Sha256 }
+  | { readonly ok: true; readonly bundle: Sha256; readonly warnings: readonly Finding[] }
   | { readonly ok: false; readonly findings: readonly Finding[] };
 
 /** Default name of the site file, as created by `init`. */
@@ -45,15 +45,19 @@ export async function uploadSite(
   const looks: StatCache = new Map();
   const [bundling, checking] = [
     bundleSite(path, options && mergeSiteParameters(options), looks),
-    checkTypes(path, looks),
+    checkSource(path, looks),
   ];
   using ahead = preload ? await sendAhead(client, bundling, checking) : undefined;
-  const [bundled, types] = await Promise.all([bundling, checking]);
+  const [bundled, { findings: types, warnings }] = await Promise.all([bundling, checking]);
   if (bundled.ok) printFindings(bundled.hints, context);
+  printFindings(
+    warnings.map((warning) => ({ ...warning, message: `warning: ${warning.message}` })),
+    context,
+  );
   const findings = [...types, ...(bundled.ok ? [] : bundled.findings)];
   if (findings.length > 0 || !bundled.ok) return { ok: false, findings };
   await (ahead?.stored ?? storeBundle(client, bundled));
-  return { ok: true, bundle: bundled.hash };
+  return { ok: true, bundle: bundled.hash, warnings };
 }
 
 const noSite = (dir: string | undefined): Finding => ({

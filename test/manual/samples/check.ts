@@ -2,7 +2,8 @@ import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync }
 import { dirname, join } from 'node:path';
 import { Compiler } from '../../../packages/compiler/src/types/compiler.ts';
 import { editorConfigFor } from '../../../packages/compiler/src/types/config.ts';
-import { type Diagnostic, findingOf, type Snapshot } from '../../../packages/compiler/src/types/find-errors.ts';
+import { type Diagnostic, findingOf } from '../../../packages/compiler/src/types/finding.ts';
+import type { Snapshot } from '../../../packages/compiler/src/types/project.ts';
 import { ROOT } from '../../runner/files.ts';
 import { completeSample } from './complete.ts';
 import type { Sample } from './extract.ts';

@@ -7,6 +7,7 @@ import { type ParameterOptions, parameterOptions } from '../options/site-paramet
 import { printFindings, SITE_ARGUMENT, siteFile, uploadSite } from '../site.ts';
 import { type ControllerHandle, connectOrStartTemporary, setPlaceholders } from '../temporary-controller.ts';
 import { printable } from '../views/printable.ts';
+import { showSource } from '../views/source-location.ts';
 
 interface Options extends ParameterOptions {
   readonly json?: boolean;
@@ -37,7 +38,12 @@ async function validate(
     : { site: null, findings: [...loaded.findings] };
   const { findings, warnings = [] } = result;
   if (json) {
-    context.stdout.write(`${JSON.stringify({ schema: 'rolecall/findings/1', findings, warnings })}\n`);
+    const inSource = (loaded.ok ? loaded.warnings : []).map(({ at, message }) =>
+      at ? `${showSource(at)}: ${message}` : message,
+    );
+    context.stdout.write(
+      `${JSON.stringify({ schema: 'rolecall/findings/1', findings, warnings: [...inSource, ...warnings] })}\n`,
+    );
   } else printFindings(findings, context);
   if (findings.length > 0 || result.site === null) return EXIT.refused;
   const { name, hosts, uses } = result.site;

@@ -28,6 +28,14 @@ export const libraryFolders = (): readonly string[] =>
     .filter((dir) => existsSync(dir))
     .map((dir) => realpathSync(dir));
 
+/** Returns the real paths of all our packages, including the bundled roles. */
+export const packageFolders = (): readonly string[] =>
+  ownModules()
+    .map((dir) => join(dir, '@rolecall'))
+    .flatMap((scope) => (existsSync(scope) ? readdirSync(scope).map((name) => join(scope, name)) : []))
+    .filter((dir) => existsSync(dir))
+    .map((dir) => realpathSync(dir));
+
 /** Maps each entry point of `@rolecall/*` and zod to its declaration file, for TypeScript's `paths` option. */
 export function ownEntryPoints(): Readonly<Record<string, readonly string[]>> {
   // The nearest directory takes precedence, so it comes last.

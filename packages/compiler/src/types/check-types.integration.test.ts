@@ -4,7 +4,7 @@ import { join, relative } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { checkTypes } from './check-types.ts';
 import { Compiler } from './compiler.ts';
-import { findingOf } from './find-errors.ts';
+import { findingOf } from './finding.ts';
 
 const siteWith = (params: string): string => `import { defineRole, defineSite, z } from '@rolecall/roles';
 

@@ -11,21 +11,29 @@ import {
   writeFileAtomically,
 } from '../content-cache.ts';
 import { configFor } from './config.ts';
-import { findErrors } from './find-errors.ts';
+import type { Errors } from './find-errors.ts';
 
-/** Type-checks a site and its roles in strict mode. The result is cached until an input changes. */
-export async function checkTypes(site: string, looks?: StatCache): Promise<readonly Finding[]> {
+type Checked = Omit<Errors, 'files'>;
+
+/** Returns only the errors of `checkSource`. */
+export const checkTypes = async (site: string, looks?: StatCache): Promise<readonly Finding[]> =>
+  (await checkSource(site, looks)).findings;
+
+/** Type-checks a site and its roles in strict mode, and warns about likely mistakes. The result is cached until an input changes. */
+export async function checkSource(site: string, looks?: StatCache): Promise<Checked> {
   const path = resolve(site);
   const from = process.cwd();
-  if (!existsSync(path)) return [];
-  const cache = new ContentCache<readonly Finding[]>(['types', '2', path, from]);
+  if (!existsSync(path)) return { findings: [], warnings: [] };
+  const cache = new ContentCache<Checked>(['types', '3', path, from]);
   const cached = cache.find(looks);
   if (cached !== undefined) return cached;
   const started = Date.now();
   const config = configFile(path);
-  const { findings, files } = await findErrors(config, from);
-  cache.keep([...files, ...packagesOf(files), ...modulesFolders(dirname(path))], started, findings);
-  return findings;
+  // Imported lazily, because a cached site does not need the compiler.
+  const { findErrors } = await import('./find-errors.ts');
+  const { files, ...checked } = await findErrors(config, from);
+  cache.keep([...files, ...packagesOf(files), ...modulesFolders(dirname(path))], started, checked);
+  return checked;
 }
 
 /**

@@ -1,27 +1,19 @@
-import { readFileSync } from 'node:fs';
-import { relative } from 'node:path';
 import type { Finding } from '@rolecall/protocol';
-import { libraryFolders } from '../bundle/installation.ts';
+import { libraryFolders, packageFolders } from '../bundle/installation.ts';
 import { Compiler } from './compiler.ts';
+import { findWarnings } from './find-warnings.ts';
+import { type Diagnostic, findingOf, sourceAt } from './finding.ts';
+import { Project } from './project.ts';
 
-/** Maximum number of errors reported. */
+/** Maximum number of errors reported, and of warnings. */
 const MAX_ERRORS = 100;
 /** The compiler's diagnostic category for errors. */
 const ERROR = 1;
 
-/** The fields of a compiler diagnostic that we use. */
-export interface Diagnostic {
-  readonly fileName?: string | undefined;
-  /** Offset from the start of the file, in UTF-16 code units. */
-  readonly pos: number;
-  readonly code: number;
-  readonly category: number;
-  readonly text: string;
-}
-
-/** The errors found, and every file that the compiler read. */
+/** The errors and warnings found, and every file that the compiler read. */
 export interface Errors {
   readonly findings: readonly Finding[];
+  readonly warnings: readonly Finding[];
   readonly files: readonly string[];
 }
 
@@ -31,49 +23,55 @@ export interface Errors {
  */
 export async function findErrors(config: string, from: string): Promise<Errors> {
   using compiler = new Compiler(from);
-  const { snapshot, projects } = await compiler.ask<Snapshot>('updateSnapshot', { openProjects: [config] });
-  const within = { snapshot, project: projects[0]?.id };
-  const files = await compiler.ask<readonly string[]>('getSourceFileNames', within);
+  const project = await Project.open(compiler, config);
+  const files = await project.ask<readonly string[]>('getSourceFileNames');
   const ask = async (method: string, file?: string): Promise<readonly Diagnostic[]> =>
-    (await compiler.ask<readonly Diagnostic[] | null>(method, { ...within, ...(file && { file }) })) ?? [];
-  const diagnosticsOf = async (file: string): Promise<readonly Diagnostic[]> => {
-    const found = await Promise.all([ask('getSyntacticDiagnostics', file), ask('getSemanticDiagnostics', file)]);
-    return found.flat();
-  };
+    (await project.ask<readonly Diagnostic[] | null>(method, { file })) ?? [];
+  const modules = files.filter((file) => !/\.(d\.[cm]?ts|json)$/.test(file)).filter(isOutside(libraryFolders()));
   const found = await Promise.all([
     ask('getConfigFileParsingDiagnostics'),
     ask('getProgramDiagnostics'),
-    ...files.filter(isToBeChecked()).map(diagnosticsOf),
+    ...modules.flatMap((file) => [ask('getSyntacticDiagnostics', file), ask('getSemanticDiagnostics', file)]),
   ]);
   const errors = found.flat().filter(({ category }) => category === ERROR);
-  return { findings: errors.slice(0, MAX_ERRORS).map((error) => findingOf(error, from)), files };
+  if (errors.length > 0) return { findings: await explainAll(project, errors, from), warnings: [], files };
+  const editable = modules.filter((file) => !file.includes('/node_modules/')).filter(isOutside(packageFolders()));
+  return { findings: [], warnings: await warningsIn(project, editable, from), files };
 }
 
-export interface Snapshot {
-  readonly snapshot: number;
-  readonly projects: readonly { readonly id: string }[];
+const isOutside =
+  (directories: readonly string[]) =>
+  (file: string): boolean =>
+    !directories.some((dir) => file.startsWith(`${dir}/`));
+
+async function explainAll(project: Project, errors: readonly Diagnostic[], from: string): Promise<readonly Finding[]> {
+  // Imported lazily, because it loads the schema of every kind.
+  const { explain } = await import('./explain.ts');
+  const findings: Finding[] = [];
+  for (const error of errors.slice(0, MAX_ERRORS)) {
+    const finding = findingOf(error, from);
+    // The compiler may refuse a request about broken code. Its own message is still correct.
+    const message = await explain(project, error).catch(() => undefined);
+    findings.push({ ...finding, message: message ?? finding.message });
+  }
+  return findings;
 }
 
-function isToBeChecked(): (file: string) => boolean {
-  const libraries = libraryFolders();
-  return (file) => !/\.(d\.[cm]?ts|json)$/.test(file) && !libraries.some((dir) => file.startsWith(`${dir}/`));
-}
-
-/** Converts a diagnostic into a finding with its first sentence and location. */
-export function findingOf({ fileName, pos, code, text }: Diagnostic, from: string): Finding {
-  const at = fileName === undefined ? null : { file: relative(from, fileName), ...positionIn(fileName, pos) };
-  return { code: `TS${code}`, message: firstSentence(text), at };
-}
-
-function positionIn(file: string, pos: number): { readonly line: number; readonly column: number } {
-  const before = readFileSync(file, 'utf8').slice(0, pos).split('\n');
-  return { line: before.length, column: (before.at(-1)?.length ?? 0) + 1 };
-}
-
-/** Returns a message's first sentence plus any "Did you mean" suggestion, with long types truncated. */
-function firstSentence(text: string): string {
-  const message = text.replace(/'([^']{60})[^']+'/g, "'$1…'");
-  const first = /^.*?\.(?=\s|$)/.exec(message)?.[0] ?? message;
-  const suggestion = /\bDid you mean [^?]*\?/.exec(message)?.[0];
-  return suggestion === undefined || first.includes(suggestion) ? first : `${first} ${suggestion}`;
+/** Returns the warnings about these modules. A failed check is a warning too, because the site itself is valid. */
+export async function warningsIn(
+  project: Project,
+  files: readonly string[],
+  from: string,
+): Promise<readonly Finding[]> {
+  const warnings: Finding[] = [];
+  for (const file of files) {
+    try {
+      for (const { node, ...warning } of await findWarnings(project, file))
+        warnings.push({ ...warning, at: sourceAt(file, node.start, from) });
+    } catch (error) {
+      const message = `cannot check for unused resources and shell lines: ${String(error).split('\n')[0]}`;
+      warnings.push({ code: 'compiler', message, at: sourceAt(file, 0, from) });
+    }
+  }
+  return warnings.slice(0, MAX_ERRORS);
 }
