@@ -1,4 +1,6 @@
+import { join } from 'node:path';
 import { runOrThrow } from '../lab/machine/command.ts';
+import { changedSite } from './harness/changed-site.ts';
 import { succeed } from './harness/commands.ts';
 import { BIN } from './harness/controller-process.ts';
 import { type Fleet, out, startFleet, until } from './harness/fleet.ts';
@@ -43,4 +45,43 @@ test("discover finds nginx's default site only once it is disabled", async () =>
   expect(await cli('discover', 'h1')).not.toMatch(new RegExp(`${link}\\s.*deleted`));
   await out(fleet.host('h1'), 'rm', link);
   expect(await cli('discover', 'h1')).toMatch(new RegExp(`${link}\\s.*deleted`));
+});
+
+describe("a role author's mistakes", () => {
+  const SITE = join(import.meta.dirname, 'sites/mistakes.ts');
+  const outputOf = async (...args: string[]): Promise<string> => {
+    const { stdout, stderr } = await fleet.cli(args);
+    return stdout + stderr;
+  };
+
+  test('a correct site gets no warning, although its service does not exist yet', async () => {
+    const output = await outputOf('plan', SITE);
+    expect(output).toContain('+ service shop');
+    expect(output).not.toMatch(/does not exist|never returned|shell/);
+  });
+
+  test('a plan warns about a misspelt service, a forgotten resource and a shell line in a parameter', async () => {
+    using site = changedSite(SITE, ["service('shop'", "service('shpo'"], ['page,', ''], ["'sync'", "'sync -f /srv'"]);
+    const output = await outputOf('plan', site.path);
+    expect(output).toContain('the service shpo does not exist on h1');
+    expect(output).toMatch(/site.ts:12:18: warning: file\(.* is never returned/);
+    expect(output).toContain("Write ['sync', '-f', '/srv']");
+    const { warnings } = JSON.parse(await cli('validate', site.path, '--json'));
+    expect(warnings).toEqual([expect.stringContaining('never returned')]);
+  });
+
+  test.each(['validate', 'plan'])('%s says what to type instead of an Ansible habit', async (verb) => {
+    using site = changedSite(SITE, ['running: true', "state: 'started'"], ['content:', 'mode: 644, content:']);
+    const output = await outputOf(verb, site.path);
+    expect(output).toContain("service() has no option 'state'. Write `running: true`");
+    expect(output).toContain('use 0o644');
+    expect(output).not.toContain('Zod');
+  });
+
+  test.each(['validate', 'plan'])("%s reports a bad parameter at the site's line", async (verb) => {
+    using site = changedSite(SITE, ["root: '/srv'", "root: 'srv'"]);
+    const output = await outputOf(verb, site.path);
+    expect(output).toContain('site.ts:28:');
+    expect(output).toContain('from the parameter `root` of shop');
+  });
 });

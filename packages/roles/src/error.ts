@@ -39,13 +39,22 @@ export class RoleError extends Error {
   }
 }
 
+/** The errors that `refuse` has thrown. */
+export const refusals = new WeakSet<RoleError>();
+
+/** The values that made a resource invalid, for tracing them back to a parameter. */
+export const rejectedValues = new WeakMap<RoleError, readonly unknown[]>();
+
 /**
- * Rejects the site with a one-sentence message, attributed to the caller's source line.
+ * Rejects the site with a one-sentence message. It points to the line that uses the role or, with a code other than
+ * `bad_params`, to the caller.
  * @throws RoleError always
  *
  * @example
  *   refuse('replicas must be an odd number')
  */
 export function refuse(message: string, code: RoleErrorCode = 'bad_params'): never {
-  throw new RoleError(code, message, { at: placeOf(refuse) });
+  const error = new RoleError(code, message, { at: placeOf(refuse) });
+  refusals.add(error);
+  throw error;
 }

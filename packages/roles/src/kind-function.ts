@@ -3,7 +3,7 @@ import { compileWhenHot } from '@rolecall/protocol/compile-when-hot';
 import type { InputOf } from '@rolecall/resources';
 import type { z } from 'zod';
 import { type Declared, declare } from './declared.ts';
-import { RoleError } from './error.ts';
+import { RoleError, rejectedValues } from './error.ts';
 import { recordOwnerless } from './inherit-owner.ts';
 import { placeOf } from './place.ts';
 import { plainAt } from './plain.ts';
@@ -74,11 +74,15 @@ export type KindFunction<K extends AnyKind, Key extends string> = (
   ...rest: Rest<Options<K, Key>>
 ) => Declared<K['kind']>;
 
-/** Validates the parameters and declares a resource at the given source location. */
+/**
+ * Validates the parameters and declares a resource at the given source location. With `mayBlameUse`, an invalid value that
+ * came from the site is reported at the site's line instead.
+ */
 export function declaredAt<K extends AnyKind>(
   kind: K,
   { remove, onlyIf, guardWrites, ...params }: CommonOptions & Readonly<Record<string, unknown>>,
   at: Source,
+  mayBlameUse = false,
 ): Declared<K['kind']> {
   if (remove !== undefined && !Removal.safeParse(remove).success) {
     throw new RoleError('bad_resource', `invalid ${kind.kind}: \`remove\` must be 'always', 'keep' or 'made'`, {
@@ -91,7 +95,12 @@ export function declaredAt<K extends AnyKind>(
     const issues = parsed.error.issues.map(({ path, message }) =>
       path.length === 0 ? message : `${path.join('.')}: ${message}`,
     );
-    throw new RoleError('bad_resource', `invalid ${kind.kind}: ${issues.join('; ')}`, { at });
+    const error = new RoleError('bad_resource', `invalid ${kind.kind}: ${issues.join('; ')}`, { at });
+    const values = parsed.error.issues.map(({ path }) =>
+      path.reduce<unknown>((value, key) => Object(value)[key], params),
+    );
+    if (mayBlameUse) rejectedValues.set(error, values);
+    throw error;
   }
   const key = kind.key(parsed.data as never);
   const [secret] = secretsIn(key);
@@ -128,6 +137,6 @@ function writeAccessOf(guardWrites: unknown, at: Source): Pick<Declared, 'guardW
  */
 export function kindFunction<K extends AnyKind, Key extends string>(kind: K, name: Key): KindFunction<K, Key> {
   const make: (key: string, options?: object) => Declared<K['kind']> = (key, options = {}) =>
-    declaredAt(kind, { ...options, [name]: key }, placeOf(make));
+    declaredAt(kind, { ...options, [name]: key }, placeOf(make), true);
   return make;
 }

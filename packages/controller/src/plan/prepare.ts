@@ -19,6 +19,7 @@ import { storeCatalogTogether } from './catalog/catalog.ts';
 import { inheritedFrom, refuseCopied, refuseLost, withRestored } from './catalog/identity.ts';
 import { refuseUnknownUses, withImmediateRestart } from './catalog/restarts.ts';
 import { shareResources } from './catalog/shared-resources.ts';
+import { shellLineNotes } from './catalog/shell-lines.ts';
 import { Claims } from './conflicts/conflicts.ts';
 import { handOverResources } from './conflicts/handover.ts';
 import { packagesIn } from './conflicts/package-rules.ts';
@@ -158,12 +159,13 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const all = await handOverResources(services, site.name, claims, [...instances, ...gone]);
   const chosen = [...uses.values()].filter(({ use }) => isChosen(use));
   const siteNotes = [former.notes, declaredOnly(site, graph), unlistedHostNotes(services, site)].flat();
+  const roleNotes = [...roleWarnings(decisions), ...shellLineNotes(claims)];
   const backupNotes = [
     ...(await lostClusterNotes(services.database, site, chosen)),
     ...(await retentionNotes(services.database, site.name, chosen)),
     ...(await unfinishedRestoreNotes(services.database, site.name, chosen)),
   ];
-  const notes = [...siteNotes, ...backupNotes, ...roleWarnings(decisions), ...limitNotes(chosen, limited)];
+  const notes = [...siteNotes, ...backupNotes, ...roleNotes, ...limitNotes(chosen, limited)];
   const unselectedPackages = unselected.packages ?? new Map();
   return { site, graph, evaluator, uses, decisions, notes, unselectedPackages, instances: scopeLocks(site, all) };
 }

@@ -25,6 +25,7 @@ import { Groups } from '../parallel.ts';
 import { plain, plainObject, revive } from '../plain.ts';
 import { repeatable, withoutRepeats } from '../repeatable.ts';
 import type { BuiltSite } from '../site.ts';
+import { blameUse } from './blame.ts';
 import { definitionOf, forCluster, forHost, run } from './context.ts';
 import { jobOutput, jobs, judgeJob } from './jobs.ts';
 import { refuseStagedTriggers, validateTogetherOn, validateTriggers } from './names.ts';
@@ -163,9 +164,21 @@ const handlers: Handlers = {
   clusterOutputs: (site, call) => run(definitionOf(site, call.use).clusterOutputs, forCluster(call), 'clusterOutputs'),
 };
 
+function handle(site: BuiltSite, call: EvaluatorCall): unknown {
+  try {
+    return (handlers[call.call] as (site: BuiltSite, call: EvaluatorCall) => unknown)(site, call);
+  } catch (error) {
+    // The parameters of recipes and runbooks come from the command line.
+    if (!('use' in call) || 'wish' in call) throw error;
+    throw blameUse(
+      error,
+      site.document.uses.find(({ use }) => use === call.use),
+    );
+  }
+}
+
 /** Evaluates one call. The result is deterministic. */
 export function answer(site: BuiltSite, call: EvaluatorCall): Json {
-  const handle = handlers[call.call] as (site: BuiltSite, call: EvaluatorCall) => unknown;
   if ('peers' in call) locate(call.peers, site.findAddress);
   const value = plain(handle(site, call), []);
   const schema: z.ZodType = evaluatorAnswers[call.call];

@@ -13,6 +13,10 @@ interface Claim {
 export class Claims {
   readonly #claims = new Map<string, Claim[]>();
 
+  *[Symbol.iterator](): Iterator<Claim> {
+    for (const claims of this.#claims.values()) yield* claims;
+  }
+
   /** Returns the first use that declares a resource on a host, if any. */
   claimantOf(host: HostName, id: string): UseName | undefined {
     return this.#claims.get(`${host} ${id}`)?.[0]?.use;

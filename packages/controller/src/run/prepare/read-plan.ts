@@ -1,3 +1,4 @@
+import { missingServiceNotes } from '../../plan/changes/missing-services.ts';
 import {
   dangersIn,
   mapWithConcurrency,
@@ -48,6 +49,7 @@ export async function readPlan(planning: PlanDeps, log: RunLog, { prepared, left
     ...log.state.instances
       .values()
       .flatMap((node) => uncertainTransactionNotes(node, log.state.instances.onHost(node.host))),
+    ...missingServiceNotes(planned),
     ...(await reviewNotes(planning.services, log.state)),
     ...restartedTogether(log.state),
     ...(await runbookNotes(database, log.state, prepared.site)),

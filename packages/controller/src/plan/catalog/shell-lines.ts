@@ -1,0 +1,21 @@
+import { type Declared, type RunEventOf, showSource, type UseName } from '@rolecall/protocol';
+import { ARGV_OPTIONS, shellLineWarning } from '@rolecall/protocol/shell-line';
+
+const MAX_NOTES = 20;
+
+/** Warns about shell lines in evaluated resources. The compiler sees only those that are written out in the source. */
+export function shellLineNotes(
+  declared: Iterable<{ readonly use: UseName; readonly resource: Declared }>,
+): readonly RunEventOf<'noted'>[] {
+  const bySource = new Map<string, RunEventOf<'noted'>>();
+  for (const { use, resource } of declared) {
+    const { kind, params, onlyIf, source } = resource;
+    for (const argv of [onlyIf, ...(ARGV_OPTIONS[kind] ?? []).map((option) => params[option])]) {
+      const warning = Array.isArray(argv) ? shellLineWarning(argv as string[]) : undefined;
+      if (warning === undefined || bySource.size >= MAX_NOTES) continue;
+      const at = showSource(source);
+      bySource.set(at, { event: 'noted', about: use, note: `warning: ${at}: ${warning}` });
+    }
+  }
+  return [...bySource.values()];
+}

@@ -1,0 +1,31 @@
+import { missingServiceNotes } from './missing-services.ts';
+
+const create = (kind: string, key: string, ...differences: object[]) => ({ kind, key, action: 'create', differences });
+const plan = (instance: string, ...changes: object[]) => ({ instance, outcome: 'changed', changes });
+const notes = (...plans: object[]) => missingServiceNotes(plans as never).map(({ note }) => note);
+const service = create('service', 'app@one');
+
+test('warns once about a service that only a later change, or one on another host, could install', () => {
+  const unrelated = [create('file', '/etc/app.conf'), create('user', 'app'), create('unit', 'other.service')];
+  const pkg = create('package', 'app');
+  expect(notes(plan('web@c', pkg, service), plan('web@a', ...unrelated, service, pkg), plan('web@b', service))).toEqual(
+    [expect.stringContaining('the service app@one does not exist on a,b,')],
+  );
+});
+
+test.each([
+  create('package', 'anything'),
+  create('command', 'install'),
+  create('vendor.installer', 'x'),
+  create('unit', 'app@.service'),
+  create('unit', 'other@.service', { how: 'text', diff: '+Alias=app@.service' }),
+  create('file', '/etc/systemd/system/app@.service'),
+])('does not warn after $kind $key, in the same role or an earlier one', (change) => {
+  expect(notes(plan('web@a', change, service))).toEqual([]);
+  expect(notes(plan('base@a', change), plan('web@a', service))).toEqual([]);
+});
+
+test('does not warn after a role that could not be planned, or about a mask', () => {
+  expect(notes({ ...plan('base@a'), outcome: 'skipped' }, plan('web@a', service))).toEqual([]);
+  expect(notes(plan('web@a', create('service', 'x', { how: 'value', property: 'masked', to: true })))).toEqual([]);
+});
