@@ -1,5 +1,5 @@
 import { kubeObject, type Manifest, object } from '@rolecall/kubernetes-objects';
-import { declareRole, defineRole, z } from '@rolecall/roles';
+import { defineRole, placeholderRole, z } from '@rolecall/roles';
 
 /*
  * Wire-specific roles. The connectivity requirements follow wire-linter's matrix, and the in-cluster names follow the
@@ -58,10 +58,10 @@ export const externalDatabases = defineRole({
 });
 
 /** The host that operators work from. */
-export const adminHost = declareRole({ name: 'admin-host' });
+export const adminHost = placeholderRole({ name: 'admin-host' });
 
 /** The host that serves downloads in an offline installation. */
-export const assetHost = declareRole({
+export const assetHost = placeholderRole({
   name: 'asset-host',
   needs: {
     listens: [{ name: 'http', port: 8080, from: ['cassandra', 'elasticsearch', 'minio', 'restund', 'admin-host'] }],

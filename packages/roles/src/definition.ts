@@ -234,7 +234,7 @@ export interface ErasedDefinition {
   readonly limitWarning?: string;
   readonly identity?: readonly string[];
   readonly kinds?: readonly AnyKindInput[];
-  /** Set by `declareRole`. */
+  /** Set by `placeholderRole`. */
   readonly declaredOnly?: true;
   readonly rotation?: RotationInput;
   readonly observe?: Readonly<Record<string, Erased>>;

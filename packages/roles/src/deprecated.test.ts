@@ -3,6 +3,9 @@ import { buildSite } from './site.ts';
 
 test.each([
   ['founder', sdk.founder, sdk.bootstrapNode],
+  ['declareRole', sdk.declareRole, sdk.placeholderRole],
+  ['guardData', sdk.guardData, sdk.installStartGuards],
+  ['guardProgram', sdk.guardProgram, sdk.startGuardProgram],
   ['known', sdk.known, sdk.requireFact],
   ['moving', sdk.moving, sdk.inProgress],
   ['noted', sdk.noted, sdk.passWithWarning],
@@ -13,7 +16,7 @@ test.each([
 });
 
 test.each([{ leastInProduction: 3 }, { minInProduction: 3 }])('a role can set its minimum size with %j', (cluster) => {
-  const store = sdk.declareRole({ name: 'store', needs: {}, cluster });
+  const store = sdk.placeholderRole({ name: 'store', needs: {}, cluster });
   const { document } = buildSite(sdk.defineSite({ name: 'test', hosts: { a: {} }, use: () => void store.on(['a']) }));
   expect(document.roles[0]?.cluster.leastInProduction).toBe(3);
 });

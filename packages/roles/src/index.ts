@@ -31,15 +31,27 @@ export type { BackupSource } from './backups/source.ts';
 export type { StoredBackup, StoredFile } from './backups/stored-backup.ts';
 export type { ClusterContext, ClusterRecord, Decided, Host, HostContext, NetworkedHost } from './context.ts';
 export { defineKind, type KindInput } from './custom-kind.ts';
-export { guardData } from './data/add-guards.ts';
-export { type DataSet, dataProgram, guardProgram } from './data/data-set.ts';
+export { installStartGuards } from './data/add-guards.ts';
+export { type DataSet, dataProgram, startGuardProgram } from './data/data-set.ts';
 export type { LocalCopies } from './data/local-copies.ts';
 export { withLocationCheck } from './data/scripts.ts';
 export { type StartGuard, type StartGuardInput, startGuard } from './data/start-guard.ts';
 export type { Declared } from './declared.ts';
 export { argsIn, flagIn, withArgs, withFlag } from './default-args.ts';
 export type { ClusterInput, Definition } from './definition.ts';
-export { founder, known, type Moving, moving, type Noted, noted, withoutData } from './deprecated.ts';
+export {
+  type Declaration,
+  declareRole,
+  founder,
+  guardData,
+  guardProgram,
+  known,
+  type Moving,
+  moving,
+  type Noted,
+  noted,
+  withoutData,
+} from './deprecated.ts';
 export {
   byFamily,
   type Distribution,
@@ -137,7 +149,7 @@ export { reclaimData } from './reclaim-data.ts';
 export { releaseParam } from './release.ts';
 export { requireFact } from './require-fact.ts';
 export { rhelScript } from './rhel-script.ts';
-export { type Declaration, declareRole, defineRole, type Role, type Used, type UseOptions } from './role.ts';
+export { defineRole, type PlaceholderInput, placeholderRole, type Role, type Used, type UseOptions } from './role.ts';
 export type { FreezeInput, RolloutInput, WindowInput } from './rollout.ts';
 export { type RotatingLogin, type RotationInput, rotatingLogin, rotationOf, type SecretRotation } from './rotation.ts';
 export { defineRunbook, type RunbookContext, type RunbookInput } from './runbook.ts';

@@ -117,7 +117,12 @@ export const mysqlGrant = kindFunction(kinds.mysqlGrant, 'user');
 export const compose = kindFunction(kinds.compose, 'name');
 /** A container as a systemd unit. A `service` with the same name runs it. */
 export const container = kindFunction(kinds.container, 'name');
-/** Runs a command, unless its guards show that there is nothing to do. */
+/**
+ * Runs a program without a shell. Use `unless` or `creates` to say when there is nothing to do.
+ *
+ * @example
+ *   command('build the index', { argv: ['/opt/app/index', '--all'], creates: '/var/lib/app/index' })
+ */
 export const command = kindFunction(kinds.command, 'name');
 /**
  * Waits until a port is open, a URL responds, a command exits with 0, or a path exists.
@@ -167,5 +172,8 @@ export const filesystem = kindFunction(kinds.filesystem, 'device');
 export const mount = kindFunction(kinds.mount, 'path');
 /** A swap device or file, or no swap at all. */
 export const swap = kindFunction(kinds.swap, 'path');
-/** A file whose change may cut off the host. It is restored automatically if the controller becomes unreachable. */
+/**
+ * A file whose change may cut off the host. It is restored automatically if the controller becomes unreachable. That is
+ * unrelated to a resource's guards, such as `unless`, and to start guards.
+ */
 export const guardedFile = kindFunction(kinds.guardedFile, 'path');

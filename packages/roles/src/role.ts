@@ -141,7 +141,7 @@ export function defineRole<
 }
 
 /** A role that only declares host requirements and connectivity. It manages nothing, and every plan notes that. */
-export interface Declaration {
+export interface PlaceholderInput {
   readonly name: string;
   readonly needs?: NeedsInput;
   readonly cluster?: ClusterInput;
@@ -151,7 +151,7 @@ export interface Declaration {
  * Declares a placeholder role for a service that is not managed yet. Preflight checks its hosts, and apply leaves them
  * untouched.
  */
-export function declareRole({ name, needs, cluster }: Declaration): Role<Record<string, never>, never, never> {
+export function placeholderRole({ name, needs, cluster }: PlaceholderInput): Role<Record<string, never>, never, never> {
   const definition: ErasedDefinition = {
     name,
     params: z.strictObject({}),
@@ -160,7 +160,7 @@ export function declareRole({ name, needs, cluster }: Declaration): Role<Record<
     declaredOnly: true,
     resources: () => [],
   };
-  return createRole({ definition, source: placeOf(declareRole) }) as unknown as Role<
+  return createRole({ definition, source: placeOf(placeholderRole) }) as unknown as Role<
     Record<string, never>,
     never,
     never

@@ -1,7 +1,7 @@
-import { declareRole } from './role.ts';
+import { placeholderRole } from './role.ts';
 import { buildSite, defineSite } from './site.ts';
 
-const store = declareRole({
+const store = placeholderRole({
   name: 'store',
   needs: {
     memory: '4GB',

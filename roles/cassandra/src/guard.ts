@@ -1,4 +1,4 @@
-import { command, type DataSet, type Declared, guardData, type Host } from '@rolecall/roles';
+import { command, type DataSet, type Declared, type Host, installStartGuards } from '@rolecall/roles';
 import type { Overrides, Params } from './params.ts';
 import { COUNTS, DATA } from './paths.ts';
 import { membershipTask } from './programs.ts';
@@ -71,5 +71,5 @@ export function guardOf(member: Member): readonly Declared[] {
     unless: membershipTask('start-allowed'),
     onInterrupted: 'rerun',
   });
-  return [ownFiles, ...(isBeingReplaced(member) ? [setAside] : []), guardData(), allowStart];
+  return [ownFiles, ...(isBeingReplaced(member) ? [setAside] : []), installStartGuards(), allowStart];
 }

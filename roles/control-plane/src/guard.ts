@@ -3,11 +3,11 @@ import {
   type ClusterBackups,
   type DataSet,
   type Declared,
-  guardData,
-  guardProgram,
   type Host,
   hostInUrl,
+  installStartGuards,
   service,
+  startGuardProgram,
   unit,
 } from '@rolecall/roles';
 import { LOCAL_COPIES } from './backups.ts';
@@ -115,7 +115,7 @@ const assertHoldsCluster = (input: GuardInput): Declared =>
 /** Returns the start guard and the role's own checks, which must precede kubeadm. */
 export function etcdGuard(input: GuardInput): readonly Declared[] {
   if (!isGuarded(input)) return [];
-  const guard = [guardData(), ...watchData(guardProgram(GUARD))];
+  const guard = [installStartGuards(), ...watchData(startGuardProgram(GUARD))];
   if (!startsAfresh(input)) return [assertHoldsCluster(input), ...guard];
   const hasOldData = !isInRecipe(input) && input.decided.reinstalled?.includes(input.host.name) === true;
   return hasOldData ? [assertBlank(input), ...guard] : guard;

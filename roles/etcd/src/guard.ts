@@ -4,8 +4,8 @@ import {
   command,
   type DataSet,
   type Declared,
-  guardData,
   type Host,
+  installStartGuards,
 } from '@rolecall/roles';
 import { localCopies } from './backups.ts';
 import { task } from './config.ts';
@@ -59,7 +59,7 @@ export function memberGuard(context: Context): readonly Declared[] {
     command: ['test', '!', '-e', REJECTED],
     hint: `${DATA} is an older copy, or belongs to a removed member. ${adviceFor(context)}`,
   });
-  return [...(startsOver(host, params, decided) ? [] : [accepted]), guardData()];
+  return [...(startsOver(host, params, decided) ? [] : [accepted]), installStartGuards()];
 }
 
 /** Prevents a start on data that belongs to another cluster. */

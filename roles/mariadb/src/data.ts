@@ -1,4 +1,4 @@
-import { assert, type DataSet, type Declared, guardProgram, type LocalCopies } from '@rolecall/roles';
+import { assert, type DataSet, type Declared, type LocalCopies, startGuardProgram } from '@rolecall/roles';
 import type { Server } from './decide.ts';
 import { task } from './program.ts';
 
@@ -8,7 +8,7 @@ const NAME = 'mariadb';
 export function refusalOf({ use, params, host, decided }: Server): Declared | undefined {
   if (params.restoring !== undefined) return undefined;
   if (decided.restoreMarker !== null) {
-    const hint = `Run "controller restore ${use}" again, or put the previous data back, delete ${decided.restoreMarker}, and run "${guardProgram(NAME)} reset".`;
+    const hint = `Run "controller restore ${use}" again, or put the previous data back, delete ${decided.restoreMarker}, and run "${startGuardProgram(NAME)} reset".`;
     return assert(`the restore of ${use} has finished`, { command: ['false'], hint });
   }
   if (!decided.isLost) return undefined;

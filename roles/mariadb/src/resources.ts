@@ -4,7 +4,7 @@ import {
   type Declared,
   directory,
   file,
-  guardData,
+  installStartGuards,
   mysqlGrant,
   mysqlUser,
   pkg,
@@ -83,7 +83,7 @@ function serverResources(server: Server): readonly Declared[] {
     ...(lines.length === 0 ? [] : [command('verify the MariaDB settings', { argv: verify, unless: verify })]),
     // The package's unit does not try again if the guard refuses, so it must wait for a slow volume.
     unit('mariadb.service', { dropIn: 'data-volume', content: `[Unit]\nRequiresMountsFor="${decided.data}"\n` }),
-    guardData(),
+    installStartGuards(),
     ...fill,
     command('give the MariaDB data to the user mysql', {
       argv: task(server, 'take-ownership'),

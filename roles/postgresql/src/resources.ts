@@ -7,7 +7,7 @@ import {
   type Declared,
   directory,
   file,
-  guardData,
+  installStartGuards,
   requireFact,
   unit,
 } from '@rolecall/roles';
@@ -84,7 +84,7 @@ function serverResources(server: Server): readonly Declared[] {
   return [
     ...afterRemoval(`${server.use}-after-removal`, ['systemctl', '--no-block', action, layout.unit]),
     // Removal goes in reverse order, so the guard is gone before that restart. On RHEL, the files below are in the data.
-    guardData(),
+    installStartGuards(),
     // The package's unit only waits for the default directory, and does not retry a refused start.
     unit(`${layout.unit}.service`, { dropIn: 'data-volume', content: `[Unit]\nRequiresMountsFor="${decided.data}"\n` }),
     ...layout.setup,

@@ -5,8 +5,8 @@ import {
   type Declared,
   directory,
   file,
-  guardData,
   type Host,
+  installStartGuards,
   service,
   servicesAuthority,
   sysctl,
@@ -196,7 +196,7 @@ export function server(
     unit(rename('redis-server.service'), { dropIn: 'rolecall-start', content: rename(startDropIn) }),
     // Declared here, so that all units share one reload of systemd.
     unit(rename('redis-sentinel.service'), { dropIn: 'rolecall', content: rename(retryingDropIn()) }),
-    guardData(),
+    installStartGuards(),
     acl,
     conf,
     service(rename('redis-server'), {

@@ -1,4 +1,4 @@
-import { type DataSet, type Declared, guardProgram, reclaimData, unit } from '@rolecall/roles';
+import { type DataSet, type Declared, reclaimData, startGuardProgram, unit } from '@rolecall/roles';
 import { dataCommand, statefulServicesOf } from './data.ts';
 import { serviceSetPaths } from './paths.ts';
 import type { AnySet } from './set.ts';
@@ -15,7 +15,7 @@ export function guardName(name: string): string {
 }
 
 /** Returns the guard's path on a host that has one. */
-export const guardPath = ({ name }: AnySet): string => guardProgram(guardName(name));
+export const guardPath = ({ name }: AnySet): string => startGuardProgram(guardName(name));
 
 const statefulAmong = (set: AnySet, services: readonly string[]): readonly string[] =>
   statefulServicesOf(set).filter((service) => services.includes(service));

@@ -3,7 +3,7 @@ import { parseBackupSchedule } from '@rolecall/protocol/backups/schedule';
 import type { BackupRepository } from '@rolecall/protocol/backups/settings';
 import { PROGRAMS_DIRECTORY } from '@rolecall/protocol/host-programs';
 import type { HostContext } from '../context.ts';
-import { dataProgram, guardProgram } from '../data/data-set.ts';
+import { dataProgram, startGuardProgram } from '../data/data-set.ts';
 import type { Declared } from '../declared.ts';
 import type { ErasedDefinition } from '../definition.ts';
 import { scriptsContext, withSelinux } from '../distribution.ts';
@@ -61,7 +61,7 @@ function settingsOf({ use, host, peers, backups }: Context, declaration: Declara
     data: declaration.data.map(({ name, unit, paths, count }) => ({
       unit,
       paths: 'printedBy' in paths ? [] : paths,
-      guard: guardProgram(name),
+      guard: startGuardProgram(name),
       program: dataProgram(name),
       hasCount: count !== undefined,
     })),

@@ -1,6 +1,6 @@
 import type { Declared } from '../declared.ts';
 import { testRole } from '../evaluator/test-role.ts';
-import { type DataSet, defineRole, directory, guardData, parallel, service, unit } from '../index.ts';
+import { type DataSet, defineRole, directory, installStartGuards, parallel, service, unit } from '../index.ts';
 
 const DATA = { name: 'db', unit: 'db.service', paths: ['/srv/db'] };
 const COPIES = {
@@ -28,9 +28,14 @@ test.each<[string, object, () => Declared[], string[]]>([
     () => [directory('/srv/db'), start(), start('web')],
     [CHECK, '/srv/db', GUARD, 'check the data of db with its new start guard', 'db', RECORD, 'web'],
   ],
-  ['at a marker', {}, () => [guardData(), directory('/srv/db'), start()], [GUARD, CHECK, '/srv/db', 'db', RECORD]],
-  ['if the marker is too late', {}, () => [start(), guardData()], [GUARD, CHECK, 'db', RECORD]],
-  ['without a service', {}, () => [guardData(), start('web')], [GUARD, CHECK, 'web', RECORD]],
+  [
+    'at a marker',
+    {},
+    () => [installStartGuards(), directory('/srv/db'), start()],
+    [GUARD, CHECK, '/srv/db', 'db', RECORD],
+  ],
+  ['if the marker is too late', {}, () => [start(), installStartGuards()], [GUARD, CHECK, 'db', RECORD]],
+  ['without a service', {}, () => [installStartGuards(), start('web')], [GUARD, CHECK, 'web', RECORD]],
   ['in a parallel group', {}, () => [...parallel([start('web'), start()])], [CHECK, GUARD, 'web', 'db', RECORD]],
   ['without the check', { checkInPlan: false }, () => [start()], [GUARD, 'db', RECORD]],
 ])('the guard surrounds the start %s', (_, options, resources, expected) => {
@@ -55,7 +60,7 @@ test('local copies get their report and their timer after the service', () => {
 });
 
 test('a host without data gets no guard', () => {
-  expect(keysOf(null, () => [guardData(), start()])).toEqual(['db']);
+  expect(keysOf(null, () => [installStartGuards(), start()])).toEqual(['db']);
 });
 
 test.each([

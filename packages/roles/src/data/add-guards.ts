@@ -3,20 +3,21 @@ import { RoleError } from '../error.ts';
 import { command, file } from '../kinds.ts';
 import { groupAround } from '../parallel.ts';
 import { placeOf } from '../place.ts';
-import { type DataSet, dataProgram, guardProgram, validateDataSet } from './data-set.ts';
+import { type DataSet, dataProgram, startGuardProgram, validateDataSet } from './data-set.ts';
 import { guardResources } from './guard-resources.ts';
 import { dataScript } from './scripts.ts';
 
-const MARKER = 'guardData()';
+const MARKER = 'installStartGuards()';
 
 /**
  * Marks the place in `resources` where the start guards of the role's `data` are installed. Without it, each comes right
- * before its `service`. Use it if an earlier resource starts the service, or needs `guardProgram` or `dataProgram`.
+ * before its `service`. Use it if an earlier resource starts the service, or needs `startGuardProgram` or `dataProgram`.
  *
  * @example
- *   [guardData(), command('start the ledger', { argv: ['ledgerctl', 'start'], unless: ['ledgerctl', 'status'] })]
+ *   [installStartGuards(), command('start the ledger', { argv: ['ledgerctl', 'start'], unless: ['ledgerctl', 'status'] })]
  */
-export const guardData = (): Declared => declare({ kind: MARKER, key: '', params: {}, source: placeOf(guardData) });
+export const installStartGuards = (): Declared =>
+  declare({ kind: MARKER, key: '', params: {}, source: placeOf(installStartGuards) });
 
 const isMarker = ({ kind }: Declared): boolean => kind === MARKER;
 const isAssertion = ({ kind }: Declared): boolean => kind === 'assert';
@@ -26,8 +27,8 @@ const isLoneUnit = (resource: Declared, list: readonly Declared[]): boolean =>
 /** The assertion skips an outdated guard. Without this, changed paths would be refused only once the service had stopped. */
 const checkAgain = ({ name }: DataSet): Declared =>
   command(`check the data of ${name} with its new start guard`, {
-    argv: [guardProgram(name), 'check'],
-    runOn: [`file:${guardProgram(name)}`],
+    argv: [startGuardProgram(name), 'check'],
+    runOn: [`file:${startGuardProgram(name)}`],
     onInterrupted: 'rerun',
   });
 
@@ -42,7 +43,7 @@ function addGuard(
   const anchor = marker ?? service;
   validateDataSet(set, anchor?.source);
   if (anchor === undefined) {
-    const problem = `\`resources\` has no service for ${set.unit}. Declare it, or add guardData() where the guard belongs`;
+    const problem = `\`resources\` has no service for ${set.unit}. Declare it, or add installStartGuards() where the guard belongs`;
     throw new RoleError('bad_role', `the data of ${set.name}: ${problem}`);
   }
   const { source } = anchor;

@@ -40,7 +40,7 @@ export interface DataSet {
    */
   readonly isMember?: readonly string[];
   /**
-   * Prepares a member that failed the guard to start as a follower, and exits with 0 if that is safe. Its last argument
+   * Prepares a member that failed the start guard to start as a follower, and exits with 0 if that is safe. Its last argument
    * is the reason: `lost`, `foreign`, `stale` or `removed`. Afterwards, `hasData` must fail until the member can be
    * trusted again. If the command fails, its last line of output is reported. Without it, the member stays down.
    */
@@ -48,12 +48,12 @@ export interface DataSet {
   /** How to repair a service that stays down, in full sentences. `plan`, `doctor` and the journal show it. */
   readonly advice?: string;
   /**
-   * Makes the guard forget that the service had data. Set it in recipes that replace or restore the data.
+   * Makes the start guard forget that the service had data. Set it in recipes that replace or restore the data.
    * @default false
    */
   readonly reset?: boolean;
   /**
-   * Whether wrong or missing data fails the plan. Turn it off for an apply that repairs the data. Starts stay guarded.
+   * Whether wrong or missing data fails the plan. Turn it off for an apply that repairs the data. The start guard stays.
    * @default true
    */
   readonly checkInPlan?: boolean;
@@ -73,7 +73,7 @@ export interface DataSet {
 }
 
 /** Returns the path of a data set's start guard. A script that replaces the data runs it with the argument `reset`. */
-export const guardProgram = (name: string): string => `/usr/local/sbin/rolecall-guard-${name}`;
+export const startGuardProgram = (name: string): string => `/usr/local/sbin/rolecall-guard-${name}`;
 
 /** Returns the path of the program that describes, rotates and verifies the backups of a data set. */
 export const dataProgram = (name: string): string => `/usr/local/sbin/rolecall-data-${name}`;

@@ -1,7 +1,7 @@
 import type { Source } from '@rolecall/protocol';
 import { type Declared, declare } from '../declared.ts';
 import { assert, command, file, service, unit } from '../kinds.ts';
-import { type DataSet, guardProgram } from './data-set.ts';
+import { type DataSet, startGuardProgram } from './data-set.ts';
 import { adviceOf, dataChecks, guardScript } from './scripts.ts';
 
 const RECORDS = '/var/lib/rolecall-guard';
@@ -44,7 +44,7 @@ WantedBy=multi-user.target
 export function guardResources(set: DataSet, source: Source, dropInName = 'start-guard'): GuardResources {
   const { name, reset = false, checkInPlan = true } = set;
   const watcher = `rolecall-guard-${name}`;
-  const program = guardProgram(name);
+  const program = startGuardProgram(name);
   const record = `${RECORDS}/${name}`;
   const script = file(program, { content: guardScript(set), mode: 0o755 });
   // A record outlives `destroy`. Without its program, it belongs to an earlier installation.

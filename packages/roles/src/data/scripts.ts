@@ -9,7 +9,7 @@ import {
   START_GUARD,
 } from '../generated/programs.ts';
 import { prependHelpers, shellScript } from '../shell-script.ts';
-import { copiesProgram, type DataSet, dataProgram, guardProgram } from './data-set.ts';
+import { copiesProgram, type DataSet, dataProgram, startGuardProgram } from './data-set.ts';
 import type { LocalCopies } from './local-copies.ts';
 
 /** Timeouts of the role's commands. A plan allows a check 30 s, and systemd allows a start 90 s by default. */
@@ -69,7 +69,7 @@ export function guardScript(set: DataSet): string {
 export function dataScript(set: DataSet): string {
   const settings = [
     `name=${quote(set.name)}`,
-    `guard=${guardProgram(set.name)}`,
+    `guard=${startGuardProgram(set.name)}`,
     `copies_program=${copiesProgram(set.name)}`,
     `has_position=${set.position === undefined ? 'no' : 'yes'}`,
     directoriesFunction(set),

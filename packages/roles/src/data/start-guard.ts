@@ -1,5 +1,5 @@
 import { placeOf } from '../place.ts';
-import { type DataSet, guardProgram, validateDataSet } from './data-set.ts';
+import { type DataSet, startGuardProgram, validateDataSet } from './data-set.ts';
 import { type GuardResources, guardResources } from './guard-resources.ts';
 
 /** @deprecated Use `DataSet`. */
@@ -20,5 +20,5 @@ export function startGuard(input: StartGuardInput): StartGuard {
   const set = { name, unit, paths, hasData, advice, reset, ...(isMember && { isMember }), ...(rejoin && { rejoin }) };
   const source = placeOf(startGuard);
   validateDataSet(set, source);
-  return { ...guardResources(set, source), program: guardProgram(name) };
+  return { ...guardResources(set, source), program: startGuardProgram(name) };
 }

@@ -1,6 +1,6 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { dataProgram, defineRole, defineSite, guardData } from '@rolecall/roles';
+import { dataProgram, defineRole, defineSite, installStartGuards } from '@rolecall/roles';
 import { evaluate } from '@rolecall/roles/testing';
 import { fakeNode } from '../testing/fake-node.ts';
 
@@ -14,7 +14,7 @@ let settings: Record<string, string | null>;
 function dataProgramText(): string {
   const name = 'elasticsearch';
   const data = () => ({ name, unit: 'elasticsearch.service', paths: ['/data'] });
-  const role = defineRole({ name, data, resources: () => [guardData()] });
+  const role = defineRole({ name, data, resources: () => [installStartGuards()] });
   const call = evaluate(defineSite({ name: 'test', hosts: { a: {} }, use: () => void role.on(['a']) }));
   const peers = [{ name: 'a', address: '10.0.0.1', labels: {}, facts: {} }];
   const resources = call({ call: 'resources', use: name, params: {}, peers, record: null, decided: {}, host: 'a' });

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as sdk from '@rolecall/roles';
 import { sdkPage } from './page.ts';
+import { INTERNAL } from './sections.ts';
 
 const PAGE = join(import.meta.dirname, '../../../../../docs/reference/sdk.md');
 
@@ -22,10 +23,25 @@ test('every SDK export has a doc comment and the page is up to date (regenerate 
   expect(readFileSync(PAGE, 'utf8')).toBe(sdkPage());
 });
 
-test('lists every value that the SDK exports at run time, except for deprecated ones', () => {
+test('lists every value that the SDK exports at run time, except for deprecated and internal ones', () => {
   const documented = readFileSync(PAGE, 'utf8').match(/(?<=^### (?:function|const|namespace|class) )\w+$/gm);
-  const deprecated = ['founder', 'known', 'moving', 'noted', 'startGuard', 'withoutData'];
-  expect([...(documented ?? []), ...deprecated].sort()).toEqual(Object.keys(sdk).sort());
+  const deprecated = [
+    'declareRole',
+    'founder',
+    'guardData',
+    'guardProgram',
+    'known',
+    'moving',
+    'noted',
+    'startGuard',
+    'withoutData',
+  ];
+  expect([...(documented ?? []), ...deprecated, ...INTERNAL].sort()).toEqual(Object.keys(sdk).sort());
+});
+
+test('starts with twenty names', () => {
+  const [, first = ''] = readFileSync(PAGE, 'utf8').split('\n## ');
+  expect(first.match(/^\| \[`\w+`\]\(#/gm)).toHaveLength(20);
 });
 
 test.each([

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { codeBlock, type DocComment, renderDocComment } from './doc-comment.ts';
 import { type Export, readExports } from './module.ts';
 import { resourceFunctionOf } from './resource-function.ts';
-import { SECTIONS, type Section } from './sections.ts';
+import { ESSENTIALS, INTERNAL, SECTIONS, type Section } from './sections.ts';
 import { type Member, signatureOf } from './signature.ts';
 import { declarationId, supportingTypes } from './supporting-types.ts';
 
@@ -82,12 +82,23 @@ function renderSection({ title, introduction }: Section, entries: readonly Entry
   ].join('\n\n');
 }
 
+function renderEssentials(entries: readonly Entry[]): string {
+  const rows = Object.entries(ESSENTIALS).flatMap(([name, purpose]) =>
+    entries
+      .filter((entry) => entry.name === name)
+      .map(({ heading }) => `| ${link(`\`${name}\``, heading)} | ${purpose} |`),
+  );
+  return ['## What most roles need', '', '| Name | Purpose |', '| --- | --- |', ...rows].join('\n');
+}
+
 /**
- * Generates the SDK reference. Deprecated exports and fields are omitted.
+ * Generates the SDK reference. Internal helpers, and deprecated exports and fields, are omitted.
  * @throws Error if an export has no doc comment or is not in any section
  */
 export function sdkPage(entryPoint: string = ENTRY_POINT, sections: readonly Section[] = SECTIONS): string {
-  const exports = readExports(entryPoint).filter(({ comment }) => !comment?.includes('@deprecated'));
+  const exports = readExports(entryPoint).filter(
+    ({ name, comment }) => !INTERNAL.includes(name) && !comment?.includes('@deprecated'),
+  );
   const unlisted = exports.filter(
     (exported) => !sections.some((section) => exportsIn(section, exports).includes(exported)),
   );
@@ -97,11 +108,7 @@ export function sdkPage(entryPoint: string = ENTRY_POINT, sections: readonly Sec
   }
   const shown = new Set(exports.flatMap(({ declaration }) => (declaration ? [declarationId(declaration)] : [])));
   const contents = sections.map(({ title }) => `- ${link(title, title)}`).join('\n');
-  const bodies = sections.map((section) =>
-    renderSection(
-      section,
-      exportsIn(section, exports).map((exported) => entryOf(exported, shown)),
-    ),
-  );
-  return `${[INTRODUCTION, contents, ...bodies].join('\n\n')}\n`;
+  const entries = sections.map((section) => exportsIn(section, exports).map((exported) => entryOf(exported, shown)));
+  const bodies = sections.map((section, index) => renderSection(section, entries[index] ?? []));
+  return `${[INTRODUCTION, renderEssentials(entries.flat()), '## Contents', contents, ...bodies].join('\n\n')}\n`;
 }

@@ -10,7 +10,36 @@ export interface Section {
 
 const names = (...lines: readonly string[]): readonly string[] => lines.join(' ').split(' ');
 
-/** The page's outline. Every export other than a built-in kind's function must be listed here. */
+/** The twenty names that most roles need, and what each is for. The page starts with them. */
+export const ESSENTIALS: Readonly<Record<string, string>> = {
+  defineSite: 'List hosts, and apply roles to them',
+  label: 'Select hosts by label',
+  defineRole: 'Turn parameters into resources',
+  z: 'Declare parameters and their defaults',
+  secretParam: 'Declare a secret parameter',
+  pkg: 'Install a package',
+  file: 'Write a file, or some of its lines',
+  template: 'Fill in a template that is next to the role',
+  fileText: 'Read a file that is next to the role',
+  directory: 'Create a directory',
+  link: 'Create a symbolic link',
+  absent: 'Remove a path',
+  user: 'Create an account',
+  artifact: 'Download and unpack a release',
+  unit: 'Write a systemd unit',
+  service: 'Start a service, and restart it after a change',
+  timer: 'Run a program on a schedule',
+  command: 'Run a program during an apply',
+  ask: "Check a service's health",
+  refuse: 'Reject invalid parameters',
+};
+
+/** Helpers that only bundled roles use. They stay exported, but the page leaves them out. */
+export const INTERNAL: readonly string[] = names(
+  'agreed anyAnswered argsIn asShipped execWords flagIn prerequisites reclaimData rhelScript spanText withArgs withFlag',
+);
+
+/** The page's outline. Every other export must be listed here, except for the functions of built-in kinds. */
 export const SECTIONS: readonly Section[] = [
   {
     title: 'Sites',
@@ -25,7 +54,7 @@ export const SECTIONS: readonly Section[] = [
     title: 'Roles',
     introduction: 'A role turns parameters into resources. See [Write a role](../how-to/roles/write-a-role.md).',
     names: names(
-      'defineRole Definition ClusterInput Role UseOptions declareRole Declaration',
+      'defineRole Definition ClusterInput Role UseOptions',
       'Host NetworkedHost HostContext ClusterContext ClusterRecord Decided Passing AtBackend refuse RoleError',
     ),
   },
@@ -60,7 +89,7 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
     introduction: 'Helpers that read the files next to a role, and that format values for configuration files.',
     names: names(
       'fileText template fileNames programText shellScript hostProgram HostProgram',
-      'environmentFile execWords hostPort hostInUrl spanText argsIn withArgs flagIn withFlag',
+      'environmentFile hostPort hostInUrl',
     ),
   },
   {
@@ -71,19 +100,19 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
   {
     title: 'Distributions',
     introduction: 'These let one role serve Debian, Ubuntu and [the RHEL family](../how-to/hosts/rhel.md).',
-    names: names('byFamily distributionOf Distribution prerequisites withSelinux scriptsContext rhelScript'),
+    names: names('byFamily distributionOf Distribution withSelinux scriptsContext'),
   },
   {
     title: 'Queries and health checks',
     introduction: 'Queries read the live state of a host, for observations, health checks and completion checks.',
-    names: names('ask Asked RawAnswers RedisReply Until inProgress Progress passWithWarning Warning asShipped'),
+    names: names('ask Asked RawAnswers RedisReply Until inProgress Progress passWithWarning Warning'),
   },
   {
     title: 'Clusters',
     introduction: "Helpers for a role's `decide` and `order`, and for [its data](../how-to/roles/declare-data.md).",
     names: names(
-      'agreed anyAnswered valuesByHost Answers Answered bootstrapNode replicasFirst',
-      'DataSet LocalCopies guardData guardProgram dataProgram reclaimData withLocationCheck',
+      'valuesByHost Answers Answered bootstrapNode replicasFirst',
+      'DataSet LocalCopies installStartGuards startGuardProgram dataProgram withLocationCheck',
     ),
   },
   {
@@ -115,6 +144,7 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
     title: 'Preflight requirements',
     introduction: 'Roles and sites state what they require of hosts. See [Preflight](../how-to/apply/preflight.md).',
     names: names(
+      'placeholderRole PlaceholderInput',
       'NeedsInput DiskInput PortInput ReachInput WantsInput SizeInput ServerInput NameInput CertificateInput',
     ),
   },
