@@ -70,7 +70,7 @@ describe("a role author's mistakes", () => {
     expect(warnings).toEqual([expect.stringContaining('never returned')]);
   });
 
-  test.each(['validate', 'plan'])('%s says what to type instead of an Ansible habit', async (verb) => {
+  test.each(['validate', 'plan'])('%s explains what to type instead of an Ansible habit', async (verb) => {
     using site = changedSite(SITE, ['running: true', "state: 'started'"], ['content:', 'mode: 644, content:']);
     const output = await outputOf(verb, site.path);
     expect(output).toContain("service() has no option 'state'. Write `running: true`");

@@ -50,7 +50,7 @@ async function bundleOf(
   { site, parameters }: Extract<Subject, { readonly site: unknown }>,
 ): ReturnType<typeof uploadSite> {
   const saved = site === undefined ? undefined : await loadPlan(client, context, site);
-  if (saved !== undefined) return { ok: true, bundle: saved.request.bundle };
+  if (saved !== undefined) return { ok: true, bundle: saved.request.bundle, warnings: [] };
   // The command uploads the site again, and prints the hints then.
   const quiet = { ...context, stderr: { write: () => true } as unknown as Context['stderr'] };
   return uploadSite(client, quiet, site, parameters && (await withResumedParameters(client, parameters)));

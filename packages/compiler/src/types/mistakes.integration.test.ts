@@ -68,7 +68,7 @@ const ERRORS = Object.entries({
   "defineSite({ name: 's', hosts: ['a'], use: () => {} })": "hosts: { 'web-1': {} }",
 });
 
-test('says what to type instead of an Ansible habit, and shows no internal types', async () => {
+test('explains what to type instead of an Ansible habit, and shows no internal types', async () => {
   const { findings } = await check(ERRORS.map(([code]) => code));
   expect(ERRORS.map(([code], index) => [code, ...messagesFor(findings, index)])).toEqual(
     ERRORS.map(([code, advice]) => [code, expect.stringContaining(advice)]),

@@ -1,4 +1,4 @@
-// This reads the source, because an evaluation cannot tell a forgotten resource from one that a condition leaves out.
+// This reads the source, because in an evaluation a forgotten resource looks the same as a conditional one.
 import type { Project } from './project.ts';
 import { is, nameOf, type SyntaxNode } from './syntax.ts';
 

@@ -36,7 +36,7 @@ export const ESSENTIALS: Readonly<Record<string, string>> = {
 
 /** Helpers that only bundled roles use. They stay exported, but the page leaves them out. */
 export const INTERNAL: readonly string[] = names(
-  'agreed anyAnswered argsIn asShipped execWords flagIn prerequisites reclaimData rhelScript spanText withArgs withFlag',
+  'anyAnswered argsIn asShipped execWords flagIn prerequisites reclaimData rhelScript spanText withArgs withFlag',
 );
 
 /** The page's outline. Every other export must be listed here, except for the functions of built-in kinds. */
@@ -111,7 +111,7 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
     title: 'Clusters',
     introduction: "Helpers for a role's `decide` and `order`, and for [its data](../how-to/roles/declare-data.md).",
     names: names(
-      'valuesByHost Answers Answered bootstrapNode replicasFirst',
+      'agreed valuesByHost Answers Answered bootstrapNode replicasFirst',
       'DataSet LocalCopies installStartGuards startGuardProgram dataProgram withLocationCheck',
     ),
   },

@@ -3,7 +3,7 @@ import { ARGV_OPTIONS, shellLineWarning } from '@rolecall/protocol/shell-line';
 
 const MAX_NOTES = 20;
 
-/** Warns about shell lines in evaluated resources. The compiler sees only those that are written out in the source. */
+/** Warns about shell lines in evaluated resources. The compiler sees only literal arrays. */
 export function shellLineNotes(
   declared: Iterable<{ readonly use: UseName; readonly resource: Declared }>,
 ): readonly RunEventOf<'noted'>[] {
