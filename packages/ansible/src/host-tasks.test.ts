@@ -1,6 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { FakeHost } from '@rolecall/roles/testing';
 import { importRole } from './convert/import-role.ts';
+import { provider } from './host-task/provider.ts';
 import { declaredBy, writeFiles } from './testing/declared.ts';
 
 const CACHE = join(import.meta.dirname, '../../../.cache');
@@ -262,4 +264,16 @@ test('a plan only checks the host tasks whose inputs it can know, and hides diff
     true,
     undefined,
   ]);
+});
+
+test('a difference in Jinja is reported with the next change, and is not a change itself', async () => {
+  const tasks = `
+- set_fact: { limit: "{{ now().year ** 9 }}" }
+- { assert: { that: limit is defined }, changed_when: true }
+`;
+  const host = new FakeHost({ files: { '/run/keep': '' } });
+  const outcomes: unknown[] = [];
+  for (const { params } of await declaredBy(...roleWith(tasks), {}, {}, OPTIONS))
+    outcomes.push(await provider.write(host, [{ params } as never]));
+  expect(outcomes.slice(1)).toEqual([{ changed: false }, expect.stringContaining('2^53')]);
 });

@@ -261,3 +261,8 @@ test('reads files whose lines end with a carriage return', async () => {
   const list = await resourcesOf('- command: "{{ b }}"', { 'defaults/main.yml': 'a: 1\rb: two\r' });
   expect(list.map(({ params }) => params.argv)).toEqual([['two']]);
 });
+
+test('the plan warns about Jinja whose result may differ from Ansible', async () => {
+  const [, ...others] = await resourcesOf('- copy: { dest: /etc/limit, content: "max={{ 2 ** 63 - 1 }}" }');
+  expect(others).toMatchObject([{ kind: 'assert', params: { warning: expect.stringContaining('2^53') } }]);
+});

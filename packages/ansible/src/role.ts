@@ -1,5 +1,5 @@
 import { OS_FAMILIES } from '@rolecall/protocol/os-family';
-import { type Answered, ask, defineRole } from '@rolecall/roles';
+import { type Answered, ask, assert, type Declared, defineRole } from '@rolecall/roles';
 import { placeOf } from '@rolecall/roles/declare';
 import { declareItem } from './declare-items.ts';
 import { type Outputs, programsOf } from './direct/direct-play.ts';
@@ -10,6 +10,7 @@ import { withHostTasks } from './host-task/items.ts';
 import { ansibleTask } from './host-task/resource.ts';
 import { addHostVariables, type HostContext, params, playHosts } from './host-variables.ts';
 import { type Item, isNamed } from './items.ts';
+import type { Engine } from './jinja/engine.ts';
 import { JinjaError } from './jinja/error.ts';
 import { HOST_VALUE } from './jinja/host-filters.ts';
 import { ansibleEngine } from './jinja/index.ts';
@@ -42,6 +43,7 @@ interface HostInfo extends HostContext {
   readonly answers?: Readings['answers'];
   readonly outputs?: Outputs | undefined;
   readonly note?: Readings['note'];
+  readonly warn?: Engine['warn'];
 }
 
 /** Runs the tasks of a role or play. */
@@ -65,7 +67,7 @@ function run(role: AnsibleRole, start: Start, info: HostInfo): Play {
   const project = role.project && new Project(diskOf(role.project), role.playbook_dir);
   const include = (included: object) => includedOf(definitionOf(included), project);
   const current = { role: assetsOf(role, project), include };
-  const engine = ansibleEngine(
+  const jinja = ansibleEngine(
     (name) => templateOf(current.role.file(includedTemplate(name, current.role.files('templates')))),
     lookups({
       variables: () => variables,
@@ -77,6 +79,7 @@ function run(role: AnsibleRole, start: Start, info: HostInfo): Play {
     role.filters && withDefinedInput(role.filters),
     isLegacy,
   );
+  const engine = { ...jinja, warn: info.warn };
   const parts = new Parts(role.delegations ?? []);
   const variables: Variables = new Variables(engine, isLegacy);
   addHostVariables(variables, role, info, role.direct && new ExactVariables(role.direct, info.outputs));
@@ -163,6 +166,12 @@ type Complete = (itemsOf: (host: string) => readonly Item[], context: HostContex
 const keptWhenSkipped = (item: Item): Item =>
   isNamed(item) ? item : { ...item, params: { ...item.params, remove: 'keep' } };
 
+/** Shows warnings in the plan, using assertions that always pass. */
+const jinjaWarnings = (use: string, warnings: ReadonlySet<string>): readonly Declared[] =>
+  [...warnings].map((warning, index) =>
+    assert(`Jinja difference ${index + 1} in ${use}`, { path: '/', warning, hint: 'This check passes on every host.' }),
+  );
+
 const RUN_ONCE_WARNING =
   '`run_once` tasks only run on the first host of the play, so they are skipped unless --limit includes that host';
 
@@ -194,12 +203,21 @@ export function defineConverted(role: AnsibleRole, start: Start, complete: Compl
         ]),
       ),
     }),
-    resources: ({ host, peers, params: given, decided }) => {
+    resources: ({ use, host, peers, params: given, decided }) => {
+      const warnings = new Set<string>();
+      const warn = (warning: string) => warnings.add(warning);
       const fallbacks = Object.entries(given.readings).map(([name, stdout]) => [name, { rc: 0, stdout, stderr: '' }]);
       const itemsOf = (name: string): readonly Item[] => {
         const answers = { ...Object.fromEntries(fallbacks), ...decided.answers[name] };
         const member = name === host.name ? host : (peers.find((peer) => peer.name === name) ?? host);
-        return run(role, start, { host: member, peers, params: given, answers, outputs: decided.outputs }).finish();
+        return run(role, start, {
+          host: member,
+          peers,
+          params: given,
+          answers,
+          outputs: decided.outputs,
+          warn,
+        }).finish();
       };
       const items = complete(itemsOf, { host, peers, params: given });
       if (role.direct)
@@ -208,7 +226,8 @@ export function defineConverted(role: AnsibleRole, start: Start, complete: Compl
           all.map(({ name, role_name }) => role_name ?? name),
           role.direct.readsPaths,
         );
-      return (role.format === undefined ? items : items.map(keptWhenSkipped)).map(declareItem);
+      const declared = (role.format === undefined ? items : items.map(keptWhenSkipped)).map(declareItem);
+      return [...declared, ...jinjaWarnings(use, warnings)];
     },
   });
 }

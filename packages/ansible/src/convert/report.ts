@@ -71,6 +71,9 @@ const ALWAYS_DIFFERENT = [
   'Commands run without a login session, and programs that they leave in the background are stopped. As root they start in /root, and as another user in /.',
   'Before 2.19, Ansible turns a string that looks like a list or dictionary into one, and writes it back in its own format. The site only does that for loops and for variables that are assembled from several parts. Elsewhere, use `from_json`.',
   "Packages are installed with their recommendations, whatever the host's apt configuration says, unless the task sets `install_recommends`.",
+  'In the patterns of `lineinfile`, `\\w`, `\\d` and `\\b` only match ASCII. Use `t.onHost` for other text.',
+  'A fact or loop item that contains `{{ }}` is not evaluated again, as it is before Ansible 2.19.',
+  'If you apply only a later play, its host tasks read the results that earlier plays left in a previous apply.',
   'Facts are always available, even with `gather_facts: false`.',
   'As in Ansible, deleting or skipping a task removes nothing from the hosts. Neither does `controller destroy`.',
 ];

@@ -23,6 +23,8 @@ export const SKIPPED: Dict = { changed: false, skipped: true, skip_reason: 'Cond
 
 /** Runs one task the way that Ansible's task executor does: loop, conditions, retries, and the verdict on the result. */
 export class Execution {
+  /** Warnings about results of Jinja that may differ from Ansible's. */
+  readonly differences = new Set<string>();
   /** The host's facts, including this task's changes. */
   readonly facts: Record<string, unknown>;
   readonly #task: TaskSpec;
@@ -102,7 +104,8 @@ export class Execution {
 
   #variables(call: Call, scope: Dict): Variables {
     const engine = hostEngine(new Variables(hostEngine()).fill(decode(call.lookups ?? {})) as Dict);
-    const variables = new Variables(engine, false, this.#task.minorVersion);
+    const warn = (warning: string) => this.differences.add(warning);
+    const variables = new Variables({ ...engine, warn }, false, this.#task.minorVersion);
     const planned = decode(call.variables) as Dict;
     const isSet = (name: string) => Object.hasOwn(this.facts, name);
     const facts = [...call.facts, ...this.#own].filter(isSet).map((name) => [name, this.facts[name]]);

@@ -11,6 +11,8 @@ export interface Engine {
   readonly tests: Readonly<Record<string, Applied>>;
   /** Functions such as `range`. */
   readonly globals: Names;
+  /** Receives a warning each time that a result may differ from Ansible's. */
+  readonly warn?: ((warning: string) => void) | undefined;
   /** Loads another template by name. Returns undefined if it doesn't exist. */
   load(name: string): readonly Part[] | undefined;
 }

@@ -1,3 +1,4 @@
+import { checkPrinted, checkResult } from './differences.ts';
 import type { Applied, Engine } from './engine.ts';
 import { JinjaError } from './error.ts';
 import { attributeOf, itemOf, sliceOf } from './members.ts';
@@ -31,6 +32,12 @@ import {
  * @throws JinjaError
  */
 export function evaluate(node: Expression, names: Names, engine: Engine): unknown {
+  const value = compute(node, names, engine);
+  checkResult(node, value, engine);
+  return value;
+}
+
+function compute(node: Expression, names: Names, engine: Engine): unknown {
   const of = (child: Expression): unknown => evaluate(child, names, engine);
   switch (node.is) {
     case 'literal':
@@ -44,7 +51,8 @@ export function evaluate(node: Expression, names: Names, engine: Engine): unknow
     case 'attribute':
       return attributeOf(of(node.of), node.name);
     case 'item':
-      return itemOf(of(node.of), of(node.key));
+      // The order of keys does not matter in a lookup table.
+      return itemOf(node.of.is === 'dict' ? compute(node.of, names, engine) : of(node.of), of(node.key));
     case 'slice':
       return sliceOf(of(node.of), node.from && of(node.from), node.to && of(node.to), node.step && of(node.step));
     case 'call':
@@ -69,9 +77,12 @@ export function evaluate(node: Expression, names: Names, engine: Engine): unknow
     case 'compare':
       return compare(node.first, node.rest, of);
     case 'concat':
-      return node.parts.map((part) => textOf(of(part))).join('');
-    case 'binary':
-      return calculate(node.sign, of(node.left), of(node.right));
+      return node.parts.map((part) => textOf(checkPrinted(of(part), engine))).join('');
+    case 'binary': {
+      const [left, right] = [of(node.left), of(node.right)];
+      if (node.sign === '%' && isList(right)) checkPrinted([...right], engine);
+      return calculate(node.sign, left, right);
+    }
     case 'choice':
       if (isTrue(of(node.test))) return of(node.value);
       return node.otherwise === undefined ? '' : of(node.otherwise);
@@ -134,6 +145,8 @@ function apply(
   const value = of(subject);
   if (kind === 'filter' && !OPAQUE.includes(name) && !(value instanceof Undefined))
     assertNotSecret(value, `the ${name} filter`);
+  if (kind === 'filter' && name === 'string') checkPrinted(value, engine);
+  if (name === 'join' && isList(value) && args.named.attribute === undefined) checkPrinted([...value], engine);
   return implementation(value, ...given(args, of), engine);
 }
 

@@ -2,7 +2,7 @@
 export type Expression =
   | { readonly is: 'literal'; readonly value: string | number | boolean | null; readonly float?: true }
   | { readonly is: 'name'; readonly name: string; readonly line: number }
-  | { readonly is: 'list'; readonly items: readonly Expression[] }
+  | { readonly is: 'list'; readonly items: readonly Expression[]; readonly isTuple?: true }
   | { readonly is: 'dict'; readonly entries: readonly (readonly [Expression, Expression])[] }
   | { readonly is: 'attribute'; readonly of: Expression; readonly name: string }
   | { readonly is: 'item'; readonly of: Expression; readonly key: Expression }

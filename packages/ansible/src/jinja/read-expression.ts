@@ -70,7 +70,7 @@ export class ExpressionReader {
     if (!this.isAt(',')) return first;
     const items = [first];
     while (this.skip(',') && this.now.type !== 'end' && !this.isAt(')')) items.push(this.expression());
-    return { is: 'list', items };
+    return { is: 'list', items, isTuple: true };
   }
 
   /** Parses an expression. `withChoice` allows the conditional form `a if b else c`. */
@@ -178,7 +178,7 @@ export class ExpressionReader {
 
   #bracketed(): Expression {
     if (this.skip('(')) {
-      if (this.skip(')')) return { is: 'list', items: [] };
+      if (this.skip(')')) return { is: 'list', items: [], isTuple: true };
       const value = this.tuple();
       this.expect(')');
       return value;

@@ -1,3 +1,4 @@
+import { checkPrinted } from './differences.ts';
 import type { Engine } from './engine.ts';
 import { JinjaError } from './error.ts';
 import { evaluate, given } from './evaluate.ts';
@@ -55,7 +56,7 @@ class Renderer {
       case 'text':
         return part.text;
       case 'print':
-        return atLine(part.line, () => printed(this.#value(part.value, scope)));
+        return atLine(part.line, () => printed(checkPrinted(this.#value(part.value, scope), this.#engine)));
       case 'if': {
         const branch = part.branches.find(({ test }) => isTrue(this.#value(test, scope)));
         return this.all(branch?.body ?? part.otherwise, scope);
