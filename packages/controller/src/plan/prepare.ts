@@ -166,8 +166,8 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
     ...(await unfinishedRestoreNotes(services.database, site.name, chosen)),
   ];
   const notes = [...siteNotes, ...backupNotes, ...roleNotes, ...limitNotes(chosen, limited)];
-  const unselectedPackages = unselected.packages ?? new Map();
-  return { site, graph, evaluator, uses, decisions, notes, unselectedPackages, instances: scopeLocks(site, all) };
+  const shared = { unselectedPackages: unselected.packages ?? new Map(), sharedFiles: claims.sharedFiles };
+  return { site, graph, evaluator, uses, decisions, notes, ...shared, instances: scopeLocks(site, all) };
 }
 
 /** Claims the resources of an unselected instance, so that no other instance's leftovers or packages displace them. */

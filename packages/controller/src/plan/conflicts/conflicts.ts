@@ -3,15 +3,19 @@ import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { isProgramRuntime } from '@rolecall/protocol/host-programs';
 import { type KnownKind, kinds } from '@rolecall/resources';
+import { type Watcher, watchersOf } from './shared-files.ts';
 
 interface Claim {
   readonly use: UseName;
   readonly resource: Declared;
+  /** All resources of the use on this host. */
+  readonly resources: readonly Declared[];
 }
 
 /** Tracks which uses have declared each resource on each host. */
 export class Claims {
   readonly #claims = new Map<string, Claim[]>();
+  readonly sharedFiles = new Map<string, readonly Watcher[]>();
 
   *[Symbol.iterator](): Iterator<Claim> {
     for (const claims of this.#claims.values()) yield* claims;
@@ -40,7 +44,13 @@ export class Claims {
           { at: resource.source },
         );
       }
-      this.#claims.set(key, [...others, { use, resource }]);
+      const all = [...others, { use, resource, resources }];
+      this.#claims.set(key, all);
+      if (others.length > 0 && resource.kind === 'file' && resource.params.content === undefined)
+        this.sharedFiles.set(
+          key,
+          all.flatMap((claim) => watchersOf(resource.key, claim.use, claim.resources)),
+        );
     }
   }
 }

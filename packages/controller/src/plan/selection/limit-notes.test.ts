@@ -15,3 +15,10 @@ test.each([
 ])('a limit to %j has the notes %j', (limit, notes) => {
   expect(limitNotes(USES, limit && new Set(limit as HostName[]))).toEqual(notes);
 });
+
+test('warns about a job whose host is outside the limit', () => {
+  const jobs = [...hosts, null].map((on) => ({ job: `on-${on}`, on }));
+  expect(limitNotes([{ use: 'db', role: {}, hosts, jobs }], new Set(hosts.slice(1)))).toMatchObject([
+    { about: 'db', note: expect.stringContaining('the job on-a is skipped') },
+  ]);
+});

@@ -4,16 +4,20 @@ interface Use {
   readonly use: string;
   readonly role: { readonly limitWarning?: string | undefined };
   readonly hosts: readonly HostName[];
+  readonly jobs?: readonly { readonly job: string; readonly on: HostName | null }[];
 }
 
-/** Returns the `limitWarning` of each use for which `limited` has some hosts, but not all. */
+/** Returns the `limitWarning` and the skipped jobs of each use for which `limited` has some hosts, but not all. */
 export function limitNotes(
   uses: readonly Use[],
   limited: ReadonlySet<HostName> | undefined,
 ): readonly RunEventOf<'noted'>[] {
-  return uses.flatMap(({ use, role: { limitWarning }, hosts }) => {
+  return uses.flatMap(({ use, role: { limitWarning }, hosts, jobs = [] }) => {
     const excluded = hosts.filter((host) => limited?.has(host) === false);
-    if (limitWarning === undefined || excluded.length === 0 || excluded.length === hosts.length) return [];
-    return [{ event: 'noted', about: use, note: limitWarning }];
+    if (excluded.length === 0 || excluded.length === hosts.length) return [];
+    const skipped = jobs
+      .filter(({ on }) => on !== null && excluded.includes(on))
+      .map(({ job, on }) => `warning: the job ${job} is skipped, because it runs on ${on}, which this run excludes`);
+    return [limitWarning ?? [], skipped].flat().map((note) => ({ event: 'noted' as const, about: use, note }));
   });
 }

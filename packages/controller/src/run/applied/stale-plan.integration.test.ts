@@ -1,5 +1,5 @@
 import type { Tag } from '@rolecall/protocol';
-import { createdOf } from '../../store/runs/runs.ts';
+import { createdOf, eventsOf } from '../../store/runs/runs.ts';
 import { bedForEach } from '../../testing/bed.ts';
 import { Versions } from '../../testing/versions.ts';
 
@@ -59,4 +59,13 @@ test('a resumed run keeps its hosts and uses, and is refused without its paramet
   const resumed = await versions.apply(await version(2, { resumes: run }));
   expect(await createdOf(bed.controller.database, resumed.run)).toMatchObject({ limit: 'b', tags: ['app'] });
   expect(await versions.recorded()).toEqual({ 'app@b': '2 by ann' });
+});
+
+test('a plan warns about parameters of the current version that it omits', async () => {
+  const logOf = async (request: object) =>
+    JSON.stringify(await eventsOf(bed.controller.database, await versions.plan(request)));
+  await versions.apply(await version(1));
+  expect(await logOf(await version(2))).not.toContain('omits parameters');
+  expect(await logOf(await version(1, { parameters: undefined }))).not.toContain('omits parameters');
+  expect(await logOf(await version(2, { parameters: { version: '2' } }))).toContain('their defaults apply: extra.');
 });

@@ -3,6 +3,7 @@ import { type PlanDeps, withoutApproval } from '../../plan/index.ts';
 import type { RunLog } from '../state/run-log.ts';
 import { controllerBackupNotes } from './controller-backup.ts';
 import { gitOriginOf } from './git-origin.ts';
+import { omittedParameterNotes } from './parameter-notes.ts';
 import { readPlan } from './read-plan.ts';
 import { createPlan, hostsOf } from './start.ts';
 import { type Limits, makePlanWithin, planningOf } from './within.ts';
@@ -37,7 +38,11 @@ export async function startPlan(
   });
   const { request, prepared } = made;
   unapproved ||= needsApproval?.(prepared.instances.flatMap(hostsOf)) === true;
-  const notes = [...prepared.notes, ...(await controllerBackupNotes(deps.services, request, prepared.site, limits))];
+  const notes = [
+    ...prepared.notes,
+    ...(await omittedParameterNotes(database, request, prepared.site.name, limits)),
+    ...(await controllerBackupNotes(deps.services, request, prepared.site, limits)),
+  ];
   const git = await gitOriginOf(database, prepared, request);
   const scope = { within: limits.reach?.where, scopes: limits.scopes };
   const run = await createPlan(
