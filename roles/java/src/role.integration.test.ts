@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -94,4 +94,22 @@ describe('java role', () => {
       rmSync(home, { recursive: true, force: true });
     }
   });
+});
+
+test('names the processes that still run on another release', () => {
+  expect(resources({ version: 21, release }).at(-1)?.kind).toBe('liveSettings');
+  const releases = mkdtempSync(join(tmpdir(), 'java-'));
+  for (const version of ['1', '2']) execFileSync('install', ['-D', '/bin/sh', join(releases, version, 'java')]);
+  const program = spawn(join(releases, '1/java'));
+  const printWith = (current: string): string => {
+    execFileSync('ln', ['-sfn', current, join(releases, 'current')]);
+    return execFileSync('sh', [join(import.meta.dirname, 'print-release.sh'), releases], { encoding: 'utf8' });
+  };
+  try {
+    expect(printWith('1')).toBe('release\tcurrent\n');
+    expect(printWith('2')).toBe(`release\tanother\ta restart of these processes: ${program.pid}\n`);
+  } finally {
+    program.kill();
+    rmSync(releases, { recursive: true });
+  }
 });

@@ -7,6 +7,7 @@ import {
   distributionOf,
   type Host,
   link,
+  liveSettings,
   pkg,
   programText,
   RoleError,
@@ -16,6 +17,8 @@ import { type Params, params } from './params.ts';
 
 /** Returns the stable home directory for this Java version, regardless of how it is installed. */
 const homeOf = ({ version }: Params): string => `/opt/java-${version}`;
+
+const releasesOf = ({ version }: Params): string => `/opt/jre-${version}`;
 
 /** Returns the distribution's OpenJDK package. */
 function openJdk({ name, facts }: Host, version: number): { readonly name: string; readonly home: string } {
@@ -55,11 +58,20 @@ function source(host: Host, given: Params): { readonly installer: Declared; read
     const { name, home } = given.package ?? openJdk(host, version);
     return { installer: pkg(name), target: home };
   }
-  const installDir = `/opt/jre-${version}`;
+  const installDir = releasesOf(given);
   return { installer: artifact(installDir, release), target: `${installDir}/current` };
 }
 
 const IS_VERSION = programText(new URL('./is-version.sh', import.meta.url));
+const PRINT_RELEASE = programText(new URL('./print-release.sh', import.meta.url));
+
+/** Warns about programs that still run on another release. They belong to other roles, so this one cannot restart them. */
+const releaseInUse = (given: Params): Declared =>
+  liveSettings(`Java ${given.version}`, {
+    expected: { release: 'current' },
+    command: ['sh', '-c', PRINT_RELEASE, 'print-release', releasesOf(given)],
+    waitingFor: 'a restart of the programs that use it',
+  });
 
 /** Installs a Java runtime from a distribution package or a release archive, and verifies its version. */
 export const java = defineRole({
@@ -75,6 +87,7 @@ export const java = defineRole({
       installer,
       link(home, { target }),
       command(`verify that Java ${given.version} is installed`, { argv: check, unless: check, onInterrupted: 'rerun' }),
+      ...(given.release === undefined ? [] : [releaseInUse(given)]),
     ];
   },
   clusterOutputs: ({ params: given }) => ({ home: homeOf(given), version: given.version }),

@@ -48,3 +48,14 @@ test('warns that a rollback cannot restore a site that was disabled by hand', ()
     expect.stringMatching(/shop\.test .* `replaces`/),
   ]);
 });
+
+test("warns about TLS versions that the port's default site overrides", () => {
+  const plain = { ...shop, names: ['plain.test'], tls: 'controller' };
+  const strict = { ...shop, tls: 'controller', raw: 'ssl_protocols TLSv1.3;' };
+  const warnings = (sites: object, ...findings: string[]) => hostWarnings(params.parse({ sites }), 'web', findings);
+  const expected = [expect.stringMatching(/^ssl_protocols of the site strict .* port 443/)];
+  expect(warnings({ strict }, 'ipv4=443')).toEqual(expected);
+  expect(warnings({ plain, strict })).toEqual(expected);
+  expect(warnings({ strict }, 'ipv4=80')).toEqual([]);
+  expect(warnings({ plain, strict: { ...strict, default: true } }, 'ipv4=443')).toEqual([]);
+});

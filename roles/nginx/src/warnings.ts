@@ -48,5 +48,25 @@ function defaultSiteWarnings({ sites }: Params, host: string, findings: Findings
   ];
 }
 
+const protocolsOf = ({ raw }: Site): string | undefined =>
+  directivesIn(raw).find((directive) => settingOf(directive) === 'ssl_protocols');
+
+/** nginx negotiates the TLS version before it knows which site the client wants. */
+function protocolWarnings({ sites }: Params, host: string, findings: Findings): readonly string[] {
+  const secure = Object.entries(sites).filter(([, site]) => site.tls !== undefined);
+  return secure.flatMap(([name, site]) => {
+    if (protocolsOf(site) === undefined) return [];
+    const onPort = secure.map(([, other]) => other).filter(({ tlsPort }) => tlsPort === site.tlsPort);
+    const hasHandMade = findings.some((finding) => new RegExp(`^(default-)?ipv[46]=${site.tlsPort}$`).test(finding));
+    const defaultSite = onPort.find((other) => other.default) ?? (hasHandMade ? undefined : onPort[0]);
+    if (defaultSite !== undefined && protocolsOf(defaultSite) === protocolsOf(site)) return [];
+    return [
+      `ssl_protocols of the site ${name} may have no effect on ${host}, because nginx takes it from the default site of port ${site.tlsPort}. Set it there instead`,
+    ];
+  });
+}
+
 export const hostWarnings = (params: Params, host: string, findings: Findings): readonly string[] =>
-  [ipv6Warnings, takeOverWarnings, defaultSiteWarnings].flatMap((check) => check(params, host, findings));
+  [ipv6Warnings, takeOverWarnings, defaultSiteWarnings, protocolWarnings].flatMap((check) =>
+    check(params, host, findings),
+  );

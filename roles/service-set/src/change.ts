@@ -52,6 +52,25 @@ export const emptyStarts = (
       ),
   );
 
+/** Warns if a stateful service leaves all its hosts for a directory that may hold an old or partial copy. */
+export const unverifiedCopies = (
+  stateful: readonly string[],
+  { before, appliedOn, data }: Current,
+  next: Applied,
+): readonly string[] =>
+  stateful.flatMap((service) => {
+    const previous = previousHosts(service, before, appliedOn);
+    const copies = (next.placement[service] ?? []).filter((host) => data[host]?.includes(service));
+    if (previous.length === 0 || copies.length === 0 || copies.some((host) => previous.includes(host))) return [];
+    return [
+      `${service} will start with the files that are already on ${list(copies)}. Check that they are a complete and current copy of its data on ${list(previous)}`,
+    ];
+  });
+
+/** If no host reports the previous placement, the service may have run on any host of the set. */
+const previousHosts = (service: string, before: readonly Applied[], appliedOn: readonly string[]): readonly string[] =>
+  before.length > 0 ? [...new Set(before.flatMap(({ placement }) => placement[service] ?? []))] : appliedOn;
+
 /** The state of a set before it changes. */
 export interface Current {
   /** The placements recorded on the hosts that responded. */
@@ -73,9 +92,7 @@ export function refuseLoss(
   for (const service of keeping) {
     const hosts = next.placement[service] ?? [];
     if (hosts.some((host) => data[host]?.includes(service))) continue;
-    // If no host reports the previous placement, the service may have run on any host of the set.
-    const previous = before.length > 0 ? before.flatMap(({ placement }) => placement[service] ?? []) : appliedOn;
-    const abandoned = [...new Set(previous)].filter(
+    const abandoned = previousHosts(service, before, appliedOn).filter(
       (host) => !hosts.includes(host) && data[host]?.includes(service) !== false,
     );
     if (abandoned.length === 0) continue;

@@ -10,7 +10,7 @@ import {
   valuesByHost,
   type z,
 } from '@rolecall/roles';
-import { type Applied, consequences, type Data, emptyStarts, orderOf, refuseLoss } from './change.ts';
+import { type Applied, consequences, type Data, emptyStarts, orderOf, refuseLoss, unverifiedCopies } from './change.ts';
 import { dataCommand, statefulServicesOf } from './data.ts';
 import { dataOf, guardPath } from './guard.ts';
 import { objectsOf } from './in-cluster.ts';
@@ -102,7 +102,11 @@ export function defineServiceSet<
       const data: Data = Object.fromEntries(valuesByHost(answers.data));
       refuseLoss({ name: set.name, keeping: statefulServices }, { before, appliedOn, data }, next);
       const reinstalled = appliedOn.filter((host) => answers.applied[host]?.is === 'absent');
-      const warnings = [...consequences(before, next), ...emptyStarts(statefulServices, reinstalled, data, next)];
+      const warnings = [
+        ...consequences(before, next),
+        ...emptyStarts(statefulServices, reinstalled, data, next),
+        ...unverifiedCopies(statefulServices, { before, appliedOn, data }, next),
+      ];
       return { placement, consequences: warnings, order: orderOf(hosts, before, next) };
     },
     order: ({ decided, instances }) => decided.order.filter((host) => instances.includes(host)),

@@ -1,4 +1,4 @@
-import { type Applied, consequences, type Data, orderOf, refuseLoss } from './change.ts';
+import { type Applied, consequences, type Data, orderOf, refuseLoss, unverifiedCopies } from './change.ts';
 import { type Placement, placementOf } from './placement.ts';
 
 const services = ['front', 'store'];
@@ -95,4 +95,12 @@ describe('a placement change', () => {
     expect(loss(all('single', 'a'), scaled, { a: ['store'], b: ['store'] })).not.toThrow();
     expect(loss(all('single', 'a'), scaled, { a: [], b: [] })).not.toThrow();
   });
+});
+
+test('warns if a service moves to files that may be an old copy of its data', () => {
+  const warnings = (before: readonly Applied[], appliedOn = ['a']) =>
+    unverifiedCopies(['store'], { before, appliedOn, data: { a: ['store'], b: ['store'] } }, scaled);
+  for (const before of [[all('single', 'a')], []])
+    expect(warnings(before)).toEqual([expect.stringMatching(/already on b\. .* its data on a$/)]);
+  expect([warnings([scaled]), warnings([all('ha', 'a', 'b', 'c')]), warnings([], [])].flat()).toEqual([]);
 });

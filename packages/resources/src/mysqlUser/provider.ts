@@ -8,7 +8,7 @@ import { account, literal, runSql } from '../mysql/client.ts';
 import { type Account, accountOf, keyOf, type Login, readAccount } from './accounts.ts';
 import { matchesHash, NATIVE, newHash, SHA2 } from './password.ts';
 import type { MysqlUserParams } from './resource.ts';
-import { recordLock, shadowsOf, sqlAfterLock, sqlAfterUnlock, unpark } from './shadowing.ts';
+import { overlapping, recordLock, shadowsOf, sqlAfterLock, sqlAfterUnlock, unpark } from './shadowing.ts';
 
 export type MysqlUserState = OnServer<{
   readonly login: 'as declared' | 'another';
@@ -83,13 +83,19 @@ async function change(
   await runSql(host, `failed to change the account ${keyOf(params)}`, params, sql);
 }
 
-/** Returns a warning for each existing account that keeps clients from using a new one. */
+/** Returns a warning for each existing account that overlaps a new one, and has another password. */
 async function checkShadows(host: Host, params: MysqlUserParams): Promise<readonly string[]> {
   const { name, password } = params;
   if (password === undefined) return [];
-  return shadowsOf(params, await accountOf(host, params))
+  const current = await accountOf(host, params);
+  const shadows = shadowsOf(params, current);
+  return overlapping(params, current)
     .filter(({ locked, login }) => !locked && !matchesHash(password, decode(login.hash)))
-    .map(({ from }) => `while ${name}@${from} exists, its clients match it first, and cannot use this password`);
+    .map((other) =>
+      shadows.includes(other)
+        ? `while ${name}@${other.from} exists, its clients match it first, and cannot use this password`
+        : `${name}@${other.from} still has another password. Drop that account if no client needs it`,
+    );
 }
 
 async function previousLogin(host: Host, params: MysqlUserParams, digest: string): Promise<Login> {

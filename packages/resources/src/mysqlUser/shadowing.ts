@@ -22,7 +22,7 @@ export async function recordLock(host: Host, params: MysqlUserParams): Promise<v
   await host.writeFile(lockPathOf(params), { content: new Uint8Array(), ...ROOT, mode: 0o600 });
 }
 
-const overlapping = ({ from }: MysqlUserParams, { siblings }: Account): readonly Sibling[] =>
+export const overlapping = ({ from }: MysqlUserParams, { siblings }: Account): readonly Sibling[] =>
   siblings.filter((other) => !other.from.startsWith(PARKED) && overlaps(other.from, from));
 
 /** Returns the accounts that take some of this account's clients. */

@@ -1,0 +1,13 @@
+#!/bin/sh
+# usage: print-release DIRECTORY
+# Prints, for liveSettings, whether any process still runs Java from another release in DIRECTORY than the current one.
+set -eu
+current=$(readlink -e "$1/current")
+# Processes can exit during the search.
+stale=$(find /proc/[0-9]*/exe -maxdepth 0 -lname "${current%/*}/*" ! -lname "$current/*" 2>/dev/null |
+  cut -d/ -f3 | head -n 10 | paste -sd ' ')
+if [ -z "$stale" ]; then
+  printf 'release\tcurrent\n'
+else
+  printf 'release\tanother\ta restart of these processes: %s\n' "$stale"
+fi
