@@ -44,6 +44,11 @@ test('serves the manual', () => {
   expect(stdout).toContain('<title>Install the controller | Rolecall</title>');
 });
 
+test('serves the OpenAPI document with its descriptions', () => {
+  const { stdout } = installed.run('curl', '-fsSk', '--noproxy', '*', `${url}/openapi.json`);
+  expect(JSON.parse(stdout).paths['/api/runs.cancel'].post.description).toContain('Cancels a run.');
+});
+
 test('keeps the password helper for ssh executable', () => {
   const askpass = join(installed.site, 'node_modules/@rolecall/cli/src/ssh/askpass.sh');
   expect(installed.run('env', 'ROLECALL_SSH_PASSWORD=secret', askpass, 'Password:').stdout).toBe('secret\n');

@@ -2,8 +2,9 @@ import { createHash } from 'node:crypto';
 import { type ApiMethod, api, type RunId, type Sha256, type ToAgent } from '@rolecall/protocol';
 import { addArtifact } from '../../packages/controller/src/store/content/artifacts.ts';
 import { commit } from '../../packages/controller/src/store/core/commit.ts';
+import { schemaViolations } from '../api/schema-violations.ts';
 import { Environments, type HostName } from './environments.ts';
-import { RULES, type Rule, type Targets } from './rules.ts';
+import { ROUTE_RULES, RULES, type Rule, type Targets } from './rules.ts';
 import { KINDS, type Kind, TOKEN_KINDS, type TokenKind } from './token-kinds.ts';
 
 const METHODS = Object.keys(api) as ApiMethod[];
@@ -58,6 +59,28 @@ test('the checks detect program runs, private files and production data', async 
   );
 });
 
+test.each(Object.entries(ROUTE_RULES))('GET %s follows its rule for each kind of token', async (path, allowed) => {
+  const anonymous = await fleet.controller.ask('GET', path);
+  expect(anonymous.status).toBe(allowed === 'public' ? 200 : 401);
+  for (const kind of KINDS) {
+    const headers = { authorization: `Bearer ${tokens.get(kind)}` };
+    const { status, text } = await fleet.controller.ask('GET', path, { headers });
+    if (allowed === 'public') expect(text).toBe(anonymous.text);
+    else
+      expect([kind, status, leaksIn(text, TOKEN_KINDS[kind])]).toEqual([kind, allowed.includes(kind) ? 200 : 403, []]);
+  }
+});
+
+test('service discovery marks the hosts whose match is unknown', async () => {
+  const headers = { authorization: `Bearer ${tokens.get('viewer')}` };
+  const { text } = await fleet.controller.ask('GET', '/prometheus-targets?port=9100&where=cpu.count>0', { headers });
+  expect(JSON.parse(text)).toMatchObject([
+    { targets: ['10.0.0.2:9100'], labels: { __meta_rolecall_match: 'true' } },
+    { targets: ['10.0.0.1:9100'], labels: { __meta_rolecall_match: 'true' } },
+    { targets: ['prod-spare:9100'], labels: { __meta_rolecall_match: 'unknown' } },
+  ]);
+});
+
 test.each(METHODS)(
   '%s follows its rule for each kind of token',
   async (method) => {
@@ -82,7 +105,7 @@ test('a token for one runbook is refused every other call', async () => {
   }
   expect(accepted).toEqual(['status', 'web.ticket', 'runbooks.list']);
   const headers = { authorization: `Bearer ${token}` };
-  for (const path of ['/data', '/metrics', `/blobs/${targets.bundle}`])
+  for (const path of ['/data', '/metrics', '/prometheus-targets?port=9100', `/blobs/${targets.bundle}`])
     expect([403, 404]).toContain((await fleet.controller.ask('GET', path, { headers })).status);
 });
 
@@ -103,6 +126,7 @@ async function problemsOf(method: ApiMethod, rule: Rule, kind: Kind): Promise<re
     // A refusal may name the hosts that the call was aimed at.
     ...leaksIn(isRefused ? text.replaceAll(/prod-(1|spare)|prod\/\w+/g, '') : text, token),
     ...(await misuseOfHosts(token)),
+    ...(error === undefined ? schemaViolations(method, text) : []),
   ];
 }
 

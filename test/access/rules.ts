@@ -277,3 +277,9 @@ export const RULES: { readonly [Method in ApiMethod]?: Rule | readonly Rule[] } 
   'audit.list': rule(ADMINS, { limit: 100 }),
   'audit.verify': rule(ADMINS),
 };
+
+/** The kinds of token that may read these routes. A public route needs none. */
+export const ROUTE_RULES: Readonly<Record<string, readonly Kind[] | 'public'>> = {
+  '/openapi.json': 'public',
+  '/prometheus-targets?port=9100&where=cpu.count>0': ANYONE,
+};

@@ -19,8 +19,7 @@ export function once(directory: string, create: () => void): string {
 }
 
 /** Returns this machine's Python if it has the right version and can create environments, or else conda-forge's. */
-function pythonFor(version: string): string {
-  const wanted = Number(version.split('.')[1]) < 20 ? '3.11' : '3.13';
+export function installPython(wanted: string): string {
   const check = `import ensurepip, sys; sys.exit(not sys.version.startswith('${wanted}.'))`;
   if (spawnSync('python3', ['-c', check]).status === 0) return 'python3';
   const prefix = join(CACHE, `python-${wanted}`);
@@ -32,7 +31,7 @@ function pythonFor(version: string): string {
 export function installAnsible(version: string): string {
   const environment = join(CACHE, version);
   once(environment, () => {
-    run(pythonFor(version), '-m', 'venv', environment);
+    run(installPython(Number(version.split('.')[1]) < 20 ? '3.11' : '3.13'), '-m', 'venv', environment);
     run(join(environment, 'bin/pip'), 'install', '--quiet', `ansible-core==${version}.*`);
   });
   return join(environment, 'bin');

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { commands } from '../src/commands.ts';
+import { API_COMMENTS, apiComments } from './reference/api-comments.ts';
 import { manPage } from './reference/man-page.ts';
 import { MAN_PAGE, referencePages } from './reference.ts';
 
@@ -15,6 +16,10 @@ test('the reference pages are up to date (regenerate with npm run generate)', as
     path.endsWith('.md'),
   );
   expect(found.sort()).toEqual([...pages.keys()].sort());
+});
+
+test('the descriptions of the OpenAPI document are up to date (regenerate with npm run generate)', async () => {
+  expect(readFileSync(API_COMMENTS, 'utf8')).toBe(await apiComments());
 });
 
 test('the man page is up to date and renders without warnings', async () => {

@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { API_COMMENTS, apiComments } from './reference/api-comments.ts';
 import { commandPage } from './reference/commands.ts';
 import { kindPages } from './reference/kinds.ts';
 import { manPage } from './reference/man-page.ts';
@@ -21,6 +22,7 @@ export const referencePages = async (): Promise<ReadonlyMap<string, string>> =>
   ]);
 
 if (import.meta.main) {
+  writeFileSync(API_COMMENTS, await apiComments());
   mkdirSync(join(MAN_PAGE, '..'), { recursive: true });
   writeFileSync(MAN_PAGE, await manPage());
   for (const [path, text] of await referencePages()) {

@@ -61,9 +61,9 @@ async function callerOf(parts: Parts, request: IncomingMessage): Promise<Operato
 
 /** Streams items as newline-delimited JSON, with backpressure. */
 async function sendLines(response: ServerResponse, items: AsyncIterable<unknown>, closed: AbortSignal): Promise<void> {
+  response.setHeader('content-type', 'application/x-ndjson');
   for await (const item of items) {
     if (closed.aborted) return;
-    if (!response.headersSent) response.writeHead(200, { 'content-type': 'application/x-ndjson' });
     if (response.write(`${JSON.stringify(item)}\n`)) continue;
     // `closed` is aborted when the connection closes, and the next iteration returns.
     await once(response, 'drain', { signal: closed }).catch(() => {});

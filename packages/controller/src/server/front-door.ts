@@ -1,9 +1,17 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { z } from 'zod';
 import type { Cluster } from '../contract/cluster.ts';
 import { refuseUpgrade } from './http/refuse-upgrade.ts';
 import { sendJson } from './http/respond.ts';
 import type { UpgradeListener } from './upgrades.ts';
+
+/** The response of `/health/leader`. `url` and `version` are sent only on the local socket. */
+export const LeaderHealth = z.strictObject({
+  leader: z.boolean(),
+  url: z.string().optional(),
+  version: z.string().optional(),
+});
 
 export interface Routes {
   readonly request: RequestListener;
@@ -24,7 +32,10 @@ export class FrontDoor {
     const routes = this.#routes;
     const isLocal = !('encrypted' in request.socket);
     if (request.url?.split('?')[0] === '/health/leader')
-      return sendJson(response, routes ? 200 : 503, { leader: routes !== undefined, ...(isLocal && this.identity) });
+      return sendJson(response, routes ? 200 : 503, {
+        leader: routes !== undefined,
+        ...(isLocal && this.identity),
+      } satisfies z.infer<typeof LeaderHealth>);
     if (routes !== undefined) {
       this.#responses.add(response.once('close', () => this.#responses.delete(response)));
       routes.request(request, response);

@@ -33,7 +33,9 @@ import {
   sendText,
 } from './http/respond.ts';
 import { metrics } from './metrics.ts';
+import { sendOpenApi } from './openapi/route.ts';
 import { identifyPeerHost } from './peer.ts';
+import { prometheusTargets } from './prometheus-targets.ts';
 import { type KeptFor, recipeUploadRoutes } from './recipe-uploads.ts';
 import { relayOf } from './relayed-socket.ts';
 import { relayRoutes } from './relays.ts';
@@ -71,6 +73,10 @@ const routesFor = (
       kept: recipeUploadRoutes(keptFor),
       data: backupRoute(),
       metrics: { GET: (parts, request, response) => metrics(parts, handlers, request, response) },
+      'prometheus-targets': {
+        GET: (parts, request, response) => prometheusTargets(parts, handlers, request, response),
+      },
+      'openapi.json': { GET: (_parts, _request, response) => sendOpenApi(response) },
       ...pageRoutes,
       manual: manualRoute(),
       session: sessionRoutes,

@@ -13,6 +13,10 @@ import { addressOf } from './web/session.ts';
 /** The size limit of GitHub's payloads. The body is hashed as it arrives, and never kept. */
 const MAX_PAYLOAD_BYTES = 25 * 1024 ** 2;
 
+/** The request and the response of `POST /ci-sign-in`. */
+export const CiSignIn = z.strictObject({ token: z.string() });
+export const CiSession = z.strictObject({ token: z.string(), name: z.string() });
+
 const isEqual = (a: string, b: string): boolean =>
   timingSafeEqual(hash('sha256', a, 'buffer'), hash('sha256', b, 'buffer'));
 
@@ -53,7 +57,7 @@ export const workflowRoutes = (follower: Follower, ci: CiRules) => ({
   },
   'ci-sign-in': {
     async POST({ sessions }: Parts, request: IncomingMessage, response: ServerResponse): Promise<void> {
-      const body = z.strictObject({ token: z.string() }).safeParse(await readJson(request, ANONYMOUS_BODY));
+      const body = CiSignIn.safeParse(await readJson(request, ANONYMOUS_BODY));
       if (!body.success) throw new ControllerError('malformed', 'expected a token');
       const { name, subject } = await ci.identify(body.data.token);
       const token = await sessions.openForCli(
@@ -61,7 +65,7 @@ export const workflowRoutes = (follower: Follower, ci: CiRules) => ({
         addressOf(request),
         recordAuditEntry({ operator: name, verb: 'sign-in', subject }),
       );
-      sendJson(response, 200, { token, name });
+      sendJson(response, 200, { token, name } satisfies z.infer<typeof CiSession>);
     },
   },
 });

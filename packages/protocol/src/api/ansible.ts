@@ -21,6 +21,7 @@ export type AnsibleResult = z.infer<typeof AnsibleResult>;
 
 /** Methods that record a run of the operator's own Ansible. They need the same rights as `command.run`. */
 export const ansibleRoutes = {
+  /** Opens a run that records the results of a playbook. */
   'ansible.start': answers(
     'operate',
     z.strictObject({ title: z.string().min(1).max(300), overrideWindow: OverrideReason.optional() }),
@@ -35,6 +36,7 @@ export const ansibleRoutes = {
     z.strictObject({ run: RunId, offset: z.int().min(0), results: z.array(AnsibleResult).max(100) }),
     z.strictObject({ cancelled: z.boolean() }),
   ),
+  /** Ends the run with Ansible's exit code. */
   'ansible.finish': answers(
     'operate',
     z.strictObject({

@@ -34,8 +34,9 @@ const plan = z.strictObject({ plan: RunId });
 
 /** Approvals: one operator plans, and another approves that exact plan. */
 export const approvalRoutes = {
+  /** Requests approval of a plan. */
   'approvals.ask': answers('operate', plan.extend({ why: Reason.optional() }), Approval),
-  /** Newest first. */
+  /** Lists requests for approval. Newest first. */
   'approvals.list': answers(
     'view',
     z.strictObject({
@@ -52,7 +53,8 @@ export const approvalRoutes = {
    * right, which also allows a `view` token to call them.
    */
   'approvals.approve': answers('operate', plan.extend({ digest: Sha256 }), z.strictObject({ run: RunId })),
+  /** Refuses a request for approval. */
   'approvals.refuse': answers('operate', plan.extend({ why: Reason }), Approval),
-  /** Only the requester can withdraw. */
+  /** Withdraws a request for approval. Only the requester can withdraw. */
   'approvals.withdraw': answers('operate', plan, Approval),
 } as const;

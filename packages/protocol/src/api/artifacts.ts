@@ -74,6 +74,7 @@ export const artifactRoutes = {
     }),
     z.strictObject({ stored: z.boolean(), offset: z.int() }),
   ),
+  /** Lists the stored artifacts and the incomplete uploads. */
   'artifacts.list': answers(
     'view',
     z.strictObject({}),

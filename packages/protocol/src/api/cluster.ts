@@ -15,6 +15,7 @@ const Controller = z.strictObject({
 
 /** Methods for the controllers that share a database. */
 export const clusterRoutes = {
+  /** Lists the controllers that share this database. */
   'cluster.status': answers(
     'view',
     z.strictObject({}),

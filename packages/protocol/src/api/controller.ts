@@ -6,6 +6,7 @@ import { answers } from './route.ts';
 
 /** Methods for the controller itself and its stored data. Blobs use `PUT` and `GET /blobs/SHA256` instead. */
 export const controllerRoutes = {
+  /** Returns the controller's version, address and number of hosts. */
   status: answers(
     'view',
     z.strictObject({}),
@@ -21,13 +22,15 @@ export const controllerRoutes = {
       disk: z.strictObject({ state: z.enum(['ok', 'low', 'full']), freeBytes: z.number() }).optional(),
     }),
   ),
+  /** Returns those of the hashes whose content the controller does not have. */
   'blobs.missing': answers('operate', z.strictObject({ hashes: z.array(Sha256).max(1_000) }), z.array(Sha256)),
-  /** The value is base64-encoded. */
+  /** Stores a new version of a secret. The value is base64-encoded. */
   'secrets.set': answers(
     'admin',
     z.strictObject({ name: SecretName, value: z.base64().max(262_144), force: z.boolean().optional() }),
     z.strictObject({ version: z.int() }),
   ),
+  /** Lists the secrets, without their values. */
   'secrets.list': answers(
     'view',
     z.strictObject({}),
@@ -41,6 +44,7 @@ export const controllerRoutes = {
   ),
   /** Permanently disables `secrets.show`. This can't be undone through the API. */
   'secrets.writeOnly': answers('admin', z.strictObject({}), z.strictObject({ since: z.number() })),
+  /** Removes a secret. */
   'secrets.remove': answers(
     'admin',
     z.strictObject({ name: SecretName, force: z.boolean().optional() }),
@@ -63,7 +67,9 @@ export const controllerRoutes = {
     z.strictObject({ step: z.enum(['prepare', 'switch', 'retire']) }),
     z.strictObject({}),
   ),
+  /** Lists the packs, which contain the code of custom resource kinds. */
   'packs.list': answers('view', z.strictObject({}), z.array(PackRow)),
+  /** Returns a pack with its code. */
   'packs.show': answers('view', z.strictObject({ pack: Sha256 }), z.strictObject({ row: PackRow, text: z.string() })),
   /** Allows agents to load a pack that came with a site. */
   'packs.admit': answers('admin', z.strictObject({ pack: Sha256 }), PackRow),

@@ -11,6 +11,7 @@ const KeepMs = z
 
 /** Methods for the controller's data directory. Times are milliseconds since the epoch, and sizes are bytes. */
 export const dataRoutes = {
+  /** Returns the store's size, integrity and retention. */
   'data.status': answers(
     'view',
     z.strictObject({}),
@@ -40,6 +41,7 @@ export const dataRoutes = {
   'data.confirm': answers('admin', z.strictObject({}), z.strictObject({})),
   /** Returns the SHA-256 of the host CA's public key, by which a recovery key recognizes this controller's backups. */
   'data.fingerprint': answers('view', z.strictObject({}), z.strictObject({ fingerprint: z.string() })),
+  /** Sets how long history is kept. */
   'data.retain': answers('admin', z.strictObject({ keepMs: KeepMs }), z.strictObject({})),
   /** Runs a pruning pass now, and returns how many runs and blobs it deleted. */
   'data.prune': answers('admin', z.strictObject({}), z.strictObject({ runs: z.int(), blobs: z.int() })),

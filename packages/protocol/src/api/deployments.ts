@@ -67,6 +67,7 @@ export type RunbookRow = z.infer<typeof RunbookRow>;
 
 /** Methods that work with applied code, so that a client needs no copy of the site. */
 export const deploymentRoutes = {
+  /** Lists the versions of a site that its hosts have now. */
   'site.versions': answers(
     'view',
     z.strictObject({ site: z.string().max(63) }),
@@ -96,6 +97,7 @@ export const deploymentRoutes = {
     }),
     z.strictObject({ run: RunId }),
   ),
+  /** Lists the unattended work that cannot continue. */
   'sites.held': answers('view', z.strictObject({}), z.array(HeldWork)),
   /** Describes the parameters of an apply's site. */
   'site.form': answers(
@@ -127,5 +129,6 @@ export const deploymentRoutes = {
     }),
     z.strictObject({ run: RunId }),
   ),
+  /** Lists the applied runbooks and their parameters. */
   'runbooks.list': answers('view', z.strictObject({}), z.array(RunbookRow)),
 } as const;

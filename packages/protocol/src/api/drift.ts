@@ -37,6 +37,7 @@ export type SiteDrift = z.infer<typeof SiteDrift>;
 
 /** Drift detection: compares hosts with what was applied to them. */
 export const driftRoutes = {
+  /** Returns each site's drift, as of its last check. */
   'drift.list': answers('view', z.strictObject({}), z.array(SiteDrift)),
   /** Compares each host with what was applied there. Returns one run for each site. */
   'drift.check': answers('operate', z.strictObject({}), z.array(z.strictObject({ site: z.string(), run: RunId }))),

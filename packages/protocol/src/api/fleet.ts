@@ -112,7 +112,9 @@ const Labels = z.record(z.string().min(1).max(63), z.string().max(255));
 
 /** Methods for hosts, their facts and ad-hoc commands. */
 export const fleetRoutes = {
+  /** Lists the matching hosts. Without `where`, includes all hosts, even revoked ones. */
   'hosts.list': answers('view', z.strictObject({ where: Expression.optional() }), z.array(HostRow)),
+  /** Revokes a host's certificate and disconnects it. */
   'hosts.revoke': answers('admin', z.strictObject({ host: HostName }), z.strictObject({ revoked: z.boolean() })),
   /** Expires the given hosts that are due, even if most ephemeral hosts are offline. Returns the hosts that are still due. */
   'hosts.expire': answers(
@@ -134,6 +136,7 @@ export const fleetRoutes = {
     z.strictObject({ where: Expression, wave: z.int().min(1).max(1_000) }),
     UpgradeEvent,
   ),
+  /** Returns the facts that a host last reported. */
   'facts.get': answers(
     'view',
     z.strictObject({ host: HostName }),
@@ -178,6 +181,7 @@ export const fleetRoutes = {
     }),
     LiveAnswer,
   ),
+  /** Runs a program on the matching hosts, and streams its output and exit codes. */
   'command.run': streams(
     'operate',
     z.strictObject({
@@ -192,6 +196,7 @@ export const fleetRoutes = {
     }),
     CommandEvent,
   ),
+  /** Creates an enrollment token. `line` is the command to run on a new host. */
   'enroll.create': answers(
     'admin',
     z.strictObject({
@@ -244,6 +249,7 @@ export const fleetRoutes = {
     z.strictObject({ hostId: z.string().max(64) }),
     z.strictObject({ host: HostName.nullable(), superseded: z.boolean(), relay: RelayName.optional() }),
   ),
+  /** Lists the enrollment tokens. */
   'enroll.list': answers(
     'admin',
     z.strictObject({}),
@@ -256,5 +262,6 @@ export const fleetRoutes = {
       }),
     ),
   ),
+  /** Revokes an enrollment token. */
   'enroll.revoke': answers('admin', z.strictObject({ id: z.string() }), z.strictObject({ revoked: z.boolean() })),
 } as const;

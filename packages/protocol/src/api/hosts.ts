@@ -99,6 +99,7 @@ export const hostRoutes = {
     z.strictObject({ where: Expression.optional(), select: z.array(z.string().max(256)).max(64) }),
     FollowedHosts,
   ),
+  /** Returns a host with its applied roles and its drift. */
   'hosts.show': answers(
     'view',
     z.strictObject({ host: HostName }),

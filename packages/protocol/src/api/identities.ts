@@ -19,6 +19,7 @@ export type IdentityRow = z.infer<typeof IdentityRow>;
 
 /** Methods for cluster members' identity files. */
 export const identityRoutes = {
+  /** Lists the identity files of cluster members. */
   'identity.list': answers('view', z.strictObject({}), z.array(IdentityRow)),
   /**
    * Resolves missing identity files. With `restore` the next apply puts them back, and with `forget` it accepts

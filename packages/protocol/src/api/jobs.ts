@@ -31,6 +31,7 @@ export type LockRow = z.infer<typeof LockRow>;
 
 /** Methods for cluster jobs and locks. */
 export const jobRoutes = {
+  /** Lists the recorded jobs and their states. */
   'jobs.list': answers('view', z.strictObject({}), z.array(JobRow)),
   /** Marks a job as done, or as needing to run again. `site` may be null if only one site has the job. */
   'jobs.settle': answers(
@@ -38,7 +39,9 @@ export const jobRoutes = {
     z.strictObject({ use: UseName, job: JobName, site: site.nullable(), as: z.enum(['done', 'again']) }),
     z.strictObject({ site }),
   ),
+  /** Lists the locks that are held. */
   'locks.list': answers('view', z.strictObject({}), z.array(LockRow)),
+  /** Releases a lock that a run left behind. */
   'locks.release': answers(
     'operate',
     z.strictObject({ name: LockName, site: z.string().max(256).optional() }),

@@ -18,6 +18,7 @@ export type OfflineAgent = z.infer<typeof OfflineAgent>;
 
 /** Methods for transferring a site to an offline controller. The content is uploaded as artifacts. */
 export const offlineRoutes = {
+  /** Describes the agent files that this controller serves. */
   'offline.agent': answers('operate', z.strictObject({}), OfflineAgent),
   /**
    * Activates a completed transfer. The site's hosts then get their packages from this controller, and new hosts get

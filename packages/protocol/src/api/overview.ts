@@ -57,6 +57,6 @@ export const Overview = z.strictObject({
 export type Overview = z.infer<typeof Overview>;
 
 export const overviewRoutes = {
-  /** Only admins see other operators' tokens. */
+  /** Summarises the state of the fleet. Only admins see other operators' tokens. */
   overview: answers('view', z.strictObject({}), Overview),
 } as const;

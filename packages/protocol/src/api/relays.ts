@@ -17,6 +17,7 @@ export const relayRoutes = {
     }),
     z.strictObject({ token: z.string(), expires: z.number() }),
   ),
+  /** Lists the relays and their states. */
   'relays.list': answers(
     'admin',
     z.strictObject({}),

@@ -91,6 +91,7 @@ export const runRoutes = {
    * for the plan to report.
    */
   'site.preload': answers('view', z.strictObject({ bundle: Sha256 }), z.strictObject({})),
+  /** Evaluates an uploaded site, and returns its problems. */
   'site.validate': answers(
     'view',
     /** `skips` lists the preflight checks whose subject isn't known here. */
@@ -107,6 +108,7 @@ export const runRoutes = {
    * never seen are assumed to be `like` the given host.
    */
   'site.contents': answers('operate', z.strictObject({ bundle: Sha256, like: HostName.nullable() }), SiteContents),
+  /** Returns the dependency graph of an uploaded site. */
   'site.graph': answers(
     'view',
     z.strictObject({ bundle: Sha256 }),
@@ -165,6 +167,7 @@ export const runRoutes = {
     z.strictObject({ run: RunId, after: z.int().min(0), follow: z.boolean() }),
     StoredEvent,
   ),
+  /** Streams the output of a run's commands. */
   'runs.logs': streams(
     'view',
     z.strictObject({ run: RunId, instance: InstanceId.nullable(), follow: z.boolean() }),
@@ -189,6 +192,7 @@ export const runRoutes = {
     }),
     z.array(RunRow),
   ),
+  /** Cancels a run. */
   'runs.cancel': answers('operate', z.strictObject({ run: RunId }), z.strictObject({ cancelling: z.boolean() })),
   /** Starts no more changes until `runs.promote`. Work in progress and soaks continue. */
   'runs.pause': answers('operate', z.strictObject({ run: RunId }), z.strictObject({})),

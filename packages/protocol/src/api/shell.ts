@@ -86,6 +86,7 @@ export const shellRoutes = {
     }),
     z.strictObject({}),
   ),
+  /** Changes the size of a shell's terminal. */
   'shell.resize': answers('operate', z.strictObject({ id: ShellId, size: TerminalSize }), z.strictObject({})),
   /** Ends one of your own shells. Admins can end any shell. */
   'shell.end': answers('operate', z.strictObject({ id: ShellId }), z.strictObject({})),

@@ -103,7 +103,9 @@ export type PlanPage = z.infer<typeof PlanPage>;
 
 /** Methods for sites and plans. Response sizes are bounded regardless of the number of hosts. */
 export const siteRoutes = {
+  /** Lists the sites with their latest plans and applies. */
   'sites.list': answers('view', z.strictObject({}), z.array(SiteRow)),
+  /** Returns a site's roles, drift and recent runs. */
   'sites.show': answers(
     'view',
     z.strictObject({ site }),
@@ -123,7 +125,7 @@ export const siteRoutes = {
   ),
   /** Compares a site's hosts, as far as the caller has access to them, with what was applied there. Returns the run. */
   'sites.check': answers('operate', z.strictObject({ site }), z.strictObject({ run: RunId })),
-  /** `from` is the zero-based index of the first change to return. */
+  /** Returns a plan with one page of its changes. `from` is the zero-based index of the first change to return. */
   'plans.show': answers('view', z.strictObject({ plan: RunId, from: z.int().min(0) }), PlanPage),
   /**
    * Describes any known change that has made the plan stale, as a sentence without a full stop. A stale plan can't be

@@ -43,6 +43,7 @@ export const summaryRoutes = {
     z.strictObject({}),
     z.array(z.strictObject({ site: z.string(), use: UseName, backup: RunRow.nullable(), drill: RunRow.nullable() })),
   ),
+  /** Summarises a run. It has ended once `events` contains `finished`. */
   'runs.summary': answers(
     'view',
     z.strictObject({ run: RunId }),

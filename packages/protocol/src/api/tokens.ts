@@ -12,6 +12,7 @@ export const OperatorName = z
 
 /** Methods for operator tokens. A token is only returned once, at creation. The controller stores just its hash. */
 export const tokenRoutes = {
+  /** Creates a token. Its value cannot be retrieved later. */
   'tokens.create': answers(
     'admin',
     z.strictObject({
@@ -36,6 +37,7 @@ export const tokenRoutes = {
   ),
   /** Replaces a token's grants, and ends its open calls. The token itself stays the same. */
   'tokens.update': answers('admin', z.strictObject({ name: OperatorName, grants: Grants }), z.strictObject({})),
+  /** Lists the tokens, without their values. */
   'tokens.list': answers(
     'admin',
     z.strictObject({}),
@@ -52,5 +54,6 @@ export const tokenRoutes = {
       }),
     ),
   ),
+  /** Revokes a token. */
   'tokens.revoke': answers('admin', z.strictObject({ name: OperatorName }), z.strictObject({ revoked: z.boolean() })),
 } as const;

@@ -78,6 +78,7 @@ export const VulnerabilityReport = z.strictObject({
 export type VulnerabilityReport = z.infer<typeof VulnerabilityReport>;
 
 export const vulnerabilityRoutes = {
+  /** Lists the vulnerabilities of the matching hosts. */
   'vulnerabilities.list': answers(
     'view',
     z.strictObject({ where: z.string().max(4096), id: AdvisoryId.optional() }),

@@ -6,6 +6,7 @@ import { answers } from './route.ts';
  * minute.
  */
 export const webRoutes = {
+  /** Issues a single-use ticket that signs the caller in to the web console. */
   'web.ticket': answers(
     'view',
     z.strictObject({}),

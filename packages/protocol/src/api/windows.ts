@@ -13,7 +13,7 @@ export const Period = z.discriminatedUnion('is', [
 export type Period = z.infer<typeof Period>;
 
 export const windowRoutes = {
-  /** `active` is true while a window is open or a freeze is in effect. */
+  /** Lists maintenance windows and freezes. `active` is true while a window is open or a freeze is in effect. */
   'windows.list': answers(
     'view',
     /** `declared` adds the periods in the code of the applied sites. */
@@ -29,5 +29,6 @@ export const windowRoutes = {
   ),
   /** Adds a period, or replaces the one with the same name. Runs in progress obey it too. */
   'windows.set': answers('admin', z.strictObject({ period: Period }), z.strictObject({ active: z.boolean() })),
+  /** Removes a maintenance window or a freeze. */
   'windows.remove': answers('admin', z.strictObject({ name: z.string().max(63) }), z.strictObject({})),
 } as const;

@@ -157,9 +157,11 @@ export type Rotation = z.infer<typeof Rotation>;
 export const workflowRoutes = {
   /** Follows a branch, or replaces the settings and grants of one with the same name. */
   'git.follow': answers('admin', FollowSettings.extend({ grants: Grants }), FollowedSite),
+  /** Stops following a branch. */
   'git.unfollow': answers('admin', named, empty),
   /** Fetches now, resumes a paused site, and tries a failed, rolled-back or overridden commit again. */
   'git.sync': answers('admin', named.extend({ overrideWindow: OverrideReason.optional() }), empty),
+  /** Lists the followed branches and their latest commits. */
   'git.list': answers('view', empty, z.array(FollowedSite)),
   /** Plans the applied version of a runbook. */
   'runbooks.plan': answers(
@@ -171,8 +173,11 @@ export const workflowRoutes = {
   'runbooks.start': answers('operate', z.strictObject({ plan: RunId }), started),
   /** Confirms the step at which a runbook is waiting. */
   'runbooks.confirm': answers('operate', z.strictObject({ run: RunId, step: InstanceId }), empty),
+  /** Creates or replaces a schedule. */
   'schedules.set': answers('admin', ScheduleSettings, Schedule),
+  /** Removes a schedule. */
   'schedules.remove': answers('admin', named, empty),
+  /** Lists the schedules. */
   'schedules.list': answers('view', empty, z.array(Schedule)),
   /** Lists the uses that a rotation would change, as `SITE/USE`, for one secret or for a host's secrets. */
   'rotations.preview': answers(
@@ -198,5 +203,6 @@ export const workflowRoutes = {
     /** `recordedSince` is set if secrets were in use before the controller began to record their deliveries. */
     z.strictObject({ names: z.array(SecretName), recordedSince: z.number().nullable() }),
   ),
+  /** Lists the rotations of secrets. */
   'rotations.list': answers('admin', empty, z.array(Rotation)),
 } as const;

@@ -3,7 +3,7 @@ import type { Fault } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 
 /** HTTP status for each error code. All other codes map to 400. */
-const STATUS: Readonly<Record<string, number>> = {
+export const STATUS = {
   not_allowed: 403,
   write_only: 403,
   no_operator: 401,
@@ -19,7 +19,7 @@ const STATUS: Readonly<Record<string, number>> = {
   over_quota: 507,
   disk_full: 507,
   internal: 500,
-};
+} as const;
 
 /** Limits on a JSON request body: its size in bytes, and the time to receive it in milliseconds. */
 export interface BodyBounds {
@@ -75,7 +75,7 @@ export function refuseBusy(response: ServerResponse): void {
 /** Sends an error response, or destroys the connection if the headers have already been sent. */
 export function sendError(response: ServerResponse, fault: Fault): void {
   if (response.headersSent) response.destroy();
-  else sendJson(response, STATUS[fault.code] ?? 400, { error: fault });
+  else sendJson(response, STATUS[fault.code as keyof typeof STATUS] ?? 400, { error: fault });
 }
 
 /**
