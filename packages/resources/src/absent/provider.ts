@@ -46,6 +46,8 @@ export const absentProvider: Provider<AbsentParams, AbsentState> = {
     }
   },
   ...filePriors<AbsentParams>(({ path }) => [path]),
+  unsaved: async (host, { params: { path } }) =>
+    (await isNonEmptyDirectory(host, path)) ? 'the contents of the directory' : undefined,
   /** This resource creates nothing, so there is never anything to clean up. */
   gone: () => true,
   async remove() {},

@@ -24,7 +24,7 @@ export const absent = defineKind({
   example: `absent('/etc/nginx/sites-enabled/default')`,
   holdsData: false,
   notes: [
-    'A rollback restores a file or a link, but not the contents of a directory.',
+    'A rollback restores a file or a link, and warns that it cannot restore the contents of a directory.',
     'Once it is no longer declared, the path is unmanaged.',
   ],
 });

@@ -15,7 +15,7 @@ export const canReadSources = async (host: Host): Promise<boolean> => succeeded(
 const normalizeUri = (uri: string): string => uri.replace(/\/+$/, '').replace(/^file:\/+/, 'file:/');
 
 /** Returns the other source files that mention any of these URIs. */
-async function othersWith(host: Host, uris: readonly string[], own: string): Promise<readonly string[]> {
+async function othersWith(host: Host, uris: readonly string[], own?: string): Promise<readonly string[]> {
   const paths = ['/etc/apt/sources.list', ...(await host.list(SOURCES_DIR)).map((name) => `${SOURCES_DIR}/${name}`)];
   const found: string[] = [];
   for (const path of paths.filter((candidate) => candidate !== own && /\.(list|sources)$/.test(candidate))) {
@@ -24,6 +24,24 @@ async function othersWith(host: Host, uris: readonly string[], own: string): Pro
     if (uris.some((uri) => named.has(normalizeUri(uri)))) found.push(path);
   }
   return found;
+}
+
+/** Warns about `.list` files for the same repository, as vendors' scripts install them. */
+export async function duplicateWarnings(
+  host: Host,
+  { uris, suites }: { readonly uris: readonly string[]; readonly suites: readonly string[] },
+): Promise<readonly string[]> {
+  const warnings: string[] = [];
+  for (const path of await othersWith(host, uris)) {
+    const entries = [...((await textOf(host, path)) ?? '').matchAll(/^\s*deb\s+(?:\[.*?\]\s*)?(\S+)\s+(\S+)/gm)];
+    if (
+      entries.some(
+        ([, uri = '', suite = '']) => uris.map(normalizeUri).includes(normalizeUri(uri)) && suites.includes(suite),
+      )
+    )
+      warnings.push(`${path} also lists this repository, and stays in effect until you remove that entry`);
+  }
+  return warnings;
 }
 
 /** Builds the error for repository `name`, whose file `own` has made apt's sources unreadable. */

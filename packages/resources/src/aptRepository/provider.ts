@@ -9,7 +9,7 @@ import { modeText } from '../host/paths.ts';
 import { readEach } from '../host/read-each.ts';
 import { lookAtFile, needFolder, textOf } from '../host/regular-file.ts';
 import { updateSource } from '../package-manager/apt/commands.ts';
-import { canReadSources, sourceConflictError } from './conflicts.ts';
+import { canReadSources, duplicateWarnings, sourceConflictError } from './conflicts.ts';
 import { type KeyFacts, keyFacts } from './expiry.ts';
 import { OURS, refuseForeign } from './foreign.ts';
 import type { AptRepositoryParams } from './resource.ts';
@@ -200,6 +200,7 @@ export const aptRepositoryProvider: Provider<AptRepositoryParams, AptRepositoryS
     expiryWarnings({ 'its key': key === undefined ? state?.keyEnds : keyFacts(key)?.expiresAt }),
   want,
   read: (host, resources) => readEach(resources, (params) => read(host, params)),
+  affects: (host, { params }) => duplicateWarnings(host, params),
   foresee: (host, { params }) => assertNotForeign(host, params),
   async write(host, changes) {
     for (const { params } of changes) await write(host, await withBaseArchitectures(host, params));

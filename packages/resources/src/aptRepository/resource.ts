@@ -91,7 +91,7 @@ export const aptRepository = defineKind({
     'Replacing `key` with `keyFile` or `trusted` leaves /etc/apt/keyrings/NAME.asc on the host. apt trusts it only for sources that name it.',
     'The repository is tested separately first, so one that is unreachable or not signed by its key never breaks the others. Afterwards apt refreshes it like any other.',
     'Plans show when the key expires. After that date an apply fails, because apt can no longer trust what it downloads. Update the key in the site.',
-    'The system’s own sources are never changed: a name whose file has other suites, such as `ubuntu` on Ubuntu, is rejected. A `.list` file for the same repository, as installed by vendor scripts, is not detected. Remove it with `file` or by hand.',
+    'The system’s own sources are never changed: a name whose file has other suites, such as `ubuntu` on Ubuntu, is rejected. When the repository changes, the plan warns if a `.list` file also has it, as installed by vendor scripts. Remove it with `file` or by hand.',
   ],
 });
 

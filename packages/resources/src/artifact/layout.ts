@@ -57,3 +57,7 @@ export async function refuseLosingFiles(host: Host, folder: string, missing: rea
 /** A record from an earlier release has no layout, and counts as matching. */
 export const recordedLayout = (params: ArtifactParams, record: ArtifactRecord | undefined): string =>
   record?.layout ?? desiredLayout(params);
+
+/** Describes the current `layout` if unpacking again would replace it. */
+export const unsavedLayout = (params: ArtifactParams, layout: string | undefined): string | undefined =>
+  layout === undefined || layout === desiredLayout(params) ? undefined : `the previous options (${layout})`;

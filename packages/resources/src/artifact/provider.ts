@@ -8,7 +8,7 @@ import { readEach } from '../host/read-each.ts';
 import { insteadOf, MAX_FILE_BYTES, needFolder } from '../host/regular-file.ts';
 import { reasonToKeep } from './added-files.ts';
 import { formatOf } from './format.ts';
-import { desiredLayout, nameOf, ownershipWarning, recordedLayout, refuseLosingFiles } from './layout.ts';
+import { desiredLayout, nameOf, ownershipWarning, recordedLayout, refuseLosingFiles, unsavedLayout } from './layout.ts';
 import { ARTIFACT_PREFIX, ARTIFACT_RECORD } from './record.ts';
 import type { ArtifactParams } from './resource.ts';
 import { checksumOf, missingIn, type Version, versionsIn } from './versions.ts';
@@ -292,5 +292,6 @@ export const artifactProvider: Provider<ArtifactParams, ArtifactState> = {
   footprint: ({ path }) => ({ paths: [path], trees: [path] }),
   remove,
   capture,
+  unsaved: async (_host, { params, state }) => unsavedLayout(params, state?.layout),
   restore,
 };

@@ -127,7 +127,7 @@ service('prometheus', { enabled: true, running: true, restartOn: ['artifact:/opt
     'Unpacked files are writable only by their owner, regardless of the modes in the archive. Owners in the archive are ignored.',
     'The files of a `deb` are unpacked, but its scripts do not run, and it is not registered with dpkg. Use `pkg` for packages from a repository.',
     'A check verifies that the first 1,000 entries exist, but not their content, because other resources may manage files there. If one is missing, the version is unpacked again, unless that would discard files that were added or changed. The running program should not have write access to them.',
-    'Changing `owner`, `group`, `mode`, `as`, `strip` or `setuid` unpacks the version again. That is refused if files in it were added or changed, and has no effect on a version that an earlier release of Rolecall unpacked. A rollback does not undo it. Plans warn about an owner or mode that was changed on the host.',
+    'Changing `owner`, `group`, `mode`, `as`, `strip` or `setuid` unpacks the version again. That is refused if files in it were added or changed, and has no effect on a version that an earlier release of Rolecall unpacked. A rollback warns that it cannot undo it. Plans warn about an owner or mode that was changed on the host.',
     'An interrupted download resumes, even after the agent or host restarts.',
     "A version in which files were added or changed is never deleted, except by `remove: 'always'`. Pruning skips it with a warning, a rollback or removal leaves it in place, and replacing it through `previous` is refused.",
     'zip archives over 4 GiB or with 65,535 entries or more (zip64) are refused. Use tar.',

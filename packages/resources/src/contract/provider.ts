@@ -121,6 +121,11 @@ export interface Provider<Params, State extends object> {
    */
   capture?(host: Host, params: Params, found?: Observed<State>, restoring?: Prior): Promise<Prior>;
   /**
+   * Names anything that this write or removal destroys and `capture` does not save, such as `the previous password`. The
+   * plan of a rollback warns about it. `state` is undefined for a removal. Must not change anything.
+   */
+  unsaved?(host: Host, planned: PlannedWrite<Params, State>): Promise<string | undefined>;
+  /**
    * Restores a snapshot regardless of the current state. It must be idempotent, and `capture` must return the same
    * snapshot afterwards. Secret values in `params` may be missing, so rely only on `prior`.
    */

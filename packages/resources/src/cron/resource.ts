@@ -29,7 +29,7 @@ export const cron = defineKind({
       .string()
       .regex(/^[A-Za-z_][A-Za-z0-9_.-]{0,31}\$?$/, 'must be a user name of letters, digits, "_", "-" and "."')
       .default('root')
-      .describe('The user that runs it. cron ignores the file if the user does not exist.'),
+      .describe('The user that runs it. Plans warn if the user has been deleted, because cron then skips the job.'),
     command: line
       .min(1)
       .max(5000)

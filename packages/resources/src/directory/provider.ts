@@ -105,6 +105,8 @@ export const directoryProvider: Provider<DirectoryParams, DirectoryState> = {
   footprint: ({ path, parents = false }) => ({ paths: [path], createsParents: parents }),
   folder: (params) => params,
   holdsData: true,
+  unsaved: async (host, { params: { path }, going }) =>
+    going && (await isNonEmptyDirectory(host, path)) ? 'the contents of the directory' : undefined,
   capture: async (host, { path }) => ({
     paths: await capturePaths(host, [...new Set([path, await followLink(host, path)])]),
   }),

@@ -13,3 +13,6 @@ export async function isSettable(host: Host, path: string): Promise<boolean> {
 
 /** Returns true if this host controls its kernel, including modules and swap. */
 export const ownsKernel = (host: Host): Promise<boolean> => isSettable(host, '/proc/sys');
+
+/** The warning for a setting that is saved in a container, but does not reach the kernel. */
+export const NO_EFFECT = 'this has no effect in a container. Set it on the machine that runs the container';

@@ -1,7 +1,7 @@
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { runChecked } from '../host/checked.ts';
-import { isSettable } from '../host/kernel.ts';
+import { isSettable, NO_EFFECT } from '../host/kernel.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { pendingSettings, recordPendingSettings } from '../host/pending-reboot.ts';
 import { readEach } from '../host/read-each.ts';
@@ -103,10 +103,16 @@ export const hugepagesProvider: Provider<HugepagesParams, HugepagesState> = {
   },
   warnings: (_params, state) =>
     state?.keepsDefrag ? ['the kernel keeps the last value of defrag until the next boot'] : [],
-  affects: async (host, { going }) =>
-    going && (await isSettable(host, `${SYSFS_DIR}/enabled`))
-      ? ['the kernel keeps this setting until the next boot']
-      : [],
+  async affects(host, { params, going, back }) {
+    if (await isSettable(host, `${SYSFS_DIR}/enabled`))
+      return going ? ['the kernel keeps this setting until the next boot'] : [];
+    if (going || back !== undefined) return [];
+    for (const name of SETTINGS) {
+      const choices = await textOf(host, `${SYSFS_DIR}/${name}`);
+      if (params[name] !== undefined && !choices?.includes(`[${params[name]}]`)) return [NO_EFFECT];
+    }
+    return [];
+  },
   async capture(host) {
     const state: Record<string, string> = {};
     for (const name of SETTINGS) {

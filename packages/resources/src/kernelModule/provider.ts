@@ -3,7 +3,7 @@ import type { Host } from '../contract/host.ts';
 import type { Observed, PlannedWrite, Provider } from '../contract/provider.ts';
 import { REFRESH_INITRAMFS } from '../generated/programs.ts';
 import { runChecked } from '../host/checked.ts';
-import { ownsKernel } from '../host/kernel.ts';
+import { NO_EFFECT, ownsKernel } from '../host/kernel.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { pendingSettings, recordPendingSettings } from '../host/pending-reboot.ts';
 import { readEach } from '../host/read-each.ts';
@@ -125,7 +125,12 @@ async function affects(
   host: Host,
   { params, state, going, back }: PlannedWrite<KernelModuleParams, KernelModuleState>,
 ) {
-  if (back !== undefined || !(await ownsKernel(host))) return [];
+  if (back !== undefined) return [];
+  if (!(await ownsKernel(host))) {
+    if (going) return [];
+    const isLoaded = (await moduleStatus(host, params.name)) !== 'not loaded';
+    return isLoaded === !params.blacklist && Object.keys(params.options).length === 0 ? [] : [NO_EFFECT];
+  }
   if (!going) return state === undefined ? moduleWarnings(host, params, Object.keys(params.options)) : [];
   const staysLoaded = !params.blacklist && (await moduleStatus(host, params.name)) === 'loaded';
   return staysLoaded ? [`${params.name} stays loaded until the next boot`] : [];

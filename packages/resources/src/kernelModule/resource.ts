@@ -44,7 +44,7 @@ kernelModule('dccp', { blacklist: true })`,
     'A blacklisted module that is in use, or that drives a device, stays loaded until the next boot, and plans warn about it. A built-in module cannot be blacklisted.',
     'A blacklisted module that has soft dependencies, such as `btrfs`, can still be loaded by name. Plans warn about this.',
     'If an initramfs contains the module, it is rebuilt when the options or the blacklisting change.',
-    'In a container, where /proc/sys is read-only, only the files are managed, because the kernel belongs to the container host.',
+    'In a container, where /proc/sys is read-only, only the files are managed, because the kernel belongs to the container host. The plan warns if a change therefore has no effect.',
   ],
 });
 

@@ -45,6 +45,12 @@ export const mysqlDatabaseProvider: Provider<MysqlDatabaseParams, OnServer<Datab
   async write(host, changes) {
     for (const { params } of changes) await write(host, params);
   },
+  async affects(host, { params, state, going }) {
+    if (going || state?.collation === undefined) return [];
+    const query = `SELECT 1 FROM information_schema.tables WHERE table_schema = ${literal(params.name)} LIMIT 1;`;
+    const hasTables = requireReached(await readRows(host, params, query, ([row]) => row && {})) !== undefined;
+    return hasTables ? ['existing tables keep their character set and collation. Convert them with ALTER TABLE'] : [];
+  },
   footprint: () => ({ paths: [] }),
   remove: (host, params) =>
     runSql(host, `failed to drop ${params.name}`, params, `DROP DATABASE IF EXISTS ${identifier(params.name)};`),

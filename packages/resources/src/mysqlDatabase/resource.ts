@@ -20,7 +20,10 @@ export const mysqlDatabase = defineKind({
   key: ({ name }) => name,
   example: `mysqlDatabase('shop', { characterSet: 'utf8mb4' })`,
   holdsData: true,
-  notes: [...MYSQL_NOTES, 'Another character set or collation does not convert existing tables.'],
+  notes: [
+    ...MYSQL_NOTES,
+    'Another character set or collation does not convert existing tables, and the plan warns about them.',
+  ],
 });
 
 export type MysqlDatabaseParams = ParamsOf<typeof mysqlDatabase>;

@@ -105,6 +105,10 @@ export const postgresUserProvider: Provider<PostgresUserParams, PostgresUserStat
     const password = state.seesHashes ? { password: digestOf(await hashOf(host, params)) } : {};
     return { state: { ...attributesIn(state), ...password } };
   },
+  async unsaved(host, { params, state }) {
+    if (state?.password !== 'another') return undefined;
+    return requireReached(await readAttributes(host, params))?.seesHashes ? undefined : 'the previous password';
+  },
   keptByUndo: ({ state }) => (state?.login === null ? 'it may own data' : undefined),
   async restore(host, { password: _, ...params }, { state = {} }) {
     await write(host, { ...params, ...attributesIn(state) });

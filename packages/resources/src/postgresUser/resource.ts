@@ -23,7 +23,7 @@ export const postgresUser = defineKind({
     ...POSTGRES_NOTES,
     'The password is hashed on the host with SCRAM-SHA-256, so it never reaches the server or its log. An existing MD5 hash of the same password is kept.',
     'If the administrator may not read hashes, as on hosted services, each plan checks the password by logging in with it.',
-    'A rollback restores the previous password, unless the administrator may not read hashes. The last 20 hashes are kept on the host, for root only.',
+    'A rollback restores the previous password, or warns if the administrator may not read hashes. The last 20 hashes are kept on the host, for root only.',
   ],
 });
 

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { ResourceError } from '../contract/error.ts';
-import type { Command, Host } from '../contract/host.ts';
+import type { Command, Completed, Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { commandFailed, runChecked, succeeded } from '../host/checked.ts';
 import { makeOwnedDirectory } from '../host/owned-directory.ts';
@@ -10,6 +10,7 @@ import { textAt } from '../host/text-at.ts';
 import { createCommand, prepareCache, removeCache, requestedBy } from './create.ts';
 import { requirementsDigest } from './requirements.ts';
 import type { PythonEnvParams } from './resource.ts';
+import { unrequiredWarning } from './unrequired.ts';
 
 export interface PythonEnvState {
   /** `as declared`, or why pip must run. */
@@ -51,10 +52,10 @@ async function read(host: Host, params: PythonEnvParams): Promise<Observed<Pytho
   return { is: 'unknown', reason: `${path} is not a Python environment. Move it away first.` };
 }
 
-async function run(host: Host, params: PythonEnvParams, command: Pick<Command, 'argv' | 'input'>): Promise<void> {
+async function run(host: Host, params: PythonEnvParams, command: Pick<Command, 'argv' | 'input'>): Promise<Completed> {
   const { path, user, environment, requirements } = params;
   const directory = requirements === undefined ? path : dirname(requirements);
-  await runChecked(host, `failed to set up ${path}`, {
+  return runChecked(host, `failed to set up ${path}`, {
     ...command,
     user,
     environment,
@@ -63,7 +64,7 @@ async function run(host: Host, params: PythonEnvParams, command: Pick<Command, '
   });
 }
 
-const pip = (host: Host, params: PythonEnvParams, ...args: readonly string[]): Promise<void> =>
+const pip = (host: Host, params: PythonEnvParams, ...args: readonly string[]): Promise<Completed> =>
   run(host, params, {
     argv: [`${params.path}/bin/python`, '-m', 'pip', '--disable-pip-version-check', '--no-input', ...args],
   });
@@ -84,13 +85,23 @@ async function repairIfNeeded(host: Host, params: PythonEnvParams): Promise<void
   await run(host, params, { argv: [python, '-m', 'venv', ...(seesSystem ? ['--system-site-packages'] : []), path] });
 }
 
-async function write(host: Host, params: PythonEnvParams): Promise<void> {
+/** Updates an existing environment. Returns a warning if it has packages that are not required. */
+async function update(host: Host, params: PythonEnvParams): Promise<string | undefined> {
+  await repairIfNeeded(host, params);
+  const requested = requestedBy(params);
+  // An environment without requirements is filled by something else.
+  if (requested.length === 0) return undefined;
+  const { stdout } = await pip(host, params, 'install', ...requested);
+  return stdout === '' ? undefined : unrequiredWarning(await installed(host, params), stdout);
+}
+
+async function write(host: Host, params: PythonEnvParams): Promise<string | undefined> {
   const { path, user = 'root' } = params;
   await makeOwnedDirectory(host, path, user);
   const digest = await requirementsDigest(host, params);
+  let warning: string | undefined;
   if (await isEnvironment(host, params)) {
-    await repairIfNeeded(host, params);
-    if (requestedBy(params).length > 0) await pip(host, params, 'install', ...requestedBy(params));
+    warning = await update(host, params);
   } else {
     await prepareCache(host, params);
     await run(host, params, createCommand(params));
@@ -98,6 +109,7 @@ async function write(host: Host, params: PythonEnvParams): Promise<void> {
   const content = new TextEncoder().encode([digest, ...(await installed(host, params)), ''].join('\n'));
   const { owner = user, group = 'root' } = (await host.stat(path)) ?? {};
   await host.writeFile(`${path}/${RECORD}`, { content, owner, group, mode: 0o644 });
+  return warning;
 }
 
 const nameOf = (requirement: string): string => requirement.slice(0, requirement.indexOf('=='));
@@ -120,7 +132,9 @@ export const pythonEnvProvider: Provider<PythonEnvParams, PythonEnvState> = {
   want: () => ({ packages: 'as declared' }),
   read: (host, resources) => readEach(resources, (params) => read(host, params)),
   async write(host, changes) {
-    for (const { params } of changes) await write(host, params);
+    let warning: string | undefined;
+    for (const { params } of changes) warning = (await write(host, params)) ?? warning;
+    return warning;
   },
   footprint: ({ path }) => ({ paths: [path], trees: [path] }),
   async remove(host, params) {

@@ -2,7 +2,7 @@ import type { Json } from '@rolecall/protocol';
 import type { Host } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
-import { ownsKernel } from '../host/kernel.ts';
+import { NO_EFFECT, ownsKernel } from '../host/kernel.ts';
 import { dropUnits, putUnit, systemctl, unitPath, unitsAt } from '../host/own-units.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { readEach } from '../host/read-each.ts';
@@ -162,7 +162,9 @@ export const swapProvider: Provider<SwapParams, SwapState> = {
   },
   warnings: (_params, state) => state?.warnings ?? [],
   async affects(host, { params, state, going, back }) {
-    if (back !== undefined || !(await ownsKernel(host))) return [];
+    if (back !== undefined) return [];
+    if (!(await ownsKernel(host)))
+      return !going && (params.on || (await interruptedSwaps(host, params)).length > 0) ? [NO_EFFECT] : [];
     if (going) return params.on ? [] : ['swap that was turned off stays off until the next boot'];
     const used = usedMiB(await interruptedSwaps(host, params));
     return [

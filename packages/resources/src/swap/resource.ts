@@ -44,7 +44,7 @@ swap('all', { on: false })`,
     'A device becomes swap only if it is blank (see filesystem), and a file only if it is missing or empty. Anything else is refused.',
     'Changing the size or the priority turns the swap off for a moment. That is refused if its contents do not fit into free memory. Resizing needs disk space for both the old and the new file.',
     'To switch swap on, it creates a systemd unit. To switch it off, it masks that unit, or `swap.target` for all, so /etc/fstab need not change.',
-    'In a container, where /proc/sys is read-only, only the unit is managed, because the kernel belongs to the container host.',
+    'In a container, where /proc/sys is read-only, only the unit is managed, because the kernel belongs to the container host. The plan warns if a change therefore has no effect.',
     'A swap file must be on ext4 or xfs. Removing the resource switches swap off, and deletes the swap file if `sizeMiB` is set.',
   ],
 });

@@ -18,7 +18,7 @@ export async function kernelValue(host: Host, name: string): Promise<string | nu
   return (await isSettable(host, `/proc/sys/${keyOf(name)}`)) ? readKey(host, name) : undefined;
 }
 
-async function readKey(host: Host, name: string): Promise<string | null> {
+export async function readKey(host: Host, name: string): Promise<string | null> {
   const path = `/proc/sys/${keyOf(name)}`;
   const entry = await host.stat(path);
   if (entry === undefined) return null;

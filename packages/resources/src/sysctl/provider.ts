@@ -2,6 +2,7 @@ import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, PlannedWrite, Provider } from '../contract/provider.ts';
 import type { ConfigFile } from '../host/config-directory.ts';
+import { NO_EFFECT } from '../host/kernel.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
 import { readEach, readTogether } from '../host/read-each.ts';
 import { lookAtFile, textOf } from '../host/regular-file.ts';
@@ -18,7 +19,15 @@ import {
 } from './boot-files.ts';
 import { isFinal } from './final.ts';
 import { interfaceGlob } from './key.ts';
-import { differingInterfaces, kernelValue, loadModuleOf, setAndVerify, setInterfaces, setLive } from './live.ts';
+import {
+  differingInterfaces,
+  kernelValue,
+  loadModuleOf,
+  readKey,
+  setAndVerify,
+  setInterfaces,
+  setLive,
+} from './live.ts';
 import type { SysctlParams } from './resource.ts';
 import { isSameValue, normalize } from './value.ts';
 
@@ -89,6 +98,8 @@ async function affects(host: Host, { params, state, going, back }: PlannedWrite<
   const { name } = params;
   const value = normalize(params.value);
   const live = await kernelValue(host, name);
+  if (live === undefined && !going && back === undefined)
+    return (await readKey(host, name)) === value ? [] : [NO_EFFECT];
   if (typeof live !== 'string') return [];
   if (back !== undefined)
     return interfaceGlob(name, value) ? ['redirects stay off on existing interfaces until the next boot'] : [];

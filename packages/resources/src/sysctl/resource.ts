@@ -31,7 +31,7 @@ export const sysctl = defineKind({
   example: `sysctl('vm.max_map_count', { value: 262144 })`,
   holdsData: false,
   notes: [
-    'In a container, where /proc/sys is read-only, only the file in /etc/sysctl.d is managed, because the kernel belongs to the container host.',
+    'In a container, where /proc/sys is read-only, only the file in /etc/sysctl.d is managed, because the kernel belongs to the container host. The plan warns if a change therefore has no effect.',
     'The value is saved only after the kernel has accepted it.',
     'If a later file in /etc/sysctl.d, or /etc/sysctl.conf, sets another value, a second file (`zz-rolecall-…`) overrides it at boot. `sysctl --system` and `sysctl -p` apply /etc/sysctl.conf last, so every plan warns until you remove the key there.',
     'For the settings of `nf_conntrack`, `br_netfilter`, `ip_vs` and other common modules, the module is loaded now and early at boot. For any other module, declare its `kernelModule` first.',

@@ -1,6 +1,7 @@
 import type { Host } from '../contract/host.ts';
 import { systemctl, unitPath } from '../host/own-units.ts';
 import { showUnits } from '../host/systemctl.ts';
+import { linkedTextAt } from '../host/text-at.ts';
 import type { UnitParams } from './resource.ts';
 
 /** The suffix of the directory in which `systemctl enable` links a unit, by setting. */
@@ -68,4 +69,23 @@ export async function updateInstallLinks(
     hasRemoved = (await removeLink(host, id, setting)) || hasRemoved;
   // This reloads systemd, and brings back a link that another file of the unit still asks for.
   if (hasRemoved) await enable();
+}
+
+/** Warns about the changes to `[Install]` that `updateInstallLinks` does not apply. `before` is undefined for a new file. */
+export async function installWarnings(
+  host: Host,
+  { name, dropIn, content }: UnitParams,
+  before: string | undefined,
+): Promise<readonly string[]> {
+  const isTemplate = name.includes('@.');
+  if (!isTemplate && (before ?? dropIn) !== undefined) return [];
+  const previous = before ?? (dropIn === undefined ? await linkedTextAt(host, `/usr/lib/systemd/system/${name}`) : '');
+  if (previous === undefined || installSettings(previous).join() === installSettings(content).join()) return [];
+  const units = await showUnits(host, [name.replace('@.', '@*.')], ['UnitFileState']);
+  const enabled = new Set(
+    [...units.values()].filter((unit) => unit.get('UnitFileState') === 'enabled').map((unit) => unit.get('Id')),
+  );
+  return enabled.size === 0
+    ? []
+    : [`the new [Install] section takes effect only after: systemctl reenable ${[...enabled].join(' ')}`];
 }

@@ -9,7 +9,7 @@ import { readEach, readTogether } from '../host/read-each.ts';
 import { bytesOf, insteadOf, putFiles } from '../host/regular-file.ts';
 import { showUnits, type UnitProperties } from '../host/systemctl.ts';
 import { isTemplate } from '../host/unit-name.ts';
-import { updateInstallLinks } from './install-links.ts';
+import { installWarnings, updateInstallLinks } from './install-links.ts';
 import type { UnitParams } from './resource.ts';
 
 export interface UnitState {
@@ -211,6 +211,8 @@ export const unitProvider: Provider<UnitParams, UnitState> = {
     await reload(host, params.name);
     await updateInstallLinks(host, params, previous, undefined);
   },
+  affects: async (host, { params, state, going, back }) =>
+    going || back !== undefined ? [] : installWarnings(host, params, state?.content),
   footprint: (params) => ({ paths: [pathOf(params)], createsParents: true }),
   capture: async (host, params) => ({ paths: await capturePaths(host, [pathOf(params)]) }),
   async restore(host, params, { paths = {} }) {

@@ -32,7 +32,7 @@ unit('redis-server.service', { dropIn: 'limits', content: '[Service]\\nLimitNOFI
   notes: [
     'systemd reloads its units after a write (`daemon-reload`), except for new units that it loads without one. If a reload was interrupted, the next apply does it.',
     'A changed unit does not restart its service. Name it in `restartOn` of the service.',
-    'If the `[Install]` section of an enabled unit changes, the unit is enabled again, and unlinked from the targets that the file no longer names. Other links and aliases stay. Run `systemctl reenable` yourself for the instances of a template, and for a new file that overrides the targets of a packaged unit.',
+    'If the `[Install]` section of an enabled unit changes, the unit is enabled again, and unlinked from the targets that the file no longer names. Other links and aliases stay. The plan tells you to run `systemctl reenable` for the loaded instances of a template, and for a new file that overrides the targets of a packaged unit.',
     'Every user of a host can read units. Put secrets into a file for `EnvironmentFile=` or `LoadCredential=`.',
   ],
 });

@@ -2,11 +2,12 @@ import type { Json } from '@rolecall/protocol';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
-import type { Observed, Provider, Write } from '../contract/provider.ts';
+import type { Observed, PlannedWrite, Provider, Write } from '../contract/provider.ts';
 import { ACCOUNT_TIMEOUT_MS, type Account, type GroupEntry, readAccounts, readGroups } from '../host/accounts.ts';
 import { runChecked, runInTurn } from '../host/checked.ts';
 import { requireRootOwnedPath } from '../host/own-path.ts';
 import { readTogether } from '../host/read-each.ts';
+import { isNonEmptyDirectory } from '../host/remove-tree.ts';
 import { createMissingHome, isHomeMissing, requiredHome } from './home.ts';
 import { expiredUsers, expiryFor, lockedUsers, sessionsAfterLock } from './lock.ts';
 import { isNoLoginShell, loginsOf } from './logins.ts';
@@ -223,6 +224,24 @@ async function restore(host: Host, params: UserParams, { state = {} }: Prior): P
 const stateIn = (value: Json | undefined): UserState | undefined =>
   typeof value === 'object' && value !== null ? (value as unknown as UserState) : undefined;
 
+type Planned = PlannedWrite<UserParams, UserState>;
+
+async function loginWarnings(
+  host: Host,
+  { params: { name, shell, locked }, state, going }: Planned,
+): Promise<readonly string[]> {
+  if (!going && locked === true && state?.locked === false) return [await sessionsAfterLock(host, name)];
+  const losesShell = shell !== undefined && isNoLoginShell(shell) && !isNoLoginShell(state?.shell ?? shell);
+  // During a removal, `state` only says that the user exists.
+  const account = going || losesShell ? (await readAccounts(host)).find((entry) => entry.name === name) : undefined;
+  return account === undefined ? [] : loginsOf(host, account);
+}
+
+async function homeWarnings(host: Host, { params: { home }, state, going, back }: Planned): Promise<readonly string[]> {
+  if (going || back !== undefined || home === undefined || state === undefined || state.home === home) return [];
+  return (await isNonEmptyDirectory(host, state.home)) ? [`the files in ${state.home} are not moved to ${home}`] : [];
+}
+
 /** Manages local users. Reads /etc/passwd and /etc/group, and makes changes with useradd and usermod. */
 export const userProvider: Provider<UserParams, UserState> = {
   simulates: true,
@@ -237,14 +256,14 @@ export const userProvider: Provider<UserParams, UserState> = {
     state?.expired === undefined
       ? []
       : [`The account expired on ${state.expired}. To allow logins, run: chage -E -1 ${name}`],
-  async affects(host, { params: { name, shell, locked }, state, going }) {
-    if (!going && locked === true && state?.locked === false) return [await sessionsAfterLock(host, name)];
-    const losesShell = shell !== undefined && isNoLoginShell(shell) && !isNoLoginShell(state?.shell ?? shell);
-    // During a removal, `state` only says that the user exists.
-    const account = going || losesShell ? (await readAccounts(host)).find((entry) => entry.name === name) : undefined;
-    return account === undefined ? [] : loginsOf(host, account);
-  },
+  affects: async (host, planned) => [...(await loginWarnings(host, planned)), ...(await homeWarnings(host, planned))],
   remove,
   capture,
+  async unsaved(host, { params: { name }, state, going }) {
+    const isLost = going
+      ? (await passwordsOf(host)).get(name)?.includes('$')
+      : (state?.password ?? 'as declared') !== 'as declared';
+    return isLost ? 'the previous password' : undefined;
+  },
   restore,
 };

@@ -60,7 +60,11 @@ export const user = defineKind({
         .regex(/^[^:\n\r]*$/, 'must not contain ":" or a line break')
         .optional()
         .describe('The comment in /etc/passwd, usually the full name. Default: not managed.'),
-      home: absolutePath.optional().describe('The home directory, as in /etc/passwd. Its contents are never moved.'),
+      home: absolutePath
+        .optional()
+        .describe(
+          'The home directory, as in /etc/passwd. If it changes, the plan warns that its contents are not moved.',
+        ),
       shell: absolutePath
         .optional()
         .describe(
@@ -87,7 +91,7 @@ export const user = defineKind({
     'Several roles may declare one user. With `append`, the user joins the groups of all of them. If any other parameter differs, the site is rejected.',
     'Once no role declares a group that `append` added, the user is removed from it.',
     'Removing a user keeps the home directory.',
-    'A rollback does not change the password, because old hashes are not kept.',
+    'A rollback warns that it cannot restore a password, because old hashes are not kept.',
     'Plans name the logins that end when a user is removed, or gets a shell such as /usr/sbin/nologin.',
     '`locked: false` keeps an expiry date that was set on the host. Plans warn once that date has passed.',
     'Locking replaces an expiry date, and keeps the password and the keys. Open sessions continue, and the plan names them.',

@@ -44,6 +44,8 @@ export type UndeclaredAction =
       readonly there: boolean;
       readonly made: boolean;
       readonly steps?: readonly RecordedStep[];
+      /** Names the part of the previous state that cannot be restored. */
+      readonly unsaved?: string | undefined;
       /** Called in place of the write. If it returns a reason, the resource is kept. Otherwise it is restored. */
       readonly whyKeep?: (host: Host) => Promise<string | undefined>;
     };

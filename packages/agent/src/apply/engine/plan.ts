@@ -107,8 +107,10 @@ async function planOne(
 
 function warningsOf(bound: BoundResource, found: Observed<object>, followsWrites: boolean): readonly Warning[] {
   const { provider, params, resource, instead, omitted = [] } = bound;
-  if (instead !== undefined) return [];
   const { kind, key } = resource;
+  if (instead?.do === 'restore' && instead.unsaved !== undefined)
+    return [{ kind, key, sentence: `the rollback cannot restore ${instead.unsaved}`.slice(0, 500) }];
+  if (instead !== undefined) return [];
   const state = found.is === 'present' ? found.state : undefined;
   return [
     ...omitted.map((name) => `\`${name}\` is no longer declared, which does not reset it`),

@@ -25,6 +25,7 @@ const remover = (provider: AnyProvider, options: { readonly always: boolean }): 
   ...(provider.affects === undefined ? {} : { affects: provider.affects }),
   ...(provider.footprint === undefined ? {} : { footprint: provider.footprint }),
   ...(provider.capture === undefined ? {} : { capture: provider.capture }),
+  ...(provider.unsaved === undefined ? {} : { unsaved: provider.unsaved }),
   ...(provider.restore === undefined ? {} : { restore: provider.restore }),
 });
 

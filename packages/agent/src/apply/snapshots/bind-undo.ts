@@ -38,7 +38,7 @@ async function bindOne(
   past: InstanceHistory,
   context: LeftoverContext,
 ): Promise<BoundResource> {
-  const { resource, place, prior, there, made, steps } = record;
+  const { resource, place, prior, there, made, steps, unsaved } = record;
   const provider = providerOf(resource, context.by);
   const kept = (reason: string): BoundResource => ({
     ...bindWithoutSecrets(resource, index, UNSEEN, context),
@@ -57,5 +57,10 @@ async function bindOne(
   const beside = others.length === 0 && prior.released === undefined ? undefined : provider.shared?.priorBeside;
   const desired = (await beside?.(bound.host, bound.params, prior, others.map(blankedParams))) ?? prior;
   const restorer = restoreProvider(provider, desired, resource.key);
-  return { ...bound, provider: restorer, place, instead: { do: 'restore', there, made, ...(steps && { steps }) } };
+  return {
+    ...bound,
+    provider: restorer,
+    place,
+    instead: { do: 'restore', there, made, unsaved, ...(steps && { steps }) },
+  };
 }

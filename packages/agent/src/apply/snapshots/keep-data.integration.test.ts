@@ -23,7 +23,11 @@ beforeEach(async () => {
     makeDirectory: (path, options) => host.makeDirectory(path, options),
     removeEntry: (path) => host.removeEntry(path),
   });
-  site.startAgent({ providers: { ...providers, user: site.memory.setting as AnyProvider }, hostFor });
+  const lossy: AnyProvider = {
+    ...providers.file,
+    unsaved: async (_host, { params }) => (params.path === '/srv/a' ? 'its history' : undefined),
+  };
+  site.startAgent({ providers: { ...providers, file: lossy, user: site.memory.setting as AnyProvider }, hostFor });
   await site.linked();
 });
 afterEach(() => site.end());
@@ -95,4 +99,10 @@ test("a rollback removes a new directory that holds only the run's own files", a
   expect(await warningsOfRollback(run)).toEqual([]);
   expect((await apply([], run)).outcome).toBe('changed');
   expect([await host.stat('/srv/app'), site.memory.settings.has('app')]).toEqual([undefined, false]);
+});
+
+test('a rollback warns about the state that a snapshot did not save, even if nothing else differs', async () => {
+  const { run } = await apply([declare('file', '/srv/a', { path: '/srv/a', content: '', encoding: 'utf8' })]);
+  await host.removeEntry('/srv/a');
+  expect(await warningsOfRollback(run)).toEqual([expect.stringContaining('the rollback cannot restore its history')]);
 });

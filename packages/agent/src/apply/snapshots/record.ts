@@ -15,6 +15,8 @@ export interface SnapshotRecord {
   readonly made: boolean;
   /** Null if the kind can't capture its state, and so can't be undone. */
   readonly prior: Prior | null;
+  /** Names the part of the previous state that `prior` cannot restore. */
+  readonly unsaved?: string | undefined;
   /**
    * The steps of a package transaction. They are only known after the snapshot was taken, so each transaction adds a
    * further record for the resource, without a `prior`.

@@ -74,13 +74,16 @@ async function capture(write: PendingWrite, work: ActiveWork, { journal }: WorkD
   const { provider, host, params, resource, instead } = write.bound;
   // For a removal or a rollback, `found` comes from a wrapper and is not the kind's own state.
   const found = instead === undefined ? write.found : undefined;
-  const prior = await (provider.capture?.(host, params, found) ?? null)?.catch((cause: unknown) => {
+  const fail = (cause: unknown): never => {
     const code = codeOf(cause) ?? 'internal';
     const message = `${idOf(write.bound)} was not changed: cannot snapshot its current state: ${messageOf(cause)}`;
     throw new AgentError(code, message, { cause });
-  });
+  };
+  const prior = await provider.capture?.(host, params, found)?.catch(fail);
+  const state = found?.is === 'present' ? found.state : undefined;
+  const unsaved = await provider.unsaved?.(host, { params, state, going: instead?.do === 'remove' }).catch(fail);
   const made = journal.state.ledger.made[idOf(write.bound)] === true;
-  const record = { resource, place: placeOf(write, work), there: exists(write), made, prior: prior ?? null };
+  const record = { resource, place: placeOf(write, work), there: exists(write), made, prior: prior ?? null, unsaved };
   const before = activeOf(journal.state, work.message.assignment)?.effects?.activity;
   // An earlier step may have stopped the service. A rollback must still leave it running.
   const wasRunning =

@@ -29,7 +29,7 @@ export async function liveObjects(
 }
 
 /** Objects per kubectl call. Larger batches would exceed the timeout for queries. */
-const BATCH_SIZE = 200;
+export const BATCH_SIZE = 200;
 
 /** Reads objects of one cluster, using one `get` and one dry run per batch. */
 export async function inspectObjects(

@@ -13,6 +13,7 @@ import { warnedIn } from '../object/diagnosis.ts';
 import { fieldsOf } from '../object/fields.ts';
 import type { Json, JsonObject } from '../object/manifest.ts';
 import { UNREADABLE, unreadableWarnings, withoutProgram } from '../object/unreadable.ts';
+import { editWarnings } from './edits.ts';
 import {
   describedAs,
   digestIn,
@@ -32,6 +33,8 @@ type Params = ParamsOf<typeof release>;
 type ReleaseState = Readonly<Record<string, Json>>;
 
 const EXTRA_VALUES = 'also set';
+/** Warnings about its objects. They are not compared, because an autoscaler may change a field on purpose. */
+const EDITS = 'edits';
 const UNKNOWN_DIGEST = 'unknown';
 const valueFields = ({ values }: Pick<Params, 'values'>): ReleaseState =>
   Object.fromEntries([...fieldsOf({ values: values as JsonObject })].filter(([path]) => path !== 'values'));
@@ -58,6 +61,7 @@ async function readOne(
     ...(params.digest === undefined ? {} : { chart: await digestOf(host, params) }),
     status: found.status,
     [EXTRA_VALUES]: extra.length === 0 ? null : extra,
+    ...(host.isPlan && found.status === 'deployed' ? { [EDITS]: [...(await editWarnings(host, params))] } : {}),
   };
   return { is: 'present', state: { ...current, ...state } };
 }
@@ -159,7 +163,7 @@ export const provider: Provider<Params, ReleaseState> = {
     for (const { params } of changes) await install(host, params);
   },
   remove: uninstall,
-  warnings: (_, state) => unreadableWarnings(state),
+  warnings: (_, state) => [...unreadableWarnings(state), ...((state?.[EDITS] ?? []) as readonly string[])],
   async affects(host, { params, going }) {
     const claims = going ? await claimsOf(host, params) : [];
     return claims.map((claim) => `the PersistentVolumeClaim ${claim} and its data will also be deleted`);

@@ -59,7 +59,7 @@ helmRelease('web', {
   values: { replicas: 3, database: { password: params.password } },
 })`,
   notes: [
-    "A plan compares the chart version and the given values. It does not detect manual changes to the release's objects.",
+    'A plan compares the chart version and the given values. With `kubectl` and a current agent, it also warns if an object was deleted, or a field that the chart sets was changed. That alone does not cause an upgrade.',
     "An apply waits until all of the chart's objects are ready. On timeout, an upgrade is rolled back to the previous revision, and a first installation is removed.",
     "To use a chart from the controller's artifact store, declare an `artifact` before the release. Set `digest` to detect a chart that changed without a new version.",
     'Removing the release uninstalls all of its objects, except those that the chart marks to keep. The plan lists the PersistentVolumeClaims that will be deleted.',

@@ -1,0 +1,109 @@
+import { FakeHost, type Given } from './fake-host.ts';
+import { NO_EFFECT } from './host/kernel.ts';
+import { type KnownKind, kinds } from './kinds.ts';
+import { providers } from './providers.ts';
+import { unrequiredWarning } from './pythonEnv/unrequired.ts';
+
+const FULL: Given = { files: { '/srv/a/data': '' } };
+const EMPTY: Given = { files: { '/srv/a': { type: 'directory' } } };
+const planned = (kind: KnownKind, declared: object, state?: object | 'removed') => ({
+  params: kinds[kind].params.parse(declared),
+  state: state === 'removed' ? undefined : state,
+  going: state === 'removed',
+});
+const affects = (kind: KnownKind, declared: object, given: Given, state?: object) =>
+  providers[kind].affects?.(new FakeHost(given), planned(kind, declared, state));
+
+const psql = (seesHashes: boolean): Given => ({
+  files: { '/usr/bin/psql': '' },
+  commands: [{ argv: ['psql', '…'], stdout: JSON.stringify({ seesHashes }) }],
+});
+const ARTIFACT = { path: '/opt/a', version: '1', sha256: 'a'.repeat(64), format: 'tar', strip: 0 };
+const [CONTENTS, PASSWORD] = ['the contents of the directory', 'the previous password'];
+
+test.each<[KnownKind, string | undefined, object, Given, object | 'removed' | undefined]>([
+  ['absent', CONTENTS, { path: '/srv/a' }, FULL, {}],
+  ['absent', undefined, { path: '/srv/a' }, EMPTY, {}],
+  ['directory', CONTENTS, { path: '/srv/a' }, FULL, 'removed'],
+  ['directory', undefined, { path: '/srv/a' }, FULL, {}],
+  ['user', PASSWORD, { name: 'ann' }, {}, { password: 'another' }],
+  ['user', PASSWORD, { name: 'ann' }, { files: { '/etc/shadow': 'ann:$y$a:1::::::\n' } }, 'removed'],
+  ['user', undefined, { name: 'ann' }, {}, { password: 'as declared' }],
+  ['user', undefined, { name: 'ann' }, {}, undefined],
+  ['postgresUser', PASSWORD, { name: 'ann' }, psql(false), { password: 'another' }],
+  ['postgresUser', undefined, { name: 'ann' }, psql(true), { password: 'another' }],
+  ['artifact', 'the previous options (strip 1)', ARTIFACT, {}, { layout: 'strip 1' }],
+  ['artifact', undefined, ARTIFACT, {}, { layout: 'strip 0, owner root:root' }],
+])('%s names the state that a rollback cannot restore: %s', async (kind, expected, declared, given, state) => {
+  expect(await providers[kind].unsaved?.(new FakeHost(given), planned(kind, declared, state))).toBe(expected);
+});
+
+test.each<[KnownKind, object, object]>([
+  ['sysctl', { name: 'vm.swappiness', value: '1' }, { name: 'vm.swappiness', value: '60' }],
+  ['hugepages', { enabled: 'never' }, { enabled: 'always' }],
+  ['kernelModule', { name: 'overlay', blacklist: true }, { name: 'overlay' }],
+  ['swap', { path: '/swap', on: true, sizeMiB: 64 }, { path: '/swap', on: false }],
+])('%s warns in a container only if the kernel differs', async (kind, differing, same) => {
+  const files = {
+    '/proc/1/mounts': 'proc /proc/sys proc ro 0 0\nsysfs /sys sysfs ro 0 0\n',
+    '/proc/sys/vm/swappiness': '60\n',
+    '/proc/swaps': 'Filename Type Size Used Priority\n',
+    '/sys/kernel/mm/transparent_hugepage/enabled': '[always] never\n',
+    '/sys/module/overlay/initstate': 'live\n',
+  };
+  expect(await affects(kind, differing, { files })).toEqual([NO_EFFECT]);
+  expect(await affects(kind, same, { files })).toEqual([]);
+});
+
+test('user warns about files in the previous home', async () => {
+  const [declared, state] = [{ name: 'ann', home: '/srv/b' }, { home: '/srv/a' }];
+  expect(await affects('user', declared, FULL, state)).toEqual(['the files in /srv/a are not moved to /srv/b']);
+  expect(await affects('user', declared, EMPTY, state)).toEqual([]);
+});
+
+test('aptRepository warns about a .list file with the same address and suite', async () => {
+  const declared = {
+    name: 'a',
+    uris: ['https://a.test/deb'],
+    suites: ['stable'],
+    components: ['main'],
+    keyFile: '/a.asc',
+  };
+  const files = {
+    '/etc/apt/sources.list.d/vendor.list': 'deb [arch=amd64 signed-by=/a.asc] https://a.test/deb/ stable main\n',
+    '/etc/apt/sources.list.d/beta.list': 'deb https://a.test/deb beta main\n# deb https://a.test/deb stable main\n',
+  };
+  expect(await affects('aptRepository', declared, { files })).toEqual([expect.stringContaining('vendor.list')]);
+});
+
+test.each([
+  ['a@.service', 'a@1.service'],
+  ['a.service', 'a.service'],
+])('unit warns if the new targets of %s do not reach %s', async (name, id) => {
+  const wantedBy = (target: string): string => `[Install]\nWantedBy=${target}.target\n`;
+  const given = (state: string): Given => ({
+    files: { [`/usr/lib/systemd/system/${name}`]: wantedBy('old') },
+    commands: [{ argv: ['systemctl', 'show', '…'], stdout: `Id=${id}\nUnitFileState=${state}` }],
+  });
+  const changed = { name, content: wantedBy('new') };
+  expect(await affects('unit', changed, given('enabled'))).toEqual([expect.stringContaining(`reenable ${id}`)]);
+  expect(await affects('unit', changed, given('disabled'))).toEqual([]);
+  expect(await affects('unit', { name, content: wantedBy('old') }, given('enabled'))).toEqual([]);
+});
+
+test('mysqlDatabase warns about a new collation only if it has tables', async () => {
+  const given = (stdout: string): Given => ({
+    files: { '/usr/bin/mariadb': '' },
+    commands: [{ argv: ['/usr/bin/mariadb', '…'], stdout }],
+  });
+  const [declared, state] = [{ name: 'a', collation: 'utf8mb4_bin' }, { collation: 'latin1_bin' }];
+  expect(await affects('mysqlDatabase', declared, given('1\n'), state)).toEqual([expect.stringContaining('ALTER')]);
+  expect(await affects('mysqlDatabase', declared, given(''), state)).toEqual([]);
+});
+
+test('pythonEnv names the packages that pip did not need', () => {
+  const output = 'Requirement already satisfied: Flask-Login>=0.6 in ./lib (0.6.3)\nSuccessfully installed shop-1.0\n';
+  const required = ['pip==23.0', 'flask_login==0.6.3', 'shop==1.0'];
+  expect(unrequiredWarning(required, output)).toBeUndefined();
+  expect(unrequiredWarning([...required, 'flask==3.0'], output)).toMatch(/uninstall: flask$/);
+});
