@@ -54,6 +54,8 @@ test.each<[string, string, () => Promise<string> | Buffer | undefined]>([
 test('an excluded artifact may be missing', async () => {
   using _ = change(`blobs/${sha256}`);
   expect((await requestBackup('?without=artifacts')).status).toBe(200);
+  await cli('backup', 'slim', '--data', live.data, '--without', 'artifacts');
+  expect((await cli('check', 'slim')).stderr).not.toContain('warning: the backup');
 });
 
 test('--allow-incomplete writes a backup that can be restored', async () => {
@@ -61,7 +63,12 @@ test('--allow-incomplete writes a backup that can be restored', async () => {
   using _unknown = change('ca/ca.key~', otherKey());
   await expect(cli('backup', 'file', '--data', live.data)).rejects.toThrow('pass --allow-incomplete');
   expect((await cli('backup', 'file', '--data', live.data, '--allow-incomplete')).stderr).toContain('was not checked');
-  expect((await cli('restore', 'file', '--data', 'restored')).stdout).toContain('not in the backup: 1 artifact');
+  const stderr = expect.stringContaining(`warning: the backup is incomplete: it lacks blobs/${sha256}.`);
+  expect(await cli('check', 'file')).toMatchObject({ stderr });
+  expect(await cli('restore', 'file', '--data', 'restored')).toEqual({
+    stdout: expect.stringContaining('not in the backup: 1 artifact'),
+    stderr,
+  });
 });
 
 test('a damaged blob fails the backup with a pointer to the log', async () => {

@@ -112,6 +112,19 @@ test('a limited token sees nothing of other hosts', async () => {
   await expect(fleet.call('backups.list', { use: 'ledger' }, token)).rejects.toThrow('all of its hosts');
 });
 
+test('names the members that an apply with --limit left with other settings', async () => {
+  async function mixedAfter(name: string, revision: string, limit: string | null) {
+    await fleet.apply(await fleet.upload('backed-up-pair', { path: `${path}-${name}`, revision }), undefined, {
+      limit,
+    });
+    const { uses } = await fleet.call('backups.list', { use: 'pair' });
+    return uses[0]?.problems.find(({ kind }) => kind === 'mixed')?.message;
+  }
+  await mixedAfter('old', 'one', null);
+  expect(await mixedAfter('new', 'two', 'host = staging-1')).toContain('has not been applied to prod-1,');
+  expect(await mixedAfter('new', 'three', 'host = prod-1')).toBeUndefined();
+});
+
 test('an empty mount point makes the list stale, not empty', async () => {
   renameSync(path, `${path}-unmounted`);
   mkdirSync(path);

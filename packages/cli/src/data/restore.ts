@@ -21,6 +21,7 @@ export async function restoreData(context: Context, file: string, options: Resto
   const { newHosts = false } = options;
   const restored = await restoreBackup(data, name, source, database, { checkOrigin, newHosts }).finally(end);
   const databaseFlag = database === undefined ? '' : ` --database-file ${options.databaseFile ?? 'FILE'}`;
+  if (restored.warning !== undefined) context.stderr.write(`warning: ${restored.warning}\n`);
   context.stdout.write(restoredText(data, restored, databaseFlag, newHosts));
 }
 
@@ -28,6 +29,7 @@ export async function restoreData(context: Context, file: string, options: Resto
 export async function checkBackup(context: Context, file: string, options: OpenOptions): Promise<void> {
   const { name, source, checkOrigin, end } = await openBackup(context, file, options);
   const manifest = await verifyBackup(name, source, checkOrigin).finally(end);
+  if (manifest.warning !== undefined) context.stderr.write(`warning: ${manifest.warning}\n`);
   context.stdout.write(`${name} is intact: ${formatTime(manifest.at)}; ${contentsOf(manifest)}\n`);
 }
 

@@ -19,6 +19,7 @@ const adviceFor = ({ use, configured }: BackupStatus): Readonly<Record<BackupPro
   foreign: 'set another `name` in `backups`, or adopt them if this cluster replaces that one',
   'wrong-key': `set the original key again. The members may have it in ${PROGRAMS_DIRECTORY}/backups-${use}.checked-key.secret`,
   elsewhere: `keep that repository until there is a newer backup: controller backup ${use}`,
+  mixed: 'apply the site to all members',
   schedule: 'controller schedules',
   unchecked: 'on the host: journalctl -u rolecall-agent',
 });

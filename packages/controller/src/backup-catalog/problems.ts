@@ -106,7 +106,15 @@ const foreign: Check = ({ listing }) =>
     ? { kind: 'foreign', message: 'the backups in its repository belong to another cluster' }
     : undefined;
 
+const mixed: Check = ({ use: { differing = [], error } }) =>
+  differing.length === 0 || error !== undefined
+    ? undefined
+    : {
+        kind: 'mixed',
+        message: `the latest \`backups\` setting has not been applied to ${differing.join(', ')}, so backups may be incomplete or go elsewhere`,
+      };
+
 export const findProblems = (evidence: Evidence): readonly BackupProblem[] =>
-  [doubt, late, failed, warnings, missing, held, retention, unreadable, foreign].flatMap(
+  [doubt, late, failed, warnings, missing, held, retention, unreadable, foreign, mixed].flatMap(
     (check) => check(evidence) ?? [],
   );

@@ -1,4 +1,5 @@
-import type { Sha256, SiteDocument } from '@rolecall/protocol';
+import { isDeepStrictEqual } from 'node:util';
+import type { JsonObject, Sha256, SiteDocument } from '@rolecall/protocol';
 import { BACKUPS_PARAM } from '@rolecall/protocol/backups/settings';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { flatMapAsync } from '../async-arrays.ts';
@@ -10,6 +11,7 @@ import { checkSite, isOfDrill, type PlanDeps, withEnrolledHosts, withScopes } fr
 import { confinedTo } from '../plan/scope/confined.ts';
 import { refreshSecrets } from '../plan/secrets/refresh-secrets.ts';
 import { type AppliedState, appliedStates, newestFirst, sitesOnHosts } from '../store/applied/applied-state.ts';
+import { findHost } from '../store/hosts/hosts.ts';
 import { backupSettings, locationOf, type Retention, type Subject, saveIfPossible } from '../stored-backups/records.ts';
 import { resolveSettings } from './resolve-settings.ts';
 
@@ -26,16 +28,24 @@ export interface StatefulUse extends Subject {
   /** Since when the schedule has been applied. */
   readonly since?: number;
   readonly retention?: Retention;
+  /** Members that were last applied with other settings, for example because of `--limit`. */
+  readonly differing?: readonly string[];
 }
 
-type Declared = Pick<StatefulUse, 'use' | 'setting' | 'canBackUp'>;
+interface Declared extends Pick<StatefulUse, 'use' | 'setting' | 'canBackUp'> {
+  readonly onHosts?: JsonObject | undefined;
+}
+
+/** Returns the settings that members act on. The controller runs drills, and all backups without a repository. */
+const settingsOnHosts = ({ drill: _, ...settings }: JsonObject): JsonObject | undefined =>
+  settings.repository === undefined ? undefined : settings;
 
 const declaredIn = ({ uses, roles }: SiteDocument): readonly Declared[] =>
   uses.flatMap(({ use, role: name, params }): Declared[] => {
     const role = roles.find((other) => other.name === name);
     const canBackUp = role?.recipes?.includes('backup') ?? false;
     const given = params[BACKUPS_PARAM];
-    if (given) return [{ use, canBackUp, setting: 'set' }];
+    if (given) return [{ use, canBackUp, setting: 'set', onHosts: settingsOnHosts(given as JsonObject) }];
     return canBackUp || role?.storesData ? [{ use, canBackUp, setting: given === false ? 'off' : 'unset' }] : [];
   });
 
@@ -69,10 +79,27 @@ export class StatefulUses {
           ...unknown,
           error: messageOf(error),
         }));
-        if (evaluated !== undefined) found.push(evaluated);
+        if (evaluated !== undefined) found.push({ ...evaluated, differing: await this.#differing(use, members) });
       }
     }
     return found;
+  }
+
+  async #differing(use: string, members: readonly AppliedState[]): Promise<readonly string[]> {
+    const { database } = this.#planning.services;
+    const versions = await flatMapAsync(
+      [...Map.groupBy(newestFirst(members), ({ bundle }) => bundle)],
+      async ([bundle, states]) => {
+        // A version that cannot be evaluated is not known to back up to any repository.
+        const declared = bundle === null ? [] : await this.#declaredIn(bundle).catch(() => []);
+        return [{ states, settings: declared.find((other) => other.use === use)?.onHosts }];
+      },
+    );
+    return versions
+      .filter(({ settings }) => !isDeepStrictEqual(settings, versions[0]?.settings))
+      .flatMap(({ states }) => states.map(({ instance }) => partsOfInstance(instance).host))
+      .filter((host) => findHost(database, host)?.revoked !== true)
+      .sort();
   }
 
   async inSite(bundle: Sha256, { scopes = [], reach, operator }: Caller): Promise<readonly StatefulUse[]> {

@@ -40,6 +40,7 @@ export const BackupProblem = z.strictObject({
     'foreign',
     'wrong-key',
     'elsewhere',
+    'mixed',
     'schedule',
     'unchecked',
   ]),

@@ -5,6 +5,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { lockData } from '../../store/disk/data-lock.ts';
 import { syncDirectory } from '../../store/disk/write-file.ts';
 import type { BackupManifest } from './manifest.ts';
+import { missingFilesWarning } from './missing-files.ts';
 import { checkEmptyDatabase, importDirectory } from './postgres.ts';
 import { type CheckOrigin, readBackup, type TakePart } from './read.ts';
 import { type Settled, settleStore } from './settle-store.ts';
@@ -13,6 +14,7 @@ import { writeAll } from './write-all.ts';
 
 export interface Restored extends Settled {
   readonly manifest: BackupManifest;
+  readonly warning: string | undefined;
 }
 
 interface RestoreOptions {
@@ -43,6 +45,7 @@ export async function restoreBackup(
     for (const subdir of ['', 'ca', 'services-ca', 'blobs']) await mkdir(join(stagingDir, subdir), { mode: 0o700 });
     const manifest = await readBackup(name, source, writeInto(stagingDir), checkOrigin);
     verifyContents(name, manifest, stagingDir);
+    const warning = await missingFilesWarning(manifest, stagingDir);
     const settled = await settleStore(stagingDir, manifest, newHosts);
     if (database !== undefined) await importDirectory(stagingDir, database, () => rmSync(join(stagingDir, 'store.db')));
     for (const subdir of ['ca', 'services-ca', 'blobs', '']) syncDirectory(join(stagingDir, subdir));
@@ -50,7 +53,7 @@ export async function restoreBackup(
     checkFree(dir);
     await rename(stagingDir, dir);
     syncDirectory(dirname(dir));
-    return { manifest, ...settled };
+    return { manifest, warning, ...settled };
   } finally {
     await rm(stagingDir, { recursive: true, force: true });
   }

@@ -4,6 +4,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { findDamage } from '../../store/disk/integrity.ts';
 import { largeTmpdir } from './large-tmpdir.ts';
 import type { BackupManifest } from './manifest.ts';
+import { missingFilesWarning } from './missing-files.ts';
 import { type CheckOrigin, discardPart, readBackup, type TakePart } from './read.ts';
 import { writeAll } from './write-all.ts';
 
@@ -18,7 +19,7 @@ export async function verifyBackup(
   name: string,
   source: AsyncIterable<Uint8Array>,
   checkOrigin?: CheckOrigin,
-): Promise<BackupManifest> {
+): Promise<BackupManifest & { readonly warning: string | undefined }> {
   const dir = await mkdtemp(join(await largeTmpdir(), 'rolecall-check-'));
   try {
     const path = join(dir, 'store.db');
@@ -29,7 +30,7 @@ export async function verifyBackup(
     };
     const manifest = await readBackup(name, source, take, checkOrigin);
     verifyContents(name, manifest, dir);
-    return manifest;
+    return { ...manifest, warning: await missingFilesWarning(manifest, dir) };
   } finally {
     await rm(dir, { recursive: true, force: true });
   }

@@ -8,6 +8,7 @@ import { artifactOf, artifactsOfVersion, isIncompleteBackup, listArtifacts } fro
 import { diskBackups } from '../../stored-backups/disk-backups.ts';
 import { listingName, listings, type Subject } from '../../stored-backups/records.ts';
 import { dateText, type Row, repositoryRows } from '../../stored-backups/repository-rows.ts';
+import { laterJobWarnings } from './later-jobs.ts';
 
 /** After a loss, the newest backup may be one of an empty cluster. */
 function holdWarnings({ scope }: Services, rows: readonly Row[], chosen: Row | undefined): readonly string[] {
@@ -25,6 +26,7 @@ async function repositoryNotes(
   services: Services,
   { site, use, settings }: Subject,
   id: string,
+  isRestore: boolean,
 ): Promise<readonly string[]> {
   const listing = await listings.get(services.database, listingName(site, use, settings));
   const rows = listing?.hosts.every((host) => services.scope?.sees(host) ?? true) ? repositoryRows(listing) : [];
@@ -33,10 +35,16 @@ async function repositoryNotes(
   return [
     `uses the backup ${id}, taken on ${dateText(backup.started)} (${sizeText(backup.bytes)})`,
     ...holdWarnings(services, rows, backup),
+    ...(isRestore ? await laterJobWarnings(services, site, backup.started) : []),
   ];
 }
 
-async function artifactNotes(services: Services, subject: Subject, checksum: string): Promise<readonly string[]> {
+async function artifactNotes(
+  services: Services,
+  subject: Subject,
+  checksum: string,
+  isRestore: boolean,
+): Promise<readonly string[]> {
   const { database } = services;
   const { use } = subject;
   const from = Sha256.safeParse(checksum).data;
@@ -46,16 +54,14 @@ async function artifactNotes(services: Services, subject: Subject, checksum: str
   const files = [backup, ...siblings.filter(({ name, sha256 }) => sha256 !== from && name.startsWith(`${use}.`))];
   const size = sizeText(files.reduce((sum, file) => sum + file.size, 0));
   const rows = (await diskBackups(services, subject, await listArtifacts(database))).map(({ row }) => row);
+  const row = rows.find(({ id }) => id === backup.version);
   return [
     `uses the backup ${artifactTitle(backup)}, stored on ${dateText(backup.added)} (${size}${files.length > 1 ? ` in ${files.length} files` : ''})`,
     ...((await isIncompleteBackup(database, backup.sha256))
       ? ['warning: the run that made this backup did not succeed, so it may be incomplete']
       : []),
-    ...holdWarnings(
-      services,
-      rows,
-      rows.find(({ id }) => id === backup.version),
-    ),
+    ...holdWarnings(services, rows, row),
+    ...(isRestore ? await laterJobWarnings(services, subject.site, row?.started ?? backup.added) : []),
   ];
 }
 
@@ -74,6 +80,7 @@ export async function backupNotes(
     services,
     { site, use, hosts, settings },
     from,
+    recipe === 'restore',
   );
   return notes.map((note) => ({ event: 'noted', about: use, note }));
 }
