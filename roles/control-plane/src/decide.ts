@@ -12,6 +12,10 @@ export interface Found {
   readonly hasKeys?: true;
   /** Set if the host still has a backup script that writes no manifest. */
   readonly withoutManifests?: true;
+  /** Set if the API server has an EncryptionConfiguration. */
+  readonly isEncrypted?: true;
+  /** Set if one of the cluster's CAs expires within a year. */
+  readonly caExpires?: true;
   /** Checksum of the CA certificate, which identifies the cluster. */
   readonly authority?: string;
   /** Whether the API server uses a `local` or an `external` etcd. */
@@ -45,6 +49,8 @@ export function readFound({ stdout }: RawAnswers['command']): Found {
     ...(has('no-data') ? { lostData: true } : {}),
     ...(has('data') ? { hasData: true } : {}),
     ...(has('no-manifests') ? { withoutManifests: true } : {}),
+    ...(has('encrypted') ? { isEncrypted: true } : {}),
+    ...(has('ca-expires') ? { caExpires: true } : {}),
     ...(has('keys') ? { hasKeys: true } : {}),
     ...(authority === undefined ? {} : { authority }),
     ...(etcd === undefined ? {} : { etcd }),
@@ -54,6 +60,7 @@ export function readFound({ stdout }: RawAnswers['command']): Found {
 }
 
 export interface Decision {
+  readonly warnings?: readonly string[];
   /** The host that bootstraps the cluster or already has it. The other hosts join. */
   readonly founder: string;
   /** True if no host has a control plane yet. */

@@ -12,6 +12,11 @@ cd /etc/kubernetes 2>/dev/null || exit 0
 [ ! -e manifests/kube-apiserver.yaml ] || [ -e founding ] || echo control-plane
 [ ! -e manifests/etcd.yaml ] || [ -e /var/lib/etcd/member ] || echo no-data
 [ ! -e pki/ca.crt ] || echo "authority $(sha256sum <pki/ca.crt | cut -c 1-64)"
+! grep -qs '^[^#]*--encryption-provider-config' manifests/kube-apiserver.yaml || echo encrypted
+for authority in pki/ca.crt pki/front-proxy-ca.crt pki/etcd/ca.crt; do
+  # Within a year.
+  ! openssl x509 -noout -checkend 31536000 -in "$authority" 2>/dev/null | grep -q 'will expire' || echo ca-expires
+done
 if [ -e new-keys ] || { [ -s pki/ca.key ] && [ -s pki/sa.key ]; }; then
   echo keys
 fi

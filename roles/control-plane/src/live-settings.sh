@@ -21,8 +21,15 @@ proxy=$(/opt/kubernetes/current/kubectl --kubeconfig=/etc/kubernetes/admin.conf 
   --namespace=kube-system get configmap kube-proxy --ignore-not-found --output 'jsonpath={.data.config\.conf}')
 printf '%s\n' "$proxy" | tr -d "\"'" | awk '
   BEGIN { path[0] = "proxy" }
+  # The last line of a list has all items, and replaces the earlier ones.
+  $1 == "-" {
+    items = items "," $2
+    print path[depth] "\t" substr(items, 2)
+    next
+  }
   sub(/:( |$)/, " ") {
     depth = (index($0, $1) + 1) / 2
     path[depth] = path[depth - 1] "." $1
-    print path[depth] "\t" $2
+    items = ""
+    print path[depth] "\t" ($2 == "null" || $2 == "[]" ? "" : $2)
   }'

@@ -2,7 +2,7 @@ import { type Declared, type Host, hostPort, liveSettings, programText } from '@
 import { API_PORT } from './network.ts';
 import type { Params } from './params.ts';
 
-const PROGRAM = programText(new URL('./live-settings.sh', import.meta.url));
+export const PROGRAM = programText(new URL('./live-settings.sh', import.meta.url));
 
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
 
@@ -17,7 +17,8 @@ function normalize(value: string): string {
 }
 
 function scalarsIn(value: unknown, path: string): readonly (readonly [string, string])[] {
-  if (value === null || Array.isArray(value)) return [];
+  if (value === null) return [];
+  if (Array.isArray(value)) return value.some((item) => typeof item === 'object') ? [] : [[path, value.join()]];
   if (typeof value !== 'object') return [[path, normalize(`${value}`)]];
   return Object.entries(value).flatMap(([key, inner]) => scalarsIn(inner, `${path}.${key}`));
 }

@@ -55,13 +55,17 @@ describe('a control plane', () => {
   test('checks the parameters that only apply to a new cluster, as Kubernetes spells them', () => {
     const more = {
       names: ['kube.example.org'],
-      proxy: { mode: 'ipvs', ipvs: { syncPeriod: '90s', minSyncPeriod: '0.5s' } },
+      proxy: {
+        mode: 'ipvs',
+        ipvs: { syncPeriod: '90s', minSyncPeriod: '0.5s', excludeCIDRs: ['10.1.0.0/16', 'fd00::/8'] },
+      },
     };
     expect(found(resources('control-1', more), 'liveSettings:control plane')).toHaveProperty('expected', {
       'names: kube.example.org': 'certified',
       'proxy.mode': 'ipvs',
       'proxy.ipvs.syncPeriod': '1m30s',
       'proxy.ipvs.minSyncPeriod': '500ms',
+      'proxy.ipvs.excludeCIDRs': '10.1.0.0/16,fd00::/8',
     });
   });
 

@@ -36,6 +36,7 @@ import {
 } from './config.ts';
 import { checkEtcdPlacement, type Decision, decide, readFound, restoreCommand } from './decide.ts';
 import { etcdData, etcdGuard, reusesData } from './guard.ts';
+import { keyWarnings } from './key-warnings.ts';
 import { settingsInEffect } from './live-settings.ts';
 import { API_PORT, ETCD_PORTS, JOIN_PORT, KUBELET_PORT } from './network.ts';
 import { type Params, params, type Restoring } from './params.ts';
@@ -147,7 +148,9 @@ export const controlPlane = defineRole({
     refuseTaken(peers, { pods, services });
     const desired = { endpoint: endpointOf(params, use), pods, services, version: release.version };
     checkEtcdPlacement(answers.found, params.etcd === undefined ? 'local' : 'external');
-    return decide(peers, record, answers.found, desired, restoreCommand(context));
+    const decision = decide(peers, record, answers.found, desired, restoreCommand(context));
+    const warnings = keyWarnings(answers.found, params.etcdRelease !== undefined);
+    return warnings.length === 0 ? decision : { ...decision, warnings };
   },
   // The bootstrap node goes first, because the others join it.
   order: ({ decided, instances }) =>

@@ -125,3 +125,19 @@ export function checkSameConfig(host: Host, told: ExistingNodeInfo, found: Found
   checkRoles(host, told, params);
   checkHidden(host.name, told, found, params);
 }
+
+/** Warns about the parts of the adopted servers' configuration that `checkSameConfig` cannot compare. */
+export function uncomparedWarnings(servers: readonly Found[]): readonly string[] {
+  if (servers.length === 0) return [];
+  const hidden = servers.flatMap(({ file = {}, told }) =>
+    Object.keys(file).filter(
+      (name) =>
+        file[name] === null && told?.settings[name] === undefined && !OWNED.test(name) && !IMPLICIT_SETTINGS.test(name),
+    ),
+  );
+  const names = [...new Set(hidden)].join(', ');
+  return [
+    "the take-over replaces the servers' JVM options, and has compared only the heap. Copy any that you added to `jvmOptions`",
+    ...(names === '' ? [] : [`the server hides these settings, so check that the site has the same values: ${names}`]),
+  ];
+}

@@ -218,3 +218,14 @@ describe('an unmanaged cluster', () => {
     expect(takeOver(peers, singleNode({ settings, heap: 3 * 2 ** 30 }), desired(more)).adopts).toEqual(['es-1']);
   });
 });
+
+test('only a take-over warns about the configuration that it cannot compare', () => {
+  const file = { 'cluster.name': null, 'xpack.security.authc.realms.ldap.one.bind_dn': null };
+  const jvm = expect.stringContaining('`jvmOptions`');
+  expect(previousServers(allAbsent).warnings).toEqual([]);
+  expect(previousServers(found({})).warnings).toEqual([jvm]);
+  expect(previousServers(found({ file }, { file })).warnings).toEqual([
+    jvm,
+    expect.stringMatching(/values: [\w.]+bind_dn$/),
+  ]);
+});

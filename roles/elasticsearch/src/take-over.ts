@@ -4,7 +4,7 @@ import type { ExistingNodeInfo, Found } from './found.ts';
 import { paramsOn } from './nodes.ts';
 import type { Params } from './params.ts';
 import { CONFIG } from './paths.ts';
-import { checkSameConfig, MIGRATION_HINT } from './same-config.ts';
+import { checkSameConfig, MIGRATION_HINT, uncomparedWarnings } from './same-config.ts';
 import { checkSecurity } from './same-security.ts';
 import { numbersOf, seriesOf } from './series.ts';
 import type { Decision } from './topology.ts';
@@ -103,7 +103,7 @@ function checkOrphanedData(
   );
 }
 
-/** Returns where each adopted server runs, and warnings about leftover JVM options. */
+/** Returns where each adopted server runs, and warnings about its configuration. */
 export function previousServers(found: Before['found']): {
   previous: NonNullable<Decision['previous']>;
   warnings: readonly string[];
@@ -116,12 +116,15 @@ export function previousServers(found: Before['found']): {
         { unit: runs[0]?.unit ?? UNIT, config: (configDirectories[0] ?? CONFIG).replace(/\/+$/, '') },
       ]),
     ),
-    warnings: servers.flatMap(([host, { options = [] }]) =>
-      options.map(
-        (file) =>
-          `${file} on ${host} stays in effect, and may override heap and jvmOptions. Move its options into the site, and delete it`,
+    warnings: [
+      ...uncomparedWarnings(servers.map(([, server]) => server)),
+      ...servers.flatMap(([host, { options = [] }]) =>
+        options.map(
+          (file) =>
+            `${file} on ${host} stays in effect, and may override heap and jvmOptions. Move its options into the site, and delete it`,
+        ),
       ),
-    ),
+    ],
   };
 }
 

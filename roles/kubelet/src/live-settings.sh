@@ -1,5 +1,6 @@
 #!/bin/sh
 # usage: live-settings [PATH yes|no|maybe]…    The second word specifies whether KubeletConfiguration has that path.
+# For a feature gate, it is the declared value instead.
 # Prints whether the running kubelet uses each of these settings, for `liveSettings`. It silently ignores unknown names,
 # and prefers its flags and later files. The values are only available from /configz, which a node may not read.
 set -eu
@@ -10,8 +11,10 @@ if [ "$process" = 0 ]; then
   echo 'kubelet is not running' >&2
   exit 1
 fi
-if ! grep -qaF -e --config-dir "/proc/$process/cmdline"; then
-  echo "kubelet runs without --config-dir, so it ignores $directory. See systemctl cat kubelet" >&2
+# Prints each value of a flag, which follows "=" or is the next argument.
+flag_values() { tr '\0' '\n' <"/proc/$process/cmdline" | sed -n "s/^--$1=//p; /^--$1\$/ { n; p; }"; }
+if [ "$(flag_values config-dir | sed -n 's|/*$||; $p')" != "$directory" ]; then
+  echo "kubelet runs without --config-dir=$directory, so it ignores the site's settings. See systemctl cat kubelet" >&2
   exit 1
 fi
 # The program contains the JSON name of every field that it can decode.
@@ -35,13 +38,26 @@ flags=$(tr '\0' '\n' <"/proc/$process/cmdline" | sed -n 's/^--\([^=]*\).*/\1/p' 
   s/^v$/logging.verbosity/
   s/-//g')
 
+# kubelet also reads subdirectories.
 later_file_with() {
-  printf '%s\n' "$directory"/*.conf | sed '0,/50-rolecall.conf$/d' | xargs -rd '\n' grep -lE "^[^#]*\\b$1\"?:" | tail -n 1
+  find "$directory/" -name '*.conf' ! -type d | sort | sed '0,/50-rolecall.conf$/d' | xargs -rd '\n' grep -lE "^[^#]*\\b$1\"?:" | tail -n 1
+}
+
+# usage: feature_gate NAME DECLARED    Prints its effective value.
+feature_gate() {
+  flag_values feature-gates | tr , '\n' | tr -d ' ' |
+    awk -F = -v name="$1" -v value="$2" '$1 == name { value = ($2 ~ /^[1tT]/) ? "true" : "false" } END { print value }'
 }
 
 while [ $# -gt 0 ]; do
   setting=$1 is_field=$2
   shift 2
+  case $is_field in
+    true | false)
+      printf '%s\t%s\n' "$setting" "$(feature_gate "${setting#*.}" "$is_field")"
+      continue
+      ;;
+  esac
   top=${setting%%.*}
   file=$(later_file_with "$top")
   if [ "$is_field" = no ] || ! echo "$fields" | grep -qixF "json:\"${setting##*.}"; then

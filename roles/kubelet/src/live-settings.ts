@@ -24,12 +24,19 @@ export function classifySettings(settings: NodeParams['settings'], version: stri
   return Object.fromEntries(pathsIn(settings).map(([path, isField]) => [path, isField ? 'yes' : other]));
 }
 
+/** Returns the declared feature gates by path. A flag overrides them one by one. */
+export const featureGatesIn = ({ featureGates }: NodeParams['settings']): readonly (readonly [string, string])[] =>
+  Object.entries(featureGates ?? {})
+    .filter(([, value]) => typeof value === 'boolean')
+    .map(([name, value]) => [`featureGates.${name}`, `${value}`]);
+
 /** Warns about the settings that kubelet ignores. */
 export function settingsInEffect({ release, settings }: Pick<NodeParams, 'release' | 'settings'>): Declared {
   const paths = Object.entries(classifySettings({ systemReserved: {}, ...settings }, release.version));
+  const gates = featureGatesIn(settings);
   return liveSettings('kubelet', {
-    expected: Object.fromEntries(paths.map(([path]) => [path, 'used'])),
-    command: ['sh', '-c', LIVE_SETTINGS_PROGRAM, 'live-settings', ...paths.flat()],
+    expected: Object.fromEntries([...paths.map(([path]) => [path, 'used']), ...gates]),
+    command: ['sh', '-c', LIVE_SETTINGS_PROGRAM, 'live-settings', ...paths.flat(), ...gates.flat()],
     waitingFor: 'you to remove its flag from /var/lib/kubelet/kubeadm-flags.env and restart kubelet',
   });
 }

@@ -196,3 +196,10 @@ describe('kubernetes.object', () => {
     expect(String(result.error)).toContain(message);
   });
 });
+
+test('warns about a Job that would run again after the cluster deletes it', () => {
+  const job = { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'migrate', namespace: 'shop' } };
+  const warnings = (spec: JsonObject) => provider.warnings?.(paramsFor({ ...job, spec }), undefined);
+  expect(warnings({ ttlSecondsAfterFinished: 0 })).toEqual([expect.stringContaining('runs it again')]);
+  expect(warnings({})).toEqual([]);
+});

@@ -1,4 +1,4 @@
-import { refuseDowngrade } from './downgrade.ts';
+import { refuseDowngrade, undatedWarnings } from './downgrade.ts';
 
 const change =
   (installed: string, version: string, allowDowngrade = false) =>
@@ -21,4 +21,14 @@ test.each([
   ['2026-02-12', 'patched'],
 ])('allows going from %s to %s', (installed, version) => {
   expect(change(installed, version)).not.toThrow();
+});
+
+test.each([
+  ['2026-02-12', 'patched', 1],
+  ['patched', '2026-02-12', 1],
+  ['patched', 'patched', 0],
+  ['2026-02-12', '2026-02-13', 0],
+])('going from %s to %s gives %i warnings about a missing date', (value, version, count) => {
+  const params = { release: { version, sha256: '' }, allowDowngrade: false };
+  expect(undatedWarnings(params, { 'm-2': { is: 'value', value } })).toHaveLength(count);
 });

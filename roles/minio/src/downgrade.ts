@@ -1,7 +1,7 @@
 import { type Answers, ask, refuse, valuesByHost } from '@rolecall/roles';
 import type { Params } from './params.ts';
 import { SERVER } from './paths.ts';
-import { isOlder } from './versions.ts';
+import { isOlder, timestampOf } from './versions.ts';
 
 /** Queries a host for its installed version. */
 export const askRelease = () =>
@@ -23,4 +23,18 @@ export function refuseDowngrade(
   refuse(
     `cannot downgrade MinIO on ${host} from ${version} to ${release.version}: the older release may not read what the newer one wrote. If the release notes say that it can, apply a site with allowDowngrade: true.`,
   );
+}
+
+/** Warns about a change of release that `refuseDowngrade` cannot judge. */
+export function undatedWarnings(
+  { release, allowDowngrade }: Pick<Params, 'release' | 'allowDowngrade'>,
+  installed: Answers<string>,
+): readonly string[] {
+  const previous = valuesByHost(installed)
+    .map(([, version]) => version)
+    .find((version) => version !== release.version && !(timestampOf(version) && timestampOf(release.version)));
+  if (previous === undefined || allowDowngrade) return [];
+  return [
+    `cannot tell whether MinIO ${release.version} is older than ${previous}, and a downgrade can make objects unreadable. Check that yourself, and include the release's date in \`release.version\``,
+  ];
 }

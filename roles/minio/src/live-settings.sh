@@ -1,6 +1,7 @@
 #!/bin/sh
-# usage: live-settings VARIABLE…
-# Prints the running server's limit on open files, and these variables of its environment.
+# usage: live-settings VARIABLE… -- SENSITIVE_VARIABLE…
+# Prints the running server's limit on open files, and these variables of its environment. Of the sensitive ones, it
+# checks only the names.
 set -eu
 process=/proc/$(systemctl show --property MainPID --value minio)
 if [ ! -r "$process/exe" ]; then
@@ -18,8 +19,13 @@ is_known() {
 }
 
 awk '/^Max open files/ { print "openFiles\t" $5 }' "$process/limits"
+is_sensitive=false
 for name in "$@"; do
-  if [ "$name" = MINIO_DNS_CACHE_TTL ] && grep -qa -e --dns-cache-ttl "$process/cmdline"; then
+  if [ "$name" = -- ]; then
+    is_sensitive=true
+  elif $is_sensitive && is_known "$name"; then
+    printf '%s\tknown\n' "$name"
+  elif [ "$name" = MINIO_DNS_CACHE_TTL ] && grep -qa -e --dns-cache-ttl "$process/cmdline"; then
     printf '%s\toverridden\ta restart of minio without --dns-cache-ttl\n' "$name"
   elif is_known "$name"; then
     printf '%s\t%s\n' "$name" "$(effective "$environment" "$name")"

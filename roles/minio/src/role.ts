@@ -24,7 +24,7 @@ import { isAlive, readPools } from './answers.ts';
 import { backup, backupTools } from './backups/program.ts';
 import { drill, drillParams, restore } from './backups/recipes.ts';
 import { bootText, clientKeys, dnsCacheText, isAlone, peersText, poolsText, sharedText, unitText } from './config.ts';
-import { askRelease, refuseDowngrade } from './downgrade.ts';
+import { askRelease, refuseDowngrade, undatedWarnings } from './downgrade.ts';
 import { askDeployments, chownAdoptedDrives, drives, formatOn, guards } from './drives.ts';
 import { parseDrivePosition, readFound } from './found.ts';
 import { data, driveChecks } from './guard/guard.ts';
@@ -170,6 +170,7 @@ export const minio = defineRole({
     const leftovers = findLeftovers(params, answers.declared);
     const warnings = [
       ...(isFormed ? adopts.map(reinstallWarning) : []),
+      ...undatedWarnings(params, answers.release),
       ...settings.warnings,
       ...leftoverWarnings(leftovers),
     ];

@@ -12,7 +12,7 @@ const OLDEST = {
 } as const;
 
 /** Extracts the date and time digits from a version such as `2026-02-12` or `RELEASE.2026-02-12T20-18-48Z`. */
-const timestampOf = (version: string): string | undefined =>
+export const timestampOf = (version: string): string | undefined =>
   /20\d\d[-.]?\d\d[-.]?\d\d(T?\d\d-?\d\d-?\d\d)?/.exec(version)?.[0].replace(/\D/g, '');
 
 /** Compares the dates in two versions. Returns false if either has none. */

@@ -90,6 +90,12 @@ test('a host reports both versions, settings in nested includes, and missing mod
   });
 });
 
+test('reports the names of module settings', () => {
+  packages({}, REDIS_8);
+  write(CONFIG, 'Tally.size 5\n# other.size 1\nbind 10.0.0.1\n');
+  expect(readInstallation(run(DEBIAN_SCRIPTS.installation, 'valkey'))?.moduleSettings).toEqual(['tally.size']);
+});
+
 test("a joining host may load only the primary's modules", () => {
   write(CONFIG, 'loadmodule "/opt/a.so" 5\nloadmodule /opt/b.so\n');
   expect(run(extraModulesScript, 'a.so')).toMatchObject(failsWith('loads /opt/b.so, but the primary does not'));

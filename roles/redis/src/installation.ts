@@ -14,6 +14,8 @@ export interface Installation {
   readonly member: boolean;
   /** The value of each `loadmodule` line: a path and its arguments. */
   readonly modules: readonly string[];
+  /** The names of the module settings in its configuration, if any. */
+  readonly moduleSettings?: readonly string[];
   /** Included configuration files and systemd units that load modules. */
   readonly included: readonly string[];
   /** Paths of the site's modules that do not exist on the host, if any. */
@@ -41,6 +43,7 @@ export function readInstallation({ exitCode, stdout }: RawAnswers['command']): I
     stdout.split('\n').flatMap((line) => (line.startsWith(`${name}=`) ? [line.slice(name.length + 1)] : []));
   const [installed] = values('installed');
   const [candidate] = values('candidate');
+  const moduleSettings = values('module-setting');
   const missing = values('missing');
   const renamed = values('renamed').join(' ').match(/\w+/g);
   // A leading dash marks an address as optional.
@@ -55,6 +58,7 @@ export function readInstallation({ exitCode, stdout }: RawAnswers['command']): I
     installed: installed !== undefined,
     member: values('member').length > 0,
     modules: values('module'),
+    ...(moduleSettings.length > 0 && { moduleSettings }),
     included: values('included'),
     ...(missing.length > 0 && { missing }),
     ...(renamed !== null && { renamed }),

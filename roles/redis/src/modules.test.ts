@@ -131,3 +131,10 @@ test.each<[string, Setup, RegExp]>([
 ])('rejects modules %s', (_, setup, message) => {
   expect(() => decide(setup)).toThrow(message);
 });
+
+test('warns about the module settings that a new member will lack', () => {
+  const primary = { modules: [OWN], moduleSettings: ['tally.size'] };
+  expect(decide({ hosts: [primary, {}] }).warnings).toEqual([expect.stringMatching(/^db-2 .* of db-1: tally\.size/)]);
+  expect(decide({ hosts: [primary, {}], settings: { 'tally.size': '5' } }).warnings).toBeUndefined();
+  expect(decide({ hosts: [primary, { member: true }] }).warnings).toBeUndefined();
+});

@@ -94,6 +94,20 @@ const missingFileWarnings = (hosts: Hosts): readonly string[] =>
     return `${host} lacks ${paths.join(' and ')} from settings.loadmodule. Unless another role installs it first, the apply fails on ${host}, and a primary without replicas refuses writes.`;
   });
 
+/** A new member copies only the `loadmodule` lines, so its modules would behave differently after a failover. */
+function uncopiedWarnings(
+  { settings }: ModuleParams,
+  joining: Hosts,
+  [source, found]: Hosts[number],
+): readonly string[] {
+  const declared = Object.keys(settings).map((name) => name.toLowerCase());
+  return joining.flatMap(([host, { moduleSettings: own = [] }]) => {
+    const names = (found.moduleSettings ?? []).filter((name) => !declared.includes(name) && !own.includes(name));
+    if (names.length === 0) return [];
+    return `${host} will not get these module settings of ${source}: ${names.join(', ')}. Add them to \`settings\``;
+  });
+}
+
 const getsPackagedModules = ({ installed, version }: Installation): boolean =>
   !installed && isFromRedis(version ?? '') && (parseVersion(version)?.major ?? 0) >= PACKAGED_MODULES_SINCE;
 
@@ -140,7 +154,7 @@ export function decideModules(params: ModuleParams, answers: Observed, primary: 
   // The modules of a primary are unknown until its package is installed.
   const copying = declared === undefined && found.installed ? joining.filter(([name]) => name !== host) : [];
   const databases = databasesOn(answers, host);
-  const warnings = missingFileWarnings(hosts);
+  const warnings = [...missingFileWarnings(hosts), ...uncopiedWarnings(params, joining, source)];
   return {
     ...(modules.length > 0 && { modules, moduleFiles }),
     ...(copying.length > 0 && { copyingModules: copying.map(([name]) => name) }),

@@ -25,6 +25,8 @@ scan() {
   done
 }
 values loadmodule "$conf" | sed 's/^/module=/'
+# A module's settings have its name and a dot in front, except for the modules of Redis 8.
+awk 'tolower($1) ~ /^([a-z0-9_-]+[.]|(search|ts|bf|cf)-)/ { print "module-setting=" tolower($1) }' "$conf" 2>/dev/null
 scan "$conf" 0
 if [ -e "$conf" ] && [ ! -s "/etc/$engine/users.acl" ]; then
   bind=$(values bind "$conf" | tail -n 1)

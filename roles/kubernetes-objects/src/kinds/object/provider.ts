@@ -5,7 +5,7 @@ import { deleteOwn } from './delete.ts';
 import { ALSO, desiredStateOf, type ObjectState, OWNER, REFUSED, SHORT, UNFINISHED } from './found.ts';
 import { inspectObjects } from './inspect.ts';
 import { hasCluster } from './kubectl.ts';
-import { encoded, holdsData, nameOf } from './manifest.ts';
+import { encoded, holdsData, type JsonObject, nameOf } from './manifest.ts';
 import { manifestOf, type Params } from './params.ts';
 import { foresee, group } from './predict.ts';
 import { capture, keptByUndo, restore } from './snapshot.ts';
@@ -49,6 +49,15 @@ async function remove(host: Host, all: readonly Params[], always: boolean): Prom
   }
 }
 
+function rerunWarnings(params: Params): readonly string[] {
+  const { apiVersion, kind, spec } = manifestOf(params);
+  const ttl = (spec as JsonObject | undefined)?.ttlSecondsAfterFinished;
+  if (apiVersion !== 'batch/v1' || kind !== 'Job' || typeof ttl !== 'number') return [];
+  return [
+    'once the cluster has deleted this Job, the next apply runs it again; remove ttlSecondsAfterFinished to run it only once',
+  ];
+}
+
 /** Manages Kubernetes objects with server-side apply, and plans with server-side dry runs. */
 export const provider: Provider<Params, ObjectState> = {
   together: true,
@@ -67,7 +76,10 @@ export const provider: Provider<Params, ObjectState> = {
   /** An object counts as removed once another host has taken it over. */
   gone: (state) => state[OWNER] === true,
   foresee: (host, { params }) => foresee(host, params),
-  warnings: (_, state) => (state?.[SHORT] === true ? ['not all of its pods are available'] : unreadableWarnings(state)),
+  warnings: (params, state) => [
+    ...(state?.[SHORT] === true ? ['not all of its pods are available'] : unreadableWarnings(state)),
+    ...rerunWarnings(params),
+  ],
   capture,
   keptByUndo,
   restore,
