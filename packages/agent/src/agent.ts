@@ -80,8 +80,8 @@ export interface AgentOptions {
 export interface Agent {
   /** Closes the connection. Running commands are left alone, and the next agent resumes any unfinished work. */
   stop(): Promise<void>;
-  /** Gathers facts again and sends them if they changed. */
-  gather(): Promise<void>;
+  /** Gathers facts again and sends them if they changed. With `always`, new usage metrics are reason enough. */
+  gather(always?: boolean): Promise<void>;
 }
 
 /** Starts an agent, which resumes its predecessor's unfinished work and connects to the controller. */
@@ -277,6 +277,6 @@ export function startAgent(options: AgentOptions): Agent {
       await link.stop();
       await journal.sync();
     },
-    gather: () => gather(),
+    gather,
   };
 }

@@ -29,7 +29,7 @@ import { acquireInstanceLock } from './instance-lock.ts';
 import { releaseMemoryWhenIdle } from './release-memory.ts';
 import { startWatchdogPings } from './watchdog.ts';
 
-/** How often to poll for changes that trigger no notification, such as a newly mounted disk. */
+/** How often to poll for changes that trigger no notification, such as a newly mounted disk, and to send `usage`. */
 const FACTS_POLL_MS = 3_600_000;
 
 /**
@@ -74,7 +74,7 @@ export async function run(): Promise<void> {
   stopOnSignal(agent, log);
   startWatchdogPings(log);
   for (const watch of [watchPackages, watchLists]) watch(() => void agent.gather());
-  setInterval(() => void agent.gather(), jittered(FACTS_POLL_MS, Math.random)).unref();
+  setInterval(() => void agent.gather(true), jittered(FACTS_POLL_MS, Math.random)).unref();
   // This takes seconds, so it runs in a child process and only once per boot.
   await readHardware(hardware);
   await agent.gather();

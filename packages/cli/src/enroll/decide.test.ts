@@ -15,7 +15,13 @@ test.each<[string, Situation['record'], Situation['enrollment'], object, object]
   ['a host whose agent is stopped', offline, own, repair, enroll],
   ['a rebuilt host', offline, undefined, refused('an offline host is already named web-1'), enroll],
   ['a revoked host', { ...offline, revoked: true }, own, refused('was revoked'), enroll],
-  ['a host of another controller', undefined, { ...own, host: null }, refused('another controller'), enroll],
+  [
+    'a host of another controller',
+    undefined,
+    { ...own, host: null },
+    refused('another controller (https://ctl:7443); to move it here, which loses its rollbacks'),
+    enroll,
+  ],
   [
     'a host with another name',
     undefined,

@@ -34,7 +34,9 @@ export function decide({ name, record, enrollment, replace, relay }: Situation):
   if (record?.revoked === true) return ifReplacing(`${name} was revoked or removed; to enrol it again, add --replace`);
   // A restored or migrated VM looks like a copy.
   if (enrollment?.host === null)
-    return ifReplacing(`enrolled with another controller (${enrollment.controller}); to move it here, add --replace`);
+    return ifReplacing(
+      `enrolled with another controller (${enrollment.controller}); to move it here, which loses its rollbacks and regenerates any secrets that you have not copied, add --replace`,
+    );
   if (own !== undefined && own.host !== name)
     return ifReplacing(`already enrolled as ${own.host}; to enrol it as ${name} instead, add --replace`);
   // A host that has never connected is left over from an interrupted enrollment.

@@ -81,12 +81,17 @@ export async function buildSite(path: string, from: string, given: GivenParamete
     const referenced = [...found.files.values()].flatMap((file) => [file.path, ...file.inputs]);
     const written = modules.filter((module) => basename(module) !== VIRTUAL_ENTRY);
     const inputs = [...modules, ...referenced, ...found.folders, ...library.inputs];
-    return { ok: true, archive, inputs, hints: readsEnvironment(written, from) };
+    return { ok: true, archive, inputs, hints: [...readsEnvironment(written, from), ...omissionsIn(found)] };
   } catch (failure) {
     if (!isBuildFailure(failure)) throw failure;
     return { ok: false, findings: failure.errors.map((message) => findingOf(message, path, from)) };
   }
 }
+
+const omissionsIn = ({ files }: Found): readonly Finding[] =>
+  [...files.values()].flatMap(({ omissions = [] }) =>
+    omissions.map((message) => ({ code: 'omitted', message, at: null })),
+  );
 
 /** A site can bring its own copy of the SDK. The first release's evaluator has no module that caches shared input. */
 function hasFirstEvaluator(modules: readonly string[]): boolean {

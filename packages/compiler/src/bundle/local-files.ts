@@ -18,6 +18,8 @@ export interface LocalFile {
   readonly content: Uint8Array;
   /** Other files that it was built from. */
   readonly inputs: readonly string[];
+  /** Warnings about parts of it that were left out. */
+  readonly omissions?: readonly string[];
 }
 
 /** The non-module files of a site. */
@@ -137,7 +139,9 @@ const asIs = (path: string, literal: string): LocalFile => {
 const asMachines: EntryFactory = (path, literal) => {
   const state = readAtMost(path, MAX_STATE_BYTES);
   try {
-    return { path, ...machinesFile(state), inputs: [] };
+    const omissions = new Set<string>();
+    const file = machinesFile(state, (warning) => omissions.add(`warning: ${literal}: ${warning}`));
+    return { path, ...file, inputs: [], omissions: [...omissions] };
   } catch (cause) {
     throw new Error(`${literal} ${cause instanceof Error ? cause.message : cause}`);
   }

@@ -7,6 +7,7 @@ import { factsOf } from '../store/facts/facts.ts';
 import type { PlanDeps } from './deps.ts';
 import { mapWithConcurrency } from './map-with-concurrency.ts';
 import { prepare } from './prepare.ts';
+import { stagedDownloads } from './staged-downloads.ts';
 
 type Artifact = SiteContents['artifacts'][number];
 
@@ -21,7 +22,8 @@ export async function contentsOf(deps: PlanDeps, bundle: Sha256, like: HostName 
       hint: 'list hosts with: controller hosts',
     });
   }
-  const { site, instances } = await prepare(deps, { bundle, limit: null, observes: false, assumesBlank: true, like });
+  const prepared = await prepare(deps, { bundle, limit: null, observes: false, assumesBlank: true, like });
+  const { site, instances } = prepared;
   const found = new Found(services);
   const unseen: { instance: InstanceId; why: string }[] = [];
   await mapWithConcurrency(instances, async ({ instance, catalog, why }) => {
@@ -30,7 +32,9 @@ export async function contentsOf(deps: PlanDeps, bundle: Sha256, like: HostName 
   });
   const observing = new Set(site.roles.filter(({ has }) => has.includes('observe')).map(({ name }) => name));
   const unqueried = site.uses.filter(({ role }) => observing.has(role)).map(({ use }) => use);
-  return { site: site.name, ...found.contents(), unqueried, unseen };
+  const contents = found.contents();
+  const external = [...(contents.external ?? []), ...(await stagedDownloads(prepared, contents))];
+  return { site: site.name, ...contents, external, unqueried, unseen };
 }
 
 const byName = <T>(items: ReadonlyMap<string, T>): T[] =>

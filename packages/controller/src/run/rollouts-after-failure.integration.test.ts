@@ -1,4 +1,6 @@
-import type { HostName, InstanceId, RunEvent, RunId } from '@rolecall/protocol';
+import { join } from 'node:path';
+import { bundleSite } from '@rolecall/compiler/bundle-site';
+import type { HostName, InstanceId, RunEvent, RunId, Sha256 } from '@rolecall/protocol';
 import { settleAfterRestore } from '../content/backup/settle-store.ts';
 import { all, contentOf, HOSTS, until } from '../testing/controller.ts';
 import { crashLoopOn, OPERATOR, rolloutBed } from '../testing/rollout-bed.ts';
@@ -147,4 +149,22 @@ test('`why` finds the running apply of an instance, although another site was ap
     'the start of the other site',
   );
   expect(await bed.api.why({ run: null, instance: 'shop@b' as InstanceId }, OPERATOR)).toMatchObject({ run });
+});
+
+test('a rollback warns that it does not restart a service whose restart was deferred', async () => {
+  await bed.start();
+  const apply = async (size: string): Promise<{ run: RunId; bundle: Sha256 }> => {
+    const bundled = await bundleSite(join(import.meta.dirname, '../testing/sites/deferred-restart.ts'), { size });
+    if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
+    const bundle = await bed.controller.services.blobs.put(await bundled.content());
+    const run = await bed.apply({ bundle });
+    await bed.finish(run);
+    return { run, bundle };
+  };
+  const first = await apply('small');
+  expect(await bed.planNotes({ bundle: first.bundle, intent: { is: 'undo', run: first.run } })).toEqual([]);
+  const { run, bundle } = await apply('large');
+  expect(await bed.planNotes({ bundle, intent: { is: 'undo', run } })).toEqual([
+    expect.stringContaining('this rollback does not restart queue'),
+  ]);
 });

@@ -140,6 +140,22 @@ describe('batches', () => {
       'a: the Prometheus query errors{host="a"} > 1 returned 7',
     );
   });
+
+  test('a Prometheus query with a misspelt metric passes with a warning', async () => {
+    const prometheus = { url: 'http://127.0.0.1:9090', query: 'erors{host="$host"} / requests > 1' };
+    bed.misbehave = (_, ask) => {
+      if (ask.ask !== 'http' || !ask.url.includes(':9090/')) return undefined;
+      const result = ask.url.endsWith('count(requests)') ? [{ value: [0, '4'] }] : [];
+      const body = JSON.stringify({ status: 'success', data: { resultType: 'vector', result } });
+      return { is: 'value', value: { status: 200, body } };
+    };
+    const bundle = await bed.site(2, { rollout: { soak: '5s', prometheus } });
+    const events = await bed.finish(await bed.apply({ bundle }));
+    expect(endOf(events)).toMatchObject({ outcome: 'changed' });
+    expect(all(events, 'noted').filter(({ hosts }) => hosts?.includes('a' as HostName))).toMatchObject([
+      { note: expect.stringContaining('no series matches erors{host="$host"}') },
+    ]);
+  });
 });
 
 describe('an offline host', () => {

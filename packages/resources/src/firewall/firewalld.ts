@@ -3,11 +3,13 @@ import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import { commandFailed, runChecked, succeeded } from '../host/checked.ts';
 import { isRhel } from '../host/family.ts';
+import { textOf } from '../host/regular-file.ts';
 import type { FirewallParams } from './resource.ts';
 import { RULES_DIR } from './systemd.ts';
 
 type Ingress = Pick<FirewallParams, 'name' | 'ingress'>;
 
+const ZONES_DIR = '/etc/firewalld/zones';
 const TIMEOUT_MS = 600_000;
 /** firewalld needs one rule for each peer and port, and adds them one at a time. */
 const MAX_RULES = 1_000;
@@ -18,8 +20,10 @@ const OTHER_ZONES = /^(docker|libvirt.*|nm-shared|trusted|block|drop)$/;
  * Rich rules have no comments, so a priority that is derived from the name marks them as this firewall's. It is
  * positive, so that the administrator's own rules come first.
  */
-const prefixOf = (name: string): string =>
-  `rule priority="${10_000 + (createHash('sha256').update(name).digest().readUInt32BE() % 22_000)}" `;
+const priorityOf = (name: string): string =>
+  `priority="${10_000 + (createHash('sha256').update(name).digest().readUInt32BE() % 22_000)}"`;
+
+const prefixOf = (name: string): string => `rule ${priorityOf(name)} `;
 
 /** Matches every rule that `richRulesOf` can return. */
 const OWN_FORM = /^rule \S+ (family=\S+ source address=\S+ )?(port port=\S+ protocol=\S+ |protocol value=\S+ )?accept$/;
@@ -106,6 +110,18 @@ export async function firewalldChanges(host: Host, params: Ingress): Promise<rea
       return [additions, removals].filter((options) => options.length > 0).map((options) => [...command, ...options]);
     }),
   );
+}
+
+/** Warns about the rules that removing a firewall leaves in a stopped firewalld, which cannot be changed. */
+export async function leftoverRuleWarnings(host: Host, name: string): Promise<readonly string[]> {
+  if (!(await isRhel(host)) || (await isActive(host))) return [];
+  const warnings: string[] = [];
+  for (const file of await host.list(ZONES_DIR)) {
+    const path = `${ZONES_DIR}/${file}`;
+    if (file.endsWith('.xml') && (await textOf(host, path))?.includes(priorityOf(name)))
+      warnings.push(`firewalld is stopped, so the rules with ${priorityOf(name)} stay in ${path}. Remove them by hand`);
+  }
+  return warnings;
 }
 
 /** Refuses a new firewall that would mistake existing rules for its own, and delete them. */

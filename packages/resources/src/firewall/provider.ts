@@ -8,7 +8,13 @@ import { readEach, reasonOf } from '../host/read-each.ts';
 import { textOf } from '../host/regular-file.ts';
 import { closedBy } from './closing.ts';
 import { allowsController, reachOf } from './controller.ts';
-import { closedZones, firewalldChanges, refusePriorityInUse, updateFirewalld } from './firewalld.ts';
+import {
+  closedZones,
+  firewalldChanges,
+  leftoverRuleWarnings,
+  refusePriorityInUse,
+  updateFirewalld,
+} from './firewalld.ts';
 import { hasCurrentUsers, listTable, matchesHeader, withHeader, withoutHeader } from './live-table.ts';
 import { Analysis } from './netfilter/analysis.ts';
 import { readNetfilter } from './netfilter/read.ts';
@@ -151,7 +157,8 @@ function rulesIn(name: string, { paths = {}, state }: Prior): string | undefined
 
 async function affects(host: Host, planned: PlannedWrite<FirewallParams, FirewallState>): Promise<readonly string[]> {
   const { params, state, going, back } = planned;
-  if (going || host.network === undefined) return [];
+  if (going) return leftoverRuleWarnings(host, params.name);
+  if (host.network === undefined) return [];
   const next =
     back === undefined
       ? rulesetOf(params, await reachOf(host, params).catch(() => undefined))

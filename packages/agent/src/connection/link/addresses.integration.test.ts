@@ -70,3 +70,14 @@ test.each([
   },
   120_000,
 );
+
+test('the periodic poll sends new usage metrics, although they do not change the hash', async () => {
+  const root = new URL('../../facts/fixtures/debian-12', import.meta.url).pathname;
+  let facts = await gatherFacts({ root });
+  const agent = site.startAgent({ gatherFacts: async () => facts });
+  await site.controller.until(() => site.controller.messages('facts')[0], 60_000);
+  facts = { ...facts, usage: { memAvailable: 1, load1: 9, uptimeMs: 1, mounts: [] } };
+  await agent.gather(true);
+  const second = await site.controller.until(() => site.controller.messages('facts')[1], 60_000);
+  expect(second.facts.usage).toEqual(facts.usage);
+});

@@ -18,15 +18,21 @@ export const PULL = 'run `terraform state pull > hosts.tfstate` in your Terrafor
 /** Maximum lengths for a label. */
 const MAX_LENGTH = { name: 63, value: 255 };
 
+/** Receives a warning about a tag that cannot become a label, once for each machine that has it. */
+type OnOmitted = (warning: string) => void;
+
 /**
  * Returns the file that replaces a state in the bundle. Its name hashes only the extracted machines, so it reveals
  * nothing else. Throws like `machinesOf`.
  */
-export function machinesFile(state: Uint8Array): { readonly name: string; readonly content: Uint8Array } {
+export function machinesFile(
+  state: Uint8Array,
+  onOmitted?: OnOmitted,
+): { readonly name: string; readonly content: Uint8Array } {
   // Windows PowerShell writes redirected output as UTF-16.
   const isUtf16 = state[0] === 0xff && state[1] === 0xfe;
   const content = Buffer.from(
-    JSON.stringify(machinesOf(new TextDecoder(isUtf16 ? 'utf-16le' : 'utf-8').decode(state))),
+    JSON.stringify(machinesOf(new TextDecoder(isUtf16 ? 'utf-16le' : 'utf-8').decode(state), onOmitted)),
   );
   return { name: `files/${hashOf(content).slice(0, 32)}/machines.json`, content };
 }
@@ -35,13 +41,14 @@ export function machinesFile(state: Uint8Array): { readonly name: string; readon
  * Extracts the machines from a state file. A state contains passwords and keys in plain text, so only the attributes
  * that `MACHINES` reads are kept. Throws an `Error` whose message is meant to follow the file name.
  */
-export function machinesOf(text: string): readonly TerraformMachine[] {
+export function machinesOf(text: string, onOmitted?: OnOmitted): readonly TerraformMachine[] {
   const all = resourcesOf(parse(text));
   const resources = all.filter(({ mode }) => mode === 'managed');
   // Data sources never become hosts, but they can hold a machine's addresses and tags.
   const instancesOf = indexByType(all.flatMap(instancesIn));
   const machines = resources.flatMap(instancesIn).flatMap((instance) => machineOf(instance, instancesOf) ?? []);
-  if (machines.length > 0) return machines;
+  if (machines.length > 0)
+    return machines.map((machine) => ({ ...machine, labels: withoutOverlong(machine.labels, onOmitted) }));
   const types = [...new Set(resources.map(({ type }) => String(type)))].slice(0, 10).join(', ');
   const summary = types === '' ? 'has no resources' : `contains no machines, only ${types}`;
   throw new Error(`${summary}. Supported resource types: ${Object.keys(MACHINES).join(', ')}`);
@@ -106,7 +113,7 @@ function machineOf(instance: AddressedInstance, instancesOf: InstancesByType): T
   return {
     ...address,
     ...names,
-    labels: withoutOverlong(labels),
+    labels,
     addresses: withAttached(instance, addresses, instancesOf),
   };
 }
@@ -122,9 +129,14 @@ function sensitivePaths(paths: unknown): readonly SensitivePath[] {
   );
 }
 
-const withoutOverlong = (labels: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
-  Object.fromEntries(
-    Object.entries(labels).filter(
-      ([name, value]) => name.length <= MAX_LENGTH.name && value.length <= MAX_LENGTH.value,
-    ),
-  );
+function withoutOverlong(labels: TerraformMachine['labels'], onOmitted?: OnOmitted): TerraformMachine['labels'] {
+  const kept = Object.entries(labels).filter(([name, value]) => {
+    if (name.length <= MAX_LENGTH.name && value.length <= MAX_LENGTH.value) return true;
+    const part = name.length > MAX_LENGTH.name ? 'name' : 'value';
+    onOmitted?.(
+      `the tag ${JSON.stringify(name)} is not a label, because its ${part} has over ${MAX_LENGTH[part]} characters`,
+    );
+    return false;
+  });
+  return Object.fromEntries(kept);
+}

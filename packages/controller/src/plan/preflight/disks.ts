@@ -1,5 +1,6 @@
 import type { Facts, HostName, MeasuredHost } from '@rolecall/protocol';
 import { formatAlternatives, showBytes } from './amounts.ts';
+import { missingFact } from './not-measured.ts';
 import { partsOf, requiredSize } from './required-size.ts';
 import { type Check, type Found, factOf, hostsOf, type PlacedUse, placeOf, type Subject, usesOn } from './subject.ts';
 
@@ -9,7 +10,15 @@ const FS_OVERHEAD = 0.05;
 type Mount = Extract<Facts['mounts'], readonly unknown[]>[number];
 
 /** Checks the data disk of each use: its size, whether it is dedicated, its file system and its disk type. */
-export const checkDisks: Check = (subject) =>
+export const checkDisks: Check = (subject) => [
+  ...checkKnownDisks(subject),
+  ...missingFact(subject, 'disk', (known, use) => {
+    const { disk, path } = requiredSize(subject, use);
+    return disk > 0 && !mountOf(factOf(known, 'mounts') ?? [], path)?.size;
+  }),
+];
+
+const checkKnownDisks: Check = (subject) =>
   hostsOf(subject).flatMap(([host, known]) => {
     const mounts = factOf(known, 'mounts');
     if (mounts === undefined) return [];

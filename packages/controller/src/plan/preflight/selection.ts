@@ -16,8 +16,21 @@ export async function preflightSelection(subject: Subject, part: Part): Promise<
   const site = withKnownSecrets(subject.site, { knowsSecret: (name) => !unused.has(name) });
   const hosts = new Set(uses.flatMap((placed) => placed.hosts));
   const own = (await preflight({ ...subject, site, uses })).filter(({ check }) => !BETWEEN_USES.has(check));
-  const shared = (await preflight(subject)).filter(({ check }) => BETWEEN_USES.has(check));
-  return [...own, ...shared]
+  const whole = await preflight(subject);
+  const shared = whole.filter(({ check }) => BETWEEN_USES.has(check));
+  return [...own, ...shared, ...combinedShortages(whole, own)]
     .filter(({ use, host }) => (use === null ? host === null || hosts.has(host) : isChosen(use)))
     .toSorted((a, b) => Number(a.severity === 'warning') - Number(b.severity === 'warning'));
+}
+
+/** Warns about hosts that are too small only together with unselected uses, which may not be installed. */
+function combinedShortages(
+  whole: readonly PreflightFinding[],
+  own: readonly PreflightFinding[],
+): readonly PreflightFinding[] {
+  const keyOf = ({ code, host, what }: PreflightFinding): string => `${code} ${host} ${what}`;
+  const reported = new Set(own.map(keyOf));
+  return whole
+    .filter((finding) => ['memory_short', 'disk_short'].includes(finding.code) && !reported.has(keyOf(finding)))
+    .map((finding) => ({ ...finding, severity: 'warning' }));
 }

@@ -1,11 +1,27 @@
 import type { HostName } from '@rolecall/protocol';
 import { bytes } from '@rolecall/roles';
 import { showBytes } from './amounts.ts';
+import { missingFact } from './not-measured.ts';
 import { partsOf, requiredCpus, requiredSize, sumOf } from './required-size.ts';
 import { type Check, type Found, factOf, hostsOf, placeOf, type Subject, usesOn, valueAt } from './subject.ts';
 
 /** Checks each host's CPUs and memory against its roles. Memory requirements add up, while CPUs are shared. */
-export const checkSizes: Check = (subject) =>
+export const checkSizes: Check = (subject) => [
+  ...checkKnownSizes(subject),
+  ...missingFact(
+    subject,
+    'processors',
+    (known, use) => !factOf(known, 'cpu') && sumOf(requiredCpus(subject, [use])) > 0,
+  ),
+  ...missingFact(
+    subject,
+    'memory',
+    (known, use) =>
+      !factOf(known, 'mem') && (requiredSize(subject, use).memory > 0 || use.role.needs.memoryFor !== undefined),
+  ),
+];
+
+const checkKnownSizes: Check = (subject) =>
   hostsOf(subject).flatMap(([host, known]) => {
     const cpus = factOf(known, 'cpu')?.count;
     const memory = factOf(known, 'mem')?.total;

@@ -1,5 +1,6 @@
-import type { Ask, Baseline, HealthReport, Rollout } from '@rolecall/protocol';
+import type { Ask, Baseline, HealthReport, HostName, PrometheusCheck, Rollout } from '@rolecall/protocol';
 import { unitName } from '@rolecall/resources/unit-name';
+import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import { type PlanDeps, type Prepared, type PreparedInstance, probeOf, probeQueryOf } from '../../plan/index.ts';
 import { findHost } from '../../store/hosts/hosts.ts';
@@ -15,6 +16,7 @@ import {
   withoutOwnFaults,
 } from '../rollout/health.ts';
 import { type Evidence, evidenceIn } from '../rollout/judge.ts';
+import { selectorsIn } from '../rollout/selectors.ts';
 import type { Sample } from '../rollout/verdict.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { hasBegunChange } from '../state/instance-status.ts';
@@ -83,6 +85,23 @@ export class Sampler {
     };
   }
 
+  /**
+   * Returns warnings for a Prometheus query that may have passed only because a metric or label is misspelt. That is no
+   * failure, because an error counter often has no series until the first error.
+   */
+  async missingSeries({ host }: InstanceState, { prometheus, skipChecks }: Rollout): Promise<readonly string[]> {
+    if (prometheus === null || skipChecks.includes('prometheus')) return [];
+    return flatMapAsync(selectorsIn(prometheus.query), async (selector) => {
+      const reading = await this.#query(host, { ...prometheus, query: `count(${selector})` });
+      const shown = selector.slice(0, 200);
+      if ('unknown' in reading)
+        return [`could not check that Prometheus has ${shown}: ${reading.unknown.slice(0, 250)}`];
+      return reading.value === null
+        ? [`the Prometheus check passed, but no series matches ${shown}. Check its name and labels`]
+        : [];
+    });
+  }
+
   async #probe({ instance, parts }: InstanceState, { skipChecks }: Rollout): Promise<Findings> {
     const { planning, prepared, instances } = this.#options;
     if (skipChecks.includes('probe') || !parts.includes('probe')) return NOTHING;
@@ -113,13 +132,17 @@ export class Sampler {
 
   async #prometheus({ host }: InstanceState, { prometheus, skipChecks }: Rollout): Promise<Findings> {
     if (prometheus === null || skipChecks.includes('prometheus')) return NOTHING;
-    const { planning, prepared } = this.#options;
-    const address = prepared.site.hosts[host]?.address ?? findHost(planning.services.database, host)?.address ?? host;
-    const reading = await readPrometheus(planning.services, { host, address }, prometheus);
+    const reading = await this.#query(host, prometheus);
     if ('unknown' in reading) return { evidence: [], unknown: [reading.unknown] };
     return reading.value === null
       ? NOTHING
       : found({ check: 'prometheus', counts: 'if repeated', text: reading.value });
+  }
+
+  #query(host: HostName, check: PrometheusCheck): Promise<Reading<string | null>> {
+    const { planning, prepared } = this.#options;
+    const address = prepared.site.hosts[host]?.address ?? findHost(planning.services.database, host)?.address ?? host;
+    return readPrometheus(planning.services, { host, address }, check);
   }
 
   async #probePort({ instance }: InstanceState): Promise<number | undefined> {

@@ -7,10 +7,13 @@ import type { InstanceState } from '../state/instance-state.ts';
 import { isWorking } from '../state/instance-status.ts';
 import { diagnose } from './diagnose.ts';
 import { Sampler, type SamplerOptions } from './sampler.ts';
+import { warningAbout } from './side-effects.ts';
 
 const SAMPLE_MS = 5_000;
 /** In a large batch, each host is sampled less often: about 20 hosts per second in all. */
 const MS_PER_HOST = 50;
+
+type Notes = readonly RunEventOf<'noted'>[];
 
 /** When to sample an instance next, and how many doubtful samples in a row it has had. */
 interface Schedule {
@@ -116,7 +119,15 @@ export class Soaks {
       const regularMs = Math.min(intervalOf(rollout, node), since + rollout.soakMs - now());
       return this.#again(instance, decision.doubts > 0 ? CONFIRM_MS : regularMs, decision.doubts);
     }
-    if (decision.verdict === 'healthy') return this.#judge(instance, 'healthy', null);
+    if (decision.verdict === 'healthy') {
+      const warnings = await this.#sampler.missingSeries(node, rollout);
+      return this.#judge(
+        instance,
+        'healthy',
+        null,
+        warnings.map((text) => warningAbout(node, text)),
+      );
+    }
     if (decision.verdict === 'unknown')
       return this.#judge(instance, 'unknown', unknownFault(host, sample.unknown, true));
     const { evidence } = sample;
@@ -154,16 +165,21 @@ export class Soaks {
     this.#schedules.set(instance, { dueAt: this.#options.now() + afterMs, doubts });
   }
 
-  #judge(instance: InstanceId, verdict: RunEventOf<'judged'>['verdict'], fault: Fault | null): Promise<void> {
+  #judge(
+    instance: InstanceId,
+    verdict: RunEventOf<'judged'>['verdict'],
+    fault: Fault | null,
+    notes: Notes = [],
+  ): Promise<void> {
     this.#schedules.delete(instance);
-    return this.#record({ event: 'judged', instance, verdict, fault });
+    return this.#record({ event: 'judged', instance, verdict, fault }, notes);
   }
 
   /** A result that arrives after its instance has ended must not follow the run's last event. */
-  async #record(event: RunEventOf<'sampled' | 'soaking' | 'judged'>): Promise<void> {
+  async #record(event: RunEventOf<'sampled' | 'soaking' | 'judged'>, notes: Notes = []): Promise<void> {
     const { log } = this.#options;
     if (!this.#closed && log.expectedState.instances.get(event.instance)?.phase !== 'ended')
-      await log.appendTogether([event]);
+      await log.appendTogether([...notes, event]);
   }
 
   /** If a result cannot be stored, the scheduler asks for it again. */

@@ -29,17 +29,16 @@ async function setFacts(host: string, memory: number, synchronised: boolean): Pr
 
 beforeAll(async () => {
   world = await makeWorld();
+}, 60_000);
+afterAll(() => world?.close());
+afterEach(() => controller?.close());
+// An apply without changes runs no preflight, so each test starts with empty hosts.
+beforeEach(async () => {
   const agents = makeAgents();
   for (const { behaviour } of agents.values())
     behaviour.answer = ({ ask }) => ({ is: 'value', value: ask === 'clock' ? Date.now() : [] });
   controller = await openController(world, world.fresh(), agents);
   bundle = await controller.services.blobs.put(await contentOf('tagged'));
-}, 60_000);
-afterAll(async () => {
-  await controller?.close();
-  await world?.close();
-});
-beforeEach(async () => {
   await setFacts('a', 4e9, true);
   await setFacts('b', 4e9, true);
 });
@@ -50,6 +49,11 @@ test.each([{ tags: ['web' as Tag] }, { skipTags: ['db' as Tag] }])(
     const plan = await controller.plan({ bundle, ...part });
     const events = await controller.finished(await controller.apply(plan));
     expect(events.at(-1)).toMatchObject({ fault: null, outcome: expect.stringMatching(/^(ok|changed)$/) });
+    expect(events.findLast(({ event }) => event === 'preflight')).toMatchObject({
+      findings: expect.arrayContaining(
+        ['memory_short', 'disk_short'].map((code) => expect.objectContaining({ code, host: 'a', severity: 'warning' })),
+      ),
+    });
   },
 );
 

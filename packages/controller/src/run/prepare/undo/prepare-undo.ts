@@ -8,6 +8,7 @@ import { upstreamOf } from '../../schedule/upstream.ts';
 import type { InstanceState } from '../../state/instance-state.ts';
 import type { RunState } from '../../state/state.ts';
 import { untouchedInstances, withoutMembershipChanges } from '../../versions/untouched.ts';
+import { deferredRestartWarnings } from './deferred-restarts.ts';
 import {
   applyBefore,
   type EarlierOptions,
@@ -88,6 +89,7 @@ export async function prepareUndo(
       ...jobsRun.filter((job) => !checks.some(({ instance }) => instance === job.instance)).map(notUndone),
       ...(await flatMapAsync(earlier, async (site) => migrationWarnings(database, created, state, site))),
       ...(await failedChangeWarnings(database, created, changed)),
+      ...(await deferredRestartWarnings(deps.services.blobs, changed)),
       ...(uses === undefined ? await versionWarnings(database, created, [...changed, ...untouched]) : []),
     ],
     instances: [...members, ...checks],
