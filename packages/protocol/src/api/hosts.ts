@@ -11,13 +11,17 @@ import { HostChange } from './history.ts';
 import { answers, streams } from './route.ts';
 
 /** A host with its selected facts, by path. */
-export const HostWithValues = HostRow.extend({ values: z.record(z.string(), Json) });
+export const HostWithValues = HostRow.extend({
+  values: z.record(z.string(), Json),
+  /** With `withUnknown`: the paths at which the host could not read some or all values. */
+  incomplete: z.array(z.string()).optional(),
+});
 export type HostWithValues = z.infer<typeof HostWithValues>;
 
 /** An event in the stream of hosts that match an expression. */
 export const FollowedHosts = z.discriminatedUnion('is', [
-  /** A full listing starts. Discard any earlier state. */
-  z.strictObject({ is: z.literal('begins') }),
+  /** A full listing starts. Discard any earlier state. `mentioned` lists the paths that `withMentioned` added. */
+  z.strictObject({ is: z.literal('begins'), mentioned: z.array(z.string()).optional() }),
   /** These hosts match, and are either new or have changed. */
   z.strictObject({ is: z.literal('fit'), hosts: z.array(HostWithValues) }),
   /** These hosts no longer match. */
@@ -96,7 +100,14 @@ export const hostRoutes = {
   /** Streams the matching hosts, followed by updates. Without `where`, includes all hosts, even revoked ones. */
   'hosts.follow': streams(
     'view',
-    z.strictObject({ where: Expression.optional(), select: z.array(z.string().max(256)).max(64) }),
+    z.strictObject({
+      where: Expression.optional(),
+      select: z.array(z.string().max(256)).max(64),
+      /** Also selects the first six facts that the expression mentions. */
+      withMentioned: z.literal(true).optional(),
+      /** Tells unknown values from absent ones, in `incomplete`. */
+      withUnknown: z.literal(true).optional(),
+    }),
     FollowedHosts,
   ),
   /** Returns a host with its applied roles and its drift. */

@@ -27,14 +27,14 @@ const enrol = async (name: string) =>
 const reportFacts = async (name: string, codename: string) =>
   commit(database, putFacts(name as HostName, codename as Sha256, { os: { codename } } as unknown as Facts));
 
-const follow = (where?: string, select: string[] = []) => {
+const follow = (where?: string, select: string[] = [], options = {}) => {
   const parts = {
     database,
     hub: { isLinked: (host: string) => linked.has(host) },
     notes: { of: () => [] },
     version: '1',
   } as unknown as HostParts;
-  const input = { select, ...(where === undefined ? {} : { where }) };
+  const input = { select, ...options, ...(where === undefined ? {} : { where }) };
   return followHosts(parts, input, abortController.signal, 1)[Symbol.asyncIterator]();
 };
 
@@ -84,7 +84,7 @@ test('treats a package query as unknown for hosts that have not reported package
 test.each([
   ['os.codname = x', 'os.codname'],
   ['nowhere', 'unknown host nowhere'],
-  ['mem.total <', 'column'],
+  ['cloud.region <', 'column'],
 ])('rejects an invalid expression: %s', async (where, message) => {
   await expect(follow(where).next()).rejects.toThrow(message);
 });
@@ -98,4 +98,16 @@ test('sends a large fleet in slices, with each host once and in order', async ()
     if (Array.isArray(update)) slices.push(update.slice(1));
   expect(slices.length).toBeGreaterThan(1);
   expect(slices.flat()).toEqual([...names, 'db-1', 'db-2', 'web-1']);
+});
+
+test('adds the mentioned facts on request, and tells unknown values from absent ones', async () => {
+  await reportFacts('db-1', 'bookworm');
+  const updates = follow('os.codename = bookworm', ['cloud.region', 'label.rack'], {
+    withMentioned: true,
+    withUnknown: true,
+  });
+  expect((await updates.next()).value).toEqual({ is: 'begins', mentioned: ['os.codename'] });
+  expect((await updates.next()).value.hosts).toMatchObject([
+    { values: { 'os.codename': 'bookworm', 'cloud.region': null, 'label.rack': null }, incomplete: ['cloud.region'] },
+  ]);
 });

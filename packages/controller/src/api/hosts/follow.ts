@@ -4,10 +4,12 @@ import type { FollowedHosts, HostName, HostWithValues, Input } from '@rolecall/p
 import { checkPath } from '../../query/check-paths.ts';
 import { evaluate } from '../../query/evaluate.ts';
 import type { Expression } from '../../query/expression.ts';
+import { mentionedPaths } from '../../query/mentioned.ts';
 import {
   documentFor,
   fittingQuery,
   type HostView,
+  isIncomplete,
   loadPaths,
   pathsIn,
   selected,
@@ -36,6 +38,7 @@ const UNKNOWN = 'unknown';
 interface Asked {
   readonly expression: Expression | undefined;
   readonly select: readonly string[];
+  readonly withUnknown: boolean;
 }
 
 /**
@@ -44,15 +47,17 @@ interface Asked {
  */
 export async function* followHosts(
   parts: HostParts,
-  { where, select }: Input<'hosts.follow'>,
+  { where, select, withMentioned, withUnknown }: Input<'hosts.follow'>,
   signal: AbortSignal,
   everyMs = POLL_INTERVAL_MS,
 ): AsyncIterable<FollowedHosts> {
   const { database } = parts;
   for (const path of select) checkPath(path);
-  const query = { expression: where === undefined ? undefined : fittingQuery(database, where), select };
+  const expression = where === undefined ? undefined : fittingQuery(database, where);
+  const mentioned = withMentioned && where !== undefined ? mentionedPaths(where) : [];
+  const query = { expression, select: [...new Set([...select, ...mentioned])], withUnknown: withUnknown === true };
   const sent: SentDigests = new Map();
-  yield { is: 'begins' };
+  yield { is: 'begins', ...(withMentioned && { mentioned: [...mentioned] }) };
   let moment = await hostChangeCursor(database);
   let problems = await hostProblems(database);
   let startedAt = performance.now();
@@ -120,7 +125,7 @@ async function* scanSlice(
 
 function collectUpdate(
   rowOf: RowBuilder,
-  { expression, select }: Asked,
+  { expression, select, withUnknown }: Asked,
   sent: SentDigests,
   view: HostView,
   updates: News,
@@ -129,7 +134,8 @@ function collectUpdate(
   const verdict = expression === undefined || matches(expression, view);
   if (verdict === true) {
     const values = Object.fromEntries(select.map((path) => [path, selected(view, path)]));
-    const row = { ...rowOf(view), values };
+    const incomplete = withUnknown ? select.filter((path) => isIncomplete(view, path)) : [];
+    const row = { ...rowOf(view), values, ...(incomplete.length > 0 && { incomplete }) };
     // `lastSeen` changes constantly for a connected host, so leave it out of the digest.
     const text = JSON.stringify(row.linked ? { ...row, lastSeen: 0 } : row);
     const digest = hash('sha1', text, 'base64');

@@ -38,3 +38,27 @@ test.each([
 ])('%j is %s', (known, expected) => {
   expect(stateOf(known)).toBe(expected);
 });
+
+test('sorts lists of sizes as numbers, and unknown values last', () => {
+  const hosts = [host('a', { incomplete: ['at'] }), host('b', { at: [1, 900] }), host('c', { at: [80] })];
+  expect([order(hosts, 'at'), order(hosts, '-at')]).toEqual([
+    ['c', 'b', 'a'],
+    ['b', 'c', 'a'],
+  ]);
+});
+
+test('does not count a RAID array on top of its disks', () => {
+  const values = { 'disks.name': ['md0', 'sda', 'sdb'], 'disks.size': [10, 10, 10] };
+  expect(
+    columnsWith([])
+      .find(({ key }) => key === 'disk')
+      ?.valueOf(host('a', { values })),
+  ).toBe(20);
+});
+
+test('shows each fact once, even if its standard column is hidden', () => {
+  const columns = columnsWith(['mem.total', 'disks.size', 'disks.size', 'agent'], ['memory', 'cpus', 'seen']);
+  expect(columns.map(({ key }) => key).join()).toBe(
+    'name,disks.size,facts.agent,state,memory,disk,system,labels,agent,certificate',
+  );
+});

@@ -1,16 +1,19 @@
 import type { HostWithValues, LiveAnswer } from '@rolecall/protocol';
-import { factText } from '@rolecall/protocol/fact-text';
+import { isUnknown } from '@rolecall/protocol/fact-text';
 import type { ComponentChildren } from 'preact';
 import { useCallback, useLayoutEffect, useRef } from 'preact/hooks';
 import { Ago } from '../../parts/ago.tsx';
 import { useVirtual } from '../../parts/use-virtual.ts';
+import { valueText } from '../host/value-text.ts';
 import { CertificateEnd } from './certificate-expiry.tsx';
-import { BUILT_IN_COLUMN_COUNT, type Column, labelsText } from './columns.ts';
+import { type Column, labelsText } from './columns.ts';
 import { HostState } from './host-state.tsx';
 import { answerText } from './live-question.ts';
 
 /** Estimated row height in pixels, used until a row is measured. */
 const ROW_HEIGHT = 33;
+/** Width in pixels of the column for a live query's results. */
+export const ANSWER_WIDTH = 280;
 
 interface Props {
   readonly hosts: readonly HostWithValues[];
@@ -36,7 +39,7 @@ export function HostTable({ hosts, columns, sort, sortBy, answers }: Props) {
     if (box !== null && pendingScroll.current > 0 && box.scrollHeight - box.clientHeight >= pendingScroll.current)
       box.scrollTop = pendingScroll.current;
   });
-  const extraColumns = columns.length - BUILT_IN_COLUMN_COUNT + (answers === undefined ? 0 : 2);
+  const width = columns.reduce((sum, column) => sum + column.width, answers ? ANSWER_WIDTH : 0);
   return (
     <div
       class="scroller"
@@ -46,13 +49,13 @@ export function HostTable({ hosts, columns, sort, sortBy, answers }: Props) {
         scrollPositions.set(location.search, currentTarget.scrollTop);
       }}
     >
-      <table class="hosts stacks" aria-rowcount={hosts.length + 1} style={{ '--more': extraColumns }}>
+      <table class="hosts stacks" aria-rowcount={hosts.length + 1} style={{ '--width': `${width}px` }}>
         <thead>
           <tr aria-rowindex={1}>
             {columns.map((column) => (
               <Heading key={column.key} column={column} sort={sort} sortBy={sortBy} />
             ))}
-            {answers && <th class="is-answer">Result</th>}
+            {answers && <th style={{ width: `${ANSWER_WIDTH}px` }}>Result</th>}
           </tr>
         </thead>
         <tbody>
@@ -84,13 +87,17 @@ const Gap = ({ height }: { readonly height: number }) => (
 );
 
 function Heading({
-  column: { key, title },
+  column: { key, title, width },
   sort,
   sortBy,
 }: { readonly column: Column } & Pick<Props, 'sort' | 'sortBy'>) {
   const [isAscending, isDescending] = [sort === key, sort === `-${key}`];
   return (
-    <th class={`is-${key}`} aria-sort={isAscending ? 'ascending' : isDescending ? 'descending' : 'none'}>
+    <th
+      data-column={key}
+      style={{ width: `${width}px` }}
+      aria-sort={isAscending ? 'ascending' : isDescending ? 'descending' : 'none'}
+    >
       <button
         type="button"
         class="plain"
@@ -115,13 +122,28 @@ const AnswerCell = ({ answer }: { readonly answer: LiveAnswer | undefined }) => 
   <TextCell title="Result" text={answer === undefined ? '' : answerText(answer)} />
 );
 
-function Cell({ column: { key, title }, host }: { readonly column: Column; readonly host: HostWithValues }) {
+function Cell({ column, host }: { readonly column: Column; readonly host: HostWithValues }) {
+  const { key, title, path } = column;
+  if (path !== undefined) {
+    const value = column.valueOf(host);
+    const text = valueText(value, path);
+    return (
+      <td
+        data-column={key}
+        data-title={title}
+        title={column.isTotal ? valueText(host.values[path] ?? value, path) : text}
+      >
+        {isUnknown(value) ? UNKNOWN : value === null ? <span class="quiet">–</span> : text}
+      </td>
+    );
+  }
   const renderCell = CELL_RENDERERS[key];
   if (renderCell !== undefined) return <td data-title={title}>{renderCell(host)}</td>;
   if (key === 'labels') return <TextCell title={title} text={labelsText(host.labels)} />;
-  if (key === 'system') return <TextCell title={title} text={host.os ?? ''} />;
-  return <TextCell title={title} text={factText(host.values[key], key)} />;
+  return host.os ? <TextCell title={title} text={host.os} /> : <td data-title={title}>{UNKNOWN}</td>;
 }
+
+const UNKNOWN = <i class="quiet">unknown</i>;
 
 const CELL_RENDERERS: Readonly<Record<string, (host: HostWithValues) => ComponentChildren>> = {
   name: ({ name }) => (
@@ -132,7 +154,12 @@ const CELL_RENDERERS: Readonly<Record<string, (host: HostWithValues) => Componen
   state: (host) => <HostState host={host} />,
   agent: ({ agent, behind }) => (
     <>
-      {agent ?? ''} {behind && <span class="is-changed">different release</span>}
+      {agent ?? ''}{' '}
+      {behind && (
+        <span class="is-changed" title="Not the same release as the controller">
+          differs
+        </span>
+      )}
     </>
   ),
   seen: ({ linked, lastSeen }) => (linked ? 'now' : lastSeen === null ? 'never' : <Ago at={lastSeen} />),

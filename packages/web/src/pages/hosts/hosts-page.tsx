@@ -4,34 +4,40 @@ import { cvesIn } from '@rolecall/protocol/query-warnings';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { useStream } from '../../link/use.ts';
 import { download } from '../../parts/download.ts';
-import { ErrorBox } from '../../parts/error-box.tsx';
 import { Page } from '../../parts/page.tsx';
 import { useSearchParam } from '../../shell/search-param.ts';
 import { type Column, columnsWith, sorted } from './columns.ts';
 import { CveWarnings } from './cve-warnings.tsx';
 import { asCsv, asJson } from './files.ts';
-import { HostTable } from './host-table.tsx';
+import { HARDWARE_PATHS } from './host-facts.ts';
+import { ANSWER_WIDTH, HostTable } from './host-table.tsx';
 import { emptyKnownHosts, foldHosts } from './known-hosts.ts';
 import { LiveForm } from './live-form.tsx';
 import { answerText, type HostResult, liveVerdictOf } from './live-question.ts';
 import { useMapSelection } from './map-selection.tsx';
-import { expressionOf, pathsIn } from './search.ts';
-import { SearchForm } from './search-form.tsx';
+import { expressionOf } from './search.ts';
+import { Toolbar } from './toolbar.tsx';
+import { useColumnChoice } from './use-column-choice.ts';
 import { useLiveQuestion } from './use-live-question.ts';
 
 /** Live list of the hosts that match the search. */
 export default function HostsPage() {
   const [where, setWhere] = useSearchParam('where');
   const [name, setName] = useSearchParam('name');
-  const [select, setSelect] = useSearchParam('select');
+  const [choice, choose] = useColumnChoice();
   const [sort, setSort] = useSearchParam('sort', 'name');
   const [only, showOnly] = useState<HostResult | ''>('');
-  const paths = pathsIn(select);
+  const paths = choice.facts;
   const { state: known, fault } = useStream(
     'hosts.follow',
     JSON.stringify([where, paths]),
     emptyKnownHosts,
-    () => ({ select: [...paths], ...(where === '' ? {} : { where }) }),
+    () => ({
+      select: [...HARDWARE_PATHS, ...paths],
+      withMentioned: true as const,
+      withUnknown: true as const,
+      ...(where === '' ? {} : { where }),
+    }),
     foldHosts,
   );
   const selection = useMapSelection();
@@ -43,7 +49,10 @@ export default function HostsPage() {
     showOnly('');
   }, [expression]);
   const answers = live.asking?.answers;
-  const columns = useMemo(() => columnsWith(paths), [select]);
+  const columns = useMemo(
+    () => columnsWith([...known.mentioned, ...paths], choice.hidden),
+    [JSON.stringify(choice), known.mentioned],
+  );
   const named = useMemo(
     () =>
       [...known.hosts.values()].filter(
@@ -71,14 +80,15 @@ export default function HostsPage() {
         ))
       }
     >
-      <SearchForm
+      <Toolbar
         search={{ name, where }}
         seek={(next) => {
           setWhere(next.where);
           setName(next.name);
         }}
-        select={select}
-        choose={(typed) => setSelect(pathsIn(typed).join(','))}
+        choice={choice}
+        choose={choose}
+        fault={fault}
       />
       {/* A live query would also reach hosts outside the selection. */}
       {selection?.notice ?? (
@@ -90,7 +100,6 @@ export default function HostsPage() {
           showOnly={showOnly}
         />
       )}
-      {fault && <ErrorBox fault={fault} />}
       {cvesIn(where, ...paths).map((id) => (
         <CveWarnings key={id} id={id} />
       ))}
@@ -110,7 +119,7 @@ const hasVerdict = (answer: LiveAnswer | undefined, said: HostResult): boolean =
   answer !== undefined && liveVerdictOf(answer) === said;
 
 const answerColumn = (answers: ReadonlyMap<string, LiveAnswer>): Column => ({
-  ...{ key: 'answer', title: 'Result' },
+  ...{ key: 'answer', title: 'Result', width: ANSWER_WIDTH },
   valueOf: ({ name }) => {
     const answer = answers.get(name);
     return answer === undefined ? null : answerText(answer);

@@ -7,6 +7,8 @@ export interface KnownHosts {
   readonly unknown: Set<string>;
   /** Hosts seen since the current snapshot began. */
   told: Set<string>;
+  /** The facts that the query mentions. */
+  mentioned: readonly string[];
   isWhole: boolean;
   turn: number;
 }
@@ -15,6 +17,7 @@ export const emptyKnownHosts = (): KnownHosts => ({
   hosts: new Map(),
   unknown: new Set(),
   told: new Set(),
+  mentioned: [],
   isWhole: false,
   turn: 0,
 });
@@ -28,6 +31,7 @@ export function foldHosts(known: KnownHosts, chunk: FollowedHosts): KnownHosts {
   switch (chunk.is) {
     case 'begins':
       known.told = new Set();
+      known.mentioned = chunk.mentioned ?? [];
       break;
     case 'fit':
       for (const host of chunk.hosts) {

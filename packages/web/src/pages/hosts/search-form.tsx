@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { useApiQuery } from '../../link/use.ts';
-import { completed, type Search, searchIn } from './search.ts';
+import { Combobox } from '../../parts/combobox.tsx';
+import { completeExpression } from './completion.ts';
+import { type Search, searchIn } from './search.ts';
 
 /** Debounce delay for expressions, since a partial one is invalid. */
 const DEBOUNCE_MS = 400;
@@ -8,45 +9,17 @@ const DEBOUNCE_MS = 400;
 interface Props {
   readonly search: Search;
   readonly seek: (search: Search) => void;
-  /** Comma-separated fact paths to show as columns. */
-  readonly select: string;
-  readonly choose: (select: string) => void;
-}
-
-/** Form for filtering hosts and choosing fact columns. */
-export function SearchForm({ search, seek, select, choose }: Props) {
-  const paths = useApiQuery('facts.paths', {}).data?.paths ?? [];
-  const [columns, setColumns] = useState(select);
-  useEffect(() => setColumns(select), [select]);
-  return (
-    <search class="fields">
-      <SearchField search={search} seek={seek} paths={paths} />
-      <form
-        class="columns"
-        onSubmit={(event) => {
-          event.preventDefault();
-          choose(columns);
-        }}
-      >
-        <input
-          aria-label="Facts to show as columns"
-          placeholder="Add facts: os.codename, mem.total"
-          list="column-paths"
-          value={columns}
-          onInput={({ currentTarget }) => setColumns(currentTarget.value)}
-          onBlur={() => choose(columns)}
-        />
-        <Completions id="column-paths" typed={columns} paths={paths} />
-      </form>
-    </search>
-  );
+  /** Fact names to complete. */
+  readonly paths: readonly string[];
+  readonly errorId: string | undefined;
 }
 
 /** Search box. A name filter applies immediately, and an expression is debounced. */
-function SearchField({ search, seek, paths }: Pick<Props, 'search' | 'seek'> & { readonly paths: readonly string[] }) {
+export function SearchForm({ search, seek, paths, errorId }: Props) {
   const shown = search.where || search.name;
   const [typed, setTyped] = useState(shown);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const form = useRef<HTMLFormElement>(null);
   const submitted = useRef(shown);
   // Sync with external changes, such as a link or button.
   useEffect(() => {
@@ -60,48 +33,36 @@ function SearchField({ search, seek, paths }: Pick<Props, 'search' | 'seek'> & {
     submitted.current = next.where || next.name;
     seek(next);
   };
+  const submitSoon = (text: string): void => {
+    // Don't report a syntax error while the user is still choosing a completion.
+    const isChoosing = (): boolean => form.current?.querySelector('[aria-expanded="true"]') != null;
+    timer.current = setTimeout(() => (isChoosing() ? submitSoon(text) : submit(text)), DEBOUNCE_MS);
+  };
   const change = (text: string): void => {
     setTyped(text);
     clearTimeout(timer.current);
     if (searchIn(text).where === '') submit(text);
-    else timer.current = setTimeout(() => submit(text), DEBOUNCE_MS);
+    else submitSoon(text);
   };
   return (
     <form
+      ref={form}
       class="seek"
       onSubmit={(event) => {
         event.preventDefault();
         submit(typed);
       }}
     >
-      <input
-        data-search
-        type="search"
-        aria-label="Search hosts"
-        placeholder="A name, or an expression: package.openssl < 3.0.50 and label.tier = app"
-        autocomplete="off"
-        spellcheck={false}
-        list="search-paths"
+      <Combobox
+        isSearch
+        label="Search hosts"
+        placeholder="A name, or an expression: memory < 4 GB and label.tier = app"
         value={typed}
-        onInput={({ currentTarget }) => change(currentTarget.value)}
+        suggest={(text, caret) => completeExpression(text, caret, paths)}
+        onInput={change}
+        onAccept={change}
+        errorId={errorId}
       />
-      <Completions id="search-paths" typed={typed} paths={paths} />
     </form>
   );
 }
-
-const Completions = ({
-  id,
-  typed,
-  paths,
-}: {
-  readonly id: string;
-  readonly typed: string;
-  readonly paths: readonly string[];
-}) => (
-  <datalist id={id}>
-    {completed(typed, paths).map((text) => (
-      <option key={text} value={text} />
-    ))}
-  </datalist>
-);

@@ -1,4 +1,4 @@
-import { completed, expressionOf, pathsIn, searchIn } from './search.ts';
+import { expressionOf, pathsIn, searchIn } from './search.ts';
 
 test.each([
   ['db-1', { name: 'db-1', where: '' }],
@@ -19,10 +19,6 @@ test('converts a search to an expression', () => {
   ]);
 });
 
-test('splits paths on commas and completes the last word', () => {
+test('splits paths on commas', () => {
   expect(pathsIn(' os.name,, mem.total,os.name')).toEqual(['os.name', 'mem.total']);
-  const paths = ['os.name', 'os.codename', 'mem.total'];
-  expect(completed('mem.total > 1GiB and os.c', paths)).toEqual(['mem.total > 1GiB and os.codename']);
-  expect(completed('mem.total,os.', paths)).toEqual(['mem.total,os.name', 'mem.total,os.codename']);
-  expect(completed('mem.total > ', paths)).toEqual([]);
 });

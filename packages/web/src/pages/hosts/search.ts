@@ -21,15 +21,3 @@ export const pathsIn = (select: string): readonly string[] => [
       .filter((path) => path !== ''),
   ),
 ];
-
-const MAX_SUGGESTIONS = 30;
-
-/** Returns suggestions that complete the last word of an expression or path list. Each includes the preceding text. */
-export function completed(typed: string, paths: readonly string[]): readonly string[] {
-  const [, before = '', word = ''] = /^(.*?)([\w.-]*)$/s.exec(typed) ?? [];
-  if (word === '') return [];
-  return paths
-    .filter((path) => path.startsWith(word) && path !== word)
-    .slice(0, MAX_SUGGESTIONS)
-    .map((path) => `${before}${path}`);
-}
