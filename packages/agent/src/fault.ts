@@ -1,5 +1,6 @@
 import type { Fault } from '@rolecall/protocol';
 import { MIN_REDACTED_LENGTH } from '@rolecall/protocol/limits';
+import { shellLine } from '@rolecall/protocol/shell-quote';
 import { ResourceError } from '@rolecall/resources/error';
 import { AgentError, codeOf, messageOf } from './error.ts';
 
@@ -17,10 +18,13 @@ export const redact = (text: string, hide: readonly string[]): string =>
 export function faultOf(thrown: unknown, hide: readonly string[] = []): Fault {
   const detail = thrown instanceof ResourceError ? thrown : undefined;
   const sanitize = (text: string, maxLength: number) => redact(text, hide).slice(0, maxLength);
+  const command = detail?.argv
+    ? shellLine(detail.argv, (text) => redact(text, hide))
+    : detail?.command && redact(detail.command, hide);
   return {
     code: faultCode(thrown).slice(0, 64),
     message: sanitize(messageOf(thrown), 4096),
-    ...(detail?.command === undefined ? {} : { command: sanitize(detail.command, 4096) }),
+    ...(command === undefined ? {} : { command: command.slice(0, 4096) }),
     ...(detail?.lastLines === undefined
       ? {}
       : { lastLines: detail.lastLines.slice(-20).map((line) => sanitize(line, 2048)) }),

@@ -13,7 +13,7 @@ export const Fault = z.strictObject({
   code: z.string().max(64),
   /** One sentence that states what failed and where. */
   message: z.string().max(4096),
-  /** The command line, joined with spaces and with secrets redacted. */
+  /** The command line, with secrets redacted. Agents before 0.3.0 do not quote its arguments. */
   command: z.string().max(4096).optional(),
   /** Up to 20 of the command's last output lines. */
   lastLines: z.array(z.string().max(2048)).max(20).optional(),

@@ -168,7 +168,7 @@ export class FakeHost implements Host {
     const completed = this.#programs.answer(argv);
     if (succeeded(completed)) return;
     throw new ResourceError('invalid_content', `the new content of ${path} was refused.`, {
-      command: argv.join(' '),
+      command: argv,
       lastLines: lastLines(completed),
     });
   }

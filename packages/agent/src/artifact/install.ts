@@ -149,5 +149,5 @@ const removeTree = (path: string): Promise<void> => runOrThrow(['rm', '-rf', '--
 async function runOrThrow(argv: readonly string[]): Promise<void> {
   const { exitCode, stderr } = await query(argv, TREE_TIMEOUT_MS);
   if (exitCode === 0) return;
-  throw new ResourceError('file_failed', `${argv[0]} failed: ${stderr.trim()}`, { command: argv.join(' ') });
+  throw new ResourceError('file_failed', `${argv[0]} failed: ${stderr.trim()}`, { command: argv });
 }

@@ -30,7 +30,7 @@ async function askSystemctl(service: string): Promise<ServiceStart> {
   const state = /^ActiveState=(.+)$/m.exec(stdout)?.[1];
   if (exitCode !== 0 || state === undefined || !Number.isFinite(at)) {
     throw new ResourceError('systemd_failed', `cannot get the start time of ${service} from systemd`, {
-      command: argv.join(' '),
+      command: argv,
       lastLines: stderr.trim().split('\n').slice(-5),
     });
   }

@@ -1,6 +1,7 @@
 import type { HostName, ShellRow } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { NOTHING_HELD } from '@rolecall/protocol/shell-held';
+import { shellLine } from '@rolecall/protocol/shell-quote';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { openClient } from '../open.ts';
@@ -91,7 +92,7 @@ const asCells = ({ id, host, operator, started, ended, exitCode, signal, argv }:
   operator,
   new Date(started).toISOString(),
   ended === null ? 'running' : `${new Date(ended).toISOString()} (${signal ?? exitCode ?? 'unknown'})`,
-  argv === null ? 'login shell' : argv.join(' '),
+  argv === null ? 'login shell' : shellLine(argv),
 ];
 
 function parseSpeed(text: string): number {

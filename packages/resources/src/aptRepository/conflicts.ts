@@ -52,7 +52,7 @@ export async function sourceConflictError(
   const [result, others] = [await host.query(LIST), await othersWith(host, uris, own)];
   const where = others.length === 0 ? 'another source on this host' : others.join(', ');
   return new ResourceError('sources_contradict', `the repository ${name} was not added: it conflicts with ${where}.`, {
-    command: LIST.join(' '),
+    command: LIST,
     lastLines: lastLines(result),
     hint: `Remove the repository from ${where}, or use the same key here (\`keyFile\`). Nothing was changed.`,
   });

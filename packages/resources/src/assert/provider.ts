@@ -14,14 +14,14 @@ export interface AssertState {
 /** The reason why an assertion failed, with the command's output if there is any. */
 interface Broken {
   readonly why: string;
-  readonly command?: string;
+  readonly command?: readonly string[];
   readonly lastLines?: readonly string[];
 }
 
 async function checkCommand(host: Host, argv: readonly string[]): Promise<Broken | undefined> {
   const completed = await runGuard(host, { argv });
   if (succeeded(completed)) return undefined;
-  return { why: `${argv[0]} ${ending(completed)}`, command: argv.join(' '), lastLines: lastLines(completed) };
+  return { why: `${argv[0]} ${ending(completed)}`, command: argv, lastLines: lastLines(completed) };
 }
 
 async function checkPath(host: Host, path: string, contains: string | undefined): Promise<Broken | undefined> {

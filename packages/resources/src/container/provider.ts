@@ -131,7 +131,7 @@ async function loadImage(host: Host, params: ContainerParams, sha256: string): P
     'other_image',
     `${engine} loaded the archive for ${name}, but the image ${referenceOf(params)} is missing.`,
     {
-      command: argv.join(' '),
+      command: argv,
       lastLines: lastLines(loaded),
       hint: 'Compare the ID of the loaded image with `archive.id`. Some engines assign their own IDs.',
     },

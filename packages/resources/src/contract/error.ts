@@ -6,7 +6,10 @@ export class ResourceError extends Error {
   }
 
   readonly code: string;
+  /** Not quoted, because an older agent that runs a pack would no longer recognise the secrets in it. */
   readonly command: string | undefined;
+  /** The command's arguments, which the agent redacts and then quotes. */
+  readonly argv: readonly string[] | undefined;
   readonly lastLines: readonly string[] | undefined;
   readonly hint: string | undefined;
   /** For a batch write, the parameters of the affected resources. Undefined if they aren't known. */
@@ -16,7 +19,7 @@ export class ResourceError extends Error {
     code: string,
     message: string,
     detail: {
-      readonly command?: string | undefined;
+      readonly command?: string | readonly string[] | undefined;
       readonly lastLines?: readonly string[] | undefined;
       readonly hint?: string | undefined;
       readonly concerns?: readonly object[] | 'all' | undefined;
@@ -26,7 +29,9 @@ export class ResourceError extends Error {
     super(message, { cause: detail.cause });
     this.name = 'ResourceError';
     this.code = code;
-    this.command = detail.command;
+    const { command } = detail;
+    this.argv = typeof command === 'string' ? undefined : command;
+    this.command = typeof command === 'string' ? command : command?.join(' ');
     this.lastLines = detail.lastLines;
     this.hint = detail.hint;
     this.concerns = detail.concerns;

@@ -27,7 +27,7 @@ async function resolve(host: Host, { host: name, port }: HostLink['controller'])
   const known = addresses.filter((address) => isIP(address) !== 0).sort();
   if (known.length > 0) return { addresses: known, port };
   throw new ResourceError('unknown_controller', `could not resolve the controller's name ${name}.`, {
-    command: argv.join(' '),
+    command: argv,
     lastLines: lastLines(completed),
     hint: 'Check that the host can reach its name server. The firewall needs the address to allow traffic to the controller.',
   });

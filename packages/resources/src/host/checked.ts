@@ -36,7 +36,7 @@ export const commandFailed = (
     completed.timedOut ? 'command_timeout' : 'command_failed',
     `${what}: ${argv[0]} ${ending(completed)}.`,
     {
-      command: argv.join(' '),
+      command: argv,
       lastLines: lastLines(completed),
       hint,
       concerns,

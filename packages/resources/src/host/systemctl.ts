@@ -38,7 +38,7 @@ export async function showUnits(
     'systemd_silent',
     `failed to query systemd for ${names.join(', ')}: ${lastLines(completed).at(-1) ?? ''}`,
     {
-      command: argv.join(' '),
+      command: argv,
       lastLines: lastLines(completed),
       hint: 'Services and units need a host that was booted with systemd.',
     },

@@ -66,7 +66,7 @@ async function errorFor(host: Host, failed: ServiceCommand, completed: Completed
   // The unit's journal does not have the output of a custom reload command.
   if (argv === params.reloadCommand && argv[0] !== 'systemctl' && lastLines(completed).length > 0) {
     return new ResourceError('service_failed', `${argv.join(' ')} failed.`, {
-      command: argv.join(' '),
+      command: argv,
       lastLines: lastLines(completed),
       concerns: [params],
       hint: `See also "journalctl -u ${params.name}" on the host. The reload stays pending.`,

@@ -105,7 +105,7 @@ export async function serviceFailed(
 ): Promise<ResourceError> {
   const name = unitName(params.name);
   return new ResourceError('service_failed', what, {
-    command: argv.join(' '),
+    command: argv,
     lastLines: await journalOf(host, name, invocation),
     concerns: [params],
     hint: `See "journalctl -u ${name}" on the host. Any pending restart is kept.`,

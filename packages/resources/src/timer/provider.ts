@@ -73,7 +73,7 @@ async function validateCalendar(host: Host, { name, calendar }: TimerParams): Pr
   const completed = await host.query(argv);
   if (succeeded(completed)) return;
   throw new ResourceError('bad_calendar', `the timer ${name} has an invalid calendar expression: ${calendar}`, {
-    command: argv.join(' '),
+    command: argv,
     lastLines: lastLines(completed),
     hint: 'Times are written as in systemd.time(7), such as "daily" or "Sun *-*-* 02:00".',
   });

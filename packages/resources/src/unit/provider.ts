@@ -134,7 +134,7 @@ async function rollBackRejected(host: Host, wanted: readonly UnitParams[], befor
   const output = lastLines(await host.query(argv));
   await restoreUnits(host, rejected, before);
   throw new ResourceError('unit_refused', `systemd rejected ${bad.name}: ${reason}`, {
-    command: argv.join(' '),
+    command: argv,
     lastLines: output,
     concerns: rejected,
     hint: `Fix the content of ${pathOf(bad)} in the site. The previous file was restored.`,

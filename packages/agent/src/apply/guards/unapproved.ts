@@ -1,4 +1,5 @@
 import type { Catalog, CatalogResource, Change, JsonObject, Warning } from '@rolecall/protocol';
+import { shellLine } from '@rolecall/protocol/shell-quote';
 import type { AnyProvider, Guard, Observed } from '@rolecall/resources';
 import { validateKindParams } from '../../connection/wire/decode.ts';
 import type { Binding } from '../catalog/bind.ts';
@@ -83,7 +84,7 @@ function reasonFor(guard: Guard | undefined): string {
   const what =
     guard === undefined
       ? 'its pack with these parameters'
-      : `the guard \`${guard.argv.join(' ').slice(0, MAX_COMMAND)}\``;
+      : `the guard \`${shellLine(guard.argv).slice(0, MAX_COMMAND)}\``;
   return `unknown until approval: ${what} has not been applied on this host yet`;
 }
 

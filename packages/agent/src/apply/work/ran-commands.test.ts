@@ -9,7 +9,7 @@ test('returns the commands of a resource once, with secrets redacted', async () 
   const ran = new RanCommands();
   const host = hostOf(ran);
   expect(await host.run({ argv: ['app', '--password', 'hunter2!'], next: [['true']], timeoutMs: 1 })).toBe(done);
-  expect(ran.take(work.id)).toEqual([{ command: 'app --password ‹secret›; true', durationMs: expect.any(Number) }]);
+  expect(ran.take(work.id)).toEqual([{ command: "app --password '‹secret›'; true", durationMs: expect.any(Number) }]);
   expect(ran.take(work.id)).toEqual([]);
 });
 

@@ -1,4 +1,5 @@
 import type { RanCommand } from '@rolecall/protocol';
+import { shellLine } from '@rolecall/protocol/shell-quote';
 import type { Command, Host } from '@rolecall/resources';
 import { redact } from '../../fault.ts';
 import type { HostFor } from '../../host/contract.ts';
@@ -21,7 +22,7 @@ export class RanCommands {
         return await host.run(command);
       } finally {
         this.#record(id, {
-          command: redact(formatCommand(command), hide).slice(0, MAX_COMMAND_LENGTH),
+          command: formatCommand(command, hide).slice(0, MAX_COMMAND_LENGTH),
           durationMs: Math.round(performance.now() - started),
         });
       }
@@ -45,5 +46,5 @@ export class RanCommands {
   }
 }
 
-const formatCommand = ({ argv, next = [] }: Command): string =>
-  [argv, ...next].map((args) => args.join(' ')).join('; ');
+const formatCommand = ({ argv, next = [] }: Command, hide: readonly string[]): string =>
+  [argv, ...next].map((args) => shellLine(args, (text) => redact(text, hide))).join('; ');

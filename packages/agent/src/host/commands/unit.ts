@@ -119,7 +119,7 @@ async function systemctl(argv: readonly string[]): Promise<{ readonly stdout: st
     return await execute('systemctl', [...argv], systemdOptions);
   } catch (cause) {
     throw new ResourceError('systemd_failed', `systemd is not responding: ${errorTextOf(cause)}`, {
-      command: `systemctl ${argv.join(' ')}`,
+      command: ['systemctl', ...argv],
       cause,
     });
   }

@@ -123,7 +123,7 @@ export async function refuseInvalid(
   if (exitCode === 0) return;
   const outcome = timedOut ? 'timed out' : `exited with ${exitCode ?? signal}`;
   throw new ResourceError('invalid_content', `the new content of ${path} failed validation: ${argv[0]} ${outcome}`, {
-    command: argv.join(' '),
+    command: argv,
     lastLines: `${stdout}\n${stderr}`.trim().replaceAll(temporary, path).split('\n').slice(-20),
     hint: 'The file is unchanged.',
   });

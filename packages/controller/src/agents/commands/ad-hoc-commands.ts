@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { CommandEvent, HostName, Input, OutputChunk, OutputStream, Report } from '@rolecall/protocol';
 import { REVISION_OF_STREAMING } from '@rolecall/protocol/limits';
+import { shellLine } from '@rolecall/protocol/shell-quote';
 import type { Secrets } from '../../auth/secrets/secrets.ts';
 import type { Blobs } from '../../content/blobs/blobs.ts';
 import type { Caller } from '../../contract/handler.ts';
@@ -72,7 +73,7 @@ export class AdHocCommands implements HubListener {
     reach?.check(hosts);
     // A secret in the arguments is visible to processes on the host, but at least keep it out of the controller's
     // records.
-    const commandLine = secrets.hide(input.argv.join(' '));
+    const commandLine = shellLine(input.argv, (text) => secrets.hide(text));
     await audit.record({ operator, verb: 'command.run', subject: `${hosts.join(',')}: ${commandLine}` });
     for (const host of unknown.filter((name) => reach?.has(name) ?? true)) {
       yield { is: 'unreachable', host, reason: UNDECIDED };

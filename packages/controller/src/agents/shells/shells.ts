@@ -8,6 +8,7 @@ import {
   type ToAgentOf,
 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { shellLine } from '@rolecall/protocol/shell-quote';
 import type { Operators } from '../../auth/operators/operators.ts';
 import type { Secrets } from '../../auth/secrets/secrets.ts';
 import type { Caller } from '../../contract/handler.ts';
@@ -72,7 +73,7 @@ export class Shells implements HubListener {
     this.#checkHost(host);
     const id = randomUUID();
     const redacted = (argv ?? []).map((arg) => secrets.hide(arg));
-    const subject = [host, id, ...redacted].join(' ');
+    const subject = shellLine([host, id, ...redacted]);
     const tty = size !== undefined;
     await commit(
       database,

@@ -119,7 +119,7 @@ test('redacts secrets in command arguments from the audit log and the command re
   });
   expect(response.text).toContain('"unreachable"');
   const [entry] = await live.call<{ verb: string; subject: string }[]>('audit.list', { limit: 1 });
-  expect(entry).toMatchObject({ verb: 'command.run', subject: 'a: login --password=***' });
+  expect(entry).toMatchObject({ verb: 'command.run', subject: "a: login '--password=***'" });
   expect(
     await live.inStore(async (database) => JSON.stringify(await database.all('SELECT argv FROM command'))),
   ).not.toContain(canary);

@@ -1,4 +1,5 @@
 import { type Ask, type Change, type HostName, partsOfInstance, type RunEventOf } from '@rolecall/protocol';
+import { shellLine } from '@rolecall/protocol/shell-quote';
 import type { Services } from '../../contract/services.ts';
 import type { QuestionSource } from '../../contract/unapproved.ts';
 import type { Prepared, PreparedInstance } from '../prepared.ts';
@@ -17,7 +18,7 @@ export async function whyWithheld(
   ask: Ask,
 ): Promise<string | undefined> {
   if (unapproved === undefined || (await unapproved.mayAsk(source, host, ask))) return undefined;
-  const command = ('argv' in ask ? ask.argv.join(' ') : ask.ask).replace(/\s+/g, ' ').slice(0, MAX_COMMAND);
+  const command = ('argv' in ask ? shellLine(ask.argv) : ask.ask).replace(/\s+/g, ' ').slice(0, MAX_COMMAND);
   return `unknown until approval: the command \`${command}\` has not been applied on ${host} yet`;
 }
 

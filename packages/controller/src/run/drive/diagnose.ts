@@ -1,4 +1,5 @@
 import type { Answer, Ask, Fault, HostName } from '@rolecall/protocol';
+import { shellLine } from '@rolecall/protocol/shell-quote';
 import { z } from 'zod';
 import { askHost } from '../../agents/hub/ask-host.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
@@ -86,9 +87,9 @@ function requestText(ask: Ask): string {
     case 'tcp':
       return `connect to ${ask.host ?? 'localhost'}:${ask.port}`;
     case 'command':
-      return ask.argv.join(' ');
+      return shellLine(ask.argv);
     case 'redis':
-      return `redis-cli -p ${ask.port} ${ask.words.join(' ')}`;
+      return `redis-cli -p ${ask.port} ${shellLine(ask.words)}`;
     case 'unit':
       return `systemctl is-active ${ask.name}`;
     case 'file':

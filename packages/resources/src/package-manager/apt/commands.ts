@@ -49,7 +49,7 @@ async function waitFor(host: Host, { pid }: Holder): Promise<number> {
 function lockHeld(what: string, command: Command, { pid, name }: Holder): ResourceError {
   const holder = pid === undefined ? 'another program' : `${name ?? 'a program'} (process ${pid})`;
   return new ResourceError('package_lock', `${what}: ${holder} has held the dpkg lock for more than 10 minutes.`, {
-    command: command.argv.join(' '),
+    command: command.argv,
     concerns: 'all',
     hint:
       pid === undefined

@@ -53,7 +53,7 @@ export async function failureOf(host: Host, { what, argv, packages, completed }:
   const concerns = named(packages, missing);
   const hint = await missingPackageHint(host, concerns?.[0] ?? { name: missing });
   return new ResourceError('package_not_found', `${what}: apt cannot find the package or version: ${missing}.`, {
-    command: argv.join(' '),
+    command: argv,
     lastLines: lastLines(completed),
     concerns,
     hint:
@@ -70,7 +70,7 @@ export function rejectVirtual({ what, argv, packages, completed }: Attempt, allo
     if (resolved !== undefined && allowed.includes(resolved)) continue;
     if (!packages.some((spec) => spec.name === name)) continue;
     throw new ResourceError('package_virtual', `${what}: ${name} is a virtual package.`, {
-      command: argv.join(' '),
+      command: argv,
       lastLines: lastLines(completed),
       concerns: named(packages, name),
       hint: `Name the package that provides it${provider === undefined ? '' : `, such as ${provider}`}.`,

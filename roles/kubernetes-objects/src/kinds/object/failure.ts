@@ -60,7 +60,7 @@ export function refusal(
   const printed = lines.some((line) => CONFLICT.test(line)) ? lines.join(' ').slice(0, 1000) : lines[0];
   const reason = completed.timedOut ? 'kubectl timed out' : (printed ?? 'kubectl printed no error');
   return new ResourceError('kubernetes_refused', `${what}: ${reason.replace(/^error: /, '')}`, {
-    command: argv.join(' '),
+    command: argv,
     lastLines: lines.slice(-20),
     hint: hintFor(lines),
     concerns,

@@ -59,7 +59,7 @@ export function helmError(
   const reason = completed.timedOut ? 'the command timed out' : printed || 'the command printed no error';
   const hint = HINTS.find(([pattern]) => lines.some((line) => pattern.test(line)))?.[1] ?? DEFAULT_HINT;
   return new ResourceError('helm_failed', `${summary}: ${reason.replace(/^Error: /, '')}`, {
-    command: argv.join(' '),
+    command: argv,
     lastLines: [...lines.slice(-10), ...events].slice(-20),
     hint,
   });
