@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
 import { launch, signedIn } from './chromium.ts';
-import { inDialog, press, runEndsAs } from './controls.ts';
+import { errorOf, inDialog, press, runEndsAs } from './controls.ts';
 import type { LiveFleet } from './live-fleet.ts';
 import { call, deploy, failOn, finished, openSampleFleet, planVersion, SITE, succeed } from './sample-fleet.ts';
 
@@ -47,8 +47,13 @@ test('deploys through a manual gate, with a pause', async () => {
   const page = await open('/sites/shop');
   await page.getByRole('link', { name: 'Deploy…' }).click();
   await planInForm(page, '"); throw 1; ("');
-  expect(await page.getByRole('alert').textContent()).toContain('for parameter version');
+  expect(await errorOf(page, 'version')).toContain('for parameter version');
   await page.getByText('Rollout settings').click();
+  await page.getByLabel('Soak').fill('10x');
+  await page.getByText('Rollout settings').click();
+  await press(page, 'Plan');
+  expect(await errorOf(page, 'Soak')).toContain('Invalid duration');
+  await page.getByLabel('Soak').clear();
   await page.getByLabel('After the canaries').selectOption('wait');
   await planInForm(page, '2.0');
   await page.getByText('+version = 2.0').waitFor();
@@ -192,4 +197,54 @@ test('adds, edits and removes a schedule', async () => {
   ]);
   await inDialog(page, 'Remove');
   expect(await call(fleet, 'schedules.list', {})).toEqual([]);
+});
+
+// Each field has a valid value, an invalid one, and the expected error.
+test.each<[string, string, string, Record<string, readonly [string, string, string]>]>([
+  [
+    '/schedules',
+    'Add a schedule…',
+    'Save',
+    {
+      Name: ['a', 'A b!', 'A b!'],
+      'Cron expression': ['0 3 * * *', 'daily', 'five fields'],
+      'Time zone': ['UTC', 'Berlin', 'unknown time zone'],
+    },
+  ],
+  [
+    '/schedules',
+    'Add a window…',
+    'Save',
+    {
+      Name: ['a', 'a'.repeat(300), 'must'],
+      From: ['01:00', '1am', '1am'],
+      Until: ['02:00', '2am', '2am'],
+      'Time zone': ['UTC', 'Berlin', 'unknown time zone'],
+    },
+  ],
+  [
+    '/admin',
+    'New operator',
+    'Create token',
+    {
+      Name: ['a', 'admin', 'already'],
+      'Limit to hosts': ['', 'cpus > 1', 'cannot depend'],
+      'Limit to API methods': ['', 'run.it', 'unknown'],
+    },
+  ],
+  [
+    '/admin/enrolment',
+    'Labels',
+    'Generate command',
+    { Host: ['', 'A b!', 'A b!'], Labels: ['', `a=${'b'.repeat(2_000)}`, 'at most'] },
+  ],
+])('shows each error next to its field on %s, %s', async (path, opener, submit, fields) => {
+  const page = await open(path);
+  await page.getByText(opener, { exact: true }).click();
+  for (const [wrong, [, invalid, message]] of Object.entries(fields)) {
+    for (const [label, [valid]] of Object.entries(fields))
+      await page.getByLabel(label, { exact: true }).fill(label === wrong ? invalid : valid);
+    await press(page, submit);
+    expect(await errorOf(page, wrong)).toContain(message);
+  }
 });

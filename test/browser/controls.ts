@@ -3,6 +3,12 @@ import type { Page } from 'playwright-core';
 export const press = (page: Page, name: string): Promise<void> =>
   page.getByRole('button', { name, exact: true }).click();
 
+/** Waits until a field is invalid and focused, and returns the error that describes it. */
+export async function errorOf(page: Page, label: string): Promise<string | null> {
+  const field = page.getByLabel(label, { exact: true }).and(page.locator('[aria-invalid="true"]:focus'));
+  return page.locator(`[id="${await field.getAttribute('aria-describedby')}"]`).textContent();
+}
+
 /** Opens a button's dialog, fills in fields by label, submits it and waits for it to close. */
 export async function inDialog(
   page: Page,

@@ -3,6 +3,7 @@ import type { Ask } from '@rolecall/protocol';
 import type { Browser, Page } from 'playwright-core';
 import { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
 import { launch, signedIn } from './chromium.ts';
+import { errorOf, press } from './controls.ts';
 import { LiveFleet } from './live-fleet.ts';
 import { addHosts } from './many-hosts.ts';
 
@@ -25,6 +26,7 @@ beforeAll(async () => {
 afterAll(() => browser?.close());
 
 const names = (page: Page) => page.getByRole('table').locator('[data-row]').allTextContents();
+const heading = (page: Page, name: string) => page.getByRole('columnheader', { name, exact: true });
 const rowOf = (page: Page, name: string) =>
   page.getByRole('row').filter({ has: page.getByRole('link', { name, exact: true }) });
 
@@ -45,10 +47,53 @@ describe('a few hosts', () => {
     await context.close();
   });
 
+  test('completes fact names by keyboard, and shows the mentioned facts to a limited token', async () => {
+    const grants = [{ access: 'view', where: 'db-*' }];
+    const { token } = await fleet.live.call<{ token: string }>('tokens.create', { name: 'dba', ttlMs: null, grants });
+    const { context, page } = await signedIn(browser, fleet.live, { path: '/hosts', token });
+    await rowOf(page, 'db-2').waitFor();
+    await page.keyboard.type('/ = bookworm');
+    await page.keyboard.press('Home');
+    await page.keyboard.type('coden');
+    await page.getByRole('option', { name: 'os.codename' }).waitFor();
+    await page.keyboard.press('Escape');
+    await page.getByRole('listbox').waitFor({ state: 'hidden' });
+    for (const key of ['ArrowDown', 'Enter', 'Space']) await page.keyboard.press(key);
+    expect(await page.getByLabel('Search hosts').inputValue()).toBe('os.codename  = bookworm');
+    await heading(page, 'os.codename').waitFor();
+    expect(await names(page)).toEqual(['db-2']);
+    expect((await rowOf(page, 'db-2').getByRole('cell').allInnerTexts()).join()).toContain(
+      'bookworm,connected,2,4 GiB,140 GiB',
+    );
+    await context.close();
+  });
+
+  test('remembers the chosen columns and puts them in the URL, but lets a link override them', async () => {
+    const { context, page } = await signedIn(browser, fleet.live, { path: '/hosts' });
+    await press(page, 'Columns');
+    await page.getByLabel('Disk', { exact: true }).uncheck();
+    await page.getByLabel('Add a fact').fill('kernel.rel');
+    await page.getByRole('option', { name: 'kernel.release' }).click();
+    await page.getByLabel('Add a fact').fill('mem.swop');
+    await page.keyboard.press('Enter');
+    expect(await errorOf(page, 'Add a fact')).toContain('Did you mean mem.swap?');
+    const chosen = page.url();
+    await page.goto(`${fleet.live.url}/hosts?select=os.id`);
+    await heading(page, 'Disk').waitFor();
+    expect(await heading(page, 'kernel.release').count()).toBe(0);
+    await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Hosts' }).click();
+    await page.waitForURL(chosen);
+    await heading(page, 'kernel.release').waitFor();
+    expect(await heading(page, 'Disk').count()).toBe(0);
+    await page.goBack();
+    await heading(page, 'os.id').waitFor();
+    await context.close();
+  });
+
   test("a host's page shows its history, applied roles and drift", async () => {
     const file = fleet.site(SITE);
     await fleet.run('apply', file, '-y');
-    await fleet.run('run', 'db-1', '--', 'uptime', '-p');
+    await fleet.run('run', 'db-1', '--', 'sh', '-c', 'uptime -p');
     fleet.host('db-1').agent.alter('file:/etc/app.conf');
     await fleet.run('plan', file);
     const { context, page } = await signedIn(browser, fleet.live);
@@ -58,7 +103,8 @@ describe('a few hosts', () => {
     await applied.getByRole('row', { name: /conf shop .* drifted since .* file \/etc\/app.conf/ }).waitFor();
     await page.getByRole('link', { name: 'Timeline' }).click();
     const timeline = page.getByRole('region', { name: 'Timeline' });
-    await timeline.getByText('admin ran uptime -p').waitFor();
+    await timeline.getByText("admin ran sh -c 'uptime -p'").waitFor();
+    expect(JSON.stringify(await fleet.live.call('audit.list', { limit: 50 }))).toContain("db-1: sh -c 'uptime -p'");
     await timeline.getByText('admin applied shop').waitFor();
     await timeline.getByText('file /etc/app.conf').waitFor();
     await timeline.getByText(/^Connected/).waitFor();
@@ -132,7 +178,7 @@ describe('a few hosts', () => {
     const lines = readFileSync(await file.path(), 'utf8')
       .trim()
       .split('\r\n');
-    expect(lines.map((line) => [line.split(',')[0], line.split(',').at(-1)])).toEqual([
+    expect(lines.map((line) => line.split(',').slice(0, 2))).toEqual([
       ['Name', 'os.codename'],
       ['db-2', 'bookworm'],
       ['db-1', 'trixie'],
@@ -172,6 +218,7 @@ describe('10,000 hosts', () => {
     await page.getByLabel('Search hosts').fill('0042');
     await page.getByText('11 hosts', { exact: true }).waitFor();
     expect((await names(page))[0]).toBe('host-00042');
+    expect(await rowOf(page, 'host-00042').getByRole('cell', { name: 'unknown', exact: true }).count()).toBe(3);
     await context.close();
   });
 

@@ -182,8 +182,12 @@ test('filters the list of runs by URL parameters', async () => {
   const rows = page.getByRole('row').filter({ has: page.getByRole('link') });
   await rows.first().waitFor();
   expect(await rows.filter({ hasText: 'apply' }).count()).toBe(0);
-  await page.getByLabel('mode').selectOption('');
+  await page.getByLabel('mode').selectOption('Without plans');
   await page.waitForURL('**/runs?site=shop');
+  await rows.filter({ hasText: 'apply' }).first().waitFor();
+  expect(await rows.filter({ hasText: 'plan' }).count()).toBe(0);
+  await page.getByLabel('kind').selectOption('plan');
+  await rows.filter({ hasText: 'plan' }).first().waitFor();
   await page.getByLabel('Site').fill('search');
   // The text must outlast a poll.
   await page.waitForTimeout(2_500);

@@ -48,8 +48,8 @@ export function SignIn({ signedIn }: { readonly signedIn: (person: Person) => vo
       </form>
       {fault && <ErrorBox fault={fault} />}
       <p class="quiet">
-        On the controller's machine, <code>controller web</code> opens this page and signs you in. Admins can create
-        tokens with <code>controller tokens create NAME --access view</code>.
+        On the controller's machine, <code>controller web</code> opens this page and signs you in. Admins can create a
+        read-only token with <code>controller tokens create viewer --access view</code>.
       </p>
     </main>
   );

@@ -1,6 +1,7 @@
 import type { Schedule } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { Cron } from 'croner';
+import { isTimeZone } from '../../run/rollout/calendar.ts';
 
 /** An occurrence that is noticed later than this counts as missed. A restart or a takeover takes less. */
 const GRACE_MS = 300_000;
@@ -28,11 +29,10 @@ export function nextOccurrence({ cron, timeZone }: Pick<Schedule, 'cron' | 'time
     }
     throw new Error('it never occurs');
   } catch (cause) {
-    throw new ControllerError(
-      'bad_schedule',
-      `invalid schedule "${cron}" in ${timeZone}: ${(cause as Error).message}`,
-      { cause },
-    );
+    const reason = isTimeZone(timeZone)
+      ? (cause as Error).message
+      : 'unknown time zone. Use a name such as Europe/Berlin or UTC.';
+    throw new ControllerError('bad_schedule', `invalid schedule "${cron}" in ${timeZone}: ${reason}`, { cause });
   }
 }
 

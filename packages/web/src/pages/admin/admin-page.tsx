@@ -3,7 +3,7 @@ import { Page } from '../../parts/page.tsx';
 import { Tabs } from '../../parts/tabs.tsx';
 import { ArtifactsPart } from './artifacts-part.tsx';
 import { AuditPart } from './audit-part.tsx';
-import { EnrolmentPart } from './enrollment-part.tsx';
+import { EnrollmentPart } from './enrollment-part.tsx';
 import { OperatorsPart } from './operators-part.tsx';
 import { SecretsPart } from './secrets-part.tsx';
 import { SessionsPart } from './sessions-part.tsx';
@@ -11,7 +11,7 @@ import { SessionsPart } from './sessions-part.tsx';
 const PARTS = [
   ['', 'Operators', OperatorsPart],
   ['sessions', 'Sessions', SessionsPart],
-  ['enrolment', 'Enrolment', EnrolmentPart],
+  ['enrolment', 'Enrollment', EnrollmentPart],
   ['secrets', 'Secrets', SecretsPart],
   ['artifacts', 'Artifacts', ArtifactsPart],
   ['audit', 'Audit', AuditPart],

@@ -4,6 +4,9 @@ import { link } from '../../link/link.ts';
 import { useApiQuery } from '../../link/use.ts';
 import { Ago } from '../../parts/ago.tsx';
 import { ErrorBox } from '../../parts/error-box.tsx';
+import { Field } from '../../parts/form/fields.tsx';
+import { Form } from '../../parts/form/form.tsx';
+import type { Values } from '../../parts/form/values.ts';
 import { Allowed } from './allowed.tsx';
 import { ConfirmButton } from './confirm-button.tsx';
 import { labelsIn } from './labels-in.ts';
@@ -13,15 +16,15 @@ import { useAsyncAction } from './use-async-action.ts';
 const HOUR_MS = 3_600_000;
 
 /** Creates enrollment commands and lists the enrollment tokens that are still valid. */
-export function EnrolmentPart() {
+export function EnrollmentPart() {
   const tokens = useApiQuery('enroll.list', {}, 10_000);
   return (
-    <Allowed answer={tokens} what="enrolment tokens">
+    <Allowed answer={tokens} what="enrollment tokens">
       {(rows) => (
         <>
-          <EnrolmentForm made={tokens.again} />
+          <EnrollmentForm made={tokens.again} />
           {rows.length === 0 ? (
-            <p class="quiet">No active enrolment tokens.</p>
+            <p class="quiet">No active enrollment tokens.</p>
           ) : (
             <OpenTokens rows={rows} again={tokens.again} />
           )}
@@ -31,74 +34,26 @@ export function EnrolmentPart() {
   );
 }
 
-function EnrolmentForm({ made }: { readonly made: () => void }) {
-  const [host, setHost] = useState('');
-  const [labels, setLabels] = useState('');
-  const [uses, setUses] = useState('1');
-  const [hours, setHours] = useState('1');
+function EnrollmentForm({ made }: { readonly made: () => void }) {
   const [line, setLine] = useState<string>();
-  const { isBusy, fault, run } = useAsyncAction();
-  const create = (event: Event): void => {
-    event.preventDefault();
-    run(async () => {
-      const result = await link.call('enroll.create', {
-        ...(host === '' ? {} : { host: host as HostName }),
-        ...{ labels: labelsIn(labels), uses: Number(uses), ttlMs: Number(hours) * HOUR_MS },
-      });
-      setLine(result.line);
-      made();
+  const create = async ({ host, labels = '', uses, hours }: Values): Promise<void> => {
+    const result = await link.call('enroll.create', {
+      ...(host && { host: host as HostName }),
+      ...{ labels: labelsIn(labels), uses: Number(uses), ttlMs: Number(hours) * HOUR_MS },
     });
+    setLine(result.line);
+    made();
   };
   return (
-    <>
-      <form class="fields" onSubmit={create}>
-        <label>
-          Host
-          <input
-            value={host}
-            placeholder="the machine's hostname"
-            onInput={({ currentTarget }) => setHost(currentTarget.value)}
-          />
-        </label>
-        <label>
-          Labels
-          <input
-            value={labels}
-            placeholder="tier=web"
-            onInput={({ currentTarget }) => setLabels(currentTarget.value)}
-          />
-        </label>
-        <label>
-          Number of hosts
-          <input
-            class="short"
-            type="number"
-            min="1"
-            max="10000"
-            required
-            value={uses}
-            onInput={({ currentTarget }) => setUses(currentTarget.value)}
-          />
-        </label>
-        <label>
-          Valid for (hours)
-          <input
-            class="short"
-            type="number"
-            min="1"
-            max="720"
-            required
-            value={hours}
-            onInput={({ currentTarget }) => setHours(currentTarget.value)}
-          />
-        </label>
-        <button type="submit" class="primary" disabled={isBusy}>
-          Generate command
-        </button>
-      </form>
-      {fault && <ErrorBox fault={fault} />}
+    <section class="new">
+      <Form label="Generate command" onSubmit={create}>
+        <Field label="Host" name="host" placeholder="The machine's hostname" />
+        <Field label="Labels" name="labels" placeholder="tier=web" />
+        <Field label="Number of hosts" name="uses" type="number" min={1} max={10_000} value="1" required />
+        <Field label="Valid for (hours)" name="hours" type="number" min={1} max={720} value="1" required />
+      </Form>
       {line && <ShownOnce title="Run this on the host as root. It will not be shown again." text={line} />}
-    </>
+    </section>
   );
 }
 

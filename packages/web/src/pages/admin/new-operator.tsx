@@ -1,13 +1,13 @@
 import type { Access } from '@rolecall/protocol';
 import { useState } from 'preact/hooks';
 import { link } from '../../link/link.ts';
-import { ErrorBox } from '../../parts/error-box.tsx';
-import { grantsFrom, type TokenForm } from './grants-from.ts';
+import { Checkbox, Field } from '../../parts/form/fields.tsx';
+import { Form } from '../../parts/form/form.tsx';
+import type { Values } from '../../parts/form/values.ts';
+import { grantsFrom } from './grants-from.ts';
 import { ShownOnce } from './shown-once.tsx';
-import { useAsyncAction } from './use-async-action.ts';
 
 const DAY_MS = 86_400_000;
-const EMPTY: TokenForm = { access: 'view', where: '', verbs: '', approval: false };
 
 const TEXT_FIELDS = [
   { field: 'where', label: 'Limit to hosts', placeholder: 'label.tier = web' },
@@ -24,82 +24,47 @@ const CHECKBOXES = [
 
 /** Form that creates a token and displays it once. */
 export function NewOperator({ made }: { readonly made: () => void }) {
-  const [name, setName] = useState('');
-  const [days, setDays] = useState('');
-  const [form, setForm] = useState(EMPTY);
   const [token, setToken] = useState<{ readonly title: string; readonly text: string }>();
-  const { isBusy, fault, run } = useAsyncAction();
-  const update = (change: Partial<TokenForm>) => setForm({ ...form, ...change });
-  const create = (event: Event): void => {
-    event.preventDefault();
-    run(async () => {
-      const ttlMs = days === '' ? null : Number(days) * DAY_MS;
-      const result = await link.call('tokens.create', { name, ttlMs, grants: grantsFrom(form) });
-      const hosts =
-        result.hosts === undefined
-          ? ''
-          : ` (currently matches ${result.hosts === 1 ? '1 host' : `${result.hosts} hosts`})`;
-      setToken({ title: `Token for ${name}${hosts}. It will not be shown again.`, text: result.token });
-      setName('');
-      made();
+  const create = async (values: Values): Promise<void> => {
+    const { name = '', days, where = '', verbs = '', secrets = '', certificates = '' } = values;
+    const grants = grantsFrom({
+      ...{ access: values.access as Access, where, verbs, secrets, certificates },
+      approval: Boolean(values.approval),
+      ...(values.approve && { approve: true }),
+      ...(values.readFiles && { readFiles: true }),
     });
+    const result = await link.call('tokens.create', { name, ttlMs: days ? Number(days) * DAY_MS : null, grants });
+    const hosts =
+      result.hosts === undefined
+        ? ''
+        : ` (currently matches ${result.hosts === 1 ? '1 host' : `${result.hosts} hosts`})`;
+    setToken({ title: `Token for ${name}${hosts}. It will not be shown again.`, text: result.token });
+    made();
   };
   return (
     <details class="new">
       <summary>New operator</summary>
-      <form class="fields" onSubmit={create}>
-        <label>
-          Name
-          <input value={name} required onInput={({ currentTarget }) => setName(currentTarget.value)} />
-        </label>
-        <label>
-          Access
-          <select
-            value={form.access}
-            onChange={({ currentTarget }) => update({ access: currentTarget.value as Access })}
-          >
-            <option value="view">view: read-only</option>
-            <option value="operate">operate: plan, apply, run commands</option>
-            <option value="admin">admin: everything</option>
-          </select>
-        </label>
+      <Form label="Create token" onSubmit={create}>
+        {/* The key clears the name after each token. */}
+        <Field key={token?.text} label="Name" name="name" required />
+        <Field
+          label="Access"
+          name="access"
+          value="view"
+          required
+          choices={['view', 'operate', 'admin']}
+          hint="view: read-only · operate: plan, apply, run commands · admin: everything"
+        />
         {TEXT_FIELDS.map(({ field, label, placeholder }) => (
-          <label key={field}>
-            {label}
-            <input
-              value={form[field] ?? ''}
-              placeholder={placeholder}
-              onInput={({ currentTarget }) => update({ [field]: currentTarget.value })}
-            />
-          </label>
+          <Field key={field} label={label} name={field} placeholder={placeholder} />
         ))}
-        <label>
-          Valid for (days)
-          <input
-            class="short"
-            type="number"
-            min="1"
-            max="3660"
-            value={days}
-            placeholder="no expiry"
-            onInput={({ currentTarget }) => setDays(currentTarget.value)}
-          />
-        </label>
-        {CHECKBOXES.map(({ field, label }) => (
-          <label key={field} class="check">
-            <input
-              type="checkbox"
-              checked={form[field] ?? false}
-              onChange={({ currentTarget }) => update({ [field]: currentTarget.checked })}
-            />
-            {label}
-          </label>
-        ))}
-        <button type="submit" class="primary" disabled={isBusy}>
-          Create token
-        </button>
-      </form>
-      {fault && <ErrorBox fault={fault} />}
+        <Field label="Valid for (days)" name="days" type="number" min={1} max={3_660} placeholder="No expiry" />
+        <div>
+          {CHECKBOXES.map(({ field, label }) => (
+            <Checkbox key={field} label={label} name={field} checked={false} />
+          ))}
+        </div>
+      </Form>
       {token && <ShownOnce {...token} />}
     </details>
   );

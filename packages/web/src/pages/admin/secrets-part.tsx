@@ -10,7 +10,7 @@ export function SecretsPart() {
       {(rows) =>
         rows.length === 0 ? (
           <p class="quiet">
-            No secrets yet. Add one with <code>controller secrets set NAME</code>.
+            No secrets yet. To add one, see <code>controller secrets set --help</code>.
           </p>
         ) : (
           <table class="stacks">

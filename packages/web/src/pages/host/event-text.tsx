@@ -1,4 +1,5 @@
 import { printable } from '@rolecall/protocol/printable';
+import { shellLine } from '@rolecall/protocol/shell-quote';
 import { usePerson } from '../../link/person.ts';
 import { ChangeBox } from '../../parts/change/change-box.tsx';
 import { ErrorBox } from '../../parts/error-box.tsx';
@@ -91,7 +92,7 @@ function Command({ event }: { readonly event: EventOf<'command'> }) {
     <>
       <p>
         {operator} {shell !== null && argv.length === 0 ? 'opened a terminal' : 'ran '}
-        {argv.length > 0 && <code>{printable(argv.join(' '))}</code>}{' '}
+        {argv.length > 0 && <code>{printable(shellLine(argv))}</code>}{' '}
         {shell !== null && access !== 'view' && (
           <a href={`/terminal?shell=${shell}`} target="_self">
             Recording

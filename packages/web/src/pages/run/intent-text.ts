@@ -1,6 +1,7 @@
 import type { RunEventOf } from '@rolecall/protocol';
 import { printable } from '@rolecall/protocol/printable';
 import { kindOf } from '@rolecall/protocol/run-kind';
+import { shellLine } from '@rolecall/protocol/shell-quote';
 
 /** Returns a short title for a run, e.g. `apply of shop` or `upgrade of redis`. */
 export function intentText(created: RunEventOf<'created'>): string {
@@ -30,19 +31,28 @@ function describeIntent(created: RunEventOf<'created'>): string {
   }
 }
 
-/** Returns the command that resumes a failed run, or undefined if that is shown elsewhere. */
-export function resumeCommandOf({
-  run,
-  mode,
-  intent,
-  limit,
-  site,
-  returnsTo,
-}: RunEventOf<'created'>): string | undefined {
+/** The end of the sentence "Fix the cause, then …", and the text to paste. */
+interface ResumeHint {
+  readonly action: string;
+  readonly code?: string;
+}
+
+const commandHint = (...args: readonly string[]): ResumeHint => ({
+  action: 'run:',
+  code: printable(shellLine(['controller', ...args])),
+});
+
+/** Returns how to continue a failed run, or undefined if that is shown elsewhere. */
+export function resumeHintOf(created: RunEventOf<'created'>): ResumeHint | undefined {
+  const { run, mode, intent, limit, site, returnsTo, codeFrom, cause, repeats } = created;
   if (mode === 'plan') return undefined;
   if (returnsTo !== undefined)
-    return `controller rollback ${site} --to ${returnsTo}${limit === null ? '' : ' --limit HOSTS'}`;
-  if (intent.is === 'converge') return `controller apply SITE --resume ${run}`;
-  if (intent.is === 'destroy') return `controller destroy SITE${limit === null ? '' : ' --limit HOSTS'}`;
-  return intent.is === 'undo' ? `controller rollback ${intent.run}` : undefined;
+    return commandHint('rollback', site, '--to', `${returnsTo}`, ...(limit === null ? [] : ['--limit', limit]));
+  if (intent.is === 'undo') return commandHint('rollback', intent.run);
+  if (intent.is !== 'converge' && intent.is !== 'destroy') return undefined;
+  // A run does not record the path of its site file, and a guess could apply or destroy another site.
+  const isFromCommandLine = (codeFrom ?? cause ?? repeats) === undefined;
+  return intent.is === 'converge' && isFromCommandLine
+    ? { action: 'retry the run. If you change the site, apply it with:', code: `--resume ${run}` }
+    : { action: 'retry the run.' };
 }

@@ -1,6 +1,7 @@
 import type { RunEventOf } from '@rolecall/protocol';
 import { printable } from '@rolecall/protocol/printable';
 import type { RunView } from '@rolecall/protocol/run-view';
+import { shellLine } from '@rolecall/protocol/shell-quote';
 import type { ComponentChildren } from 'preact';
 import { Ago } from '../../parts/ago.tsx';
 import { ErrorBox } from '../../parts/error-box.tsx';
@@ -9,7 +10,7 @@ import { durationOf } from '../../parts/time.ts';
 import { commitText } from '../sites/versions-part.tsx';
 import { Controls } from './controls.tsx';
 import { FollowUp } from './follow-up.tsx';
-import { resumeCommandOf } from './intent-text.ts';
+import { resumeHintOf } from './intent-text.ts';
 import type { Waits } from './status.ts';
 import { countOf } from './status.ts';
 
@@ -30,7 +31,7 @@ export function RunHead({ view, now, isFormer, waits }: Props) {
   );
   const hasFailed = finished !== undefined && ['failed', 'unreachable', 'cancelled'].includes(finished.outcome);
   const resume =
-    hasFailed && !finished.rollback && finished.fault?.code !== 'moved' ? resumeCommandOf(created) : undefined;
+    hasFailed && !finished.rollback && finished.fault?.code !== 'moved' ? resumeHintOf(created) : undefined;
   return (
     <>
       <dl class="run-facts">
@@ -65,7 +66,7 @@ export function RunHead({ view, now, isFormer, waits }: Props) {
       {finished && !isPlan && <FollowUp created={created} finished={finished} />}
       {resume && (
         <p>
-          Fix the cause, then run: <code>{resume}</code>
+          Fix the cause, then {resume.action} {resume.code && <code>{resume.code}</code>}
         </p>
       )}
       <Findings view={view} />
@@ -110,7 +111,7 @@ export function Scope({ created }: { readonly created: RunEventOf<'created'> }) 
       {limit !== null && <Fact name="Limited to">{limit}</Fact>}
       {tags !== undefined && <Fact name="Only">{tags.join(', ')}</Fact>}
       {skipTags !== undefined && <Fact name="Skipped">{skipTags.join(', ')}</Fact>}
-      {given.length > 0 && <Fact name="Parameters">{given.join(' ')}</Fact>}
+      {given.length > 0 && <Fact name="Parameters">{shellLine(given)}</Fact>}
       {overrideWindow && <Fact name="Ignores windows">{printable(overrideWindow)}</Fact>}
       {allowDowntime && <Fact name="Downtime">allowed</Fact>}
       {skips && <Fact name="Skipped checks">{skips.join(', ')}</Fact>}

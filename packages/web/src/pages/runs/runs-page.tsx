@@ -12,21 +12,28 @@ import { useDraft } from '../../parts/use-draft.ts';
 import { useSearchParam } from '../../shell/search-param.ts';
 
 const PAGE = 50;
-const MODES = ['apply', 'plan'] as const;
 const OUTCOMES = ['running', 'ok', 'changed', 'failed', 'unreachable', 'cancelled'] as const;
 
 /** Lists runs, newest first, filtered by the URL parameters. */
 export default function RunsPage() {
   const [before] = useSearchParam('before');
   const filter = Object.fromEntries(
-    (['site', 'mode', 'kind', 'outcome', 'operator'] as const).flatMap((name) => {
+    (['site', 'kind', 'outcome', 'operator'] as const).flatMap((name) => {
       const [value] = useSearchParam(name);
       return value === '' ? [] : [[name, value]];
     }),
   ) as Omit<Input<'runs.list'>, 'limit'>;
+  // Each apply has a plan, so plans would fill half of the list. A kind already implies its mode.
+  const [mode, setMode] = useSearchParam('mode', filter.kind === undefined ? 'apply' : 'all');
   const [[since], [until]] = [useSearchParam('since'), useSearchParam('until')];
   const period = { since: momentIn(since), until: momentIn(until) };
-  const input = { limit: PAGE, ...period, ...filter, ...(before === '' ? {} : { before: before as RunId }) };
+  const input = {
+    limit: PAGE,
+    ...period,
+    ...filter,
+    ...(mode !== 'all' && { mode: mode as RunRow['mode'] }),
+    ...(before === '' ? {} : { before: before as RunId }),
+  };
   // Older pages do not change, so only the first is polled.
   const runs = useApiQuery('runs.list', input, before === '' ? 2_000 : undefined);
   const names = (field: 'site' | 'operator') => [...new Set(runs.data?.map((row) => row[field]))];
@@ -34,7 +41,11 @@ export default function RunsPage() {
     <Page title="Runs">
       <search class="fields">
         <TextFilter name="site" label="Site" known={names('site')} />
-        <SelectFilter name="mode" label="Plans and applies" from={MODES} />
+        <select aria-label="mode" value={mode} onChange={({ currentTarget }) => setMode(currentTarget.value)}>
+          <option value="apply">Without plans</option>
+          <option value="plan">Only plans</option>
+          <option value="all">Plans and applies</option>
+        </select>
         <SelectFilter name="kind" label="Any kind" from={RUN_KINDS} />
         <SelectFilter name="outcome" label="Any outcome" from={OUTCOMES} />
         <TextFilter name="operator" label="By" known={names('operator')} />
@@ -46,6 +57,14 @@ export default function RunsPage() {
         </p>
       )}
       <Known answer={runs}>{(rows) => <Rows rows={rows} />}</Known>
+      {mode === 'apply' && (
+        <p class="quiet">
+          Plans and drift checks are hidden.{' '}
+          <button type="button" class="plain" onClick={() => setMode('all')}>
+            Show them
+          </button>
+        </p>
+      )}
     </Page>
   );
 }

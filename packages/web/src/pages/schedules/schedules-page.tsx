@@ -7,6 +7,7 @@ import { useApiQuery } from '../../link/use.ts';
 import { Ago } from '../../parts/ago.tsx';
 import { Card, EmptyState } from '../../parts/card.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import { FieldError } from '../../parts/form/field-errors.ts';
 import type { Values } from '../../parts/form/values.ts';
 import { Known } from '../../parts/known.tsx';
 import { Page } from '../../parts/page.tsx';
@@ -31,7 +32,7 @@ function Schedules() {
     link.call('schedules.set', scheduleIn(values)).then(schedules.again);
   const add = async (values: Values): Promise<void> => {
     if (schedules.data?.some(({ name }) => name === values.name))
-      throw new Error(`The name ${values.name} is already in use.`);
+      throw new FieldError('name', `The name ${values.name} is already in use.`);
     await save(values);
   };
   const actions = (schedule: Schedule) => (

@@ -5,7 +5,8 @@ import { useMayCall } from '../../link/may-call.ts';
 import { useApiQuery } from '../../link/use.ts';
 import { Card } from '../../parts/card.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import { Checkbox, Field } from '../../parts/form/fields.tsx';
+import { FieldError } from '../../parts/form/field-errors.ts';
+import { Checkbox, Field, FieldMessage } from '../../parts/form/fields.tsx';
 import type { Values } from '../../parts/form/values.ts';
 import { Known } from '../../parts/known.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
@@ -31,7 +32,7 @@ const COLUMNS = {
 function periodIn(is: Period['is'], values: Values): Period {
   const { name, site, from, until, timeZone } = values;
   const days = DAYS.filter((day) => values[day]);
-  if (is === 'window' && days.length === 0) throw new Error('Select at least one day.');
+  if (is === 'window' && days.length === 0) throw new FieldError('days', 'Select at least one day.');
   return {
     is,
     name,
@@ -50,7 +51,7 @@ export function Windows() {
     link.call('windows.set', { period: periodIn(is, values) }).then(periods.again);
   const add = async (is: Period['is'], values: Values): Promise<void> => {
     if (periods.data?.some(({ period }) => period.name === values.name))
-      throw new Error(`The name ${values.name} is already in use.`);
+      throw new FieldError('name', `The name ${values.name} is already in use.`);
     await save(is, values);
   };
   const actions = ({ period, period: { is, name } }: Row) => (
@@ -113,11 +114,12 @@ function PeriodFields({ is, period }: { readonly is: Period['is']; readonly peri
       <Field label="Until" name="until" value={period?.until} required {...time} />
       <Field label="Time zone" name="timeZone" value={period?.timeZone ?? localTimeZone()} required />
       {is === 'window' && (
-        <fieldset>
+        <fieldset data-field="days">
           <legend>Opens on</legend>
           {DAYS.map((day) => (
             <Checkbox key={day} label={day} name={day} checked={days.includes(day)} />
           ))}
+          <FieldMessage name="days" />
         </fieldset>
       )}
       <p class="quiet">

@@ -21,7 +21,7 @@ export function isAllClear(overview: Overview): boolean {
 
 /** Returns the all-clear message. Sites that have not been checked for drift are not counted as up to date. */
 export function allClearText({ hosts, sites, unchecked, runs }: Overview): string {
-  if (hosts === 0) return 'No hosts yet. To enrol one, run this on the controller: controller enroll';
+  if (hosts === 0) return 'No hosts yet. To enroll one, run this on the controller: controller enroll';
   const linked = hosts === 1 ? 'Your host is connected' : `All ${pluralize(hosts, 'host')} are connected`;
   const known = sites - unchecked.count;
   const applied = known === 0 ? '' : `, and ${pluralize(known, 'site')} ${known === 1 ? 'has' : 'have'} no drift`;

@@ -27,7 +27,7 @@ export function Attention({ now }: { readonly now: Overview }) {
             </li>
           ))}
         </Section>
-        <Section title="Running" all={runs} more="/runs?outcome=running">
+        <Section title="Running" all={runs} more="/runs?mode=all&outcome=running">
           {runs.first.map((open) => (
             <Running key={open.run.run} open={open} />
           ))}
@@ -40,7 +40,7 @@ export function Attention({ now }: { readonly now: Overview }) {
             <KeptLock key={lock.name} lock={lock} />
           ))}
         </Section>
-        <Section title="Failed" all={failed} more="/runs?outcome=failed">
+        <Section title="Failed" all={failed} more="/runs?mode=all&outcome=failed">
           {failed.first.map((run) => (
             <Failed key={run.run} run={run} />
           ))}

@@ -1,5 +1,6 @@
 import type { Approval, Expiry, FailedRun, OpenRun, Overview, SiteRow } from '@rolecall/protocol';
 import { printable } from '@rolecall/protocol/printable';
+import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import { Ago } from '../../parts/ago.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
 import { pluralize } from '../../parts/text.ts';
@@ -63,7 +64,8 @@ export const KeptLock = ({
       since <Ago at={since} />
     </span>
     <p>
-      The outcome of {holder} is unknown. Once it is resolved, run: controller locks release {name}
+      The outcome of {holder} is unknown. Once it is resolved, run:{' '}
+      <code>controller locks release {quoteIfNeeded(name)}</code>
     </p>
   </li>
 );

@@ -23,7 +23,7 @@ export default function StartPage() {
     return (
       <Page title="Dashboard">
         <EmptyState title="No hosts yet" manual="hosts/enrol-hosts">
-          <a href="/admin/enrolment">Create an enrolment command</a>, or run <code>controller enroll</code>.
+          <a href="/admin/enrolment">Create an enrollment command</a>, or run <code>controller enroll</code>.
         </EmptyState>
       </Page>
     );

@@ -1,4 +1,5 @@
 import type { ShellRow } from '@rolecall/protocol';
+import { shellLine } from '@rolecall/protocol/shell-quote';
 import { Ago } from '../../parts/ago.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
 import { durationOf } from '../../parts/time.ts';
@@ -32,18 +33,18 @@ export function ShellsTable({ shells, isWhole }: { readonly shells: readonly She
                   <Ago at={shell.started} />
                 </a>
               </td>
-              <td>{shell.host}</td>
+              <td>
+                <a href={`/terminal?host=${shell.host}`}>{shell.host}</a>
+              </td>
               <td>{shell.operator}</td>
-              <td class="mono">{shell.argv === null ? 'login shell' : shell.argv.join(' ')}</td>
+              <td class="mono">{shell.argv === null ? 'login shell' : shellLine(shell.argv)}</td>
               <td>{shell.ended === null ? <StatusLabel word="running" /> : endOf(shell)}</td>
               <td>{shell.ended !== null && durationOf(shell.ended - shell.started)}</td>
             </tr>
           ))}
         </tbody>
       </table>
-      {!isWhole && (
-        <p class="quiet">Showing the latest {shells.length}. To filter by host, add ?host=NAME to the URL.</p>
-      )}
+      {!isWhole && <p class="quiet">Showing the latest {shells.length}. Select a host to see only its sessions.</p>}
     </>
   );
 }

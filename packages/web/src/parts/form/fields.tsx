@@ -1,5 +1,6 @@
 import type { FormField } from '@rolecall/protocol';
-import { useId, useState } from 'preact/hooks';
+import { useContext, useId, useState } from 'preact/hooks';
+import { FormErrors } from './form.tsx';
 import { inputNameOf, type Values } from './values.ts';
 
 interface Props {
@@ -11,6 +12,8 @@ interface Props {
   readonly placeholder?: string | undefined;
   readonly required?: boolean;
   readonly type?: 'text' | 'number' | 'datetime-local' | 'lines';
+  readonly min?: number;
+  readonly max?: number;
   /** Makes it a drop-down list. Unless it is required, it has an empty choice, labelled with `placeholder`. */
   readonly choices?: readonly string[] | undefined;
   readonly onChange?: (value: string) => void;
@@ -24,6 +27,8 @@ export function Field({
   placeholder,
   required,
   type,
+  min,
+  max,
   choices,
   onChange,
 }: Props) {
@@ -33,9 +38,10 @@ export function Field({
     setValue(currentTarget.value);
     onChange?.(currentTarget.value);
   };
-  const shared = { id, name, required, value, onInput, 'aria-describedby': hint && `${id}-hint` };
+  const isInvalid = useContext(FormErrors)?.has(name);
+  const shared = { id, name, required, value, onInput, 'aria-invalid': isInvalid, 'aria-describedby': `${id}-notes` };
   return (
-    <div class="field">
+    <div class="field" data-field={name}>
       <label for={id}>{label}</label>
       {choices !== undefined ? (
         <select {...shared}>
@@ -48,10 +54,32 @@ export function Field({
       ) : type === 'lines' ? (
         <textarea {...shared} class="mono" rows={3} placeholder={placeholder} spellcheck={false} />
       ) : (
-        <input {...shared} type={type as 'text'} placeholder={placeholder} autocomplete="off" spellcheck={false} />
+        <input
+          {...shared}
+          min={min}
+          max={max}
+          type={type as 'text'}
+          placeholder={placeholder}
+          autocomplete="off"
+          spellcheck={false}
+        />
       )}
-      {hint && <small id={`${id}-hint`}>{hint}</small>}
+      <div id={`${id}-notes`}>
+        <FieldMessage name={name} />
+        {hint && <small>{hint}</small>}
+      </div>
     </div>
+  );
+}
+
+/** Shows a field's error. The element around it and the input needs `data-field`. */
+export function FieldMessage({ name }: Pick<Props, 'name'>) {
+  const fault = useContext(FormErrors)?.get(name);
+  if (fault === undefined) return null;
+  return (
+    <p class="field-error" role="alert">
+      {fault.message} {fault.hint && <span class="hint">{fault.hint}</span>}
+    </p>
   );
 }
 

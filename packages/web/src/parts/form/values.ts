@@ -1,6 +1,7 @@
 import type { FormField, RolloutOptions } from '@rolecall/protocol';
 import { parseDuration } from '@rolecall/protocol/duration';
 import { BATCH_PERCENT } from '@rolecall/protocol/rollout-choices';
+import { FieldError } from './field-errors.ts';
 
 /** A form's values by field name. Unchecked boxes are missing. */
 export type Values = Readonly<Record<string, string | undefined>>;
@@ -27,16 +28,16 @@ export function parametersIn(
 function batchSize(text: string): number | string {
   if (BATCH_PERCENT.test(text)) return text;
   if (/^[1-9]\d*$/.test(text)) return Number(text);
-  throw new Error(`Invalid batch size "${text}". Use, for example, 10, 25% or 1,5,25%.`);
+  throw new FieldError('batch', `Invalid batch size "${text}". Use, for example, 10, 25% or 1,5,25%.`);
 }
 
 function soakMs(text: string): number {
   const ms = text === '0' ? 0 : parseDuration(text);
-  if (ms === undefined) throw new Error(`Invalid duration "${text}". Use, for example, 30s, 5m or 2h.`);
+  if (ms === undefined) throw new FieldError('soak', `Invalid duration "${text}". Use, for example, 30s, 5m or 2h.`);
   return ms;
 }
 
-/** Returns the rollout settings that were filled in. @throws Error for an invalid value */
+/** Returns the rollout settings that were filled in. @throws FieldError for an invalid value */
 export function rolloutIn({ canary, batch, soak, onFailure, gate, overrideWindow }: Values): {
   readonly rollout?: RolloutOptions;
   readonly overrideWindow?: string;
