@@ -77,12 +77,15 @@ describe('a few hosts', () => {
     await page.getByLabel('Add a fact').fill('mem.swop');
     await page.keyboard.press('Enter');
     expect(await errorOf(page, 'Add a fact')).toContain('Did you mean mem.swap?');
-    const chosen = page.url();
+    const chosen = { select: 'kernel.release', hide: 'seen,certificate,disk' };
+    const inUrl = () => Object.fromEntries(new URL(page.url()).searchParams);
+    expect(inUrl()).toEqual(chosen);
     await page.goto(`${fleet.live.url}/hosts?select=os.id`);
     await heading(page, 'Disk').waitFor();
     expect(await heading(page, 'kernel.release').count()).toBe(0);
     await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Hosts' }).click();
-    await page.waitForURL(chosen);
+    await page.waitForURL(/hide=/);
+    expect(inUrl()).toEqual(chosen);
     await heading(page, 'kernel.release').waitFor();
     expect(await heading(page, 'Disk').count()).toBe(0);
     await page.goBack();
