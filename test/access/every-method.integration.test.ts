@@ -81,6 +81,11 @@ test('service discovery marks the hosts whose match is unknown', async () => {
   ]);
 });
 
+test('an invalid rollout of a command gets an error, even if the match of some hosts is unknown', async () => {
+  const command = { where: 'cpu.count > 0', argv: ['id'], tty: false, timeoutMs: 60_000, rollout: { by: 'no-label' } };
+  expect((await fleet.send('command.run', command)).error?.code).toBe('bad_rollout');
+});
+
 test.each(METHODS)(
   '%s follows its rule for each kind of token',
   async (method) => {

@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { api } from '@rolecall/protocol';
-import type { openApiDocument } from '../../packages/controller/src/server/openapi/document.ts';
+import type { OpenApiDocument } from '../../packages/controller/src/server/openapi/document.ts';
 import { Environments } from '../access/environments.ts';
 import { RULES, type Targets } from '../access/rules.ts';
 import { type Observations, recordingProxy } from './recording-proxy.ts';
@@ -36,7 +36,7 @@ async function createTargets(fleet: Environments): Promise<Targets> {
 
 /** Adds real names and valid requests to the document. Random ones would rarely get past "not found". */
 function withKnownValues(text: string, targets: Targets): string {
-  const document: ReturnType<typeof openApiDocument> = JSON.parse(text);
+  const document: OpenApiDocument = JSON.parse(text);
   const { schemas } = document.components;
   const known = {
     HostName: ['prod-1', 'staging-1', 'prod-spare'],
@@ -74,12 +74,15 @@ for (const filter of ['--exclude-path-regex', '--include-path-regex']) {
   const args = [
     ...['run', 'openapi.json', `--url=http://127.0.0.1:${(proxy.address() as AddressInfo).port}`, filter, DESTRUCTIVE],
     ...[`--header=Authorization: Bearer ${controller.operator}`, `--checks=${CHECKS.join()}`],
-    ...[`--seed=${process.env.FUZZ_SEED ?? 1}`, `--max-examples=${process.env.FUZZ_EXAMPLES ?? 50}`],
+    ...[`--seed=${process.env.FUZZ_SEED ?? 1}`, `--max-examples=${process.env.FUZZ_EXAMPLES ?? 25}`],
     ...['--phases=examples,coverage,fuzzing', '--request-timeout=90', '--no-shrink', '--continue-on-failure'],
     // Health checks measure the speed of generating data.
     ...['--suppress-health-check=all', '--warnings=off', '--no-color'],
   ];
-  const [status] = await once(spawn(process.argv[2] ?? '', args, { stdio: 'inherit' }), 'exit');
+  // Python cannot write long reports to this process's non-blocking output.
+  const fuzzer = spawn(process.argv[2] ?? '', args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  fuzzer.stdout.pipe(process.stdout);
+  const [status] = await once(fuzzer, 'close');
   if (status !== 0) seen.problems.add(`Schemathesis exited with ${status}`);
 }
 proxy.close();

@@ -37,6 +37,8 @@ export const recordingProxy = (socketPath: string, { called, succeeded, problems
         if (!response.complete && !isCut) return void problems.add(`the response of ${method} was aborted`);
         if (!isResult) return;
         succeeded.add(method);
+        const [crash] = /internal controller error[^"]*/.exec(body.toString()) ?? [];
+        if (crash !== undefined) problems.add(`${method} reported an ${crash}`);
         for (const violation of schemaViolations(method, body.toString())) problems.add(violation);
       });
     });

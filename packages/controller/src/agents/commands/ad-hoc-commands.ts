@@ -75,12 +75,16 @@ export class AdHocCommands implements HubListener {
     // records.
     const commandLine = shellLine(input.argv, (text) => secrets.hide(text));
     await audit.record({ operator, verb: 'command.run', subject: `${hosts.join(',')}: ${commandLine}` });
+    const shown = input.argv.map((arg) => secrets.hide(arg));
+    using _loan = input.artifact === undefined ? undefined : this.#parts.blobs.lend(hosts, input.artifact);
+    // The schedule may refuse the request, and an error can only be sent before the first event.
+    const events = await schedule(hosts, (some) =>
+      this.on(some, input, { operator, signal, shown, needsAllOutput: true }),
+    );
     for (const host of unknown.filter((name) => reach?.has(name) ?? true)) {
       yield { is: 'unreachable', host, reason: UNDECIDED };
     }
-    const shown = input.argv.map((arg) => secrets.hide(arg));
-    using _loan = input.artifact === undefined ? undefined : this.#parts.blobs.lend(hosts, input.artifact);
-    yield* await schedule(hosts, (some) => this.on(some, input, { operator, signal, shown, needsAllOutput: true }));
+    yield* events;
   }
 
   /** Runs a command on the given hosts. */

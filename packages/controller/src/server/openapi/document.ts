@@ -3,7 +3,7 @@ import { controllerVersion } from '../../release.ts';
 import { COMMENTS } from './generated/comments.ts';
 import { HTTP_PATHS, HTTP_SCHEMAS } from './http-paths.ts';
 import { ERROR_RESPONSES, ERRORS, json, WARNINGS } from './responses.ts';
-import { componentSchemas, reference } from './schemas.ts';
+import { componentSchemas, reference, type Schema } from './schemas.ts';
 
 const DESCRIPTION = `Each method is \`POST /api/NAME\` with a JSON body. Unknown fields in a request are an error. \
 Later releases may add fields to responses. Numeric times are milliseconds since the epoch.`;
@@ -19,17 +19,25 @@ const SECURITY_SCHEMES = {
   webhookSecret: { type: 'apiKey', in: 'header', name: 'X-Gitlab-Token', description: "The webhook's secret." },
 };
 
+export interface OpenApiDocument {
+  readonly openapi: string;
+  readonly info: object;
+  readonly security: readonly object[];
+  /** Operations by path and HTTP method. */
+  readonly paths: Readonly<Record<string, Record<string, object>>>;
+  readonly components: { securitySchemes: object; responses: object; schemas: Record<string, Schema> };
+}
+
 /** Builds the OpenAPI document from the schemas that validate requests and give the handlers their return types. */
-export function openApiDocument() {
+export function openApiDocument(): OpenApiDocument {
   const methods = Object.entries<Route>(api).map(
     ([method, route]) => [`/api/${method}`, { post: operationOf(method, route) }] as const,
   );
-  const paths: Record<string, Record<string, object>> = { ...Object.fromEntries(methods), ...HTTP_PATHS };
   return {
     openapi: '3.1.0',
     info: { title: 'Rolecall', version: controllerVersion(), description: DESCRIPTION },
     security: [{ token: [] }],
-    paths,
+    paths: { ...Object.fromEntries(methods), ...HTTP_PATHS },
     components: {
       securitySchemes: SECURITY_SCHEMES,
       responses: ERROR_RESPONSES,
