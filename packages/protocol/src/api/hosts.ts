@@ -105,7 +105,7 @@ export const hostRoutes = {
       select: z.array(z.string().max(256)).max(64),
       /** Also selects the first six facts that the expression mentions. */
       withMentioned: z.literal(true).optional(),
-      /** Tells unknown values from absent ones, in `incomplete`. */
+      /** Distinguishes unknown values from absent ones, in `incomplete`. */
       withUnknown: z.literal(true).optional(),
     }),
     FollowedHosts,

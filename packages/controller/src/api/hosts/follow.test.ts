@@ -100,7 +100,7 @@ test('sends a large fleet in slices, with each host once and in order', async ()
   expect(slices.flat()).toEqual([...names, 'db-1', 'db-2', 'web-1']);
 });
 
-test('adds the mentioned facts on request, and tells unknown values from absent ones', async () => {
+test('adds the mentioned facts on request, and distinguishes unknown values from absent ones', async () => {
   await reportFacts('db-1', 'bookworm');
   const updates = follow('os.codename = bookworm', ['cloud.region', 'label.rack'], {
     withMentioned: true,

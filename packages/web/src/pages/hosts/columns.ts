@@ -32,7 +32,7 @@ export interface Column {
   readonly isTime?: true;
   /** The fact that the column shows, which determines its unit. */
   readonly path?: string;
-  /** Whether it adds up the fact's values, and so cannot stand in for the fact. */
+  /** Whether it adds up the fact's values, and so does not show the fact itself. */
   readonly isTotal?: true;
   /** Minimum width in pixels. */
   readonly width: number;

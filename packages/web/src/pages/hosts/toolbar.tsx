@@ -12,7 +12,7 @@ interface Props {
   readonly seek: (search: Search) => void;
   readonly choice: ColumnChoice;
   readonly choose: (choice: ColumnChoice) => void;
-  /** Why the hosts could not be listed. */
+  /** The error from listing the hosts. */
   readonly fault: Fault | undefined;
 }
 

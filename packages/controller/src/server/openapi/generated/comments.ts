@@ -583,7 +583,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "TimelinePlace": "A pagination cursor: a time, and the number of events at exactly that time to skip.",
   "hosts.follow": "Streams the matching hosts, followed by updates. Without `where`, includes all hosts, even revoked ones.",
   "hosts.follow/input/withMentioned": "Also selects the first six facts that the expression mentions.",
-  "hosts.follow/input/withUnknown": "Tells unknown values from absent ones, in `incomplete`.",
+  "hosts.follow/input/withUnknown": "Distinguishes unknown values from absent ones, in `incomplete`.",
   "hosts.show": "Returns a host with its applied roles and its drift.",
   "hosts.timeline": "Lists a host's events, newest first. `next` is the cursor for the next page.",
   "hosts.timeline/input/kinds": "Empty means all kinds.",
