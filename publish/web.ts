@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { bundlePage } from '../packages/web/build/bundle.ts';
 import { ROOT } from './packages.ts';
 
-/** Adds the prebuilt web UI to its published package, so that controllers need not bundle it. */
+/** Adds the prebuilt web console to its published package, so that controllers need not bundle it. */
 export async function packPage(): Promise<void> {
   const target = join(ROOT, 'packages/web/dist/packed');
   mkdirSync(target, { recursive: true });

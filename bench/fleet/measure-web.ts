@@ -34,7 +34,7 @@ async function load(
   return { times, bytes };
 }
 
-/** Measures the web UI in Chromium, after an apply on all hosts. Reports medians. */
+/** Measures the web console in Chromium, after an apply on all hosts. Reports medians. */
 export async function measureWeb(fleet: Fleet): Promise<readonly Metric[]> {
   const applied = await fleet.controller.run(['apply', writeSite(fleet.folder, fleet.hosts), '--yes', '--json']);
   if (applied.code !== 0) throw new Error(`the apply failed: ${applied.said}`);

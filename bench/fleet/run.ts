@@ -16,12 +16,12 @@ import { requireFiles } from './require-files.ts';
 
 const USAGE = `npm run bench:fleet -- [--hosts N,N] [--relays N] [--only PART]... [--keep FOLDER] [--port PORT] [--write]
 
-Measures one controller with simulated agents on this machine: real enrolments and TLS links, no real hosts. Prints a table.
+Measures one controller with simulated agents on this machine: real enrollments and TLS links, no real hosts. Prints a table.
   --hosts N,N    how many hosts, one fleet after another (default 100,10000)
   --relays N     spread the hosts over this many relays, on the ports above the controller's (default 0)
   --only PART    just this one: links, queries, commands, rollouts, restart or relay-restart. Three more run only on request:
                  ad-hoc (just "run -- true"), web (needs Chromium) and realistic (5 roles and 200 resources on each host)
-  --keep FOLDER  stores and enrolments stay there and are used again: the next time is quicker
+  --keep FOLDER  stores and enrollments stay there and are used again: the next time is quicker
   --port PORT    of the controller (default 17443)
   --profile      also writes a processor profile of the controller for each part, into the folder that is kept
   --write        puts the table into docs/performance.md

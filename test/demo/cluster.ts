@@ -12,7 +12,7 @@ const LAB = join(FOLDER, 'lab');
 const SITE = relative(process.cwd(), join(import.meta.dirname, '../../examples/redis/site.ts'));
 const HOSTS = ['db-1', 'db-2', 'db-3'];
 
-/** Boots and enrols three hosts, and applies the Redis example. Returns the commands to try next. */
+/** Boots and enrolls three hosts, and applies the Redis example. Returns the commands to try next. */
 export async function clusterDemo(): Promise<string> {
   log('booting three hosts (the first run also builds their Debian image)');
   const lab = await startLab({ hosts: HOSTS, keep: true });

@@ -26,7 +26,7 @@ async function enrol(controller: ControllerProcess, host: string): Promise<void>
   writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), runFolder: join(DIR, 'run') }));
 }
 
-/** Enrols this machine and runs its agent as the current user, without a service. Resolves once it has sent facts. */
+/** Enrolls this machine and runs its agent as the current user, without a service. Resolves once it has sent facts. */
 export async function startLocalAgent(controller: ControllerProcess, host: string): Promise<void> {
   mkdirSync(DIR);
   copyFileSync((await buildAgent()).bundle.path, PROGRAM);

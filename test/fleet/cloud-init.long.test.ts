@@ -42,7 +42,7 @@ const identityOf = async (host: LabHost) =>
 const filesWith = async (host: LabHost, token: string) =>
   (await host.exec(['grep', '-rlsI', '--exclude-dir=proc', '--exclude-dir=sys', token, '/'])).stdout.trim().split('\n');
 
-test('a VM enrols on first boot alongside other user data, even if the controller starts later', async () => {
+test('a VM enrolls on first boot alongside other user data, even if the controller starts later', async () => {
   const vm = lab.host('vm-1');
   const { text, token } = await document('--uses', '3', '--label', 'tier=web');
   // The user's own commands exit the shell that runs all `runcmd` entries.
@@ -67,7 +67,7 @@ test('a VM enrols on first boot alongside other user data, even if the controlle
   expect(modes).toMatch(/^(root [4567]00\n)+$/);
 }, 400_000);
 
-test('neither a second boot nor new user data re-enrols a VM', async () => {
+test('neither a second boot nor new user data re-enrolls a VM', async () => {
   const vm = lab.host('vm-1');
   const before = await identityOf(vm);
   await vm.stop();

@@ -14,7 +14,7 @@ afterAll(() => fleet?.remove(), 120_000);
 test('reports a manual edit with its host and age until an apply repairs it', async () => {
   await applySite(fleet, SITE);
   expect((await fleet.cli(['drift'])).stdout).toBe(
-    'drift: not checked since the last apply; run: controller drift --check\n',
+    'drift: not checked since the last apply; run: controller drift --now\n',
   );
   expect(await fleet.cli(['drift', '--check'])).toMatchObject({
     exitCode: 0,

@@ -107,7 +107,7 @@ describe('bad input gives a short error and changes nothing', () => {
     expect([done.exitCode, done.stderr]).toEqual([1, expect.stringContaining(fleet.controller.data)]);
   });
 
-  test('an expired enrolment token', async () => {
+  test('an expired enrollment token', async () => {
     const line = (await fleet.cli(['enroll', '--host', 'fa-3', '--ttl', '1s'])).stdout.trim();
     await new Promise((resolve) => setTimeout(resolve, 1_500));
     const done = await fleet.host('fa-1').exec(['sh', '-c', line], { timeoutMs: 60_000 });

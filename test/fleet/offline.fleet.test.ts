@@ -53,7 +53,7 @@ test('an export includes the release, the package with its dependencies, and the
   expect(exported.stdout).toMatch(/1 artifacts, \d+ packages, the agent for (amd64|arm64)/);
 }, 700_000);
 
-test('the import is enough to enrol a host and apply the site', async () => {
+test('the import is enough to enroll a host and apply the site', async () => {
   const imported = await offline.cli(['artifacts', 'import', carried.file]);
   expect([imported.exitCode, imported.stdout]).toEqual([
     0,

@@ -26,7 +26,7 @@ test.each([
 });
 
 test('error messages start in lowercase, so that they can follow a prefix', () => {
-  // The web UI shows its own messages without a prefix.
+  // The web console shows its own messages without a prefix.
   const files = globSync('{packages,roles}/*/src/**/*.ts', { cwd: ROOT }).filter(
     (file) => !/\.test\.ts$|\/(generated|testing)\/|^packages\/web\//.test(file),
   );

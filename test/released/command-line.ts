@@ -28,6 +28,7 @@ export async function commandLineEntries(root: string): Promise<readonly Entry[]
   const list: typeof import('../../packages/cli/src/commands.ts') = await import(join(directory, 'commands.ts'));
   const program = main.describeProgram();
   const context = { stdout: process.stdout, stderr: process.stderr, environment: {}, options: {} };
-  for (const { name, load } of list.commands) (await load()).define(program.command(name), context);
+  for (const { name, alias = [], load } of list.commands)
+    for (const spelling of [name, alias].flat()) (await load()).define(program.command(spelling), context);
   return entriesOf(program, 'controller');
 }

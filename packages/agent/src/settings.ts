@@ -76,7 +76,7 @@ export function readSettings(dir: string = LAYOUT.settings): Settings {
     };
   } catch (cause) {
     throw new AgentError('not_enrolled', `cannot read settings from ${path}: ${messageOf(cause)}`, {
-      hint: 'enrol this host with the command that `controller enroll` prints',
+      hint: 'enroll this host with the command that `controller enroll` prints',
       cause,
     });
   }

@@ -49,7 +49,12 @@ export const commands: readonly Listed[] = [
       summary: 'run applies, patching, backups and more at set times',
       load: () => import('./commands/schedules.ts'),
     },
-    { name: 'windows', summary: 'manage maintenance windows and freezes', load: () => import('./commands/windows.ts') },
+    {
+      name: 'maintenance',
+      alias: 'windows',
+      summary: 'manage maintenance windows and freezes',
+      load: () => import('./commands/maintenance.ts'),
+    },
     {
       name: 'rollback',
       summary: 'undo a run, or return a site to an earlier version',
@@ -94,7 +99,7 @@ export const commands: readonly Listed[] = [
   ...inGroup('Manage hosts:', [
     {
       name: 'enroll',
-      summary: 'enrol hosts through SSH, or print a command that enrols one',
+      summary: 'enroll hosts through SSH, or print a command that enrolls one',
       load: () => import('./commands/enroll.ts'),
     },
     {
@@ -165,13 +170,14 @@ export const commands: readonly Listed[] = [
   ...inGroup('Run the controller:', [
     { name: 'serve', summary: 'run the controller', load: () => import('./commands/serve.ts') },
     {
-      name: 'cluster',
+      name: 'controllers',
+      alias: 'cluster',
       summary: 'list the controllers, or hand over to a standby',
-      load: () => import('./commands/cluster.ts'),
+      load: () => import('./commands/controllers.ts'),
     },
     { name: 'relay', summary: 'run a relay for a remote network', load: () => import('./commands/relay.ts') },
     { name: 'relays', summary: 'list, add or revoke relays', load: () => import('./commands/relays.ts') },
-    { name: 'web', summary: 'open the web UI and sign in', load: () => import('./commands/web.ts') },
+    { name: 'web', summary: 'open the web console and sign in', load: () => import('./commands/web.ts') },
     {
       name: 'install',
       summary: 'install the controller as a systemd service',

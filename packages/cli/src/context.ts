@@ -16,7 +16,7 @@ export interface GlobalOptions {
   /** Data directory of a local controller. */
   readonly data?: string;
   /** Path of the operator token file, for a remote controller. */
-  readonly token?: string;
+  readonly tokenFile?: string;
   /** Path of the CA certificate, for a remote controller. */
   readonly ca?: string;
   /** Whether to use the state of `--ssh` and `--local` runs, through a temporary controller. */

@@ -7,6 +7,8 @@ export type Define = (command: Command, context: Context) => void;
 /** An entry in the command table. */
 export interface Listed {
   readonly name: string;
+  /** A released name that still works, but is not documented. */
+  readonly alias?: string;
   /** Heading under which `--help` lists the command. */
   readonly group: string;
   readonly summary: string;

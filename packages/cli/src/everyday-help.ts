@@ -1,7 +1,7 @@
 /** Opens the top-level help. */
 export const EVERYDAY_HELP = `Everyday commands, by example:
   controller init shop               create a site
-  controller enroll                  print the line that enrols a host
+  controller enroll                  print the line that enrolls a host
   controller hosts                   list the enrolled hosts
   controller plan shop/site.ts       show what would change
   controller apply shop/site.ts      make those changes

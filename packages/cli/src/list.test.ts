@@ -81,7 +81,7 @@ test.each([
 
 test.each([
   ['schedules', ['drift', '--name', 'nightly', '--cron', '0 3 * * *']],
-  ['windows', ['add', 'night', '--from', '01:00', '--until', '03:00']],
+  ['maintenance', ['add', 'night', '--from', '01:00', '--until', '03:00']],
 ])('%s refuses an ambiguous time zone, and explains a misleading one', async (name, args) => {
   await expect(printed(name, ...args, '--time-zone', 'bst')).rejects.toThrow('would mean Asia/Dhaka');
   await printed(name, ...args, '--time-zone', 'Etc/GMT+5');

@@ -25,6 +25,7 @@ test('help lists every command under its group', () => {
 
 test.each([
   [['help', 'plan'], 'Usage: controller plan '],
+  [['--token', 'file', 'cluster', 'handover', '--help'], 'Usage: controller cluster handover '],
   [['--data', '/srv', 'help', 'plan'], 'Usage: controller plan '],
   [['help', 'runs', 'show'], 'Usage: controller runs show '],
 ])('%j shows help for that command', (args, usage) => {

@@ -5,6 +5,7 @@ import { commands } from './commands.ts';
 import type { Context, GlobalOptions } from './context.ts';
 import { EVERYDAY_HELP } from './everyday-help.ts';
 import { EXIT } from './exit.ts';
+import { aliasCommand, aliasOption } from './options/aliases.ts';
 import { printError } from './print-error.ts';
 
 /** Runs the CLI and sets the process's exit code. Never throws. */
@@ -23,11 +24,13 @@ export async function main(rawArgv: readonly string[]): Promise<void> {
       await selectStandalone(context, program, command, opened);
     });
     const arg = findCommandName(argv);
-    const called = commands.find(({ name }) => name === arg);
+    const called = commands.find(({ name, alias = name }) => name === arg || alias === arg);
     for (const listed of commands) {
       const command = program.command(listed.name).summary(listed.summary).description(listed.summary);
       command.helpGroup(listed.group);
-      if (listed === called) (await listed.load()).define(command, context);
+      if (listed !== called) continue;
+      const { define } = await listed.load();
+      define(arg === listed.name ? command : aliasCommand(program, `${arg}`).description(listed.summary), context);
     }
     // Commander would accept an unknown command if --help followed it.
     const isMistyped = arg !== undefined && called === undefined;
@@ -65,21 +68,25 @@ function onStderrError(error: NodeJS.ErrnoException): void {
 
 /** Creates the root command with the global options, but no subcommands. */
 export function describeProgram(): Command {
-  return new Command('controller')
+  const program = new Command('controller')
     .description('Configure and maintain a fleet of machines from one TypeScript file.')
     .option('--controller <url|socket>', 'controller address, or several URLs with commas (or ROLECALL_CONTROLLER)')
     .option('--context <name>', 'a controller saved with login (or ROLECALL_CONTEXT)')
     .option('--data <directory>', "the controller's data directory on this machine (or ROLECALL_DATA)")
-    .option('--token <file>', 'operator token file, for a remote controller (or ROLECALL_TOKEN_FILE)')
+    .option('--token-file <file>', 'operator token file, for a remote controller (or ROLECALL_TOKEN_FILE)')
     .option('--ca <file>', "file with the controller's CA certificate (or ROLECALL_CA_FILE)")
     .option('--standalone', 'use the state of runs with --ssh or --local, without contacting hosts')
     .option('--debug', 'print stack traces for errors')
     .version(controllerVersion(), '-V, --version', 'print the version')
-    .addHelpText('after', '\nRun "controller help COMMAND" to see the options for a command.')
+    .addHelpText(
+      'after',
+      '\nRun "controller help COMMAND" to see the options for a command.\n"rolecall" is another name for "controller".',
+    )
     .enablePositionalOptions()
     .helpCommand(false)
     .configureOutput({ outputError: () => {} })
     .exitOverride();
+  return aliasOption(program, '--token', '--token-file');
 }
 
 /** Rewrites `help`, `help plan` and `help runs show` to the equivalent `--help` form. */

@@ -31,7 +31,7 @@ export async function connectOrStartTemporary(context: Context): Promise<Control
   const remove = () => rmSync(data, { recursive: true, force: true });
   try {
     const { startController } = await import('@rolecall/controller');
-    const agentFiles = () => Promise.reject(new Error('a temporary controller cannot enrol hosts'));
+    const agentFiles = () => Promise.reject(new Error('a temporary controller cannot enroll hosts'));
     const controller = await startController({
       ...{ data, port: 0, advertise: '127.0.0.1', logLevel: 'silent', agentFiles },
     });

@@ -23,7 +23,7 @@ const AUTHORIZED_AS: ReadonlyMap<string, string> = new Map([
   ['hosts.count', 'query'],
 ]);
 
-/** Returns the method that a grant must allow. The web UI's methods need the grant of their command-line equivalent. */
+/** Returns the method that a grant must allow. The web console's methods need the grant of their command-line equivalent. */
 export const authorizedAs = (method: string): string => AUTHORIZED_AS.get(method) ?? method;
 
 /** Whether the grant's list of methods, if it has one, includes `method`. */

@@ -11,7 +11,7 @@ export const HostName = z
 export type HostName = z.infer<typeof HostName>;
 
 /**
- * The controller's ID for a host. It is assigned at enrolment, embedded in the host's certificate, and never reused.
+ * The controller's ID for a host. It is assigned at enrollment, embedded in the host's certificate, and never reused.
  */
 export const HostId = z.uuid().brand<'HostId'>();
 export type HostId = z.infer<typeof HostId>;

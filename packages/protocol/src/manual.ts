@@ -1,6 +1,6 @@
 /**
  * The error codes that each section of the manual explains. Codes with many unrelated causes, such as `not_found`, have
- * no entry. This module has no imports, so that the web UI can use it.
+ * no entry. This module has no imports, so that the web console can use it.
  */
 export const EXPLAINED_CODES: Readonly<Record<string, readonly string[]>> = {
   'how-to/automate/approvals': ['needs_approval', 'own_plan'],

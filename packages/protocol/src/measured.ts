@@ -23,7 +23,7 @@ export const MeasuredHost = z.strictObject({
   linked: z.boolean(),
   /** The address from which the controller first saw the host. */
   address: z.string().max(255).nullable(),
-  /** The labels given at enrolment. */
+  /** The labels given at enrollment. */
   labels: z.record(z.string().max(63), z.string().max(255)),
   facts: Facts.partial().nullable(),
   /** The clock's offset from the controller's, and the margin of error, in milliseconds. */

@@ -194,7 +194,7 @@ function hostDocuments({ input, source }: Site) {
   );
 }
 
-/** Enrolment uses the first label of the hostname in lower case, so the site must too. */
+/** Enrollment uses the first label of the hostname in lower case, so the site must too. */
 function checkHostName(name: string, at: Source): void {
   const known = HostName.safeParse(name);
   if (known.success) return;

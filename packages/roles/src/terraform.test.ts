@@ -32,7 +32,7 @@ describe('fromTerraform', () => {
     return pathToFileURL(file);
   };
 
-  test('converts machines to hosts, named as in enrolment', () => {
+  test('converts machines to hosts, named as in enrollment', () => {
     expect(fromTerraform(given(db(1), web))).toEqual({
       'db-1': { labels: { tier: 'db' }, address: '10.0.0.1', addresses: { public: '198.51.100.1' } },
       web: { labels: {}, address: '198.51.100.9', addresses: { public: '198.51.100.9' } },

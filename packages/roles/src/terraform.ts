@@ -99,7 +99,7 @@ function selectMachines(
 const isWithin = (resource: string, address: string): boolean =>
   resource === address || resource.startsWith(`${address}[`) || resource.startsWith(`${address}.`);
 
-/** Derives the host name as enrolment does: the first label, in lower case. */
+/** Derives the host name as enrollment does: the first label, in lower case. */
 function hostName(machine: TerraformMachine, nameOf: TerraformOptions['name'], at: Source): string {
   const rawName = nameOf === undefined ? machine.name : nameOf(machine);
   const known = HostName.safeParse(rawName?.split('.')[0]?.toLowerCase());

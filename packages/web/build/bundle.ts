@@ -4,7 +4,7 @@ import { build } from 'esbuild';
 
 const SOURCES = join(import.meta.dirname, '../src');
 
-/** Bundles the web UI into `index.html` and its content-hashed assets. */
+/** Bundles the web console into `index.html` and its content-hashed assets. */
 export async function bundlePage(): Promise<ReadonlyMap<string, Uint8Array>> {
   const { outputFiles, metafile } = await build({
     entryPoints: [join(SOURCES, 'main.tsx')],

@@ -19,7 +19,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml',
 };
 
-/** Returns the web UI's files by name: `index.html` and its assets. */
+/** Returns the web console's files by name: `index.html` and its assets. */
 export async function webFiles(): Promise<ReadonlyMap<string, WebFile>> {
   const contents = existsSync(PACKED) ? packed() : await (await import('./bundle.ts')).bundlePage();
   const files = [...contents].map(async ([name, body]) => [name, await asFile(name, body)] as const);

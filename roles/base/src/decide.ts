@@ -100,7 +100,7 @@ function onHost(host: string, { there, logins, failed }: Found, params: Params):
   if (!logins.unread) return { ...defaults, ...accessTo(host, logins, params, defaults.lock) };
   // The agent is too old to read the login settings. If the role is already applied, leave the host as it is.
   if (there.sshOurs) return { ...defaults, ...(logins.refused === undefined ? { listens: listensAt(logins) } : {}) };
-  throw new RoleError('bad_params', `the agent on ${host} is too old to report who can log in: enrol ${host} again`);
+  throw new RoleError('bad_params', `the agent on ${host} is too old to report who can log in: enroll ${host} again`);
 }
 
 /**

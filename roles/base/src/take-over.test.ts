@@ -141,7 +141,9 @@ describe('the base role on a manually configured host', () => {
 
   test('tolerates an outdated agent only if the role is already applied', () => {
     const unreadable = ['refused now sshd: no hostkeys available -- exiting.', 'unread'];
-    expect(() => on(FREE, {}, unreadable)).toThrow('the agent on a is too old to report who can log in: enrol a again');
+    expect(() => on(FREE, {}, unreadable)).toThrow(
+      'the agent on a is too old to report who can log in: enroll a again',
+    );
     expect(of(on([...FREE, 'ssh ours'], {}, unreadable), 'guardedFile')).toHaveLength(1);
   });
 });

@@ -25,7 +25,7 @@ export async function firstApply(
 ): Promise<void> {
   const [line = ''] = (await out(controllerHost, ...controller, 'enroll', '--host', host.name)).split('\n');
   const joined = await host.exec(['sh', '-c', line], { timeoutMs: 180_000 });
-  if (joined.exitCode !== 0) throw new Error(`${host.name} did not enrol:\n${joined.stdout}${joined.stderr}`);
+  if (joined.exitCode !== 0) throw new Error(`${host.name} did not enroll:\n${joined.stdout}${joined.stderr}`);
   await controllerHost.writeFile('/root/mysite/site.ts', SITE.replaceAll('HOST', host.name));
   const applied = await controllerHost.exec([...controller, 'apply', '/root/mysite/site.ts', '-y'], {
     timeoutMs: 300_000,

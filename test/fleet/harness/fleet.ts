@@ -70,7 +70,7 @@ export async function enrol(controller: ControllerProcess, host: LabHost): Promi
   const done = await host.exec(['sh', '-c', line.stdout.trim()], { timeoutMs: 180_000 });
   if (done.exitCode === 0) return;
   const journal = await host.exec(['journalctl', '-u', 'rolecall-agent', '-n', '30', '--no-pager']);
-  throw new Error(`${host.name} did not enrol:\n${done.stdout}${done.stderr}\n${journal.stdout}\n${controller.log()}`);
+  throw new Error(`${host.name} did not enroll:\n${done.stdout}${done.stderr}\n${journal.stdout}\n${controller.log()}`);
 }
 
 /** Runs a command on a host and returns its stdout. Throws with the full output if the exit code is not 0. */

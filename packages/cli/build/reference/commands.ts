@@ -2,6 +2,7 @@ import { Command } from 'commander';
 import { commands } from '../../src/commands.ts';
 import type { Context } from '../../src/context.ts';
 import { documentedCommands } from '../../src/options/aliases.ts';
+import { sharedOptionsSection } from './shared-options.ts';
 
 const CONTEXT: Context = { stdout: process.stdout, stderr: process.stderr, environment: {}, options: {} };
 
@@ -17,5 +18,5 @@ export async function commandPage(): Promise<string> {
     );
     parts.push(`## ${name}\n\n${help.join('\n')}`);
   }
-  return `# Commands\n\nGenerated from the command definitions by \`npm run generate\`.\n\n${parts.join('\n')}`;
+  return `# Commands\n\nGenerated from the command definitions by \`npm run generate\`. \`rolecall\` is another name for \`controller\`.\n\n${[...parts, sharedOptionsSection()].join('\n')}`;
 }

@@ -21,9 +21,14 @@ export async function manPage(): Promise<string> {
   return `.\\" Generated from the command definitions by npm run generate.
 .TH CONTROLLER 1 "" "Rolecall" "User Commands"
 .SH NAME
-controller \\- bring a fleet of machines to the state that one TypeScript file describes
+controller, rolecall \\- bring a fleet of machines to the state that one TypeScript file describes
 .SH SYNOPSIS
 .B controller
+.RI [ options ]
+.I command
+.RI [ arguments ]
+.br
+.B rolecall
 .RI [ options ]
 .I command
 .RI [ arguments ]
@@ -32,8 +37,10 @@ ${escapeRoff(program.description())}
 .B controller help
 .I command
 shows the options for a command.
+.B rolecall
+is another name for the same program.
 .SH OPTIONS
-${program.options.map(optionPart).join('\n')}
+${documentedOptions(program).map(optionPart).join('\n')}
 .SH COMMANDS
 ${parts.join('\n')}
 .SH EXIT STATUS

@@ -26,7 +26,7 @@ export interface ResolverOptions {
 export class NotEnrolled extends Error {}
 
 const HINT = 'Set rolecall_host to its name in `controller hosts`.';
-/** A playbook may enrol hosts, so the list is read again for an unknown host, at most this often. */
+/** A playbook may enroll hosts, so the list is read again for an unknown host, at most this often. */
 const REFRESH_MS = 2_000;
 
 const ambiguous = (problem: string): ControllerError => new ControllerError('usage', `${problem}. ${HINT}`);

@@ -26,7 +26,7 @@ export function findController(context: Context): Address {
       context.stderr.write(
         `warning: using the saved login for ${login.url}; to use this machine's controller, add --data\n`,
       );
-    const tokenFile = options.token ?? environment.ROLECALL_TOKEN_FILE;
+    const tokenFile = options.tokenFile ?? environment.ROLECALL_TOKEN_FILE;
     const token = tokenFile === undefined ? login.token : read(tokenFile).trim();
     const url = new URL(login.url);
     const ca = options.ca === undefined ? login.ca : read(options.ca);
@@ -34,7 +34,7 @@ export function findController(context: Context): Address {
   }
   const configured = options.controller ?? environment.ROLECALL_CONTROLLER;
   if (configured?.startsWith('https://')) return remote(configured, options, environment);
-  if ((options.token ?? environment.ROLECALL_TOKEN_FILE) !== undefined)
+  if ((options.tokenFile ?? environment.ROLECALL_TOKEN_FILE) !== undefined)
     context.stderr.write(
       'warning: ignoring the token file, and acting as the local admin; to use it, add --controller https://HOST:PORT\n',
     );
@@ -50,10 +50,10 @@ export function hasController(context: Context): boolean {
 }
 
 function remote(configured: string, options: Context['options'], environment: Context['environment']): Address {
-  const tokenFile = options.token ?? environment.ROLECALL_TOKEN_FILE;
+  const tokenFile = options.tokenFile ?? environment.ROLECALL_TOKEN_FILE;
   if (tokenFile === undefined) {
     throw new ControllerError('no_token', `${configured} requires an operator token`, {
-      hint: 'specify the token file with --token or ROLECALL_TOKEN_FILE',
+      hint: 'specify the token file with --token-file or ROLECALL_TOKEN_FILE',
     });
   }
   const caFile = options.ca ?? environment.ROLECALL_CA_FILE;

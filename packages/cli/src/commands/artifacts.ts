@@ -53,7 +53,7 @@ export const define: Define = (command, context) => {
     });
   parameterOptions(command.command('export [site]'))
     .description("bundle all of a site's downloads into one file, for a controller without internet access")
-    .requiredOption('--out <file>', 'the file to write')
+    .requiredOption('-o, --out <file>', 'the file to write')
     .option('--like <host>', 'use this host as a stand-in for hosts that the controller has never seen')
     .option('--packages', 'include Debian packages with their dependencies, as resolved by apt on that host')
     .option('--partial', 'export even if the downloads of some instances cannot be determined')

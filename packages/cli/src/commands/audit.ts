@@ -9,7 +9,7 @@ import { wholeNumber } from '../options/whole-number.ts';
 import { table } from '../views/table.ts';
 
 interface Options {
-  readonly limit: string;
+  readonly number: string;
   readonly who?: string;
   readonly action?: string;
   readonly about?: string;
@@ -19,15 +19,15 @@ interface Options {
 /** `controller audit`: shows the latest audit entries. `audit verify` checks the whole chain. */
 export const define: Define = (command, context) => {
   const filtered = command
-    .option('--limit <count>', 'number of recent entries to show', '50')
+    .option('-n, --number <count>', 'number of recent entries to show', '50')
     .option('--who <operator>', 'filter by operator')
     .option('--action <name>', 'filter by action, or by a prefix such as "runs."')
     .option('--about <text>', 'only entries that contain this text')
     .option('--since <time>', 'only entries since this time, such as 2h or 2026-12-01');
   listing(aliasOption(filtered, '--did', '--action'), context, {
-    ask: (client, { limit, who, action, about, since }: Options) =>
+    ask: (client, { number, who, action, about, since }: Options) =>
       client.call('audit.list', {
-        limit: wholeNumber('--limit', limit, 10_000),
+        limit: wholeNumber('--number', number, 10_000),
         ...(who === undefined ? {} : { operator: who }),
         ...(action === undefined ? {} : { verb: action }),
         ...(about === undefined ? {} : { subject: about }),
@@ -50,6 +50,7 @@ export const define: Define = (command, context) => {
       }
       context.stdout.write(`verified ${rows} entries; the latest hash is ${head}\n`);
     });
+  aliasOption(command, '--limit', '--number');
 };
 
 const asRow = ({ seq, at, operator, verb, subject }: Output<'audit.list'>[number]): string[] => [

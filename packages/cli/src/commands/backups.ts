@@ -7,6 +7,7 @@ import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { EXIT } from '../exit.ts';
 import { listing } from '../list.ts';
+import { siteFileOption } from '../options/site-options.ts';
 import { type ParameterOptions, parameterOptions } from '../options/site-parameters.ts';
 import { printFindings, uploadSite } from '../site.ts';
 import { backupsText } from '../views/backups-text.ts';
@@ -24,9 +25,8 @@ async function upload(client: Client, context: Context, options: Options): Promi
 
 /** `controller backups [USE]`: lists backups and their problems. */
 export const define: Define = (command, context) => {
-  parameterOptions(command)
-    .argument('[use]', 'the cluster whose backups to list (default: all)')
-    .option('-s, --site <file>', 'the site file (default: the applied sites)');
+  parameterOptions(command).argument('[use]', 'the cluster whose backups to list (default: all)');
+  siteFileOption(command, 'the applied sites');
   let bundle: Sha256 | undefined;
   listing<BackupList, Options>(command, context, {
     async ask(client, options, [name]) {

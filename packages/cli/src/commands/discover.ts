@@ -1,21 +1,19 @@
 import { join } from 'node:path';
-
 import { foldNames } from '@rolecall/protocol/fold-names';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
-
 import { groupFindings, groupText, isUnexplained } from '../discover/group.ts';
-
 import { EXIT } from '../exit.ts';
 import { openClient } from '../open.ts';
+import { aliasOption } from '../options/aliases.ts';
 import { duration } from '../options/duration.ts';
 import { printable } from '../views/printable.ts';
 
 interface Options {
   readonly json?: boolean;
-  readonly check?: boolean;
+  readonly detailedExitcode?: boolean;
   readonly accepted?: boolean;
-  readonly write?: string;
+  readonly out?: string;
   readonly timeout?: number;
 }
 
@@ -23,14 +21,16 @@ interface Options {
 export const define: Define = (command, context) => {
   command
     .argument('<expression>', 'the hosts to inspect, for example "web-*"')
-    .option('--check', 'exit with 2 if there are findings that no site has accepted')
+    .option('--detailed-exitcode', 'add 2 to the exit status if there are findings that no site has accepted')
     .option('--accepted', 'also show accepted findings')
-    .option('--write <directory>', 'turn the findings into a new site, and store its secrets on the controller')
+    .option('-o, --out <directory>', 'turn the findings into a new site, and store its secrets on the controller')
     .option('--timeout <duration>', 'time limit for each host (default: 2m)', duration)
     .option('--json', 'output as JSON')
     .action(async (where: string, options: Options) => {
       process.exitCode = await discover(context, where, options);
     });
+  aliasOption(command, '--check', '--detailed-exitcode');
+  aliasOption(command, '--write', '--out');
 };
 
 async function discover(context: Context, where: string, options: Options): Promise<number> {
@@ -41,9 +41,7 @@ async function discover(context: Context, where: string, options: Options): Prom
   const { newSiteName, writeSite } = await import('../discover/write-site.ts');
   const client = openClient(context);
   const target =
-    options.write === undefined
-      ? undefined
-      : { directory: options.write, name: await newSiteName(client, options.write) };
+    options.out === undefined ? undefined : { directory: options.out, name: await newSiteName(client, options.out) };
   const collected = await collect(
     (input) => client.stream('command.run', input),
     where,
@@ -74,6 +72,6 @@ async function discover(context: Context, where: string, options: Options): Prom
       `Review the files for secrets before you commit them. Next: controller plan ${join(target.directory, 'site.ts')}\n`,
     );
   }
-  const code: number = options.check && open.length > 0 ? EXIT.changed : EXIT.success;
+  const code: number = options.detailedExitcode && open.length > 0 ? EXIT.changed : EXIT.success;
   return gaps.reduce((sum, { offline }) => sum | (offline ? EXIT.hostUnreachable : EXIT.hostFailed), code);
 }

@@ -5,23 +5,24 @@ import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
+import { aliasOption } from '../options/aliases.ts';
 import { limitOption } from '../options/plan-options.ts';
 import { readPlan } from '../runs/plan-run.ts';
 import { driftExitCode, driftText } from '../views/drift-text.ts';
 
 interface Options {
-  readonly check?: boolean;
+  readonly now?: boolean;
   readonly limit?: string;
 }
 
 /** `controller drift`: shows which hosts differ from their applied state, how, and since when. */
 export const define: Define = (command, context) => {
-  limitOption(command).option('--check', 'check all hosts now (default: show the result of the last check)');
+  limitOption(command).option('--now', 'check all hosts now (default: show the result of the last check)');
   let isChecked = false;
   listing(command, context, {
-    ask: async (client, { check, limit }: Options) => {
+    ask: async (client, { now, limit }: Options) => {
       // With --watch, run the check only on the first refresh.
-      if (check === true && !isChecked) await checkAll(client, context);
+      if (now === true && !isChecked) await checkAll(client, context);
       isChecked = true;
       const sites = await client.call('drift.list', {});
       // Controllers from the previous release do not report `unknown`.
@@ -35,6 +36,7 @@ export const define: Define = (command, context) => {
     text: (sites) => sites.map(driftText).join(''),
     exitCode: driftExitCode,
   });
+  aliasOption(command, '--check', '--now');
 };
 
 /** @throws ControllerError if a check did not finish, because older results would be mistaken for current ones */
@@ -44,7 +46,7 @@ async function checkAll(client: Client, context: Context): Promise<void> {
     if (finished?.fault === null) continue;
     const reason = finished?.fault.message ?? 'it was interrupted';
     throw new ControllerError('not_checked', `the drift check of ${site} did not finish: ${reason}`, {
-      hint: 'to retry, run: controller drift --check',
+      hint: 'to retry, run: controller drift --now',
     });
   }
 }

@@ -52,7 +52,7 @@ export const define: Define = (command, context) => {
     .option('--relay <name>', 'the relay through which the hosts enroll and connect')
     .option('--proxy <url>', 'HTTP proxy through which the hosts connect and download (or ROLECALL_PROXY)')
     .option('--proxy-bypass <list>', 'comma-separated domains and networks that the hosts reach without the proxy')
-    .option('--cloud-init', 'print user data for VMs that enrol themselves on their first boot');
+    .option('--cloud-init', 'print user data for VMs that enroll themselves on their first boot');
   addSshOptions(command)
     .addHelpText('after', EXAMPLES)
     .action(async (options: Options) => {
@@ -110,7 +110,7 @@ const asRow = ({ id, host, expires, usesLeft }: Output<'enroll.list'>[number]): 
 
 const sharedNameError = (): ControllerError =>
   new ControllerError('usage', '--host would give every VM the same name, so each would replace the previous one', {
-    hint: 'omit --host to enrol each VM under its own hostname',
+    hint: 'omit --host to enroll each VM under its own hostname',
   });
 
 const collect = (value: string, previous: readonly string[]): readonly string[] => [...previous, value];

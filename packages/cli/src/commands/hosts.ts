@@ -6,6 +6,7 @@ import { expireHosts } from '../enroll/expire-hosts.ts';
 import { EXIT } from '../exit.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
+import { aliasOption } from '../options/aliases.ts';
 import { parseLabels } from '../options/labels.ts';
 import { wholeNumber } from '../options/whole-number.ts';
 import { hostState } from '../views/host-state.ts';
@@ -64,29 +65,31 @@ export const define: Define = (command, context) => {
       });
       context.stdout.write(`${host} has ${labelText(labels) || 'no labels'}\n`);
     });
-  command
+  const upgradeCommand = command
     .command('upgrade [expression]')
     .description(
       "upgrade agents to the controller's release; a host restores its old agent if the new one does not work",
     )
-    .option('--wave <count>', 'number of hosts to upgrade at a time, after the first host', '20')
-    .option('--json', 'print each event as a line of JSON')
+    .option('--concurrency <count>', 'number of hosts to upgrade at a time, after the first host', '20')
+    .option('--jsonl', 'print each event as a line of JSON')
     .action(async (where = '*', options: UpgradeOptions) => {
       process.exitCode = await upgrade(context, where, options);
     });
+  aliasOption(upgradeCommand, '--wave', '--concurrency');
+  aliasOption(upgradeCommand, '--json', '--jsonl');
 };
 
 interface UpgradeOptions {
-  readonly wave: string;
-  readonly json?: boolean;
+  readonly concurrency: string;
+  readonly jsonl?: boolean;
 }
 
 /** Upgrades agents, printing each host's result as it finishes. The exit code is nonzero if any host failed. */
 async function upgrade(context: Context, where: string, options: UpgradeOptions): Promise<number> {
-  const wave = wholeNumber('--wave', options.wave, 1_000);
+  const wave = wholeNumber('--concurrency', options.concurrency, 1_000);
   let exit: number = EXIT.success;
   for await (const event of openClient(context).stream('hosts.upgrade', { where, wave })) {
-    if (options.json === true) context.stdout.write(`${JSON.stringify(event)}\n`);
+    if (options.jsonl === true) context.stdout.write(`${JSON.stringify(event)}\n`);
     else context.stdout.write(`${upgradeLine(event)}\n`);
     if (event.is === 'failed' || event.is === 'undone') exit |= EXIT.hostFailed;
     if (event.is === 'unreachable') exit |= EXIT.hostUnreachable;

@@ -3,11 +3,12 @@ import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
+import { siteNameOption } from '../options/site-options.ts';
 import { since } from '../views/since.ts';
 import { table } from '../views/table.ts';
 
 interface SettleOptions {
-  readonly site?: string;
+  readonly siteName?: string;
 }
 
 /** `controller identity [restore|forget INSTANCE]`: manages the files that identify cluster members. */
@@ -17,17 +18,13 @@ export const define: Define = (command, context) => {
     document: (identities) => ({ schema: 'rolecall/identities/1', identities }),
     text: (identities) => table(['INSTANCE', 'FILE', 'SITE', 'SHA-256', 'AGO', 'STATE'], identities.map(asRow)),
   });
-  command
-    .command('restore <instance> [path]')
+  siteNameOption(command.command('restore <instance> [path]'))
     .description('restore lost or changed files from the backup on the next apply')
-    .option('--site <site>', 'site name, if the instance exists in several sites')
     .action((instance: string, path: string | undefined, options: SettleOptions) =>
       settle(context, { instance, path, as: 'restore' }, options),
     );
-  command
-    .command('forget <instance> [path]')
+  siteNameOption(command.command('forget <instance> [path]'))
     .description('accept the current files, or let the service create new ones; the backup is kept as a secret')
-    .option('--site <site>', 'site name, if the instance exists in several sites')
     .action((instance: string, path: string | undefined, options: SettleOptions) =>
       settle(context, { instance, path, as: 'forget' }, options),
     );
@@ -56,7 +53,7 @@ async function settle(
   const { paths } = await openClient(context).call('identity.settle', {
     instance: instance as InstanceId,
     path: path ?? null,
-    site: options.site ?? null,
+    site: options.siteName ?? null,
     as,
   });
   const outcome = as === 'restore' ? 'will be restored by the next apply' : 'is now allowed to change';

@@ -7,11 +7,12 @@ import { hasController } from '../client/address.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { openClient } from '../open.ts';
+import { aliasOption } from '../options/aliases.ts';
 import { familiesIn, findingLines, siteHooks } from '../playbook/conversion.ts';
 import { table } from '../views/table.ts';
 
 interface Options {
-  readonly into?: string;
+  readonly out?: string;
   readonly playbook?: string;
   readonly inventory?: string;
   readonly vaultPasswordFile?: string;
@@ -23,10 +24,10 @@ interface Options {
 
 /** `controller import ansible FOLDER` */
 export const define: Define = (command, context) => {
-  command
+  const ansible = command
     .command('ansible <directory>')
     .description('convert an Ansible project or role into a site, without changing any hosts')
-    .option('--into <directory>', 'output directory (default: rolecall, inside the source directory)')
+    .option('-o, --out <directory>', 'output directory (default: rolecall, inside the source directory)')
     .option('--playbook <file>', 'the playbook to convert (default: site.yml or playbook.yml)')
     .option('-i, --inventory <path>', 'the inventory, as for ansible-playbook')
     .option('--vault-password-file <file>', 'the Ansible Vault password file, as for ansible-playbook')
@@ -43,10 +44,10 @@ export const define: Define = (command, context) => {
       const found = statSync(folder, { throwIfNoEntry: false });
       if (found === undefined) throw new ControllerError('usage', `${folder} does not exist`);
       const project = found.isDirectory() ? folder : dirname(folder);
-      const into = options.into ?? join(project, 'rolecall');
+      const into = options.out ?? join(project, 'rolecall');
       if (existsSync(into) && readdirSync(into).length > 0) {
         throw new ControllerError('usage', `${into} is not empty; importing could overwrite your changes`, {
-          hint: 'remove the directory, or choose another with --into',
+          hint: 'remove the directory, or choose another with --out',
         });
       }
       // Imported lazily because no other command needs it.
@@ -96,6 +97,7 @@ export const define: Define = (command, context) => {
         throw new ControllerError('bad_ansible', error.message, { cause: error });
       }
     });
+  aliasOption(ansible, '--into', '--out');
 };
 
 /** Returns the relative or the absolute path, whichever is shorter. */

@@ -5,11 +5,12 @@ import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { commandWithAlias } from '../options/aliases.ts';
+import { siteNameOption } from '../options/site-options.ts';
 import { since } from '../views/since.ts';
 import { table } from '../views/table.ts';
 
 interface SettleOptions {
-  readonly site?: string;
+  readonly siteName?: string;
 }
 
 /** `controller jobs [done|retry USE.JOB]`: lists job results, or resolves a job whose result is unknown. */
@@ -19,15 +20,12 @@ export const define: Define = (command, context) => {
     document: (jobs) => ({ schema: 'rolecall/jobs/1', jobs }),
     text: (jobs) => table(['JOB', 'SITE', 'STATE', 'KEY', 'HOST', 'RUN', 'AGE'], jobs.map(asRow)),
   });
-  command
-    .command('done <job>')
+  siteNameOption(command.command('done <job>'))
     .description('mark a job as done, so that it does not run again with the same key')
-    .option('--site <site>', 'site name, if the job exists in several sites')
     .action((job: string, options: SettleOptions) => settle(context, job, 'done', options));
   for (const retry of commandWithAlias(command, 'retry <job>', 'again <job>')) {
-    retry
+    siteNameOption(retry)
       .description('rerun a job on the next apply')
-      .option('--site <site>', 'site name, if the job exists in several sites')
       .action((job: string, options: SettleOptions) => settle(context, job, 'again', options));
   }
 };
@@ -51,7 +49,7 @@ async function settle(context: Context, name: string, as: 'done' | 'again', opti
   await openClient(context).call('jobs.settle', {
     use: use as UseName,
     job: job as JobName,
-    site: options.site ?? null,
+    site: options.siteName ?? null,
     as,
   });
   context.stdout.write(as === 'done' ? `marked ${name} as done\n` : `${name} will run again on the next apply\n`);

@@ -4,6 +4,7 @@ import { titleOf } from '@rolecall/protocol/id-parts';
 import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
+import { siteNameOption } from '../options/site-options.ts';
 import { since } from '../views/since.ts';
 import { table } from '../views/table.ts';
 
@@ -14,12 +15,13 @@ export const define: Define = (command, context) => {
     document: (locks) => ({ schema: 'rolecall/locks/1', locks }),
     text: (locks) => table(['LOCK', 'HELD BY', 'SITE', 'RUN', 'SINCE', 'STATE'], locks.map(asRow)),
   });
-  command
-    .command('release <name>')
+  siteNameOption(command.command('release <name>'))
     .description('release the lock of an unfinished recipe, or of a job whose result is unknown')
-    .option('--site <name>', 'site name, if the lock exists in several sites')
-    .action(async (name: string, options: { readonly site?: string }) => {
-      const { released } = await openClient(context).call('locks.release', { name: name as LockName, ...options });
+    .action(async (name: string, { siteName: site }: { readonly siteName?: string }) => {
+      const { released } = await openClient(context).call('locks.release', {
+        name: name as LockName,
+        ...(site !== undefined && { site }),
+      });
       if (!released)
         throw new ControllerError('not_found', `${name} is not locked.`, { hint: 'list the locks: controller locks' });
       context.stdout.write(`released ${name}\n`);

@@ -78,7 +78,7 @@ async function obtainToken(
   options: Options,
 ): Promise<string> {
   if (options.ci === true) return ciLogin(server, context.environment);
-  const file = options.tokenFile ?? context.options.token ?? context.environment.ROLECALL_TOKEN_FILE;
+  const file = options.tokenFile ?? context.options.tokenFile ?? context.environment.ROLECALL_TOKEN_FILE;
   if (file !== undefined) return readPasswordFile(file);
   // In a script, fail at once instead of waiting for a browser.
   const isUnattended = options.open && process.stdin.isTTY !== true;

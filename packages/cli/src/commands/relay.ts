@@ -15,7 +15,7 @@ interface Options {
 export const define: Define = (command, context) => {
   command
     .option('--join <token>', 'the token from "controller relays add", for the first start (or ROLECALL_RELAY_TOKEN)')
-    .option('--port <number>', "port to listen on (default: the port in the relay's URL)")
+    .option('--port <port>', "port to listen on (default: the port in the relay's URL)")
     .option('--cache-size <size>', 'disk space for cached artifacts', '10GiB')
     .action(async (options: Options) => {
       const { startRelay } = await import('@rolecall/controller/relay');

@@ -7,6 +7,7 @@ import type { Define } from '../define.ts';
 import { EXIT } from '../exit.ts';
 import { openClient } from '../open.ts';
 import { type ApplyOptions, applyOptions } from '../options/plan-options.ts';
+import { siteNameOption } from '../options/site-options.ts';
 import { askForApproval } from '../runs/ask-for-approval.ts';
 import { confirmAndApply } from '../runs/confirm-and-apply.ts';
 import { readPlan } from '../runs/plan-run.ts';
@@ -14,7 +15,7 @@ import { collectValues } from '../runs/run-recipe.ts';
 
 interface Options extends ApplyOptions {
   readonly set?: Record<string, string>;
-  readonly site?: string;
+  readonly siteName?: string;
   readonly detach?: boolean;
   readonly askApproval?: boolean;
   readonly run?: RunId;
@@ -23,10 +24,9 @@ interface Options extends ApplyOptions {
 
 /** `controller runbook NAME`: shows the steps of an applied runbook, and runs them after confirmation. */
 export const define: Define = (command, context) => {
-  applyOptions(command)
+  siteNameOption(applyOptions(command))
     .argument('<name>', 'a runbook of an applied site')
     .option('--set <name=value>', 'set a runbook parameter; may be repeated', collectValues)
-    .option('--site <name>', 'the name of the site, if several have this runbook')
     .option('--ask-approval', 'request approval; it runs once approved')
     .option('--detach', 'start the run without waiting for it')
     .addOption(
@@ -53,7 +53,7 @@ async function confirmStep(context: Context, name: UseName, { run, confirm }: Op
 async function runRunbook(
   context: Context,
   name: UseName,
-  { site, set = {}, askApproval, ...options }: Options,
+  { siteName: site, set = {}, askApproval, ...options }: Options,
 ): Promise<number> {
   const client = openClient(context);
   const { run: plan } = await client.call('runbooks.plan', { name, site, parameters: set });

@@ -8,12 +8,13 @@ import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { hostCount } from '../options/rollout-options.ts';
+import { siteNameOption } from '../options/site-options.ts';
 import { collectValues } from '../runs/run-recipe.ts';
 import { printable } from '../views/printable.ts';
 import { table } from '../views/table.ts';
 
 interface Options extends Pick<Schedule, 'name' | 'cron' | 'timeZone' | 'missed' | 'overlap'> {
-  readonly site?: string;
+  readonly siteName?: string;
   readonly set?: Record<string, string>;
   readonly with?: Record<string, string>;
   readonly security?: boolean;
@@ -25,7 +26,6 @@ interface Options extends Pick<Schedule, 'name' | 'cron' | 'timeZone' | 'missed'
 
 type TaskOf = (argument: string, options: Options) => ScheduledTask;
 
-const SITE = ['--site <name>', 'the name of the site, if several have it'] as const;
 const WITH = ['-w, --with <name=value>', 'set a recipe parameter; may be repeated', collectValues] as const;
 
 const EXAMPLES = `
@@ -52,7 +52,7 @@ export const define: Define = (command, context) => {
     scheduling(command.command(usage).description(description), context, taskOf);
   const ofUse = (use: string, options: Options) => ({
     use: use as UseName,
-    site: options.site,
+    site: options.siteName,
     given: options.set ?? options.with ?? {},
   });
   task('apply <site>', 'schedule applying the applied version of a site again', (site) => ({ is: 'apply', site }));
@@ -67,22 +67,26 @@ export const define: Define = (command, context) => {
     .option('--security', 'only packages with a pending security fix')
     .addOption(new Option('--reboot <when>', 'when to reboot').choices(['needed', 'always', 'never']).default('needed'))
     .option('--concurrency <count>', 'hosts to patch at a time; at most one per cluster', hostCount(1), 1);
-  task('backup <use>', 'schedule a backup of a cluster', (use, options) => ({ is: 'backup', ...ofUse(use, options) }))
-    .option(...SITE)
-    .option(...WITH);
-  task('drill <use>', 'schedule a test of the latest backup', (use, options) => ({
-    is: 'drill',
-    ...ofUse(use, options),
-    from: options.from,
-    on: options.on,
-  }))
+  siteNameOption(
+    task('backup <use>', 'schedule a backup of a cluster', (use, options) => ({
+      is: 'backup',
+      ...ofUse(use, options),
+    })),
+  ).option(...WITH);
+  siteNameOption(
+    task('drill <use>', 'schedule a test of the latest backup', (use, options) => ({
+      is: 'drill',
+      ...ofUse(use, options),
+      from: options.from,
+      on: options.on,
+    })),
+  )
     .option('--from <backup>', 'the backup: "latest" or an artifact name', 'latest')
     .requiredOption('--on <hosts>', 'comma-separated throwaway hosts', splitList)
-    .option(...SITE)
     .option(...WITH);
-  task('runbook <runbook>', 'schedule a runbook', (use, options) => ({ is: 'runbook', ...ofUse(use, options) }))
-    .option(...SITE)
-    .option('--set <name=value>', 'set a runbook parameter; may be repeated', collectValues);
+  siteNameOption(
+    task('runbook <runbook>', 'schedule a runbook', (use, options) => ({ is: 'runbook', ...ofUse(use, options) })),
+  ).option('--set <name=value>', 'set a runbook parameter; may be repeated', collectValues);
   command
     .command('remove <name>')
     .description('remove a schedule; a run that it has started continues')

@@ -23,7 +23,7 @@ interface RightOptions {
 
 interface Options extends RightOptions {
   readonly access: Access;
-  readonly expires?: string;
+  readonly ttl?: string;
   readonly on?: string;
   readonly methods?: string;
   readonly needsApproval?: true;
@@ -47,9 +47,9 @@ export const define: Define = (command, context) => {
   aliasOption(create, '--role', '--access');
   aliasOption(create, '--verbs', '--methods');
   addRights(create)
-    .option('--expires <duration>', 'token lifetime, for example 30d (default: until revoked)')
+    .option('--ttl <duration>', 'token lifetime, for example 30d (default: until revoked)')
     .action(async (name: string, options: Options) => {
-      const ttlMs = options.expires === undefined ? null : durationWithin('--expires', options.expires, '1s', '3660d');
+      const ttlMs = options.ttl === undefined ? null : durationWithin('--ttl', options.ttl, '1s', '3660d');
       const grants = grantsOf(options);
       const input = { name, ttlMs, ...(grants === undefined ? { access: options.access } : { grants }) };
       const { token, expires, hosts } = await openClient(context).call('tokens.create', input);
@@ -59,6 +59,7 @@ export const define: Define = (command, context) => {
       context.stderr.write(`${name} may ${may}, ${until}. Save the token now; it will not be shown again:\n`);
       context.stdout.write(`${token}\n`);
     });
+  aliasOption(create, '--expires', '--ttl');
   addRights(command.command('update <name>').description("change a token's permissions, but not its value"))
     .option('--no-approve', 'remove permission to approve plans')
     .option('--no-read-files', 'remove permission to read files')

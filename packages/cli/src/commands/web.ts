@@ -2,7 +2,7 @@ import type { Define } from '../define.ts';
 import { openClient } from '../open.ts';
 import { openBrowser } from '../open-browser.ts';
 
-/** `controller web`: opens the web UI, signed in as the current operator. */
+/** `controller web`: opens the web console, signed in as the current operator. */
 export const define: Define = (command, context) => {
   command
     .option('--no-open', 'print the link without opening a browser')

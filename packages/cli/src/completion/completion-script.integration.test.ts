@@ -29,3 +29,10 @@ test.each([
 ])('%j completes to %j', (words, expected) => {
   expect(completions(...words)).toEqual(expected);
 });
+
+test('completes both names of the program', async () => {
+  const { stdout } = spawnSync('bash', ['-c', `${script}\ncomplete -p controller rolecall`], { encoding: 'utf8' });
+  expect(stdout).toMatch(/_controller controller\n.*_controller rolecall\n/);
+  expect(await completionScript(commands, context, 'zsh')).toMatch(/^#compdef controller rolecall\n/);
+  expect(await completionScript(commands, context, 'fish')).toContain('complete -c rolecall --wraps controller');
+});

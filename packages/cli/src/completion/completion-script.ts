@@ -39,7 +39,7 @@ const WRITERS: Readonly<Record<Shell, Write>> = {
         `    ${name}) _controller_options=(${described(options)}); _controller_inner=(${described(inner)}) ;;`,
     );
     return [
-      '#compdef controller',
+      '#compdef controller rolecall',
       `typeset -ga _controller_commands=(${described(commands)})`,
       `typeset -ga _controller_facts=(${facts.join(' ')})`,
       'typeset -ga _controller_options _controller_inner',

@@ -11,3 +11,4 @@ function __controller_expression
 end
 
 complete -c controller -n '__fish_seen_subcommand_from query run hosts facts' -f -a '(__controller_expression)'
+complete -c rolecall --wraps controller

@@ -18,4 +18,4 @@ _controller() {
   mapfile -t COMPREPLY < <(compgen -W "$candidates" -P "${word%"$last"}" -- "$last")
 }
 # Fall back to file names, for example for site files.
-complete -o default -F _controller controller
+complete -o default -F _controller controller rolecall

@@ -25,4 +25,4 @@ _controller() {
   esac
 }
 # Register the function if this file is sourced. If it is autoloaded from $fpath, call the function.
-if [[ ${funcstack[1]} == _controller ]]; then _controller "$@"; else compdef _controller controller; fi
+if [[ ${funcstack[1]} == _controller ]]; then _controller "$@"; else compdef _controller controller rolecall; fi

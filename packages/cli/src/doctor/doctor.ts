@@ -160,7 +160,7 @@ const unknownDrift = ({ drift }: Condition): readonly Finding[] =>
   drift.flatMap(({ site, unknown = [] }) => {
     const hosts = [...new Set(unknown.map(({ host }) => host))];
     if (hosts.length === 0) return [];
-    return [{ what: `the drift status of ${site} is unknown on ${list(hosts)}`, todo: 'controller drift --check' }];
+    return [{ what: `the drift status of ${site} is unknown on ${list(hosts)}`, todo: 'controller drift --now' }];
   });
 
 function backup({ backedUp, now, hosts }: Condition): readonly Finding[] {

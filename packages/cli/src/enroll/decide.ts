@@ -31,14 +31,14 @@ export function decide({ name, record, enrollment, replace, relay }: Situation):
     return {
       refusal: `another machine is connected as ${name}; choose another name, or run: controller hosts revoke ${name}`,
     };
-  if (record?.revoked === true) return ifReplacing(`${name} was revoked or removed; to enrol it again, add --replace`);
+  if (record?.revoked === true) return ifReplacing(`${name} was revoked or removed; to enroll it again, add --replace`);
   // A restored or migrated VM looks like a copy.
   if (enrollment?.host === null)
     return ifReplacing(
       `enrolled with another controller (${enrollment.controller}); to move it here, which loses its rollbacks and regenerates any secrets that you have not copied, add --replace`,
     );
   if (own !== undefined && own.host !== name)
-    return ifReplacing(`already enrolled as ${own.host}; to enrol it as ${name} instead, add --replace`);
+    return ifReplacing(`already enrolled as ${own.host}; to enroll it as ${name} instead, add --replace`);
   // A host that has never connected is left over from an interrupted enrollment.
   if (record !== undefined && record.lastSeen !== null)
     return ifReplacing(`an offline host is already named ${name}; if this machine replaces it, add --replace`);

@@ -75,7 +75,7 @@ function claim({ claims }: Batch, title: string, host: HostName, { machine, host
   // Careless clones share a fingerprint, but usually not a hostname.
   const machineKey = `machine ${machine} ${hostname}`;
   if (claims.has(machineKey)) throw new HostFailure(`this is the same machine as ${claims.get(machineKey)}`);
-  if (claims.has(host)) throw new HostFailure(`${claims.get(host)} is also named ${host}; enrol this one with --host`);
+  if (claims.has(host)) throw new HostFailure(`${claims.get(host)} is also named ${host}; enroll this one with --host`);
   claims.set(machineKey, title).set(host, title);
 }
 

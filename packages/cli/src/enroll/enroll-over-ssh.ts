@@ -17,7 +17,7 @@ export async function enrollOverSsh(
   context: Context,
   options: TargetOptions & SshOptions & ProxyOptions & Pick<Batch, 'relay'>,
 ): Promise<number> {
-  const parallel = wholeNumber('--parallel', options.parallel, 200);
+  const concurrency = wholeNumber('--concurrency', options.concurrency, 200);
   const proxy = proxyOf(options, context.environment);
   const targets = await targetsOf(context, options);
   const client = openClient(context);
@@ -42,7 +42,7 @@ export async function enrollOverSsh(
       progress(result);
     }
   };
-  await Promise.all(Array.from({ length: parallel }, worker));
+  await Promise.all(Array.from({ length: concurrency }, worker));
   const document = { schema: 'rolecall/ssh-enrolment/1', hosts: results };
   context.stdout.write(options.json ? `${JSON.stringify(document)}\n` : summaryOf(results));
   const has = (outcome: HostResult['outcome']) => results.some((result) => result.outcome === outcome);

@@ -1,5 +1,6 @@
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { type Command, Option } from 'commander';
+import { aliasOption } from '../options/aliases.ts';
 
 /** How to find hosts and log in to them. */
 export interface LoginOptions {
@@ -20,7 +21,7 @@ export interface SshOptions extends LoginOptions {
   readonly ssh?: true | readonly string[];
   readonly limit?: string;
   readonly replace?: true;
-  readonly parallel: string;
+  readonly concurrency: string;
   readonly json?: true;
 }
 
@@ -42,7 +43,7 @@ const sshOnlyOptions = (): readonly Option[] => [
   ...loginOptions(),
   new Option('-l, --limit <pattern>', 'only the hosts of the inventory that match an Ansible pattern'),
   new Option('--replace', 'give a new identity to hosts that were rebuilt, revoked or enrolled elsewhere'),
-  new Option('--parallel <count>', 'number of hosts to enrol at a time').default('10'),
+  new Option('--concurrency <count>', 'number of hosts to enroll at a time').default('10'),
   new Option('--json', 'print the results as JSON'),
 ];
 
@@ -53,7 +54,7 @@ export function addSshOptions(command: Command): Command {
   );
   for (const option of [ssh.conflicts(['cloudInit', 'uses', 'ttl', 'automatic', 'expireAfter']), ...sshOnlyOptions()])
     command.addOption(option);
-  return command;
+  return aliasOption(command, '--parallel', '--concurrency');
 }
 
 /** @throws ControllerError if the command was given an option that has no effect without `--ssh` */

@@ -33,13 +33,30 @@ test.each([
     'tokens create t --access view --methods a',
     { access: 'view', methods: 'a' },
   ],
-  ['jobs again a.b --site s', 'jobs retry a.b --site s', { args: ['a.b'], site: 's' }],
+  ['jobs again a.b --site s', 'jobs retry a.b --site-name s', { args: ['a.b'], siteName: 's' }],
+  ['locks release l --site s', 'locks release l --site-name s', { siteName: 's' }],
+  ['backup db -s a.ts', 'backup db --site a.ts', { site: 'a.ts' }],
+  ['audit --limit 5', 'audit -n 5', { number: '5' }],
+  ['drift --now', 'drift --now', { now: true }],
+  ['discover a --check --write d', 'discover a --detailed-exitcode --out d', { detailedExitcode: true, out: 'd' }],
+  ['import ansible a --into d', 'import ansible a --out d', { out: 'd' }],
+  ['enroll --parallel 3', 'enroll --concurrency 3', { concurrency: '3' }],
+  ['hosts upgrade --wave 3 --json', 'hosts upgrade --concurrency 3 --jsonl', { concurrency: '3', jsonl: true }],
+  ['tokens create t --access view --expires 1d', 'tokens create t --access view --ttl 1d', { ttl: '1d' }],
+  ['plan --ask-vault-pass', 'plan -J', { askVaultPassword: true }],
   ['packs admit 0f', 'packs trust 0f', { args: ['0f'] }],
 ])('`%s` means `%s`', async (released, current, expected) => {
   const parsed = await parse(current);
   expect(parsed).toMatchObject(expected);
-  expect(await parse(released)).toMatchObject(parsed ?? {});
+  expect(await parse(released)).toEqual(parsed);
 });
+
+test.each(['audit --limit 1 -n 2', 'audit --number 2 --limit 1', 'drift --now --check'])(
+  'refuses both names in `%s`',
+  async (line) => {
+    await expect(parse(line)).rejects.toThrow(/--\w+ is another name for --\w+/);
+  },
+);
 
 test('validates the value of an alias', async () => {
   await expect(parse('tokens create t --role root')).rejects.toThrow('Allowed choices are view, operate, admin');

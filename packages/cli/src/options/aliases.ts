@@ -4,7 +4,7 @@ import { type Command, Option } from 'commander';
 const aliasCommands = new WeakSet<Command>();
 
 /**
- * Adds a hidden alias for an option that takes a value. The value goes through the option's own parser and choices.
+ * Adds a hidden alias for an option, with the same parser, choices and conflicts. Using both names is a usage error.
  *
  * @example
  *   aliasOption(command, '--why', '--reason')
@@ -12,24 +12,32 @@ const aliasCommands = new WeakSet<Command>();
 export function aliasOption(command: Command, alias: string, target: string): Command {
   const option = command.options.find(({ long }) => long === target);
   if (option === undefined) throw new Error(`the command ${command.name()} has no option ${target}.`);
-  const hidden = new Option(`${alias} <value>`).hideHelp();
+  const hidden = new Option(option.required ? `${alias} <value>` : alias).hideHelp();
+  hidden.attributeName = () => option.attributeName();
   if (option.argChoices !== undefined) hidden.choices(option.argChoices);
   else if (option.parseArg !== undefined) hidden.argParser(option.parseArg);
-  return command.addOption(hidden).on(`option:${hidden.name()}`, () => {
-    command.setOptionValueWithSource(option.attributeName(), command.getOptionValue(hidden.attributeName()), 'cli');
-  });
+  const given = new Set<Option>();
+  for (const spelling of [option, hidden]) {
+    command.on(`option:${spelling.name()}`, () => {
+      if (given.add(spelling).size > 1)
+        command.error(`error: ${alias} is another name for ${target}; use only ${target}`);
+    });
+  }
+  return command.addOption(hidden);
 }
 
-/**
- * Returns a new subcommand and its hidden alias, for the caller to define alike. Commander's own aliases would appear
- * in the help.
- */
-export function commandWithAlias(parent: Command, name: string, alias: string): readonly Command[] {
-  const documented = parent.command(name);
+/** Adds a hidden command, for the caller to define like the documented one. Commander's aliases appear in the help. */
+export function aliasCommand(parent: Command, alias: string): Command {
   const hidden = parent.command(alias, { hidden: true });
   aliasCommands.add(hidden);
-  return [documented, hidden];
+  return hidden;
 }
+
+/** Returns a new subcommand and its hidden alias. */
+export const commandWithAlias = (parent: Command, name: string, alias: string): readonly Command[] => [
+  parent.command(name),
+  aliasCommand(parent, alias),
+];
 
 /** Returns a command's subcommands, without aliases. */
 export const documentedCommands = (command: Command): readonly Command[] =>

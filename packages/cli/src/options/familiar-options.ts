@@ -20,7 +20,7 @@ const FAMILIAR: Readonly<Record<string, string>> = {
   '--vault-id --vault-password-file --ask-vault-pass --ask-vault-password':
     'secrets are stored on the controller; see controller secrets',
   '-m --module-name --module-path -a --args': 'use controller run EXPRESSION -- COMMAND to run a command on hosts',
-  '-refresh-only --refresh-only': 'use controller drift --check to detect changes on hosts',
+  '-refresh-only --refresh-only': 'use controller drift --now to detect changes on hosts',
   '-destroy --destroy --prune':
     'use controller destroy to remove a site; apply removes resources that are no longer declared',
   '-replace --replace': 'use controller replace to replace a lost cluster member',

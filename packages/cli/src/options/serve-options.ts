@@ -45,7 +45,7 @@ export const addServeOptions = (command: Command): Command =>
     .option('--port <port>', `the port for agents and operators (default: ${PORT})`)
     .option(
       '--advertise <name|address>',
-      "the address that hosts connect to; may be repeated, and new hosts enrol at the first (default: this machine's address)",
+      "the address that hosts connect to; may be repeated, and new hosts enroll at the first (default: this machine's address)",
       (name: string, previous?: string) => (previous === undefined ? name : `${previous},${name}`),
     )
     .option('--artifact-quota <size>', `maximum disk space for artifacts (default: ${QUOTA})`)
@@ -57,7 +57,7 @@ export const addServeOptions = (command: Command): Command =>
     .option('--integrations <file>', 'JSON file with secret stores, notification endpoints and rules for CI jobs')
     .option('--tls-certificate <file>', 'a browser-trusted certificate, for a name that agents do not use')
     .option('--tls-key <file>', 'the private key for --tls-certificate')
-    .option('--oidc-issuer <url>', 'OpenID Connect provider for signing in to the web UI')
+    .option('--oidc-issuer <url>', 'OpenID Connect provider for signing in to the web console')
     .option('--oidc-client-id <id>', 'OIDC client ID')
     .option('--oidc-client-secret-file <file>', 'file that contains the OIDC client secret')
     .option('--oidc-groups <file>', "JSON file that maps the provider's groups to permissions")

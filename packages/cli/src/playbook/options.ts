@@ -1,6 +1,7 @@
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { type Command, Option } from 'commander';
 import type { Context } from '../context.ts';
+import { aliasOption } from '../options/aliases.ts';
 import { familiarOption } from '../options/familiar-options.ts';
 import type { PlanOptions } from '../options/plan-options.ts';
 import type { ParameterOptions } from '../options/site-parameters.ts';
@@ -30,7 +31,6 @@ const ownOptions = (): readonly Option[] => [
   new Option('-b, --become', 'run tasks with become'),
   new Option('--vault-id <id>', 'a vault identity, such as prod@FILE; may be repeated').argParser(collect),
   new Option('-J, --ask-vault-password', 'prompt for the vault password'),
-  new Option('--ask-vault-pass').implies({ askVaultPassword: true }).hideHelp(),
   new Option('--match-names', 'match hosts by name, even if their addresses differ'),
   new Option('--families <names>', 'the families of your hosts: debian (the default), rhel or debian,rhel'),
 ];
@@ -38,6 +38,7 @@ const ownOptions = (): readonly Option[] => [
 export function playbookOptions(command: Command): void {
   const group = 'For a playbook (-i, -l, -t, -u, --skip-tags and --vault-password-file also work as in Ansible):';
   for (const option of ownOptions()) command.addOption(option.helpGroup(group));
+  aliasOption(command, '--ask-vault-pass', '--ask-vault-password');
 }
 
 /** @throws ControllerError if an option only applies to playbooks */

@@ -9,6 +9,7 @@ import { EXIT } from '../exit.ts';
 import { gitOriginOf } from '../git-origin.ts';
 import { openClient } from '../open.ts';
 import { type ApplyOptions, applyOptions, overridesOf } from '../options/plan-options.ts';
+import { siteFileOption } from '../options/site-options.ts';
 import { type ParameterOptions, parameterOptions, parametersOf } from '../options/site-parameters.ts';
 import { printFindings, siteFile, uploadSite } from '../site.ts';
 import { confirmAndApply } from './confirm-and-apply.ts';
@@ -34,9 +35,11 @@ export function collectValues(text: string, previous: RecipeArguments = {}): Rec
 
 /** Adds the options that all recipes share. */
 export const recipeOptions = (command: Command): Command =>
-  parameterOptions(applyOptions(command))
-    .option('-s, --site <file>', 'the site file (default: the last applied version)')
-    .option('-w, --with <name=value>', 'set a recipe parameter; may be repeated', collectValues);
+  siteFileOption(parameterOptions(applyOptions(command)), 'the last applied version').option(
+    '-w, --with <name=value>',
+    'set a recipe parameter; may be repeated',
+    collectValues,
+  );
 
 /** A recipe's positional arguments. */
 interface Positionals {

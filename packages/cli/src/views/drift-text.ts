@@ -9,7 +9,7 @@ import { warningLines } from './warnings.ts';
 /** Formats what has drifted in a site, and what could not be checked. */
 export function driftText({ site, checked, drifted, unknown, why, warnings = [] }: SiteDrift): string {
   if (checked === null && why === undefined) {
-    return `${site}: not checked since the last apply; run: controller drift --check\n`;
+    return `${site}: not checked since the last apply; run: controller drift --now\n`;
   }
   const clean = why === undefined ? 'no drift' : `drift status unknown: ${why}`;
   const lines = [

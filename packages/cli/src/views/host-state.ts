@@ -18,7 +18,7 @@ export function hostState({
   const remainingMs = certificateEnd - Date.now();
   const problem = ['failed', 'drifted', 'unknown'].includes(health) ? `, ${health}` : '';
   const state = `${linked ? 'connected' : 'offline'}${problem}${diskFull ? ', disk full' : ''}`;
-  if (remainingMs < 0) return `${state}, certificate expired (re-enrol the host)`;
+  if (remainingMs < 0) return `${state}, certificate expired (re-enroll the host)`;
   return remainingMs > EXPIRY_WARNING_MS
     ? state
     : `${state}, certificate expires in ${Math.floor(remainingMs / DAY_MS)} days`;

@@ -99,7 +99,7 @@ test.each([
   [{ is: 'converge' }, 'resume with: controller apply SITE --resume r-1'],
   [
     { is: 'recipe', recipe: 'runbook', use: 'flush', given: {} },
-    'Fix the cause, then run: controller runbook flush --site shop',
+    'Fix the cause, then run: controller runbook flush --site-name shop',
   ],
   [
     { is: 'recipe', recipe: 'restore', use: 'db', host: null, to: null, given: { at: '2026-01-02 03:04' } },

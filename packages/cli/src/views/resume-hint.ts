@@ -18,8 +18,8 @@ export function resumeHint({ created }: RunView, id: string, site: string | unde
     case 'patch':
       return 'Fix the cause, then run the same command again to patch the remaining hosts.';
     case 'recipe':
-      // A runbook's `--site` is a name, and its `--set` is for its own parameters.
-      if (created.intent.recipe === 'runbook') return recipeHint(created.intent, created.site);
+      if (created.intent.recipe === 'runbook')
+        return `Fix the cause, then run: controller ${printable(commandOf(created.intent))} --site-name ${created.site}`;
       return recipeHint(created.intent, site, created.parameters);
     // Resuming a destroy or a rollback with `apply` would recreate the removed resources.
     case 'destroy':

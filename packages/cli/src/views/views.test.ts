@@ -270,6 +270,6 @@ test('the host state warns about an expiring or expired certificate', () => {
   const after = (days: number) => ({ revoked: false, linked: true, certificateEnd: Date.now() + days * 86_400_000 });
   expect(hostState(after(30))).toBe('connected');
   expect(hostState(after(3.5))).toBe('connected, certificate expires in 3 days');
-  expect(hostState({ ...after(-1), linked: false })).toBe('offline, certificate expired (re-enrol the host)');
+  expect(hostState({ ...after(-1), linked: false })).toBe('offline, certificate expired (re-enroll the host)');
   expect(hostState({ ...after(-1), revoked: true })).toBe('revoked');
 });

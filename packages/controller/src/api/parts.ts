@@ -42,7 +42,7 @@ export interface Parts extends Omit<Services, 'hub' | 'blobs' | 'secrets' | 'ser
   readonly groups: () => GroupGrants;
   /** Browser sessions. */
   readonly sessions: Sessions;
-  /** Public URL of the web UI, if it differs from `url`. */
+  /** Public URL of the web console, if it differs from `url`. */
   readonly pageUrl?: string | undefined;
   readonly version: string;
   /** Limits the number of concurrent downloads of large blobs. */

@@ -61,7 +61,7 @@ export const windowHandlers = (
     if ((await periods.get(database, name)) === undefined)
       throw new ControllerError(
         'not_found',
-        `no window or freeze is named ${name}. List them with: controller windows`,
+        `no window or freeze is named ${name}. List them with: controller maintenance`,
         { hint: 'to remove a period that a site declares, edit the site and apply it' },
       );
     await commit(database, periods.drop(name), recordAuditEntry({ operator, verb: 'windows.remove', subject: name }));

@@ -132,7 +132,7 @@ async function decided(
 const deferredUntil = (host: string): Fault => ({
   code: 'deferred',
   message: `known after ${host} reports its facts`,
-  hint: `enrol it with: controller enroll --host ${host as HostName}`,
+  hint: `enroll it with: controller enroll --host ${host as HostName}`,
 });
 
 const isUnobserved = (error: unknown): error is ControllerError =>

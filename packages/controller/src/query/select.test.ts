@@ -70,7 +70,7 @@ test.each([
   expect(await names(query)).toEqual(expected);
 });
 
-test('prefers site labels to enrolment labels, and matches roles by name', async () => {
+test('prefers site labels to enrollment labels, and matches roles by name', async () => {
   await commit(
     database,
     setSiteHosts('one', [{ host: 'a' as HostName, labels: { tier: 'db' }, roles: ['redis', 'cache'] }]),

@@ -35,7 +35,7 @@ const own = () => join(live.data, 'ca');
 const isLinked = async (host: string) =>
   (await live.call<{ name: string; linked: boolean }[]>('hosts.list', {})).find(({ name }) => name === host)?.linked;
 
-test('accepts a host with its enrolment certificate', async () => {
+test('accepts a host with its enrollment certificate', async () => {
   const link = await RawAgentConnection.greeted(live, await enrolled(live, 'good'));
   expect(await isLinked('good')).toBe(true);
   await link.close();
@@ -68,7 +68,7 @@ test("rejects the controller's own certificate as a host certificate", async () 
   );
 });
 
-test('rejects a superseded certificate, and closes its connection on re-enrolment', async () => {
+test('rejects a superseded certificate, and closes its connection on re-enrollment', async () => {
   const former = await enrolled(live, 'again');
   const link = await RawAgentConnection.greeted(live, former);
   const fresh = await enrolled(live, 'again');
@@ -137,7 +137,7 @@ test("hides a host's blob from other hosts and from tokens", async () => {
   }
 });
 
-test('serves published blobs only to hosts and valid enrolment tokens', async () => {
+test('serves published blobs only to hosts and valid enrollment tokens', async () => {
   const path = `/blobs/${live.files.bundle.sha256}`;
   const { id, token } = await live.token();
   const headers = { authorization: `Bearer ${token}` };

@@ -104,7 +104,7 @@ test('limits connections per certificate', async () => {
   end();
 });
 
-test('aborts an enrolment request that is too large or never completes', async () => {
+test('aborts an enrollment request that is too large or never completes', async () => {
   const large = await responseTo(
     `POST /enroll HTTP/1.1\r\nHost: x\r\nContent-Length: 20000\r\n\r\n${' '.repeat(20_000)}`,
   );

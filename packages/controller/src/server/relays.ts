@@ -14,7 +14,7 @@ import { ANONYMOUS_BODY, readJson, sendError, sendJson } from './http/respond.ts
 import { certificateOf, identifyHost } from './peer.ts';
 import { parseCertificate, RelayedSocket } from './relayed-socket.ts';
 
-/** The requests that hosts make. A relay gives its network no access to the API or the web UI. */
+/** The requests that hosts make. A relay gives its network no access to the API or the web console. */
 const HOST_REQUESTS =
   /^((GET|HEAD) \/blobs|\w+ \/(join|joined|enroll|certificate|service-certificate|certificate-renewal|certificate-notes|applied-catalogs|kept))(\/|$)/;
 /** Longer than any wait for a download slot that a host would sit through. */

@@ -161,7 +161,7 @@ const joined: RouteHandler = async (parts, request, response) => {
 
 const enroll: RouteHandler = async (parts, request, response) => {
   const parsed = EnrolRequest.safeParse(await readJson(request, ANONYMOUS_BODY));
-  if (!parsed.success) throw new ControllerError('malformed', 'invalid enrolment request');
+  if (!parsed.success) throw new ControllerError('malformed', 'invalid enrollment request');
   const superseded = (host: Parameters<typeof parts.hub.drop>[0]) => parts.hub.drop(host, 'the host was re-enrolled');
   sendJson(response, 200, await enrol({ ...parts, superseded, relay: relayOf(request.socket) }, parsed.data));
 };

@@ -95,7 +95,7 @@ export type HostEventKind = z.infer<typeof HostEventKind>;
 export const TimelinePlace = z.strictObject({ until: z.number().min(0), skip: z.int().min(0).max(100_000) });
 export type TimelinePlace = z.infer<typeof TimelinePlace>;
 
-/** Methods behind the web UI's host list and host page. */
+/** Methods behind the web console's host list and host page. */
 export const hostRoutes = {
   /** Streams the matching hosts, followed by updates. Without `where`, includes all hosts, even revoked ones. */
   'hosts.follow': streams(

@@ -12,7 +12,7 @@ export const webRoutes = {
     z.strictObject({}),
     z.strictObject({
       ticket: z.string(),
-      /** The web UI's URL, if it differs from the address that hosts use. */
+      /** The web console's URL, if it differs from the address that hosts use. */
       url: z.string().optional(),
     }),
   ),

@@ -103,7 +103,7 @@ const catalogReader =
 function catalogLostError(instance: InstanceId, cause: unknown): AgentError {
   const message = `the previous catalog of ${instance} was not found on this host or on the controller: ${messageOf(cause)}`;
   return new AgentError('catalog_lost', message, {
-    hint: 'restore the catalog directory under /var/lib/rolecall from a backup of this host, or re-enrol the host',
+    hint: 'restore the catalog directory under /var/lib/rolecall from a backup of this host, or re-enroll the host',
     cause,
   });
 }

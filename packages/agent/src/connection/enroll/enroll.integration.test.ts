@@ -102,7 +102,7 @@ test('a retry after a failed attempt reuses the same key', async () => {
 test('rejects a used or unknown token with a hint', async () => {
   await expect(enrolWith({ token: 'nothing' })).rejects.toMatchObject({
     code: 'enrolment_refused',
-    message: 'the controller refused the enrolment: the token was used already',
+    message: 'the controller refused the enrollment: the token was used already',
     hint: expect.stringContaining('controller enroll'),
   });
 });

@@ -57,7 +57,7 @@ export async function requestEnrolment(controller: Controller, body: string): Pr
   if (status !== 200) {
     throw new AgentError(
       'enrolment_refused',
-      `the controller refused the enrolment: ${errorField(text, 'message') ?? `status ${status}`}`,
+      `the controller refused the enrollment: ${errorField(text, 'message') ?? `status ${status}`}`,
       {
         hint: errorField(text, 'hint') ?? 'run `controller enroll` to get a new command for this host',
       },
@@ -85,7 +85,7 @@ function post(controller: Controller, body: string): Promise<{ readonly status: 
     const fail = (cause: unknown) =>
       reject(
         new AgentError('unreachable', `cannot reach the controller at ${controller.url}: ${messageOf(cause)}`, {
-          hint: 'check that this host can reach that address, and that the enrolment command came from this controller',
+          hint: 'check that this host can reach that address, and that the enrollment command came from this controller',
           cause,
         }),
       );
@@ -147,7 +147,7 @@ function parseResponse(text: string): Enrolled {
   ) {
     return { hostId, host, certificate, ca };
   }
-  throw new AgentError('enrolment_refused', "the controller's enrolment response does not contain a certificate");
+  throw new AgentError('enrolment_refused', "the controller's enrollment response does not contain a certificate");
 }
 
 function parseObject(text: string): object {

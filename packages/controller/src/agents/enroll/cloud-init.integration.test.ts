@@ -61,7 +61,7 @@ const written = (name: string) => readFileSync(join(live.folder, name), 'utf8');
 
 test('merges with other user data, and keeps the token in a single root-only file', async () => {
   const { id, token, text, document } = await createToken({ uses: 20 });
-  expect(text).toMatch(/^#cloud-config\n# Enrols up to 20 VMs /);
+  expect(text).toMatch(/^#cloud-config\n# Enrolls up to 20 VMs /);
   expect(text).toContain(`controller enroll revoke ${id}\n`);
   expect(document.merge_how).toBe('dict(recurse_list)+list(prepend)');
   const [script, unit] = document.write_files;

@@ -27,7 +27,7 @@ export function cloudInitDocument(
   const settings = { url, pin: `sha256//${pin}`, token, expires_at: String(Math.ceil(expires / 1000)), unit: UNIT };
   const script = ['#!/bin/sh', assignments(settings), exportProxy(proxy), SCRIPT].join('\n');
   return `#cloud-config
-# Enrols ${uses === 1 ? 'one VM' : `up to ${uses} VMs`} with the Rolecall controller at ${url},
+# Enrolls ${uses === 1 ? 'one VM' : `up to ${uses} VMs`} with the Rolecall controller at ${url},
 # until ${new Date(expires).toISOString()}. To end that sooner: controller enroll revoke ${id}
 # Among several parts of user data this one comes last: it adds to their lists, where another would replace them.
 merge_how: dict(recurse_list)+list(prepend)
@@ -66,7 +66,7 @@ if grep -qs '"machine"' $settings && ! grep -q "$machine" $settings; then
 fi`;
 
 const unit = (): string => `[Unit]
-Description=Enrolment of this VM with Rolecall
+Description=Enrollment of this VM with Rolecall
 Wants=network-online.target
 After=network-online.target
 [Service]

@@ -12,7 +12,7 @@ import { type HostParts, ROW_PATHS, rowBuilder } from './row.ts';
 /** Maximum number of instance outcomes to cache. */
 const MAX_CACHED_OUTCOMES = 20_000;
 
-/** Builds the detail view of a host. The web UI polls this, so expensive lookups that cannot change are cached. */
+/** Builds the detail view of a host. The web console polls this, so expensive lookups that cannot change are cached. */
 export class HostDetailsReader {
   readonly #parts: HostParts;
   /** Outcomes of instances in finished runs. */

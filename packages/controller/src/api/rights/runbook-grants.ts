@@ -40,6 +40,6 @@ export async function grantsForRunbook(
   throw new ControllerError(
     'not_allowed',
     `${operator} may only use these runbooks: ${names}`,
-    names.includes('/') ? { hint: 'run SITE/NAME with: controller runbook NAME --site SITE' } : {},
+    names.includes('/') ? { hint: 'run SITE/NAME with: controller runbook NAME --site-name SITE' } : {},
   );
 }

@@ -52,6 +52,6 @@ async function findIdentityFiles(
   const sites = [...new Set(found.map((identity) => identity.site))];
   if (sites.length === 1) return [first, ...others];
   throw new ControllerError('ambiguous', `${instance} exists in more than one site: ${sites.join(', ')}`, {
-    hint: 'choose one with --site',
+    hint: 'choose one with --site-name',
   });
 }

@@ -76,7 +76,7 @@ const ambiguousLock = (locks: readonly HeldLock[]): ControllerError =>
     'ambiguous',
     `more than one site holds ${locks[0]?.name}: ${locks.map(({ site }) => site).join(', ')}`,
     {
-      hint: 'choose one with --site',
+      hint: 'choose one with --site-name',
     },
   );
 
@@ -90,7 +90,7 @@ async function findJob(database: Reader, { use, job, site }: Input<'jobs.settle'
   if (another === undefined) return record;
   const sites = found.map((candidate) => candidate.site).join(', ');
   throw new ControllerError('ambiguous', `job ${use}.${job} exists in more than one site: ${sites}`, {
-    hint: 'choose one with --site',
+    hint: 'choose one with --site-name',
   });
 }
 

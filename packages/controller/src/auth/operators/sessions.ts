@@ -168,7 +168,7 @@ export class Sessions {
    */
   async ticket(operator: string): Promise<string> {
     if ((await this.#operators.named(operator)) === undefined)
-      throw new ControllerError('not_allowed', `${operator} has no token and must sign in through the web UI`);
+      throw new ControllerError('not_allowed', `${operator} has no token and must sign in through the web console`);
     const now = Date.now();
     for (const [hash, { until }] of this.#tickets)
       if (until < now || this.#tickets.size >= MAX_TICKETS) this.#tickets.delete(hash);

@@ -12,7 +12,7 @@ export function refuseAbsent({ database, hub }: Services, host: HostName, part: 
   const known = findHost(database, host);
   if (known === undefined || known.revoked) {
     throw new ControllerError('not_enrolled', `${host} was never enrolled`, {
-      hint: `enrol it with: controller enroll --host ${host}`,
+      hint: `enroll it with: controller enroll --host ${host}`,
     });
   }
   if (!hub.isLinked(host)) throw new ControllerError('away', `${whyOffline(hub, host)}, but it ${part}`);

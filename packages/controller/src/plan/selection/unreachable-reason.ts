@@ -8,9 +8,9 @@ export function unreachableReason({ database, standalone }: Services, host: Host
   const enroll = `controller enroll --host ${host}`;
   if (standalone) return { code: 'not_enrolled', message: `this command did not connect to ${host}` };
   if (record === undefined)
-    return { code: 'not_enrolled', message: `${host} was never enrolled`, hint: `enrol it with: ${enroll}` };
+    return { code: 'not_enrolled', message: `${host} was never enrolled`, hint: `enroll it with: ${enroll}` };
   if (record.revoked) {
-    const hint = `remove it from the site, or enrol it again: ${enroll}`;
+    const hint = `remove it from the site, or enroll it again: ${enroll}`;
     return { code: 'revoked', message: `${host} was revoked or removed`, hint };
   }
   return {

@@ -24,7 +24,7 @@ export function chooseSuccessor(rows: readonly ControllerRow[], leader: string, 
   if (chosen !== undefined) return chosen;
   const why = to === undefined ? 'no standby is ready' : describeRefusal(to, named[0] && memberOf(named[0], leader));
   throw new ControllerError('no_standby', `cannot hand over: ${why}`, {
-    hint: 'List the controllers with: controller cluster status',
+    hint: 'List the controllers with: controller controllers status',
   });
 }
 

@@ -54,7 +54,7 @@ type Answer = (
 /** Serves the same document for every client-side route. The page fetches its data afterwards. */
 const page: Answer = async (_, request, response) => {
   const document = (await files()).get('index.html');
-  if (document === undefined) throw new ControllerError('not_found', 'the web UI has not been built');
+  if (document === undefined) throw new ControllerError('not_found', 'the web console has not been built');
   const isTerminal = /^\/terminal\b/.test(request.url ?? '');
   response.setHeader('content-security-policy', isTerminal ? TERMINAL_POLICY : POLICY);
   send(request, response, document, 'no-cache');

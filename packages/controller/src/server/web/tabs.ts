@@ -110,7 +110,7 @@ class Tab {
 
   #sendError({ call, verb: method }: Extract<FromTab, { readonly verb: string }>, error: unknown): void {
     const fault = faultFor(error);
-    if (fault.code === 'internal') this.#log.error({ err: error, verb: method }, 'a web UI request failed');
+    if (fault.code === 'internal') this.#log.error({ err: error, verb: method }, 'a web console request failed');
     if (fault.code === 'signed_out') this.#signOut();
     else this.#send({ call, fault });
   }

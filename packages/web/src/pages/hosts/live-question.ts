@@ -16,7 +16,7 @@ const timeoutMs = 5_000;
 const portIn = (text: string): number | undefined =>
   /^\d{1,5}$/.test(text) && Number(text) >= 1 && Number(text) <= 65_535 ? Number(text) : undefined;
 
-/** Queries available in the web UI. The CLI supports more. */
+/** Queries available in the web console. The CLI supports more. */
 export const KINDS: Readonly<Record<string, Kind>> = {
   port: {
     title: 'listens on port',

@@ -7,14 +7,15 @@ import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
+import { siteNameOption } from '../options/site-options.ts';
 import { printable } from '../views/printable.ts';
 import { table } from '../views/table.ts';
 
 const EXAMPLES = `
 Examples:
-  controller windows add night --days Tue,Thu --from 22:00 --until 04:00 --time-zone Europe/Berlin
-  controller windows freeze sale --site shop --from 2027-11-25T00:00 --until 2027-11-30T08:00
-  controller windows remove sale`;
+  controller maintenance add night --days Tue,Thu --from 22:00 --until 04:00 --time-zone Europe/Berlin
+  controller maintenance freeze sale --site-name shop --from 2027-11-25T00:00 --until 2027-11-30T08:00
+  controller maintenance remove sale`;
 
 const asRow = ({ period, active, declaredFor }: Output<'windows.list'>[number]): string[] => [
   printable(period.name),
@@ -37,7 +38,7 @@ async function listPeriods(client: Client, { stderr }: Context): Promise<Output<
   }
 }
 
-/** `controller windows [add|freeze|remove]`: restricts when hosts may be changed, without editing a site. */
+/** `controller maintenance [add|freeze|remove]`: restricts when hosts may be changed, without editing a site. */
 export const define: Define = (command, context) => {
   listing(command.addHelpText('after', EXAMPLES), context, {
     ask: (client) => listPeriods(client, context),
@@ -45,13 +46,12 @@ export const define: Define = (command, context) => {
     text: (periods) => table(['NAME', 'KIND', 'SITE', 'WHEN', 'ACTIVE', 'SOURCE'], periods.map(asRow)),
   });
   const setting = (subcommand: Command, is: Period['is'], format: string): Command =>
-    subcommand
+    siteNameOption(subcommand, 'only this site (default: all sites and hosts)')
       .requiredOption('--from <time>', `the start, as ${format}`)
       .requiredOption('--until <time>', `the end, as ${format}`)
       .option('--time-zone <zone>', 'an IANA time zone, such as Europe/Berlin', 'UTC')
-      .option('--site <name>', 'only this site (default: all sites and hosts)')
-      .action(async (name: string, options: object) => {
-        const period = { is, name, site: null, ...options } as Period;
+      .action(async (name: string, { siteName, ...options }: { readonly siteName?: string }) => {
+        const period = { is, name, site: siteName ?? null, ...options } as Period;
         const { active } = await openClient(context).call('windows.set', { period });
         context.stdout.write(`Saved the ${is} ${name}. It is ${active ? 'active' : 'not active'} now.\n`);
         const meaning = meaningOfZone(period.timeZone);

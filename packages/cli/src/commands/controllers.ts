@@ -13,7 +13,7 @@ type Controller = Output<'cluster.handover'>;
 const HANDOVER_TIMEOUT_MS = 300_000;
 const POLL_MS = 250;
 
-/** `controller cluster status|handover`: shows the controllers that share a database, or changes their leader. */
+/** `controller controllers status|handover`: shows the controllers that share a database, or changes their leader. */
 export const define: Define = (command, context) => {
   listing(command.command('status', { isDefault: true }).description('list the leader and its standbys'), context, {
     ask: (client) => client.call('cluster.status', {}),
@@ -49,7 +49,7 @@ async function waitUntilLeading(
     break;
   }
   throw new ControllerError('handover_failed', `${name} did not take over: ${why}`, {
-    hint: 'Check its log, and run: controller cluster status',
+    hint: 'Check its log, and run: controller controllers status',
   });
 }
 
