@@ -49,3 +49,10 @@ test('flushes a very long line early, without mixing it with output from another
   const events = [output('a', long), output('a', long), output('b', 'hi\n'), output('a', 'end'), ended('a')];
   expect((await print('lines', ...events)).stdout).toBe(`a | ${long}${long}\nb | hi\na | end\n`);
 });
+
+test('prints each state of a progress meter as a line, but keeps the lines of piped data', async () => {
+  const chunks = ['\r10%\r50', '%\x1b[K\r', '\n\r\ndone\r'].map((text) => output('a', text));
+  const progress = await print('lines', ...chunks.map((event) => ({ ...event, stream: 'stderr' })), ended('a'));
+  expect(progress.stderr).toBe('a | 10%\na | 50%\\x1b[K\na | \na | done\n');
+  expect((await print('lines', output('a', 'x\ry\n'))).stdout).toBe('a | x\\x0dy\n');
+});

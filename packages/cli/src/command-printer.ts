@@ -17,11 +17,12 @@ const REDACTED = 'The output was altered: the value of a secret was replaced wit
 export class CommandPrinter {
   readonly #context: Pick<Context, 'stdout' | 'stderr'>;
   readonly #format: OutputFormat;
-  readonly #lines = { stdout: new PrefixedLines(), stderr: new PrefixedLines() };
+  readonly #lines: Readonly<Record<'stdout' | 'stderr', PrefixedLines>>;
 
   constructor(context: Pick<Context, 'stdout' | 'stderr'>, format: OutputFormat) {
     this.#context = context;
     this.#format = format;
+    this.#lines = { stdout: new PrefixedLines({ isData: !context.stdout.isTTY }), stderr: new PrefixedLines() };
   }
 
   /** Prints an event and returns the bits that it contributes to the exit status. */

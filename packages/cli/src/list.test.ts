@@ -68,7 +68,7 @@ test.each([
   'relays revoke typo',
   'secrets remove typo',
   'schedules remove typo',
-  'windows remove typo',
+  'maintenance remove typo',
   'sites unfollow typo',
   'locks release cluster:typo:topology',
   'identity forget typo@a',

@@ -5,6 +5,7 @@ import { commands } from './commands.ts';
 import type { Context, GlobalOptions } from './context.ts';
 import { EVERYDAY_HELP } from './everyday-help.ts';
 import { EXIT } from './exit.ts';
+import { invocationOf, rememberInvocation } from './hints/pasteable.ts';
 import { aliasCommand, aliasOption } from './options/aliases.ts';
 import { printError } from './print-error.ts';
 
@@ -19,6 +20,8 @@ export async function main(rawArgv: readonly string[]): Promise<void> {
   try {
     await using opened = new AsyncDisposableStack();
     program.hook('preAction', async (_, command) => {
+      // Only on a terminal, because scripts that read a hint add their own options to it.
+      if (process.stdout.isTTY) rememberInvocation(invocationOf(program, command));
       if (program.opts<GlobalOptions>().standalone !== true) return;
       const { selectStandalone } = await import('./standalone/controller.ts');
       await selectStandalone(context, program, command, opened);

@@ -1,6 +1,7 @@
 import { findController } from './client/address.ts';
 import { type Client, connect } from './client/client.ts';
 import type { Context } from './context.ts';
+import { pasteable } from './hints/pasteable.ts';
 import { durationWithin } from './options/duration.ts';
 import { printable } from './views/printable.ts';
 
@@ -10,7 +11,7 @@ export function openClient(context: Context): Client {
   const timeoutMs = timeout ? durationWithin('ROLECALL_TIMEOUT', timeout, '2s', '1d') : undefined;
   const shown = new Set<string>();
   return connect(findController(context), timeoutMs, (warning) => {
-    if (!shown.has(warning)) context.stderr.write(`warning: ${printable(warning)}\n`);
+    if (!shown.has(warning)) context.stderr.write(`warning: ${pasteable(printable(warning))}\n`);
     shown.add(warning);
   });
 }

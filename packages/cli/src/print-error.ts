@@ -1,4 +1,6 @@
 import type { Fault } from '@rolecall/protocol';
+import { pasteable } from './hints/pasteable.ts';
+import { lastFrame } from './views/carriage-returns.ts';
 import { printable } from './views/printable.ts';
 
 /**
@@ -14,7 +16,7 @@ function describeError(error: unknown): string {
   if (!(error instanceof Error)) return `error: ${String(error)}`;
   const { hint, fault } = error as { readonly hint?: string; readonly fault?: Fault };
   if (fault !== undefined) return `error: ${describeFault(fault)}`;
-  return printable(hint === undefined ? `error: ${error.message}` : `error: ${error.message}\n  ${hint}`);
+  return printable(pasteable(hint === undefined ? `error: ${error.message}` : `error: ${error.message}\n  ${hint}`));
 }
 
 /** Shortens a multi-line script to its first line, which is enough to identify it. `--json` has the full text. */
@@ -28,9 +30,9 @@ function inOneLine(command: string): string {
  * text comes from hosts.
  */
 export function describeFault(fault: Fault, indent = '  '): string {
-  const lines = [fault.message];
+  const lines = [pasteable(fault.message)];
   if (fault.command !== undefined) lines.push(`${indent}command: ${inOneLine(fault.command)}`);
-  for (const line of fault.lastLines ?? []) lines.push(`${indent}| ${line}`);
-  if (fault.hint !== undefined) lines.push(`${indent}${fault.hint}`);
+  for (const line of fault.lastLines ?? []) lines.push(`${indent}| ${lastFrame(line)}`);
+  if (fault.hint !== undefined) lines.push(`${indent}${pasteable(fault.hint)}`);
   return printable(lines.join('\n'));
 }

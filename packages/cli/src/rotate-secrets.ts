@@ -6,6 +6,7 @@ import { type Client, RefusedError } from './client/client.ts';
 import { confirm } from './confirm.ts';
 import type { Context } from './context.ts';
 import { EXIT } from './exit.ts';
+import { pasteable } from './hints/pasteable.ts';
 import { listing } from './list.ts';
 import { openClient } from './open.ts';
 import { printable } from './views/printable.ts';
@@ -86,7 +87,7 @@ async function rotate(
     host === undefined ? [name ?? ''] : await revokeHost(client, context, host),
   );
   for (const stopped of results.filter(({ phase }) => phase !== 'done' && phase !== 'prepare'))
-    context.stderr.write(`Fix the cause, then run: controller secrets rotate ${stopped.name}\n`);
+    context.stderr.write(pasteable(`Fix the cause, then run: controller secrets rotate ${stopped.name}\n`));
   return results.every(({ phase, aborted }) => phase === 'done' && (abort || !aborted))
     ? EXIT.success
     : EXIT.hostFailed;

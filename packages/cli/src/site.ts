@@ -4,8 +4,10 @@ import { bundleSite } from '@rolecall/compiler/bundle-site';
 import { checkSource } from '@rolecall/compiler/check-types';
 import type { StatCache } from '@rolecall/compiler/content-cache';
 import type { Finding, Sha256 } from '@rolecall/protocol';
+import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import type { Client } from './client/client.ts';
 import type { Context } from './context.ts';
+import { rememberSite } from './hints/pasteable.ts';
 import { mergeSiteParameters, type ParameterOptions } from './options/site-parameters.ts';
 import { sendAhead, storeBundle } from './send-bundle.ts';
 import { showSource } from './views/source-location.ts';
@@ -42,6 +44,7 @@ export async function uploadSite(
   const path = siteFile(given);
   if (path !== given && !existsSync(path)) return { ok: false, findings: [noSite(given)] };
   if (existsSync(path) && !SOURCE.test(path)) return { ok: false, findings: [noSource(path)] };
+  rememberSite(path, mergeSiteParameters(options ?? {}));
   const looks: StatCache = new Map();
   const [bundling, checking] = [
     bundleSite(path, options && mergeSiteParameters(options), looks),
@@ -65,7 +68,7 @@ const noSite = (dir: string | undefined): Finding => ({
   message:
     dir === undefined
       ? `./${DEFAULT_SITE_FILE} not found; specify a site, or create one with controller init DIRECTORY`
-      : `${DEFAULT_SITE_FILE} not found in ${dir}; specify the file, or create a site with controller init ${dir}`,
+      : `${DEFAULT_SITE_FILE} not found in ${dir}; specify the file, or create a site with controller init ${quoteIfNeeded(dir)}`,
   at: null,
 });
 

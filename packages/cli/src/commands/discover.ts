@@ -1,9 +1,11 @@
 import { join } from 'node:path';
 import { foldNames } from '@rolecall/protocol/fold-names';
+import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { groupFindings, groupText, isUnexplained } from '../discover/group.ts';
 import { EXIT } from '../exit.ts';
+import { pasteable } from '../hints/pasteable.ts';
 import { openClient } from '../open.ts';
 import { aliasOption } from '../options/aliases.ts';
 import { duration } from '../options/duration.ts';
@@ -69,7 +71,9 @@ async function discover(context: Context, where: string, options: Options): Prom
       stderr.write(`note: ${line}. It is not used, because it may change the hosts.\n`);
     for (const name of site.secrets.keys()) stderr.write(`Stored the secret ${name}\n`);
     stderr.write(
-      `Review the files for secrets before you commit them. Next: controller plan ${join(target.directory, 'site.ts')}\n`,
+      pasteable(
+        `Review the files for secrets before you commit them. Next: controller plan ${quoteIfNeeded(join(target.directory, 'site.ts'))}\n`,
+      ),
     );
   }
   const code: number = options.detailedExitcode && open.length > 0 ? EXIT.changed : EXIT.success;

@@ -10,6 +10,7 @@ import { examine, type Finding } from '../doctor/doctor.ts';
 import { examineFactGaps, fetchFactGaps } from '../doctor/facts.ts';
 import { examineMachines } from '../doctor/machines.ts';
 import { EXIT } from '../exit.ts';
+import { pasteable } from '../hints/pasteable.ts';
 import { openClient } from '../open.ts';
 import { printable } from '../views/printable.ts';
 
@@ -75,13 +76,13 @@ function report(
   warnings: readonly Finding[] = [],
 ): void {
   for (const { what, todo } of json === true ? [] : warnings)
-    stderr.write(`warning: ${printable(what)}\n  → ${todo}\n`);
+    stderr.write(`warning: ${printable(what)}\n  → ${pasteable(todo)}\n`);
   if (json === true)
     stdout.write(
       `${JSON.stringify({ schema: 'rolecall/doctor/1', findings, ...(warnings.length > 0 && { warnings }) })}\n`,
     );
   else if (findings.length === 0) stdout.write('no problems found\n');
-  else for (const { what, todo } of findings) stdout.write(`${printable(what)}\n  → ${printable(todo)}\n`);
+  else for (const { what, todo } of findings) stdout.write(`${printable(what)}\n  → ${printable(pasteable(todo))}\n`);
   if (findings.length > 0) process.exitCode = EXIT.changed;
 }
 

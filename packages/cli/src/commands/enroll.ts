@@ -3,6 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Define } from '../define.ts';
 import { type ProxyOptions, proxyOf } from '../enroll/proxy-options.ts';
 import { addSshOptions, refuseSshOptions, type SshOptions } from '../enroll/ssh-options.ts';
+import { pasteable } from '../hints/pasteable.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { durationWithin } from '../options/duration.ts';
@@ -81,7 +82,9 @@ export const define: Define = (command, context) => {
       if (cloudInit === undefined) return;
       const hosts = uses === 1 ? 'one VM' : `${uses} VMs`;
       const until = new Date(expires).toISOString();
-      context.stderr.write(`valid for ${hosts} until ${until}; to revoke it, run: controller enroll revoke ${id}\n`);
+      context.stderr.write(
+        pasteable(`valid for ${hosts} until ${until}; to revoke it, run: controller enroll revoke ${id}\n`),
+      );
     });
   listing(command.command('list').description('list tokens that can still be used'), context, {
     ask: (client) => client.call('enroll.list', {}),

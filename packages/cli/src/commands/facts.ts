@@ -3,6 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { showTime } from '@rolecall/protocol/show-value';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
+import { pasteable } from '../hints/pasteable.ts';
 import { openClient } from '../open.ts';
 import { parsePastTime } from '../options/parse-time.ts';
 import { hardwareText } from '../views/hardware-text.ts';
@@ -42,7 +43,9 @@ export const define: Define = (command, context) => {
       if (misplaced !== undefined) throw new ControllerError('usage', `--${misplaced} requires --history`);
       const { facts, at } = await openClient(context).call('facts.get', { host });
       if (path === undefined && options.json !== true && context.stdout.isTTY === true) {
-        context.stdout.write(`${hardwareText(host, facts)}\nFor all facts, run: controller facts ${host} | less\n`);
+        context.stdout.write(
+          pasteable(`${hardwareText(host, facts)}\nFor all facts, run: controller facts ${host} | less\n`),
+        );
         return;
       }
       const queried = path !== undefined && QUERIED.test(path) ? await queriedValue(context, host, path) : undefined;

@@ -4,6 +4,7 @@ import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { expireHosts } from '../enroll/expire-hosts.ts';
 import { EXIT } from '../exit.ts';
+import { pasteable } from '../hints/pasteable.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { aliasOption } from '../options/aliases.ts';
@@ -138,7 +139,7 @@ const hostTable = (hosts: readonly HostRow[]): string =>
   ) +
   certificateWarnings(hosts) +
   (hosts.some(({ behind }) => behind === true)
-    ? 'some agents run a different release from the controller; run: controller hosts upgrade\n'
+    ? pasteable('some agents run a different release from the controller; run: controller hosts upgrade\n')
     : '');
 
 const labelText = (labels: Readonly<Record<string, string>>): string =>

@@ -3,9 +3,11 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Findings, FoundSecret, ImportedProject, Outcome } from '@rolecall/ansible/convert';
 import type { SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import { hasController } from '../client/address.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
+import { pasteable } from '../hints/pasteable.ts';
 import { openClient } from '../open.ts';
 import { aliasOption } from '../options/aliases.ts';
 import { familiesIn, findingLines, siteHooks } from '../playbook/conversion.ts';
@@ -90,7 +92,9 @@ export const define: Define = (command, context) => {
         const findings = { ...imported.findings, failures: convert.trialPlan(into, siteHooks(), families[0]) };
         convert.writeReport(into, imported.roles, findings);
         const site = shownPath(into, 'site.ts');
-        const next = `preview the changes with controller plan ${site}${connectionOptions(context, options)}`;
+        const next = pasteable(
+          `preview the changes with controller plan ${quoteIfNeeded(site)}${connectionOptions(context, options)}`,
+        );
         context.stdout.write(importSummary(imported.roles, findings, site, next));
       } catch (error) {
         if (!(error instanceof convert.UnreadableFile)) throw error;
@@ -122,7 +126,7 @@ function playbookIn(project: string, named: string | undefined): string {
 
 function connectionOptions(context: Context, { inventory }: Options): string {
   if (hasController(context) && context.options.standalone !== true) return '';
-  return inventory === undefined ? ' --ssh' : ` --ssh -i ${inventory}`;
+  return inventory === undefined ? ' --ssh' : ` --ssh -i ${quoteIfNeeded(inventory)}`;
 }
 
 /** Stores vault-encrypted variables as controller secrets, so that they are never written to a file. */

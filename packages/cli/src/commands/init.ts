@@ -1,8 +1,10 @@
 import { cpSync, existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import type { Define } from '../define.ts';
 import { GENERATED_CONFIG, refreshEditorConfig } from '../editor-config.ts';
+import { pasteable } from '../hints/pasteable.ts';
 
 /** A minimal example site, and an example role. */
 const TEMPLATE = join(import.meta.dirname, '../../templates/site');
@@ -34,6 +36,6 @@ export const define: Define = (command, context) => {
     }
     if (!existsSync(join(dir, '.gitignore'))) writeFileSync(join(dir, '.gitignore'), 'node_modules\n');
     refreshEditorConfig(site);
-    context.stdout.write(`created ${site}; next: controller validate ${site}\n`);
+    context.stdout.write(pasteable(`created ${site}; next: controller validate ${quoteIfNeeded(site)}\n`));
   });
 };

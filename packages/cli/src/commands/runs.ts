@@ -8,12 +8,14 @@ import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { EXIT, exitCodeOf } from '../exit.ts';
+import { pasteable } from '../hints/pasteable.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { verboseOption } from '../options/plan-options.ts';
 import { overrideWindowOption, type RolloutFlags } from '../options/rollout-options.ts';
 import { wholeNumber } from '../options/whole-number.ts';
 import { watchRun } from '../runs/watch-run.ts';
+import { FrameSplitter } from '../views/carriage-returns.ts';
 import { runDocument } from '../views/document.ts';
 import { doneText } from '../views/done-text.ts';
 import { lineView, silentView } from '../views/live.ts';
@@ -66,7 +68,7 @@ export const define: Define = (command, context) => {
     .description('start no more changes until the run is promoted')
     .action(async (run: string) => {
       await openClient(context).call('runs.pause', { run: run as RunId });
-      context.stdout.write(`paused ${run}; continue with: controller runs promote ${run}\n`);
+      context.stdout.write(pasteable(`paused ${run}; continue with: controller runs promote ${run}\n`));
     });
   overrideWindowOption(command.command('promote <run>'))
     .description('continue a run that is paused, or that is waiting after its canaries')
@@ -75,7 +77,8 @@ export const define: Define = (command, context) => {
       const { uses, paused } = await openClient(context).call('runs.promote', request);
       const promoted = `promoted ${run}${uses.length === 0 ? '' : `: ${uses.join(', ')}`}`;
       context.stdout.write(`${overrideWindow === undefined ? promoted : `${run} now ignores windows and freezes`}\n`);
-      if (paused) context.stdout.write(`it is still paused; continue with: controller runs promote ${run}\n`);
+      if (paused)
+        context.stdout.write(pasteable(`it is still paused; continue with: controller runs promote ${run}\n`));
     });
 };
 
@@ -139,17 +142,18 @@ const outcomeLine = (outcome: string | undefined): string =>
 
 async function logs(context: Context, run: RunId, instance: InstanceId | null, follow: boolean): Promise<void> {
   let last = '';
+  const frames = new FrameSplitter();
   const truncated = new Set<string>();
   for await (const chunk of openClient(context).stream('runs.logs', { run, instance, follow })) {
     if (chunk.of !== last) context.stdout.write(`── ${chunk.of}\n`);
     last = chunk.of;
     const bytes = Buffer.from(chunk.bytes, 'base64');
-    context.stdout.write(printable(bytes.toString('utf8').replaceAll('\r\n', '\n')));
+    context.stdout.write(printable(frames.split(bytes.toString('utf8'))));
     if (chunk.offset + bytes.length >= MAX_STREAM_BYTES) truncated.add(chunk.of);
   }
   if (last === '')
     context.stderr.write(
-      `No command output is stored for ${instance ?? 'this run'}. See: controller runs show ${run}\n`,
+      pasteable(`No command output is stored for ${instance ?? 'this run'}. See: controller runs show ${run}\n`),
     );
   for (const of of truncated) context.stderr.write(`The output of ${of} was truncated at 64 MiB.\n`);
   if (truncated.size > 0) process.exitCode = EXIT.hostFailed;

@@ -1,5 +1,6 @@
 import { dataFolder } from '@rolecall/controller/data-directory';
 import type { Define } from '../define.ts';
+import { pasteable } from '../hints/pasteable.ts';
 import { addServeOptions, controllerOptions, type ServeOptions } from '../options/serve-options.ts';
 import { waitForShutdownSignal } from '../runs/shutdown-signal.ts';
 
@@ -9,7 +10,7 @@ export const define: Define = (command, context) => {
     const { startController } = await import('@rolecall/controller');
     const data = dataFolder(context.options.data, context.environment);
     const controller = await startController({ data, ...controllerOptions(options, context.environment) });
-    context.stderr.write(`the controller is listening on ${controller.url}; next: controller enroll\n`);
+    context.stderr.write(pasteable(`the controller is listening on ${controller.url}; next: controller enroll\n`));
     await waitForShutdownSignal();
     await controller.close();
   });

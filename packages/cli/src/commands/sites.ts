@@ -5,6 +5,7 @@ import { readSavedText } from '@rolecall/protocol/saved-text';
 import { splitList, tokenGrants } from '@rolecall/protocol/token-grants';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
+import { pasteable } from '../hints/pasteable.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { durationWithin } from '../options/duration.ts';
@@ -65,7 +66,7 @@ export const define: Define = (command, context) => {
     .option('--override-window <reason>', 'deploy the latest commit despite windows and freezes')
     .action(async (name: string, { overrideWindow }: { readonly overrideWindow?: string }) => {
       await openClient(context).call('git.sync', { name, overrideWindow });
-      context.stdout.write(`fetching ${name}; for the result, run: controller sites --watch\n`);
+      context.stdout.write(pasteable(`fetching ${name}; for the result, run: controller sites --watch\n`));
     });
   command
     .command('unfollow <name>')
@@ -103,7 +104,7 @@ async function follow(context: Context, url: string, options: Options): Promise<
     grants: tokenGrants({ ...options, access: 'operate', where: options.on, approval: options.needsApproval }),
   });
   context.stdout.write(
-    `following ${name} as the operator ${operator}; for the result, run: controller sites --watch\n`,
+    pasteable(`following ${name} as the operator ${operator}; for the result, run: controller sites --watch\n`),
   );
 }
 

@@ -1,5 +1,6 @@
 import type { InstanceId, RunId } from '@rolecall/protocol';
 import type { Define } from '../define.ts';
+import { pasteable } from '../hints/pasteable.ts';
 import { openClient } from '../open.ts';
 import { describeFault } from '../print-error.ts';
 
@@ -14,7 +15,7 @@ export const define: Define = (command, context) => {
         run: (options.run ?? null) as RunId | null,
       });
       const fault = result.fault === null ? [] : [describeFault(result.fault)];
-      const reasons = [...result.reasons, ...fault];
+      const reasons = [...result.reasons.map(pasteable), ...fault];
       context.stdout.write(`${(reasons.length === 0 ? [`nothing is blocking ${instance}`] : reasons).join('\n')}\n`);
     });
 };

@@ -3,6 +3,7 @@ import { decryptIfSealed, type Restored, restoreBackup, verifyBackup } from '@ro
 import { dataFolder } from '@rolecall/controller/data-directory';
 import { sizeText } from '@rolecall/protocol/byte-size';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import { progressLine } from '../artifacts/progress.ts';
 import type { Context } from '../context.ts';
 import { type DatabaseOptions, databaseUrl } from '../options/database-options.ts';
@@ -78,7 +79,7 @@ function restoredText(
           `not in the backup: ${pluralize(missing.length, 'artifact')} (${lost}); add any that you need before you apply`,
         ]),
     'make sure that the old controller can never start again, then run:',
-    `  controller --data ${data} serve${serve}${databaseFlag}`,
+    `  controller --data ${quoteIfNeeded(data)} serve${serve}${databaseFlag}`,
     ...(newHosts
       ? ['all hosts are revoked; enroll each new one under its old name: controller enroll --host NAME']
       : [

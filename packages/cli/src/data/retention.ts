@@ -8,6 +8,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { durationText } from '@rolecall/protocol/duration';
 import type { Context } from '../context.ts';
 import { EXIT } from '../exit.ts';
+import { pasteable } from '../hints/pasteable.ts';
 import { openClient } from '../open.ts';
 import { durationWithin } from '../options/duration.ts';
 import { printable } from '../views/printable.ts';
@@ -45,7 +46,9 @@ export async function setRetention(context: Context, duration: string): Promise<
   context.stdout.write(
     keepMs === null
       ? 'History is kept forever.\n'
-      : `History older than ${durationText(keepMs)} will be deleted within six hours. To do it now, run: controller data prune\n`,
+      : pasteable(
+          `History older than ${durationText(keepMs)} will be deleted within six hours. To do it now, run: controller data prune\n`,
+        ),
   );
 }
 

@@ -71,7 +71,7 @@ async function removeSecrets(client: Client, names: ReadonlySet<string>, failure
     throw new ControllerError(
       'exists',
       `the site was not written: ${failure.message}. These secrets may still be stored: ${[...names].join(', ')}`,
-      { hint: 'before you retry, remove each with: controller secrets remove NAME' },
+      { hint: `before you retry, run: ${[...names].map((name) => `controller secrets remove ${name}`).join('; ')}` },
     );
   }
 }

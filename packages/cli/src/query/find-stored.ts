@@ -1,6 +1,7 @@
 import { cvesIn } from '@rolecall/protocol/query-warnings';
 import { showTime } from '@rolecall/protocol/show-value';
 import type { Client } from '../client/client.ts';
+import { pasteable } from '../hints/pasteable.ts';
 import type { Row } from './rows-text.ts';
 
 /**
@@ -46,7 +47,9 @@ export async function findStored(
     const unknown = rows.filter((row) => row.unknown).map(({ host }) => host);
     const [cve] = cvesIn(where);
     const command = cve === undefined ? `facts ${unknown[0]}` : `vulnerabilities ${cve}`;
-    const reason = `a fact in the query is missing or cannot be compared on ${formatHostList(unknown)}. See: controller ${command}`;
+    const reason = pasteable(
+      `a fact in the query is missing or cannot be compared on ${formatHostList(unknown)}. See: controller ${command}`,
+    );
     const partial = rows.filter((row) => row.incomplete !== undefined);
     const missing = new Set(partial.flatMap((row) => row.incomplete ?? []));
     const gaps = `Values of ${[...missing].join(', ')} are unknown or incomplete on ${formatHostList(partial.map(({ host }) => host))}.\n`;

@@ -2,6 +2,7 @@ import { setTimeout as pauseFor } from 'node:timers/promises';
 import type { AssignmentId, InstanceId, LogChunk, RunId, StoredEvent } from '@rolecall/protocol';
 import { nodeOf, partsOfAssignment, titleOf } from '@rolecall/protocol/id-parts';
 import { type Client, RefusedError } from '../client/client.ts';
+import { lastFrame } from '../views/carriage-returns.ts';
 import { printable } from '../views/printable.ts';
 
 const RETRY_MS = 1_000;
@@ -80,6 +81,6 @@ class Lines {
     this.#seen.set(key, offset + data.length);
     const [last = '', ...lines] = `${this.#rest.get(key) ?? ''}${data.toString('utf8')}`.split('\n').reverse();
     this.#rest.set(key, last.slice(-MAX_LINE));
-    for (const line of lines.reverse()) this.#onLine(line.replace(/\r$/, '').slice(0, MAX_LINE));
+    for (const line of lines.reverse()) this.#onLine(lastFrame(line).slice(0, MAX_LINE));
   }
 }

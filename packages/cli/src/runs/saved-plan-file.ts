@@ -1,5 +1,6 @@
 import { RunId, RunIntent, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import { z } from 'zod';
 
 /** A saved plan file. It holds only the plan's id, request and digest; the plan itself stays on the controller. */
@@ -22,7 +23,7 @@ export function parsePlan(path: string, text: string): SavedPlan {
     return SavedPlan.parse(JSON.parse(text));
   } catch (cause) {
     throw new ControllerError('no_plan', `${path} is not a saved plan`, {
-      hint: `save one with: controller plan SITE --out ${path}`,
+      hint: `save one with: controller plan SITE --out ${quoteIfNeeded(path)}`,
       cause,
     });
   }

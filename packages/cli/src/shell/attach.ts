@@ -7,6 +7,7 @@ import type { Client } from '../client/client.ts';
 import { RefusedError } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import { EXIT } from '../exit.ts';
+import { pasteable } from '../hints/pasteable.ts';
 import { describeFault } from '../print-error.ts';
 import { Escapes } from './escapes.ts';
 import { follow } from './follow.ts';
@@ -44,7 +45,9 @@ export async function attach(client: Client, context: Context, id: string, held:
     const ended = await follow(client, context, { id, held, note, signal: detach.signal });
     if (ended === undefined) {
       if (isTerminal)
-        note(`detached; the shell keeps running for 15 minutes. To reattach: controller shell --attach ${id}`);
+        note(
+          pasteable(`detached; the shell keeps running for 15 minutes. To reattach: controller shell --attach ${id}`),
+        );
       return EXIT.interrupted;
     }
     if (ended.fault !== null) note(describeFault(ended.fault));

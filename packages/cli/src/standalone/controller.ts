@@ -4,6 +4,7 @@ import { dataFolder } from '@rolecall/controller/data-directory';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Command } from 'commander';
 import type { Context, GlobalOptions } from '../context.ts';
+import { NEED_A_SERVER } from '../hints/pasteable.ts';
 
 /** A controller in this process, which listens only on loopback. */
 export interface StandaloneController extends Standalone, AsyncDisposable {
@@ -38,9 +39,6 @@ export async function startStandalone(
     [Symbol.asyncDispose]: close,
   };
 }
-
-/** These commands only make sense for a controller that keeps running. */
-const NEED_A_SERVER = ['serve', 'install', 'web', 'enroll', 'login'];
 
 /** Implements `--standalone`: starts the controller, and points the program's options at it. */
 export async function selectStandalone(

@@ -1,5 +1,6 @@
 import type { BackupList, BackupRow, BackupStatus } from '@rolecall/protocol/api/backups';
 import { sizeText } from '@rolecall/protocol/byte-size';
+import { pasteable } from '../hints/pasteable.ts';
 import { printable } from './printable.ts';
 import { since } from './since.ts';
 import { table } from './table.ts';
@@ -22,7 +23,7 @@ const notesOn = ({ site, use, listed, problems }: BackupStatus): readonly string
 export function backupsText({ backups, uses }: BackupList): string {
   if (uses.length === 0)
     return 'No stateful uses found whose hosts are all visible to you. For a site that is not applied, add --site FILE.\n';
-  const notes = uses.flatMap(notesOn).map((note) => `${printable(note).replace(/\s+/g, ' ')}\n`);
+  const notes = uses.flatMap(notesOn).map((note) => `${pasteable(printable(note)).replace(/\s+/g, ' ')}\n`);
   if (backups.length === 0) return notes.join('') || 'No backups.\n';
   return `${table(TITLES, backups.map(cellsOf))}${notes.length > 0 ? '\n' : ''}${notes.join('')}`;
 }

@@ -1,6 +1,7 @@
 import type { SiteDrift } from '@rolecall/protocol';
 import { driftVerdict } from '@rolecall/protocol/drift-summary';
 import { exitCode } from '../exit.ts';
+import { pasteable } from '../hints/pasteable.ts';
 import { printable } from './printable.ts';
 import { since } from './since.ts';
 import { PLAIN } from './style.ts';
@@ -9,7 +10,7 @@ import { warningLines } from './warnings.ts';
 /** Formats what has drifted in a site, and what could not be checked. */
 export function driftText({ site, checked, drifted, unknown, why, warnings = [] }: SiteDrift): string {
   if (checked === null && why === undefined) {
-    return `${site}: not checked since the last apply; run: controller drift --now\n`;
+    return pasteable(`${site}: not checked since the last apply; run: controller drift --now\n`);
   }
   const clean = why === undefined ? 'no drift' : `drift status unknown: ${why}`;
   const lines = [

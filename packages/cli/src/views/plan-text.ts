@@ -2,10 +2,11 @@ import type { Outcome, RunEventOf } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { warningsOf } from '@rolecall/protocol/run-result';
 import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
+import { pasteable } from '../hints/pasteable.ts';
 import { describeFault } from '../print-error.ts';
 import { type BlockStyle, changeBlocks, type HostChanges } from './change-blocks.ts';
-import { changeText } from './change-text.ts';
 import { plannedFaults } from './failed-plan-text.ts';
+import { plannedChangeTexts } from './internal-files.ts';
 import { printable } from './printable.ts';
 import { recipeLines } from './recipe-text.ts';
 import { parameterLines, partLines } from './run-notices.ts';
@@ -24,12 +25,12 @@ export function planText(run: RunView, options: BlockStyle): string {
       changedLines(views, options),
     ),
     ...plannedFaults(run.instances.values(), options.style),
-    ...run.notes.map(({ about, note }) => `${about}: ${note}`),
+    ...run.notes.map(({ about, note }) => `${about}: ${pasteable(note)}`),
     ...warningLines(warningsOf(run), options.style),
     ...(run.finished?.fault ? [`${options.style.red('error')}: ${describeFault(run.finished.fault)}`] : []),
     ...parameterLines(run),
     ...partLines(run),
-    summary(run),
+    summary(run, options.style),
   ];
   return `${blocks.join('\n')}\n`;
 }
@@ -61,7 +62,7 @@ function changedLines(views: readonly ChangedView[], options: BlockStyle): reado
 }
 
 function changesOf({ instance, planned: { changes, simulated } }: ChangedView, options: BlockStyle): HostChanges {
-  const texts = changes.map((change) => changeText(change, options));
+  const texts = plannedChangeTexts(changes, options);
   return {
     ...partsOfInstance(instance),
     changes: simulated ? [...texts, simulationText(simulated, options)] : texts,
@@ -79,7 +80,7 @@ const jobLines = (view: ChangedView, style: Style): readonly string[] =>
   });
 
 /** `Plan: 3 to create, 1 to change on 2 hosts, 14 unchanged.` */
-function summary(run: RunView): string {
+function summary(run: RunView, { isTerminal }: Style): string {
   const planned = [...run.instances.values()].flatMap((view) => view.planned ?? []);
   const changes = planned.flatMap((event) => event.changes);
   const count = (action: string) => changes.filter((change) => change.action === action && !change.unknown).length;
@@ -91,7 +92,12 @@ function summary(run: RunView): string {
     [count('remove'), 'to remove'],
     [count('keep'), 'kept (no longer declared)'],
     [changes.filter(({ unknown }) => unknown).length, 'unknown until approval'],
-  ].flatMap(([n, what]) => (n === 0 ? [] : [`${n} ${what}`]));
+  ]
+    .filter(([n]) => n !== 0)
+    // The recap counts roles, so each names its unit.
+    .map(([n, what], i) =>
+      isTerminal && i === 0 ? `${n} ${n === 1 ? 'resource' : 'resources'} ${what}` : `${n} ${what}`,
+    );
   const ok = planned.reduce((sum, event) => sum + event.okCount, 0);
   const unknown = [unknownOf(planned, 'unreachable', 'unreachable'), unknownOf(planned, 'failed', 'failed')].join('');
   if (parts.length === 0) return `Plan: nothing to change, ${ok} unchanged.${unknown}`;

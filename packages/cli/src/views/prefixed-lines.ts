@@ -1,3 +1,4 @@
+import { FrameSplitter } from './carriage-returns.ts';
 import { printable } from './printable.ts';
 
 /** A longer line is printed in parts instead of being held in memory until it ends. */
@@ -7,6 +8,7 @@ interface Source {
   readonly decoder: InstanceType<typeof TextDecoder>;
   /** Throws on invalid UTF-8, after which it is set to undefined. */
   validator: InstanceType<typeof TextDecoder> | undefined;
+  readonly frames: FrameSplitter;
   held: string;
 }
 
@@ -15,17 +17,25 @@ export class PrefixedLines {
   readonly #sources = new Map<string, Source>();
   /** The host whose last line has been only partially printed. */
   #unfinished: string | undefined;
+  readonly #isData: boolean;
+
+  /** In data, a carriage return within a line is escaped. Otherwise it starts a new line. */
+  constructor({ isData = false } = {}) {
+    this.#isData = isData;
+  }
 
   /** Returns the text to print for a chunk of output. */
   add(host: string, bytes: Uint8Array): string {
     const source = this.#sources.get(host) ?? {
       decoder: new TextDecoder(),
       validator: new TextDecoder('utf-8', { fatal: true }),
+      frames: new FrameSplitter(),
       held: '',
     };
     this.#sources.set(host, source);
     validate(source, bytes);
-    const lines = (source.held + source.decoder.decode(bytes, { stream: true })).split('\n');
+    const decoded = source.decoder.decode(bytes, { stream: true });
+    const lines = (source.held + (this.#isData ? decoded : source.frames.split(decoded))).split('\n');
     source.held = lines.pop() ?? '';
     const text = lines.map((line) => this.#line(host, line)).join('');
     if (source.held.length <= MAX_HELD_CHARACTERS) return text;

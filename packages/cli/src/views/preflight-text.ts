@@ -1,4 +1,5 @@
 import type { PreflightCheck, PreflightFinding } from '@rolecall/protocol';
+import { pasteable } from '../hints/pasteable.ts';
 import { printable } from './printable.ts';
 import type { Style } from './style.ts';
 import { table } from './table.ts';
@@ -16,7 +17,7 @@ export function preflightTable(
     finding.what,
     finding.measured,
     finding.wanted,
-    finding.todo,
+    pasteable(finding.todo),
   ]);
   const [titles = '', ...lines] = table(['', 'CHECK', 'WHERE', 'WHAT', 'MEASURED', 'EXPECTED', 'WHAT TO DO'], rows)
     .trimEnd()

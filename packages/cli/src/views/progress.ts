@@ -2,6 +2,8 @@ import type { InstanceId, Stage, StoredEvent } from '@rolecall/protocol';
 import { durationText } from '@rolecall/protocol/duration';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { jobOf, partsOfAssignment, partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
+import { pasteable } from '../hints/pasteable.ts';
+import { lastFrame } from './carriage-returns.ts';
 import { printable } from './printable.ts';
 import { paintAction, paintOutcome, type Style } from './style.ts';
 
@@ -46,15 +48,18 @@ export function progressOf({ body }: StoredEvent, style: Style): Progress | unde
     case 'begun':
       return { who: body.host, what: `${titleOf(body.instance)} | checking whether it needs to run` };
     case 'asked':
-      return step(body.instance, `${body.done ? 'already done' : 'needs to run'}: ${printable(body.why)}`);
+      return step(body.instance, `${body.done ? 'already done' : 'needs to run'}: ${printable(lastFrame(body.why))}`);
     case 'known':
       return step(body.instance, 'desired state resolved');
     case 'held':
-      return step(body.instance, body.holds.map(({ gate, reason }) => `waits: ${reason} (${gate})`).join('; '));
+      return step(
+        body.instance,
+        body.holds.map(({ gate, reason }) => `waits: ${pasteable(reason)} (${gate})`).join('; '),
+      );
     case 'probed':
       return step(
         body.instance,
-        body.holds && body.why === '' ? `${body.probe} passed` : `${body.probe}: ${printable(body.why)}`,
+        body.holds && body.why === '' ? `${body.probe} passed` : `${body.probe}: ${printable(lastFrame(body.why))}`,
       );
     case 'ended':
       return step(body.instance, paintOutcome(style, body.outcome));
@@ -79,7 +84,7 @@ export function progressOf({ body }: StoredEvent, style: Style): Progress | unde
         what: body.linked ? 'reconnected' : 'disconnected; waiting for the host to reconnect',
       };
     case 'noted':
-      return { who: body.about, what: body.note };
+      return { who: body.about, what: pasteable(body.note) };
     default:
       return undefined;
   }

@@ -4,6 +4,7 @@ import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
 import { withoutOwnNames } from '@rolecall/protocol/own-names';
 import { failedResultOf, warningsOf } from '@rolecall/protocol/run-result';
 import type { RunView } from '@rolecall/protocol/run-view';
+import { pasteable } from '../hints/pasteable.ts';
 import { describeFault } from '../print-error.ts';
 import { preflightTable } from './preflight-text.ts';
 import { printable } from './printable.ts';
@@ -81,13 +82,15 @@ function hostLines(run: RunView, style: Style): readonly string[] {
     return { hosts, each: group.length > 1 ? ' each' : '', outcomes, rank: worstOf(outcomes) };
   });
   rows.sort((a, b) => a.rank - b.rank || (a.hosts < b.hosts ? -1 : 1));
+  // The plan counts resources, so each names its unit. A patch or a run of Ansible has no roles.
+  const unit = style.isTerminal && !['patch', 'ansible'].includes(run.created?.intent.is ?? '') ? 'roles: ' : '';
   const width = Math.max(0, ...rows.map(({ hosts }) => hosts.length));
   return rows.map(({ hosts, each, outcomes, rank }) => {
     const counts = WORST_FIRST.toReversed().flatMap((outcome) => {
       const n = outcomes.filter((actual) => actual === outcome).length;
       return n === 0 ? [] : [paintOutcome(style, outcome, `${outcome}=${n}`)];
     });
-    return `${paintOutcome(style, WORST_FIRST[rank] ?? 'ok', hosts.padEnd(width))}  ${counts.join(' ')}${each}`;
+    return `${paintOutcome(style, WORST_FIRST[rank] ?? 'ok', hosts.padEnd(width))}  ${unit}${counts.join(' ')}${each}`;
   });
 }
 
@@ -116,7 +119,7 @@ function byHost(run: RunView): ReadonlyMap<string, readonly Outcome[]> {
 function lastLine(run: RunView, site: string | undefined): string {
   const id = run.created?.run ?? '';
   if (run.finished === undefined)
-    return `run ${id} is still in progress; follow it with: controller runs show ${id} --follow`;
+    return pasteable(`run ${id} is still in progress; follow it with: controller runs show ${id} --follow`);
   const seconds = ((run.finishedAt ?? 0) - (run.startedAt ?? 0)) / 1000;
   const why = run.finished.fault === null ? '' : `: ${describeFault(run.finished.fault)}`;
   const line = `run ${id} ${run.finished.outcome} in ${seconds.toFixed(1)} s${why}`;
@@ -125,7 +128,7 @@ function lastLine(run: RunView, site: string | undefined): string {
   // A stale plan never started, so there is nothing to resume. It has to be planned again.
   const isRefused = run.finished.fault?.code === 'moved';
   return !isRefused && ['failed', 'unreachable', 'cancelled'].includes(run.finished.outcome)
-    ? [line, resumeHint(run, id, site), ...rollbackHint(run, id)].join('\n')
+    ? [line, pasteable(resumeHint(run, id, site)), ...rollbackHint(run, id)].join('\n')
     : line;
 }
 
@@ -134,6 +137,6 @@ function rollbackHint({ created, finished, instances }: RunView, id: string): re
   const hasChanged = [...instances.values()].some(({ job, done }) => job === undefined && done.length > 0);
   const isUnsafe = finished?.fault?.code === 'rollout_stopped' && finished.fault.hint !== undefined;
   return created?.intent.is === 'converge' && hasChanged && !isUnsafe
-    ? [`roll back with: controller rollback ${id}`]
+    ? [pasteable(`roll back with: controller rollback ${id}`)]
     : [];
 }

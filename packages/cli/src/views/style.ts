@@ -2,10 +2,15 @@ import type { Action, Outcome } from '@rolecall/protocol';
 import pico from 'picocolors';
 
 /** Color functions. Colors are enabled only on a terminal, and only if `NO_COLOR` is not set. */
-export type Style = ReturnType<typeof pico.createColors>;
+export type Style = ReturnType<typeof pico.createColors> & {
+  /** Text for a terminal may be abridged or reworded. Scripts depend on the piped text. */
+  readonly isTerminal?: boolean;
+};
 
-export const styleFor = (stream: NodeJS.WriteStream): Style =>
-  pico.createColors(stream.isTTY === true && process.env.NO_COLOR === undefined);
+export const styleFor = (stream: NodeJS.WriteStream): Style => ({
+  ...pico.createColors(stream.isTTY === true && process.env.NO_COLOR === undefined),
+  isTerminal: stream.isTTY === true,
+});
 
 /**
  * Terraform's symbols, plus `!` for a command that runs, `=` for an undeclared resource that is kept, and `<` for one

@@ -2,6 +2,8 @@ import { foldNames } from '@rolecall/protocol/fold-names';
 import { titleOf } from '@rolecall/protocol/id-parts';
 import { instanceStatusOf } from '@rolecall/protocol/instance-status';
 import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
+import { pasteable } from '../hints/pasteable.ts';
+import { lastFrame } from './carriage-returns.ts';
 import { printable } from './printable.ts';
 import { since } from './since.ts';
 import { paintOutcome, type Style } from './style.ts';
@@ -41,7 +43,7 @@ export function treeLines(run: RunView, style: Style, rows: number, quietMs = 0)
 
 function state(view: InstanceView, run: RunView, style: Style): string {
   const { word, about } = instanceStatusOf(view, run);
-  const detail = printable(about);
+  const detail = pasteable(printable(lastFrame(about)));
   switch (word) {
     case 'away':
       return style.red(`offline: ${detail}`);

@@ -1,5 +1,6 @@
 import type { RunWarning } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
+import { pasteable } from '../hints/pasteable.ts';
 import { printable } from './printable.ts';
 import type { Style } from './style.ts';
 
@@ -12,7 +13,7 @@ export const warningLines = (warnings: readonly RunWarning[], style: Style): rea
     const line = (text: string): string => `${style.yellow('warning')}: ${resource}: ${text}`;
     // Each of these warnings announces a removal.
     const shown = (all[0]?.kind === 'exclusive' ? all : all.slice(0, MAX_PER_RESOURCE)).map(({ sentence, hosts }) => {
-      return line(`${printable(sentence)} (${foldNames(hosts)})`);
+      return line(`${pasteable(printable(sentence))} (${foldNames(hosts)})`);
     });
     const more = all.length - shown.length;
     return more > 0 ? [...shown, line(`${more} more warnings (use --json to show all)`)] : shown;

@@ -1,5 +1,6 @@
 import type { VulnerabilityReport } from '@rolecall/protocol/api/vulnerabilities';
 import { foldNames } from '@rolecall/protocol/fold-names';
+import { pasteable } from '../hints/pasteable.ts';
 import { printable } from '../views/printable.ts';
 import { table } from '../views/table.ts';
 
@@ -17,6 +18,6 @@ export function reportText({ findings, hostGroups, unknown }: VulnerabilityRepor
   ]);
   return [
     rows.length === 0 ? '' : table(['ID', 'SEVERITY', 'STATE', 'PACKAGE', 'INSTALLED', 'FIXED IN', 'HOSTS'], rows),
-    ...unknown.map((entry) => `Unknown for ${foldNames(entry.hosts)}: ${printable(entry.why)}\n`),
+    ...unknown.map((entry) => `Unknown for ${foldNames(entry.hosts)}: ${pasteable(printable(entry.why))}\n`),
   ].join('');
 }

@@ -1,0 +1,6 @@
+/**
+ * Matches the start of a suggested command, and captures the command's name. What precedes it tells it from prose such
+ * as "this controller runs an older release".
+ */
+export const HINT_START =
+  /(?<=^|[`"(]|[:;| ] |\b(?:[Rr]un|[Rr]erun|[Ss]ee|[Uu]se|[Cc]heck|with|then|or|and|from|after|by) )controller (?:--standalone )?([a-z][a-z-]*)/gm;

@@ -1,0 +1,53 @@
+import { commandTree } from '../../build/testing/command-tree.ts';
+import { loginOptions } from '../enroll/ssh-options.ts';
+import { describeFault } from '../print-error.ts';
+import { completeHints, type Invocation, invocationOf, rememberInvocation, rememberSite } from './pasteable.ts';
+
+async function invoke(line: string): Promise<Invocation> {
+  const program = await commandTree();
+  return new Promise((resolve) => {
+    for (const command of program.commands) command.action(() => resolve(invocationOf(program, command)));
+    program.parse(line.split(' '), { from: 'user' });
+  });
+}
+
+test.each([
+  ['apply', 'runs', 'runs'],
+  ['--context prod apply', 'rollback r-1', '--context prod rollback r-1'],
+  ['--controller https://c --token $t hosts', 'runs', "--controller https://c --token-file '$t' runs"],
+  ['--context prod apply', 'init shop', 'init shop'],
+  ['--context prod --data d hosts', 'serve', '--data d serve'],
+  ['apply --ssh -i a -i b -K -y', 'rollback r-1', 'rollback --ssh --inventory a --inventory b --ask-sudo-password r-1'],
+  ['apply --local --image', 'apply s.ts', 'apply --local --image s.ts'],
+  ['apply s.yml --local -i a', 'rollback r-1', 'rollback --local r-1'],
+  ['--data d plan --local', 'secrets set a', '--data d --standalone secrets set a'],
+  ['--data d plan --ssh', '--standalone hosts', '--data d --standalone hosts'],
+  ['enroll --ssh', 'hosts', 'hosts'],
+])('after `%s`, the hint `%s` is `%s`', async (line, hint, expected) => {
+  expect(completeHints(`run: controller ${hint}`, await invoke(line))).toBe(`run: controller ${expected}`);
+});
+
+test.each(loginOptions().map(({ long, required }) => (required ? `${long} x` : `${long}`)))(
+  'keeps %s',
+  async (option) => {
+    expect(completeHints('controller plan', await invoke(`apply --ssh ${option}`))).toBe(
+      `controller plan --ssh ${option}`,
+    );
+  },
+);
+
+test("fills in the site, and leaves prose and a command's output alone", async () => {
+  rememberInvocation(await invoke('--context prod apply'));
+  rememberSite('my site.ts', { version: '5' });
+  const fault = {
+    code: 'refused',
+    message: 'this controller runs 0.2.0',
+    lastLines: ['controller hosts'],
+    hint: 'run: controller upgrade db --site FILE',
+  };
+  expect(describeFault(fault, '').split('\n')).toEqual([
+    fault.message,
+    '| controller hosts',
+    "run: controller --context prod upgrade db --site 'my site.ts' --set version=5",
+  ]);
+});

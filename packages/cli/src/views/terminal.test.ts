@@ -1,0 +1,53 @@
+import type { RunEvent } from '@rolecall/protocol';
+import { emptyRun, follow, type RunView } from '@rolecall/protocol/run-view';
+import { describeFault } from '../print-error.ts';
+import { planText } from './plan-text.ts';
+import { recapText } from './recap.ts';
+import { PLAIN } from './style.ts';
+
+const terminal = { ...PLAIN, isTerminal: true };
+const BUNDLED = '../lib/node_modules/@rolecall/redis/src/role.js';
+
+const change = (key: string, more: object = {}, file = BUNDLED): object => ({
+  ...{ index: 0, kind: 'file', key, action: 'create', differences: [], source: { file, line: 1, column: 1 } },
+  ...more,
+});
+const internal = [change('/new/a'), change('/new/b'), change('/new/c', { kind: 'directory' })];
+
+const runOf = (changes: readonly object[]): RunView =>
+  [
+    { event: 'created', run: 'r-1', mode: 'apply', intent: { is: 'converge' }, site: 'shop' },
+    { event: 'planned', instance: 'redis@a', outcome: 'changed', changes, okCount: 2, warnings: [] },
+    { event: 'ended', instance: 'redis@a', outcome: 'changed', fault: null },
+  ]
+    .map((body, i) => ({ seq: i + 1, at: i, body: body as RunEvent }))
+    .reduce(follow, emptyRun());
+
+test("sums up a bundled role's new files, and names the units of the plan and the recap", () => {
+  expect(planText(runOf(internal), { style: terminal, diff: false })).toBe(
+    'redis@a\n  + 3 new files and directories  (use --diff to show)\nPlan: 3 resources to create, 2 unchanged.\n',
+  );
+  expect(recapText(runOf(internal), terminal)).toContain('a  roles: changed=1\n');
+});
+
+test.each([
+  ['an overwritten file', change('/shown', { action: 'update' })],
+  ['a removed file', change('/shown', { action: 'remove' })],
+  ['a file that was not checked', change('/shown', { unknown: true })],
+  ['a file with a remark', change('/shown', { reason: 'careful' })],
+  ['another kind', change('/shown', { kind: 'filesystem' })],
+  ["a file of the site's own role", change('/shown', {}, '/srv/shop/roles/redis/src/role.ts')],
+])('still lists %s', (_, shown) => {
+  expect(planText(runOf([...internal, shown]), { style: terminal, diff: false })).toContain(' /shown ');
+});
+
+test('lists every file with --diff and in a pipe', () => {
+  expect(planText(runOf(internal), { style: terminal, diff: true })).toContain('/new/b');
+  expect(planText(runOf(internal), { style: PLAIN, diff: false })).toMatch(/\/new\/b.*Plan: 3 to create/s);
+  expect(recapText(runOf(internal), PLAIN)).toContain('a  changed=1\n');
+});
+
+test('shows the last state of a progress meter, and escapes other control characters', () => {
+  const fault = { code: 'command_failed', message: 'failed', lastLines: ['10%\r90%\x07\r'] };
+  expect(describeFault(fault)).toBe('failed\n  | 90%\\x07');
+});
