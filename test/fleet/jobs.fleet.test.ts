@@ -75,7 +75,7 @@ describe('jobs on real hosts', () => {
     const kept = await apply();
     expect(kept.stdout).toContain('job db.gundeck on j-1  skipped');
     expect(kept.stdout).toMatch(/cluster:db:schema is held by db\.brig.*, whose result is unknown/);
-    expect(kept.stdout).toContain('controller jobs done db.brig | controller jobs retry db.brig');
+    expect(kept.stdout).toContain('controller jobs done db.brig or controller jobs retry db.brig');
     expect(await jobLogOf(fleet, 'later')).toEqual([]);
     await fleet.cli(['jobs', 'retry', 'db.brig']);
     expect((await apply()).exitCode).toBe(0);

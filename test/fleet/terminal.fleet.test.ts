@@ -86,7 +86,7 @@ test('a user detaches with ~. and reattaches to the same shell', async () => {
   await person.sees('still\r\n');
   person.type('~.');
   expect(await person.exit).toBe(130);
-  const [, id = ''] = /controller shell --attach (\S+?)\]/.exec(person.seen) ?? [];
+  const [, id = ''] = /controller --data \S+ shell --attach (\S+?)\]/.exec(person.seen) ?? [];
   const back = new Person('--attach', id);
   await back.sees('there=still');
   back.type('echo $there-here; exit\r');

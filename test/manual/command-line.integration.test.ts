@@ -14,15 +14,18 @@ beforeAll(async () => {
 });
 afterAll(() => fleet.close());
 
-/** Runs the CLI in a pseudo-terminal and returns its last line. `args` is parsed by a shell. */
-async function lastLineOnTerminal(args: string): Promise<string | undefined> {
+/** Runs the CLI in a pseudo-terminal and returns its output. `args` is parsed by a shell. */
+async function onTerminal(args: string): Promise<string> {
   const program = { NODE: process.execPath, BIN: join(ROOT, 'packages/controller/bin/controller.js') };
   const child = spawn('script', ['-qec', `"$NODE" "$BIN" --data "$DATA" ${args}`, '/dev/null'], {
     cwd: fleet.live.folder,
     env: { ...process.env, ...program, DATA: fleet.live.data, NODE_OPTIONS: '' },
   });
-  return (await text(child.stdout)).trimEnd().split('\r\n').at(-1);
+  return text(child.stdout);
 }
+
+const lastLineOnTerminal = async (args: string): Promise<string | undefined> =>
+  (await onTerminal(args)).trimEnd().split('\r\n').at(-1);
 
 test("links an error to the controller's manual, but only on a terminal", async () => {
   expect(await lastLineOnTerminal('secrets show none')).toBe(
@@ -38,10 +41,12 @@ test("names the page's file if there is no usable controller", async () => {
   );
 });
 
-test('links the failure of a run', async () => {
+test('links the failure of a run, and shows how to resume it on the same controller', async () => {
   fleet.site(SITE);
   fleet.host('web-1').agent.behaviour.fault = () => ({ code: 'disk_full', message: 'The disk is full.' });
-  expect(await lastLineOnTerminal('apply -y')).toBe(
+  const output = await onTerminal('apply -y');
+  expect(output).toContain(`resume with: controller --data ${fleet.live.data} apply site.ts --resume `);
+  expect(output.trimEnd().split('\r\n').at(-1)).toBe(
     `See the manual: ${fleet.live.url}/manual/how-to/apply/when-something-fails#a-disk-is-full`,
   );
 });

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Command } from 'commander';
-import { commands } from '../src/commands.ts';
+import { documentedOptions } from '../src/options/aliases.ts';
+import { commandTree } from './testing/command-tree.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const PAGES = ['*.md', 'docs/*.md', 'docs/{how-to/*,decisions}/*.md', '{packages,roles,examples}/*/README.md'];
@@ -22,17 +22,7 @@ const commandsIn = (text: string): string[] => {
 const splitArgs = (code: string): string[] =>
   (code.replace(/"[^"]*"|'[^']*'/g, 'TEXT').split(/ -- | #|[|;&>]/)[0] ?? '').split(/\s+/).filter(Boolean);
 
-const program = new Command('controller').enablePositionalOptions();
-beforeAll(async () => {
-  for (const { name, load } of commands) {
-    (await load()).define(program.command(name), {
-      stdout: process.stdout,
-      stderr: process.stderr,
-      environment: {},
-      options: {},
-    });
-  }
-});
+const program = await commandTree();
 
 /** Returns an error message if the command or any of its options does not exist, otherwise undefined. */
 function validateCommand(code: string): string | undefined {
@@ -42,7 +32,7 @@ function validateCommand(code: string): string | undefined {
   // These pass their options on to Ansible.
   if (['ansible', 'ansible-playbook'].includes(command.name())) return undefined;
   const subcommand = command.commands.find((candidate) => candidate.name() === args[1]);
-  const known = [...command.options, ...(subcommand?.options ?? [])].flatMap(({ short, long }) => [short, long]);
+  const known = [command, subcommand ?? command].flatMap(documentedOptions).flatMap(({ short, long }) => [short, long]);
   const unknownOption = args.find((word) => /^--?[a-z]/i.test(word) && !known.includes(word.split('=')[0]));
   if (unknownOption !== undefined) return `it has no option ${unknownOption}`;
   const needsSubcommand = command.commands.length > 0 && command.registeredArguments.length === 0;

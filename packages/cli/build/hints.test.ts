@@ -6,15 +6,15 @@ import { sourceTexts, VALUE } from './testing/source-text.ts';
 
 const program = await commandTree();
 
-/** Punctuation and words at which a command ends, and its sentence goes on. */
-const END = /[`"();|<>#\n\\]|[,.:](?: |$)| {2}| (?:to|and|or|for|again|first|instead|on|with|still)\b/;
+/** Punctuation and words at which a command ends, and its sentence continues. */
+const END = /[`"();|<>#\n\\]|[,.:](?:[ "]|$)| {2}| (?:to|and|or|for|again|first|instead|on|with|still)\b/;
 /** Text that only looks like a command. */
 const PROSE = /^controller (address|term|help)\b/;
 
 const childOf = (parent: Command, name: string | undefined): Command | undefined =>
   documentedCommands(parent).find((command) => command.name() === name);
 
-/** `isWhole` is false if a sentence merely names the command, and may leave out its arguments. */
+/** `isWhole` is false if a sentence merely names the command, and may omit its arguments. */
 function usageProblem(words: readonly string[], isWhole: boolean): string | undefined {
   const parent = childOf(program, words[0]);
   if (parent === undefined) return 'unknown command';

@@ -22,7 +22,7 @@ export function commandOf({ recipe, use, host, to, given, on }: RecipeRequest): 
       ' ',
     );
   const options = Object.entries(given).map(([name, value]) =>
-    name === 'from' ? `--from ${value}` : `--with ${name}=${quoteIfNeeded(value)}`,
+    name === 'from' ? `--from ${quoteIfNeeded(value)}` : `--with ${name}=${quoteIfNeeded(value)}`,
   );
   const hosts = on === undefined ? [] : [`--on ${on.join(',')}`];
   return [recipe, host === null ? use : `${use}@${host}`, ...(to === null ? [] : [to]), ...options, ...hosts].join(' ');

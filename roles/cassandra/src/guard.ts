@@ -24,7 +24,7 @@ const outermost = (member: Member): string =>
     .join(' and ');
 
 const advice = (member: Member, { use, host } = member): string =>
-  `If a disk is missing, mount it. If the data is lost or out of date, run: controller replace ${use}@${host.name}. ` +
+  `If a disk is missing, mount it. If the data is lost or out of date, run "controller replace ${use}@${host.name}". ` +
   `If no other member has the data, move everything in ${outermost(member)} away, except links and mount points, and restore a backup. ` +
   'If you accept older data instead, run nodetool repair --full afterwards. ' +
   'If another host has replaced this one, leave it stopped.';

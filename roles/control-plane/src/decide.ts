@@ -138,7 +138,7 @@ function recover(restore: string, knownBy: string, known: readonly (Found & { re
   if (first === undefined) {
     return refuse(
       `the control plane is missing from all of its hosts: recover /etc/kubernetes and ${DATA}, ` +
-        'restore a backup with controller restore, or rename this use to bootstrap a new cluster',
+        `restore a backup with "${restore}", or rename this use to bootstrap a new cluster`,
     );
   }
   const problem =

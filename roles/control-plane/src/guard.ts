@@ -41,11 +41,11 @@ const startsAfresh = (input: GuardInput): boolean =>
   !reusesData(input) && (isInRecipe(input) || input.decided.emptied?.includes(input.host.name) === true);
 
 function adviceFor({ use, host, peers, backups }: GuardInput): string {
-  const restore = `run "${KEEPING_RESET}" and move ${DATA}/member out of ${DATA} on every control plane, and then: ${restoreCommand({ use, backups })}`;
+  const restore = `run "${KEEPING_RESET}" and move ${DATA}/member out of ${DATA} on every control plane, and then "${restoreCommand({ use, backups })}"`;
   const mount = `Mount the right disk on ${DATA} again.`;
-  const copies = `${BACKUPS} may have a newer copy: see controller backups.`;
+  const copies = `${BACKUPS} may have a newer copy (see controller backups ${use}).`;
   if (peers.length === 1) return `${mount} If the data is lost, ${restore}. ${copies}`;
-  return `${mount} If the data is lost, run: controller replace ${use}@${host.name}. If most control planes have lost theirs, ${restore}. ${copies}`;
+  return `${mount} If the data is lost, run "controller replace ${use}@${host.name}". If most control planes have lost theirs, ${restore}. ${copies}`;
 }
 
 /** Stops kubelet as soon as the data disappears, because kubelet restarts a crashed etcd without running the guard. */
@@ -102,7 +102,7 @@ const assertBlank = ({ use, host, decided }: GuardInput): Declared =>
     command: ['test', '!', '-e', `${DATA}/member`],
     hint: decided.founds
       ? `${DATA} has the data of an earlier cluster. To create a new one, move ${DATA}/member out of ${DATA}.`
-      : `If ${host.name} was reinstalled, run: controller replace ${use}@${host.name}. Otherwise move ${DATA}/member out of ${DATA}.`,
+      : `If ${host.name} was reinstalled, run "controller replace ${use}@${host.name}". Otherwise move ${DATA}/member out of ${DATA}.`,
   });
 
 /** Catches an etcd that was started empty before the guard was installed. */

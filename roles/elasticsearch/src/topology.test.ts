@@ -126,7 +126,7 @@ describe('bootstrap, master and membership', () => {
     [
       'a node that is not in the site',
       { answers: live([...names, 'es-9']) },
-      /es-9 is a node .* controller decommission es@es-9/,
+      /es-9 is a node .* "controller decommission es@es-9/,
     ],
     [
       'an older release',

@@ -129,7 +129,7 @@ function checkKnown(nodes: readonly string[], peers: readonly Host[], use: strin
   const unknown = nodes.find((name) => !peers.some((peer) => peer.name === name));
   if (unknown === undefined) return;
   refuse(
-    `${unknown} is a node of the cluster but is not declared in the site: add it back, then remove it with controller decommission ${use}@${unknown}. If another host has replaced it, run "${MEMBER} empty ${unknown}" on another node, and then "systemctl disable --now elasticsearch" on ${unknown}`,
+    `${unknown} is a node of the cluster but is not declared in the site: add it back, then remove it with "controller decommission ${use}@${unknown}". If another host has replaced it, run "${MEMBER} empty ${unknown}" on another node, and then "systemctl disable --now elasticsearch" on ${unknown}`,
     'bad_site',
   );
 }
@@ -164,7 +164,7 @@ function withoutMaster(view: DecideInput, answering: readonly string[]): Decisio
   if (peers.length === 1 && only !== undefined) {
     if (members.length === 0 && answers.origin?.[only.name] !== undefined) {
       refuse(
-        `${only.name} was the only node of the cluster, and no longer has ${MEMBER_OF}. Mount its data disk again, or restore the host. To start over with an empty cluster, run controller destroy, and apply again`,
+        `${only.name} was the only node of the cluster, and no longer has ${MEMBER_OF}. Mount its data disk again, or restore the host. To start over with an empty cluster, run controller destroy SITE, and apply again`,
         'no_majority',
       );
     }

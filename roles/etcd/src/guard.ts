@@ -19,7 +19,7 @@ export const HAS_DATA: readonly string[] = ['sh', '-c', HAS_DATA_PROGRAM, 'sh', 
 
 const adviceFor = ({ use, host: { name }, peers, backups }: Context): string =>
   peers.length === 1
-    ? `Mount the right disk on ${DATA}. If it is lost, move ${DATA}/member away and run: controller restore ${use} --from ${backups ? 'latest' : `${use}.db`} (later writes are lost). ${SNAPSHOTS} may have a newer copy: see controller backups.`
+    ? `Mount the right disk on ${DATA}. If it is lost, move ${DATA}/member away and run: controller restore ${use} --from ${backups ? 'latest' : `${use}.db`} (later writes are lost). ${SNAPSHOTS} may have a newer copy (see controller backups ${use}).`
     : `Mount the right disk on ${DATA}. If it is lost, run: controller replace ${use}@${name} (or, during an unfinished recipe, on ${name}: ${MEMBER} rejoin). If the member was removed, apply the site.`;
 
 /** The context of the role's functions for one member. */

@@ -39,7 +39,7 @@ export function needsRepair(answered: readonly string[], voters: readonly string
   const remedy =
     blank.length === 0 ? 'Start them together.' : `${DATA} has no data on ${blank.join(', ')}: mount the disk again.`;
   return refuse(
-    `etcd has lost its quorum: ${silent.length} of ${voters.length} members are not responding (${silent.join(', ')}). Nothing was changed. ${remedy} If their data is lost, stop etcd and move ${DATA}/member away on every host, then run controller restore`,
+    `etcd has lost its quorum: ${silent.length} of ${voters.length} members are not responding (${silent.join(', ')}). Nothing was changed. ${remedy} If their data is lost, stop etcd and move ${DATA}/member away on every host, then run controller restore USE`,
     'no_majority',
   );
 }

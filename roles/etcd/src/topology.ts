@@ -86,7 +86,7 @@ function checkKnown(members: readonly Member[], { peerUrls }: TopologyParams): v
     if (wanted === undefined) {
       const hex = BigInt(id).toString(16);
       refuse(
-        `${name} is a member of the cluster but is not declared in the site: add it back, then remove it with controller decommission. ` +
+        `${name} is a member of the cluster but is not declared in the site: add it back, then remove it with "controller decommission USE@${name}". ` +
           `If its host is lost, run etcdctl member remove ${hex}`,
         'bad_site',
       );

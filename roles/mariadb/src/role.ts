@@ -52,8 +52,8 @@ export const mariadb = defineRole({
   recipes: { backup, restore, drill },
   cannot: {
     upgrade: "MariaDB is upgraded with the distribution's packages: take a backup, and run controller patch",
-    move: 'assign the role to the new host, and run controller restore',
-    replace: 'run controller restore',
+    move: 'assign the role to the new host, and run controller restore USE --site SITE',
+    replace: 'run controller restore USE',
   },
   rotation: ROTATION,
   clusterOutputs: (server) => ({ logins: loginsOf(server.params) }),

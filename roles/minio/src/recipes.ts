@@ -106,8 +106,8 @@ export function replace({
 /** Explanations for the unsupported recipes. */
 export const cannot: Cannot = {
   successor:
-    'MinIO permanently identifies drives by host name, so the replacement must have the same name: set up a new host under the old name, enroll it, and run controller replace with only that name',
-  move: 'MinIO permanently identifies drives by host name: set up the new machine under the same name, with the old drives or empty ones, enroll it, and run controller replace',
+    'MinIO permanently identifies drives by host name, so the replacement must have the same name: set up a new host under the old name, enroll it, and run controller replace USE@HOST',
+  move: 'MinIO permanently identifies drives by host name: set up the new machine under the same name, with the old drives or empty ones, enroll it, and run controller replace USE@HOST',
   decommission:
     'hosts cannot be removed from a MinIO pool: only a whole pool can be decommissioned (mc admin decommission), which Rolecall does not support',
   upgrade:

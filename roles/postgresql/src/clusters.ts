@@ -47,7 +47,7 @@ function refuseAbandoningData(
   const otherwise = `To use ${labelOf(chosen)} as it is, add ${host.name} to \`replace\``;
   refuse(
     isUnused(found, chosen) && chosen.version > withData.version
-      ? `${problem} the empty cluster ${labelOf(chosen)}. To upgrade, run "pg_dropcluster --stop ${chosen.version} ${chosen.name}" on the host, and then controller upgrade. ${otherwise}`
+      ? `${problem} the empty cluster ${labelOf(chosen)}. To upgrade, run "pg_dropcluster --stop ${chosen.version} ${chosen.name}" on the host, and then "controller upgrade USE --site SITE". ${otherwise}`
       : `${problem} ${labelOf(chosen)}. Correct \`version\` and \`cluster\`. ${otherwise}`,
   );
 }

@@ -48,8 +48,8 @@ export const postgresql = defineRole({
     ...(backups && isLocal(backups) && { backups: { ...backups, path: DRILL_REPOSITORY } }),
   }),
   cannot: {
-    move: 'assign the role to the new host, and run controller restore',
-    replace: 'run controller restore',
+    move: 'assign the role to the new host, and run controller restore USE --site SITE',
+    replace: 'run controller restore USE',
   },
   rotation: ROTATION,
   clusterOutputs: (server) => ({ logins: loginsOf(server.params) }),

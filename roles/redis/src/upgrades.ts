@@ -33,7 +33,7 @@ function pendingUpgrades(engine: Engine, { installation }: Observed) {
     const reason =
       `${tool} would upgrade ${ENGINES[engine].title} on ${host} from ${from.series} to ${to.series}, which cannot be undone. ` +
       `controller patch holds it back, but ${command} upgrade and packageUpdates do not. ` +
-      `Pin version ${from.major} ${where}, or run controller backup and then upgrade as "Run Redis" in the manual describes.`;
+      `Pin version ${from.major} ${where}, or take a backup and then upgrade as "Run Redis" in the manual describes.`;
     return [{ host, reason }];
   });
 }

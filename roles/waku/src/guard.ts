@@ -10,7 +10,7 @@ export const nodeData = (): DataSet => ({
   paths: [DATA, MESSAGES],
   hasData: ['test', '-s', KEY],
   rejoin: ['sh', '-c', REJOIN, 'rejoin', KEY, `${DATA}/.rolecall-member`, MESSAGES],
-  advice: "Attach this node's volume again, or restore its key onto a blank one with controller identity restore.",
+  advice: "Attach this node's volume again, or restore its key onto a blank one with `controller identity restore`.",
   // The plan already refuses a missing or different key. The guard's own check would also block the apply that restores it.
   checkInPlan: false,
 });

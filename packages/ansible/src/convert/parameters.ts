@@ -106,7 +106,7 @@ const DROPPED: readonly (readonly [name: string, isUsed: IsUsed, what: string])[
   ...each(SELINUX, 'SELinux labels are not set'),
   ...each(
     { backup: isOn },
-    '`backup` leaves no copy next to the file: controller rollback restores the file, but runs no handlers',
+    '`backup` leaves no copy next to the file: `controller rollback` restores the file, but runs no handlers',
   ),
   ...each(
     { update_cache: isOn, 'update-cache': isOn, cache_valid_time: isSet },

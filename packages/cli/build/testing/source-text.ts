@@ -40,7 +40,9 @@ function literalsIn(node: unknown): readonly string[] {
   if (Array.isArray(node)) return node.flatMap(literalsIn);
   const { type, value, quasis } = (node ?? {}) as SyntaxNode;
   if (type === undefined) return [];
-  if (type === 'StringLiteral' || type === 'JSXText') return [value];
+  if (type === 'StringLiteral') return [value];
+  // A trailing space leads up to an expression.
+  if (type === 'JSXText') return [value.replace(/(?<=\S) $/, () => ` ${VALUE}`)];
   const template = quasis === undefined ? [] : [quasis.map((part) => part.value.cooked).join(VALUE)];
   return [...template, ...Object.values(node as object).flatMap(literalsIn)];
 }

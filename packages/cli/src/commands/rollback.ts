@@ -40,7 +40,7 @@ function targetOf(argument: string | undefined, { to, limit }: Options): Target 
   const misuse = (message: string) => new ControllerError('usage', message, { hint: USAGE });
   if (to !== undefined) {
     if (!/^[1-9]\d{0,8}$/.test(to))
-      throw misuse(`invalid version "${to}". Use a number from controller sites history.`);
+      throw misuse(`invalid version "${to}". Use a number from \`controller sites history\`.`);
     return { name: argument, version: Number(to) };
   }
   if (argument === undefined || /^v?\d{1,3}$/.test(argument)) throw misuse('specify a run, or a version with --to');

@@ -1,5 +1,5 @@
 /**
- * Matches the start of a suggested command, and captures the command's name. What precedes it tells it from prose such
+ * Matches the start of a suggested command, and captures the command's name. The preceding text rules out prose such
  * as "this controller runs an older release".
  */
 export const HINT_START =

@@ -22,6 +22,7 @@ test.each([
   ['apply s.yml --local -i a', 'rollback r-1', 'rollback --local r-1'],
   ['--data d plan --local', 'secrets set a', '--data d --standalone secrets set a'],
   ['--data d plan --ssh', '--standalone hosts', '--data d --standalone hosts'],
+  ['plan --ssh', 'data restore f --data d', 'data restore f --data d'],
   ['enroll --ssh', 'hosts', 'hosts'],
 ])('after `%s`, the hint `%s` is `%s`', async (line, hint, expected) => {
   expect(completeHints(`run: controller ${hint}`, await invoke(line))).toBe(`run: controller ${expected}`);

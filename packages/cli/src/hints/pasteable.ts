@@ -4,7 +4,7 @@ import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import type { Command } from 'commander';
 import { HINT_START } from './find-hints.ts';
 
-/** What a suggested command needs to mean the same as the running one. Arguments are already quoted. */
+/** The arguments that a suggested command inherits from the running one, already quoted. */
 export interface Invocation {
   readonly commands: readonly string[];
   /** Global options that select the controller. */
@@ -83,7 +83,9 @@ function completeStart(name: string, invocation: Invocation): readonly string[] 
 export function completeHints(message: string, invocation: Invocation): string {
   return message
     .replace(SITE_FILE, (placeholder) => invocation.site.join(' ') || placeholder)
-    .replace(HINT_START, (start, name: string) => {
+    .replace(HINT_START, (start, name: string, at: number, text: string) => {
+      // --standalone would start a controller in the directory that has to be empty.
+      if (text.startsWith('controller data restore', at)) return start;
       const words = completeStart(name, {
         ...invocation,
         isStandalone: invocation.isStandalone || start.includes('--standalone'),

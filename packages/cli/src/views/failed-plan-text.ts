@@ -4,6 +4,7 @@ import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import { withoutOwnNames } from '@rolecall/protocol/own-names';
 import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
 import { describeFault } from '../print-error.ts';
+import { hintsForHost } from './hints-for-host.ts';
 import type { Style } from './style.ts';
 import { fullTitle } from './title.ts';
 
@@ -19,7 +20,7 @@ export function plannedFaults(views: Iterable<InstanceView>, style: Style): read
   const texts = withoutOwnNames(faults).values();
   return [...Map.groupBy(faults, () => texts.next().value ?? '')].map(([text, group]) => {
     const titles = foldNames(group.map(({ title }) => title));
-    return `${group[0]?.mark}${style.bold(titles)}${text}`;
+    return `${group[0]?.mark}${style.bold(titles)}${hintsForHost(text, group[0]?.host, style)}`;
   });
 }
 

@@ -8,7 +8,7 @@ import { paintAction } from './style.ts';
 const MIN_COLLAPSED = 3;
 
 const INSTALLED = /(^|\/)node_modules\/@rolecall\/|\/[0-9a-f]{64}\/library\/[^/]+\.mjs$/;
-/** Where the bundled roles and the SDK are if the program runs from its repository. */
+/** The directories of the bundled roles and the SDK, if the program runs from its repository. */
 const CHECKED_OUT = ['roles/', 'packages/roles/'].map((path) => join(import.meta.dirname, '../../../..', path));
 
 const isBundled = (file: string): boolean =>

@@ -6,6 +6,7 @@ import { failedResultOf, warningsOf } from '@rolecall/protocol/run-result';
 import type { RunView } from '@rolecall/protocol/run-view';
 import { pasteable } from '../hints/pasteable.ts';
 import { describeFault } from '../print-error.ts';
+import { hintsForHost } from './hints-for-host.ts';
 import { preflightTable } from './preflight-text.ts';
 import { printable } from './printable.ts';
 import { resumeHint } from './resume-hint.ts';
@@ -69,7 +70,7 @@ function faultBlocks(run: RunView, style: Style): readonly string[] {
   return [...groups.values()].map((indexes) => {
     const group = indexes.flatMap((i) => faults[i] ?? []);
     const titles = foldNames(group.map(({ title }) => title));
-    return `${paintOutcome(style, group[0]?.outcome ?? 'failed')} ${titles}${texts[indexes[0] ?? 0]}`;
+    return `${paintOutcome(style, group[0]?.outcome ?? 'failed')} ${titles}${hintsForHost(texts[indexes[0] ?? 0] ?? '', group[0]?.host, style)}`;
   });
 }
 

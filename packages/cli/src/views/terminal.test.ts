@@ -1,6 +1,7 @@
 import type { RunEvent } from '@rolecall/protocol';
 import { emptyRun, follow, type RunView } from '@rolecall/protocol/run-view';
 import { describeFault } from '../print-error.ts';
+import { hintsForHost } from './hints-for-host.ts';
 import { planText } from './plan-text.ts';
 import { recapText } from './recap.ts';
 import { PLAIN } from './style.ts';
@@ -50,4 +51,10 @@ test('lists every file with --diff and in a pipe', () => {
 test('shows the last state of a progress meter, and escapes other control characters', () => {
   const fault = { code: 'command_failed', message: 'failed', lastLines: ['10%\r90%\x07\r'] };
   expect(describeFault(fault)).toBe('failed\n  | 90%\\x07');
+});
+
+test('a hint that several hosts share names one of them', () => {
+  const text = '<host> was never enrolled\n  run: controller --context prod enroll --host <host>';
+  expect(hintsForHost(text, 'db-1', terminal)).toMatch(/^<host> was .*\n.* --host db-1\n.*shown for db-1/);
+  expect(hintsForHost(text, 'db-1', PLAIN)).toBe(text);
 });

@@ -20,6 +20,6 @@ export function refuseUndecided(query: string, hosts: readonly HostName[]): void
   throw new ControllerError(
     'undecided_hosts',
     `cannot tell whether "${query}" matches ${names}: a fact in it is missing or cannot be compared.`,
-    { hint: `Find the reason with: controller facts ${hosts[0]}. To leave these hosts out, ${exclude}` },
+    { hint: `Find the reason with \`controller facts ${hosts[0]}\`. To leave these hosts out, ${exclude}` },
   );
 }

@@ -266,7 +266,7 @@ describe('a lock kept for a job with an unknown result', () => {
     expect(outcomes(next)).toMatchObject({ 'db.schema@-': 'skipped', 'db.data@-': 'skipped', 'db.bucket@-': 'ok' });
     expect(all(next, 'ended').find(({ instance }) => instance === 'db.schema@-')?.fault).toMatchObject({
       code: 'locked',
-      hint: expect.stringContaining('controller jobs done db.data | controller jobs retry db.data'),
+      hint: expect.stringContaining('controller jobs done db.data or controller jobs retry db.data'),
     });
   });
 

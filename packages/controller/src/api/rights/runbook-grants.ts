@@ -37,9 +37,10 @@ export async function grantsForRunbook(
   if (naming.length > 0) return naming;
   if (general.length > 0) return general;
   const names = grants.flatMap(({ runbooks = [] }) => runbooks).join(', ');
+  const [, site, runbook] = /([\w-]+)\/([\w-]+)/.exec(names) ?? [];
   throw new ControllerError(
     'not_allowed',
     `${operator} may only use these runbooks: ${names}`,
-    names.includes('/') ? { hint: 'run SITE/NAME with: controller runbook NAME --site-name SITE' } : {},
+    site === undefined ? {} : { hint: `for example, run: controller runbook ${runbook} --site-name ${site}` },
   );
 }

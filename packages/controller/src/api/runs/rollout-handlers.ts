@@ -49,7 +49,7 @@ export function rolloutHandlers({ database, audit }: Services, runs: Runs): Hand
       const uses = isPaused ? [] : [...usesAtGate(log.state)];
       if (!isPaused && uses.length === 0) {
         throw new ControllerError('not_paused', `run ${run} is neither paused nor waiting at a manual gate`, {
-          hint: 'to see what it is waiting for, run: controller why INSTANCE',
+          hint: `to see what it is waiting for, run: controller runs show ${run} --follow`,
         });
       }
       if (expects !== undefined && `${expects.toSorted()}` !== `${uses.toSorted()}`)

@@ -18,6 +18,6 @@ export function checkLabelsInScope(
   throw new ControllerError(
     'not_allowed',
     `${operator} cannot relabel ${host}: it would no longer match ${where.join(' or ')}`,
-    { hint: 'keep the label, or ask an admin with access to all hosts to run: controller hosts label' },
+    { hint: 'keep the label, or ask an admin with access to all hosts to change it' },
   );
 }

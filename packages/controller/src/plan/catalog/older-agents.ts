@@ -84,7 +84,7 @@ export function refuseUnknown(
   if (name === undefined) return;
   throw new ControllerError('older_agent', `${kind} ${key}: the agent on ${host} is too old to support \`${name}\``, {
     at: source,
-    hint: 'upgrade it with: controller hosts upgrade',
+    hint: `upgrade it with: controller hosts upgrade ${host}`,
   });
 }
 

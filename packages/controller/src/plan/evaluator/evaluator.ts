@@ -17,6 +17,7 @@ import type { z } from 'zod';
 import type { Evaluations } from '../../store/content/evaluations.ts';
 import { Batches } from './batches.ts';
 import { describeEnd, refusal } from './exit-reason.ts';
+import { fillUse } from './fill-use.ts';
 import { LIMITS, type Limits } from './limits.ts';
 import { mapSources } from './map-sources.ts';
 import { codeOf, withPinnedHosts } from './pinned-hosts.ts';
@@ -168,7 +169,8 @@ class TwoProcesses implements Evaluator {
     const { line } = reply;
     if (line.is === 'error') {
       const at = (line.at === null ? undefined : this.#places.mendable(line.at)) ?? fallback;
-      throw refusal(line.message, at) ?? new ControllerError(line.code, line.message, { at });
+      const message = 'use' in call ? fillUse(line.message, call.use) : line.message;
+      throw refusal(message, at) ?? new ControllerError(line.code, message, { at });
     }
     const schema: z.ZodType = evaluatorAnswers[call.call];
     const parsed = compileWhenHot(schema).safeParse(line.value);

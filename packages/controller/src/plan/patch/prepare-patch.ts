@@ -13,6 +13,7 @@ import {
   type UseName,
 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import { exposuresIn, findVulnerabilities } from '../../query/vulnerabilities.ts';
@@ -53,7 +54,7 @@ export async function preparePatch(deps: PlanDeps, { patch, limit, isAway }: Pat
       'no_site',
       'no site has been applied yet, so the controller does not know which services run on these hosts',
       {
-        hint: 'to patch without considering services, run: controller run EXPRESSION -- apt-get upgrade -y',
+        hint: `to patch without considering services, run: controller run ${quoteIfNeeded(limit ?? '*')} -- apt-get upgrade -y`,
       },
     );
   }
@@ -139,7 +140,7 @@ async function nodeOf(
 const agentTooOld = (host: HostName): Fault => ({
   code: 'older_agent',
   message: `the agent on ${host} is too old to support patching`,
-  hint: 'upgrade it with: controller hosts upgrade',
+  hint: `upgrade it with: controller hosts upgrade ${host}`,
 });
 
 const declared = (kind: string, key: string, params: Declared['params']): Declared => ({

@@ -12,6 +12,7 @@ import { recipeTitle, titleOfHolder } from '@rolecall/protocol/recipe-title';
 import type { Services } from '../../contract/services.ts';
 import { departedMembers } from '../../store/applied/departed-members.ts';
 import { heldLocks } from '../../store/runs/locks.ts';
+import { fillUse } from '../evaluator/fill-use.ts';
 import { isRecipe } from './holder.ts';
 import { refuseAbsent } from './refuse-absent.ts';
 import { refuseDrill } from './refuse-drill.ts';
@@ -37,7 +38,8 @@ export function roleWithRecipe(site: SiteDocument, request: RecipeRequest): Role
     return refuse('unknown_use', `site ${site.name} does not use ${use} (available: ${known})`);
   }
   const why = unsupportedReason(role, request);
-  if (why !== undefined) return refuse('no_recipe', `cannot run "${recipeTitle(request)}": ${why}`);
+  if (why !== undefined)
+    return refuse('no_recipe', `cannot run "${recipeTitle(request)}": ${fillUse(why, use, request.host)}`);
   const recipes = role.recipes ?? [];
   if (recipes.includes(recipe)) return role;
   const known = recipes.length === 0 ? 'it defines no recipes' : `available: ${recipes.join(', ')}`;

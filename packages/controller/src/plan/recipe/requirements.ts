@@ -33,7 +33,7 @@ function refuseOffline({ services }: PlanDeps, node: PreparedInstance): void {
     'away',
     `cannot run "${recipeTitle(node.step.request)}": ${titleOf(node.instance)} needs ${hosts.join(', ')}, which ${hosts.length === 1 ? 'is' : 'are'} offline`,
     {
-      hint: 'check host status with: controller hosts. A host that is not listed there is outside your access. If a host is permanently lost, abandon any unfinished recipe (see controller locks), then use controller replace',
+      hint: 'check host status with `controller hosts`. A host that is not listed there is outside your access. If a host is permanently lost, abandon any unfinished recipe (see controller locks), then use controller replace',
     },
   );
 }

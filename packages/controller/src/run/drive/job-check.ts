@@ -139,7 +139,7 @@ function unsettled({ job, isAway, found }: JobCheck, record: JobRecord | undefin
   const advice = isOffline
     ? `bring ${host} back online`
     : `check ${host} (controller runs logs ${run} ${name}@${host})`;
-  const hint = `${advice}, or record the outcome: controller jobs done ${name} | controller jobs retry ${name}`;
+  const hint = `${advice}, or record the outcome: controller jobs done ${name} or controller jobs retry ${name}`;
   return { is: 'stuck', outcome: 'unknown', fault: { code: 'job_unknown', message, hint } };
 }
 

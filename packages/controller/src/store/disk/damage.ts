@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { extname, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 
 /** Published packages contain JavaScript, and a clone runs the TypeScript. */
 const WORKER = join(import.meta.dirname, `integrity-worker${extname(import.meta.filename)}`);
@@ -18,4 +19,4 @@ export const damagedStore = (data: string, damage: string): ControllerError =>
   });
 
 export const restoreHint = (data: string): string =>
-  `Stop the controller, move ${data} aside, then run: controller data restore FILE --data ${data}`;
+  `Stop the controller, move ${data} aside, then run: controller data restore FILE --data ${quoteIfNeeded(data)}`;

@@ -156,7 +156,7 @@ export function restoreFromController(whole: Operation): Recipe {
     parts.length !== 2 * checksums.size ||
     parts.some((part) => part.startsWith(`${sealOf(use)}=`))
   )
-    refuse(`select a backup with --from, such as ${sealOf(use)}. To list them, run: controller backups`);
+    refuse(`select a backup with --from, such as ${sealOf(use)}. To list them, run: controller backups ${use}`);
   const fetch = ({ host, member, number }: Pair): readonly Step[] => {
     const sha256 = checksums.get(member) ?? '';
     const stamp = `${homeOf(use)}/transfer/${sha256}`;

@@ -5,6 +5,6 @@ type Name = 'BACKUP_ID' | 'BACKUP_DIRECTORY' | 'BACKUP_MANIFEST' | 'BACKUP_REPOS
 /** Reads a variable that the SDK's backup program passes to a role's commands. Throws if the command was run by hand. */
 export function backupVariable(name: Name, environment: NodeJS.ProcessEnv = process.env): string {
   const value = environment[name];
-  if (!value) throw new ProgramError(`${name} is not set: run controller backup or controller restore instead`);
+  if (!value) throw new ProgramError(`${name} is not set: use controller backup or controller restore instead`);
   return value;
 }

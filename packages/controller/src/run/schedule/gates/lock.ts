@@ -40,6 +40,6 @@ export function lockedForGood(instance: InstanceState, index: RoundIndex): Fault
     };
   }
   const job = titleOf(holder);
-  const hint = `bring its host back online, or record the outcome: controller jobs done ${job} | controller jobs retry ${job}`;
+  const hint = `bring its host back online, or record the outcome: controller jobs done ${job} or controller jobs retry ${job}`;
   return { code: 'locked', message: `${describe(obstacle)}, whose result is unknown`, hint };
 }
