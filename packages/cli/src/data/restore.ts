@@ -21,7 +21,8 @@ export async function restoreData(context: Context, file: string, options: Resto
   const { name, source, checkOrigin, end } = await openBackup(context, file, options);
   const { newHosts = false } = options;
   const restored = await restoreBackup(data, name, source, database, { checkOrigin, newHosts }).finally(end);
-  const databaseFlag = database === undefined ? '' : ` --database-file ${quoteIfNeeded(options.databaseFile ?? 'FILE')}`;
+  const databaseFlag =
+    database === undefined ? '' : ` --database-file ${quoteIfNeeded(options.databaseFile ?? 'FILE')}`;
   if (restored.warning !== undefined) context.stderr.write(`warning: ${restored.warning}\n`);
   context.stdout.write(restoredText(data, restored, databaseFlag, newHosts));
 }
