@@ -86,7 +86,7 @@ export const sessionRoutes = {
 const signInError = (credentials: z.infer<typeof SignIn>): ControllerError =>
   'token' in credentials
     ? new ControllerError('no_operator', 'the controller does not recognise this token', {
-        hint: 'create one with: controller tokens create NAME --access view',
+        hint: 'create one with: controller tokens create viewer --access view',
       })
     : new ControllerError('no_operator', 'this link has already been used or is more than a minute old', {
         hint: 'run controller web again',

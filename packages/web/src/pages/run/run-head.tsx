@@ -5,6 +5,7 @@ import { shellLine } from '@rolecall/protocol/shell-quote';
 import type { ComponentChildren } from 'preact';
 import { Ago } from '../../parts/ago.tsx';
 import { ErrorBox } from '../../parts/error-box.tsx';
+import { hintText } from '../../parts/hint-text.ts';
 import { StatusLabel } from '../../parts/status-label.tsx';
 import { durationOf } from '../../parts/time.ts';
 import { commitText } from '../sites/versions-part.tsx';
@@ -140,7 +141,8 @@ function Findings({ view: { preflight, notes } }: { readonly view: RunView }) {
         {preflight.map(({ severity, host, use, what, measured, wanted, todo }, i) => (
           <li key={i}>
             <span class={severity === 'error' ? 'is-failed' : 'is-changed'}>{severity}</span>{' '}
-            {[host, use].filter((part) => part !== null).join(' ')} {what}: {measured}, expected {wanted}. {todo}
+            {[host, use].filter((part) => part !== null).join(' ')} {what}: {measured}, expected {wanted}.{' '}
+            {todo && hintText(todo)}
           </li>
         ))}
         {notes.map(({ about, note }, i) => (

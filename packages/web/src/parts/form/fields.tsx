@@ -1,5 +1,6 @@
 import type { FormField } from '@rolecall/protocol';
 import { useContext, useId, useState } from 'preact/hooks';
+import { hintText } from '../hint-text.ts';
 import { FormErrors } from './form.tsx';
 import { inputNameOf, type Values } from './values.ts';
 
@@ -78,7 +79,7 @@ export function FieldMessage({ name }: Pick<Props, 'name'>) {
   if (fault === undefined) return null;
   return (
     <p class="field-error" role="alert">
-      {fault.message} {fault.hint && <span class="hint">{fault.hint}</span>}
+      {fault.message} {fault.hint && <span class="hint">{hintText(fault.hint)}</span>}
     </p>
   );
 }
