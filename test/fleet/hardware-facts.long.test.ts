@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { enrol, out, startFleet, until } from './harness/fleet.ts';
 import { longTest } from './harness/one-role.ts';
 
@@ -15,7 +16,15 @@ longTest("a virtual machine's hardware facts agree with lscpu, lsblk and dmideco
   await run('apt-get', 'install', '-qy', 'dmidecode');
   await enrol(fleet.controller, fleet.host('vm-1'));
   const read = async () => JSON.parse((await fleet.cli(['facts', 'vm-1'])).stdout);
-  await until('the hardware is known', async () => 'bios' in (await read()).hardware, 900_000);
+  await until(
+    'the hardware is known',
+    async () => {
+      // Polling faster would starve an emulated processor.
+      await sleep(10_000);
+      return 'bios' in (await read()).hardware;
+    },
+    900_000,
+  );
   const { cpu, disks, hardware, mem } = await read();
 
   const lscpu = await run('lscpu');

@@ -11,9 +11,9 @@ import { openActivity } from '../facts/activity/activity.ts';
 import {
   gatherDetails,
   gatherFacts,
+  hardwareAttempts,
   hashFacts,
   installedPackages,
-  readHardware,
   storedHardware,
 } from '../facts/index.ts';
 import { answerAsk } from '../facts/probes/index.ts';
@@ -50,14 +50,14 @@ export async function run(): Promise<void> {
   const program = [process.execPath, process.argv[1] ?? ''] as const;
   const runner = installRunner(program, settings.stateFolder, log);
   const folders = { state: settings.stateFolder, memory: settings.runFolder };
-  const hardware = { file: join(settings.stateFolder, 'hardware.json') };
+  const inventory = { file: join(settings.stateFolder, 'hardware.json') };
+  let hardware = storedHardware(inventory);
   const agent = startAgent({
     settings,
     ...(await openHost({ folders, runner, agent: program })),
     providers,
     // The tunnel's source address is loopback, which is of no use to other hosts.
-    gatherFacts: (address) =>
-      gatherFacts({ hardware: storedHardware(hardware), ...(address === undefined || isTunnelled ? {} : { address }) }),
+    gatherFacts: (address) => gatherFacts({ hardware, ...(address === undefined || isTunnelled ? {} : { address }) }),
     listSources: async () =>
       isTunnelled ? { unknown: 'only an installed agent reports source packages' } : readSourcePackages(log),
     hashFacts,
@@ -76,9 +76,11 @@ export async function run(): Promise<void> {
   for (const watch of [watchPackages, watchLists]) watch(() => void agent.gather());
   setInterval(() => void agent.gather(true), jittered(FACTS_POLL_MS, Math.random)).unref();
   // This takes seconds, so it runs in a child process and only once per boot.
-  await readHardware(hardware);
-  await agent.gather();
-  releaseMemoryWhenIdle();
+  for await (const result of hardwareAttempts(inventory)) {
+    hardware = result;
+    await agent.gather();
+    releaseMemoryWhenIdle();
+  }
 }
 
 function stopOnSignal(agent: Agent, log: Log): void {

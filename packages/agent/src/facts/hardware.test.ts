@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Facts } from '@rolecall/protocol';
-import { type HardwareOptions, readHardware, storedHardware } from './hardware.ts';
+import { type HardwareOptions, hardwareAttempts, readHardware, storedHardware } from './hardware.ts';
 
 let directory: string;
 const INVENTORY = {
@@ -59,6 +59,13 @@ test('reports a reason and caches nothing if the child fails, hangs or prints ga
   });
   expect(await readHardware(options(`console.log('{')`))).toHaveProperty('unknown');
   expect(readdirSync(directory)).toEqual(['boot_id']);
+});
+
+test('reports a timeout, and tries again with more time', async () => {
+  const slow = options(`setTimeout(() => console.log('${JSON.stringify(INVENTORY)}'), 500)`);
+  const results = [];
+  for await (const result of hardwareAttempts(slow, [1, 60_000, 60_000])) results.push(result);
+  expect(results).toEqual([{ unknown: 'the hardware inventory timed out' }, INVENTORY]);
 });
 
 test('gathers again if the cached result is truncated', async () => {

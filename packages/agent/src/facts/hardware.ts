@@ -37,6 +37,21 @@ export async function readHardware(options: HardwareOptions): Promise<Hardware> 
   }
 }
 
+/** The child has the lowest priority, so it can take far longer on a busy host. */
+const ATTEMPT_TIMEOUTS_MS = [60_000, 300_000, 1_500_000];
+
+/** Yields the result of each attempt to read the inventory, until one succeeds. */
+export async function* hardwareAttempts(
+  options: HardwareOptions,
+  timeouts = ATTEMPT_TIMEOUTS_MS,
+): AsyncIterable<Hardware> {
+  for (const timeoutMs of timeouts) {
+    const hardware = await readHardware({ ...options, timeoutMs });
+    yield hardware;
+    if (!('unknown' in hardware)) return;
+  }
+}
+
 async function runChild(options: HardwareOptions): Promise<Hardware> {
   const [program = process.execPath, ...args] = options.argv ?? [process.execPath, process.argv[1] ?? '', 'hardware'];
   const { stdout } = await promisify(execFile)(program, args, {
