@@ -30,7 +30,7 @@ const controller =
   };
 
 function clientWith(options: GlobalOptions, timeout = '5m') {
-  const credentials = { token: join(data, 'operator.token'), ca: join(data, 'ca/ca.crt') };
+  const credentials = { tokenFile: join(data, 'operator.token'), ca: join(data, 'ca/ca.crt') };
   const environment = { XDG_CACHE_HOME: data, ROLECALL_TIMEOUT: timeout };
   const { stdout, stderr } = process;
   return openClient({ stdout, stderr, environment, options: { ...credentials, ...options } });

@@ -9,3 +9,9 @@ test('the suggested command shows no password, and does not run without it', () 
   expect(paste({})).toBe('');
   expect(paste({ EXTRA_VARS_1: 'b=2' })).toBe('controller ansible-playbook site.yml -e a=1 -e @secrets.yml -e b=2\n');
 });
+
+test('the suggested command reaches the same controller', () => {
+  expect(fallbackText('site.yml', {}, true, { context: 'prod', tokenFile: 'ci' })).toContain(
+    'controller --context prod --token-file ci ansible-playbook site.yml',
+  );
+});

@@ -42,8 +42,8 @@ export function fallbackText(
     ...flag('--check', !applies),
     ...flag('--diff', options.diff),
   ];
-  const connection = (['controller', 'context', 'data', 'token', 'ca'] as const).flatMap((name) =>
-    each(`--${name}`, global[name]),
+  const connection = (['controller', 'context', 'data', 'tokenFile', 'ca'] as const).flatMap((name) =>
+    each(name === 'tokenFile' ? '--token-file' : `--${name}`, global[name]),
   );
   const hidden = (options.extraVars ?? []).filter((values) => MAY_BE_SECRET.test(values));
   // The shell stops if the variable is not set, so a pasted command never runs without the values.
