@@ -1,4 +1,5 @@
 import type { Grant, Sha256, Tag } from '@rolecall/protocol';
+import { until } from '../fleet/harness/fleet.ts';
 import { Environments, planRequest, STAGING } from './environments.ts';
 
 const GRANT: Grant = {
@@ -9,9 +10,10 @@ const GRANT: Grant = {
 let fleet: Environments;
 let staging: string;
 let borrowing: Sha256;
+let now = Date.now();
 
 beforeAll(async () => {
-  fleet = await Environments.open();
+  fleet = await Environments.open({ now: () => now });
   staging = await fleet.token('stage', GRANT);
   for (const name of ['staging/password', 'prod/password']) {
     await fleet.call('secrets.set', { name, value: btoa(`the value of ${name}`) });
@@ -162,6 +164,14 @@ describe('a role with jobs that also runs on another host', () => {
     });
     await expect(apply({ text: '2' })).rejects.toThrow('stage may not run jobs of shop');
     expect((await assigned()).filter((id) => id.includes('index'))).toEqual([]);
+  });
+
+  test("does not run that job when the controller repairs the operator's version", async () => {
+    fleet.hosts['staging-1'].agent.alter('file:/etc/shop');
+    const nightly = { name: 'nightly', cron: '0 0 * * *', timeZone: 'UTC', missed: 'run', overlap: 'skip' };
+    now = (await fleet.call('schedules.set', { ...nightly, task: { is: 'drift' } })).next;
+    await until('the schedule has run', async () => (await fleet.call('schedules.list', {}))[0]?.last !== undefined);
+    expect(await assigned()).toEqual([expect.stringContaining('shop@staging-1')]);
   });
 });
 

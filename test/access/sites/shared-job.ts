@@ -5,6 +5,7 @@ const params = z.object({ text: z.string().default('1'), schema: z.string().defa
 const shop = defineRole({
   name: 'shop',
   params,
+  repairsDrift: true,
   resources: ({ params }) => [file('/etc/shop', { content: params.text })],
   jobs: ({ params }) => [
     job('migrate', { key: params.schema, run: [act.command(['migrate'])] }),

@@ -22,7 +22,7 @@ import {
 import { commit, type StoreWrite } from '../../store/core/commit.ts';
 import { claimLocks, dropKept, dropLocks, keepLocks, LocksTaken } from '../../store/runs/locks.ts';
 import { eventsOf } from '../../store/runs/runs.ts';
-import { isRecordedAsDone, sharedUseError, sharedUses } from '../prepare/shared-jobs.ts';
+import { isRecordedAsDone, limitedOperatorOf, sharedUseError, sharedUses } from '../prepare/shared-jobs.ts';
 import { asHolder, holderOf } from '../schedule/locks.ts';
 import type { RoundIndex } from '../schedule/round-index.ts';
 import type { InstanceState } from '../state/instance-state.ts';
@@ -214,10 +214,10 @@ export class JobWork {
   async #checkScope({ job }: JobState, found: PreparedInstance, isDone: boolean): Promise<void> {
     const { planning, prepared, log } = this.#deps;
     const { database, hub } = planning.services;
-    const limited = log.state.created?.scopes?.find(({ within }) => within !== undefined);
+    const limited = await limitedOperatorOf(database, log.state.created);
     if (limited === undefined || (isDone && (await isRecordedAsDone(database, prepared, found)))) return;
     const shared = await sharedUses(database, prepared, (host) => hub.isOutOfScope?.(host) === true);
-    if (shared.has(job.use)) throw sharedUseError(limited.operator, job.use, prepared.site.name);
+    if (shared.has(job.use)) throw sharedUseError(limited, job.use, prepared.site.name);
   }
 
   /** Returns a wait step's remaining time in milliseconds, counted from its start even across controller restarts. */

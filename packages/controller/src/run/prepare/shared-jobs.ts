@@ -1,9 +1,22 @@
-import type { HostName } from '@rolecall/protocol';
+import type { HostName, RunEventOf } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { type Prepared, type PreparedInstance, recordOfJob } from '../../plan/index.ts';
 import { appliedOf } from '../../store/applied/applied.ts';
 import type { Database } from '../../store/core/database.ts';
+import { createdOf } from '../../store/runs/runs.ts';
+
+/** Returns the operator whose limit on hosts an apply has, if any. An approver's limit does not count. */
+export async function limitedOperatorOf(
+  database: Database,
+  created: RunEventOf<'created'> | null,
+): Promise<string | undefined> {
+  const scope = created?.scopes?.find(({ within }) => within !== undefined);
+  if (scope !== undefined || created?.within === undefined) return scope?.operator;
+  // When the controller repeats an operator's version, the limit is in its plan and not in the scopes.
+  const plan = (created.plan && (await createdOf(database, created.plan))) || created;
+  return plan.within && (plan.scopes?.[0] ?? plan).operator;
+}
 
 /** Returns the uses that are applied or declared on a host outside an operator's scope. */
 export async function sharedUses(
