@@ -1,3 +1,4 @@
+import { ResourceError } from './contract/error.ts';
 import { FakeHost, type Given } from './fake-host.ts';
 import { NO_EFFECT } from './host/kernel.ts';
 import { type KnownKind, kinds } from './kinds.ts';
@@ -40,6 +41,7 @@ test.each<[KnownKind, string | undefined, object, Given, object | 'removed' | un
 
 test.each<[KnownKind, object, object]>([
   ['sysctl', { name: 'vm.swappiness', value: '1' }, { name: 'vm.swappiness', value: '60' }],
+  ['sysctl', { name: 'vm.missing', value: '1' }, { name: 'vm.swappiness', value: '0x3c' }],
   ['hugepages', { enabled: 'never' }, { enabled: 'always' }],
   ['kernelModule', { name: 'overlay', blacklist: true }, { name: 'overlay' }],
   ['swap', { path: '/swap', on: true, sizeMiB: 64 }, { path: '/swap', on: false }],
@@ -89,6 +91,22 @@ test.each([
   expect(await affects('unit', changed, given('enabled'))).toEqual([expect.stringContaining(`reenable ${id}`)]);
   expect(await affects('unit', changed, given('disabled'))).toEqual([]);
   expect(await affects('unit', { name, content: wantedBy('old') }, given('enabled'))).toEqual([]);
+});
+
+test('unit names itself when D-Bus returns only the requested properties', async () => {
+  const name = 'a.service';
+  const all = Object.entries({ Id: name, UnitFileState: 'enabled' });
+  const units = async (_: readonly string[], properties: readonly string[]) =>
+    new Map([[name, new Map(all.filter(([property]) => properties.includes(property)))]]);
+  const host = Object.assign(new FakeHost({ files: { [`/usr/lib/systemd/system/${name}`]: '' } }), { units });
+  const change = planned('unit', { name, content: '[Install]\nWantedBy=new.target\n' });
+  expect(await providers.unit.affects?.(host, change)).toEqual([expect.stringContaining(`reenable ${name}`)]);
+});
+
+test('a directory that is too large to list counts as not empty', async () => {
+  const list = () => Promise.reject(new ResourceError('folder_too_large', 'too many entries'));
+  const host = Object.assign(new FakeHost(FULL), { list });
+  expect(await providers.absent.unsaved?.(host, planned('absent', { path: '/srv/a' }, {}))).toBe(CONTENTS);
 });
 
 test('mysqlDatabase warns about a new collation only if it has tables', async () => {

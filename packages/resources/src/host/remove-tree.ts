@@ -1,3 +1,4 @@
+import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import { runChecked } from './checked.ts';
 import { requireRootOwnedPath } from './own-path.ts';
@@ -6,8 +7,14 @@ import { requireRootOwnedPath } from './own-path.ts';
 const TIMEOUT_MS = 3_600_000;
 
 /** Returns true if `path` is a non-empty directory. */
-export const isNonEmptyDirectory = async (host: Host, path: string): Promise<boolean> =>
-  (await host.stat(path))?.type === 'directory' && (await host.list(path)).length > 0;
+export async function isNonEmptyDirectory(host: Host, path: string): Promise<boolean> {
+  try {
+    return (await host.stat(path))?.type === 'directory' && (await host.list(path)).length > 0;
+  } catch (error) {
+    if (error instanceof ResourceError && error.code === 'folder_too_large') return true;
+    throw error;
+  }
+}
 
 /**
  * Removes a directory recursively without crossing mount points. Throws if a user other than root could swap one of its

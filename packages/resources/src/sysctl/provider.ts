@@ -98,8 +98,10 @@ async function affects(host: Host, { params, state, going, back }: PlannedWrite<
   const { name } = params;
   const value = normalize(params.value);
   const live = await kernelValue(host, name);
-  if (live === undefined && !going && back === undefined)
-    return (await readKey(host, name)) === value ? [] : [NO_EFFECT];
+  if (live === undefined && !going && back === undefined) {
+    const inherited = await readKey(host, name);
+    return inherited !== null && isSameValue(name, value, inherited) ? [] : [NO_EFFECT];
+  }
   if (typeof live !== 'string') return [];
   if (back !== undefined)
     return interfaceGlob(name, value) ? ['redirects stay off on existing interfaces until the next boot'] : [];

@@ -81,7 +81,7 @@ export async function installWarnings(
   if (!isTemplate && (before ?? dropIn) !== undefined) return [];
   const previous = before ?? (dropIn === undefined ? await linkedTextAt(host, `/usr/lib/systemd/system/${name}`) : '');
   if (previous === undefined || installSettings(previous).join() === installSettings(content).join()) return [];
-  const units = await showUnits(host, [name.replace('@.', '@*.')], ['UnitFileState']);
+  const units = await showUnits(host, [name.replace('@.', '@*.')], ['Id', 'UnitFileState']);
   const enabled = new Set(
     [...units.values()].filter((unit) => unit.get('UnitFileState') === 'enabled').map((unit) => unit.get('Id')),
   );
