@@ -12,6 +12,8 @@ const quota = (cpu: string, namespace?: string): string =>
     metadata: { name: 'a', namespace },
     spec: { hard: { cpu } },
   });
+const secret = (fields: object): string =>
+  JSON.stringify({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'a', namespace: 'shop' }, ...fields });
 
 test.each<[string, NonNullable<Given['commands']>, readonly string[]]>([
   ['normalised by the server', [], []],
@@ -19,6 +21,15 @@ test.each<[string, NonNullable<Given['commands']>, readonly string[]]>([
     'edited',
     [{ argv: [...KUBECTL, 'get', '…'], stdout: quota('2', 'shop') }],
     ['ResourceQuota/shop/a was changed outside Helm, including spec.hard.cpu'],
+  ],
+  [
+    'a Secret with an unset value',
+    [
+      { argv: [...KUBECTL, 'patch', '…'], stdout: secret({ stringData: { token: null } }) },
+      { argv: [...KUBECTL, 'get', '…'], stdout: secret({ data: { token: '' } }) },
+      { argv: [...KUBECTL, 'apply', '…'], stdout: secret({ data: { token: btoa('null') } }) },
+    ],
+    [],
   ],
   ['deleted', [{ argv: [...KUBECTL, 'get', '…'] }], ['ResourceQuota a was deleted outside Helm']],
   [

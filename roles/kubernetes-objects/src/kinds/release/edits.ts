@@ -4,7 +4,7 @@ import { dryRun } from '../object/dry-run.ts';
 import { fieldsOf } from '../object/fields.ts';
 import { BATCH_SIZE, liveObjects } from '../object/inspect.ts';
 import { type Cluster, isNotInstalled, kubectl } from '../object/kubectl.ts';
-import { encoded, isSame, type Json, type KubeObject, nameOf } from '../object/manifest.ts';
+import { encoded, isObject, isSame, type Json, type KubeObject, nameOf } from '../object/manifest.ts';
 import { helm, type ReleaseRef } from './helm.ts';
 
 const MAX_WARNINGS = 10;
@@ -41,8 +41,12 @@ async function renderedObjects(host: Host, ref: ReleaseRef): Promise<readonly Ku
   const json = await host.query(kubectl(ref.kubeconfig, ...TO_JSON), { input: yaml.stdout });
   if (isNotInstalled(json)) throw new Error('kubectl is not installed');
   if (!succeeded(json)) throw new Error('kubectl cannot parse the output of helm get manifest');
-  return json.stdout.split('\n').flatMap((line) => (line === '' ? [] : [encoded(JSON.parse(line))]));
+  return json.stdout.split('\n').flatMap((line) => (line === '' ? [] : [encoded(JSON.parse(line, withoutNulls))]));
 }
+
+/** A chart renders an unset value as null, which `encoded` would turn into the text "null". */
+const withoutNulls = (_key: string, value: Json): Json =>
+  isObject(value) ? Object.fromEntries(Object.entries(value).filter(([, member]) => member !== null)) : value;
 
 function inNamespace(object: KubeObject, namespace: string | undefined): KubeObject {
   const { namespace: _, ...metadata } = object.metadata;
