@@ -20,7 +20,7 @@ const CHECKS = [
   'response_schema_conformance',
 ];
 
-/** These methods take away or occupy what the others work on, so they are fuzzed last. */
+/** These methods remove or block the targets of the others, so they are fuzzed last. */
 const DESTRUCTIVE = '(revoke|remove|seenBy|writeOnly|prune|windows.set|schedules.set|ansible.reserve)$';
 
 async function createTargets(fleet: Environments): Promise<Targets> {
@@ -72,6 +72,7 @@ await once(proxy, 'listening');
 
 for (const filter of ['--exclude-path-regex', '--include-path-regex']) {
   const args = [
+    `--config-file=${join(import.meta.dirname, 'schemathesis.toml')}`,
     ...['run', 'openapi.json', `--url=http://127.0.0.1:${(proxy.address() as AddressInfo).port}`, filter, DESTRUCTIVE],
     ...[`--header=Authorization: Bearer ${controller.operator}`, `--checks=${CHECKS.join()}`],
     ...[`--seed=${process.env.FUZZ_SEED ?? 1}`, `--max-examples=${process.env.FUZZ_EXAMPLES ?? 25}`],

@@ -13,7 +13,7 @@ beforeAll(async () => {
   await fleet.apply(await fleet.upload('versions', parameters), undefined, { parameters });
   const { folder } = fleet.controller;
   writeFileSync(join(folder, 'openapi.json'), (await fleet.controller.ask('GET', '/openapi.json')).text);
-  // The generator only warns about the parts of a document that it leaves out.
+  // The generator only warns about the parts of a document that it omits.
   const options = [
     '--path=openapi.json',
     '--meta=none',

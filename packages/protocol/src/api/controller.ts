@@ -22,7 +22,7 @@ export const controllerRoutes = {
       disk: z.strictObject({ state: z.enum(['ok', 'low', 'full']), freeBytes: z.number() }).optional(),
     }),
   ),
-  /** Returns those of the hashes whose content the controller does not have. */
+  /** Returns the given hashes whose content the controller does not have. */
   'blobs.missing': answers('operate', z.strictObject({ hashes: z.array(Sha256).max(1_000) }), z.array(Sha256)),
   /** Stores a new version of a secret. The value is base64-encoded. */
   'secrets.set': answers(

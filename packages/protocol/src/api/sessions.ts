@@ -19,7 +19,7 @@ export type SessionRow = z.infer<typeof SessionRow>;
 export const sessionRoutes = {
   /** Lists the signed-in sessions. */
   'sessions.list': answers('admin', z.strictObject({}), z.array(SessionRow)),
-  /** Signs a session out. */
+  /** Ends a session. */
   'sessions.end': answers('admin', z.strictObject({ id: z.string().max(64) }), z.strictObject({ ended: z.boolean() })),
   /** Lists the grants of the identity provider's groups. */
   'groups.list': answers(

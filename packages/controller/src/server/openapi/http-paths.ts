@@ -25,7 +25,7 @@ function queryParameters(query: z.ZodObject): readonly object[] {
   });
 }
 
-/** The routes outside `/api` that scripts use. Those of agents, relays and the web console are internal. */
+/** The routes outside `/api` that scripts use. Routes for agents, relays and the web console are internal. */
 export const HTTP_PATHS = {
   '/openapi.json': {
     get: {
@@ -40,7 +40,7 @@ export const HTTP_PATHS = {
     get: {
       operationId: 'health.leader',
       tags: ['monitoring'],
-      description: 'Tells a load balancer whether this controller serves requests.',
+      description: 'Reports whether this controller serves requests, for load balancers.',
       security: [],
       responses: {
         200: { description: 'It is the leader.', ...json(reference('LeaderHealth')) },

@@ -6,13 +6,13 @@ export const json = (schema: Schema): object => ({ content: { 'application/json'
 
 export const WARNINGS = {
   [WARNINGS_HEADER]: {
-    description: 'What the `cve` facts in the request do not cover, as a JSON array of strings.',
+    description: 'Warnings about the coverage of `cve` facts in the request, as a JSON array of strings.',
     schema: { type: 'string' },
   },
 };
 
 const MEANINGS: Readonly<Record<400 | 429 | 503 | (typeof STATUS)[keyof typeof STATUS], string>> = {
-  400: 'The request is invalid, or cannot be carried out. `error.code` gives the reason.',
+  400: 'The request is invalid, or was refused. `error.code` gives the reason.',
   401: 'The token is missing, unknown, expired or revoked.',
   403: 'The token does not allow this request.',
   404: 'The request refers to something that does not exist.',
@@ -34,6 +34,9 @@ export const ERROR_RESPONSES = Object.fromEntries(
 );
 
 /** The error responses of an operation. */
-export const ERRORS = Object.fromEntries(
-  Object.keys(MEANINGS).map((status) => [status, { $ref: `#/components/responses/Error${status}` }]),
-);
+export const ERRORS = {
+  ...Object.fromEntries(
+    Object.keys(MEANINGS).map((status) => [status, { $ref: `#/components/responses/Error${status}` }]),
+  ),
+  431: { description: 'The URL and the headers are too long.' },
+};
