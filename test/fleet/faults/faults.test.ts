@@ -66,6 +66,7 @@ test.each<[string, string[][]]>([
   ['Fix the cause, then run: controller replace etcd@h2 h4', [['replace', 'etcd@h2', 'h4', '-y']]],
   ['controller replace etcd@h2 NEW-HOST', []],
   ['controller jobs done etcd.x, or controller jobs retry etcd.x.', [['jobs', 'retry', 'etcd.x']]],
+  ['repeat any that changed this data, for example: controller jobs retry etcd.x', []],
   ['abandon it with: controller locks release cluster:etcd:topology', []],
 ])('"%s" advises %j', (message, commands) => {
   expect(advisedCommands(message, ['h1', 'h2', 'h4'])).toEqual(commands);

@@ -21,7 +21,8 @@ export interface Outcome {
  */
 export function advisedCommands(output: string, hosts: readonly string[]): readonly (readonly string[])[] {
   const recipes = output.matchAll(/controller replace ([\w-]+@([\w-]+))(?: ([\w[<-]+))?/g);
-  const jobs = output.matchAll(/controller jobs retry ([\w.@-]*\w)/g);
+  // A restore's warning names a job only as an example.
+  const jobs = output.matchAll(/(?<!for example: )controller jobs retry ([\w.@-]*\w)/g);
   return [
     ...[...jobs].map(([, job = '']) => ['jobs', 'retry', job]),
     ...[...recipes].flatMap(([, member = '', host = '', next = '']) =>

@@ -52,3 +52,23 @@ test("fills in the site, and leaves prose and a command's output alone", async (
     "run: controller --context prod upgrade db --site 'my site.ts' --set version=5",
   ]);
 });
+
+test.each([
+  "--set reason='errors from controller hosts'",
+  String.raw`--set 'motd=don'\''t edit; run controller apply SITE'`,
+])('does not rewrite the value in %s', async (option) => {
+  const invocation = { ...(await invoke('--context prod apply')), site: ['site.ts', option] };
+  expect(completeHints(`run: controller runbook a ${option}, or controller plan SITE`, invocation)).toBe(
+    `run: controller --context prod runbook a ${option}, or controller --context prod plan site.ts ${option}`,
+  );
+});
+
+test.each(['ask another operator to run: ', 'An admin can allow it: ', 'have an admin run `', 'as an admin: '])(
+  "omits the user's token after: %s",
+  async (intro) => {
+    const invocation = await invoke('--controller https://c --token-file mine apply');
+    expect(completeHints(`${intro}controller hosts`, invocation)).toBe(
+      `${intro}controller --controller https://c hosts`,
+    );
+  },
+);

@@ -40,6 +40,14 @@ export const NEED_A_SERVER: readonly string[] = [...START_A_CONTROLLER, 'web', '
 /** A placeholder for the site file. In other commands, SITE is a name. */
 const SITE_FILE = /(?<=controller (?:plan|apply|preflight|destroy) |controller \w+ [\w@. -]+ --site )(?:SITE|FILE)\b/g;
 
+/** An option's quoted value is the user's text, even if it looks like a command. */
+const QUOTED_VALUE = /--[a-z-]+ (?:[^\s=']+=)?(?:'[^']*'|\\')+/g;
+/** Introduces a command that the user's own token may not run. */
+const FOR_SOMEONE_ELSE = /\b(?:an admin|another operator)[a-z :`]{1,20}$/i;
+
+const isInValue = (text: string, at: number): boolean =>
+  text.matchAll(QUOTED_VALUE).some(({ 0: value, index }) => index < at && at < index + value.length);
+
 const quote = (value: unknown): string => quoteIfNeeded(printable(String(value)));
 
 function argumentsFor(command: Command, names: readonly string[]): readonly string[] {
@@ -82,12 +90,17 @@ function completeStart(name: string, invocation: Invocation): readonly string[] 
 /** Adds an invocation's options and site to the commands that a message suggests. */
 export function completeHints(message: string, invocation: Invocation): string {
   return message
-    .replace(SITE_FILE, (placeholder) => invocation.site.join(' ') || placeholder)
+    .replace(SITE_FILE, (placeholder, at: number) =>
+      isInValue(message, at) ? placeholder : invocation.site.join(' ') || placeholder,
+    )
     .replace(HINT_START, (start, name: string, at: number, text: string) => {
+      if (isInValue(text, at)) return start;
       // --standalone would start a controller in the directory that has to be empty.
       if (text.startsWith('controller data restore', at)) return start;
+      const isOwn = !FOR_SOMEONE_ELSE.test(text.slice(0, at));
       const words = completeStart(name, {
         ...invocation,
+        connection: invocation.connection.filter((option) => isOwn || !option.startsWith('--token-file ')),
         isStandalone: invocation.isStandalone || start.includes('--standalone'),
       });
       return words === undefined ? start : `controller ${words.join(' ')}`;

@@ -1,10 +1,13 @@
 // Progress meters redraw their line after a carriage return. Passing that on would let a host overwrite our own text.
 
+/** Before closing punctuation, it is part of a name from a file with Windows line endings: `sh: make\r: not found`. */
+const REDRAW = /\r(?![:,)'"’])/;
+
 /** Keeps only the last state of each redrawn line. */
 export const lastFrame = (text: string): string =>
   text
     .split('\n')
-    .map((line) => line.split('\r').findLast((frame) => frame.trim() !== '') ?? '')
+    .map((line) => line.split(REDRAW).findLast((frame) => frame.trim() !== '') ?? '')
     .join('\n');
 
 /** Puts each state of a redrawn line on a line of its own, so that no output is lost. Use one for each stream. */

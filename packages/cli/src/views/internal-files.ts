@@ -14,10 +14,14 @@ const CHECKED_OUT = ['roles/', 'packages/roles/'].map((path) => join(import.meta
 const isBundled = (file: string): boolean =>
   INSTALLED.test(file) || CHECKED_OUT.some((directory) => resolve(file).startsWith(directory));
 
+/** A new drop-in overrides the host's existing settings, for example to turn on automatic reboots. */
+const HOST_SETTING = /^\/etc\/(?!systemd\/system\/).*\.d\//;
+
 /** `create` means that nothing is at the path, so nothing is overwritten. */
-const isNewInternalFile = ({ action, kind, reason, unknown, source }: Change): boolean =>
+const isNewInternalFile = ({ action, kind, key, reason, unknown, source }: Change): boolean =>
   action === 'create' &&
   ['file', 'directory'].includes(kind) &&
+  !HOST_SETTING.test(key) &&
   reason === undefined &&
   !unknown &&
   isBundled(source.file);

@@ -58,3 +58,13 @@ test('a hint that several hosts share names one of them', () => {
   expect(hintsForHost(text, 'db-1', terminal)).toMatch(/^<host> was .*\n.* --host db-1\n.*shown for db-1/);
   expect(hintsForHost(text, 'db-1', PLAIN)).toBe(text);
 });
+
+test("still lists a new file that overrides the host's settings", () => {
+  const path = '/etc/apt/apt.conf.d/90rolecall-upgrades';
+  expect(planText(runOf([...internal, change(path)]), { style: terminal, diff: false })).toContain(path);
+});
+
+test.each(['sh: 2: make\r: not found', "invalid port '80\r'"])('shows the carriage return in %j', (line) => {
+  const fault = { code: 'command_failed', message: 'failed', lastLines: [line] };
+  expect(describeFault(fault)).toBe(`failed\n  | ${line.replace('\r', '\\x0d')}`);
+});

@@ -13,7 +13,6 @@ import {
   type UseName,
 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import { exposuresIn, findVulnerabilities } from '../../query/vulnerabilities.ts';
@@ -24,6 +23,7 @@ import { mapWithConcurrency } from '../map-with-concurrency.ts';
 import type { Carried, Prepared, PreparedInstance } from '../prepared.ts';
 import { type CveFix, cveFixOf, cveWarnings } from './cve-fix.ts';
 import { allApplied, evaluateInstancesOn } from './host-instances.ts';
+import { noSiteHint } from './no-site-hint.ts';
 import { patchHoldsOf } from './patch-holds.ts';
 import { turnsOf } from './turns.ts';
 
@@ -53,9 +53,7 @@ export async function preparePatch(deps: PlanDeps, { patch, limit, isAway }: Pat
     throw new ControllerError(
       'no_site',
       'no site has been applied yet, so the controller does not know which services run on these hosts',
-      {
-        hint: `to patch without considering services, run: controller run ${quoteIfNeeded(limit ?? '*')} -- apt-get upgrade -y`,
-      },
+      { hint: noSiteHint(patch, limit) },
     );
   }
   const found = await evaluateInstancesOn(deps, hosts, isAway ? { isAway } : {});

@@ -27,7 +27,17 @@ test('JSON preserves value types', () => {
     {
       ...{ name: 'db-1', state: 'offline', labels: { tier: 'db' }, system: 'Debian', agent: '1' },
       ...{ seen: '1970-01-01T00:00:00.000Z', certificate: '1970-01-02T00:00:00.000Z' },
-      ...{ 'local.note': '=cmd()', memory: 8, disk: null, cpus: { unknown: 'the host did not report this fact' } },
+      ...{
+        'local.note': '=cmd()',
+        'mem.total': 8,
+        disk: null,
+        'cpu.count': { unknown: 'the host did not report this fact' },
+      },
     },
   ]);
+});
+
+test('JSON keeps the fields of hidden columns', () => {
+  const [host] = JSON.parse(asJson(hosts, columnsWith([], ['seen', 'certificate'])));
+  expect(host).toMatchObject({ seen: '1970-01-01T00:00:00.000Z', certificate: '1970-01-02T00:00:00.000Z' });
 });
