@@ -50,9 +50,9 @@ const withoutOtherCommands = (command: string): Plugin => ({
         ? { path: join(resolveDir, path), external: true }
         : undefined,
     );
-    // These would pull in the whole server, or the Ansible converter.
+    // These would pull in the whole server, the Ansible converter, or the schema of every kind.
     onResolve(
-      { filter: /\/(standalone\/controller|run-standalone|run-playbook|shipped-packs)\.[jt]s$/ },
+      { filter: /\/(standalone\/controller|run-standalone|run-playbook|shipped-packs|explain)\.[jt]s$/ },
       ({ path, resolveDir }) => ({
         path: join(resolveDir, path),
         external: true,

@@ -66,6 +66,8 @@ test.each(['plan', 'apply'])('%s prints the same output as from source, and is c
   expect(expected.stdout).toContain(`Usage: controller ${command}`);
   expect(cachedFile('cjs')).toBe('');
   expect(help(command)).toEqual(expected);
+  // Only a site with a type error needs the kinds, which would almost double the script.
+  expect(readFileSync(cachedFile('cjs'), 'utf8').includes('resources/src/')).toBe(false);
   const first = stamps();
   expect(help(command)).toEqual(expected);
   expect(stamps()).toEqual(first);
