@@ -48,7 +48,9 @@ describe('kubernetes.object', () => {
 
   test('reads absent without a kubeconfig, and unknown if the cluster is unreachable', async () => {
     const params = [paramsFor(config('one', {}))];
-    expect(await provider.read(new FakeHost(), params)).toEqual([{ is: 'absent' }]);
+    expect(await provider.read(new FakeHost(), params)).toEqual([
+      { is: 'absent', assumedBecause: '/etc/kubernetes/admin.conf is missing' },
+    ]);
     const stderr = 'The connection to the server 10.0.0.1:6443 was refused - did you specify the right host or port?';
     const host = new FakeHost({ files: HOST, commands: [kubectl('get', { exitCode: 1, stderr })] });
     expect(await provider.read(host, params)).toEqual([
@@ -202,4 +204,13 @@ test('warns about a Job that would run again after the cluster deletes it', () =
   const warnings = (spec: JsonObject) => provider.warnings?.(paramsFor({ ...job, spec }), undefined);
   expect(warnings({ ttlSecondsAfterFinished: 0 })).toEqual([expect.stringContaining('runs it again')]);
   expect(warnings({})).toEqual([]);
+});
+
+test.each([
+  [true, {}, expect.stringContaining('`force`')],
+  [true, undefined, undefined],
+  [false, {}, undefined],
+])('a rollback warns only after a forced update (force: %s, state: %j)', async (force, state, expected) => {
+  const params = paramsFor(config('one', {}), { force });
+  expect(await provider.unsaved?.(new FakeHost(), { params, state, going: false })).toEqual(expected);
 });

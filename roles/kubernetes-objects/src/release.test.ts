@@ -143,3 +143,9 @@ describe('kubernetes.release', () => {
     expect(await provider.affects?.(host, { params, state: {}, going: false })).toEqual([]);
   });
 });
+
+test('a release is only assumed to be absent without a kubeconfig', async () => {
+  expect(await provider.read(new FakeHost(), [params])).toEqual([
+    { is: 'absent', assumedBecause: '/etc/kubernetes/admin.conf is missing' },
+  ]);
+});

@@ -1,7 +1,8 @@
 /** The observed state of a resource. `unknown` stops the engine with the given reason. */
 export type Observed<State> =
   | { readonly is: 'present'; readonly state: State }
-  | { readonly is: 'absent' }
+  /** `assumedBecause` is set if absence could not be verified. The plan of a removal warns about that. */
+  | { readonly is: 'absent'; readonly assumedBecause?: string }
   | { readonly is: 'unknown'; readonly reason: string };
 
 /** A resource that needs to be written, with its observed state. */

@@ -110,6 +110,10 @@ function warningsOf(bound: BoundResource, found: Observed<object>, followsWrites
   const { kind, key } = resource;
   if (instead?.do === 'restore' && instead.unsaved !== undefined)
     return [{ kind, key, sentence: `the rollback cannot restore ${instead.unsaved}`.slice(0, 500) }];
+  if (instead?.do === 'remove' && found.is === 'present' && 'assumedBecause' in found.state) {
+    const sentence = `it is not deleted, because ${found.state.assumedBecause}; if it still exists, delete it yourself`;
+    return [{ kind, key, sentence: sentence.slice(0, 500) }];
+  }
   if (instead !== undefined) return [];
   const state = found.is === 'present' ? found.state : undefined;
   return [

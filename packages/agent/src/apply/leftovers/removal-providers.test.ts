@@ -1,6 +1,8 @@
 import type { AnyProvider } from '@rolecall/resources';
 import { FakeHost } from '@rolecall/resources/fake-host';
-import { removalProvider } from './removal-providers.ts';
+import type { BoundResource } from '../engine/bound.ts';
+import { planCatalog } from '../engine/plan.ts';
+import { NOTHING, removalProvider } from './removal-providers.ts';
 
 const found = { is: 'present', state: {} } as const;
 const changes = ['a', 'b'].map((params) => ({ params, found }));
@@ -24,4 +26,29 @@ async function removed(removesTogether: boolean): Promise<readonly unknown[]> {
 test('removes in one call if the kind supports it, and otherwise one at a time', async () => {
   expect(await removed(true)).toEqual([['a', 'b']]);
   expect(await removed(false)).toEqual(['a', 'b']);
+});
+
+test.each([
+  [{ assumedBecause: 'it is out of reach' }, [expect.stringContaining('deleted, because it is out of reach;')]],
+  [{}, []],
+])('the plan of a removal warns only if absence is assumed: %j', async (more, expected) => {
+  const host = new FakeHost();
+  const provider = removalProvider({
+    ...NOTHING,
+    read: async () => [{ is: 'absent', ...more }],
+    warnings: () => ['declared'],
+  });
+  const resource = { kind: 'thing', key: 'a' } as BoundResource['resource'];
+  const bound: BoundResource = {
+    index: 0,
+    resource,
+    params: {},
+    marked: false,
+    provider,
+    host,
+    hide: [],
+    instead: { do: 'remove' },
+  };
+  const { warnings, okCount } = await planCatalog([bound], host, async () => {});
+  expect([okCount, warnings.map(({ sentence }) => sentence)]).toEqual([1, expected]);
 });

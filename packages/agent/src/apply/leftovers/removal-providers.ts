@@ -2,6 +2,7 @@ import type { AnyProvider, Observed } from '@rolecall/resources';
 
 interface Presence {
   readonly there: boolean;
+  readonly assumedBecause?: string;
 }
 type PresenceMapper = (observed: Observed<object>, provider: AnyProvider) => Observed<Presence>;
 
@@ -60,6 +61,8 @@ function stubProvider(there: boolean): AnyProvider {
 
 function presence(observed: Observed<object>, provider: AnyProvider): Observed<Presence> {
   if (observed.is === 'unknown') return observed;
+  if (observed.is === 'absent' && observed.assumedBecause !== undefined)
+    return { is: 'present', state: { there: false, assumedBecause: observed.assumedBecause } };
   const there = observed.is === 'present' && provider.gone?.(observed.state) !== true;
   return { is: 'present', state: { there } };
 }

@@ -6,7 +6,7 @@ import { foundOf, type ObjectState, OWNER, REFUSED, SHORT, UNFINISHED } from './
 import { ask, type Cluster, hasCluster, isNotInstalled, isNowhere, objectsIn } from './kubectl.ts';
 import { declaredOn, encoded, identity, isSame, type KubeObject, marked } from './manifest.ts';
 import { readinessOf } from './readiness.ts';
-import { withoutProgram } from './unreadable.ts';
+import { withoutKubeconfig, withoutProgram } from './unreadable.ts';
 
 /** Returns the ID that marks this host's objects. It derives from the machine ID, because a host can be renamed. */
 export async function hostMark(host: Host): Promise<string> {
@@ -36,7 +36,7 @@ export async function inspectObjects(
   cluster: Cluster,
   manifests: readonly KubeObject[],
 ): Promise<readonly Observed<ObjectState>[]> {
-  if (!(await hasCluster(cluster))) return manifests.map(() => ({ is: 'absent' }));
+  if (!(await hasCluster(cluster))) return manifests.map(() => withoutKubeconfig(cluster.kubeconfig));
   const found: Observed<ObjectState>[] = [];
   try {
     for (let start = 0; start < manifests.length; start += BATCH_SIZE) {

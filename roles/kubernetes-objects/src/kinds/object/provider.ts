@@ -81,6 +81,8 @@ export const provider: Provider<Params, ObjectState> = {
     ...rerunWarnings(params),
   ],
   capture,
+  unsaved: async (_, { params, state }) =>
+    params.force && state !== undefined ? 'any values that `force` took from another field manager' : undefined,
   keptByUndo,
   restore,
 };

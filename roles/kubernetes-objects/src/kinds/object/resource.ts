@@ -63,7 +63,7 @@ export const object = defineKind({
     'If another field manager has set a field to a different value, the plan reports the conflict and an apply fails. Remove the field from the manifest, or take ownership with `force`.',
     'A Namespace, PersistentVolume, PersistentVolumeClaim or CustomResourceDefinition stays when it is no longer declared, because it may hold data.',
     'Declare an object on one host only. [Put objects into a Kubernetes cluster](../../how-to/clusters/kubernetes-objects.md) explains how another host takes it over.',
-    'A rollback restores what Rolecall previously declared. It does not restore earlier values of a Secret, or values that `force` took over from another field manager.',
+    'A rollback restores what Rolecall previously declared. It warns that it cannot restore a Secret, or values that `force` took from another field manager.',
     "A Job's template is immutable, so give each new Job a new name. A failed Job fails every apply until you delete it.",
   ],
   provider: new URL('./provider.ts', import.meta.url),

@@ -17,6 +17,12 @@ export const withoutProgram = (program: 'kubectl' | 'helm'): Observed<State> => 
   state: { [UNREADABLE]: `${program} is not installed` },
 });
 
+/** This usually means that there is no cluster, but the file may also have been lost. */
+export const withoutKubeconfig = (kubeconfig: string): Observed<State> => ({
+  is: 'absent',
+  assumedBecause: `${kubeconfig} is missing`,
+});
+
 export function unreadableWarnings(state: State | undefined): readonly string[] {
   const reason = state?.[UNREADABLE];
   if (typeof reason !== 'string') return [];

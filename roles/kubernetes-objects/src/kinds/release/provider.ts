@@ -12,7 +12,7 @@ import {
 import { warnedIn } from '../object/diagnosis.ts';
 import { fieldsOf } from '../object/fields.ts';
 import type { Json, JsonObject } from '../object/manifest.ts';
-import { UNREADABLE, unreadableWarnings, withoutProgram } from '../object/unreadable.ts';
+import { UNREADABLE, unreadableWarnings, withoutKubeconfig, withoutProgram } from '../object/unreadable.ts';
 import { editWarnings } from './edits.ts';
 import {
   describedAs,
@@ -76,7 +76,7 @@ async function readCluster(
   kubeconfig: string,
   declared: readonly Params[],
 ): Promise<readonly Observed<ReleaseState>[]> {
-  if ((await host.stat(kubeconfig)) === undefined) return declared.map(() => ({ is: 'absent' }));
+  if ((await host.stat(kubeconfig)) === undefined) return declared.map(() => withoutKubeconfig(kubeconfig));
   const version = await installedVersion(host);
   if (version === undefined) return declared.map(() => withoutProgram('helm'));
   const releases = await listReleases(host, kubeconfig, listFlags(version));
