@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compareIndexes, PRINT_INDEXES } from './existing-indexes.ts';
-import { expectedSettings, PRINT_SETTINGS } from './live-settings.ts';
+import { expectedSettings, PRINT_SETTINGS, settingsCheck } from './live-settings.ts';
 import { params } from './params.ts';
 import { fakeNode } from './testing/fake-node.ts';
 
@@ -9,8 +9,8 @@ const node = fakeNode();
 const server = { product: 'elasticsearch', version: '8.19.21', sha256: 'a'.repeat(64) };
 const pretty = (value: object): string => JSON.stringify(value, null, 2).replaceAll('": ', '" : ');
 
-async function printed(): Promise<Record<string, string>> {
-  const { stdout } = await node.run(PRINT_SETTINGS);
+async function printed(command = PRINT_SETTINGS): Promise<Record<string, string>> {
+  const { stdout } = await node.run(command);
   return Object.fromEntries([...stdout.matchAll(/^(.+)\t(.*)\t/gm)].map(([, name, value]) => [name, value]));
 }
 
@@ -23,6 +23,16 @@ test("settings are read in the site's spelling, and a cluster setting overrides 
   expect(await printed()).toMatchObject({ 'a.size': '2gb' });
   node.answers['GET /_cluster/settings'] = 503;
   expect((await node.run(PRINT_SETTINGS)).exitCode).not.toBe(0);
+});
+
+test('a hidden setting differs only if a cluster setting overrides it', async () => {
+  const name = 'xpack.security.http.filter.allow';
+  const { command, expected } = settingsCheck(params.parse({ server, settings: { [name]: '10.0.0.1' } }));
+  node.answers['GET /_nodes/_local/settings'] = pretty({ nodes: { id: { settings: { [name]: '10.0.0.1' } } } });
+  node.answers['GET /_cluster/settings'] = '{}';
+  expect(await printed(command)).toEqual(expected);
+  node.answers['GET /_cluster/settings'] = pretty({ persistent: { [name]: '_all' } });
+  expect(await printed(command)).toEqual({ [name]: '_all' });
 });
 
 test('an existing index that differs from the site is reported', async () => {

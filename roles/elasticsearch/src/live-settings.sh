@@ -21,6 +21,8 @@ print_settings() {
 }
 
 print_settings '/_nodes/_local/settings?filter_path=nodes.*.settings'
+# The arguments name settings whose values cannot be compared.
+for name; do printf '%s\tUNREAD\t\n' "$name"; done
 for scope in persistent transient; do
   print_settings "/_cluster/settings?filter_path=$scope&master_timeout=3s" \
     "you to set the $scope cluster setting to null with PUT /_cluster/settings"

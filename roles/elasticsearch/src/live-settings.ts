@@ -17,17 +17,29 @@ export function flatten(settings: object, prefix = ''): readonly (readonly [name
   });
 }
 
-/** Spells the site's settings as live-settings.sh does. The server expands `${…}`, so those cannot be compared. */
+/** The server expands `${…}`, so those values cannot be compared either. */
+const isComparable = ([name, value]: readonly [string, string]): boolean =>
+  !HIDDEN.test(name) && !containsSecret(value) && !value.includes('${');
+
+/** Spells the site's settings as live-settings.sh does. */
 export const expectedSettings = (params: Params): Record<string, string> =>
   Object.fromEntries(
     flatten({ ...params.settings, ...repositorySettings(params) })
-      .filter(([name, value]) => !HIDDEN.test(name) && !containsSecret(value) && !value.includes('${'))
+      .filter(isComparable)
       .map(([name, value]) => [name, JSON.stringify(value).slice(1, -1).toLowerCase()]),
   );
 
+/** Even if a value cannot be compared, a cluster setting with the same name shows that it is overridden. */
+export function settingsCheck(params: Params): { expected: Record<string, string>; command: readonly string[] } {
+  const unread = flatten(params.settings).flatMap((setting) => (isComparable(setting) ? [] : [setting[0]]));
+  return {
+    expected: { ...expectedSettings(params), ...Object.fromEntries(unread.map((name) => [name, 'UNREAD'])) },
+    command: [...PRINT_SETTINGS, ...unread],
+  };
+}
+
 export const settingsInEffect = (params: Params): Declared =>
   liveSettings('elasticsearch', {
-    expected: expectedSettings(params),
-    command: PRINT_SETTINGS,
+    ...settingsCheck(params),
     waitingFor: 'a restart of elasticsearch',
   });

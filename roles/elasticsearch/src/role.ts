@@ -35,6 +35,7 @@ import { checkReleaseOrder } from './release-order.ts';
 import { programs, resources } from './resources.ts';
 import { adviceForRemoved, seriesOf, titleOf } from './series.ts';
 import { allSnapshots, backupSource, backupWarnings, withBackupAccess } from './snapshots/backups-setting.ts';
+import { withoutWriteAccess } from './snapshots/params.ts';
 import { backup, drill, restore } from './snapshots/recipes.ts';
 import { checkRepositories, repositoryChecks } from './snapshots/resources.ts';
 import { ADOPTED_UNITS, previousServers, takeOver } from './take-over.ts';
@@ -224,10 +225,11 @@ export const elasticsearch = defineRole({
   ],
   recipes: { upgrade, replace, move, decommission, backup, restore, drill },
   // Throwaway hosts have neither an entry in `nodes` nor existing certificates.
-  drillParams: ({ params: { server } }) => {
-    if (server.product === 'opensearch' || server.security === undefined) return { nodes: {} };
+  drillParams: ({ params: { server, snapshots } }) => {
+    const common = { nodes: {}, snapshots: withoutWriteAccess(snapshots) };
+    if (server.product === 'opensearch' || server.security === undefined) return common;
     const { tls: _, ...security } = server.security;
-    return { nodes: {}, server: { ...server, security } };
+    return { ...common, server: { ...server, security } };
   },
   outputs: ({ params, host }) => ({ address: host.address, port: params.ports.http, url: urlOf(host, params) }),
   clusterOutputs: ({ params, peers }) => ({

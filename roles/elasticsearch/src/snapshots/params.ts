@@ -62,3 +62,14 @@ export type Repository = z.output<typeof repository>;
 /** Returns the directories that the declared repositories need in `path.repo`. */
 export const directoriesOf = ({ repositories }: SnapshotParams): readonly string[] =>
   Object.values(repositories).flatMap((declared) => (declared.type === 's3' ? [] : [declared.location]));
+
+/** Makes the shared repositories read-only, so that the snapshot policies that a drill restores cannot write to them. */
+export const withoutWriteAccess = (snapshots: SnapshotParams): SnapshotParams => ({
+  ...snapshots,
+  repositories: Object.fromEntries(
+    Object.entries(snapshots.repositories).map(([name, declared]) => [
+      name,
+      declared.type === 'local' ? declared : { ...declared, readonly: true },
+    ]),
+  ),
+});

@@ -198,6 +198,18 @@ function recreate(context: Context, kind: 'restore' | 'drill', noReturn?: string
 
 const firstOf = ({ members, use }: Context): Host => members[0] ?? refuse(`${use} is not assigned to any host`);
 
+/** Policies are part of the restored cluster state, and run without the backup's check for another writer. */
+function policyWarnings({ params: { server, snapshots } }: Context): readonly string[] {
+  if (server.product === 'elasticsearch' && server.version.startsWith('6.')) return [];
+  const writable = Object.entries(snapshots.repositories).flatMap(([name, repository]) =>
+    repository.type === 'local' || repository.readonly ? [] : [name],
+  );
+  if (writable.length === 0) return [];
+  return [
+    `warning: any snapshot policies in the backup will resume, and can write to these repositories: ${writable.join(', ')}. Two writers can corrupt a repository, so declare them \`readonly\` if the old cluster still runs`,
+  ];
+}
+
 export function restore(context: Context): Recipe {
   const { members, use, params } = context;
   const nodes = `${members.length}`;
@@ -217,6 +229,7 @@ export function restore(context: Context): Recipe {
     notes: [
       'keep clients away until the restore ends. It stops if one of them has created an index that is also in the backup',
       "the backup replaces the new cluster's templates, pipelines, persistent settings, users, and indexes whose names start with a dot",
+      ...policyWarnings(context),
     ],
   };
 }

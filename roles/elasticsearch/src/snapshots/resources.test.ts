@@ -108,6 +108,17 @@ describe('the recipes', () => {
     expect(steps.slice(0, 2)).toMatchObject([{ fetches: ['b'.repeat(64)] }, { does: 'apply' }]);
   });
 
+  test.each([
+    [fs, server.version, true],
+    [fs, '6.8.23', false],
+    [{ ...fs, readonly: true }, server.version, false],
+    [{ type: 'local' }, server.version, false],
+  ])('warn if restored policies could write to %j on %s', (repository, version, warns) => {
+    const declared = withRepository(repository, { server: { ...server, version } });
+    const { notes } = restore({ ...context, params: declared, decided, given: { from: server.sha256 } });
+    expect(notes?.some((note) => note.includes('snapshot policies'))).toBe(warns);
+  });
+
   test('never restore onto the data of a reinstalled host', () => {
     const reinstalled = { ...decided, reinstalled: { 'es-2': 'Q' } };
     expect(() => restore({ ...context, decided: reinstalled, given: { from: server.sha256 } })).toThrow(
@@ -119,4 +130,34 @@ describe('the recipes', () => {
     const given = { from: server.sha256 };
     expect(() => restore({ ...context, decided: { ...decided, adopts: ['es-2'] }, given })).toThrow('already runs');
   });
+});
+
+test('a drill registers shared repositories read-only', () => {
+  const call = evaluate(
+    defineSite({
+      name: 'test',
+      hosts: { 'es-1': {} },
+      use: () => {
+        elasticsearch.on(['es-1'], { server });
+      },
+    }),
+  );
+  const inDrill = (given: object): string | undefined => {
+    const use = 'elasticsearch';
+    const overrides = call({
+      call: 'drillParams',
+      use,
+      params: given,
+      peers: [host],
+      record: null,
+      decided: {},
+    } as never) as object;
+    const parsed = call({ call: 'params', use, params: { ...given, ...overrides } }) as unknown as ReturnType<
+      typeof params.parse
+    >;
+    return snapshotTask('register', parsed.snapshots).at(-1);
+  };
+  expect(inDrill(withRepository(fs))).toContain('"readonly":true');
+  expect(inDrill(withBucket())).toContain('"readonly":true');
+  expect(inDrill(withRepository({ type: 'local' }))).not.toContain('readonly');
 });
