@@ -4,11 +4,12 @@ import type { Member } from './installation.ts';
 export const LIVE_SETTINGS_PROGRAM = programText(new URL('./live-settings.sh', import.meta.url));
 
 /** Each release prints lists and tables differently, and Cassandra replaces some numbers below 1 with its own choice. */
-const isComparable = ([name, value]: readonly [string, unknown]): boolean =>
+export const isComparable = ([name, value]: readonly [string, unknown]): boolean =>
   typeof value !== 'object' &&
   !/password|secret/.test(name) &&
   !containsSecret(`${value}`) &&
-  !/^(0|-\d+)$/.test(`${value}`);
+  // A throughput of 0 means no limit, and nodetool can change it.
+  !(name.includes('throughput') ? /^-\d+$/ : /^(0|-\d+)$/).test(`${value}`);
 
 /** Compares `settings` with the running server, on which nodetool can change them. */
 export function settingsInEffect({ host, params, decided }: Member): readonly Declared[] {

@@ -30,6 +30,7 @@ settings() {
   echo "unit $(grep -o '[^/]*\.service' "$process/cgroup" | tail -n 1)"
   printf '%s\n' "$arguments" | grep -E '^-(Xmx|javaagent:|D(cassandra|com\.sun\.management)\.)' |
     sed -E 's/((password|secret)[^=]*=).*/\1HIDDEN/I; s/^/option /'
+  class_path | tr ':' '\n' | sed -En 's,^(.*)/([^/]*\.jar|\*)$,jars \1,p' | sort -u
   grep -lsE '^\s*(Exec[A-Za-z]*|Type|PIDFile|User|Group|RemainAfterExit)\s*=' /etc/systemd/system/cassandra.service.d/*.conf |
     sed "s/.*/problem & would override the role's unit. Merge it into cassandra.service, or delete it/"
   config=$(property 'cassandra\.config')

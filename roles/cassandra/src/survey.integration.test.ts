@@ -11,9 +11,14 @@ test.each([
 ])('reports %j as %j', (yaml, shown) => {
   using host = new FakeCassandraHost();
   host.write('/etc/cassandra/taking-over', '');
-  host.write('/proc/7/cmdline', `java\0-cp\0${host.folder}\0org.apache.cassandra.service.CassandraDaemon\0`);
+  host.write(
+    '/proc/7/cmdline',
+    `java\0-cp\0${host.folder}:/x/a.jar:/x/b.jar:/y/*\0org.apache.cassandra.service.CassandraDaemon\0`,
+  );
   host.write('/proc/7/status', 'NSpid: 7\n');
   host.write('cassandra.yaml', yaml);
   host.program('/usr/local/bin/stat', 'echo cassandra');
-  expect(host.ran(['sh', '-s'], SURVEY_SETTINGS_PROGRAM, []).stdout.match(/^yaml .*/gm)).toEqual([`yaml ${shown}`]);
+  const { stdout } = host.ran(['sh', '-s'], SURVEY_SETTINGS_PROGRAM, []);
+  expect(stdout.match(/^jars .*/gm)).toEqual(['jars /x', 'jars /y']);
+  expect(stdout.match(/^yaml .*/gm)).toEqual([`yaml ${shown}`]);
 });

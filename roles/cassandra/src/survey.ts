@@ -14,6 +14,8 @@ export interface Existing {
   /** Path of its cassandra.yaml. */
   readonly config: string;
   readonly options: readonly string[];
+  /** Directories with jars on its class path. */
+  readonly jarDirectories?: readonly string[];
   readonly settings: Readonly<Record<string, unknown>>;
   /** Contents of cassandra-rackdc.properties. */
   readonly snitchProperties: Readonly<Record<string, string>>;
@@ -28,7 +30,13 @@ export function readExisting(output: Output): Existing | undefined {
   const [config = ''] = fields(output, 'config');
   const [problem] = fields(output, 'problem');
   const properties = fields(output, 'snitch').map((line) => line.split(/=(.*)/).slice(0, 2));
-  const found = { unit, config, options: fields(output, 'option'), snitchProperties: Object.fromEntries(properties) };
+  const found = {
+    unit,
+    config,
+    options: fields(output, 'option'),
+    jarDirectories: fields(output, 'jars'),
+    snitchProperties: Object.fromEntries(properties),
+  };
   if (problem !== undefined) return { ...found, settings: {}, problem };
   try {
     return { ...found, settings: parseYaml(fields(output, 'yaml')) };

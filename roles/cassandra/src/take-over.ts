@@ -88,6 +88,14 @@ function droppedOptions(host: string, { options }: Existing, { jvm }: Params): r
   ];
 }
 
+/** The archive is not on the host yet, so a plan cannot tell which jars were added. */
+function droppedJars(host: string, { jarDirectories = [] }: Existing): readonly string[] {
+  if (jarDirectories.length === 0) return [];
+  return [
+    `${host} will no longer load the jars in ${jarDirectories.join(', ')}. If you added any, put them into lib in the archive of \`release\``,
+  ];
+}
+
 /** Formats parameters for pasting into a site. */
 const literal = (value: unknown): string =>
   JSON.stringify(value, (_, item: unknown) => (item === undefined ? null : item))
@@ -123,7 +131,8 @@ function candidate(host: Host, existing: Existing, answers: Found, peers: readon
     );
   }
   checkRing(host, seen, peers, params);
-  return { ...seen, host: name, config: existing.config, warnings: droppedOptions(name, existing, params) };
+  const warnings = [...droppedOptions(name, existing, params), ...droppedJars(name, existing)];
+  return { ...seen, host: name, config: existing.config, warnings };
 }
 
 /** Returns the running members to take over. Rejects any other Cassandra, and a site that would change their settings. */
