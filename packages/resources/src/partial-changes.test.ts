@@ -57,6 +57,33 @@ test.each<[KnownKind, object, object]>([
   expect(await affects(kind, same, { files })).toEqual([]);
 });
 
+test.each<[string | undefined, string, object]>([
+  [undefined, '1\n', { stdout: '# file: etc/d/a\nsecurity.selinux\n\n' }],
+  ["the files' hard links", '12\n', {}],
+  ["the files' extended attributes", '1\n', { stdout: '# file: etc/d/a\nsecurity.capability\n\n' }],
+  ["the files' extended attributes, if any (getfattr is missing or failed)", '1\n', { exitCode: 127 }],
+])('exclusive names the properties that a rollback cannot restore: %s', async (expected, links, attributes) => {
+  const commands = [
+    { argv: ['stat', '…'], stdout: links },
+    { argv: ['getfattr', '…'], ...attributes },
+  ];
+  const params = { path: '/etc/d', except: [] };
+  const change = { params, state: { unmanaged: '"/etc/d/a"\n' }, going: false };
+  expect(await providers.exclusive.unsaved?.(new FakeHost({ commands }), change)).toBe(expected);
+});
+
+test('removing a package that replaces others warns unless one of them is declared', async () => {
+  const warnings = (replaces: readonly string[], ...declared: readonly object[]) => {
+    const host = new FakeHost({ files: { '/var/lib/dpkg/info': { type: 'directory' } } });
+    Object.assign(host, { packageScope: { declared } });
+    return providers.package.affects?.(host, planned('package', { name: 'chrony', replaces }, 'removed'));
+  };
+  expect(await warnings(['ntp'])).toEqual([expect.stringMatching(/^nothing is installed in its place.*: ntp$/)]);
+  expect(await warnings(['ntp'], { name: 'ntp', state: 'leaving' })).toHaveLength(1);
+  expect(await warnings(['ntp'], { name: 'ntp', state: 'present' })).toEqual([]);
+  expect(await warnings([])).toEqual([]);
+});
+
 test('user warns about files in the previous home', async () => {
   const [declared, state] = [{ name: 'ann', home: '/srv/b' }, { home: '/srv/a' }];
   expect(await affects('user', declared, FULL, state)).toEqual(['the files in /srv/a are not moved to /srv/b']);

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { type KnownKind, kinds } from './kinds.ts';
+import { providers } from './providers.ts';
 import { referencePage } from './reference.ts';
 
 const names = Object.keys(kinds) as KnownKind[];
@@ -47,4 +48,10 @@ test('lists the properties of an object under the object', () => {
 test.each(names)('the %s page has an example that calls the SDK function', (name) => {
   const functionName = name === 'package' ? 'pkg' : name;
   expect(referencePage(kinds[name])).toContain(`\`\`\`ts\n${functionName}('`);
+});
+
+test('only the pages of kinds that cannot be removed say so', () => {
+  expect(names.filter((name) => referencePage(kinds[name]).includes('It cannot be removed.'))).toEqual(
+    names.filter((name) => name === 'filesystem' || providers[name].alwaysExists),
+  );
 });

@@ -90,12 +90,19 @@ const REMOVE: Schema = {
 /** The parts of a kind that are used for documentation. */
 type Described = Pick<Kind<string, z.ZodObject>, 'kind' | 'summary' | 'params' | 'example' | 'notes' | 'holdsData'>;
 
+const NEVER_REMOVED = ['filesystem', 'hostname', 'timezone'];
+
+function removalText({ kind, holdsData }: Described): string {
+  if (NEVER_REMOVED.includes(kind)) return 'When it is no longer declared, it stays. It cannot be removed.';
+  return holdsData
+    ? "When it is no longer declared, it stays, because it may hold data. `remove: 'always'` removes it."
+    : 'When it is no longer declared, it is removed, unless it was there before. `remove` changes that.';
+}
+
 /** Generates the Markdown reference page for a kind from its declaration. */
 export function referencePage(kind: Described): string {
   const { properties = {}, required = [] } = inputSchema(kind.params) as Schema;
-  const removal = kind.holdsData
-    ? "When it is no longer declared, it stays, because it may hold data. `remove: 'always'` removes it."
-    : 'When it is no longer declared, it is removed, unless it was there before. `remove` changes that.';
+  const removal = removalText(kind);
   return [
     `# ${kind.kind}`,
     '',

@@ -41,7 +41,7 @@ export const exclusive = defineKind({
     'Removed files are quarantined in the snapshot of the run, and `controller rollback` restores them. A host keeps the snapshots of its last 100 runs, up to 256 MiB. After that, the files are gone.',
     'Directories with generated system files are refused, such as /etc/pam.d, /etc/ssh and /etc/systemd/system.',
     'It fails without removing anything if it finds more than 100 files or 8 MiB, a device, socket or pipe, a file with an ACL, or a file below another mount point.',
-    'A rollback restores the content, owner and mode of files, and the target of links. It does not restore times, hard links, capabilities or other extended attributes.',
+    'A rollback restores content, owners, modes and link targets, but not times. It warns about lost hard links and extended attributes, such as capabilities.',
     'If a file is written after it was quarantined, it stays, and the resource fails.',
     'Files of other roles are kept if those roles are applied to the host, or are part of the same plan.',
     'Files that a `command`, an Ansible module or an installation script creates are not declared. List them in `except`.',

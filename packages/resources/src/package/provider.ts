@@ -81,8 +81,15 @@ async function neededBy(host: Host, packages: readonly PackageParams[]): Promise
 
 const UNIT_OF_PACKAGE = /^(?:\/usr)?\/lib\/systemd\/system\/([^/]+\.service)$/;
 
+/** Removing chrony, for example, leaves the host without any time daemon, unless the site declares another. */
+function replacementWarnings({ packageScope }: Host, { replaces = [] }: PackageParams): readonly string[] {
+  const hasSuccessor = packageScope?.declared.some(({ name, state }) => state === 'present' && replaces.includes(name));
+  if (replaces.length === 0 || hasSuccessor) return [];
+  return [`nothing is installed in its place; the host may need one of these: ${formatList(replaces, 5)}`];
+}
+
 /** Reports the connections at risk. Removing a package stops its services, and changing it usually restarts them. */
-async function affects(
+async function connectionWarnings(
   host: Host,
   { params, state, going, back }: PlannedWrite<PackageParams, PackageState>,
 ): Promise<readonly string[]> {
@@ -109,7 +116,10 @@ export const packageProvider: Provider<PackageParams, PackageState> = {
   removeTogether,
   gone: ({ installed }) => installed !== undefined,
   neededBy,
-  affects,
+  affects: async (host, planned) => [
+    ...(planned.going ? replacementWarnings(host, planned.params) : []),
+    ...(await connectionWarnings(host, planned)),
+  ],
   capture,
   restore,
 };
