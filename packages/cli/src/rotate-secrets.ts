@@ -93,10 +93,15 @@ async function rotate(
     : EXIT.hostFailed;
 }
 
-async function printHolders(client: Client, { stdout }: Context, of: Input<'rotations.preview'>['of']): Promise<void> {
-  for (const { name, servers, clients, refusal } of await client.call('rotations.preview', { of })) {
+async function printHolders(
+  client: Client,
+  { stdout, stderr }: Context,
+  of: Input<'rotations.preview'>['of'],
+): Promise<void> {
+  for (const { name, servers, clients, refusal, warning } of await client.call('rotations.preview', { of })) {
     const holders = `is accepted by ${servers.join(', ')}, and used by ${clients.join(', ') || 'no other role'}`;
     stdout.write(`${name} ${printable(refusal === undefined ? holders : `cannot be rotated: ${refusal}`)}\n`);
+    if (warning !== undefined) stderr.write(`warning: ${name}: ${printable(warning)}\n`);
   }
 }
 

@@ -189,6 +189,7 @@ export const workflowRoutes = {
         servers: z.array(z.string()),
         clients: z.array(z.string()),
         refusal: z.string().optional(),
+        warning: z.string().optional(),
       }),
     ),
   ),

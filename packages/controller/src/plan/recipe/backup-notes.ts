@@ -31,11 +31,12 @@ async function repositoryNotes(
   const listing = await listings.get(services.database, listingName(site, use, settings));
   const rows = listing?.hosts.every((host) => services.scope?.sees(host) ?? true) ? repositoryRows(listing) : [];
   const backup = rows.find((row) => row.id === id);
-  if (backup?.bytes == null) return [`uses the backup ${id}, whose size the controller does not know`];
+  const jobWarnings = isRestore ? await laterJobWarnings(services, site, backup?.started) : [];
+  if (backup?.bytes == null) return [`uses the backup ${id}, whose size the controller does not know`, ...jobWarnings];
   return [
     `uses the backup ${id}, taken on ${dateText(backup.started)} (${sizeText(backup.bytes)})`,
     ...holdWarnings(services, rows, backup),
-    ...(isRestore ? await laterJobWarnings(services, site, backup.started) : []),
+    ...jobWarnings,
   ];
 }
 
@@ -65,15 +66,22 @@ async function artifactNotes(
   ];
 }
 
+/** Parses the target of a point-in-time restore. Returns undefined unless it has a time zone. */
+const parseTime = (time: string): number | undefined =>
+  (/(Z|[+-]\d\d:\d\d)$/.test(time) && Date.parse(time)) || undefined;
+
 /**
  * Describes the backup that a restore or drill uses, with its date and size, so that the operator can spot a wrong
  * choice.
  */
 export async function backupNotes(
   services: Services,
-  { recipe, use, given: { from } }: RecipeRequest,
+  { recipe, use, given: { from, time = '' } }: RecipeRequest,
   { site, hosts, params }: Pick<Subject, 'site' | 'hosts'> & { readonly params: JsonObject },
 ): Promise<readonly RunEventOf<'noted'>[]> {
+  const noted = (note: string): RunEventOf<'noted'> => ({ event: 'noted', about: use, note });
+  if (from === undefined && recipe === 'restore')
+    return (await laterJobWarnings(services, site, parseTime(time))).map(noted);
   if (from === undefined || (recipe !== 'restore' && recipe !== 'drill')) return [];
   const settings = (params[BACKUPS_PARAM] || undefined) as BackupSettings | undefined;
   const notes = await (BACKUP_ID.test(from) ? repositoryNotes : artifactNotes)(
@@ -82,5 +90,5 @@ export async function backupNotes(
     from,
     recipe === 'restore',
   );
-  return notes.map((note) => ({ event: 'noted', about: use, note }));
+  return notes.map(noted);
 }

@@ -1,6 +1,7 @@
 import { RecipeName } from '@rolecall/protocol';
 import type { Services } from '../../contract/services.ts';
 import { jobRecords } from '../../store/applied/jobs.ts';
+import { dateText } from '../../stored-backups/repository-rows.ts';
 
 const MAX_LISTED = 5;
 
@@ -9,19 +10,23 @@ const isRecipeStep = (job: string): boolean => RecipeName.options.some((recipe) 
 /**
  * Warns about the jobs that succeeded after a backup was taken. A restore undoes their work, but their recorded keys
  * keep them from running again. A migration usually belongs to another use than its database, so this covers the site.
+ * If the age of the restored data is unknown, it lists the latest jobs with their dates.
  */
 export async function laterJobWarnings(
   { database, scope }: Pick<Services, 'database' | 'scope'>,
   site: string,
-  taken: number,
+  taken: number | undefined,
 ): Promise<readonly string[]> {
-  const names = (await jobRecords(database))
-    .filter((record) => record.site === site && record.state === 'succeeded' && record.at > taken)
+  const jobs = (await jobRecords(database))
+    .filter((record) => record.site === site && record.state === 'succeeded' && record.at > (taken ?? 0))
     .filter(({ job, key, host }) => key !== null && !isRecipeStep(job) && host !== null && (scope?.sees(host) ?? true))
-    .map(({ use, job }) => `${use}.${job}`);
-  if (names.length === 0) return [];
+    .sort((a, b) => b.at - a.at);
+  const [latest] = jobs;
+  if (latest === undefined) return [];
+  const names = jobs.map(({ use, job, at }) => `${use}.${job}${taken === undefined ? ` (${dateText(at)})` : ''}`);
+  const when = taken === undefined ? 'may be newer than' : 'are newer than';
   const more = names.length > MAX_LISTED ? ` and ${names.length - MAX_LISTED} more` : '';
   return [
-    `warning: these jobs ran after the backup, and still count as done unless they have a \`done\` query: ${names.slice(0, MAX_LISTED).join(', ')}${more}. After the restore, repeat any that changed this data, for example: controller jobs retry ${names[0]}`,
+    `warning: these jobs ${when} the restored data, and still count as done unless they have a \`done\` query: ${names.slice(0, MAX_LISTED).join(', ')}${more}. After the restore, repeat any whose changes are missing, for example: controller jobs retry ${latest.use}.${latest.job}`,
   ];
 }

@@ -147,3 +147,13 @@ export function checkTargets(name: SecretName, targets: readonly Target[]): void
     }
   }
 }
+
+/** Returns a warning if clients will log in under another name, for which roles grant only the declared access. */
+export function temporaryAccountWarning(targets: readonly Target[]): string | undefined {
+  const movesClients = targets.some(
+    ({ document, servers, clients }) =>
+      clients.length > 0 && servers.some((use) => rotationOfUse(document, use)?.loginOutput),
+  );
+  if (!movesClients) return undefined;
+  return 'clients move to a temporary account, without any pg_hba.conf lines or MariaDB privileges that were added by hand. If they need those, declare them in the site first';
+}
