@@ -18,7 +18,8 @@ const changelog = readFileSync(join(ROOT, 'CHANGELOG.md'), 'utf8');
 const uncommitted = execFileSync('git', ['status', '--porcelain'], { cwd: ROOT, encoding: 'utf8' });
 const problems = releaseProblems({ version, tag, packages: publishedPackages(), changelog, uncommitted });
 if (extra.length > 0) problems.push(`unexpected argument "${extra[0]}"`);
-if (spawnSync('rpmbuild', ['--version']).status !== 0) problems.push('rpmbuild is missing; install the package rpm');
+for (const program of ['rpmbuild', 'rpm2archive'])
+  if (spawnSync(program, ['--help']).error) problems.push(`${program} is missing; install the package rpm`);
 if (problems.length > 0) {
   console.error(`Cannot release ${version}:\n${problems.map((problem) => `- ${problem}`).join('\n')}`);
   process.exit(1);

@@ -61,7 +61,7 @@ test.each([
     expect(await host.exec(['sh', '-c', line], { timeoutMs: 300_000 })).toMatchObject({ exitCode: 0 });
     await machine.writeFile('/root/site/site.ts', SITE);
     await run('controller', 'apply', '/root/site/site.ts', '-y');
-    const password = await run('controller', 'secrets', 'show', 'password');
+    const password = await run('controller', 'secrets', 'show', 'password', '--raw');
     const redis = (...args: string[]) => out(host, 'env', `REDISCLI_AUTH=${password}`, 'redis-cli', ...args);
     await redis('eval', "for i = 1, 1000 do redis.call('set', i, i) end", '0');
     const runIds = async () => (await run('controller', 'runs', '--json')).match(/"run": ?"[^"]+"/g) ?? [];

@@ -40,7 +40,10 @@ longTest("a virtual machine's hardware facts agree with lscpu, lsblk and dmideco
   ).blockdevices;
   expect(devices.length).toBeGreaterThan(4);
   expect(disks).toMatchObject(devices.map(({ rota, ...disk }) => ({ ...disk, rotational: rota })));
-  expect(hardware.diskLayout).toMatchObject(devices.map(({ name, size }) => ({ device: `/dev/${name}`, size })));
+  const layout: { device: string; size: number }[] = hardware.diskLayout;
+  expect(layout.map(({ device, size }) => `${device} ${size}`).sort()).toEqual(
+    devices.map(({ name, size }) => `/dev/${name} ${size}`),
+  );
 
   const dmi = async (keyword: string) => (await run('dmidecode', '--string', keyword)).replace('Not Specified', '');
   const module = await run('dmidecode', '--type', '17');
