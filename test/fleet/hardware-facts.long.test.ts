@@ -45,7 +45,7 @@ longTest("a virtual machine's hardware facts agree with lscpu, lsblk and dmideco
     devices.map(({ name, size }) => `/dev/${name} ${size}`),
   );
 
-  const dmi = async (keyword: string) => (await run('dmidecode', '--string', keyword)).replace('Not Specified', '');
+  const dmi = (keyword: string) => run('dmidecode', '--string', keyword);
   const module = await run('dmidecode', '--type', '17');
   const size = Number(await run('numfmt', '--from=iec', field(module, 'Size').replace(/ (.)i?B/, '$1')));
   expect(hardware).toMatchObject({
