@@ -36,3 +36,8 @@ test('error messages start in lowercase, so that they can follow a prefix', () =
   );
   expect(found).toEqual([]);
 });
+
+test('no role advises a destroy, which would also remove the other roles of the site', () => {
+  const files = globSync('roles/*/src/**/*.{ts,sh}', { cwd: ROOT });
+  expect(files.filter((file) => readFileSync(join(ROOT, file), 'utf8').includes('controller destroy'))).toEqual([]);
+});

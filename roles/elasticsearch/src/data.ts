@@ -22,7 +22,7 @@ export function data(context: HostContext<Params>): DataSet {
     count: snapshotProgram.argv('count'),
   };
   if (peers.length === 1) {
-    const advice = `This is the only node, so mount or restore ${path}. To start over with an empty cluster, run controller destroy SITE, empty ${path}, delete ${MEMBER_OF}, and apply.`;
+    const advice = `This is the only node, so mount or restore ${path}. To start over with an empty cluster, apply the site once without this role, empty ${path}, delete ${MEMBER_OF}, and apply.`;
     return { ...common, advice };
   }
   return {

@@ -23,7 +23,7 @@ take_part() {
   ! may_start || return 0
   [ "$1" = adopt ] || ! has_data || die "the data in $data is not from a cluster that this role manages: move it elsewhere, or remove this host from the site"
   if [ -e "$member_of" ]; then
-    [ -n "$others" ] || die "$name was the only node, and its data is missing. Restore $data. To start over with an empty cluster, run controller destroy, delete $member_of, and apply"
+    [ -n "$others" ] || die "$name was the only node, and its data is missing. Restore $data. To start over with an empty cluster, apply the site once without this role, delete $member_of, and apply"
     [ "$1" = replace ] || die "$name was part of the cluster, but its data is missing: restore $data, or set replace: ['$name']"
   fi
   option=

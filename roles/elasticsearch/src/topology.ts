@@ -164,7 +164,7 @@ function withoutMaster(view: DecideInput, answering: readonly string[]): Decisio
   if (peers.length === 1 && only !== undefined) {
     if (members.length === 0 && answers.origin?.[only.name] !== undefined) {
       refuse(
-        `${only.name} was the only node of the cluster, and no longer has ${MEMBER_OF}. Mount its data disk again, or restore the host. To start over with an empty cluster, run controller destroy SITE, and apply again`,
+        `${only.name} was the only node of the cluster, and no longer has ${MEMBER_OF}. Mount its data disk again, or restore the host. To start over with an empty cluster, apply the site once without this role`,
         'no_majority',
       );
     }

@@ -43,7 +43,7 @@ export function survivingData(asked: ObservedView): string | undefined {
   return (
     dataAddress(asked) ??
     refuse(
-      `this Redis has run before, but there is no data on ${[...hosts].sort().join(', ')}. Put a host with the data back into the site, or bring back its disk. Otherwise run controller destroy SITE, and then restore a backup or apply to start empty`,
+      `this Redis has run before, but there is no data on ${[...hosts].sort().join(', ')}. Put a host with the data back into the site, or bring back its disk. Otherwise apply the site once without this role, and then restore a backup or apply to start empty`,
       'bad_site',
     )
   );

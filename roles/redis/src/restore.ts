@@ -31,7 +31,7 @@ export const requireUnused = (engine: Engine, host: Host, index: number): readon
     on: host,
     ask: ask.file(renamer(engine)(USERS), {
       absent: 'holds',
-      until: () => 'it is already a member: remove the role first, for example with controller destroy SITE',
+      until: () => 'it is already a member: apply the site without this role first',
     }),
   }),
   step.require(`stopped-${index + 1}`, `${ENGINES[engine].title} is not running on ${host.name}`, {

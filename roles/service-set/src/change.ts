@@ -103,7 +103,7 @@ export function refuseLoss(
         : `its data may be on ${list(abandoned)}, which could not be checked (offline, unreadable or no longer in the site)`;
     throw new RoleError(
       'bad_site',
-      `service ${service} of ${name} would start empty on ${list(hosts)}: ${location}. Keep the service there, or stop ${name}.service and copy ${serviceSetPaths(name).data}/${service} to ${hosts[0]} first. To start without the data, first delete ${name} from the site and apply, or run: controller destroy SITE`,
+      `service ${service} of ${name} would start empty on ${list(hosts)}: ${location}. Keep the service there, or stop ${name}.service and copy ${serviceSetPaths(name).data}/${service} to ${hosts[0]} first. To start without the data, first delete ${name} from the site and apply`,
     );
   }
 }

@@ -171,7 +171,7 @@ function recreate(context: Context, kind: 'restore' | 'drill', noReturn?: string
       `${reinstalled} still has its data, and a ${kind} needs hosts without data. Apply the site to start it with that data, or move its data directory away`,
     );
   }
-  const advice = `it has been a node of a cluster. Use other hosts, or run controller destroy SITE, move its data directory away, and delete ${MEMBER_OF}`;
+  const advice = `it has been a node of a cluster. Use other hosts, or apply the site once without this role, move its data directory away, and delete ${MEMBER_OF}`;
   return [
     ...members.map((host, index) =>
       step.require(`empty-${index + 1}`, `${host.name} has no data`, {

@@ -112,9 +112,9 @@ verify() {
   locate_data
   case "$(head -n 1 "$dir/.restored" 2>/dev/null)" in
     "$1 "*) ;;
-    *) die 'this server was not started from the requested backup: run controller destroy, and then restore again' ;;
+    *) die 'this server was not started from the requested backup: apply the site once without this role, and then restore again' ;;
   esac
-  counts=$(sed -n 2p "$dir/.restored" | grep -xE '[0-9]+ [0-9]+') || die "$dir/.restored is damaged: run controller destroy, and then restore again"
+  counts=$(sed -n 2p "$dir/.restored" | grep -xE '[0-9]+ [0-9]+') || die "$dir/.restored is damaged: apply the site once without this role, and then restore again"
   expected=${counts% *}
   until read_info && [ "$(field "$info" loading)" = 0 ]; do
     sleep 1
@@ -123,7 +123,7 @@ verify() {
   # Clients may already be deleting keys. Redis only counts their changes since its last snapshot, which a sync takes.
   evicted=$(total_of evicted_keys)
   if [ "$evicted" != 0 ]; then
-    problem="$product has evicted $evicted keys, so the restored data is incomplete: raise maxMemory, run controller destroy, and then restore again"
+    problem="$product has evicted $evicted keys, so the restored data is incomplete: raise maxMemory, apply the site once without this role, and then restore again"
     # New keys may hide the loss in the total. Later, evictions are normal for a cache that its clients have filled.
     [ "$2" != new ] && [ "$(count_keys_in_info "$info")" -ge $((expected - allowed)) ] || die "$problem"
     echo "warning: the restore was complete, but $product has since evicted $evicted keys to make room for new ones" >&2
