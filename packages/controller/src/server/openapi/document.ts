@@ -6,7 +6,8 @@ import { ERROR_RESPONSES, ERRORS, json, WARNINGS } from './responses.ts';
 import { componentSchemas, reference, type Schema } from './schemas.ts';
 
 const DESCRIPTION = `Each method is \`POST /api/NAME\` with a JSON body. Unknown fields in a request are an error. \
-Later releases may add fields to responses. Numeric times are milliseconds since the epoch.`;
+The schemas describe this release exactly. Later ones may add fields to responses, so do not reject unknown fields. \
+Numeric times are milliseconds since the epoch.`;
 
 const SECURITY_SCHEMES = {
   token: { type: 'http', scheme: 'bearer', description: 'A token from `controller tokens create` or `/ci-sign-in`.' },
