@@ -2,6 +2,8 @@ import type { HostName, Sha256, Tag } from '@rolecall/protocol';
 import { instanceId } from '@rolecall/protocol/id-parts';
 import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import type { Caller } from '../../contract/handler.ts';
+import { secretsOfCatalog } from '../../plan/secrets/catalog-secrets.ts';
+import { appliedCatalog } from '../../store/applied/applied.ts';
 import { siteDrift } from '../drift/drift.ts';
 import { isUpToDate } from '../state/instance-status.ts';
 import type { RunState } from '../state/state.ts';
@@ -56,6 +58,30 @@ async function refuseDrift(deps: AutomaticDeps, { version, outdated }: Change): 
   throw blocked(`${instanceId(found.use, found.host)} has drifted, or could not be checked. Apply the site`);
 }
 
+/** An outdated instance has no baseline, and neither a changed secret nor a moved branch counts as drift. */
+async function refuseNewInputs(
+  { planning: { services } }: AutomaticDeps,
+  plan: FinishedRun,
+  { version, outdated }: Change,
+): Promise<void> {
+  const { database, secrets } = services;
+  for (const { instance, planned } of plan.instances.values()) {
+    if (!outdated.has(instance) || isUpToDate(planned)) continue;
+    const checkout = planned?.changes.find(({ kind, action }) => kind === 'git' && action === 'update');
+    if (checkout !== undefined)
+      throw blocked(
+        `${instance} would also update the checkout ${checkout.key} (see plan ${plan.run}). Apply the site`,
+      );
+    const catalog = await appliedCatalog(database, version.site, instance);
+    const changed = (catalog ? await secretsOfCatalog(services, catalog) : []).find(
+      (applied) =>
+        secrets.look(applied.name, () => true) && secrets.versions([applied.name])[0]?.version !== applied.version,
+    );
+    if (changed !== undefined)
+      throw blocked(`${instance} would also get a new value of the secret ${changed.name}. Apply the site`);
+  }
+}
+
 /** A tag also selects other uses of a role with that name. */
 function refuseOtherWork({ instances }: RunState, { uses }: Change): void {
   const other = instances.values().find(({ use, gone, job }) => gone || (job === null && !uses.has(use)));
@@ -94,6 +120,7 @@ export async function applyChange(deps: AutomaticDeps, change: Change): Promise<
   const plan = await run.plan(change.bundle);
   if (plan.finished?.outcome === 'failed') return failureOf(plan);
   refuseOtherWork(plan, change);
+  await refuseNewInputs(deps, plan, change);
   if ([...plan.rollouts.values()].some(({ gateAt }) => gateAt !== null))
     throw blocked('the rollout has a manual gate. Apply the site');
   const applied = await run.apply(plan);

@@ -19,6 +19,7 @@ const site = new Elastic(bed);
 let automation: Automation;
 let reasons: string[];
 let skippedMs: number;
+let afterDriftCheck: (() => unknown) | undefined;
 
 const backends = () => site.read('a', '/etc/balancer')?.replace(/ 10\..*/, '');
 const runCount = async () => (await listRuns(bed.controller.database, 1_000)).length;
@@ -45,8 +46,12 @@ beforeEach(async () => {
   const { services, runs } = bed.controller;
   const deps = { planning: runs.planning, methods: runHandlers(services, runs), signal: new AbortController().signal };
   reasons = [];
-  const checkDrift = async (name: string, caller: Caller) =>
-    runs.launch(await createDriftCheck(services, name, caller));
+  afterDriftCheck = undefined;
+  const checkDrift = async (name: string, caller: Caller) => {
+    const run = await runs.launch(await createDriftCheck(services, name, caller));
+    if (afterDriftCheck) await bed.controller.finished(run).then(afterDriftCheck);
+    return run;
+  };
   automation = new Automation({ ...deps, checkDrift }, (notice) => reasons.push('why' in notice ? notice.why : ''));
   await site.enroll('b');
   await site.apply(1);
@@ -220,6 +225,28 @@ describe('a host that is gone', () => {
     await commit(bed.controller.database, revokeHost('c' as HostName));
     await passAfter(HOUR);
     expect([bed.agent('a').executed.length, reasons.at(-1)]).toEqual([before, expect.stringContaining('has drifted')]);
+  });
+
+  test.each([
+    ['the secret balancer/key', () => bed.controller.services.secrets.set('balancer/key', 'another value')],
+    [
+      'the checkout /srv/pages',
+      () => {
+        // Like a moved branch, this shows in the plan but not in the drift check.
+        afterDriftCheck = () => bed.agent('a').alter('git:/srv/pages');
+      },
+    ],
+  ])('does not carry a change of %s to a dependent when it is revoked', async (what, change) => {
+    const revoke = async (host: string) => {
+      await commit(bed.controller.database, revokeHost(host as HostName));
+      unlink(host);
+      await automation.pass();
+    };
+    await site.apply(9);
+    await revoke('d');
+    await change();
+    await revoke('c');
+    expect([backends(), reasons]).toEqual(['b c', [expect.stringContaining(what)]]);
   });
 
   test('gets time to reconnect when an outage ends', async () => {

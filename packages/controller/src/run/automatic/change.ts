@@ -19,7 +19,7 @@ export interface Change {
   readonly uses: ReadonlySet<UseName>;
   /** Connected hosts that the apply must leave alone. */
   readonly excluded: ReadonlySet<HostName>;
-  /** Instances that were applied with other hosts than the baseline has, so that they can only be checked for drift. */
+  /** Instances that were applied with other hosts than the baseline has, so that they cannot be compared with it. */
   readonly outdated: ReadonlySet<InstanceId>;
   /** A bundle under which these instances must have nothing to change, or the apply would do more than add and remove. */
   readonly baseline: { readonly bundle: Sha256; readonly instances: ReadonlySet<InstanceId> };

@@ -1,4 +1,4 @@
-import { defineRole, defineSite, enrolled, file, label, z } from '@rolecall/roles';
+import { defineRole, defineSite, enrolled, file, git, label, secretParam, z } from '@rolecall/roles';
 
 const web = defineRole({
   name: 'web',
@@ -10,8 +10,16 @@ const web = defineRole({
 
 const balancer = defineRole({
   name: 'balancer',
-  params: z.object({ backends: z.array(z.string()), allowed: z.array(z.string()) }),
-  resources: ({ params }) => [file('/etc/balancer', { content: [...params.backends, ...params.allowed].join(' ') })],
+  params: z.object({ backends: z.array(z.string()), allowed: z.array(z.string()), key: secretParam().optional() }),
+  resources: ({ params }) => [
+    file('/etc/balancer', { content: [...params.backends, ...params.allowed].join(' ') }),
+    ...(params.key === undefined
+      ? []
+      : [
+          file('/etc/key', { content: `${params.key}`, mode: 0o600 }),
+          git('/srv/pages', { repository: 'https://git.example.com/pages.git', ref: 'main' }),
+        ]),
+  ],
 });
 
 const db = defineRole({
@@ -21,7 +29,7 @@ const db = defineRole({
   resources: () => [file('/etc/db', { content: '' })],
 });
 
-/** The host `a` is in front of the hosts that are enrolled with `tier=web`. */
+/** The host `a` is in front of the hosts that are enrolled with `tier=web`. In version 9, it has a secret and a checkout. */
 export default defineSite({
   name: 'shop',
   parameters: z.object({ version: z.number().default(1) }),
@@ -30,9 +38,13 @@ export default defineSite({
     ...enrolled('label.env = production', { automatic: true }),
     ...enrolled('label.env = manual'),
   },
-  use: ({ parameters: { version }, addresses }) => {
+  use: ({ parameters: { version }, addresses, secret }) => {
     const servers = web.on(label('tier', 'web'), { version });
-    balancer.on(['a'], { backends: servers.outputs, allowed: addresses(label('tier', 'web')) });
+    balancer.on(['a'], {
+      backends: servers.outputs,
+      allowed: addresses(label('tier', 'web')),
+      ...(version === 9 && { key: secret('balancer/key', { generate: 16 }) }),
+    });
     db.on(label('stores', 'yes'), {});
   },
 });
