@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { GitOrigin, RunId, Sha256 } from '@rolecall/protocol';
+import type { GitOrigin, RunId, Sha256, Tag } from '@rolecall/protocol';
 import type { BackupManifest } from '../../packages/controller/src/content/backup/manifest.ts';
 import { settleStore } from '../../packages/controller/src/content/backup/settle-store.ts';
 import { Environments, planRequest } from '../access/environments.ts';
@@ -163,6 +163,16 @@ test('a review covers a secret that only a runbook uses', async () => {
   expect(JSON.stringify(await fleet.events(await plan('require')))).toContain(`matches plan ${proposed}`);
   await setSecret('echo-key');
   await expect(plan('require')).rejects.toThrow('the secret echo-key has changed');
+});
+
+test('a review warns if a runbook comes from other code, although the git tree is the same', async () => {
+  const plan = async (bundle: Sha256, review: 'propose' | 'require') =>
+    JSON.stringify(
+      await fleet.events(await fleet.plan(bundle, undefined, { git: origin('a'), review, tags: ['echo' as Tag] })),
+    );
+  await plan(first, 'propose');
+  expect(await plan(first, 'require')).not.toContain('may differ from what was reviewed');
+  expect(await plan(second, 'require')).toContain('may differ from what was reviewed');
 });
 
 test("a runbook's grant can name its site, and a host's output cannot become an option", async () => {

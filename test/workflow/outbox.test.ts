@@ -104,3 +104,20 @@ test.each([0, 1])('after %i failed attempts, a whole burst arrives, with failure
   for (const laterMs of [0, HOUR_MS]) await outbox.deliver(destination, Date.now() + laterMs, signal);
   expect([sent[0], sent.length]).toEqual(['fetch-failed', 1_101]);
 });
+
+test.each([
+  ['chat', []],
+  ['pager', [expect.stringContaining('notifications queued for chat')]],
+])(
+  'a controller with the endpoint %s reports the queues that it cannot deliver, and keeps them',
+  async (name, errors) => {
+    const deliver = await queue({});
+    const logged: unknown[] = [];
+    const destination = destinationOf({ name, type: 'webhook', url: receiver.url });
+    const outbox = new Outbox(database, [destination], { error: (message: unknown) => void logged.push(message) });
+    const stop = outbox.start(() => async () => {});
+    await stop();
+    await deliver(0);
+    expect([logged, receiver.bodies.length]).toEqual([errors, 1]);
+  },
+);

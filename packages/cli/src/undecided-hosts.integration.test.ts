@@ -97,6 +97,11 @@ test('queries about the past count undecided hosts', async () => {
   expect(await live.call('query.changed', changed)).toMatchObject({ unknown: 1 });
 });
 
+test('the controller warns that labels have no history', async () => {
+  const { stderr } = await cli('query', 'label.tier = web', '--at', '2020-01-01T03:00');
+  expect(stderr).toContain('warning: roles and labels have no history');
+}, 120_000);
+
 test('doctor reports a fact that could not be read, and notes one that is never collected', async () => {
   const { stdout, stderr } = await cli('doctor');
   expect(stdout).toContain('the fact certificates is incomplete on vague: permission denied');

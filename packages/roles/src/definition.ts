@@ -124,7 +124,8 @@ export interface Definition<
    * Derives the cluster's state from the query results and the site's record. The result must be plain data. If it has
    * a `restartWarning`, plans show that message for each member that they would stop. Every plan shows the sentences
    * in its `warnings`. `controller patch` holds back the packages in its `patchHolds`, a list of
-   * `{ host, packages, reason }`.
+   * `{ host, packages, reason }`. Its `unverifiedSettings` are the keys of the `settings` parameter that cannot be read
+   * back, which plans name when they change.
    */
   readonly decide?: (
     context: ClusterContext<z.output<Params>, NetworkedHost> & {

@@ -1,5 +1,6 @@
 import { containsSecret, type Declared, liveSettings, programText } from '@rolecall/roles';
 import type { Member } from './installation.ts';
+import type { Params } from './params.ts';
 
 export const LIVE_SETTINGS_PROGRAM = programText(new URL('./live-settings.sh', import.meta.url));
 
@@ -25,4 +26,12 @@ export function settingsInEffect({ host, params, decided }: Member): readonly De
       waitingFor: 'a restart of cassandra, unless an option in `jvm` overrides it',
     }),
   ];
+}
+
+/** Lists the settings that `settingsInEffect` omits, so that a plan that changes one says so. */
+export function unverified({ release, settings }: Params): { readonly unverifiedSettings?: readonly string[] } {
+  const names = Object.keys(settings).filter(
+    (name) => release.version.startsWith('3.') || !isComparable([name, settings[name]]),
+  );
+  return names.length === 0 ? {} : { unverifiedSettings: names };
 }

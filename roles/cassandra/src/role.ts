@@ -26,7 +26,7 @@ import { certificates, requiresClientTls } from './encryption.ts';
 import { guardOf, memberData } from './guard.ts';
 import * as install from './installation.ts';
 import { jobs } from './jobs.ts';
-import { settingsInEffect } from './live-settings.ts';
+import { settingsInEffect, unverified } from './live-settings.ts';
 import { exporter } from './metrics.ts';
 import { type Params, params } from './params.ts';
 import * as at from './paths.ts';
@@ -205,7 +205,7 @@ export const cassandra = defineRole({
     singleCopy: () =>
       ask.command(inspect('keyspaces'), { group: at.ACCOUNT, timeoutMs: NODETOOL_MS, parse: readSingleCopy }),
   },
-  decide,
+  decide: (view: Parameters<typeof decide>[0]): Decision => ({ ...decide(view), ...unverified(view.params) }),
   order,
   frozen: ({ params: given, host }) => ({
     cluster: given.cluster,

@@ -126,3 +126,11 @@ describe('controller upgrade', () => {
     expect(() => recipe(hosts, { recipe: 'decommission', host: 'db-3' }, mixed)).toThrow(/run different versions/);
   });
 });
+
+test.each([
+  ['3.11.19', 8, ['concurrent_reads', 'row_cache_keys_to_save']],
+  ['5.0.9', 17, ['row_cache_keys_to_save']],
+])('lists the settings that cannot be read back from %s', (version, java, unverifiedSettings) => {
+  const settings = { concurrent_reads: 64, row_cache_keys_to_save: 0 };
+  expect(decide(on(version, java, { settings }), ...all(version))).toMatchObject({ unverifiedSettings });
+});

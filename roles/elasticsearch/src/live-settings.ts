@@ -43,3 +43,11 @@ export const settingsInEffect = (params: Params): Declared =>
     ...settingsCheck(params),
     waitingFor: 'a restart of elasticsearch',
   });
+
+/** Lists the settings whose values are not compared, so that a plan that changes one says so. */
+export function unverified({ settings }: Pick<Params, 'settings'>): {
+  readonly unverifiedSettings?: readonly string[];
+} {
+  const names = Object.keys(settings).filter((name) => !flatten({ [name]: settings[name] }).every(isComparable));
+  return names.length === 0 ? {} : { unverifiedSettings: names };
+}

@@ -77,6 +77,13 @@ describe('elasticsearch role', () => {
     }
   });
 
+  test('lists the settings that cannot be read back', () => {
+    const params = paramsOf({ settings: { 's3.client.other.endpoint': 'a', 'search.max_buckets': 9 } });
+    expect(call({ call: 'decide', ...cluster, record: null, params, answers: {} })).toMatchObject({
+      unverifiedSettings: ['s3.client.other.endpoint'],
+    });
+  });
+
   test('gives half of the memory to the heap and rejects a larger one', () => {
     expect(contentOf('file:/etc/elasticsearch/jvm.options.d/heap.options')).toBe('-Xms4096m\n-Xmx4096m\n');
     expect(() => paramsOf({ heap: '32GiB' })).toThrow('31 GiB');

@@ -20,6 +20,7 @@ import { askIndexes, indexWarnings } from './existing-indexes.ts';
 import { askFound } from './found.ts';
 import { checkHeap } from './heap.ts';
 import { askJavaVersion, checkJava } from './java.ts';
+import { unverified } from './live-settings.ts';
 import { evidence } from './member-program.ts';
 import { checkNodes, holdsData, isMasterEligible, paramsOn } from './nodes.ts';
 import { order } from './order.ts';
@@ -148,6 +149,7 @@ export const elasticsearch = defineRole({
     const lacksManifests = decision.nodes.some((name) => answers.dataProgram?.[name]?.is === 'absent');
     return {
       ...decision,
+      ...unverified(params),
       ...(lacksManifests ? { lacksManifests } : {}),
       ...(adopts.length === 0 ? {} : { adopts, previous, unfinished }),
       ...(Object.keys(reinstalled).length === 0 ? {} : { reinstalled }),

@@ -7,7 +7,6 @@ import { duration } from '../options/duration.ts';
 import { parsePastTime } from '../options/parse-time.ts';
 import { columnsOf } from '../query/columns.ts';
 import type { When } from '../query/find-stored.ts';
-import { historyWarning } from '../query/history-warning.ts';
 import { LIVE_QUESTIONS, liveQuestion } from '../query/live-question.ts';
 import { showLive, type WantedLive } from '../query/show-live.ts';
 import { showStored } from '../query/show-stored.ts';
@@ -83,8 +82,6 @@ export const define: Define = (command, context) => {
       const { text, note, unknown, isIncomplete } = await ask();
       context.stdout.write(text);
       context.stderr.write(note);
-      if (options.at !== undefined)
-        context.stderr.write(historyWarning(where, options.select, options.groupBy, options.sort));
       if (unknown > 0 || isIncomplete) process.exitCode = EXIT.hostUnreachable;
     });
 };

@@ -10,6 +10,7 @@ import { chosenFolder, startStandalone } from './controller.ts';
 import { awaitInterrupted, cancelInterrupted, interruptedRuns } from './interrupted-runs.ts';
 import { hostsOf, hostsOfRun, machinesOf } from './machines.ts';
 import type { StandaloneCommand, StandaloneOptions } from './request.ts';
+import { unfinishedWorkWarnings } from './unfinished-work.ts';
 
 /** Runs a command with a temporary controller and temporary agents, and returns its exit code. */
 export async function runStandalone(
@@ -29,9 +30,11 @@ export async function runStandalone(
   if (named === undefined) return EXIT.refused;
   const waiting = await Promise.all(interrupted.map((run) => hostsOfRun(controller, client, run)));
   const machines = await machinesOf(context, options, [...new Set([...named, ...waiting.flat()])]);
-  const unknown = options.replace?.find((host) => !machines.some(({ name }) => name === host));
+  const names: readonly string[] = machines.map(({ name }) => name);
+  const unknown = options.replace?.find((host) => !names.includes(host));
   if (unknown !== undefined) throw new ControllerError('usage', `--replace: this command has no host named ${unknown}`);
   for (const run of interrupted) await cancelInterrupted(client, context, run);
+  if (!applies) context.stderr.write((await unfinishedWorkWarnings(client, names)).join(''));
   const mode = options.image ? 'image' : applies ? 'keep' : 'visit';
   const agents = opened.use(new Agents(context, { controller, client, mode, replace: options.replace ?? [] }));
   const problems = await agents.start(machines);

@@ -16,6 +16,7 @@ import { type Packs, packsOf } from '../agents/packs/site-packs.ts';
 import { findHost } from '../store/hosts/hosts.ts';
 import { nextTurn } from '../time-slicing.ts';
 import { storeCatalogTogether } from './catalog/catalog.ts';
+import { factSchemaNotes } from './catalog/fact-schemas.ts';
 import { inheritedFrom, refuseCopied, refuseLost, withRestored } from './catalog/identity.ts';
 import { refuseUnknownUses, withImmediateRestart } from './catalog/restarts.ts';
 import { shareResources } from './catalog/shared-resources.ts';
@@ -159,7 +160,7 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const all = await handOverResources(services, site.name, claims, [...instances, ...gone]);
   const chosen = [...uses.values()].filter(({ use }) => isChosen(use));
   const siteNotes = [former.notes, declaredOnly(site, graph), unlistedHostNotes(services, site)].flat();
-  const roleNotes = [...roleWarnings(decisions), ...shellLineNotes(claims)];
+  const roleNotes = [...roleWarnings(decisions), ...shellLineNotes(claims), ...factSchemaNotes(claims)];
   const backupNotes = [
     ...(await lostClusterNotes(services.database, site, chosen)),
     ...(await retentionNotes(services.database, site.name, chosen)),

@@ -1,11 +1,12 @@
 import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Output } from '@rolecall/protocol';
+import type { Input, Output } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { WARNINGS_HEADER } from '@rolecall/protocol/query-warnings';
 import type { AllHandlers, Parts } from '../api/parts.ts';
 import { callMethod, routeFor } from '../api/rights/call-method.ts';
 import type { Operator } from '../auth/operators/operators.ts';
+import { historyWarning } from '../query/history-warning.ts';
 import { cveWarningsHeader } from './cve-warnings.ts';
 import { OPERATORS_BODY, readJson, sendJson } from './http/respond.ts';
 import { operatorInBrowser } from './web/session.ts';
@@ -44,8 +45,12 @@ export async function dispatch(
   if (warnings !== undefined) response.setHeader(WARNINGS_HEADER, warnings);
   if (signal.aborted) return;
   const result = call(method, given);
-  if (route.streams) await sendLines(response, result as AsyncIterable<unknown>, signal);
-  else sendJson(response, 200, await result);
+  if (route.streams) return await sendLines(response, result as AsyncIterable<unknown>, signal);
+  const output = await result;
+  // The call has validated the input. It refuses `cve` facts, so this replaces no other warning.
+  const warning = method === 'query.at' ? historyWarning(given as Input<'query.at'>) : undefined;
+  if (warning !== undefined) response.setHeader(WARNINGS_HEADER, JSON.stringify([warning]));
+  sendJson(response, 200, output);
 }
 
 /** Identifies the operator by bearer token or browser cookie. */

@@ -53,6 +53,10 @@ const selectBodies = ({ query }: Reader, kind: string) =>
 const bodyOf = async (reader: Reader, kind: string, name: string): Promise<string | undefined> =>
   (await selectBodies(reader, kind).where('name', '=', name).executeTakeFirst())?.body;
 
+/** Returns the kinds of all collections that have records. */
+export const recordKinds = async ({ query }: Reader): Promise<readonly string[]> =>
+  (await query.selectFrom('workflow_record').select('kind').distinct().execute()).map(({ kind }) => kind);
+
 /** A small collection of JSON documents. The runs and blobs that they name are not pruned. */
 export class Records<T extends { readonly name: string }> {
   readonly #kind: string;

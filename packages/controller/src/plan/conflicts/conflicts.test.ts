@@ -49,11 +49,11 @@ test('lets two releases install the runtime of host programs with different scri
   expect(() => add(claims, 'two', install('new'))).not.toThrow();
 });
 
-test("warns that a change to a shared file does not restart another role's service", () => {
+test.each(['changing', 'removing'])("warns that %s a part of a file does not restart another role's service", (how) => {
   const [claims, host] = [new Claims(), 'a' as HostName];
   const block = (name: string) => declared('file', '/x', { path: '/x', blocks: { [name]: '' } });
   claims.add(host, 'web' as UseName, [block('web'), declared('service', 'nginx', { reloadOn: ['file:/x'] })]);
-  add(claims, 'tuning', block('tuning'));
+  if (how === 'changing') add(claims, 'tuning', block('tuning'));
   const warnings = (use: string, action: string) =>
     sharedFileWarnings(claims.sharedFiles, { use: use as UseName, host }, [
       { kind: 'file', key: '/x', action } as Change,

@@ -8,8 +8,6 @@ import { type Watcher, watchersOf } from './shared-files.ts';
 interface Claim {
   readonly use: UseName;
   readonly resource: Declared;
-  /** All resources of the use on this host. */
-  readonly resources: readonly Declared[];
 }
 
 /** Tracks which uses have declared each resource on each host. */
@@ -31,6 +29,7 @@ export class Claims {
    * Conflicting declarations throw an error with both source locations.
    */
   add(host: HostName, use: UseName, resources: readonly Declared[]): void {
+    const services = resources.filter(({ kind }) => kind === 'service');
     for (const resource of resources) {
       const key = `${host} ${resource.kind}:${resource.key}`;
       const others = this.#claims.get(key) ?? [];
@@ -44,14 +43,15 @@ export class Claims {
           { at: resource.source },
         );
       }
-      const all = [...others, { use, resource, resources }];
-      this.#claims.set(key, all);
-      if (others.length > 0 && resource.kind === 'file' && resource.params.content === undefined)
-        this.sharedFiles.set(
-          key,
-          all.flatMap((claim) => watchersOf(resource.key, claim.use, claim.resources)),
-        );
+      this.#claims.set(key, [...others, { use, resource }]);
+      // A single claim counts too, because the owner of another part may just have left the site.
+      if (resource.kind === 'file' && resource.params.content === undefined)
+        this.#addWatchers(key, watchersOf(resource.key, use, services));
     }
+  }
+
+  #addWatchers(key: string, watchers: readonly Watcher[]): void {
+    if (watchers.length > 0) this.sharedFiles.set(key, [...(this.sharedFiles.get(key) ?? []), ...watchers]);
   }
 }
 

@@ -6,7 +6,7 @@ export interface Watcher {
   readonly service: string;
 }
 
-/** The watchers of each file whose parts belong to several uses, by `HOST file:PATH`. */
+/** The watchers of each file whose parts may belong to several uses, by `HOST file:PATH`. */
 export type SharedFiles = ReadonlyMap<string, readonly Watcher[]>;
 
 export const watchersOf = (path: string, use: UseName, resources: readonly Declared[]): readonly Watcher[] =>

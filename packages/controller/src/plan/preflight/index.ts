@@ -5,6 +5,7 @@ import type { Part, PlanDeps } from '../index.ts';
 import { withKnownSecrets, withoutHiddenFacts } from './in-scope.ts';
 import { measureLive } from './measure.ts';
 import { measureStored } from './measure-hosts.ts';
+import { omittedFacts } from './omitted-facts.ts';
 import { withRefreshedClocks } from './refresh-clocks.ts';
 import { preflightSelection } from './selection.ts';
 import { subjectFrom } from './subject-from.ts';
@@ -35,7 +36,8 @@ export async function runPreflight(
   const subject = await subjectFrom(evaluator, site, known);
   const measured = from === 'live' ? await measureLive(services, subject) : known;
   const findings = await preflightSelection({ ...subject, measured }, part);
-  return { site, measured, findings: withoutHiddenFacts(findings, site, services.scope) };
+  const omitted = typeof from === 'string' ? [] : omittedFacts(subject);
+  return { site, measured, findings: withoutHiddenFacts([...findings, ...omitted], site, services.scope) };
 }
 
 /**

@@ -45,7 +45,7 @@ export async function preflight(subject: Subject): Promise<readonly PreflightFin
   return found.flat().toSorted((a, b) => Number(a.severity === 'warning') - Number(b.severity === 'warning'));
 }
 
-const finding = (check: PreflightCheck, found: Found): PreflightFinding => ({
+export const finding = (check: PreflightCheck, found: Found): PreflightFinding => ({
   severity: 'error',
   host: null,
   use: null,

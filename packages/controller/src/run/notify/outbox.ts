@@ -4,10 +4,11 @@ import type { Logger } from 'pino';
 import { repeat } from '../../repeat.ts';
 import { commit, commitBatched, type StoreWrite } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
-import { positions, Records } from '../../store/records.ts';
+import { positions, Records, recordKinds } from '../../store/records.ts';
 import type { Notice, Notify } from './notify.ts';
 import { RepeatFilter } from './repeats.ts';
 
+const QUEUE_PREFIX = 'outbox/';
 const POLL_MS = 1_000;
 const FIRST_RETRY_MS = 5_000;
 const MAX_RETRY_MS = 900_000;
@@ -50,7 +51,7 @@ const rankOf = (pending: Pending): number =>
   isDropReport(pending) ? -1 : Number(pending.notice.event.startsWith('drift'));
 
 const pauseOf = ({ name }: Destination): string => `outbox-pause/${name}`;
-const queueOf = ({ name }: Destination): Records<Pending> => new Records(`outbox/${name}`);
+const queueOf = ({ name }: Destination): Records<Pending> => new Records(QUEUE_PREFIX + name);
 
 /** Keeps notices in the store until they are delivered. After a crash, one may be delivered twice. */
 export class Outbox {
@@ -88,7 +89,19 @@ export class Outbox {
     const stops = this.#destinations.map((destination) =>
       loop(POLL_MS, (signal) => this.deliver(destination, Date.now(), signal), onError),
     );
-    return async () => void (await Promise.all(stops.map((stop) => stop())));
+    const reported = this.#reportUnknownQueues().catch(onError);
+    return async () => void (await Promise.all([reported, ...stops.map((stop) => stop())]));
+  }
+
+  /** Such a queue is kept, because another controller may have its endpoint. */
+  async #reportUnknownQueues(): Promise<void> {
+    for (const kind of await recordKinds(this.#database)) {
+      const endpoint = kind.slice(QUEUE_PREFIX.length);
+      if (kind.startsWith(QUEUE_PREFIX) && !this.#destinations.some(({ name }) => name === endpoint))
+        this.#log.error(
+          `cannot deliver the notifications queued for ${endpoint}: configure that endpoint on this controller`,
+        );
+    }
   }
 
   /** Sends the notices that are due, up to the first failure. */

@@ -21,6 +21,7 @@ import { availabilityWarnings, whyNotRemoveMember } from './plan-availability.ts
 import { planInterruptions } from './plan-interruptions.ts';
 import { rolloutEvents } from './plan-rollouts.ts';
 import { reviewNotes, settleReview } from './review.ts';
+import { unverifiedSettingNotes } from './unverified-settings.ts';
 import { planningOf } from './within.ts';
 
 /** Has every host compare its state with its catalog, writes the results to the plan's log, and finishes the plan. */
@@ -50,7 +51,8 @@ export async function readPlan(planning: PlanDeps, log: RunLog, { prepared, left
       .values()
       .flatMap((node) => uncertainTransactionNotes(node, log.state.instances.onHost(node.host))),
     ...missingServiceNotes(planned),
-    ...(await reviewNotes(planning.services, log.state)),
+    ...(await reviewNotes(planning.services, log.state, prepared.site)),
+    ...(await unverifiedSettingNotes(planning, log.state, prepared.site)),
     ...restartedTogether(log.state),
     ...(await runbookNotes(database, log.state, prepared.site)),
     ...(await rolloutEvents(planning.services, log.state, prepared)),

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import type { Catalog, Fault, RunEventOf, Sha256, SiteDocument } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
 import type { Services } from '../../contract/services.ts';
+import { partsOfBundle } from '../../plan/selection/enrolled-hosts.ts';
 import { commit } from '../../store/core/commit.ts';
 import { reviews } from '../../store/records.ts';
 import { createdOf } from '../../store/runs/runs.ts';
@@ -123,8 +124,31 @@ export async function settleReview(store: Store, plan: RunState, site: SiteDocum
     : notReviewed(`the plan differs from the reviewed plan ${review.plan}: ${difference}`);
 }
 
+/** Runbooks and unknown roles have no desired state to compare, so only identical code shows that they are unchanged. */
+async function uncomparedNotes(
+  store: Store,
+  { created, instances }: RunState,
+  { uses, roles }: SiteDocument,
+  reviewed: Sha256,
+): Promise<readonly RunEventOf<'noted'>[]> {
+  const runbooks = new Set(roles.filter(({ recipes }) => recipes?.includes('runbook')).map(({ name }) => name));
+  const uncompared = uses.filter(({ use, role }) =>
+    instances.ofUse(use).some(({ job, catalog }) => runbooks.has(role) || (job === null && catalog === null)),
+  );
+  if (!created || uncompared.length === 0) return [];
+  if ((await partsOfBundle(store, reviewed)).code === (await partsOfBundle(store, created.bundle)).code) return [];
+  const note =
+    'warning: this may differ from what was reviewed, because the site was built from other files or in another directory. Check its dependencies, and the files that git ignores';
+  return uncompared.map(({ use }) => ({ event: 'noted', about: use, note }));
+}
+
 /** Names the plan that this one has matched, because a later submission replaces the plan that people read. */
-export async function reviewNotes({ database }: Store, { created }: RunState): Promise<readonly RunEventOf<'noted'>[]> {
+export async function reviewNotes(
+  store: Store,
+  plan: RunState,
+  site: SiteDocument,
+): Promise<readonly RunEventOf<'noted'>[]> {
+  const [{ database }, { created }] = [store, plan];
   const review = created?.review === 'require' ? await reviews.get(database, keyOf(created)) : undefined;
   const reviewed = review && (await createdOf(database, review.plan));
   if (reviewed === undefined) return [];
@@ -134,5 +158,6 @@ export async function reviewNotes({ database }: Store, { created }: RunState): P
       about: reviewed.site,
       note: `matches plan ${reviewed.run}, which ${reviewed.operator} submitted for review`,
     },
+    ...(await uncomparedNotes(store, plan, site, reviewed.bundle)),
   ];
 }

@@ -6,7 +6,8 @@ export const json = (schema: Schema): object => ({ content: { 'application/json'
 
 export const WARNINGS = {
   [WARNINGS_HEADER]: {
-    description: 'Warnings about the coverage of `cve` facts in the request, as a JSON array of strings.',
+    description:
+      'Warnings about the limits of the answer, such as the coverage of `cve` facts, as a JSON array of strings.',
     schema: { type: 'string' },
   },
 };

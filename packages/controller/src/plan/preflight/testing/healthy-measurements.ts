@@ -52,6 +52,9 @@ function healthyHost(subject: Subject, host: HostName, address: string): Measure
     facts: healthyFacts(subject, host, address),
     clock: { aheadMs: 3, withinMs: 2 },
     taken: [],
+    packages: Object.fromEntries(
+      usesOn(subject, host).flatMap(({ role }) => Object.entries(role.needs.packages ?? {})),
+    ),
     names: Object.fromEntries(names.map(([name, { addresses }]) => [name, [...(addresses ?? ['192.0.2.1'])]])),
   };
 }
