@@ -86,7 +86,7 @@ export class Sampler {
   }
 
   /**
-   * Returns warnings for a Prometheus query that may have passed only because a metric or label is misspelt. That is no
+   * Returns warnings for a Prometheus query that may have passed only because a metric or label is misspelt. That is not a
    * failure, because an error counter often has no series until the first error.
    */
   async missingSeries({ host }: InstanceState, { prometheus, skipChecks }: Rollout): Promise<readonly string[]> {
