@@ -171,8 +171,8 @@ test('a review warns if a runbook comes from other code, although the git tree i
       await fleet.events(await fleet.plan(bundle, undefined, { git: origin('a'), review, tags: ['echo' as Tag] })),
     );
   await plan(first, 'propose');
-  expect(await plan(first, 'require')).not.toContain('may differ from what was reviewed');
-  expect(await plan(second, 'require')).toContain('may differ from what was reviewed');
+  expect(await plan(first, 'require')).not.toContain('may differ from the reviewed code');
+  expect(await plan(second, 'require')).toContain('may differ from the reviewed code');
 });
 
 test("a runbook's grant can name its site, and a host's output cannot become an option", async () => {

@@ -28,7 +28,7 @@ export function settingsInEffect({ host, params, decided }: Member): readonly De
   ];
 }
 
-/** Lists the settings that `settingsInEffect` omits, so that a plan that changes one says so. */
+/** Lists the settings that `settingsInEffect` omits, so that plans can report changes to them. */
 export function unverified({ release, settings }: Params): { readonly unverifiedSettings?: readonly string[] } {
   const names = Object.keys(settings).filter(
     (name) => release.version.startsWith('3.') || !isComparable([name, settings[name]]),

@@ -44,7 +44,7 @@ export const settingsInEffect = (params: Params): Declared =>
     waitingFor: 'a restart of elasticsearch',
   });
 
-/** Lists the settings whose values are not compared, so that a plan that changes one says so. */
+/** Lists the settings whose values are not compared, so that plans can report changes to them. */
 export function unverified({ settings }: Pick<Params, 'settings'>): {
   readonly unverifiedSettings?: readonly string[];
 } {

@@ -9,7 +9,7 @@ const later = (outcome: string, ...events: object[]) => ({ run: 'later', outcome
 
 test.each([
   ['was disconnected at work', [lost], true],
-  ['was left out of a later apply', [later('ok', ended('ok', 'web@b')), lost], true],
+  ['was excluded from a later apply', [later('ok', ended('ok', 'web@b')), lost], true],
   ['has been applied since', [later('ok', ended('ok')), lost], false],
   ['was never reached', [later('unreachable', ended('unreachable'))], false],
   ['reported a failure', [later('failed', assigned, reported, ended('failed'))], false],

@@ -1,7 +1,7 @@
 import type { Declared, RunEventOf, UseName } from '@rolecall/protocol';
 
 const SCHEMA_FILE = /^\/etc\/rolecall\/facts\.d\/\.([^/]+)\.schema\.json$/;
-/** The keywords that agents validate, apart from those that contain schemas. */
+/** The keywords that agents validate, apart from keywords with nested schemas. */
 const VALIDATED = ['type', 'enum', 'const', 'required'];
 const ANNOTATIONS = ['$schema', '$defs', 'id', 'title', 'description', 'default', 'examples', 'deprecated', 'readOnly'];
 

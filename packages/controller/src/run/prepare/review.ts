@@ -138,7 +138,7 @@ async function uncomparedNotes(
   if (!created || uncompared.length === 0) return [];
   if ((await partsOfBundle(store, reviewed)).code === (await partsOfBundle(store, created.bundle)).code) return [];
   const note =
-    'warning: this may differ from what was reviewed, because the site was built from other files or in another directory. Check its dependencies, and the files that git ignores';
+    'warning: this may differ from the reviewed code, because the site was built from other files or in another directory. Check its dependencies, and the files that git ignores';
   return uncompared.map(({ use }) => ({ event: 'noted', about: use, note }));
 }
 
