@@ -46,7 +46,7 @@ const QUOTED_VALUE = /--[a-z-]+ (?:[^\s=']+=)?(?:'[^']*'|\\')+/g;
 const FOR_SOMEONE_ELSE = /\b(?:an admin|another operator)[a-z :`]{1,20}$/i;
 
 const isInValue = (text: string, at: number): boolean =>
-  text.matchAll(QUOTED_VALUE).some(({ 0: value, index }) => index < at && at < index + value.length);
+  [...text.matchAll(QUOTED_VALUE)].some(({ 0: value, index }) => index < at && at < index + value.length);
 
 const quote = (value: unknown): string => quoteIfNeeded(printable(String(value)));
 
