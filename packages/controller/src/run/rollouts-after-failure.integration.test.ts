@@ -3,7 +3,7 @@ import { bundleSite } from '@rolecall/compiler/bundle-site';
 import type { HostName, InstanceId, RunEvent, RunId, Sha256 } from '@rolecall/protocol';
 import { settleAfterRestore } from '../content/backup/settle-store.ts';
 import { all, contentOf, HOSTS, until } from '../testing/controller.ts';
-import { crashLoopOn, OPERATOR, rolloutBed } from '../testing/rollout-bed.ts';
+import { crashLoopOn, OPERATOR, rolloutBed, stepsOf } from '../testing/rollout-bed.ts';
 import { Versions } from '../testing/versions.ts';
 
 const bed = rolloutBed();
@@ -13,6 +13,34 @@ const ROLLBACK = { ...SOAK, onFailure: 'rollback' } as const;
 
 const endOf = (events: readonly RunEvent[]) => all(events, 'finished')[0];
 const notesIn = (events: readonly RunEvent[]) => all(events, 'noted').map(({ note }) => note);
+
+describe('a change that breaks the probe without restarting a service', () => {
+  let bundle: Sha256;
+  beforeEach(async () => {
+    await bed.start({ role: 'static' });
+    bundle = await bed.site(2, { role: 'static' });
+    bed.agent('a').behaviour.answer = () => ({ is: 'value', value: { status: 403, body: '' } });
+  });
+
+  test('stops a rollout at the canary, even on a second attempt', async () => {
+    for (let attempt = 0; attempt < 2; attempt++) {
+      const events = await bed.finish(await bed.apply({ bundle, rollout: { canary: 1 } }));
+      expect(endOf(events)?.outcome).toBe('failed');
+      expect(stepsOf(events)).not.toContain('+b');
+    }
+    expect(await bed.planNotes({ bundle, rollout: { canary: 1 } })).toContainEqual(
+      expect.stringContaining('accepts that change if the probe passes'),
+    );
+  });
+
+  test('warns if there is no rollout', async () => {
+    const events = await bed.finish(await bed.apply({ bundle }));
+    expect(endOf(events)?.outcome).toBe('changed');
+    expect(all(events, 'probed').filter(({ why }) => why !== '')).toMatchObject([
+      { instance: 'shop@a', why: 'the health check failed right after the change: the server returned HTTP 403' },
+    ]);
+  });
+});
 
 describe('a host that was left with an unproven change', () => {
   let failed: RunId;

@@ -12,7 +12,7 @@ type Request = Partial<Input<'runs.start'>>;
 type HealthAsk = Extract<Ask, { readonly ask: 'health' }>;
 
 export interface SiteOptions {
-  readonly role?: 'cluster' | 'migrating' | 'deferred';
+  readonly role?: 'static' | 'cluster' | 'migrating' | 'deferred';
   readonly rollout?: object;
   readonly motd?: boolean;
 }

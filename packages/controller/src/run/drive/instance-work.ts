@@ -8,6 +8,7 @@ import { downloadsOf } from '../state/downloads.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { allowsDowntime } from '../state/intent.ts';
 import { awaitedInterruptions, drainsItself, progressOf } from '../state/interruptions.ts';
+import { probeNeed } from '../state/probe-need.ts';
 import type { Work } from './dispatcher.ts';
 import type { DriverOptions } from './options.ts';
 import type { ProbeName } from './prover.ts';
@@ -53,8 +54,13 @@ export class InstanceWork {
     const notInRun = { holds: false, why: `${instance} is not part of this run` };
     if (which === 'sideEffects') return node === undefined ? notInRun : probeSideEffects(planning.services, node);
     if (own === undefined) return notInRun;
-    const others = await this.#clusters.recovered(node === undefined ? [] : awaitedInterruptions(node), own.host);
-    return others.holds ? probeOf(planning, prepared, own, which) : others;
+    const awaited = node === undefined ? [] : awaitedInterruptions(node);
+    const others = await this.#clusters.recovered(awaited, own.host);
+    if (!others.holds) return others;
+    const answer = await probeOf(planning, prepared, own, which);
+    const onlyWarns = node !== undefined && awaited.length === 0 && probeNeed(log.state, node) === 'advisory';
+    if (answer.holds || !onlyWarns) return answer;
+    return { holds: true, why: `the health check failed right after the change: ${answer.why}` };
   }
 
   /**

@@ -53,7 +53,9 @@ function consequenceFor(member: InstanceState | undefined, rollout: Rollout | un
     return 'This run does not judge it again before it changes other hosts';
   const isKept = member.planned?.outcome === 'ok';
   if (isKept && (rollout?.soakMs ?? 0) === 0)
-    return 'This run has no soak, so it accepts that change. To judge it again first, use --soak';
+    return member.parts.includes('probe') && rollout?.unproven.includes(member.host) === true
+      ? 'This run has no soak, so it accepts that change if the probe passes. For the other checks, use --soak'
+      : 'This run has no soak, so it accepts that change. To judge it again first, use --soak';
   if (rollout?.onFailure !== 'rollback' || rollout.irreversible !== null) return undefined;
   return isKept
     ? 'It is judged again first, but an automatic rollback will not undo that change'

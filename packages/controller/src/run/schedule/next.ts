@@ -5,6 +5,7 @@ import type { InstanceState } from '../state/instance-state.ts';
 import { isDeferred, isUnstaged } from '../state/instance-status.ts';
 import { patchIn } from '../state/intent.ts';
 import { awaitedInterruptions, drainsItself } from '../state/interruptions.ts';
+import { probeNeed, wasRestarted } from '../state/probe-need.ts';
 import { mayReturn } from '../state/side-effects.ts';
 import type { RunState } from '../state/state.ts';
 import { awaitsHealthCheck, blockedForGood, needsHealthCheck, skipsClusterProbe } from './availability.ts';
@@ -185,10 +186,6 @@ function prove(instance: InstanceState, index: RoundIndex): Move {
   return { do: 'prove', instance: instance.instance, ...proof };
 }
 
-/** Something was restarted in this run, or in an earlier one whose probes did not pass. */
-const needsProbe = ({ disturbed, reboots, unproven }: InstanceState): boolean =>
-  disturbed || reboots || unproven === true;
-
 /** Returns the probes that still have to pass. */
 function proofOf(
   instance: InstanceState,
@@ -196,9 +193,7 @@ function proofOf(
 ): Omit<Extract<Move, { readonly do: 'prove' }>, 'do' | 'instance'> | undefined {
   const { job, proven } = instance;
   if (job !== null) return job.asks && !proven ? { own: true, clusterOf: [] } : undefined;
-  // Patching may restart anything on the host.
-  const disturbed = needsProbe(instance) || (patchIn(index.run) !== undefined && instance.result === 'changed');
-  const own = !proven && ((disturbed && instance.parts.includes('probe')) || awaitedInterruptions(instance).length > 0);
+  const own = !proven && (probeNeed(index.run, instance) !== 'none' || awaitedInterruptions(instance).length > 0);
   const clusterOf = instance.clustered ? [] : clusterToProve(instance, index);
   if (own || clusterOf.length > 0) return { own, clusterOf };
   if (instance.sideEffects === undefined) return undefined;
@@ -212,7 +207,7 @@ function proofOf(
  */
 function clusterToProve(instance: InstanceState, index: RoundIndex): readonly InstanceId[] {
   if (!instance.parts.includes('clusterProbe')) return [];
-  if (instance.formed) return needsProbe(instance) && !skipsClusterProbe(instance, index) ? [instance.instance] : [];
+  if (instance.formed) return wasRestarted(instance) && !skipsClusterProbe(instance, index) ? [instance.instance] : [];
   const { use } = instance;
   return index.tallyOf(use)?.count('notUp') === 1 ? wholeCluster(index.run, use) : [];
 }

@@ -16,6 +16,12 @@ const probe = () => ask.http('http://127.0.0.1:8080/');
 
 const ROLES = {
   plain: defineRole({ name: 'shop', params, resources, probe }),
+  static: defineRole({
+    name: 'shop',
+    params,
+    resources: ({ params: { release } }) => [file('/var/www/index.html', { content: `release ${release}` })],
+    probe,
+  }),
   cluster: defineRole({
     name: 'shop',
     params,
@@ -58,7 +64,7 @@ export default defineSite({
   name: 'rollout',
   parameters: z.object({
     release: z.number(),
-    role: z.enum(['plain', 'cluster', 'migrating', 'deferred']).default('plain'),
+    role: z.enum(['plain', 'static', 'cluster', 'migrating', 'deferred']).default('plain'),
     /** The use's settings, as JSON after a colon. */
     rollout: z.string().default(':{}'),
     motd: z.boolean().default(false),
