@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import type { RunEvent } from '@rolecall/protocol';
 import { emptyRun, follow, type RunView } from '@rolecall/protocol/run-view';
 import { describeFault } from '../print-error.ts';
@@ -7,7 +8,7 @@ import { recapText } from './recap.ts';
 import { PLAIN } from './style.ts';
 
 const terminal = { ...PLAIN, isTerminal: true };
-const BUNDLED = '../lib/node_modules/@rolecall/redis/src/role.js';
+const BUNDLED = join(import.meta.dirname, '../../../../roles/redis/src/role.ts');
 
 const change = (key: string, more: object = {}, file = BUNDLED): object => ({
   ...{ index: 0, kind: 'file', key, action: 'create', differences: [], source: { file, line: 1, column: 1 } },
@@ -29,6 +30,14 @@ test("sums up a bundled role's new files, and names the units of the plan and th
     'redis@a\n  + 3 new files and directories  (use --diff to show)\nPlan: 3 resources to create, 2 unchanged.\n',
   );
   expect(recapText(runOf(internal), terminal)).toContain('a  roles: changed=1\n');
+});
+
+test("sums up an installed role's files, which point at its use, but not files that the site declares in a loop", () => {
+  const files = ['/a', '/b', '/c'].map((path) => change(path, {}, 'site.ts'));
+  const planWith = (other: object): string => planText(runOf([other, ...files]), { style: terminal, diff: false });
+  expect(planWith(change('redis', { kind: 'package' }, 'site.ts'))).toContain('+ 3 new files and directories');
+  expect(planWith(change('redis', { kind: 'package' }, 'role.ts'))).toContain('+ file /b');
+  expect(planWith(change('redis', { kind: 'package', action: 'remove' }, 'site.ts'))).toContain('+ file /b');
 });
 
 test.each([
