@@ -36,7 +36,9 @@ export function progressOf({ body }: StoredEvent, style: Style): Progress | unde
     case 'reported': {
       if (body.report.report !== 'resource') return undefined;
       const { change, outcome } = body.report;
-      const subject = `${paintAction(style, change.action)} ${change.kind} ${printable(change.key)}`;
+      // An unnamed command's key may be a whole script.
+      const key = change.key.replace(/\n.*/s, ' …');
+      const subject = `${paintAction(style, change.action)} ${change.kind} ${printable(key)}`;
       const kept = change.action === 'keep' && outcome === 'ok' ? change.reason : undefined;
       return step(
         body.instance,

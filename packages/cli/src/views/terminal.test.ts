@@ -4,6 +4,7 @@ import { emptyRun, follow, type RunView } from '@rolecall/protocol/run-view';
 import { describeFault } from '../print-error.ts';
 import { hintsForHost } from './hints-for-host.ts';
 import { planText } from './plan-text.ts';
+import { progressOf } from './progress.ts';
 import { recapText } from './recap.ts';
 import { PLAIN } from './style.ts';
 
@@ -76,4 +77,11 @@ test("still lists a new file that overrides the host's settings", () => {
 test.each(['sh: 2: make\r: not found', "invalid port '80\r'"])('shows the carriage return in %j', (line) => {
   const fault = { code: 'command_failed', message: 'failed', lastLines: [line] };
   expect(describeFault(fault)).toBe(`failed\n  | ${line.replace('\r', '\\x0d')}`);
+});
+
+test('shows only the first line of a script as progress', () => {
+  const script = change('sh -c set -e\nsync\n', { kind: 'command', action: 'run' });
+  const report = { report: 'resource', change: script, outcome: 'changed' };
+  const body = { event: 'reported', instance: 'redis@a', report } as RunEvent;
+  expect(progressOf({ seq: 1, at: 0, body }, PLAIN)?.what).toBe('redis | ! command sh -c set -e … changed');
 });

@@ -49,7 +49,10 @@ function untried(untested: readonly RequiredConnection[], total: number, tried: 
       what: 'connectivity between hosts',
       measured: `${untested.length} of ${total} not tested, starting with ${first.from} → ${first.to} ${showPort(first)}${why === undefined ? '' : ` (${why})`}`,
       wanted: 'tested',
-      todo: 'run preflight again once both hosts are connected',
+      todo:
+        why === undefined
+          ? 'run preflight again once both hosts are connected'
+          : 'check that no firewall blocks these connections',
     },
   ];
 }

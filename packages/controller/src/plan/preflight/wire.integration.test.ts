@@ -96,6 +96,13 @@ describe('the Wire example', () => {
     ]);
   });
 
+  test('does not blame offline hosts for a connection that was tried without a result', async () => {
+    const findings = await findingsAfter((figures) => {
+      figures.reached = figures.reached.map((way) => ({ ...way, is: 'unknown', why: 'nothing is listening' }));
+    });
+    expect(findings.map(({ todo }) => todo)).toEqual(['check that no firewall blocks these connections']);
+  });
+
   test('reports missing measurements as warnings', async () => {
     const findings = await findingsAfter((figures) => {
       figures.reached = [];
