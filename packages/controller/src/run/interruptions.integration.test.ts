@@ -194,7 +194,9 @@ test('takes down as many members at once as the cluster allows', async () => {
 
 test('does not hold back a first apply', async () => {
   const events = await apply({ how: 'reboot' });
-  expect([outcomeOf(events), notesIn(events), all(events, 'interrupts')]).toEqual(['changed', '', []]);
+  const noUnit =
+    'warning: the service db does not exist on a,b,c, and nothing before it installs it. Check its name, or declare its pkg() or unit() first';
+  expect([outcomeOf(events), notesIn(events), all(events, 'interrupts')]).toEqual(['changed', noUnit, []]);
 });
 
 test('does not hold back the host of a single member', async () => {

@@ -26,7 +26,9 @@ describe('a run', () => {
     const events = await apply();
     expect(outcomes(events)).toEqual(allEnded('changed'));
     expect(events.at(-1)).toEqual({ event: 'finished', outcome: 'changed', fault: null });
-    const opening = ['created', 'decided', 'graph', ...EVERYTHING.map(() => 'planned'), 'assigned'];
+    // The site declares no unit for its service.
+    expect(all(events, 'noted')[0]?.note).toContain('the service store does not exist');
+    const opening = ['created', 'decided', 'graph', ...EVERYTHING.map(() => 'planned'), 'noted', 'assigned'];
     expect(events.slice(0, opening.length).map(({ event }) => event)).toEqual(opening);
     const last = events.flatMap((entry) => ('instance' in entry && entry.instance === 'store@a' ? [entry.event] : []));
     expect([...new Set(last)]).toEqual(['planned', 'assigned', 'reported', 'probed', 'ended']);
