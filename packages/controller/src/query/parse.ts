@@ -88,9 +88,12 @@ class Parser {
     const next = this.#peek();
     if (next.is === 'sign' && COMPARISONS.has(next.text)) {
       this.#position++;
-      // `memory=high` selects by a label.
-      const fact = this.#listDepth === 0 && /^[<>]/.test(next.text) ? EVERYDAY_NAMES.get(path) : undefined;
-      return { is: 'compare', path: fact ?? path, how: next.text as Comparison, value: this.#value(), column };
+      // `memory=high` and `cpus=2` select by a label. The kernel reserves some memory, so `memory = 4 GB` would never match.
+      const isFact = /^[<>]/.test(next.text) || (path === 'cpus' && next.column > column + path.length);
+      const fact = this.#listDepth === 0 && isFact ? EVERYDAY_NAMES.get(path) : undefined;
+      const [start, value] = [this.#peek(), this.#value()];
+      if (fact === 'mem.total' && /^[\d.]+$/.test(value.text)) this.#fail(start, 'memory needs a unit, as in 4 GB');
+      return { is: 'compare', path: fact ?? path, how: next.text as Comparison, value, column };
     }
     if (this.#accept('word', 'exists')) return { is: 'exists', path, column };
     if (this.#accept('word', 'in')) return { is: 'in', path, values: this.#values(), column };

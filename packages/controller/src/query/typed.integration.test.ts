@@ -79,6 +79,7 @@ test.each([
   ['cpu.count > 4GiB', 1, 'a number without a unit'],
   ['count(disks) > 1TB', 7, 'a number without a unit'],
   ['any(disks, size > big)', 12, 'for disks.size: expected a size'],
+  ['memory < 4', 10, 'memory needs a unit'],
   ['mem > 4GiB', 1, 'mem is a group of facts'],
   ['package.nginx < latest', 1, 'expected a version'],
   ['package.nginx = 1.22*', 1, 'does not expand the pattern'],
@@ -100,6 +101,11 @@ test.each([
   expect(() => checkedQuery(query)).toThrow(
     expect.objectContaining({ column, message: expect.stringContaining(problem) }),
   );
+});
+
+test('reads cpus as a fact, except in the short form of a label', () => {
+  expect(checkedQuery('cpus = 2')).toMatchObject({ path: 'cpu.count' });
+  expect(checkedQuery('cpus=2')).toMatchObject({ path: 'label.cpus' });
 });
 
 test('reads memory as a fact in a comparison of size, and as a label otherwise', () => {
