@@ -43,3 +43,14 @@ test('warns that a take-over shuts out clients without a password', () => {
     expect.stringContaining('will reject clients that send no password'),
   ]);
 });
+
+test.each([
+  ['', [expect.stringContaining('added by hand on db-1')]],
+  ['member=yes\n', []],
+])("warns in a take-over that the other members do not get the server's settings (%j)", (stdout, expected) => {
+  const installation = {
+    ...on(readInstallation({ exitCode: 0, stdout, stderr: '' })),
+    'db-2': { is: 'value', value: installationWith([]) },
+  };
+  expect(configWarnings({} as never, { installation, server: on({}) } as never)).toEqual(expected);
+});

@@ -7,7 +7,8 @@ const NEEDED =
   'acl bgrewriteaof bgsave client config dbsize exec failover info lastsave multi ping psync publish replconf replicaof role save script shutdown slaveof subscribe';
 
 /** Returns warnings about hand-made settings that the role replaces, or that break it. */
-export function configWarnings({ maxMemoryPolicy }: Params, { server, installation }: Observed): readonly string[] {
+export function configWarnings({ maxMemoryPolicy }: Params, answers: Observed): readonly string[] {
+  const { server, installation } = answers;
   const evicting = valuesByHost(server).flatMap(([host, { evicts }]) =>
     evicts !== undefined && maxMemoryPolicy === 'noeviction'
       ? `${host} evicts keys when it is full, and will reject writes instead. To keep that, set maxMemoryPolicy: '${evicts}'`
@@ -24,7 +25,7 @@ export function configWarnings({ maxMemoryPolicy }: Params, { server, installati
       ? `${host} has no requirepass, and will reject clients that send no password. Give them the site's password`
       : [],
   );
-  return [...evicting, ...restricted, ...open];
+  return [...evicting, ...restricted, ...open, ...unsharedSettingWarnings(answers)];
 }
 
 /** Warns about addresses on which a hand-made server listens, and a member does not. */
@@ -35,4 +36,14 @@ export function bindWarnings(peers: readonly Host[], { installation, server }: O
     if (server[host]?.is !== 'value' || others.length === 0) return [];
     return `${host} listens on ${others.join(' and ')}, and will listen only on ${own} and loopback. Point its clients at that address`;
   });
+}
+
+/** Warns that a hand-made server's settings are not copied. The package's file lists many, so added ones cannot be told apart. */
+function unsharedSettingWarnings({ installation, server }: Observed): readonly string[] {
+  const hosts = valuesByHost(installation);
+  return hosts.flatMap(([host, { member }]) =>
+    hosts.length > 1 && !member && server[host]?.is === 'value'
+      ? `settings that were added by hand on ${host}, such as notify-keyspace-events, do not reach the other members. Declare them in \`settings\`, so that they survive a failover`
+      : [],
+  );
 }
