@@ -140,8 +140,12 @@ function Cell({ column, host }: { readonly column: Column; readonly host: HostWi
   const renderCell = CELL_RENDERERS[key];
   if (renderCell !== undefined) return <td data-title={title}>{renderCell(host)}</td>;
   if (key === 'labels') return <TextCell title={title} text={labelsText(host.labels)} />;
-  return host.os ? <TextCell title={title} text={host.os} /> : <td data-title={title}>{UNKNOWN}</td>;
+  return host.os ? <TextCell title={title} text={shortSystem(host.os)} /> : <td data-title={title}>{UNKNOWN}</td>;
 }
+
+/** Leaves room for the version. */
+const shortSystem = (name: string): string =>
+  name.replace(' GNU/Linux', '').replace('Red Hat Enterprise Linux', 'RHEL');
 
 const UNKNOWN = <i class="quiet">unknown</i>;
 
