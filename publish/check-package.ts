@@ -34,5 +34,5 @@ export function checkPackage(file: string, version: string): void {
     if (found !== version) throw new Error(`${file}: ${name} --version prints "${found}" instead of ${version}`);
   }
   run('controller', 'init', 'site');
-  run('controller', 'validate', 'site/site.ts');
+  run('controller', '--standalone', 'validate', 'site/site.ts');
 }
