@@ -90,7 +90,7 @@ test('reports a misspelt parameter with its location', () => {
   );
   const { status, stdout, stderr } = installed.run('npx', 'controller', 'validate', 'typo.ts');
   expect(status).toBe(1);
-  expect(stdout + stderr).toMatch(/^typo\.ts:14:25: .*'txt' does not exist/m);
+  expect(stdout + stderr).toMatch(/^typo\.ts:14:25: motd\.on\(\) has no parameter 'txt'/m);
 });
 
 test('init creates a valid site', () => {
