@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import type { BundledProvider } from '@rolecall/agent/pack';
-import { MAX_PACK_BYTES } from '@rolecall/protocol';
+import { MAX_PACK_BYTES } from '@rolecall/protocol/limits';
 import type { Metafile, Plugin } from 'esbuild';
 import { hashOf } from './hash.ts';
 import type { LocalFile } from './local-files.ts';
