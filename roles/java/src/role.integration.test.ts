@@ -103,11 +103,23 @@ test('names the processes that still run on another release', () => {
   const program = spawn(join(releases, '1/java'));
   const printWith = (current: string): string => {
     execFileSync('ln', ['-sfn', current, join(releases, 'current')]);
-    return execFileSync('sh', [join(import.meta.dirname, 'print-release.sh'), releases], { encoding: 'utf8' });
+    return execFileSync('sh', [join(import.meta.dirname, 'print-release.sh'), releases], {
+      encoding: 'utf8',
+      stdio: 'pipe',
+      env: { PATH: `${releases}:${process.env.PATH}` },
+    });
+  };
+  // This machine may run other users' Java processes.
+  const stubReadlink = (error: string): void => {
+    const script = `#!/bin/sh\n[ "$1" = -v ] || exec /bin/readlink "$@"\necho '${error}' >&2\n`;
+    writeFileSync(join(releases, 'readlink'), script, { mode: 0o755 });
   };
   try {
+    stubReadlink('');
     expect(printWith('1')).toBe('release\tcurrent\n');
     expect(printWith('2')).toBe(`release\tanother\ta restart of these processes: ${program.pid}\n`);
+    stubReadlink('Permission denied');
+    expect(() => printWith('1')).toThrow(/cannot read \/proc\/\d+\/exe/);
   } finally {
     program.kill();
     rmSync(releases, { recursive: true });

@@ -110,6 +110,7 @@ export function writeReport(
   const parts = [
     '# Import report',
     'An empty plan shows that the hosts match the site today. It does not show that a later change rolls out as it did with Ansible, so read this report before the first apply.',
+    'Handlers, dynamic includes and lookups with side effects were not compared with Ansible. Review them yourself.',
     '## Left to convert',
     ...(left.length === 0
       ? []

@@ -119,6 +119,14 @@ describe('batches', () => {
     expect([faultOn(await bed.finish(run), 'a')?.message, bed.releases()]).toEqual(['a: the host rebooted', '2111']);
   });
 
+  test('warns about the one soak that a restart of the controller interrupted', async () => {
+    const run = await bed.apply({ rollout: SOAK });
+    await bed.soaking(run, 'shop@a');
+    await bed.takeOver(await bed.crash());
+    const notes = all(await bed.finish(run), 'noted').filter(({ note }) => note.includes('did not run the probe'));
+    expect([notes.length, bed.releases()]).toEqual([1, '2222']);
+  });
+
   test('a failed probe shows its request, the response and the journal', async () => {
     bed.misbehave = (_, ask) =>
       ask.ask === 'http' ? { is: 'value', value: { status: 500, body: 'no\ndatabase' } } : undefined;

@@ -13,6 +13,8 @@ const SAMPLE_MS = 5_000;
 /** In a large batch, each host is sampled less often: about 20 hosts per second in all. */
 const MS_PER_HOST = 50;
 
+const RESUMED = 'the controller restarted during the soak, and did not run the probe while it was down';
+
 type Notes = readonly RunEventOf<'noted'>[];
 
 /** When to sample an instance next, and how many doubtful samples in a row it has had. */
@@ -28,8 +30,8 @@ interface Absence {
 }
 
 /**
- * Records baselines and judges soaking hosts in the background. A restart loses no evidence: baselines and start times
- * are events, and each sample covers the whole soak so far.
+ * Records baselines and judges soaking hosts in the background. A restart loses only probe results: baselines and start
+ * times are events, and the other checks cover the whole soak so far.
  */
 export class Soaks {
   readonly #options: SamplerOptions;
@@ -37,6 +39,8 @@ export class Soaks {
   readonly #running = new Map<InstanceId, Promise<void>>();
   readonly #schedules = new Map<InstanceId, Schedule>();
   readonly #absences = new Map<InstanceId, Absence>();
+  /** The soaks that this process started, as opposed to resumed. */
+  readonly #started = new Set<InstanceId>();
   #closed = false;
 
   constructor(options: SamplerOptions) {
@@ -66,6 +70,7 @@ export class Soaks {
     const rollout = log.state.rollouts.get(node.use);
     if (rollout === undefined) return;
     const since = now();
+    this.#started.add(node.instance);
     this.#again(node.instance, Math.min(rollout.soakMs, intervalOf(rollout, node)), 0);
     const boot = bootOf(planning.services.database, node.host);
     await this.#record({
@@ -120,7 +125,9 @@ export class Soaks {
       return this.#again(instance, decision.doubts > 0 ? CONFIRM_MS : regularMs, decision.doubts);
     }
     if (decision.verdict === 'healthy') {
-      const warnings = await this.#sampler.missingSeries(node, rollout);
+      const missedProbes =
+        !this.#started.has(instance) && node.parts.includes('probe') && !rollout.skipChecks.includes('probe');
+      const warnings = [...(missedProbes ? [RESUMED] : []), ...(await this.#sampler.missingSeries(node, rollout))];
       return this.#judge(
         instance,
         'healthy',
