@@ -4,8 +4,6 @@ import { buildSite } from './site.ts';
 test.each([
   ['founder', sdk.founder, sdk.bootstrapNode],
   ['declareRole', sdk.declareRole, sdk.placeholderRole],
-  ['guardData', sdk.guardData, sdk.installStartGuards],
-  ['guardProgram', sdk.guardProgram, sdk.startGuardProgram],
   ['known', sdk.known, sdk.requireFact],
   ['moving', sdk.moving, sdk.inProgress],
   ['noted', sdk.noted, sdk.passWithWarning],

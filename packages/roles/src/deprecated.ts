@@ -1,8 +1,6 @@
 // Released names that have been replaced. They keep working, but the SDK reference omits them.
 import { bootstrapNode } from './agree.ts';
 import { inProgress, type Progress, passWithWarning, type Warning } from './ask.ts';
-import { installStartGuards } from './data/add-guards.ts';
-import { startGuardProgram } from './data/data-set.ts';
 import { requireFact } from './require-fact.ts';
 import { type PlaceholderInput, placeholderRole } from './role.ts';
 import { statelessRecipes } from './stateless-recipes.ts';
@@ -30,12 +28,6 @@ export const withoutData: typeof statelessRecipes = statelessRecipes;
 
 /** @deprecated Use `placeholderRole`. */
 export const declareRole: typeof placeholderRole = placeholderRole;
-
-/** @deprecated Use `installStartGuards`. */
-export const guardData: typeof installStartGuards = installStartGuards;
-
-/** @deprecated Use `startGuardProgram`. */
-export const guardProgram: typeof startGuardProgram = startGuardProgram;
 
 /** @deprecated Use `PlaceholderInput`. */
 export type Declaration = PlaceholderInput;

@@ -43,8 +43,6 @@ export {
   type Declaration,
   declareRole,
   founder,
-  guardData,
-  guardProgram,
   known,
   type Moving,
   moving,

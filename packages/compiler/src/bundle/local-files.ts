@@ -18,7 +18,7 @@ export interface LocalFile {
   readonly content: Uint8Array;
   /** Other files that it was built from. */
   readonly inputs: readonly string[];
-  /** Warnings about parts of it that were left out. */
+  /** Warnings about omitted parts. */
   readonly omissions?: readonly string[];
 }
 

@@ -25,17 +25,7 @@ test('every SDK export has a doc comment and the page is up to date (regenerate 
 
 test('lists every value that the SDK exports at run time, except for deprecated and internal ones', () => {
   const documented = readFileSync(PAGE, 'utf8').match(/(?<=^### (?:function|const|namespace|class) )\w+$/gm);
-  const deprecated = [
-    'declareRole',
-    'founder',
-    'guardData',
-    'guardProgram',
-    'known',
-    'moving',
-    'noted',
-    'startGuard',
-    'withoutData',
-  ];
+  const deprecated = ['declareRole', 'founder', 'known', 'moving', 'noted', 'startGuard', 'withoutData'];
   expect([...(documented ?? []), ...deprecated, ...INTERNAL].sort()).toEqual(Object.keys(sdk).sort());
 });
 

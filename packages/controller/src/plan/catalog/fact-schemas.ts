@@ -32,10 +32,12 @@ export function factSchemaNotes(
   claims: Iterable<{ readonly use: UseName; readonly resource: Declared }>,
 ): readonly RunEventOf<'noted'>[] {
   const notes = new Map<string, RunEventOf<'noted'>>();
+  const seen = new Set<string>();
   for (const { use, resource } of claims) {
     const name = resource.kind === 'file' ? SCHEMA_FILE.exec(resource.key)?.[1] : undefined;
     const { content } = resource.params;
-    if (name === undefined || typeof content !== 'string') continue;
+    if (name === undefined || typeof content !== 'string' || seen.has(`${name} ${content}`)) continue;
+    seen.add(`${name} ${content}`);
     const ignored = ignoredIn(content).join(', ');
     const note = `warning: hosts do not validate these constraints of the fact ${name}: ${ignored}. Move them from its schema into its program`;
     if (ignored !== '') notes.set(name, { event: 'noted', about: use, note });
