@@ -33,6 +33,7 @@ test.each(MAINS)('%s is bundled without a schema library, and stays below 1.8 MB
   const { code, sources } = await bundleCode(main);
   expect(packagesIn(sources)).not.toEqual(expect.arrayContaining([expect.stringMatching(/^(zod|pino|ajv)$/)]));
   expect(code.length).toBeLessThan(1_800_000);
+  expect(String(code).slice(0, 40)).toMatch(/^(#!.*\n)?'use strict';/);
 });
 
 test('rejects a schema library and names the file that imports it', async () => {
