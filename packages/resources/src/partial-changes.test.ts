@@ -57,21 +57,6 @@ test.each<[KnownKind, object, object]>([
   expect(await affects(kind, same, { files })).toEqual([]);
 });
 
-test.each<[string | undefined, string, object]>([
-  [undefined, '1\n', { stdout: '# file: etc/d/a\nsecurity.selinux\n\n' }],
-  ["the files' hard links", '12\n', {}],
-  ["the files' extended attributes", '1\n', { stdout: '# file: etc/d/a\nsecurity.capability\n\n' }],
-  ["the files' extended attributes, if any (getfattr is missing or failed)", '1\n', { exitCode: 127 }],
-])('exclusive names the properties that a rollback cannot restore: %s', async (expected, links, attributes) => {
-  const commands = [
-    { argv: ['stat', '…'], stdout: links },
-    { argv: ['getfattr', '…'], ...attributes },
-  ];
-  const params = { path: '/etc/d', except: [] };
-  const change = { params, state: { unmanaged: '"/etc/d/a"\n' }, going: false };
-  expect(await providers.exclusive.unsaved?.(new FakeHost({ commands }), change)).toBe(expected);
-});
-
 test('removing a package that replaces others warns unless one of them is declared', async () => {
   const warnings = (replaces: readonly string[], ...declared: readonly object[]) => {
     const host = new FakeHost({ files: { '/var/lib/dpkg/info': { type: 'directory' } } });

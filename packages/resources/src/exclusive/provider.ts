@@ -8,7 +8,6 @@ import { readEach } from '../host/read-each.ts';
 import { textOf } from '../host/regular-file.ts';
 import { parseMountinfo } from '../mount/bound-from.ts';
 import type { ExclusiveParams } from './resource.ts';
-import { unsavedProperties } from './unsaved.ts';
 
 /** The declared parameters, and two that the agent adds. */
 type Params = ExclusiveParams & {
@@ -149,7 +148,6 @@ export const exclusiveProvider: Provider<Params, State> = {
     const paths = found?.is === 'present' ? pathsIn(found.state) : await removals(host, params);
     return { paths: await capturePaths(host, [params.path, ...paths]) };
   },
-  unsaved: (host, { state }) => unsavedProperties(host, state === undefined ? [] : pathsIn(state)),
   async checkRestore(host, params, { paths = {} }) {
     const current = await capturePaths(
       host,

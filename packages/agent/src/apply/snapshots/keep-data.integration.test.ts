@@ -1,3 +1,5 @@
+import { execFileSync } from 'node:child_process';
+import { linkSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { AssignmentId, CatalogResource, InstanceId, JsonObject, RunId } from '@rolecall/protocol';
 import type { AnyProvider } from '@rolecall/resources';
 import { FakeHost } from '@rolecall/resources/fake-host';
@@ -57,16 +59,17 @@ async function apply(resources: readonly CatalogResource[], undo: RunId | null =
 }
 
 async function warningsOfRollback(undo: RunId): Promise<readonly string[]> {
+  const id = `p${++runs}`;
   site.controller.send({
     type: 'plan',
-    id: 'p',
+    id,
     instance,
     catalog: site.put([], { undo }),
     sealed: [],
     simulate: false,
   });
   const { warnings = [] } = await site.controller.until(() =>
-    site.controller.messages('planned').find(({ last }) => last),
+    site.controller.messages('planned').find((answer) => answer.id === id && answer.last),
   );
   return warnings.map(({ key, sentence }) => `${key}: ${sentence}`);
 }
@@ -105,4 +108,24 @@ test('a rollback warns about the state that a snapshot did not save, even if not
   const { run } = await apply([declare('file', '/srv/a', { path: '/srv/a', content: '', encoding: 'utf8' })]);
   await host.removeEntry('/srv/a');
   expect(await warningsOfRollback(run)).toEqual([expect.stringContaining('the rollback cannot restore its history')]);
+});
+
+test('a rollback names the hard links and extended attributes that deleted files had', async () => {
+  const directory = mkdtempSync('/var/tmp/extras-');
+  const [plain, special] = [`${directory}/plain`, `${directory}/special`];
+  try {
+    host = new FakeHost({ files: { [plain]: '', [special]: '' } });
+    for (const path of [plain, special]) writeFileSync(path, '');
+    linkSync(special, `${directory}/link`);
+    execFileSync('python3', ['-c', 'import os, sys; os.setxattr(sys.argv[1], "user.tag", b"1")', special]);
+    const { run } = await apply([plain, special].map((path) => declare('absent', path, { path })));
+    // The apply deleted only the fake host's files, so nothing is lost yet.
+    expect(await warningsOfRollback(run)).toEqual([]);
+    for (const path of [plain, special]) rmSync(path);
+    expect(await warningsOfRollback(run)).toEqual([
+      `${special}: the rollback cannot restore the hard links of ${special}, the extended attribute user.tag of ${special}`,
+    ]);
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
 });

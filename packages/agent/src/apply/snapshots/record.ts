@@ -17,6 +17,8 @@ export interface SnapshotRecord {
   readonly prior: Prior | null;
   /** Names the part of the previous state that `prior` cannot restore. */
   readonly unsaved?: string | undefined;
+  /** The hard links and extended attributes that its files had. */
+  readonly extras?: readonly { readonly path: string; readonly what: string }[];
   /**
    * The steps of a package transaction. They are only known after the snapshot was taken, so each transaction adds a
    * further record for the resource, without a `prior`.

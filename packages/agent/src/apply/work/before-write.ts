@@ -12,6 +12,7 @@ import { type BoundResource, idOf } from '../engine/bound.ts';
 import { disturbs } from '../engine/restart-on-change.ts';
 import type { PendingWrite } from '../engine/settle.ts';
 import { sealOriginalParts } from '../leftovers/release-parts.ts';
+import { withExtras } from '../snapshots/file-extras.ts';
 import type { SnapshotRecord } from '../snapshots/record.ts';
 import type { WorkDeps } from './deps.ts';
 import { DISK_FULL } from './disk-full.ts';
@@ -42,6 +43,7 @@ export async function beforeWrite(
     })),
   ).catch((thrown) => faultOf(thrown));
   if (!Array.isArray(seen)) return seen;
+  const records = await withExtras(seen.map(({ prior }) => prior));
   if (isStopped()) await NEVER;
   for (const write of intended) {
     const at = persistent.indexOf(write);
@@ -49,15 +51,7 @@ export async function beforeWrite(
     const { bound, change } = write;
     journal.append({ is: 'writing', assignment, change, disturbs: disturbs(bound), startedAt: Date.now(), ...effect });
   }
-  const [fault] = await Promise.all([
-    saveSnapshots(
-      seen.map(({ prior }) => prior),
-      work,
-      undo,
-      parts,
-    ),
-    journal.sync(),
-  ]);
+  const [fault] = await Promise.all([saveSnapshots(records, work, undo, parts), journal.sync()]);
   if (isStopped()) await NEVER;
   return fault ?? (journal.isFull() ? DISK_FULL : undefined);
 }

@@ -13,6 +13,7 @@ import { bindLeftovers } from '../leftovers/bind-leftovers.ts';
 import { ownsParts, withReleasedParts } from '../leftovers/release-parts.ts';
 import { providerOf } from '../packs/provider-of.ts';
 import { bindUndo } from '../snapshots/bind-undo.ts';
+import { withLostExtras } from '../snapshots/file-extras.ts';
 import type { WorkDeps } from './deps.ts';
 import { withExclusiveScope } from './exclusive-scope.ts';
 
@@ -64,7 +65,7 @@ export async function bindWork(
     );
     await parts.binding.packs?.loadAdmitted(records.map(({ resource }) => resource));
     return {
-      resources: await withExclusiveScope(await bindUndo(records, past, blank), task, parts),
+      resources: await withExclusiveScope(await bindUndo(await withLostExtras(records), past, blank), task, parts),
       hide: blank.hide,
     };
   }
