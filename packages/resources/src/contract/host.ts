@@ -117,6 +117,8 @@ export interface Guard {
 export interface GuardResult extends Completed {
   /** Set if the read-only file system got in the guard's way, for example the guard's own error message. */
   readonly obstacle?: string | undefined;
+  /** Why the guard could not be checked for denied writes, if its result needed that. */
+  readonly untraced?: string | undefined;
 }
 
 /** An artifact's archive format. `file` means a single unpacked file. */

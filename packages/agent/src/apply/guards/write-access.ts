@@ -60,6 +60,10 @@ export class GuardWriteAccess {
       return host.query(guard.argv, guard.as);
     }
     const result = await host.guard(guard);
+    if (result.untraced !== undefined) {
+      const sentence = `Its guard could not be checked for denied writes (${result.untraced}). If it must write, its result is wrong: set \`guardWrites: true\``;
+      this.#warnings.set(argvKey(guard), redact(sentence, hide).slice(0, MAX_WARNING_LENGTH));
+    }
     if (result.obstacle === undefined) return result;
     const key = argvKey(guard);
     if (result.obstacle.startsWith(OLD_KERNEL)) {

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -60,4 +61,20 @@ test('a guard can connect to sockets, including in /tmp', async () => {
 test('a guard runs as its user, with its environment', async () => {
   const as = { user: 'nobody', environment: { PORT: '5433' } };
   expect(await run('touch /tmp/own && echo "$(id -un) $PORT"', { as })).toMatchObject({ stdout: 'nobody 5433\n' });
+});
+
+/** Runs a program under a seccomp filter that makes ptrace(2) fail with EPERM, as some containers do. */
+const WITHOUT_PTRACE = `my ($prctl, $ptrace) = (${process.arch === 'arm64' ? '167, 117' : '157, 101'});
+my $filter = pack '(SCCL)4', 0x20, 0, 0, 0, 0x15, 0, 1, $ptrace, 6, 0, 0, 0x50001, 6, 0, 0, 0x7fff0000;
+syscall($prctl, 22, 2, my $program = pack 'S x6 P', 4, $filter) == 0 or die $!;
+exec @ARGV`;
+
+test('reports that a failed guard could not be traced', async () => {
+  const script = `import { Accounts } from '../accounts.ts';
+    import { runReadOnly } from './run-read-only.ts';
+    console.log(JSON.stringify(await runReadOnly(new Accounts(), { argv: ['false'] })));`;
+  const args = ['-e', WITHOUT_PTRACE, process.execPath, '--input-type=module', '-e', script];
+  const output = execFileSync('perl', args, { cwd: new URL('.', import.meta.url), encoding: 'utf8' });
+  expect(JSON.parse(output)).toMatchObject({ exitCode: 1, untraced: 'cannot trace: Operation not permitted' });
+  expect((await run('false')).untraced).toBeUndefined();
 });

@@ -31,5 +31,10 @@ export async function runReadOnly(accounts: Accounts, { argv, as, actsOnSuccess 
   if (completed.timedOut || (completed.exitCode === 0 && actsOnSuccess !== true)) return completed;
   const traced = await queryAs(accounts, argv, runAs, tracingPrefix());
   const path = lineWith(traced, WRITE_REFUSED)?.replace(WRITE_REFUSED, '');
-  return path === undefined ? completed : obstructed(`it tried to write to ${path || 'a file'}`);
+  if (path !== undefined) return obstructed(`it tried to write to ${path || 'a file'}`);
+  const wasCutShort = traced.timedOut || traced.signal !== null;
+  const untraced = wasCutShort
+    ? 'the traced run did not finish'
+    : lineWith(traced, NOT_STARTED)?.replace(NOT_STARTED, '');
+  return untraced === undefined ? completed : { ...completed, untraced };
 }
