@@ -1,4 +1,4 @@
-import type { Stats } from 'node:fs';
+import { type Stats, statfsSync } from 'node:fs';
 
 /** Returns a stamp of the metadata that changes with a file's content. Comparing stamps avoids reading the file. */
 export const stampOf = ({ dev, ino, size, mtimeMs, ctimeMs }: Stats): string =>
@@ -28,10 +28,13 @@ export const isSettled = ({ mtimeMs, ctimeMs }: Stats, now: number): boolean =>
 /** Maximum number of cached hashes, at about 300 bytes each. The oldest are evicted. */
 const MAX_ENTRIES = 32_768;
 
-/**
- * Caches file hashes by path, for as long as a file's stamp is unchanged. The only writes this misses are those through
- * a shared mapping on an in-memory file system.
- */
+/** The magic numbers of tmpfs, ramfs and hugetlbfs. */
+const IN_MEMORY = [0x01021994, 0x858458f6, 0x958458f6];
+
+/** Whether an open file is on an in-memory file system, where writes through a shared mapping keep its stamp. */
+export const isInMemory = (fd: number): boolean => IN_MEMORY.includes(statfsSync(`/proc/self/fd/${fd}`).type);
+
+/** Caches file hashes by path, for as long as a file's stamp is unchanged. */
 export class Digests {
   readonly #cache = new Map<string, { readonly stamp: string; readonly sha256: string }>();
 

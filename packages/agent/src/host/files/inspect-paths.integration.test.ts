@@ -12,7 +12,6 @@ import {
   utimesSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import fc from 'fast-check';
@@ -26,7 +25,8 @@ const TICK_MS = 15;
 let directory: string;
 let digests: Digests;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'look-'));
+  // /tmp may be a tmpfs, where nothing is cached.
+  directory = mkdtempSync('/var/tmp/look-');
   digests = new Digests();
 });
 afterEach(() => rmSync(directory, { recursive: true }));
@@ -68,6 +68,15 @@ test('caches a hash only if the file is older than the timestamp resolution', as
   expect(digests.get(path, statSync(path))).toBeUndefined();
   await hashes([path], { now: later });
   expect(digests.get(path, statSync(path))).toBe(sha256('one'));
+});
+
+test('caches nothing on a tmpfs', async () => {
+  rmSync(directory, { recursive: true });
+  directory = mkdtempSync('/dev/shm/look-');
+  const path = join(directory, 'f');
+  writeFileSync(path, 'one');
+  expect(await hashes([path], { now: later })).toEqual([sha256('one')]);
+  expect(digests.get(path, statSync(path))).toBeUndefined();
 });
 
 test('caches nothing if the clock was set back', async () => {

@@ -5,7 +5,7 @@ import type { Looked } from '@rolecall/resources';
 import { inSmallGroups } from '@rolecall/resources/read-each';
 import { codeOf, messageOf } from '../../error.ts';
 import type { Accounts } from '../accounts.ts';
-import { type Digests, haveSameStamp } from '../digests.ts';
+import { type Digests, haveSameStamp, isInMemory } from '../digests.ts';
 import { type OpenDirectory, withParentDirectory } from './path.ts';
 import { anyFolder, openNoFollow, statEntry, typeOf } from './read.ts';
 
@@ -127,7 +127,7 @@ class Looker {
       if (++this.#hashed % FILES_PER_TURN === 0) await new Promise(setImmediate);
       const sha256 = hashOfSmall(fd, stats.size) ?? (await hashOf(fd, stats.size));
       if (!haveSameStamp(fstatSync(fd), stats)) return undefined;
-      this.#deps.digests.keep(path, stats, now, sha256);
+      if (!isInMemory(fd)) this.#deps.digests.keep(path, stats, now, sha256);
       return sha256;
     } finally {
       closeSync(fd);
