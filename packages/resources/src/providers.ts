@@ -57,7 +57,7 @@ import { unmanagedProvider } from './unmanaged/provider.ts';
 import { userProvider } from './user/provider.ts';
 import { waitProvider } from './wait/provider.ts';
 
-export { ARTIFACT_PREFIX, ARTIFACT_RECORD, type ArtifactRecord, layoutOf, MAX_RECORDED } from './artifact/record.ts';
+export { ARTIFACT_PREFIX, ARTIFACT_RECORD, type ArtifactRecord, layoutOf, recordedEntries } from './artifact/record.ts';
 export { POLICY_RC_D } from './package-manager/apt/transactions.ts';
 
 /** Providers by kind name. A kind without a provider is a compile error. */

@@ -9,7 +9,7 @@ import {
   ARTIFACT_RECORD,
   type ArtifactRecord,
   layoutOf,
-  MAX_RECORDED,
+  recordedEntries,
 } from '@rolecall/resources/providers';
 import { Accounts } from '../host/accounts.ts';
 import { explainFileError } from '../host/files/failure.ts';
@@ -114,7 +114,7 @@ async function unpack(
     const record: ArtifactRecord = {
       sha256: request.sha256,
       at: new Date().toISOString(),
-      entries: names.slice(0, MAX_RECORDED),
+      ...recordedEntries(names),
       layout: layoutOf(request),
     };
     await writeFile(`${root}/${ARTIFACT_RECORD}`, JSON.stringify(record), { flag: 'wx', mode: 0o644 });

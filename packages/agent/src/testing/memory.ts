@@ -86,6 +86,8 @@ export class MemoryHost implements PendingRestartLedger {
     ...this.setting,
     holdsData: true,
     keptIfOmitted: ['owner'],
+    warningsAboutEdit: (before: object, params: object) =>
+      'server' in before && !('server' in params) ? [`it stays on ${before.server}`] : [],
   };
 
   /** `disk`: a store that undo keeps once it has been created. */

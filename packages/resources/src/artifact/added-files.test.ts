@@ -44,3 +44,11 @@ test('a rollback keeps it, and so does a removal that is not forced', async () =
     undefined,
   ]);
 });
+
+test('warns that new options do not reach a version without a recorded layout', async () => {
+  const before = paramsOf({ version: '1', sha256: OLD });
+  const params = { ...before, strip: 1 };
+  const state = await apply(hostWithUpload(), params);
+  expect(provider.warningsAboutEdit?.(before, params, state)).toEqual([expect.stringContaining('have no effect')]);
+  expect(provider.warningsAboutEdit?.(params, params, state)).toEqual([]);
+});

@@ -1,15 +1,20 @@
 import { spawnSync } from 'node:child_process';
-import { chmodSync, mkdirSync, mkdtempSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Host } from '../contract/host.ts';
+import type { Asker, Host } from '../contract/host.ts';
 import { reasonToKeep } from './added-files.ts';
+import { changedFilesWarning } from './changed-files.ts';
 import { refuseLosingFiles } from './layout.ts';
-import { ARTIFACT_RECORD, MAX_RECORDED } from './record.ts';
+import { ARTIFACT_RECORD, MAX_RECORDED, recordedEntries } from './record.ts';
 
 const host = {
-  async query([program = '', ...args]: readonly string[]) {
-    const { status, stdout, stderr } = spawnSync(program, args, { encoding: 'utf8' });
+  async query([program = '', ...args]: readonly string[], as?: Asker) {
+    const { status, stdout, stderr } = spawnSync(program, args, {
+      encoding: 'utf8',
+      cwd: as?.directory,
+      input: as?.input,
+    });
     return { exitCode: status, signal: null, timedOut: false, stdout, stderr };
   },
 } as Host;
@@ -60,4 +65,25 @@ test('a version with too many entries to list is kept once older files were move
 
   renameSync(`${root}/data`, `${root}/4/data`);
   expect(await reasonToKeep(host, root, version)).toContain(`${root}/4 was added or changed`);
+});
+
+test.each<[string, (path: string) => void]>([
+  ['edited', (path) => writeFileSync(path, 'patched')],
+  ['deleted', (path) => rmSync(path)],
+  ['backdated', (path) => utimesSync(path, 1, 1)],
+])('warns about a file beyond the first 1,000 that was %s, unless the role declares it', async (version, change) => {
+  mkdirSync(`${root}/${version}`);
+  writeFileSync(`${root}/${version}/-last one`, '');
+  await unpacked(version);
+  const names = [...Array(MAX_RECORDED).fill('bin/file'), '-last one'];
+  const record = { sha256: '', at: new Date().toISOString(), ...recordedEntries(names) };
+  const warning = (...managed: string[]) => changedFilesWarning(host, { path: root, version, managed }, record);
+  writeFileSync(`${root}/${version}/plugin`, '');
+  expect(await warning()).toBeUndefined();
+
+  change(`${root}/${version}/-last one`);
+  expect(await warning()).toContain('changed or deleted after unpacking: -last one.');
+  expect(await warning(`${root}/current/-last one`)).toBeUndefined();
+  const { rest: _, ...truncated } = record;
+  expect(await changedFilesWarning(host, { path: root, version }, truncated)).toContain('may differ from its archive');
 });

@@ -5,19 +5,25 @@ import type { Observed, Provider, Write } from '../contract/provider.ts';
 import { runChecked } from '../host/checked.ts';
 import { requireRootOwnedPath } from '../host/own-path.ts';
 import { readEach } from '../host/read-each.ts';
-import { insteadOf, MAX_FILE_BYTES, needFolder } from '../host/regular-file.ts';
+import { insteadOf, needFolder } from '../host/regular-file.ts';
 import { reasonToKeep } from './added-files.ts';
+import { changedFilesWarning } from './changed-files.ts';
 import { formatOf } from './format.ts';
+import { folderOf, inspectVersion } from './inspect.ts';
 import { desiredLayout, nameOf, ownershipWarning, recordedLayout, refuseLosingFiles, unsavedLayout } from './layout.ts';
 import { ARTIFACT_PREFIX, ARTIFACT_RECORD } from './record.ts';
 import type { ArtifactParams } from './resource.ts';
-import { checksumOf, missingIn, type Version, versionsIn } from './versions.ts';
+import { missingIn, type Version, versionsIn } from './versions.ts';
 
 export interface ArtifactState {
   /** The checksum of the desired version's directory, with a note if entries are missing. */
   readonly content?: string;
   /** The options that it was unpacked with. */
   readonly layout: string;
+  /** Set if the record has no layout. */
+  readonly isLayoutAssumed?: boolean;
+  /** A warning about changed files. Never compared. */
+  readonly changed?: string;
   /** Never compared. */
   readonly warning?: string;
   /** The version that the link points to. */
@@ -28,42 +34,15 @@ export interface ArtifactState {
   readonly held?: readonly string[];
 }
 
-type Looked =
-  | { readonly is: 'known'; readonly content: string | undefined }
-  | { readonly is: 'unknown'; readonly reason: string };
-
 const DIRECTORY = { owner: 'root', group: 'root', mode: 0o755 };
 /** Removing a large tree can take minutes on a slow disk. */
 const REMOVE_TIMEOUT_MS = 600_000;
 
 const linkOf = ({ path }: ArtifactParams): string => `${path}/current`;
-const folderOf = ({ path, version }: ArtifactParams): string => `${path}/${version}`;
 
 function want(params: ArtifactParams): Partial<ArtifactState> {
   const { sha256, version, link } = params;
   return { content: sha256, layout: desiredLayout(params), ...(link ? { current: version } : {}), surplus: [] };
-}
-
-/** Inspects the version's directory. Unrecognized content is never replaced. */
-async function inspectVersion(host: Host, params: ArtifactParams, versions: readonly Version[]): Promise<Looked> {
-  const folder = folderOf(params);
-  const entry = await host.stat(folder);
-  if (entry === undefined) return { is: 'known', content: undefined };
-  if (entry.type !== 'directory') return { is: 'unknown', reason: insteadOf('a directory', folder, entry) };
-  const record = versions.find(({ name }) => name === params.version)?.record;
-  const unrecorded = (): Promise<string | undefined> => checksumOf(host, `${folder}/${nameOf(params)}`, MAX_FILE_BYTES);
-  const sha256 = record?.sha256 ?? (formatOf(params) === 'file' ? await unrecorded() : undefined);
-  if (sha256 === undefined || ![params.sha256, ...params.previous].includes(sha256))
-    return unknownContent(folder, sha256);
-  if (record === undefined) return { is: 'known', content: `${sha256}, installed manually` };
-  const missing = (await missingIn(host, folder, record)).length;
-  return { is: 'known', content: missing === 0 ? sha256 : `${sha256}, ${missing} entries are missing` };
-}
-
-function unknownContent(folder: string, sha256: string | undefined): Looked {
-  const what = sha256 === undefined ? 'was not installed by Rolecall' : `has the unexpected checksum ${sha256}`;
-  const todo = sha256 === undefined ? 'Move it away' : 'Move it away, or list that checksum in `previous`';
-  return { is: 'unknown', reason: `${folder} ${what}, so it was not changed. ${todo}.` };
 }
 
 async function read(host: Host, params: ArtifactParams): Promise<Observed<ArtifactState>> {
@@ -79,15 +58,19 @@ async function read(host: Host, params: ArtifactParams): Promise<Observed<Artifa
   }
   const { surplus, held } = await surplusOf(host, params, versions, link?.target);
   if (inspected.content === undefined && versions.length === 0) return { is: 'absent' };
-  const layout = recordedLayout(params, versions.find(({ name }) => name === params.version)?.record);
+  const record = versions.find(({ name }) => name === params.version)?.record;
+  const layout = recordedLayout(params, record);
   const isSettled = inspected.content === params.sha256 && layout === desiredLayout(params);
   const warning = isSettled ? await ownershipWarning(host, params, folderOf(params)) : undefined;
+  const changed = isSettled && host.isPlan && record ? await changedFilesWarning(host, params, record) : undefined;
   return {
     is: 'present',
     state: {
       surplus,
       ...(held.length === 0 ? {} : { held }),
       layout,
+      ...(isSettled && record?.layout === undefined ? { isLayoutAssumed: true } : {}),
+      ...(changed === undefined ? {} : { changed }),
       ...(warning === undefined ? {} : { warning }),
       ...(inspected.content === undefined ? {} : { content: inspected.content }),
       ...(link?.target === undefined ? {} : { current: link.target }),
@@ -286,7 +269,13 @@ export const artifactProvider: Provider<ArtifactParams, ArtifactState> = {
   },
   download,
   foresee: checkUnpacking,
-  warnings: (_params, state) => [state?.warning ?? [], state?.held ?? []].flat(),
+  warnings: (_params, state) => [state?.warning ?? [], state?.changed ?? [], state?.held ?? []].flat(),
+  warningsAboutEdit: (before, params, state) =>
+    state?.isLayoutAssumed && desiredLayout(before) !== desiredLayout(params)
+      ? [
+          `the new options have no effect on a version that Rolecall 0.1 unpacked. To unpack it again, move ${folderOf(params)} away`,
+        ]
+      : [],
   neededBy: (host, removed, always) =>
     Promise.all(removed.map((params, i) => (always?.[i] ? undefined : reasonToKeepAny(host, params)))),
   footprint: ({ path }) => ({ paths: [path], trees: [path] }),

@@ -152,6 +152,8 @@ export interface Provider<Params, State extends object> {
    * contain secrets or numbers that vary between plans. `state` is the observed state, if any.
    */
   warnings?(params: Params, state: State | undefined): readonly string[];
+  /** Returns plan warnings about edited parameters whose effect `read` cannot see. `before` are the last applied ones. */
+  warningsAboutEdit?(before: Params, params: Params, state: State | undefined): readonly string[];
   /**
    * Returns warnings about a running service, which plans and applies both show. A plan omits them if it changes an
    * earlier resource, because that may resolve them.

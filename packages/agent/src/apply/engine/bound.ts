@@ -26,6 +26,8 @@ export interface BoundResource {
   readonly fate?: Difference | undefined;
   /** Parameters that the last apply declared, and that stay in effect without being declared. */
   readonly omitted?: readonly string[] | undefined;
+  /** In a plan, the parameters that it was last applied with, if its kind asks for them. */
+  readonly before?: object;
   /** Its declaration's location, if that isn't `index` in the catalog being applied. */
   readonly place?: DeclarationRef | undefined;
 }

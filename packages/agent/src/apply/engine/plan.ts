@@ -106,7 +106,7 @@ async function planOne(
 }
 
 function warningsOf(bound: BoundResource, found: Observed<object>, followsWrites: boolean): readonly Warning[] {
-  const { provider, params, resource, instead, omitted = [] } = bound;
+  const { provider, params, resource, instead, before, omitted = [] } = bound;
   const { kind, key } = resource;
   if (instead?.do === 'restore' && instead.unsaved !== undefined)
     return [{ kind, key, sentence: `the rollback cannot restore ${instead.unsaved}`.slice(0, 500) }];
@@ -118,6 +118,8 @@ function warningsOf(bound: BoundResource, found: Observed<object>, followsWrites
   const state = found.is === 'present' ? found.state : undefined;
   return [
     ...omitted.map((name) => `\`${name}\` is no longer declared, which does not reset it`),
+    // Both sets of parameters have markers in place of secrets.
+    ...((before && provider.warningsAboutEdit?.(before, resource.params, state)) ?? []),
     ...(provider.warnings?.(params, state) ?? []),
     ...(followsWrites ? [] : findingsOf(bound, found)),
   ].map((sentence) => ({ kind, key, sentence: sentence.slice(0, 500) }));

@@ -37,7 +37,11 @@ export async function bindPlan(message: ToAgentOf<'plan'>, declared: Catalog, gi
   const bounds = unapproved === undefined ? bound.resources : bound.resources.map(unapproved.restrict);
   const resources =
     catalog.undo === null
-      ? withRemovalChanges(await withOmissions(bounds, past), catalog, await past.removals())
+      ? withRemovalChanges(
+          await withEarlierParams(withManagedFiles(bounds, catalog), past),
+          catalog,
+          await past.removals(),
+        )
       : bounds;
   const host = parts.binding.hostFor({ id: task.work, hide: bound.hide, onOutput: binding.onOutput });
   return { resources, hide: bound.hide, host, unapproved, writeAccess };
@@ -52,16 +56,28 @@ function sharedHost(hostFor: HostFor): HostFor {
   };
 }
 
-async function withOmissions(
+/** Tells each artifact which paths inside it the catalog declares, or accepts with `unmanaged`. */
+const withManagedFiles = (bounds: readonly BoundResource[], { resources }: Catalog): readonly BoundResource[] =>
+  bounds.map((bound) => {
+    if (bound.resource.kind !== 'artifact') return bound;
+    const managed = resources
+      .map(({ kind, key }) => (kind === 'unmanaged' ? key.replace(/^\w+ /, '') : key))
+      .filter((path) => path.startsWith(`${bound.resource.key}/`));
+    return { ...bound, params: { ...bound.params, managed } };
+  });
+
+async function withEarlierParams(
   bounds: readonly BoundResource[],
   past: InstanceHistory,
 ): Promise<readonly BoundResource[]> {
-  const earlier = await past.lastDeclared(new Set(bounds.filter(({ provider }) => provider.keptIfOmitted).map(idOf)));
+  const earlier = await past.lastDeclared(
+    new Set(bounds.filter(({ provider }) => provider.keptIfOmitted ?? provider.warningsAboutEdit).map(idOf)),
+  );
   return bounds.map((bound) => {
     const before = earlier.get(idOf(bound))?.params;
     if (before === undefined) return bound;
     const omitted = bound.provider.keptIfOmitted?.filter((name) => name in before && !(name in bound.params));
-    return { ...bound, omitted };
+    return { ...bound, omitted, before };
   });
 }
 

@@ -57,6 +57,12 @@ test('a plan warns about an omitted parameter that keeps its value, until that i
   expect((await fullPlan(omitted)).warnings ?? []).toEqual([]);
 });
 
+test('a kind can warn about the parameters that it was last applied with', async () => {
+  await apply([resource('store', 'shop', { value: 'on', server: 'db-1' })]);
+  const { warnings } = await fullPlan([resource('store', 'shop', { value: 'on' })]);
+  expect(warnings).toMatchObject([{ sentence: 'it stays on db-1' }]);
+});
+
 describe('a resource that is no longer declared', () => {
   test('is removed once, in reverse order and after the declared resources, as planned', async () => {
     await apply([setting('a'), setting('b'), setting('c')]);
