@@ -7,7 +7,7 @@ const COMMAND_MS = 20 * 60_000;
 const ATTEMPTS = 8;
 const RETRY_MS = 10_000;
 const MOUNT = /\bmount (the |its? |\/)/i;
-const APPLY_INSTEAD = 'cannot be rolled back; restore the previous values in the site and apply it';
+const APPLY_INSTEAD = 'that run cannot be rolled back';
 
 /** How a `controller` command ended. */
 export interface Outcome {
