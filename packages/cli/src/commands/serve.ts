@@ -1,3 +1,4 @@
+import { flushCompileCache } from 'node:module';
 import { dataFolder } from '@rolecall/controller/data-directory';
 import type { Define } from '../define.ts';
 import { pasteable } from '../hints/pasteable.ts';
@@ -8,6 +9,8 @@ import { waitForShutdownSignal } from '../runs/shutdown-signal.ts';
 export const define: Define = (command, context) => {
   addServeOptions(command).action(async (options: ServeOptions) => {
     const { startController } = await import('@rolecall/controller');
+    // Node would keep the cache of every module in memory until the process exits.
+    flushCompileCache();
     const data = dataFolder(context.options.data, context.environment);
     const controller = await startController({ data, ...controllerOptions(options, context.environment) });
     context.stderr.write(pasteable(`the controller is listening on ${controller.url}; next: controller enroll\n`));

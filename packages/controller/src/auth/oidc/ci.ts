@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { type Grant, matchesGlob } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { createRemoteJWKSet, customFetch, decodeJwt, type JWTPayload, type JWTVerifyGetKey, jwtVerify } from 'jose';
+import type { JWTPayload, JWTVerifyGetKey } from 'jose';
 import { z } from 'zod';
 import type { CiRule } from '../../contract/integrations.ts';
 import { checkGrant, checkMethodPattern } from '../operators/check-grant.ts';
@@ -87,6 +87,7 @@ export class CiRules {
    * @throws ControllerError `no_operator`
    */
   async identify(token: string): Promise<{ readonly name: string; readonly subject: string }> {
+    const { decodeJwt, jwtVerify } = await import('jose');
     try {
       const claims = decodeJwt(token);
       const rule = this.#rules.find((candidate) => matchesRule(candidate, claims));
@@ -120,6 +121,7 @@ export class CiRules {
     const response = await get(`${rule.issuer.replace(/\/$/, '')}/.well-known/openid-configuration`);
     if (!response.ok) throw new Error(`${rule.issuer} returned HTTP ${response.status}`);
     const metadata = z.object({ issuer: z.literal(rule.issuer), jwks_uri: z.url() }).parse(await response.json());
+    const { createRemoteJWKSet, customFetch } = await import('jose');
     const keys = createRemoteJWKSet(new URL(metadata.jwks_uri), { [customFetch]: get });
     this.#keys.set(rule, keys);
     return keys;
