@@ -60,6 +60,22 @@ test.each([
 ])('%s declared with "%s" and mounted %s is unchanged', async (type, options, live) => {
   const host = hostWith(type, options, live, undefined);
   expect(await apply(host, 'mount', declared(type, options))).toEqual({ is: 'settled', differing: [] });
+  expect(await warningsOf(host, 'mount', declared(type, options))).toEqual([]);
+});
+
+test.each([
+  ['ext4', 'discard', '', ['discard']],
+  ['ext4', '', ',nobarrier', ['nobarrier']],
+  ['ext4', 'acl,data=ordered', ',noacl,data=writeback', ['acl', 'data']],
+  ['ext4', 'barrier=0,acl', ',nobarrier', []],
+  ['nfs4', 'hard,vers=4.2,rsize=99999', ',vers=4.1,soft,rsize=65536', ['vers', 'soft']],
+  ['tmpfs', 'mode=0750,uid=ann', ',size=4k,mode=750,uid=1000', []],
+  ['btrfs', 'compress=zstd,subvol=a', ',compress=zstd:3,discard=async,subvol=/a', []],
+])('%s declared with "%s" and mounted with "%s" warns about %j', async (type, options, live, names) => {
+  const host = hostWith(type, options, `rw,relatime${live}`, undefined);
+  expect(await warningsOf(host, 'mount', declared(type, options))).toEqual(
+    names.map((name) => expect.stringContaining(`option ${name} as declared`)),
+  );
 });
 
 test('warns before and after a change that the file system ignores', async () => {

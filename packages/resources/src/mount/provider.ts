@@ -14,6 +14,7 @@ import { isBindMountOf, rootAt } from './bound-from.ts';
 import { desiredFlags, isPending, optionsInEffect, remount } from './live-options.ts';
 import { isInFstab, isMountOf, type Mounted, mountedAt, systemMounts } from './mounted.ts';
 import { FLAGS, fileSystemOptions, isBind, isListed, liveFlags, nameOf, removedOptions, resetOf } from './options.ts';
+import { differingOptions } from './other-options.ts';
 import type { MountParams } from './resource.ts';
 import { optionsInUnit, unitOf, unitText } from './unit.ts';
 
@@ -25,6 +26,8 @@ export interface MountState {
   readonly options: readonly string[];
   /** Names of the options whose change a remount did not apply. */
   readonly pending: readonly string[];
+  /** Names of the other options that differ in the kernel. Never compared. */
+  readonly differing?: readonly string[];
 }
 
 type Snapshot = NonNullable<Prior['state']>;
@@ -66,7 +69,11 @@ async function read(host: Host, params: MountParams): Promise<Observed<MountStat
       (name) => mounted && isPending(mounted, options, name),
     ),
   };
-  return { is: 'present', state };
+  const differing =
+    mounted && unit === unitText(params)
+      ? differingOptions(mounted, options).filter((name) => !state.pending.includes(name))
+      : [];
+  return { is: 'present', state: differing.length === 0 ? state : { ...state, differing } };
 }
 
 /** Creates the mount point. Throws if it already exists and is not empty. */
@@ -187,8 +194,15 @@ export const mountProvider: Provider<MountParams, MountState> = {
   },
   remove,
   gone: ({ unit }) => unit === '',
-  warnings: (_params, state) =>
-    (state?.pending ?? []).map((name) => `the change to the option ${name} may not be in effect until the next boot`),
+  warnings: (_params, state) => [
+    ...(state?.pending ?? []).map(
+      (name) => `the change to the option ${name} may not be in effect until the next boot`,
+    ),
+    ...(state?.differing ?? []).map(
+      (name) =>
+        `the kernel does not list the option ${name} as declared. Compare with findmnt, and mount it again or change \`options\``,
+    ),
+  ],
   affects: async (host, { params, state, going, back }) =>
     going || back !== undefined ? [] : deferredChanges(host, params, state?.unit ?? ''),
   async capture(host, params) {

@@ -50,7 +50,7 @@ export const mount = defineKind({
     'All parent directories must be writable only by root, because other users could otherwise redirect the mount.',
     'If another file system is mounted there, it is left alone, and reported.',
     'Added and removed options are applied by remounting. If the file system ignores a change, plans warn about it until the next boot. If it rejects one, the apply fails and the unit stays as it was.',
-    '`ro`, `noexec`, `nosuid`, `nodev`, `nosymfollow`, `sync`, `lazytime` and the access time options are compared with the running kernel in both directions. So are the values of `size`, `nr_inodes`, `commit` and `errors`. Other options are compared only when their declaration changes.',
+    '`ro`, `noexec`, `nosuid`, `nodev`, `nosymfollow`, `sync`, `lazytime` and the access time options are compared with the running kernel in both directions. So are the values of `size`, `nr_inodes`, `commit` and `errors`. Plans warn if the kernel lists another value or the opposite of any other declared option, or an undeclared one such as `nobarrier`, `discard` or `soft`.',
     'Removing it unmounts it, and leaves the directory and the data. If it is in use, the removal fails.',
   ],
 });
