@@ -112,14 +112,29 @@ export async function firewalldChanges(host: Host, params: Ingress): Promise<rea
   );
 }
 
-/** Warns about the rules that removing a firewall leaves in a stopped firewalld, which cannot be changed. */
-export async function leftoverRuleWarnings(host: Host, name: string): Promise<readonly string[]> {
+/** Warns about each rule that a change deletes for its priority, although the `saved` firewall does not have it. */
+export async function foreignRuleWarnings(host: Host, saved: Ingress, next: Ingress): Promise<readonly string[]> {
+  const removed = (await firewalldChanges(host, next))
+    .flat()
+    .flatMap((option) => option.split('--remove-rich-rule=').slice(1));
+  const own = removed.length === 0 ? [] : richRulesOf(saved);
+  return [...new Set(removed)]
+    .filter((rule) => !own.includes(rule))
+    .map(
+      (rule) =>
+        `removes '${rule}' from firewalld, because it has this firewall's priority. To keep it, give it another priority`,
+    );
+}
+
+/** Warns about the rules that a change leaves in a stopped firewalld, which cannot be changed. */
+export async function leftoverRuleWarnings(host: Host, name: string, isRemoved: boolean): Promise<readonly string[]> {
   if (!(await isRhel(host)) || (await isActive(host))) return [];
+  const advice = isRemoved ? 'Remove them by hand' : 'Apply again if you start it';
   const warnings: string[] = [];
   for (const file of await host.list(ZONES_DIR)) {
     const path = `${ZONES_DIR}/${file}`;
     if (file.endsWith('.xml') && (await textOf(host, path))?.includes(priorityOf(name)))
-      warnings.push(`firewalld is stopped, so the rules with ${priorityOf(name)} stay in ${path}. Remove them by hand`);
+      warnings.push(`firewalld is stopped, so the rules with ${priorityOf(name)} stay in ${path}. ${advice}`);
   }
   return warnings;
 }

@@ -11,6 +11,7 @@ import { allowsController, reachOf } from './controller.ts';
 import {
   closedZones,
   firewalldChanges,
+  foreignRuleWarnings,
   leftoverRuleWarnings,
   refusePriorityInUse,
   updateFirewalld,
@@ -35,7 +36,7 @@ import {
   wantsPath,
   writeText,
 } from './systemd.ts';
-import { reachabilityWarnings, withIngressOf } from './warnings.ts';
+import { outgoingWarnings, reachabilityWarnings, withRulesOf } from './warnings.ts';
 
 export interface FirewallState {
   /** The rules saved for the next boot, without those for the controller. */
@@ -60,10 +61,15 @@ const analyze = async (host: Host, name: string): Promise<Analysis> =>
 /** A failed analysis becomes a warning, because the firewall itself can still be managed. */
 async function warningsFor(host: Host, params: FirewallParams): Promise<readonly string[]> {
   const isEgressOnly = params.ingress.length === 0 && params.ingressPolicy === 'accept';
-  if (host.network === undefined || isEgressOnly) return [];
+  if (host.network === undefined || (isEgressOnly && !params.egress.some(({ action }) => action === 'accept')))
+    return [];
   try {
-    const warnings = reachabilityWarnings(params, await analyze(host, params.name));
-    const others = warnings.filter((warning) => !warning.includes('allowed here, but firewalld '));
+    const analysis = await analyze(host, params.name);
+    const warnings = [
+      ...(isEgressOnly ? [] : reachabilityWarnings(params, analysis)),
+      ...outgoingWarnings(params, analysis),
+    ];
+    const others = warnings.filter((warning) => !/^port.* allowed here, but firewalld /.test(warning));
     const willOpen = others.length < warnings.length && (await firewalldChanges(host, params)).length > 0;
     if (!willOpen) return warnings;
     const closed = await closedZones(host);
@@ -155,10 +161,27 @@ function rulesIn(name: string, { paths = {}, state }: Prior): string | undefined
   return Buffer.from(rules.content.base64, 'base64').toString();
 }
 
-async function affects(host: Host, planned: PlannedWrite<FirewallParams, FirewallState>): Promise<readonly string[]> {
+/** Describes the rules in firewalld that a change wrongly keeps or deletes. */
+async function firewalldWarnings(
+  host: Host,
+  { params, going, back }: PlannedWrite<FirewallParams, FirewallState>,
+): Promise<readonly string[]> {
+  const restored = back && rulesIn(params.name, back);
+  const next = going || back ? withRulesOf(restored ?? '', params) : params;
+  const isRemoved = going || (back !== undefined && restored === undefined);
+  const saved = await textOf(host, rulesPath(params.name));
+  return [
+    ...(await leftoverRuleWarnings(host, params.name, isRemoved)),
+    ...(saved === undefined ? [] : await foreignRuleWarnings(host, withRulesOf(saved, params), next)),
+  ];
+}
+
+async function trafficWarnings(
+  host: Host,
+  planned: PlannedWrite<FirewallParams, FirewallState>,
+): Promise<readonly string[]> {
   const { params, state, going, back } = planned;
-  if (going) return leftoverRuleWarnings(host, params.name);
-  if (host.network === undefined) return [];
+  if (going || host.network === undefined) return [];
   const next =
     back === undefined
       ? rulesetOf(params, await reachOf(host, params).catch(() => undefined))
@@ -174,7 +197,7 @@ async function affects(host: Host, planned: PlannedWrite<FirewallParams, Firewal
       ? listeners.filter(({ transport, port }) => analysis?.isClosedByOwnTable(transport, port) !== true)
       : listeners;
   const closed = closedBy({ ...network, listeners: reachable }, previous, next, analysis?.published);
-  if (back !== undefined) return [...closed, ...(await warningsFor(host, withIngressOf(next, params)))];
+  if (back !== undefined) return [...closed, ...(await warningsFor(host, withRulesOf(next, params)))];
   // A firewall that does not exist yet has no state to carry its warnings.
   return state === undefined ? [...closed, ...(await warningsFor(host, params))] : closed;
 }
@@ -197,7 +220,7 @@ async function restore(host: Host, params: FirewallParams, prior: Prior): Promis
   else await loadGuarded(host, params, saved);
   // A firewall that was refused has no rules in firewalld. Rules with its priority have another owner.
   if (saved !== undefined || (await host.stat(rulesPath(name))) !== undefined)
-    await updateFirewalld(host, withIngressOf(saved ?? '', params));
+    await updateFirewalld(host, withRulesOf(saved ?? '', params));
   // Other drop-ins share the directory, so it is not in the snapshot. Snapshots of older agents omit the file too.
   if (paths[dropInPath(name)]) await ensureDirectory(host, DROP_IN_DIR, 0o755);
   else await removeFiles(host, [dropInPath(name)]);
@@ -227,7 +250,10 @@ export const firewallProvider: Provider<FirewallParams, FirewallState> = {
   foresee: (host, { params }) => refusePriorityInUse(host, params),
   remove,
   warnings: (_params, state) => state?.warnings ?? [],
-  affects,
+  affects: async (host, planned) => [
+    ...(await trafficWarnings(host, planned)),
+    ...(await firewalldWarnings(host, planned)),
+  ],
   capture,
   restore,
 };

@@ -200,3 +200,30 @@ describe('rules that cannot be read', () => {
     ]);
   });
 });
+
+describe('outgoing traffic', () => {
+  const other = legacy(
+    '*filter',
+    ':OUTPUT DROP [0:0]',
+    '-A OUTPUT -o lo -j ACCEPT',
+    '-A OUTPUT -m addrtype --dst-type LOCAL -j ACCEPT',
+    '-A OUTPUT -d 10.0.0.0/8 -j ACCEPT',
+    '-A OUTPUT -p tcp --dport 443 -j ACCEPT',
+  );
+  const sending = (rule: object) => ({ ingressPolicy: 'accept', egress: [{ ports: [25, 443], ...rule }] });
+
+  test.each([{}, { user: 'relay', peers: ['self', '192.0.2.1'] }])(
+    'is reported if another table blocks it: %j',
+    async (rule) => {
+      expect(await plan([other], sending(rule))).toEqual([
+        'outgoing port 25 is allowed here, but the iptables table filter blocks it. Allow it there too',
+      ]);
+    },
+  );
+
+  test('is not reported if the other firewalls allow it', async () => {
+    expect(await plan([other], sending({ peers: ['10.1.0.0/16'] }))).toEqual([]);
+    expect(await plan(iptables('ufw-and-docker.iptables'), sending({}))).toEqual([]);
+    expect(await plan([nft(fixture('firewalld.nft-json'))], sending({}))).toEqual([]);
+  });
+});

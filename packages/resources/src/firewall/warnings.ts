@@ -4,9 +4,11 @@ import type { Analysis, Obstacle } from './netfilter/analysis.ts';
 import { ALL_PORTS, EVERY_ADDRESS, familyOf, parseNetwork, parsePorts, splitAt } from './netfilter/ranges.ts';
 import { describeGroups, type Ports } from './port-list.ts';
 import type { FirewallParams } from './resource.ts';
-import { filtersPublished, rulesetOf } from './ruleset.ts';
+import { filtersPublished, rulesetOf, withoutReach } from './ruleset.ts';
 
 type IngressRule = FirewallParams['ingress'][number];
+/** The other firewalls, for traffic in one direction. */
+type OtherFirewalls = Pick<Analysis, 'ports' | 'families' | 'obstacles'>;
 
 const NO_NFT = 'nft is not installed, so only iptables was checked for published ports and other firewalls';
 
@@ -23,23 +25,42 @@ export function reachabilityWarnings(params: FirewallParams, analysis: Analysis)
   ];
 }
 
+/** Describes the ports that an `egress` rule allows but another firewall blocks. */
+export function outgoingWarnings(params: FirewallParams, analysis: Analysis): readonly string[] {
+  const { ports, families } = analysis;
+  const others = { ports, families, obstacles: analysis.outgoingObstacles.bind(analysis) };
+  // One user's rules don't shadow those of another.
+  const warnings = [...Map.groupBy(params.egress, ({ user }) => user).values()].flatMap((rules) => {
+    const egress = rules.map(({ user: _, ...rule }) => ({
+      ...rule,
+      peers: rule.peers?.filter((peer) => peer !== 'self'),
+    }));
+    return blockedPorts(egress, chainIn(rulesetOf({ ...params, egress }, undefined), 'egress'), others);
+  });
+  return [...new Set(warnings)].map((warning) => `outgoing ${warning}`);
+}
+
+const declaredRules = ({ rules }: Chain): IngressRule[] =>
+  rules.map((rule) => ({
+    protocol: rule.transport ?? 'any',
+    ports: rule.ports?.map(([first, last]) => `${first}-${last}`),
+    peers: rule.networks?.slice(),
+    action: rule.accepts ? 'accept' : 'drop',
+  }));
+
 /**
- * Returns parameters with the incoming rules of a saved ruleset, for a rollback. Rules look the same whether
+ * Returns parameters with the rules of a saved ruleset, for a rollback. Rules look the same whether
  * `publishedPorts` was 'open' or omitted, so only `params` can say that open ports are accepted.
  */
-export function withIngressOf(ruleset: string, params: FirewallParams): FirewallParams {
-  const { rules, accepts } = chainIn(ruleset, 'ingress');
+export function withRulesOf(ruleset: string, params: FirewallParams): FirewallParams {
+  const ingress = chainIn(ruleset, 'ingress');
   const unfiltered = params.publishedPorts === 'open' ? 'open' : undefined;
   return {
     ...params,
-    ingressPolicy: accepts ? 'accept' : 'drop',
+    ingressPolicy: ingress.accepts ? 'accept' : 'drop',
     publishedPorts: filtersPublished(ruleset) ? 'filter' : unfiltered,
-    ingress: rules.map((rule) => ({
-      protocol: rule.transport ?? 'any',
-      ports: rule.ports?.map(([first, last]) => `${first}-${last}`),
-      peers: rule.networks?.slice(),
-      action: rule.accepts ? 'accept' : 'drop',
-    })),
+    ingress: declaredRules(ingress),
+    egress: declaredRules(chainIn(withoutReach(ruleset), 'egress')),
   };
 }
 
@@ -67,7 +88,7 @@ function unfilteredPorts(ingress: Chain, analysis: Analysis): readonly string[] 
 }
 
 /** Describes the ports that a rule allows but another firewall blocks. */
-function blockedPorts(rules: readonly IngressRule[], ingress: Chain, analysis: Analysis): readonly string[] {
+function blockedPorts(rules: readonly IngressRule[], ingress: Chain, analysis: OtherFirewalls): readonly string[] {
   const boundaries = [...analysis.ports, ...ingress.rules.flatMap(({ ports = [] }) => ports)];
   const blocked = rules
     .filter(({ action }) => action === 'accept')
@@ -103,7 +124,7 @@ function obstaclesFor(
   { peers }: IngressRule,
   { transport, ports: [port] }: Ports,
   ingress: Chain,
-  analysis: Analysis,
+  analysis: OtherFirewalls,
 ): readonly Obstacle[] {
   const sources =
     peers === undefined

@@ -108,6 +108,28 @@ export class Analysis {
     });
   }
 
+  /** Returns the other firewalls that keep this host from connecting to a port of a typical server in `peer`. */
+  outgoingObstacles(transport: Transport, port: number, peer: AddressRange): readonly Obstacle[] {
+    const family = familyOf(peer);
+    const addresses = this.netfilter.addresses.filter(({ address }) => familyOf(address) === family);
+    const output = addresses.find(({ subnet }) => contains(subnet, peer)) ?? addresses[0];
+    if (output === undefined) return [];
+    const packet = {
+      ...this.#packet(transport, port, output.address, true),
+      destinations: [peer],
+      input: '',
+      output,
+      isOutgoing: true,
+    };
+    return this.#baseChains(family, 'filter').flatMap(([table, chain]): readonly Obstacle[] => {
+      if (chain.hook !== 'output' && chain.hook !== 'postrouting') return [];
+      const outcomes = this.#evaluator.outcomes(table, chain, packet);
+      return isOnly(outcomes, 'accept')
+        ? []
+        : [{ owner: ownerOf(table), blocks: isOnly(outcomes, 'drop') ? 'all' : 'unknown' }];
+    });
+  }
+
   /** Returns true if the firewall's own table, as it is in the kernel, certainly drops all connections to a port. */
   isClosedByOwnTable(transport: Transport, port: number): boolean {
     const { own } = this.netfilter;

@@ -74,7 +74,8 @@ export const inState =
 /** Matches the routing type of the destination. It is `local` unless the packet has been translated to elsewhere. */
 export const toAddressType =
   (types: readonly string[]): Condition =>
-  ({ isTranslated }) => {
+  ({ isTranslated, isOutgoing }) => {
+    if (isOutgoing) return types.includes('unicast');
     if (!isTranslated) return types.includes('local');
     return types.includes('local') || types.includes('unicast') ? undefined : false;
   };

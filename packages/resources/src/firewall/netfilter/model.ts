@@ -2,8 +2,10 @@ import type { AddressRange, Family, PortRange } from './ranges.ts';
 
 export type Transport = 'tcp' | 'udp';
 
-/** The first packet of a connection from another machine. */
+/** The first packet of a connection from or to another machine. */
 export interface Packet {
+  /** Set if this host is the client. */
+  readonly isOutgoing?: boolean;
   readonly family: Family;
   readonly transport: Transport;
   readonly port: number;
