@@ -61,6 +61,10 @@ vmTest('logins and the site work after a reboot, and the plan is empty', async (
   await succeed('plan', site.with(`${FILES}, ${SETTINGS}`, roles), '--detailed-exitcode');
   expect(await mismatches()).toEqual([]);
   expect(await fleet.sh('nft list tables')).toContain('rolecall_base');
+  await fleet.sh('chcon -t etc_t /srv/shop/index.html');
+  const output = await succeed('plan', site.with(`${FILES}, ${SETTINGS}`, roles), '--tags', 'own');
+  await fleet.sh('restorecon /srv/shop/index.html');
+  expect(output).toContain('/srv/shop/index.html has another label');
 });
 
 vmTest('a failure names the denial that caused it', async () => {

@@ -4,6 +4,7 @@ import { NO_EFFECT } from './host/kernel.ts';
 import { type KnownKind, kinds } from './kinds.ts';
 import { providers } from './providers.ts';
 import { unrequiredWarning } from './pythonEnv/unrequired.ts';
+import { warningsOf } from './testing/provider-steps.ts';
 
 const FULL: Given = { files: { '/srv/a/data': '' } };
 const EMPTY: Given = { files: { '/srv/a': { type: 'directory' } } };
@@ -136,4 +137,66 @@ test('pythonEnv names the packages that pip did not need', () => {
   const required = ['pip==23.0', 'flask_login==0.6.3', 'shop==1.0'];
   expect(unrequiredWarning(required, output)).toBeUndefined();
   expect(unrequiredWarning([...required, 'flask==3.0'], output)).toMatch(/uninstall: flask$/);
+});
+
+test.each([[[]], [['flask']]])('pythonEnv names an unrequired package if %j is required', async (packages) => {
+  const installed = ['pip', 'six'].map((name) => [`/env/lib/python3.11/site-packages/${name}-1.dist-info`, '']);
+  const host = new FakeHost({
+    files: { '/env/pyvenv.cfg': '', '/usr/bin/python3': '', ...Object.fromEntries(installed) },
+    commands: [{ argv: ['/usr/bin/python3', '…'], stdout: '3.11' }, { argv: ['…'] }],
+  });
+  const { params } = planned('pythonEnv', { path: '/env', packages, environment: { PIP_QUIET: '1' } });
+  expect(await providers.pythonEnv.write(host, [{ params, found: { is: 'absent' } }])).toMatch(/uninstall: six$/);
+  expect(host.commands.map(({ environment }) => environment?.PIP_QUIET)).toEqual(packages.map(() => '0'));
+});
+
+test.each<[object, string[]]>([
+  [{ stdout: '/srv/a/b not reset as customized by admin to u:r:container_file_t:s0' }, []],
+  [{ stdout: 'Would relabel /srv/a/b from u:r:tmp_t:s0 to u:r:etc_t:s0' }, ['/srv/a/b has another label']],
+  [{ exitCode: 124 }, ['could not check all labels']],
+])('selinuxFileContext checks the labels below its path: %j', async (restorecon, expected) => {
+  const host = new FakeHost({
+    files: {
+      '/sys/fs/selinux/enforce': '1',
+      '/var/lib/selinux/targeted/active/file_contexts.local': '/srv/a(/.*)? u:r:etc_t:s0',
+      '/srv/a/b': '',
+    },
+    commands: [
+      { argv: ['timeout', '…'], ...restorecon },
+      { argv: ['…'], stdout: 'u:r:etc_t:s0' },
+    ],
+  });
+  const warnings = await warningsOf(Object.assign(host, { isPlan: true as const }), 'selinuxFileContext', {
+    path: '/srv/a',
+    type: 'etc_t',
+  });
+  expect(warnings).toEqual(expected.map((text) => expect.stringContaining(text)));
+});
+
+test.each<[KnownKind, object, object, string]>([
+  ['dnsRecord', { server: 'a', port: 53 }, { server: 'b', port: 53 }, 'a port 53'],
+  ['certificate', { keyPath: '/a' }, { keyPath: '/b' }, 'stays in /a'],
+  ['dnfRepository', { key: 'a' }, { key: 'b' }, 'keeps trusting it'],
+])('%s warns about the leftovers of an edit', (kind, before, params, text) => {
+  expect(providers[kind].warningsAboutEdit?.(before, params, undefined)).toEqual([expect.stringContaining(text)]);
+  expect(providers[kind].warningsAboutEdit?.(params, params, undefined)).toEqual([]);
+});
+
+test('group warns that files keep its old ID', async () => {
+  expect(await affects('group', { name: 'a', gid: 901 }, {}, { gid: 900 })).toEqual([expect.stringContaining('900')]);
+  expect(await affects('group', { name: 'a', gid: 901 }, {})).toEqual([]);
+});
+
+test('timezone warns if cron is running', async () => {
+  const [declared, state] = [{ zone: 'Asia/Tokyo' }, { zone: 'UTC' }];
+  expect(await affects('timezone', declared, { files: { '/run/crond.pid': '7' } }, state)).toHaveLength(1);
+  expect(await affects('timezone', declared, {}, state)).toEqual([]);
+});
+
+test('file warns if its format ignores the sections of the file', async () => {
+  const declared = { path: '/srv/a', format: 'equals', keys: { x: '1' } };
+  expect(await affects('file', declared, { files: { '/srv/a': '[a]\n[b]\n' } })).toEqual([
+    expect.stringContaining('ignores [sections]'),
+  ]);
+  expect(await affects('file', declared, { files: { '/srv/a': '[a]\n' } })).toEqual([]);
 });

@@ -277,6 +277,8 @@ export const certificateProvider: Provider<CertificateParams, CertificateState> 
     }),
     ...(state?.ports ?? []),
   ],
+  warningsAboutEdit: (before, { keyPath }) =>
+    before.keyPath === keyPath ? [] : [`the previous key stays in ${before.keyPath}. Remove it with absent()`],
   read: (host, desired) => readEach(desired, (params) => read(host, params)),
   async write(host, changes) {
     for (const change of changes) await write(host, change);

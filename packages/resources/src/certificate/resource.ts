@@ -113,9 +113,9 @@ service('nginx', { running: true, reloadOn: ['certificate:/etc/nginx/tls/site.cr
     'The agent requests the first host name in the certificate, so that a server with several certificates presents the right one. It cannot check ports that start without TLS, such as those of PostgreSQL.',
     "With `from: 'controller'`, the controller signs it for the names in the site, and for this host alone. Clients trust it with `file('/etc/x/ca.crt', { content: servicesAuthority })`.",
     'Your own CA certificate is appended to the one that it signed. The CA key is on the host briefly, in memory only. Anyone with root access at that time could read it, so consider an intermediate CA.',
-    'Changing `days` issues a new certificate, unless another tool issued the current one. Changing `keyPath` leaves the old key file on the host.',
+    'Changing `days` issues a new certificate, unless another tool issued the current one. Changing `keyPath` leaves the old key file on the host, with a warning.',
     'A provided certificate must match its key. The step fails once it has expired.',
-    'A rollback restores the old certificate but not the old key, because the agent does not keep keys.',
+    'A rollback restores the old certificate. It fails if the key has changed, because the agent does not keep keys.',
   ],
 });
 

@@ -1,6 +1,7 @@
+import { FakeHost } from '../fake-host.ts';
 import { changesOf, describe as describeChange } from './changes.ts';
 import type { Container, Model, Project } from './model.ts';
-import { detachedVolumes, lostMounts } from './warnings.ts';
+import { detachedVolumes, lostMounts, replacedFiles } from './warnings.ts';
 
 const RUNNING: Container = {
   ...{ id: 'c1', name: 'shop-db-1', service: 'db', hash: 'h', directory: '/opt/shop', imageId: 'i' },
@@ -82,5 +83,15 @@ test('warns that a renamed service leaves its anonymous volume behind', () => {
   const project = projectOf({ services: { pg: { image: 'db' } } }, { ...RUNNING, mounts }, { model: withDb() });
   expect(lostMounts(project, changesOf(project))).toEqual([
     expect.stringContaining('which no new container will mount'),
+  ]);
+});
+
+test('warns about a mounted file that was replaced on the host', async () => {
+  const mounts = ['/a', '/b'].map((target) => ({ source: `/opt${target}`, target }));
+  const host = new FakeHost({
+    files: { '/proc/7/mountinfo': '2 1 8:1 /opt/a//deleted /a rw\n3 1 8:1 /opt/b /b rw\n' },
+  });
+  expect(await replacedFiles(host, projectOf(withDb(), { ...RUNNING, pid: 7, mounts }), [])).toEqual([
+    expect.stringContaining('old content of /a.'),
   ]);
 });

@@ -36,7 +36,7 @@ export async function run(
 const CONTAINER_FORMAT = `{"id":{{json .Id}},"name":{{json (slice .Name 1)}},"imageId":{{json .Image}},
 "labels":{{json .Config.Labels}},"status":{{json .State.Status}},"exitCode":{{.State.ExitCode}},
 "health":{{with index .State "Health"}}{{json .Status}}{{else}}""{{end}},
-"restarts":{{.RestartCount}},"mounts":{{json .Mounts}}}`.replaceAll('\n', '');
+"pid":{{.State.Pid}},"restarts":{{.RestartCount}},"mounts":{{json .Mounts}}}`.replaceAll('\n', '');
 
 type Inspected = Omit<Container, 'service' | 'hash' | 'directory' | 'files' | 'mounts'> & {
   readonly labels: Readonly<Record<string, string>>;

@@ -84,6 +84,8 @@ export interface Container {
   /** Empty without a health check. */
   readonly health: string;
   readonly restarts: number;
+  /** Its main process, or 0 if it is not running. */
+  readonly pid?: number;
   readonly mounts: readonly { readonly source: string; readonly target: string }[];
 }
 

@@ -36,7 +36,7 @@ export const compose = defineKind({
     'Every plan asks the registry for the digest of each tag, and a tag that has moved recreates its containers. To avoid those requests, name the digest in `image`, or set `pull_policy: missing` or `never` for the service. If the registry fails, the image on the host is used with a warning, except with `pull_policy: always`.',
     'If Docker, a login or a file is missing, the plan shows the containers as unknown, because the same apply may be about to provide it.',
     'The step succeeds once every container is running and has passed its health check. A service may instead exit with 0 if it has `restart: "no"`, or if another one waits for it with `service_completed_successfully`.',
-    'New content in a mounted file, or in the `file` of a config or secret, recreates nothing. A new value of `content` or `environment` does.',
+    'New content in a mounted file, or in the `file` of a config or secret, recreates nothing. A new value of `content` or `environment` does. Later plans warn while a container still sees a file that was replaced.',
     'A project that was started by hand keeps its containers if they match the file. `directory` must be where it was started.',
     'As with `docker compose --file`, override files are not read, and plans warn about them. A take-over that would recreate a container without its override file is refused.',
     'A rollback restores the previous file, variables and images, unless the images have been pruned. It cannot undo the first change to a project that was started by hand. The last 20 versions are kept on the host, for root only.',

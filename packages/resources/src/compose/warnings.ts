@@ -1,5 +1,7 @@
 import { posix } from 'node:path';
 import type { Host } from '../contract/host.ts';
+import { textOf } from '../host/regular-file.ts';
+import { parseMountinfo } from '../mount/bound-from.ts';
 import { type Change, containersTo, isStray } from './changes.ts';
 import { changedVolumes, differsOnlyInLabels } from './definitions.ts';
 import { type Container, type Desired, fileSourcesOf, type Project } from './model.ts';
@@ -68,6 +70,26 @@ async function ignoredOverrides(host: Host, { directory }: Desired): Promise<rea
   return warnings;
 }
 
+/** A container keeps the file that it mounted when another is renamed into its place, as `file` does. */
+export async function replacedFiles(
+  host: Host,
+  project: Project,
+  changes: readonly Change[],
+): Promise<readonly string[]> {
+  const recreated = containersTo('recreate', project, changes);
+  const warnings: string[] = [];
+  for (const { name, pid, mounts } of project.containers.filter(
+    (container) => container.pid && !recreated.includes(container),
+  )) {
+    // The process may have exited since.
+    const mountinfo = await textOf(host, `/proc/${pid}/mountinfo`).catch(() => undefined);
+    for (const { root, path } of parseMountinfo(mountinfo ?? ''))
+      if (root.endsWith('//deleted') && mounts.some(({ target }) => target.endsWith(path)))
+        warnings.push(`${name} still sees the old content of ${path}. Run docker restart ${name}`);
+  }
+  return warnings;
+}
+
 export const warningsAbout = async (
   host: Host,
   project: Project,
@@ -76,6 +98,7 @@ export const warningsAbout = async (
   ...lostMounts(project, changes),
   ...uncheckedImages(project.desired),
   ...uncheckedCopies(project, changes),
+  ...(await replacedFiles(host, project, changes)),
   ...(await ignoredOverrides(host, project.desired)),
   ...changedVolumes(project)
     .filter(differsOnlyInLabels)

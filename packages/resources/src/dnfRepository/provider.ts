@@ -92,6 +92,9 @@ async function write(host: Host, params: Params): Promise<void> {
   }
 }
 
+const KEY_STAYS =
+  'if rpm has imported the old key, it keeps trusting it. Find it with rpm -qi gpg-pubkey, and remove it with rpm -e';
+
 /** Manages dnf repositories, each in a file of its own. */
 export const dnfRepositoryProvider: Provider<Params, DnfRepositoryState> = {
   simulates: true,
@@ -105,6 +108,9 @@ export const dnfRepositoryProvider: Provider<Params, DnfRepositoryState> = {
   async remove(host, params) {
     for (const path of pathsOf(params)) await dropFile(host, path);
   },
+  affects: async (_host, { params, going }) => (going && params.key !== undefined ? [KEY_STAYS] : []),
+  warningsAboutEdit: (before, { key }) =>
+    before.key === undefined || hashOf(before.key) === hashOf(key) ? [] : [KEY_STAYS],
   managedPaths: pathsOf,
   ...filePriors(pathsOf),
 };

@@ -81,7 +81,7 @@ export const dnfRepository = defineKind({
   holdsData: false,
   notes: [
     "The repository's metadata is fetched at once. If that fails, the previous files are restored, so it cannot break dnf.",
-    'The key is imported when the first package needs it. rpm then trusts it for every repository, even after this one is removed.',
+    'The key is imported when the first package needs it. rpm then trusts it for every repository, even after this one is removed. The plan warns about that.',
     'A file that Rolecall did not write is never replaced, and an ID that another file defines is rejected.',
   ],
 });

@@ -145,6 +145,10 @@ export const dnsRecordProvider: Provider<DnsRecordParams, DnsRecordState> = {
     const error = going ? await removalError(host, params) : undefined;
     return error === undefined ? [] : [`an apply would fail here: ${error.message}`];
   },
+  warningsAboutEdit: (before, { server, port }) =>
+    before.server === server && before.port === port
+      ? []
+      : [`the record stays on the previous server, ${before.server} port ${before.port}`],
   gone: ({ own }) => !own,
   remove,
   capture,

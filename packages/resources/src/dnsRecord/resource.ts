@@ -67,7 +67,7 @@ export const dnsRecord = defineKind({
   example: `dnsRecord('db.example.com', { values: [host.address], server: '10.0.0.53', keyFile: '/etc/dns-updates.key' })`,
   holdsData: false,
   notes: [
-    'Changing `server` or `port` leaves the record on the old server.',
+    'Changing `server` or `port` leaves the record on the old server, with a warning.',
     'Needs the package bind9-dnsutils.',
     'Store the key as a secret, and declare its file with mode 0600 before the record: `key "updates" { algorithm hmac-sha256; secret "…"; };`. It never appears in process lists, plans or logs.',
     'Other values of the name are replaced, so one host must declare all of them: `values: peers.map((peer) => peer.address)`.',

@@ -22,6 +22,7 @@ import { type FileSpec, isInParts, onlyLetsGo, readParts, removeParts, setParts,
 import { sharedParts } from './parts/sharing.ts';
 import { captureFile, restoreFile } from './parts/undo.ts';
 import type { FileParams } from './resource.ts';
+import { sectionWarnings } from './sections.ts';
 
 export interface FileState extends Parts {
   readonly type: 'file' | 'link';
@@ -269,6 +270,7 @@ export const fileProvider: Provider<FileParams, FileState> = {
   write,
   affects: async (host, planned) => [
     ...(await durabilityWarnings(host, planned)),
+    ...(await sectionWarnings(host, planned)),
     ...(await setgidWarnings(host, planned)),
     ...(await cloudInitWarnings(host, planned)),
   ],

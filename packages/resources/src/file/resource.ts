@@ -133,7 +133,7 @@ file('/etc/hosts', { blocks: { redis: '10.0.0.5 redis-1\\n10.0.0.6 redis-2\\n' }
     'The file is written under another name, synced, and renamed into place, so readers see the old or the new one. Rolecall never writes through a link, and never replaces anything but a regular file, unless `replacesLink` lets it replace a link.',
     'If only parts are managed, everything else is preserved byte for byte: comments, order, spacing. A file that does not match its format is not changed, and the error names the line.',
     'Values that differ only in spelling are equal, such as `256mb` and `268435456` in `redis`, or other quotes. A key that Redis or Sentinel drop because it has its default does not count as missing.',
-    'In `redis`, `equals` and `space`, a missing key is appended. In files with sections, such as `Match` in sshd_config, that puts it in the last section. In `ini` it is added to its section, which is created if needed.',
+    'In `redis`, `equals` and `space`, a missing key is appended, and the plan warns if the file has several `[sections]`. In SSH configuration, it goes before the first `Match` or `Host`. In `ini` it is added to its section, which is created if needed.',
     'In `ini`, a value is everything after `=` on its line, and a repeated key (`ExecStart=`) is a list. Multi-line values cannot be managed.',
     'In `yaml` and `json`, types matter: `"8080"` is not `8080`. A value is changed in place, and the result is parsed before it is written. The change is refused if it would affect unmanaged values, for example through an alias.',
     'Secrets in the content are filled in on the host, and differences show as `secret`. Keys, patterns and names of blocks are visible.',

@@ -29,7 +29,7 @@ export function reachabilityWarnings(params: FirewallParams, analysis: Analysis)
 export function outgoingWarnings(params: FirewallParams, analysis: Analysis): readonly string[] {
   const { ports, families } = analysis;
   const others = { ports, families, obstacles: analysis.outgoingObstacles.bind(analysis) };
-  // One user's rules don't shadow those of another.
+  // One user's rules don't shadow another user's.
   const warnings = [...Map.groupBy(params.egress, ({ user }) => user).values()].flatMap((rules) => {
     const egress = rules.map(({ user: _, ...rule }) => ({
       ...rule,

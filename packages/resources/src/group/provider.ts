@@ -57,6 +57,11 @@ export const groupProvider: Provider<GroupParams, GroupState> = {
   want: ({ name, gid }) => ({ name, ...(gid === undefined ? {} : { gid }) }),
   read: (host, wanted) => readTogether(wanted, (all) => read(host, all)),
   write,
+  affects: async (_host, { params, state, going, back }) => {
+    const gid = back === undefined ? params.gid : back.state?.gid;
+    const isRenumbered = !going && state !== undefined && typeof gid === 'number' && gid !== state.gid;
+    return isRenumbered ? [`its files keep the group ID ${state.gid}. Change them with chgrp`] : [];
+  },
   together: true,
   footprint: () => ({ paths: ['/etc/group', '/etc/gshadow'] }),
   holdsData: true,

@@ -21,7 +21,7 @@ export const group = defineKind({
   clash: (first, other) => firstConflictingParam(first, other, ['gid', 'system']),
   example: `group('app', { system: true })`,
   holdsData: true,
-  notes: ['If the ID of a group changes, its files keep the old ID.'],
+  notes: ['If the ID of a group changes, its files keep the old ID, and the plan warns about that.'],
 });
 
 export type GroupParams = ParamsOf<typeof group>;

@@ -89,10 +89,10 @@ async function repairIfNeeded(host: Host, params: PythonEnvParams): Promise<void
 async function update(host: Host, params: PythonEnvParams): Promise<string | undefined> {
   await repairIfNeeded(host, params);
   const requested = requestedBy(params);
-  // An environment without requirements is filled by something else.
-  if (requested.length === 0) return undefined;
-  const { stdout } = await pip(host, params, 'install', ...requested);
-  return stdout === '' ? undefined : unrequiredWarning(await installed(host, params), stdout);
+  // This overrides `quiet` in pip.conf too.
+  const verbose = { ...params, environment: { ...params.environment, PIP_QUIET: '0' } };
+  const stdout = requested.length === 0 ? '' : (await pip(host, verbose, 'install', ...requested)).stdout;
+  return unrequiredWarning(await installed(host, params), stdout);
 }
 
 async function write(host: Host, params: PythonEnvParams): Promise<string | undefined> {

@@ -5,7 +5,7 @@ const normalize = (text: string): string => text.toLowerCase().replace(/[-_.]+/g
 
 /**
  * Returns a warning about the packages, given as `NAME==VERSION`, that are not in the `output` of `pip install`. pip
- * names every package that it needs, unless it is configured to be quiet.
+ * names every package that it needs.
  */
 export function unrequiredWarning(packages: readonly string[], output: string): string | undefined {
   // A name may be followed by a version, as in `six-1.16.0`.

@@ -11,6 +11,8 @@ export interface LocalSettingState {
   readonly inEffect: boolean;
   /** Set if SELinux is disabled. The other properties then have their desired values. */
   readonly disabled?: true;
+  /** Never compared. */
+  readonly warnings?: readonly string[];
 }
 
 /** One sort of local change to the SELinux policy. */
@@ -21,6 +23,8 @@ export interface LocalSetting<Params> extends Pick<Provider<Params, LocalSetting
   /** Returns the value if a line of the file, split into fields, is about this resource. */
   valueIn(fields: readonly string[], params: Params): string | undefined;
   isInEffect?(host: Host, params: Params, value: string): Promise<boolean>;
+  /** Returns plan warnings about a setting that needs no change. */
+  check?(host: Host, params: Params): Promise<readonly string[]>;
   set(host: Host, params: Params, value: string, stored: string | undefined): Promise<void>;
   unset(host: Host, params: Params): Promise<void>;
 }
@@ -55,7 +59,10 @@ export function localSettingProvider<Params>(setting: LocalSetting<Params>): Pro
     if (!(await isEnabled(host))) return { is: 'present', state: { ...want(params), disabled: true } };
     const value = await stored(host, params);
     if (value === undefined) return { is: 'absent' };
-    return { is: 'present', state: { value, inEffect: (await setting.isInEffect?.(host, params, value)) ?? true } };
+    const inEffect = (await setting.isInEffect?.(host, params, value)) ?? true;
+    const isUnchanged = inEffect && value === setting.desired(params);
+    const warnings = host.isPlan && isUnchanged ? await setting.check?.(host, params) : undefined;
+    return { is: 'present', state: { value, inEffect, ...(warnings && { warnings }) } };
   }
   async function change(host: Host, params: Params, value: string | undefined): Promise<void> {
     const current = await stored(host, params);
@@ -70,7 +77,8 @@ export function localSettingProvider<Params>(setting: LocalSetting<Params>): Pro
     },
     remove: (host, params) => change(host, params, undefined),
     gone: ({ disabled }) => disabled === true,
-    warnings: (_params, state) => (state?.disabled ? ['SELinux is disabled on this host, so this has no effect'] : []),
+    warnings: (_params, state) =>
+      state?.disabled ? ['SELinux is disabled on this host, so this has no effect'] : (state?.warnings ?? []),
     ...(setting.affects && { affects: setting.affects }),
     footprint: () => ({ paths: [] }),
     capture: async (host, params) => ({ state: { value: (await stored(host, params)) ?? null } }),

@@ -39,6 +39,19 @@ async function relabel(host: Host, path: string, mustGo: (type: string) => boole
     await changePolicy(host, what, ['find', path, '-context', `*:${kept}:*`, '-exec', 'restorecon', '-F', '{}', '+']);
 }
 
+/** A large tree must not hold up every plan. */
+const CHECK_SECONDS = 10;
+
+/** Warns about files with another label. They are not relabeled, because someone may have set it on purpose. */
+async function checkLabels(host: Host, { path }: SelinuxFileContextParams): Promise<readonly string[]> {
+  const result = await host.query(['timeout', `${CHECK_SECONDS}`, 'restorecon', '-nvRi', path]).catch(() => undefined);
+  const [, file] = /^Would relabel (.*) from /m.exec(result?.stdout ?? '') ?? [];
+  if (file !== undefined) return [`${file} has another label. To relabel all such files, run restorecon -R ${path}`];
+  return result?.exitCode === 0
+    ? []
+    : [`could not check all labels within ${CHECK_SECONDS} s. Run restorecon -nvR ${path}`];
+}
+
 /** A local rule overrides the policy's rule for `.ssh`. */
 async function lockoutRisk(host: Host, path: string, type: string): Promise<string | undefined> {
   for (const { name, home } of type === 'ssh_home_t' ? [] : await readAccounts(host)) {
@@ -57,6 +70,7 @@ export const selinuxFileContextProvider = localSettingProvider<SelinuxFileContex
   isInEffect: async (host, { path }, type) =>
     (await policyType(host, path)) === type &&
     ((await host.stat(path)) === undefined || (await currentType(host, path)) === type),
+  check: checkLabels,
   async affects(host, { params: { path, type }, going, back }) {
     const risk = going || back !== undefined ? undefined : await lockoutRisk(host, path, type);
     if (risk !== undefined) return [`an apply would fail here: ${risk}`];

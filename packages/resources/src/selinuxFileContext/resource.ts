@@ -30,7 +30,7 @@ export const selinuxFileContext = defineKind({
     'It adds the rule `PATH(/.*)?`. Existing files are relabeled with `restorecon -R` when the rule is added, changed or removed.',
     "Files with a customizable type, such as a container's volume, keep it unless the path itself has that type.",
     "A path that contains an account's `.ssh` is refused, because sshd could no longer read its keys.",
-    'Plans check the label of the path itself, but not of the files in it.',
+    'An apply repairs the label of the path itself. Plans warn if a file in it has another label, or if checking takes more than 10 seconds.',
     'The rule that was added last wins, so declare a directory before those inside it. An overridden rule is added again.',
   ],
 });

@@ -67,6 +67,10 @@ export const timezoneProvider: Provider<TimezoneParams, TimezoneState> = {
   async write(host, changes) {
     for (const { params } of changes) await write(host, params);
   },
+  affects: async (host, { params, state, back }) =>
+    (back !== undefined || state?.zone !== params.zone) && (await host.stat('/run/crond.pid')) !== undefined
+      ? ['cron and other running programs keep the old time zone until they restart']
+      : [],
   footprint: () => ({ paths: [LINK, FILE] }),
   holdsData: true,
   alwaysExists: true,

@@ -16,7 +16,7 @@ export const timezone = defineKind({
   holdsData: true,
   notes: [
     'A host has one time zone, so its key is always `zone`. It stays when it is no longer declared. A rollback restores the old one.',
-    'Needs the package tzdata. Running programs, including cron, keep the old zone until they restart.',
+    'Needs the package tzdata. Running programs, including cron, keep the old zone until they restart. The plan warns if cron is running.',
   ],
 });
 
