@@ -79,7 +79,7 @@ test('exports the helpers for testing roles', () => {
 test('a plan from the cached script finds the bundler and the compiler', () => {
   copyFileSync(SITE, join(installed.site, 'planned.ts'));
   const { stdout, stderr } = installed.run('npx', 'controller', 'plan', 'planned.ts');
-  expect(stdout + stderr).toMatch(/enrol/);
+  expect(stdout + stderr).toMatch(/enroll/);
   expect(globSync('../cache/rolecall/commands/plan-*.cjs', { cwd: installed.site })).toHaveLength(1);
 });
 

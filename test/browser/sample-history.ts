@@ -79,7 +79,7 @@ export async function samplePages(fleet: LiveFleet): Promise<Readonly<Record<str
     ...Object.fromEntries(lists.map((name) => [name, `/${name}`])),
     ...Object.fromEntries(tabs.map((tab) => [`host-${tab}`, `/hosts/web-2?tab=${tab}`])),
     ...Object.fromEntries(
-      ['sessions', 'enrolment', 'secrets', 'artifacts', 'audit'].map((tab) => [`admin-${tab}`, `/admin/${tab}`]),
+      ['sessions', 'enrollment', 'secrets', 'artifacts', 'audit'].map((tab) => [`admin-${tab}`, `/admin/${tab}`]),
     ),
     host: '/hosts/api-1',
     site: '/sites/shop',

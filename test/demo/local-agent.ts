@@ -19,7 +19,7 @@ async function enrol(controller: ControllerProcess, host: string): Promise<void>
   if (url === undefined || token === undefined) throw new Error(`controller enroll printed no token: ${stderr}`);
   writeFileSync(join(DIR, 'token'), token);
   await runOrThrow([
-    ...['env', '-i', process.execPath, PROGRAM, 'enrol', '--url', url, '--ca', join(FOLDER, 'ca/ca.crt')],
+    ...['env', '-i', process.execPath, PROGRAM, 'enroll', '--url', url, '--ca', join(FOLDER, 'ca/ca.crt')],
     ...['--token-file', join(DIR, 'token'), '--settings', SETTINGS, '--state', join(DIR, 'state')],
   ]);
   const file = join(SETTINGS, 'agent.json');

@@ -4,7 +4,7 @@ import { VERSION } from './version.ts';
 /** The bundle's subcommands. Each is loaded lazily, so that a command's runner doesn't load the agent's code. */
 const SUBCOMMANDS: Readonly<Record<string, (words: readonly string[]) => Promise<void>>> = {
   run: async () => (await import('./commands/run.ts')).run(),
-  enrol: async (args) => (await import('./commands/enroll.ts')).enrolCommand(args),
+  enroll: async (args) => (await import('./commands/enroll.ts')).enrolCommand(args),
   tunnel: async (args) => (await import('./commands/tunnel.ts')).tunnel(args),
   // An older agent starts its runners from the current bundle, even while it is being replaced.
   step: async ([directory = '']) => (await import('./host/runner/index.ts')).runStep(directory),
@@ -18,7 +18,9 @@ const SUBCOMMANDS: Readonly<Record<string, (words: readonly string[]) => Promise
   },
 };
 
-async function main([name = '', ...args]: readonly string[]): Promise<void> {
+async function main([given = '', ...args]: readonly string[]): Promise<void> {
+  // Install scripts use the released spelling, which agents of every release accept.
+  const name = given === 'enrol' ? 'enroll' : given;
   const handler = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
   if (handler !== undefined) return handler(args);
   throw new AgentError(

@@ -35,13 +35,12 @@ test('short and long options pair up the same way everywhere', () => {
       ({ long }) => long,
     ),
   ).toEqual([]);
-  // Only the program itself has -V.
   expect(
     ambiguous(
       ({ long }) => long,
       ({ short }) => short,
     ),
-  ).toEqual(['--version']);
+  ).toEqual([]);
 });
 
 test('no two options have the same description', () => {
@@ -58,7 +57,7 @@ test('a retired spelling does not come back', () => {
     all.flatMap((command) => command.options.flatMap(({ hidden, long }) => (hidden && long) || [])),
   );
   // These were only retired where they had a second meaning.
-  const kept = ['--check', '--json', '--limit', '--site'];
+  const kept = ['--check', '--json', '--limit', '--site', '--version'];
   expect([...retired].filter((flag) => options.some(({ long }) => long === flag)).sort()).toEqual(kept);
 });
 

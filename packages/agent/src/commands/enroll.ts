@@ -7,7 +7,7 @@ import { AgentError, messageOf } from '../error.ts';
 import { LAYOUT } from '../layout.ts';
 
 const USAGE =
-  'agent enrol --url https://HOST:PORT --ca FILE (--token-file FILE, or ROLECALL_TOKEN) [--pin sha256//BASE64] [--server-name NAME] [--unless-enrolled] [--force]';
+  'agent enroll --url https://HOST:PORT --ca FILE (--token-file FILE, or ROLECALL_TOKEN) [--pin sha256//BASE64] [--server-name NAME] [--unless-enrolled] [--force]';
 
 const OPTIONS = {
   url: { type: 'string' },
@@ -21,7 +21,7 @@ const OPTIONS = {
   force: { type: 'boolean', default: false },
 } as const;
 
-/** `agent enrol …`: registers this host with a controller. The token is never passed as an argument. */
+/** `agent enroll …`: registers this host with a controller. The token is never passed as an argument. */
 export async function enrolCommand(args: readonly string[]): Promise<void> {
   const { values } = parse(args);
   const { url, ca } = values;

@@ -13,7 +13,7 @@ import { sendFile, type Title } from './send.ts';
 export interface AddOptions {
   readonly sha256?: string;
   readonly name?: string;
-  readonly version?: string;
+  readonly artifactVersion?: string;
   readonly json?: boolean;
 }
 
@@ -23,7 +23,7 @@ export async function addArtifacts(context: Context, sources: readonly string[],
   const rows: string[][] = [];
   const added: object[] = [];
   for (const source of sources) {
-    const title = { name: options.name ?? nameOf(source), version: options.version ?? null };
+    const title = { name: options.name ?? nameOf(source), version: options.artifactVersion ?? null };
     const { sha256, size } = await addOne(context, source, title, options);
     rows.push([sha256, artifactTitle(title), sizeText(size)]);
     added.push({ sha256, size, ...title });
@@ -35,9 +35,9 @@ export async function addArtifacts(context: Context, sources: readonly string[],
   );
 }
 
-function validateOptions(sources: readonly string[], { sha256, name, version }: AddOptions): void {
-  if (sources.length > 1 && (sha256 ?? name ?? version) !== undefined) {
-    throw new ControllerError('usage', '--sha256, --name and --version can only be used with a single file');
+function validateOptions(sources: readonly string[], { sha256, name, artifactVersion }: AddOptions): void {
+  if (sources.length > 1 && (sha256 ?? name ?? artifactVersion) !== undefined) {
+    throw new ControllerError('usage', '--sha256, --name and --artifact-version can only be used with a single file');
   }
   if (sha256 !== undefined && !/^[0-9a-f]{64}$/.test(sha256)) {
     throw new ControllerError('usage', '--sha256 must be 64 lowercase hexadecimal digits');

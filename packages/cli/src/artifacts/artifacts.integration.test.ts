@@ -86,7 +86,7 @@ test(
     expect(before).toBeLessThan(SIZE);
     expect(readdirSync(join(live.data, 'blobs'))).not.toContain(big.sha256);
 
-    const second = call('add', big.path, '--name', 'big', '--version', '1');
+    const second = call('add', big.path, '--name', 'big', '--artifact-version', '1');
     let peak = 0;
     const watch = setInterval(() => (peak = Math.max(peak, peakMemoryMiB(second.child.pid))), 20);
     await until(() => uploaded() > before + 20 * MIB);

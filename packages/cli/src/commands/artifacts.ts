@@ -11,6 +11,7 @@ import type { Define } from '../define.ts';
 import { EXIT } from '../exit.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
+import { aliasOption } from '../options/aliases.ts';
 import { durationWithin } from '../options/duration.ts';
 import { parameterOptions } from '../options/site-parameters.ts';
 import { since } from '../views/since.ts';
@@ -24,14 +25,15 @@ interface PruneOptions {
 
 /** `controller artifacts [add|list|prune|export|import]`: manages the files that hosts download from the controller. */
 export const define: Define = (command, context) => {
-  command
+  const add = command
     .command('add <file|url...>')
     .description('store files for hosts to download; artifacts refer to them by checksum')
     .option('--sha256 <checksum>', 'fail unless the file has this checksum')
     .option('--name <name>', 'artifact name (default: the last part of the path)')
-    .option('--version <version>', 'artifact version; each name and version maps to one checksum')
+    .option('--artifact-version <version>', 'artifact version; each name and version maps to one checksum')
     .option('--json', 'output as JSON')
     .action((sources: readonly string[], options: AddOptions) => addArtifacts(context, sources, options));
+  aliasOption(add, '--version', '--artifact-version');
   for (const listCommand of [
     command,
     command.command('list').description('list stored files with their size, usage and last restore drill'),

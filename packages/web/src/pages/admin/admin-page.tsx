@@ -11,7 +11,7 @@ import { SessionsPart } from './sessions-part.tsx';
 const PARTS = [
   ['', 'Operators', OperatorsPart],
   ['sessions', 'Sessions', SessionsPart],
-  ['enrolment', 'Enrollment', EnrollmentPart],
+  ['enrollment', 'Enrollment', EnrollmentPart],
   ['secrets', 'Secrets', SecretsPart],
   ['artifacts', 'Artifacts', ArtifactsPart],
   ['audit', 'Audit', AuditPart],
@@ -20,7 +20,9 @@ const PARTS = [
 /** Administration page: operators, sessions, enrollment, secrets, artifacts and the audit log. */
 export default function AdminPage() {
   const { params } = useRoute();
-  const [, title, Part] = PARTS.find(([name]) => name === (params.part ?? '')) ?? PARTS[0];
+  // Bookmarks may have the released spelling.
+  const part = params.part === 'enrolment' ? 'enrollment' : (params.part ?? '');
+  const [, title, Part] = PARTS.find(([name]) => name === part) ?? PARTS[0];
   return (
     <Page title={title}>
       <Tabs

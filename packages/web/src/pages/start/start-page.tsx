@@ -22,8 +22,8 @@ export default function StartPage() {
   if (overview.data?.hosts === 0)
     return (
       <Page title="Dashboard">
-        <EmptyState title="No hosts yet" manual="hosts/enrol-hosts">
-          <a href="/admin/enrolment">Create an enrollment command</a>, or run <code>controller enroll</code>.
+        <EmptyState title="No hosts yet" manual="hosts/enroll-hosts">
+          <a href="/admin/enrollment">Create an enrollment command</a>, or run <code>controller enroll</code>.
         </EmptyState>
       </Page>
     );
