@@ -48,7 +48,7 @@ describe('secrets', () => {
     ['prod-new-secret', 'prod/future'],
   ])('a site cannot receive or generate a secret outside the grant (%s)', async (use, name) => {
     await expect(fleet.plan(borrowing, staging, only(use))).rejects.toThrow(
-      `stage is not allowed to use the secret ${name} on staging-1 (an admin can allow it: controller tokens update stage --secrets`,
+      `stage is not allowed to use the secret ${name} on staging-1 (an admin can allow it with \`controller tokens update stage --secrets`,
     );
     expect(await secretsSent()).toEqual([]);
     expect(await secretNames()).toEqual(['prod/password', 'staging/password']);

@@ -45,10 +45,17 @@ export class LiveFleet {
   /** Runs the CLI in a child process. */
   async run(...args: readonly string[]): Promise<Ran> {
     const { data, folder } = this.live;
-    const child = spawn(process.execPath, [PROGRAM, '--data', data, ...args], {
+    const child = spawn(process.execPath, [PROGRAM, ...args], {
       cwd: folder,
       stdio: ['ignore', 'pipe', 'pipe'],
-      env: { ...process.env, NODE_OPTIONS: '' },
+      // Hints repeat --data, but not the environment, so tests can quote them.
+      env: {
+        ...process.env,
+        NODE_OPTIONS: '',
+        ROLECALL_DATA: data,
+        ROLECALL_CONTEXT: undefined,
+        ROLECALL_CONTROLLER: undefined,
+      },
     });
     const output = { stdout: '', stderr: '' };
     for (const stream of ['stdout', 'stderr'] as const)

@@ -78,7 +78,7 @@ const DAMAGES: readonly [string, (store: string) => unknown][] = [
   ],
 ];
 
-const REFUSAL = { code: 'damaged_store', hint: expect.stringContaining('controller data restore FILE') };
+const REFUSAL = { code: 'damaged_store', hint: expect.stringContaining('controller data restore --data') };
 const backUp = (data: string) =>
   buffer(streamBackup(data, { release: '1', url: null, withoutArtifacts: false, madeAgain: new Set() }));
 
@@ -166,7 +166,7 @@ test('damage under a running controller is reported by doctor, and the refused b
     await expect(buffer(client.backup())).rejects.toMatchObject({ code: 'damaged_store' });
     expect(await live.inStore(lastBackup)).toBeNull();
     await expect(run(process.execPath, [BIN, '--data', data, 'doctor'])).rejects.toMatchObject({
-      stdout: expect.stringMatching(/^the controller's store is damaged: .*\n.*controller data restore FILE/),
+      stdout: expect.stringMatching(/^the controller's store is damaged: .*\n.*controller data restore --data/),
     });
   } finally {
     await live.close();

@@ -131,7 +131,7 @@ test('passes repeat while the controller runs', async () => {
 test('doctor suggests a retention period for an upgraded store until one is set', async () => {
   await live.inStore(async (database) => database.run('DELETE FROM retention'));
   await expect(cli('doctor')).rejects.toMatchObject({
-    stdout: expect.stringContaining('controller data retention 90d'),
+    stdout: expect.stringContaining(`controller --data ${live.data} data retention 90d`),
   });
   await cli('data', 'retention', 'forever');
   expect(findDataProblems(await client().call('data.status', {}))).toEqual([]);

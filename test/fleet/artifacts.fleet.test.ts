@@ -41,7 +41,7 @@ test('the plan fails if the controller does not have the artifact', async () => 
   const { exitCode, stdout, stderr } = await fleet.cli(['plan', site]);
   expect(exitCode).not.toBe(0);
   expect(stdout + stderr).toContain(`the controller has no artifact with checksum ${sha256}`);
-  expect(stdout + stderr).toContain('controller artifacts add FILE');
+  expect(stdout + stderr).toContain('pass the file to `controller artifacts add`');
 });
 
 test('only hosts that need an artifact can download it, and the download survives an agent kill', async () => {

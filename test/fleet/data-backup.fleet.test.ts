@@ -106,7 +106,7 @@ test('a restore recovers everything in the backup, the next apply changes nothin
   expect(audit.filter(({ seq, hash }) => since.get(seq) !== hash)).toMatchObject([{ verb: 'data.backup.stored' }]);
 
   const line = restored.split('\n').find((text) => text.includes('sed -i')) ?? '';
-  const followTo = (port: number): string => line.replace('https://NEW:PORT', `https://${fleet.lab.gateway}:${port}`);
+  const followTo = (port: number): string => `NEW_URL=https://${fleet.lab.gateway}:${port}; ${line}`;
   for (const name of HOSTS) await out(fleet.host(name), 'sh', '-c', followTo(second.port));
   await linked(second.cli);
   await until('both hosts have said how their jobs ended', async () => (await held(second?.cli ?? cli)) === '');

@@ -53,7 +53,7 @@ test('a second machine restores everything in the backup, and its first apply ch
   expect(await stateOf(next)).toEqual(before);
 
   const follow = restored.split('\n').find((line) => line.includes('sed -i')) ?? '';
-  await out(web, 'sh', '-c', follow.replace('https://NEW:PORT', `https://${next.address}:7443`));
+  await out(web, 'sh', '-c', `NEW_URL=https://${next.address}:7443; ${follow}`);
   await until('the host is connected', async () =>
     JSON.parse(await out(next, 'controller', 'hosts', '--json')).hosts.every(
       (host: { linked: boolean }) => host.linked,

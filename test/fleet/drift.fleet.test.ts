@@ -28,7 +28,7 @@ test('reports a manual edit with its host and age until an apply repairs it', as
     /drift detected\n {2}dr-2 settings, for at least \d+ s\n {4}changed at \S+; logged in: nobody\n {4}update file \/etc\/drift.conf\n$/,
   );
   expect((await fleet.cli(['doctor'])).stdout).toBe(
-    'drift has drifted on dr-2\n  → controller drift\nthe controller has never been backed up\n  → controller data backup FILE --recipient KEY\n',
+    'drift has drifted on dr-2\n  → controller drift\nthe controller has never been backed up\n  → pass a file name to `controller data backup`, and encrypt it with --recipient\n',
   );
   const { sites } = JSON.parse((await fleet.cli(['drift', '--check', '--json'])).stdout);
   expect(sites[0].drifted[0].since).toBeLessThan(sites[0].checked);

@@ -124,7 +124,7 @@ test("the README's commands lead from a project with a vault to a plan, without 
     stdout: expect.stringContaining('/etc/greeting'),
   });
   expect((await controllerCommand(`--data /var/lib/new ${plan}`)).stderr).toContain(
-    'controller --standalone secrets set',
+    'controller --data /var/lib/new --standalone secrets set',
   );
 });
 

@@ -47,7 +47,9 @@ afterAll(() => fleet?.remove(), 120_000);
 
 longTest('a failed step still undrains, even if another cleanup step fails too', async () => {
   await out(fleet.host('web-2'), 'rm', '/srv/position');
-  expect(await failureOf(fleet, ...limited, ...MIGRATE)).toContain("controller runbook migrate --set version='7'");
+  expect(await failureOf(fleet, ...limited, ...MIGRATE)).toMatch(
+    /controller --controller \S+ --token-file \S+ --ca \S+ runbook migrate --set version='7'/,
+  );
   expect(await stepsOn('web-1')).toEqual(['drain', 'undrain']);
 });
 

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { shellLine } from '@rolecall/protocol/shell-quote';
 import type { LabHost } from '../lab/lab.ts';
+import { run } from '../lab/machine/command.ts';
 import { startControllerProcess } from './harness/controller-process.ts';
 import { out } from './harness/fleet.ts';
 import { LOGIN, type SshProject, startSshProject, tracesOn } from './harness/ssh-project.ts';
@@ -19,7 +21,7 @@ const agents = async () => (await host.exec(['pgrep', '-f', 'agent.cjs'])).stdou
 const writeSite = (resources: string, hosts = ['web-1']) =>
   write(
     'site.ts',
-    `import { defineRole, defineSite, file, firewall, z } from '@rolecall/roles';
+    `import { command, defineRole, defineSite, file, firewall, z } from '@rolecall/roles';
 const web = defineRole({ name: 'web', params: z.object({}), resources: ({ host }) => [${resources}] });
 export default defineSite({
   name: 'shop',
@@ -76,6 +78,28 @@ test(
     const last = runs.find(({ mode }: { mode: string }) => mode === 'apply').run;
     expect(await overSsh('rollback', last, '--yes')).toMatchObject({ exitCode: 0 });
     expect([await host.readFile('/etc/greeting'), await host.readFile('/etc/old')]).toEqual(['by hand', 'old']);
+  },
+  SLOW,
+);
+
+test(
+  'the hints of a failed apply work when they are pasted into a shell',
+  async () => {
+    const paste = (hint: RegExp, output: string) =>
+      run(['sh', '-c', `controller() { ${shellLine(project.argv())} "$@"; }; ${hint.exec(output)?.[1]} --yes`], {
+        timeoutMs: SLOW,
+      });
+    writeSite(
+      "file('/etc/pasted', { content: 'a' }), command('check', { argv: ['cp', '/srv/fixed', '/srv/copy'], creates: '/srv/copy' })",
+    );
+    const first = await overSsh('apply', '--yes');
+    expect(await paste(/^roll back with: (.*)/m, first.stdout)).toMatchObject({ exitCode: 0 });
+    expect((await host.exec(['test', '-e', '/etc/pasted'])).exitCode).toBe(1);
+
+    const second = await overSsh('apply', '--yes');
+    await host.writeFile('/srv/fixed', '');
+    expect(await paste(/^resume with: (.*)/m, second.stdout)).toMatchObject({ exitCode: 0 });
+    expect(await host.readFile('/etc/pasted')).toBe('a');
   },
   SLOW,
 );

@@ -1,10 +1,12 @@
 import type { Command } from 'commander';
 import { HINT_START } from '../src/hints/find-hints.ts';
+import { SITE_FILE } from '../src/hints/pasteable.ts';
 import { documentedCommands, documentedOptions } from '../src/options/aliases.ts';
 import { commandTree } from './testing/command-tree.ts';
 import { sourceTexts, VALUE } from './testing/source-text.ts';
 
 const program = await commandTree();
+const texts = sourceTexts(/controller [a-z-]/);
 
 /** Punctuation and words at which a command ends, and its sentence continues. */
 const END = /[`"();|<>#\n\\]|[,.:](?:[ "]|$)| {2}| (?:to|and|or|for|again|first|instead|on|with|still)\b/;
@@ -71,10 +73,48 @@ test.each([
 });
 
 test('every command that a message suggests is valid, and uses documented names', () => {
-  const texts = sourceTexts(/controller [a-z-]/);
   expect(texts.flatMap(({ text }) => text.match(HINT_START) ?? []).length).toBeGreaterThan(400);
   const problems = texts.flatMap(({ file, text }) =>
     problemsIn(text, file.endsWith('.sh')).map((problem) => `${file}: ${problem}`),
   );
   expect(problems).toEqual([]);
+});
+
+const PLACEHOLDER = /[ @=][A-Z][A-Z-]+\b|…/;
+/** Help shows the syntax of commands, and these files have nothing else that names one. */
+const HELP = /^packages\/cli\/src\/(main|everyday-help)\.ts$/;
+
+/** Returns the commands that would still have a placeholder when a user sees them. */
+function placeholdersIn(file: string, text: string): readonly string[] {
+  if (HELP.test(file) || /^\s*Examples?:/.test(text)) return [];
+  // The controller fills in a role's USE, and the CLI and the web console fill in the site. Nothing does so on a host.
+  const isOnHost = /\.sh$|\.program\.ts$|\/host\/|^packages\/agent\//.test(file);
+  let shown = text.replaceAll(VALUE, 'value');
+  if (!isOnHost && file.startsWith('roles/')) shown = shown.replace(/(?<=controller [a-z]+ )USE(@HOST)?\b/g, 'db');
+  if (!isOnHost) shown = shown.replace(SITE_FILE, 'site.ts');
+  return [...shown.matchAll(/\bcontroller (?=(--|[a-z-]+))/g)]
+    .filter(([, name]) => name === '--' || childOf(program, name) !== undefined)
+    .map(
+      ({ index }) =>
+        shown
+          .slice(index)
+          .replace(/ '[^']*'| < /g, ' ')
+          .replace(/ <[a-z-]+>| "…"/g, ' …')
+          .split(END)[0] ?? '',
+    )
+    .filter((line) => PLACEHOLDER.test(line));
+}
+
+test.each([
+  ['a.ts', 'run: controller rollback shop --to VERSION'],
+  ['a.ts', 'run: controller secrets set a < FILE'],
+  ['a.ts', 'run: controller enroll --host <name>'],
+  ['a.ts', 'use "controller --data DIRECTORY"'],
+  ['roles/a/src/a.sh', 'run controller backup USE'],
+])('finds the placeholder in %s: %s', (file, text) => {
+  expect(placeholdersIn(file, text)).toHaveLength(1);
+});
+
+test('no suggested command has a placeholder: fill in the value, or describe it in prose', () => {
+  expect(texts.flatMap(({ file, text }) => placeholdersIn(file, text).map((line) => `${file}: ${line}`))).toEqual([]);
 });

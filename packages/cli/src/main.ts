@@ -20,8 +20,7 @@ export async function main(rawArgv: readonly string[]): Promise<void> {
   try {
     await using opened = new AsyncDisposableStack();
     program.hook('preAction', async (_, command) => {
-      // Only on a terminal, because scripts that read a hint add their own options to it.
-      if (process.stdout.isTTY) rememberInvocation(invocationOf(program, command));
+      rememberInvocation(invocationOf(program, command));
       if (program.opts<GlobalOptions>().standalone !== true) return;
       const { selectStandalone } = await import('./standalone/controller.ts');
       await selectStandalone(context, program, command, opened);

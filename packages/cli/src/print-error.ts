@@ -16,7 +16,7 @@ function describeError(error: unknown): string {
   if (!(error instanceof Error)) return `error: ${String(error)}`;
   const { hint, fault } = error as { readonly hint?: string; readonly fault?: Fault };
   if (fault !== undefined) return `error: ${describeFault(fault)}`;
-  return printable(pasteable(hint === undefined ? `error: ${error.message}` : `error: ${error.message}\n  ${hint}`));
+  return printable(`error: ${pasteable(error.message)}${hint === undefined ? '' : `\n  ${pasteable(hint)}`}`);
 }
 
 /** Shortens a multi-line script to its first line, which is enough to identify it. `--json` has the full text. */
@@ -32,7 +32,11 @@ function inOneLine(command: string): string {
 export function describeFault(fault: Fault, indent = '  '): string {
   const lines = [pasteable(fault.message)];
   if (fault.command !== undefined) lines.push(`${indent}command: ${inOneLine(fault.command)}`);
-  for (const line of fault.lastLines ?? []) lines.push(`${indent}| ${lastFrame(line)}`);
+  const output = (fault.lastLines ?? []).map(lastFrame);
+  for (const line of output) lines.push(`${indent}| ${line}`);
+  // A role's script may suggest a command. Output is never rewritten, so the completed line follows it.
+  for (const line of new Set(output))
+    if (pasteable(line) !== line) lines.push(`${indent}with your options: ${pasteable(line)}`);
   if (fault.hint !== undefined) lines.push(`${indent}${pasteable(fault.hint)}`);
   return printable(lines.join('\n'));
 }

@@ -70,7 +70,7 @@ async function rotate(
   { seenBy: host, abort = false, force = false, yes }: Options,
 ): Promise<number> {
   if ((name === undefined) === (host === undefined))
-    throw new ControllerError('usage', 'specify either a secret or --seen-by HOST.');
+    throw new ControllerError('usage', 'specify either a secret or a host with --seen-by.');
   const client = openClient(context);
   if (host !== undefined) await printHolders(client, context, { host });
   if (name !== undefined && !abort) await printHolders(client, context, { name });

@@ -7,7 +7,7 @@ import type { Finding, Sha256 } from '@rolecall/protocol';
 import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import type { Client } from './client/client.ts';
 import type { Context } from './context.ts';
-import { rememberSite } from './hints/pasteable.ts';
+import { pasteable, rememberSite } from './hints/pasteable.ts';
 import { mergeSiteParameters, type ParameterOptions } from './options/site-parameters.ts';
 import { sendAhead, storeBundle } from './send-bundle.ts';
 import { showSource } from './views/source-location.ts';
@@ -67,7 +67,7 @@ const noSite = (dir: string | undefined): Finding => ({
   code: 'no_site',
   message:
     dir === undefined
-      ? `./${DEFAULT_SITE_FILE} not found; specify a site, or create one with controller init DIRECTORY`
+      ? `./${DEFAULT_SITE_FILE} not found; specify a site, or create one with controller init mysite`
       : `${DEFAULT_SITE_FILE} not found in ${dir}; specify the file, or create a site with controller init ${quoteIfNeeded(dir)}`,
   at: null,
 });
@@ -80,5 +80,6 @@ const noSource = (path: string): Finding => ({
 
 /** Prints one `FILE:LINE:COLUMN: message` line per finding. */
 export function printFindings(findings: readonly Finding[], { stderr }: Context): void {
-  for (const { message, at } of findings) stderr.write(`${at === null ? '' : `${showSource(at)}: `}${message}\n`);
+  for (const { message, at } of findings)
+    stderr.write(`${at === null ? '' : `${showSource(at)}: `}${pasteable(message)}\n`);
 }

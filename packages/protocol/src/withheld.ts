@@ -12,4 +12,4 @@ export const areWithheld = (facts: unknown): boolean =>
 
 /** Reports that a site needs `what` (for example `facts`) of a host that its operator may not see. */
 export const withheldMessage = (host: string, what: string): string =>
-  `the site needs the ${what} of ${host}, which the operator may not view. An admin can allow it: controller tokens update NAME --view-on EXPRESSION`;
+  `the site needs the ${what} of ${host}, which the operator may not view. An admin can allow it with \`controller tokens update\` and its --view-on option`;

@@ -161,8 +161,10 @@ function recover(restore: string, knownBy: string, known: readonly (Found & { re
 }
 
 /** Once the site has a repository, the backups on the controller become outdated. */
-export const restoreCommand = ({ use, backups }: { readonly use: string; readonly backups?: unknown }): string =>
-  `controller restore ${use} --from ${backups ? 'latest' : `${use}.tar`} --site SITE`;
+export const restoreCommand = (
+  { use, backups }: { readonly use: string; readonly backups?: unknown },
+  site = 'SITE',
+): string => `controller restore ${use} --from ${backups ? 'latest' : `${use}.tar`} --site ${site}`;
 
 /**
  * Locates the cluster from the hosts' responses. Bootstraps a new one only if every host reports that it has none.

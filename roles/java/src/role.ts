@@ -45,7 +45,7 @@ function requireAvailable({ facts: { os } }: Host, given: Params): readonly Decl
       command: ['sh', '-c', IS_AVAILABLE, 'sh', `openjdk-${given.version}-jre-headless`],
       hint:
         `${os.id} ${os.version} has Java ${offered.join(' and ')}, but not ${given.version}. Download a JRE archive, for ` +
-        'example from https://adoptium.net, run controller artifacts add FILE, and set release: { version, sha256 } ' +
+        'example from https://adoptium.net, pass it to `controller artifacts add`, and set release: { version, sha256 } ' +
         'in the java role. To use a package from another repository, set package: { name, home }.',
     }),
   ];

@@ -58,8 +58,10 @@ export async function startControllerProcess(
       : undefined;
   const database = postgres ? ['--database', await postgres.createDatabase()] : [];
   let child: ChildProcess | undefined;
+  // Hints repeat --data, but not the environment, so tests can quote them.
+  const selected = ['env', '-u', 'ROLECALL_CONTEXT', '-u', 'ROLECALL_CONTROLLER', `ROLECALL_DATA=${data}`];
   const cli: ControllerProcess['cli'] = (args, options = {}) =>
-    run([process.execPath, bin, '--data', data, ...args], { timeoutMs: 300_000, ...options });
+    run([...selected, process.execPath, bin, ...args], { timeoutMs: 300_000, ...options });
   const start = async (more: readonly string[] = [], server = bin) => {
     const log = openSync(logFile, 'a');
     const serve = [server, '--data', data, 'serve', '--port', String(port), '--advertise', advertise, ...more];

@@ -67,7 +67,7 @@ const ALWAYS_DIFFERENT = [
   'The agent refuses to write into a directory that other regular users can change, and to replace a file with several hard links. The plan warns about it. Use `t.onHost` for such a task.',
   'A new file or directory does not get the group of a setgid directory, unless the task sets `group`.',
   "Commands and modules run with LC_ALL=C.UTF-8 instead of the host's locale. Set LC_ALL in `environment` for programs such as initdb.",
-  'An apply of the site selects whole plays, not tasks. To select tasks by tag, run `controller apply site.yml --tags TAGS`.',
+  'An apply of the site selects whole plays, not tasks. To select tasks by tag, apply the playbook itself with `--tags`.',
   'Commands run without a login session, and programs that they leave in the background are stopped. As root they start in /root, and as another user in /.',
   'Before 2.19, Ansible turns a string that looks like a list or dictionary into one, and writes it back in its own format. The site only does that for loops and for variables that are assembled from several parts. Elsewhere, use `from_json`.',
   "Packages are installed with their recommendations, whatever the host's apt configuration says, unless the task sets `install_recommends`.",

@@ -56,7 +56,7 @@ function refuseUnseen({ unseen }: SiteContents): void {
   if (first === undefined) return;
   const more = unseen.length === 1 ? '' : `; the same applies to ${unseen.length - 1} more`;
   throw new ControllerError('unseen', `cannot determine what ${first.instance} downloads (${first.why})${more}`, {
-    hint: 'specify a similar host with --like HOST, or skip these instances with --partial',
+    hint: 'specify a similar host with --like, or skip these instances with --partial',
   });
 }
 

@@ -42,7 +42,7 @@ export async function gatherPackages(
   if (like === undefined) {
     throw new ControllerError(
       'usage',
-      '--packages requires --like HOST, a connected host on which apt can resolve the dependencies',
+      '--packages requires --like with a connected host on which apt can resolve the dependencies',
     );
   }
   const uris = await urisFor(client, like, packageSpecs, onSkipped);

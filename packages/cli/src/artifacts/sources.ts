@@ -33,7 +33,7 @@ export class Sources {
     if (stored !== null) return stored;
     const title = `${name} ${version ?? ''}`.trim();
     if (url === null || guarded) {
-      const hint = 'download it yourself, then run: controller artifacts add FILE';
+      const hint = 'download it yourself, then pass the file to `controller artifacts add`';
       throw new ControllerError('not_fetched', `downloading ${title} requires headers that only hosts receive`, {
         hint,
       });

@@ -73,7 +73,7 @@ function parseUrl(text: string): URL {
 function local(path: string, data: string): Address {
   if (!existsSync(path)) {
     throw new ControllerError('no_controller', `no controller is running at ${path}`, {
-      hint: 'start one with `controller install` (or `controller serve` to try it out), or select one with --controller. For the state of --ssh and --local, use `controller --standalone COMMAND`',
+      hint: 'start one with `controller install` (or `controller serve` to try it out), or select one with --controller. For the state of --ssh and --local, put --standalone before the command',
     });
   }
   const cluster = { urls: [], ca: () => read(join(data, 'ca', 'ca.crt')) };

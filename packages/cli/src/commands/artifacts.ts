@@ -128,7 +128,7 @@ function withoutHeld(
     });
   const kept = unused.filter(({ held, version }) => held !== undefined && !release.includes(version ?? ''));
   for (const artifact of kept) stdout.write(`holding ${artifactTitle(artifact)}: ${artifact.held}\n`);
-  if (kept.length > 0) stdout.write('to remove a held backup, add --release VERSION\n');
+  if (kept.length > 0) stdout.write('to remove a held backup, pass its version to --release\n');
   return unused.filter((artifact) => !kept.includes(artifact));
 }
 

@@ -11,7 +11,9 @@ export const define: Define = (command, context) => {
     const { current, contexts } = readContexts(environment);
     const rows = Object.entries(contexts).map(([name, { url }]) => [name, url, name === current ? 'yes' : '']);
     stdout.write(
-      rows.length === 0 ? 'No contexts. Run: controller login URL\n' : table(['NAME', 'URL', 'CURRENT'], rows),
+      rows.length === 0
+        ? 'No contexts. To add one, pass its URL to `controller login`.\n'
+        : table(['NAME', 'URL', 'CURRENT'], rows),
     );
   });
   command

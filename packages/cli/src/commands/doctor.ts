@@ -76,13 +76,15 @@ function report(
   warnings: readonly Finding[] = [],
 ): void {
   for (const { what, todo } of json === true ? [] : warnings)
-    stderr.write(`warning: ${printable(what)}\n  → ${pasteable(todo)}\n`);
+    stderr.write(`warning: ${printable(pasteable(what))}\n  → ${pasteable(todo)}\n`);
   if (json === true)
     stdout.write(
       `${JSON.stringify({ schema: 'rolecall/doctor/1', findings, ...(warnings.length > 0 && { warnings }) })}\n`,
     );
   else if (findings.length === 0) stdout.write('no problems found\n');
-  else for (const { what, todo } of findings) stdout.write(`${printable(what)}\n  → ${printable(pasteable(todo))}\n`);
+  else
+    for (const { what, todo } of findings)
+      stdout.write(`${printable(pasteable(what))}\n  → ${printable(pasteable(todo))}\n`);
   if (findings.length > 0) process.exitCode = EXIT.changed;
 }
 

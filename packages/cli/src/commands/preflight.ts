@@ -69,7 +69,7 @@ function readMeasured(file: string): Measured {
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
     throw new ControllerError('bad_facts', `cannot read ${file}: ${reason}`, {
-      hint: 'to create a starting point, run: controller preflight SITE --save-facts FILE',
+      hint: 'to create a starting point, save the facts of real hosts with --save-facts',
       cause,
     });
   }

@@ -17,7 +17,8 @@ interface Options extends ApplyOptions, StandaloneOptions {
 
 type Target = Exclude<Subject, { readonly site: unknown } | { hosts: unknown }>;
 
-const USAGE = 'controller rollback RUN undoes a run, and controller rollback SITE --to VERSION returns to a version';
+const USAGE =
+  'pass the ID of a run to undo it (see controller runs), or the name of a site and --to to return to a version';
 
 /** `controller rollback RUN` undoes a run, and `controller rollback SITE --to VERSION` returns to a stored version. */
 export const define: Define = (command, context) => {

@@ -1,4 +1,5 @@
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import type { Client } from '../client/client.ts';
 import { CommandPrinter } from '../command-printer.ts';
 import type { Context } from '../context.ts';
@@ -40,7 +41,9 @@ export const define: Define = (command, context) => {
       const { operands: argv, unknown } = command.parseOptions([...args]);
       if (argv.length === 0) {
         const problem = unknown.length > 0 ? `unknown option ${unknown[0]}` : 'missing program to run';
-        throw new ControllerError('usage', problem, { hint: 'controller run HOSTS [OPTIONS] -- PROGRAM [ARGUMENTS]' });
+        throw new ControllerError('usage', problem, {
+          hint: `put the program after --, for example: controller run ${quoteIfNeeded(where)} -- uptime`,
+        });
       }
       process.exitCode = await runOnHosts(context, where, argv, command.opts<Options>());
     });

@@ -51,7 +51,7 @@ export async function backUp(context: Context, file: string, options: BackupOpti
   const content = await sealing.seal(source.content);
   if (file === '-') {
     await pipeline(Readable.from(content, { objectMode: false }), context.stdout);
-    context.stderr.write('backup written; to verify the stored copy, run: controller data check FILE\n');
+    context.stderr.write('backup written; to verify the stored copy, pass it to `controller data check`\n');
   } else {
     const manifest = await writeVerified(context, resolve(file), content, sealing);
     context.stdout.write(`${file}: ${sizeText((await stat(file)).size)}, verified; ${contentsOf(manifest)}\n`);

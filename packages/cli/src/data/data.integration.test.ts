@@ -33,7 +33,7 @@ test('backs up a stopped controller to an owner-only file and summarizes its con
   });
   expect(statSync(join(dir, 'one')).mode & 0o777).toBe(0o600);
   expect(cli(['check', 'one', '--passphrase-file', 'passphrase']).text).toMatch(/^one is intact: /);
-  expect(cli(['check', 'one']).stderr).toContain('--passphrase-file FILE, or --identity FILE');
+  expect(cli(['check', 'one']).stderr).toContain('--passphrase-file, or --identity with');
   expect(readdirSync(data)).not.toContain('snapshot');
 });
 

@@ -40,7 +40,7 @@ export async function findInRepository(
   options: OpenOptions,
 ): Promise<SelectedBackup> {
   if (options.identity === undefined)
-    throw new ControllerError('usage', '--site needs the recovery key: pass --identity FILE');
+    throw new ControllerError('usage', '--site needs the recovery key: pass its file to --identity');
   const fingerprint = fingerprintInKey(readKeyFile(options.identity));
   const path = siteFile(options.site);
   const bundled = await bundleSite(path, mergeSiteParameters(options));

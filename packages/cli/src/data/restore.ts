@@ -21,8 +21,12 @@ export async function restoreData(context: Context, file: string, options: Resto
   const { name, source, checkOrigin, end } = await openBackup(context, file, options);
   const { newHosts = false } = options;
   const restored = await restoreBackup(data, name, source, database, { checkOrigin, newHosts }).finally(end);
-  const databaseFlag =
-    database === undefined ? '' : ` --database-file ${quoteIfNeeded(options.databaseFile ?? 'FILE')}`;
+  // The URL may contain a password. A shell refuses the command while the variable is unset.
+  const databaseFile =
+    options.databaseFile === undefined
+      ? `"\${DATABASE_FILE:?set this to a file with the database URL}"`
+      : quoteIfNeeded(options.databaseFile);
+  const databaseFlag = database === undefined ? '' : ` --database-file ${databaseFile}`;
   if (restored.warning !== undefined) context.stderr.write(`warning: ${restored.warning}\n`);
   context.stdout.write(restoredText(data, restored, databaseFlag, newHosts));
 }
@@ -82,10 +86,10 @@ function restoredText(
     'make sure that the old controller can never start again, then run:',
     `  controller --data ${quoteIfNeeded(data)} serve${serve}${databaseFlag}`,
     ...(newHosts
-      ? ['all hosts are revoked; enroll each new one under its old name: controller enroll --host NAME']
+      ? ['all hosts are revoked; enroll each new one under its old name, with the --host option of `controller enroll`']
       : [
-          `hosts will connect to ${url === null ? 'the previous address' : url}; if the address has changed, run this on each host:`,
-          `  ${repointAgentCommand('https://NEW:PORT')}`,
+          `hosts will connect to ${url === null ? 'the previous address' : url}; if the address has changed, set NEW_URL to the new https:// URL and run this on each host:`,
+          `  ${repointAgentCommand(`'"\${NEW_URL:?}"'`)}`,
         ]),
     '',
   ].join('\n');

@@ -30,7 +30,7 @@ test.each<[object, RegExp]>([
   [{ hosts: [host('a', { linked: false, lastSeen: NOW - 5 * HOUR })] }, /^offline: a \(5 h\) → /],
   [{ hosts: 'abcdefg'.split('').map((name) => host(name, { behind: true })) }, /release: a, b, c, d, e and 2 more → /],
   [{ hosts: [host('a', { health: 'failed' })] }, /^failed: a → /],
-  [{ backedUp: null }, /^the controller has never been backed up → controller data backup/],
+  [{ backedUp: null }, /^the controller has never been backed up → pass a file name to `controller data backup`/],
   [
     { locks: [{ name: 'redis/topology', holder: 'redis.move', run: '1', since: NOW - HOUR, open: false }] },
     /^redis.move ended 60 min ago with an unknown result, and still holds the lock redis\/topology/,

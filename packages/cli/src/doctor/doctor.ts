@@ -129,7 +129,7 @@ function hostProblems({ hosts, now }: Condition): readonly Finding[] {
       : [
           {
             what: `offline: ${list(offline.map(({ name, lastSeen }) => `${name} (${lastSeen === null ? 'never seen' : since(lastSeen, now)})`))}`,
-            todo: `on the host: journalctl -u rolecall-agent; if the host no longer exists: controller hosts revoke ${offline.length === 1 ? offline[0]?.name : 'HOST'}`,
+            todo: `on the host: journalctl -u rolecall-agent; if the host no longer exists${offline.length === 1 ? `: controller hosts revoke ${offline[0]?.name}` : ', pass its name to `controller hosts revoke`'}`,
           },
         ]),
     ...notes,
@@ -166,5 +166,10 @@ const unknownDrift = ({ drift }: Condition): readonly Finding[] =>
 function backup({ backedUp, now, hosts }: Condition): readonly Finding[] {
   if (backedUp === undefined || hosts.length === 0 || now - (backedUp ?? 0) < MAX_BACKUP_AGE_MS) return [];
   const what = backedUp === null ? 'has never been backed up' : `has not been backed up for ${since(backedUp, now)}`;
-  return [{ what: `the controller ${what}`, todo: 'controller data backup FILE --recipient KEY' }];
+  return [
+    {
+      what: `the controller ${what}`,
+      todo: 'pass a file name to `controller data backup`, and encrypt it with --recipient',
+    },
+  ];
 }

@@ -1,5 +1,6 @@
 import type { Context } from '../context.ts';
 import { exitCode } from '../exit.ts';
+import { pasteable } from '../hints/pasteable.ts';
 import { openClient } from '../open.ts';
 import { wholeNumber } from '../options/whole-number.ts';
 import { printable } from '../views/printable.ts';
@@ -67,7 +68,7 @@ function startProgress({ stderr }: Context, total: number): (result: HostResult)
 
 function summaryOf(results: readonly HostResult[]): string {
   const failures = results.flatMap(({ target, outcome, reason }) =>
-    reason === undefined ? [] : [[target, outcome, reason]],
+    reason === undefined ? [] : [[target, outcome, pasteable(reason)]],
   );
   const byOutcome = Map.groupBy(results, ({ outcome }) => outcome);
   const counts = OUTCOMES.filter((outcome) => byOutcome.has(outcome)).map(

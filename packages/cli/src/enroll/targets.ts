@@ -67,7 +67,7 @@ function checkUsage(
   const refuse = (message: string): never => {
     throw new ControllerError('usage', message);
   };
-  if (destinations.length === 0 && inventory === undefined) refuse('--ssh needs hosts, or --inventory FILE');
+  if (destinations.length === 0 && inventory === undefined) refuse('--ssh needs hosts, or --inventory');
   if (destinations.length > 0 && inventory !== undefined)
     refuse('give either hosts or --inventory; to select hosts of the inventory, use --limit');
   if (inventory === undefined && (limit ?? vaultPasswordFile) !== undefined)

@@ -14,7 +14,14 @@ async function invoke(line: string): Promise<Invocation> {
 test.each([
   ['apply', 'runs', 'runs'],
   ['--context prod apply', 'rollback r-1', '--context prod rollback r-1'],
-  ['--controller https://c --token $t hosts', 'runs', "--controller https://c --token-file '$t' runs"],
+  [
+    '--controller https://c --token /dev/null --ca $c hosts',
+    'runs',
+    "--controller https://c --token-file /dev/null --ca '$c' runs",
+  ],
+  ['--controller https://me:secret@c --token secret hosts', 'runs', '--controller https://c runs'],
+  ['--context ci plan --markdown', 'runs', 'runs'],
+  ['apply s.yml --ssh', 'ansible-playbook s.yml', 'ansible-playbook s.yml'],
   ['--context prod apply', 'init shop', 'init shop'],
   ['--context prod --data d hosts', 'serve', '--data d serve'],
   ['apply --ssh -i a -i b -K -y', 'rollback r-1', 'rollback --ssh --inventory a --inventory b --ask-sudo-password r-1'],
@@ -49,6 +56,7 @@ test("fills in the site, and leaves prose and a command's output alone", async (
   expect(describeFault(fault, '').split('\n')).toEqual([
     fault.message,
     '| controller hosts',
+    'with your options: controller --context prod hosts',
     "run: controller --context prod upgrade db --site 'my site.ts' --set version=5",
   ]);
 });
@@ -66,9 +74,15 @@ test.each([
 test.each(['ask another operator to run: ', 'An admin can allow it: ', 'have an admin run `', 'as an admin: '])(
   "omits the user's token after: %s",
   async (intro) => {
-    const invocation = await invoke('--controller https://c --token-file mine apply');
+    const invocation = await invoke('--controller https://c --token-file /dev/null apply');
     expect(completeHints(`${intro}controller hosts`, invocation)).toBe(
       `${intro}controller --controller https://c hosts`,
     );
   },
 );
+
+test('assumes the default site file if the command has none, and notes that', async () => {
+  expect(completeHints('resume with: controller apply SITE --resume r-1', await invoke('runs'))).toBe(
+    "(assuming that the site's file is site.ts) resume with: controller apply site.ts --resume r-1",
+  );
+});

@@ -1,4 +1,5 @@
 // The controller, agents and roles suggest commands without knowing how the user invoked this one.
+import { existsSync } from 'node:fs';
 import { printable } from '@rolecall/protocol/printable';
 import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import type { Command } from 'commander';
@@ -38,7 +39,8 @@ const START_A_CONTROLLER = ['serve', 'install'];
 export const NEED_A_SERVER: readonly string[] = [...START_A_CONTROLLER, 'web', 'enroll', 'login'];
 
 /** A placeholder for the site file. In other commands, SITE is a name. */
-const SITE_FILE = /(?<=controller (?:plan|apply|preflight|destroy) |controller \w+ [\w@. -]+ --site )(?:SITE|FILE)\b/g;
+export const SITE_FILE =
+  /(?<=controller (?:plan|apply|preflight|destroy) |controller \w+ [\w@. -]+ --site )(?:SITE|FILE)\b/g;
 
 /** An option's quoted value is the user's text, even if it looks like a command. */
 const QUOTED_VALUE = /--[a-z-]+ (?:[^\s=']+=)?(?:'[^']*'|\\')+/g;
@@ -58,14 +60,23 @@ function argumentsFor(command: Command, names: readonly string[]): readonly stri
   });
 }
 
+/** Hints end up in CI logs, so this omits a URL's password, and a token that was passed instead of its file. */
+function connectionOf(program: Command): readonly string[] {
+  const token = existsSync(program.opts().tokenFile ?? '') ? ['tokenFile'] : [];
+  return argumentsFor(program, ['controller', 'context', ...token, 'ca']).map((option) =>
+    option.replace(/(?<=:\/\/)[^/]*@/g, ''),
+  );
+}
+
 /** Describes a command line that has been parsed. */
 export function invocationOf(program: Command, command: Command): Invocation {
-  const { ssh, local } = command.opts();
+  const { ssh, local, markdown } = command.opts();
   const isDirect = HAVE_TRANSPORT.includes(command.name()) && (ssh ?? local) === true;
   const data = argumentsFor(command.opts().data === undefined ? program : command, ['data']);
   return {
     commands: program.commands.map((known) => known.name()),
-    connection: argumentsFor(program, ['controller', 'context', 'tokenFile', 'ca']),
+    // The readers of a pull request have their own logins.
+    connection: markdown === true ? [] : connectionOf(program),
     data,
     isStandalone: isDirect || program.opts().standalone === true,
     // With --local, an inventory and a user can only belong to a playbook.
@@ -80,31 +91,35 @@ export function invocationOf(program: Command, command: Command): Invocation {
 function completeStart(name: string, invocation: Invocation): readonly string[] | undefined {
   const { commands, connection, data, isStandalone, transport, image } = invocation;
   if (!commands.includes(name) || NEED_NO_CONTROLLER.includes(name)) return undefined;
-  if (isStandalone && NEED_A_SERVER.includes(name)) return undefined;
+  if (isStandalone && (NEED_A_SERVER.includes(name) || name.startsWith('ansible'))) return undefined;
   if (START_A_CONTROLLER.includes(name)) return [...data, name];
   if (transport.length > 0 && HAVE_TRANSPORT.includes(name))
     return [...data, name, ...transport, ...(name === 'apply' ? image : [])];
   return [...connection, ...data, ...(isStandalone ? ['--standalone'] : []), name];
 }
 
+/** A run does not record its site's file, so a command such as `runs show` can only assume the default. */
+function fillSite(message: string, { site }: Invocation): string {
+  const filled = message.replace(SITE_FILE, (placeholder, at: number) =>
+    isInValue(message, at) ? placeholder : site.join(' ') || 'site.ts',
+  );
+  return filled === message || site.length > 0 ? filled : `(assuming that the site's file is site.ts) ${filled}`;
+}
+
 /** Adds an invocation's options and site to the commands that a message suggests. */
 export function completeHints(message: string, invocation: Invocation): string {
-  return message
-    .replace(SITE_FILE, (placeholder, at: number) =>
-      isInValue(message, at) ? placeholder : invocation.site.join(' ') || placeholder,
-    )
-    .replace(HINT_START, (start, name: string, at: number, text: string) => {
-      if (isInValue(text, at)) return start;
-      // --standalone would start a controller in the directory that has to be empty.
-      if (text.startsWith('controller data restore', at)) return start;
-      const isOwn = !FOR_SOMEONE_ELSE.test(text.slice(0, at));
-      const words = completeStart(name, {
-        ...invocation,
-        connection: invocation.connection.filter((option) => isOwn || !option.startsWith('--token-file ')),
-        isStandalone: invocation.isStandalone || start.includes('--standalone'),
-      });
-      return words === undefined ? start : `controller ${words.join(' ')}`;
+  return fillSite(message, invocation).replace(HINT_START, (start, name: string, at: number, text: string) => {
+    if (isInValue(text, at)) return start;
+    // --standalone would start a controller in the directory that has to be empty.
+    if (text.startsWith('controller data restore', at)) return start;
+    const isOwn = !FOR_SOMEONE_ELSE.test(text.slice(0, at));
+    const words = completeStart(name, {
+      ...invocation,
+      connection: invocation.connection.filter((option) => isOwn || !option.startsWith('--token-file ')),
+      isStandalone: invocation.isStandalone || start.includes('--standalone'),
     });
+    return words === undefined ? start : `controller ${words.join(' ')}`;
+  });
 }
 
 /** A process runs one command, so this is shared instead of being passed to every view. */

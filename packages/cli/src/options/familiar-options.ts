@@ -12,14 +12,15 @@ const FAMILIAR: Readonly<Record<string, string>> = {
   '-auto-approve --auto-approve --assume-yes -input --input': 'use --yes to skip the confirmation prompt',
   '-f --forks -parallelism --parallelism --serial':
     'all hosts run in parallel, as far as their clusters allow; use --batch to change only some at a time',
-  '--filename -chdir --chdir --project-dir': 'pass the site as an argument: controller apply DIRECTORY',
+  '--filename -chdir --chdir --project-dir': 'pass the file or directory of the site as an argument',
   '--syntax-check': 'use controller validate to check a site for errors',
   '--list-tasks --list-hosts': 'use controller plan to list the changes on each host',
   '--list-tags': 'use controller graph to list the role uses that --tags can select',
-  '--start-at-task': 'use controller apply --resume RUN to resume a failed run',
+  '--start-at-task': 'to resume a failed run, pass its ID to --resume',
   '--vault-id --vault-password-file --ask-vault-pass --ask-vault-password':
     'secrets are stored on the controller; see controller secrets',
-  '-m --module-name --module-path -a --args': 'use controller run EXPRESSION -- COMMAND to run a command on hosts',
+  '-m --module-name --module-path -a --args':
+    'use controller run to run a command on hosts, for example: controller run all -- uptime',
   '-refresh-only --refresh-only': 'use controller drift --now to detect changes on hosts',
   '-destroy --destroy --prune':
     'use controller destroy to remove a site; apply removes resources that are no longer declared',

@@ -87,7 +87,7 @@ export const overrideWindowOption = (command: Command): Command =>
 /** Adds the options for commands that start a run. */
 export const rolloutOptions = (command: Command): Command =>
   overrideWindowOption(batchOptions(command))
-    .option('--manual-gate', 'after the canaries, wait for: controller runs promote RUN')
+    .option('--manual-gate', 'after the canaries, wait for "controller runs promote"')
     .option('--no-manual-gate', "skip the site's manual gate");
 
 /** Returns the request fields for the rollout options that were given. */

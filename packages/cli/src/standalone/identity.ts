@@ -39,12 +39,12 @@ export function identityAction(situation: Situation): IdentityAction {
 
 function conflictOf({ name, data, identity, isInUse, isRevoked }: Situation): string | undefined {
   if (identity?.host === null)
-    return `this host is managed from another state directory than ${data}; select that with "controller --data DIRECTORY". To take it over, which generates new secrets and loses its history`;
+    return `this host is managed from another state directory than ${data}; select that with the global option --data. To take it over, which generates new secrets and loses its history`;
   if (identity !== undefined && identity.host !== name)
     return `this machine is ${identity.isCopy ? 'a copy of' : 'already managed as'} ${identity.host}. To manage it as ${name}`;
   if (!isInUse) return undefined;
   if (identity === undefined || identity.superseded)
-    return `${data} already manages another machine as ${name}; use "controller --data DIRECTORY" for each environment. If this machine replaces it`;
+    return `${data} already manages another machine as ${name}; give each environment its own directory with the global option --data. If this machine replaces it`;
   if (identity.isCopy) return `this machine is a copy or a restore of ${name}. If it replaces the original`;
   return isRevoked ? `${name} was revoked. To manage it again` : undefined;
 }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Context } from '../context.ts';
 import { EXIT } from '../exit.ts';
+import { pasteable } from '../hints/pasteable.ts';
 import { openClient } from '../open.ts';
 import { Agents } from './agents.ts';
 import { chosenFolder, startStandalone } from './controller.ts';
@@ -42,14 +43,11 @@ export async function runStandalone(
   for (const run of interrupted) if (!(await awaitInterrupted(client, context, run))) return EXIT.interrupted;
   const code = await action(context);
   await agents.stop();
-  if (!isThrowaway) printStateHint(context, options);
+  if (!isThrowaway)
+    context.stderr.write(
+      `The state is in ${context.options.data}. ${pasteable('To list its runs: controller --standalone runs')}\n`,
+    );
   if (code === EXIT.refused || code === EXIT.interrupted) return code;
   // With --limit, the run itself reports the hosts that matter.
   return code | agents.cleanupCode | (options.limit === undefined || 'hosts' in subject ? problems : EXIT.success);
-}
-
-function printStateHint({ options: { data }, stderr }: Context, { local }: StandaloneOptions): void {
-  const flag = local ? '--local' : '--ssh';
-  const others = `Add ${flag} to apply and rollback, and start other commands with: controller --standalone`;
-  stderr.write(`The state is in ${data}. ${others}\n`);
 }

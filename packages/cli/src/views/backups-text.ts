@@ -22,7 +22,7 @@ const notesOn = ({ site, use, listed, problems }: BackupStatus): readonly string
 
 export function backupsText({ backups, uses }: BackupList): string {
   if (uses.length === 0)
-    return 'No stateful uses found whose hosts are all visible to you. For a site that is not applied, add --site FILE.\n';
+    return 'No stateful uses found whose hosts are all visible to you. For a site that is not applied, pass its file to --site.\n';
   const notes = uses.flatMap(notesOn).map((note) => `${pasteable(printable(note)).replace(/\s+/g, ' ')}\n`);
   if (backups.length === 0) return notes.join('') || 'No backups.\n';
   return `${table(TITLES, backups.map(cellsOf))}${notes.length > 0 ? '\n' : ''}${notes.join('')}`;

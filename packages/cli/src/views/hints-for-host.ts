@@ -5,7 +5,7 @@ const HINT = /\bcontroller [a-z-][^\n;"`()]*/g;
 
 /** A fault that several hosts share contains `<host>`, which a shell would take for a redirection. */
 export function hintsForHost(text: string, host: string | undefined, style: Style): string {
-  if (!style.isTerminal || host === undefined) return text;
+  if (host === undefined) return text;
   const filled = text.replace(HINT, (hint) => hint.replaceAll('<host>', host));
   return filled === text
     ? text

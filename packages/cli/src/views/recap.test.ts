@@ -55,7 +55,7 @@ test('notes that only part of the site was selected', () => {
 
 test('keeps --limit in the command to continue a failed destroy', () => {
   const created = { event: 'created', run: 'r-1', mode: 'apply', intent: { is: 'destroy' }, limit: 'tier = staging' };
-  expect(recapOf(created).join('\n')).toContain("controller destroy SITE --limit 'tier = staging'");
+  expect(recapOf(created).join('\n')).toContain("again with --limit 'tier = staging'");
 });
 
 test('names the package versions that differ from the plan', () => {
@@ -105,7 +105,7 @@ test.each([
     { is: 'recipe', recipe: 'restore', use: 'db', host: null, to: null, given: { at: '2026-01-02 03:04' } },
     "Fix the cause, then run: controller restore db --with at='2026-01-02 03:04'",
   ],
-  [{ is: 'destroy' }, 'Fix the cause, then run: controller destroy SITE'],
+  [{ is: 'destroy' }, 'Fix the cause, then destroy the site shop again'],
   [{ is: 'undo', run: 'r-0' }, 'Fix the cause, then run: controller rollback r-0'],
 ])('prints the command to continue a failed run: %j', (intent, line) => {
   expect(recapOf({ event: 'created', run: 'r-1', mode: 'apply', intent, site: 'shop' })).toContain(line);

@@ -23,6 +23,9 @@ export function resumeHint({ created }: RunView, id: string, site: string | unde
       return recipeHint(created.intent, site, created.parameters);
     // Resuming a destroy or a rollback with `apply` would recreate the removed resources.
     case 'destroy':
+      // A guessed file could belong to another site.
+      if (site === undefined)
+        return `Fix the cause, then destroy the site ${created.site} again${limit && ` with${limit}`}`;
       return `Fix the cause, then run: controller destroy ${file}${limit}`;
     case 'undo':
       return `Fix the cause, then run: controller rollback ${created.intent.run}`;

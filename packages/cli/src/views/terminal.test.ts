@@ -66,7 +66,7 @@ test('shows the last state of a progress meter, and escapes other control charac
 test('a hint that several hosts share names one of them', () => {
   const text = '<host> was never enrolled\n  run: controller --context prod enroll --host <host>';
   expect(hintsForHost(text, 'db-1', terminal)).toMatch(/^<host> was .*\n.* --host db-1\n.*shown for db-1/);
-  expect(hintsForHost(text, 'db-1', PLAIN)).toBe(text);
+  expect(hintsForHost(text, 'db-1', PLAIN)).toContain('enroll --host db-1\n');
 });
 
 test("still lists a new file that overrides the host's settings", () => {

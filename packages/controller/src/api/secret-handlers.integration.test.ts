@@ -40,7 +40,10 @@ const readAllFiles = (dir: string): Buffer =>
   );
 
 test('shows a secret to an admin on a terminal or with --raw, and audits each read', async () => {
-  expect(await cli(...show)).toEqual([1, expect.stringContaining('controller secrets show redis/password --raw')]);
+  expect(await cli(...show)).toEqual([
+    1,
+    expect.stringContaining(`controller --data ${live.data} secrets show redis/password --raw`),
+  ]);
   expect(await lastAuditEntries()).toMatchObject([{ verb: 'secrets.set' }]);
   expect(await cli(...show, '--raw')).toEqual([0, VALUE]);
   expect(await lastAuditEntries()).toMatchObject([

@@ -8,7 +8,7 @@ import { isFallback, isKernelName } from './kernel-series.ts';
 
 const MAX_AGE_MS = 7 * 86_400_000;
 const MAX_NAMES = 10;
-const HINT = 'run: controller vulnerabilities import SOURCE';
+const HINT = 'pass an OSV file or URL to `controller vulnerabilities import`';
 const UNKNOWN_ORIGIN =
   "the origin of its packages is not known, which needs a current agent and the distribution's package lists";
 

@@ -11,7 +11,7 @@ import { ANONYMOUS_BODY, readJson } from '../server/http/respond.ts';
 import { type RelaySettings, readSettings, writeSettings } from './settings.ts';
 
 const TIMEOUT_MS = 20_000;
-const NEW_TOKEN = 'Get a token on the controller with: controller relays add NAME URL';
+const NEW_TOKEN = "To get a token, pass the relay's name and URL to `controller relays add` on the controller";
 
 /** Returns the relay's settings. Joins the controller first if `token` is a new one. */
 export async function loadOrJoin(directory: string, token: string | undefined): Promise<RelaySettings> {

@@ -24,7 +24,8 @@ export function readSettings(directory: string): RelaySettings | undefined {
   try {
     return RelaySettings.parse(JSON.parse(readFileSync(file, 'utf8')));
   } catch (cause) {
-    const hint = 'Check its permissions. If it is damaged, delete it and run: controller relays add NAME URL --replace';
+    const hint =
+      'Check its permissions. If it is damaged, delete it, and repeat `controller relays add` with --replace';
     throw new ControllerError('unreadable', `cannot read the relay's settings in ${file}.`, { hint, cause });
   }
 }

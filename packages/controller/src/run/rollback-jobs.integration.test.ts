@@ -38,6 +38,6 @@ test('a rollback that a later recipe blocks does not advise rolling back the rec
 
   await expect(controller.plan({ bundle, intent: { is: 'undo', run } })).rejects.toMatchObject({
     code: 'changed_later',
-    hint: expect.stringContaining('controller rollback recipes --to VERSION'),
+    hint: expect.stringContaining('pass it to `controller rollback recipes --to`'),
   });
 });

@@ -58,4 +58,5 @@ export const CONTROLLER_BACKUP_CHANGE = 'controller backups';
 /** The name under which the catalog lists the controller's own backups. */
 export const CONTROLLER_USE = 'rolecall-controller' as UseName;
 
-export const SET_RECOVERY_KEY = "run `controller data keygen FILE`, and set `recoveryKey` in the site's `backups`";
+export const SET_RECOVERY_KEY =
+  "pass a file name to `controller data keygen`, and set `recoveryKey` in the site's `backups`";

@@ -28,7 +28,7 @@ const params = z
       )
       .optional()
       .describe(
-        'The address from which hosts download it. Without it, or if the controller has the file (`controller artifacts add FILE`), they download it from the controller.',
+        'The address from which hosts download it. Without it, or if the controller has the file (`controller artifacts add`), they download it from the controller.',
       ),
     headers: table(
       z.string().regex(/^[A-Za-z0-9-]{1,100}$/, 'a header name must contain only letters, digits and "-"'),

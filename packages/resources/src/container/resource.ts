@@ -39,7 +39,7 @@ const params = z.strictObject({
     })
     .optional()
     .describe(
-      'An archive of the image on the controller (`controller artifacts add FILE`). Hosts load it, and need no registry. Made by `skopeo copy`, `podman save` or `docker save`, without compression.',
+      'An archive of the image on the controller (`controller artifacts add`). Hosts load it, and need no registry. Made by `skopeo copy`, `podman save` or `docker save`, without compression.',
     ),
   engine: z
     .enum(['podman', 'docker'])

@@ -44,7 +44,7 @@ rolecall_join() {
     tries=1
     until get "blobs/$1" "$2"; do
       if [ "$?" = 22 ] || [ "$tries" = 8 ]; then abort "could not download $url/blobs/$1${https_proxy:+ through the proxy}"; fi
-      [ "$tries${https_proxy:-}" != 1 ] || say 'retrying; if this host needs a proxy, use: controller enroll --proxy URL'
+      [ "$tries${https_proxy:-}" != 1 ] || say 'retrying; if this host needs a proxy, create the enrollment command with --proxy'
       sleep "$((tries + $$ % 7))"
       tries=$((tries + 1))
     done

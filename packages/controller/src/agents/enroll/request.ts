@@ -38,6 +38,6 @@ export function claimedName(hostname: string): HostName {
   const name = HostName.safeParse(hostname.split('.')[0]?.toLowerCase());
   if (name.success) return name.data;
   throw new ControllerError('bad_host_name', `the host reported an invalid host name: "${hostname}"`, {
-    hint: 'choose a name with: controller enroll --host NAME',
+    hint: 'choose a name with the --host option of `controller enroll`',
   });
 }

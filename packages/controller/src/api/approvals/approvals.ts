@@ -102,7 +102,7 @@ export class Approvals {
         'not_allowed',
         `only the requester, ${asked.operator}, can withdraw this approval request`,
         {
-          hint: `to refuse it instead, run: controller approvals refuse ${plan} --reason "…"`,
+          hint: `to refuse it instead, use \`controller approvals refuse ${plan}\` and give a --reason`,
         },
       );
     }

@@ -52,7 +52,7 @@ function approving({ name }: Operator, grants: readonly Grant[]): readonly Grant
 
 function withSecret(operator: Operator, grants: readonly Grant[], name: string): readonly Grant[] {
   const covering = grants.filter((grant) => coversSecret(grant, name));
-  return atLeastOne(covering, operator, `use the secret ${name}`, '--secrets PATTERNS');
+  return atLeastOne(covering, operator, `use the secret ${name}`, '--secrets');
 }
 
 function atLeastOne(grants: readonly Grant[], { name }: Operator, action: string, option: string): readonly Grant[] {

@@ -30,7 +30,7 @@ export async function appliedRecipe(
       `${use} is not applied${site === undefined ? '' : ` in the site ${site}`}. Add it to the site, and apply.`,
     );
   if (another !== undefined)
-    throw new ControllerError('ambiguous', `${use} exists in more than one site. Choose one with --site-name NAME.`);
+    throw new ControllerError('ambiguous', `${use} exists in more than one site. Choose one with --site-name.`);
   const request = { use, host: member.host, joining: on };
   const { bundle } = await appliedSiteForRecipe(planning, request, operator);
   return {

@@ -117,12 +117,17 @@ function isLimited(grant: Grant, required: Access): boolean {
   return required === 'admin' && (grant.approval === true || !coversEverything(grant));
 }
 
+/** These replace a token's list, so a command with only the missing name would remove its other rights. */
+const LIST_OPTIONS = ['--secrets', '--certificates'];
+
 /** Returns an error that denies `action` and names the `tokens update` option that would allow it. */
 export const missingRight = (operator: string, action: string, option: string): ControllerError =>
   new ControllerError('not_allowed', `${operator} is not allowed to ${action}`, {
     hint: operator.includes('@')
       ? `an admin can allow it in the --oidc-groups file, with the equivalent of ${option}`
-      : `an admin can allow it: controller tokens update ${operator} ${option}`,
+      : LIST_OPTIONS.includes(option)
+        ? `an admin can allow it with \`controller tokens update ${operator} ${option}\`, followed by all of the patterns to allow`
+        : `an admin can allow it: controller tokens update ${operator} ${option}`,
   });
 
 export const mayNotApprove = (operator: string): ControllerError =>

@@ -12,6 +12,7 @@ export function refuseUnapproved(
 ): void {
   if (mode === 'plan' || approvedBy !== undefined) return;
   throw new ControllerError('needs_approval', `${operator} can only apply plans approved by another operator`, {
-    hint: `request approval with: controller approvals ask ${plan ?? 'PLAN'}`,
+    hint:
+      plan == null ? 'request approval with --ask-approval' : `request approval with: controller approvals ask ${plan}`,
   });
 }

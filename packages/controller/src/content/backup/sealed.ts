@@ -89,7 +89,7 @@ async function* decrypted(name: string, source: AsyncIterable<Uint8Array>, keys:
   const { passphrases = [], identities = [] } = keys;
   if (passphrases.length === 0 && identities.length === 0) {
     throw new ControllerError('sealed', `${name} is encrypted`, {
-      hint: "pass --passphrase-file FILE, or --identity FILE with a recipient's private key",
+      hint: "pass --passphrase-file, or --identity with the file of a recipient's private key",
     });
   }
   const decrypter = new Decrypter();

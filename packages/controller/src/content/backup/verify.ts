@@ -42,7 +42,7 @@ export async function verifyBackup(
  * @throws ControllerError `damaged`
  */
 export function verifyContents(name: string, { parts }: BackupManifest, dir: string): void {
-  const hint = 'Use an earlier backup. To test one, run: controller data check FILE';
+  const hint = 'Use an earlier backup. To test one, pass it to `controller data check`';
   const missing = REQUIRED_PARTS.find((required) => !parts.some(({ path }) => path === required));
   if (missing !== undefined) throw new ControllerError('damaged', `${name} does not contain ${missing}`, { hint });
   const damage = findDamage(join(dir, 'store.db'));

@@ -179,10 +179,10 @@ async function requireBlobs(blobs: BlobGrants, resource: Catalog['resources'][nu
   const needed = blobsIn(resource);
   const missing = await findAsync(needed, async (hash) => !(await blobs.has(hash)));
   if (missing === undefined) return needed;
-  const alternative = kind === 'artifact' ? '   (or give the resource a `url`)' : '';
+  const alternative = kind === 'artifact' ? ' (or give the resource a `url`)' : '';
   throw new ControllerError('no_artifact', `${kind} ${key}: the controller has no artifact with checksum ${missing}`, {
     at,
-    hint: `upload it with: controller artifacts add FILE${alternative}`,
+    hint: `to upload it, pass the file to \`controller artifacts add\`${alternative}`,
   });
 }
 

@@ -64,7 +64,7 @@ async function askMember(
 }
 
 const CHANGED_PASSWORD =
-  'if you have changed the secret, set it back to the password that the server has. Then change it with `controller secrets rotate NAME`, or with `alsoAccept`';
+  'if you have changed the secret, set it back to the password that the server has. Then pass its name to `controller secrets rotate`, or change it with `alsoAccept`';
 
 const notObserved = (use: string, observation: string, host: string, reason: string): ControllerError =>
   new ControllerError('not_observed', `query "${observation}" of ${use} failed on ${host}: ${reason}`, {

@@ -12,7 +12,7 @@ function findingsFor(
   { name, generate, minLength, source }: SiteDocument['secrets'][number],
 ): Found[] {
   const known = measured.secrets[name];
-  const common = { what: `secret ${name}`, at: source, todo: `set it: controller secrets set ${name} < FILE` };
+  const common = { what: `secret ${name}`, at: source, todo: `pipe its value into: controller secrets set ${name}` };
   if (known === undefined || known.length === null) {
     return generate === undefined ? [{ ...common, code: 'secret_missing', measured: 'not set', wanted: 'set' }] : [];
   }

@@ -43,7 +43,7 @@ export class OperatorScope implements SiteScope {
     for (const name of names) {
       const denied = this.#operators.find((rights) => !allowsSecret(rights, host, name));
       if (denied === undefined || (await this.#hasSecret(host, name))) continue;
-      throw missingRight(denied.operator, `use the secret ${name} on ${host}`, '--secrets PATTERNS');
+      throw missingRight(denied.operator, `use the secret ${name} on ${host}`, '--secrets');
     }
   }
 
@@ -51,7 +51,7 @@ export class OperatorScope implements SiteScope {
     for (const name of resources.flatMap(signedNames)) {
       const denied = this.#operators.find((rights) => !this.#allowsName(rights, host, name));
       if (denied === undefined || (await this.#hasCertificate(host, name))) continue;
-      throw missingRight(denied.operator, `get a certificate for ${name} on ${host}`, '--certificates PATTERNS');
+      throw missingRight(denied.operator, `get a certificate for ${name} on ${host}`, '--certificates');
     }
   }
 

@@ -18,7 +18,7 @@ export async function makeSecrets(
     } catch (cause) {
       throw new ControllerError('unknown_secret', `the secret ${name} is not set`, {
         at: source,
-        hint: `set it: controller secrets set ${name} < FILE`,
+        hint: `pipe its value into: controller secrets set ${name}`,
         cause,
       });
     }

@@ -56,7 +56,7 @@ export async function refuseClosed({ services }: AnsibleDeps, run: RunState, dec
       const why = whyClosed(calendar, Date.now());
       if (why === undefined) continue;
       throw new ControllerError('window_closed', `cannot run Ansible on ${host}: ${why}`, {
-        hint: 'to run it anyway, pass --override-window REASON',
+        hint: 'to run it anyway, pass --override-window with a reason',
       });
     }
   }

@@ -86,7 +86,7 @@ export function calendarNotes(
   const reasons = new Set(calendars.flatMap((calendar) => whyClosed(calendar, now) ?? []));
   const waits = [...reasons].map((reason) =>
     run.created?.overrideWindow === undefined
-      ? `warning: the apply will wait, because ${reason}. To apply anyway, use --override-window REASON`
+      ? `warning: the apply will wait, because ${reason}. To apply anyway, use --override-window with a reason`
       : `warning: overriding the calendar, although ${reason}`,
   );
   return [...waits, ...new Set(calendars.flatMap(zoneWarnings).map((warning) => `warning: ${warning}`))];

@@ -19,4 +19,4 @@ export const damagedStore = (data: string, damage: string): ControllerError =>
   });
 
 export const restoreHint = (data: string): string =>
-  `Stop the controller, move ${data} aside, then run: controller data restore FILE --data ${quoteIfNeeded(data)}`;
+  `Stop the controller, move ${data} aside, then pass a backup file to \`controller data restore --data ${quoteIfNeeded(data)}\``;

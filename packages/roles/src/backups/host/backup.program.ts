@@ -47,7 +47,8 @@ const BOOT_SECONDS = 600;
 
 function backUpOnSchedule(session: Session): Promise<void> {
   const schedule = parseBackupSchedule(session.settings.schedule || '');
-  if (schedule === undefined) throw new ProgramError('this cluster has no schedule: run controller backup USE');
+  if (schedule === undefined)
+    throw new ProgramError('this cluster has no schedule: back it up with `controller backup`');
   // The id is chosen before any wait, so that all members choose the same.
   const id = scheduledBackupId(lastDue(schedule, nowOf(session)));
   const when = (error: unknown): boolean => error instanceof ConnectionError || uptime() < BOOT_SECONDS;
@@ -57,7 +58,7 @@ function backUpOnSchedule(session: Session): Promise<void> {
 
 function backUpNow(session: Session, id: string): Promise<void> {
   if (BACKUP_ID.test(id)) return takeBackup(session, id);
-  throw new ProgramError(`invalid backup id "${id}": run controller backup USE instead`);
+  throw new ProgramError(`invalid backup id "${id}": take backups with \`controller backup\` instead`);
 }
 
 async function check(session: Session): Promise<void> {

@@ -121,7 +121,7 @@ export async function takeBackup(session: Session, id: string): Promise<void> {
   // A rollback changes the settings without running the check.
   if (part !== undefined && session.settings.repository !== null) await markChecked(session);
   if (part === undefined)
-    session.print(`the backup ${id} exists, or another member takes it. For a new one, run controller backup USE`);
+    session.print(`the backup ${id} exists, or another member takes it. Take a new one with \`controller backup\``);
   const retentionError = part && (await tryRetention(session, id));
   await updateReport(session, { failure: undefined, retentionError });
 }

@@ -65,7 +65,7 @@ export async function touchedIn(database: Database, run: RunId): Promise<Readonl
 }
 
 export const returnHint = (site: string): string =>
-  `choose a version from controller sites history ${site}, and run: controller rollback ${site} --to VERSION`;
+  `choose a version from \`controller sites history ${site}\`, and pass it to \`controller rollback ${site} --to\``;
 
 /** Later runs build on this one, so they must be rolled back first. */
 export async function refuseLater(
