@@ -58,7 +58,7 @@ test('a piped hint resumes the run when it is pasted into a shell', async () => 
   const { behaviour } = fleet.host('web-1').agent;
   behaviour.fault = () => ({ code: 'disk_full', message: 'The disk is full.' });
   const failed = await fleet.run('--data', data, 'apply', fleet.site(SITE), '-y');
-  behaviour.fault = undefined;
+  behaviour.fault = () => undefined;
   const [, run = ''] = /--resume (\S+)/.exec(failed.stdout) ?? [];
   const shown = await fleet.run('--data', data, 'runs', 'show', run);
   const [, hint] = /resume with: (.*)/.exec(shown.stdout) ?? [];

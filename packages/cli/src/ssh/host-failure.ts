@@ -20,7 +20,7 @@ export function connectionFailure(stderr: string): HostFailure {
   const find = (pattern: RegExp) => lines.find((line) => pattern.test(line))?.replace(/\.$/, '');
   const changed = /Host key for (\S+) has changed/.exec(stderr)?.[1];
   if (changed !== undefined || stderr.includes('REMOTE HOST IDENTIFICATION HAS CHANGED')) {
-    const fix = `if the host was rebuilt, run: ssh-keygen -R '${changed ?? 'HOST'}'`;
+    const fix = `if the host was rebuilt, ${changed === undefined ? 'remove its key from known_hosts' : `run: ssh-keygen -R '${changed}'`}`;
     return new HostFailure(`the SSH host key has changed; ${fix}`);
   }
   if (find(/Host key verification failed/) !== undefined)

@@ -91,7 +91,7 @@ async function wrongArguments({ project, error, node, call, callee, kind }: Mist
     const shown = /^.{1,80}$/.test(list ?? '') ? list : 'names';
     return `${callee}() declares one ${kind}. Write ...${shown}.map((name) => ${callee}(name${isList && second ? ', { … }' : ''}))`;
   }
-  // The compiler says more about a name that may be undefined, or about one wrong option among many.
+  // The compiler gives a better message for a name that may be undefined, or about one wrong option among many.
   const isMisplaced = node === first ? is(node, 'ObjectLiteralExpression') || isList : line !== undefined;
   if (error.code !== ARGUMENT_COUNT && !isMisplaced) return undefined;
   return `${callee}() takes a string, then its options, as in ${exampleOf(kind) ?? `${callee}('name', { … })`}`;
