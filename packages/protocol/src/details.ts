@@ -19,6 +19,8 @@ export const Details = z.object({
       lists: text,
       count: z.int().min(0),
       security: z.int().min(0),
+      /** Updates from dnf repositories without advisories, which may be security fixes too. */
+      unclassified: z.int().min(0).optional(),
       packages: list(z.object({ name: text, installed: text, candidate: text, security: z.boolean() })),
     }),
   ).optional(),

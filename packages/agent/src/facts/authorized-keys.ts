@@ -4,7 +4,7 @@ import { limitToBudget, notCollected, truncateFact, type Unknown } from './group
 import { isOnNetworkMount } from './network-paths.ts';
 import { readRegular } from './read-regular.ts';
 import type { FactSource } from './source.ts';
-import { type Account, possibleValues, type SshdSetting } from './sshd-config.ts';
+import { type Account, COMMAND_LINE, possibleValues, type SshdSetting } from './sshd-config.ts';
 
 type Source = Pick<FactSource, 'root'>;
 
@@ -22,7 +22,7 @@ const MAX_BYTES = 16 * 1024;
 const DEFAULT_FILES = ['.ssh/authorized_keys', '.ssh/authorized_keys2'];
 
 /** Settings that make sshd accept keys from sources other than the user's files. */
-const OTHER_SOURCES = ['AuthorizedKeysCommand', 'TrustedUserCAKeys'];
+const OTHER_SOURCES = ['AuthorizedKeysCommand', 'TrustedUserCAKeys', COMMAND_LINE];
 
 interface User extends Account {
   readonly uid: string;

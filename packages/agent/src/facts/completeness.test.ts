@@ -59,6 +59,20 @@ describe('SSH keys', () => {
     ]);
   });
 
+  test.each([
+    ['proc/7/cmdline', 'sshd: /usr/sbin/sshd -D -f /srv/config [listener] 0 of 10-100 startups', true],
+    ['proc/7/cmdline', '/usr/sbin/sshd\0-o\0AuthorizedKeysFile=/keys\0', true],
+    ['etc/default/ssh', 'SSHD_OPTS="-oTrustedUserCAKeys=/ca"', true],
+    ['lib/systemd/system/ssh.service.d/ec2.conf', 'ExecStart=/usr/sbin/sshd -o "AuthorizedKeysCommand /a"', true],
+    ['proc/7/cmdline', '/usr/sbin/sshd\0-D\0-oCiphers=aes256-ctr\0', false],
+    ['etc/default/ssh', '# SSHD_OPTS="-f /old"\nSSHD_OPTS=', false],
+  ])('if %s has %j, they are incomplete: %s', async (path, text, isIncomplete) => {
+    write('run/sshd.pid', '7\n');
+    write(path, text);
+    const keys = isIncomplete ? 'home+not collected: keys that sshd accepts through its command line' : 'home';
+    expect(await keysWith('')).toEqual([keys, keys]);
+  });
+
   test('cannot hide behind a control character in the comment', async () => {
     write('home/ann/.ssh/authorized_keys', `${KEY} a\rb\n`);
     expect((await details()).users).toMatchObject([{ keys: [{ comment: 'a\rb' }] }, {}]);

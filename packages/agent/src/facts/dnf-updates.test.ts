@@ -12,3 +12,9 @@ test.each([{ skipped: ['epel'] }, { fetchedAt: null }, { hasAdvisories: false }]
     expect(updatesFrom({ ...REPLY, ...gap })).toEqual({ unknown: expect.any(String) });
   },
 );
+
+test('counts the updates that no advisory could describe', () => {
+  expect(updatesFrom({ ...REPLY, updates: [update, { ...update, unclassified: true }] })).toMatchObject({
+    unclassified: 1,
+  });
+});

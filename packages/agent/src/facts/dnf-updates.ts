@@ -44,6 +44,7 @@ export function updatesFrom(reply: Reply<'updates'>): Updates {
     lists: new Date(fetchedAt * 1000).toISOString().slice(0, 10),
     count: packages.length,
     security: packages.filter(({ security }) => security).length,
+    unclassified: updates.filter((update) => update.unclassified).length,
     packages: limitToBudget(packages, DETAIL_BUDGETS.updates),
   };
 }

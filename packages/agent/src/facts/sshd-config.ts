@@ -1,7 +1,7 @@
 import { matchesGlob } from '@rolecall/protocol/glob';
 import { expandPattern } from './expand-pattern.ts';
 import { readRegular } from './read-regular.ts';
-import type { FactSource } from './source.ts';
+import { type FactSource, readAttribute } from './source.ts';
 
 type Source = Pick<FactSource, 'root'>;
 
@@ -42,8 +42,29 @@ export function readSshdConfig(source: Source): readonly SshdSetting[] {
         .flatMap((included) => read(included, conditions, depth + 1));
     });
   };
-  return read('/etc/ssh/sshd_config', [], 0);
+  return [
+    ...read('/etc/ssh/sshd_config', [], 0),
+    { keyword: COMMAND_LINE, values: overridingFiles(source), conditions: [] },
+  ];
 }
+
+/** A made-up keyword, which is set if sshd's arguments change where it looks for keys. */
+export const COMMAND_LINE = 'its command line';
+
+const OVERRIDE = /^[^#\n]*(sshd|OPTS|OPTIONS)\b.*[^\w\n]-[De46]*(f|o\W*(AuthorizedKeys|TrustedUser))/im;
+
+/** A socket-activated sshd may not be running, so its units count too. */
+const overridingFiles = (source: Source): readonly string[] =>
+  [
+    `/proc/${readAttribute(source, '/run/sshd.pid')}/cmdline`,
+    '/etc/default/ssh',
+    '/etc/sysconfig/sshd',
+    '/etc/systemd/system/ssh*.service',
+    '/etc/systemd/system/ssh*.d/*.conf',
+    '/lib/systemd/system/ssh*.d/*.conf',
+  ]
+    .flatMap((pattern) => expandPattern(source, pattern))
+    .filter((path) => OVERRIDE.test(readAttribute(source, path) ?? ''));
 
 function splitArguments(text: string): readonly string[] {
   const args = text.match(/(?:"[^"]*"|'[^']*'|\\.|\S)+/g) ?? [];

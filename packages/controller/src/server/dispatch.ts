@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Input, Output } from '@rolecall/protocol';
+import type { Input } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { WARNINGS_HEADER } from '@rolecall/protocol/query-warnings';
 import type { AllHandlers, Parts } from '../api/parts.ts';
@@ -38,18 +38,16 @@ export async function dispatch(
   const { signal } = disconnect;
   const call = (method: string, given: unknown): unknown =>
     callMethod(parts.database, handlers, operator, { method, route: routeFor(operator, method), given, signal });
-  const warnings = await cveWarningsHeader(
-    given,
-    async (id) => call('vulnerabilities.list', { where: '*', id }) as Promise<Output<'vulnerabilities.list'>>,
-  );
+  const warnings = await cveWarningsHeader(given, call);
   if (warnings !== undefined) response.setHeader(WARNINGS_HEADER, warnings);
   if (signal.aborted) return;
   const result = call(method, given);
   if (route.streams) return await sendLines(response, result as AsyncIterable<unknown>, signal);
   const output = await result;
-  // The call has validated the input. It refuses `cve` facts, so this replaces no other warning.
+  // The call has validated the input.
   const warning = method === 'query.at' ? historyWarning(given as Input<'query.at'>) : undefined;
-  if (warning !== undefined) response.setHeader(WARNINGS_HEADER, JSON.stringify([warning]));
+  if (warning !== undefined)
+    response.setHeader(WARNINGS_HEADER, JSON.stringify([...JSON.parse(warnings ?? '[]'), warning]));
   sendJson(response, 200, output);
 }
 

@@ -41,7 +41,7 @@ export async function prometheusTargets(
   const groups = matches.map(({ host, unknown }) =>
     targetGroup(rows.get(host) ?? { name: host, address: '', labels: {} }, port, unknown === true),
   );
-  const warnings = await cveWarningsHeader({ where }, (id) => call('vulnerabilities.list', { where: '*', id }));
+  const warnings = await cveWarningsHeader({ where }, call);
   if (warnings !== undefined) response.setHeader(WARNINGS_HEADER, warnings);
   sendJson(response, 200, groups);
 }
