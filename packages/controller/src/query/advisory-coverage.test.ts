@@ -127,3 +127,12 @@ test('shows the severity, and that a fix needs Ubuntu Pro unless there is a free
   expect(await check('1', '3')).toMatchObject(both({ findings: [{ fixed: '3', needsPro: false }] }));
   expect(await check('2+esm1')).toMatchObject(both(CLEAR));
 });
+
+test.each([
+  ['python3-jinja2', true],
+  ['liblog4j2-java', true],
+  ['libssl3', false],
+])('a fix in %s warns that running programs were not checked: %s', async (binary, isWarned) => {
+  const [report] = await reports([source('library', '2', binary), foreign()], entry('library', '2'));
+  expect(report?.warnings).toEqual(isWarned ? [expect.stringContaining('interpreted code of library')] : undefined);
+});

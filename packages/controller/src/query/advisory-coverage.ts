@@ -92,6 +92,27 @@ export async function kernelWarnings(scope: Scope, gaps: ReadonlyMap<string, str
     : [];
 }
 
+/** How distributions name the libraries of interpreted languages. */
+const INTERPRETED = /^(python[\d.]*|ruby|rubygem|node|nodejs|php|perl)-|-(java|perl)$/;
+
+/** A replaced library shows in a process's memory map, but code that an interpreter has read does not. */
+export async function interpreterWarnings(scope: Scope): Promise<string[]> {
+  const entries = scope.filter?.entries.filter(({ release }) => release === scope.release) ?? [];
+  if (entries.length === 0) return [];
+  const sources = [
+    ...(
+      await installedIn(
+        scope,
+        entries.map(({ name }) => name),
+      )
+    ).values(),
+  ].flat();
+  const found = sources.find(({ name, binaries }) => [name, ...binaries].some((each) => INTERPRETED.test(each)));
+  return found === undefined
+    ? []
+    : [`programs that use the interpreted code of ${found.name} were not checked; restart them after its upgrade`];
+}
+
 async function kernelGaps(scope: Scope): Promise<Map<string, string>> {
   const gaps = new Map<string, string>();
   if (scope.filter?.entries.some(({ name }) => isKernelName(name)) === false) return gaps;

@@ -10,7 +10,7 @@ import type { Reader } from '../store/core/reader.ts';
 import { feedTimes } from '../store/facts/advisories.ts';
 import { scalarsAt } from '../store/facts/fact-index.ts';
 import { sourceSetsOf } from '../store/facts/source-packages.ts';
-import { coverageGaps, kernelWarnings, originWarnings, whyNoData } from './advisory-coverage.ts';
+import { coverageGaps, interpreterWarnings, kernelWarnings, originWarnings, whyNoData } from './advisory-coverage.ts';
 import { findingsIn } from './advisory-findings.ts';
 import { filterFor, kernelsIn, type Scope } from './advisory-scope.ts';
 
@@ -50,6 +50,7 @@ export async function findVulnerabilities(
     const [noData, setGaps] = [whyNoData(release, feeds.get(release), filter), await coverageGaps(scope)];
     for (const host of members) gaps.set(host, noData ?? setGaps.get(sets.get(host)?.digest ?? ''));
     warnings.push(...(await originWarnings(scope, setGaps)), ...(await kernelWarnings(scope, setGaps)));
+    warnings.push(...(await interpreterWarnings(scope)));
     await addFindings(report, scope, byDigest);
   }
   // A replaced set is deleted, so its host would look unaffected.
