@@ -63,7 +63,7 @@ test('a limited token sees its own run, and can neither see nor use one on other
   const [own, other] = [await startOn(['staging-1'], token), await startOn(['prod-1'])];
   await report(own, 'localhost', 'ok', token);
   expect(await fleet.call('runs.list', { limit: 10 }, token)).toMatchObject([{ run: own }]);
-  await expect(fleet.events(other, token)).rejects.toThrow('no permission');
+  await expect(fleet.events(other, token)).rejects.toThrow(/no permission .* on \d of the hosts involved/);
   await expect(finish(other, token)).rejects.toThrow('belongs to another operator');
   await Promise.all([finish(own, token), finish(other)]);
 });

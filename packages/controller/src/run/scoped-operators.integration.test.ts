@@ -43,7 +43,7 @@ function watchQueries(): Set<string> {
 test('rejects a plan for out-of-scope hosts by name, without querying them', async () => {
   const queried = watchQueries();
   await expect(start([{ access: 'operate', where: 'host = d' }])).rejects.toThrow(
-    'eve has no permission for planning or applying on a, b, c',
+    'eve has no permission for planning or applying on 3 of the hosts involved',
   );
   expect([...queried].filter((host) => host !== 'd')).toEqual([]);
 });

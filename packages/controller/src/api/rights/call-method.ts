@@ -66,7 +66,7 @@ function callWithGrants(
   { method, route, given: input, signal }: Call,
 ): unknown {
   const rights = new Rights(database, operator.name, operator.grants);
-  const reach = reachOf(database, operator.name, method, grants);
+  const reach = reachOf(database, operator.name, method, grants, knownHosts(rights, input));
   const caller: Caller = {
     operator: operator.name,
     access: highest(grantsOnHost(database, operator.name, method, grants, input)),
@@ -88,6 +88,15 @@ function callWithGrants(
   const call = { method: method as ApiMethod, input, streams: route.streams, grants, rights };
   // A limit that reads the store returns its stream in a promise.
   return filterOutput(call, route.streams && output instanceof Promise ? streamOf(() => output) : output);
+}
+
+/** Returns a predicate for the hosts whose names are no news to a caller, who may view them or has just sent them. */
+function knownHosts(rights: Rights, input: unknown): (host: string) => boolean {
+  let words: ReadonlySet<string> | undefined;
+  return (host) => {
+    words ??= new Set(JSON.stringify(input).split(/[^\w.-]+/));
+    return words.has(host) || rights.sees(host);
+  };
 }
 
 /** Returns the grants that cover the call's host, if it has one. An operator's access can differ between hosts. */

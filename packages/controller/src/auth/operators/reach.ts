@@ -18,12 +18,15 @@ const MAX_NAMES = 5;
 /**
  * Returns the host scope of some grants, or undefined if any of them covers all hosts. Only labels set by an admin
  * count. If site labels counted, anyone who may apply a site could extend their own scope.
+ *
+ * @param mayName selects the hosts that a refusal may name. It only counts the others.
  */
 export function reachOf(
   database: Database,
   operator: string,
   method: string,
   grants: readonly Grant[],
+  mayName: (host: string) => boolean = () => false,
 ): Reach | undefined {
   const covers = fitsAny(grants);
   if (covers === undefined) return undefined;
@@ -37,7 +40,7 @@ export function reachOf(
     has,
     check: (hosts) => {
       const outside = [...new Set(hosts)].filter((host) => !has(host));
-      if (outside.length > 0) throw refusal(operator, method, grants, outside);
+      if (outside.length > 0) throw refusal(operator, method, grants, listOutside(outside, mayName));
     },
   };
 }
@@ -77,14 +80,14 @@ function documentOf(host: string, labels: Labels, path: string): Json {
   return value === undefined ? {} : { label: name.reduceRight<Json>((inner, part) => ({ [part]: inner }), value) };
 }
 
-function refusal(
-  operator: string,
-  method: string,
-  grants: readonly Grant[],
-  outside: readonly string[],
-): ControllerError {
-  const more = outside.length > MAX_NAMES ? ` and ${outside.length - MAX_NAMES} more` : '';
-  const hosts = `${outside.slice(0, MAX_NAMES).join(', ')}${more}`;
+function listOutside(outside: readonly string[], mayName: (host: string) => boolean): string {
+  const named = outside.filter(mayName).slice(0, MAX_NAMES);
+  const others = outside.length - named.length;
+  if (named.length === 0) return `${others} of the hosts involved`;
+  return `${named.join(', ')}${others > 0 ? ` and ${others} more` : ''}`;
+}
+
+function refusal(operator: string, method: string, grants: readonly Grant[], hosts: string): ControllerError {
   // Only plans and applies have --limit.
   const advice = method === 'runs.start' ? 'select only permitted hosts (in a site, with --limit); ' : '';
   return new ControllerError('not_allowed', `${operator} has no permission for ${actionOf(method)} on ${hosts}`, {

@@ -20,7 +20,7 @@ test.each(['decide', 'order', 'recipe'])(
   async (call) => {
     await expect(ask(call, 'a')).rejects.toMatchObject({
       code: 'not_allowed',
-      message: 'cannot determine the state of etcd: ci has no access to b, c',
+      message: 'cannot determine the state of etcd: ci has no access to 2 of its hosts',
     });
   },
 );
