@@ -1,4 +1,13 @@
-import type { AssignmentId, CommandEvent, HostName, Input, RunId, Sha256, SiteDocument } from '@rolecall/protocol';
+import type {
+  AssignmentId,
+  CommandEvent,
+  HostName,
+  Input,
+  JsonObject,
+  RunId,
+  Sha256,
+  SiteDocument,
+} from '@rolecall/protocol';
 import type { Logger } from 'pino';
 import type { Reach } from '../query/reach.ts';
 import type { Labelling } from '../query/select.ts';
@@ -32,6 +41,8 @@ export interface Services {
   readonly serviceCa: { readonly bundle: string };
   /** Set while the site of a limited operator is evaluated. */
   readonly scope?: SiteScope;
+  /** Replaces the facts of some hosts, to find out what depends on them. The result must never be applied. */
+  readonly assumedFacts?: ReadonlyMap<string, JsonObject>;
   /** Runs one of the controller's own commands on hosts. Its arguments are stored, so they must hold no secret. */
   readonly runCommand?: (
     hosts: readonly HostName[],

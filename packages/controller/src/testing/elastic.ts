@@ -1,7 +1,9 @@
+import { hash } from 'node:crypto';
 import { join } from 'node:path';
 import { bundleSite } from '@rolecall/compiler/bundle-site';
-import type { HostName, Input } from '@rolecall/protocol';
+import type { Facts, HostName, Input, Sha256 } from '@rolecall/protocol';
 import { commit } from '../store/core/commit.ts';
+import { putFacts, sharedFactsOf } from '../store/facts/facts.ts';
 import { setHostPolicy } from '../store/hosts/host-policies.ts';
 import { setLabels } from '../store/hosts/hosts.ts';
 import type { Bed } from './bed.ts';
@@ -43,6 +45,12 @@ export class Elastic {
       setLabels(name, labels),
       setHostPolicy(name, { automatic, expireAfterMs }),
     );
+  }
+
+  async changeFacts(host: string, changes: Partial<Facts>): Promise<void> {
+    const { database } = this.#bed.controller;
+    const facts = { ...(await sharedFactsOf(database, host)), ...changes } as Facts;
+    await commit(database, putFacts(host as HostName, hash('sha256', JSON.stringify(facts)) as Sha256, facts));
   }
 
   /** Returns the content of a file on a host, or undefined if it does not exist. */

@@ -77,7 +77,12 @@ async function seenMember(services: Services, site: SiteDocument, name: HostName
   if (address === null) return undefined;
   if (services.scope?.sees(name) === false) return withheldMember(services, site, name, address);
   if (declared === undefined) refuseMoved(name, address, facts.net);
-  return { name, address, labels: labelsFor(services, site, name), facts: facts as Json };
+  return {
+    name,
+    address,
+    labels: labelsFor(services, site, name),
+    facts: { ...facts, ...services.assumedFacts?.get(name) } as Json,
+  };
 }
 
 /** A host that the operator may not view has no facts. Its address and labels are only known to sites that are applied on it. */

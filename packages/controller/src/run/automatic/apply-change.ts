@@ -10,6 +10,7 @@ import type { RunState } from '../state/state.ts';
 import { refuseCutShort } from '../unattended/calendars.ts';
 import { applyRequest, type FinishedRun, limitedLike, planRequest, runToEnd, waitForRun } from '../unattended/runs.ts';
 import type { Change } from './change.ts';
+import { refuseChangedFacts } from './changed-facts.ts';
 import { type AutomaticDeps, blocked, OPERATOR } from './deps.ts';
 
 /** Offline hosts are brought up to date when they return, so that the apply does not wait for them. */
@@ -121,6 +122,7 @@ export async function applyChange(deps: AutomaticDeps, change: Change): Promise<
   if (plan.finished?.outcome === 'failed') return failureOf(plan);
   refuseOtherWork(plan, change);
   await refuseNewInputs(deps, plan, change);
+  if (change.outdated.size > 0) await refuseChangedFacts(deps, plan, change);
   if ([...plan.rollouts.values()].some(({ gateAt }) => gateAt !== null))
     throw blocked('the rollout has a manual gate. Apply the site');
   const applied = await run.apply(plan);

@@ -229,6 +229,7 @@ describe('a host that is gone', () => {
 
   test.each([
     ['the secret balancer/key', () => bed.controller.services.secrets.set('balancer/key', 'another value')],
+    ['facts', () => site.changeFacts('a', { mounts: [{ path: '/', device: 'a', type: 'xfs', options: '', size: 1 }] })],
     [
       'the checkout /srv/pages',
       () => {
@@ -243,6 +244,7 @@ describe('a host that is gone', () => {
       await automation.pass();
     };
     await site.apply(9);
+    await site.changeFacts('a', { hostname: 'unused' });
     await revoke('d');
     await change();
     await revoke('c');

@@ -1,4 +1,4 @@
-import { defineRole, defineSite, enrolled, file, git, label, secretParam, z } from '@rolecall/roles';
+import { defineRole, defineSite, enrolled, file, git, label, requireFact, secretParam, z } from '@rolecall/roles';
 
 const web = defineRole({
   name: 'web',
@@ -11,12 +11,17 @@ const web = defineRole({
 const balancer = defineRole({
   name: 'balancer',
   params: z.object({ backends: z.array(z.string()), allowed: z.array(z.string()), key: secretParam().optional() }),
-  resources: ({ params }) => [
+  resources: ({ params, host }) => [
     file('/etc/balancer', { content: [...params.backends, ...params.allowed].join(' ') }),
     ...(params.key === undefined
       ? []
       : [
           file('/etc/key', { content: `${params.key}`, mode: 0o600 }),
+          file('/etc/cache', {
+            content: requireFact(host.facts.mounts)
+              .map(({ size }) => size)
+              .join(),
+          }),
           git('/srv/pages', { repository: 'https://git.example.com/pages.git', ref: 'main' }),
         ]),
   ],
@@ -29,7 +34,7 @@ const db = defineRole({
   resources: () => [file('/etc/db', { content: '' })],
 });
 
-/** The host `a` is in front of the hosts that are enrolled with `tier=web`. In version 9, it has a secret and a checkout. */
+/** The host `a` is in front of the hosts that are enrolled with `tier=web`. In version 9, it has a secret and a checkout, and uses a fact. */
 export default defineSite({
   name: 'shop',
   parameters: z.object({ version: z.number().default(1) }),
