@@ -198,7 +198,9 @@ test.each([
 ])('a password that is also the %s is not rotated', async (parameter, error) => {
   await fleet.apply(await fleet.upload('versions', { [parameter]: 'token' }));
   expect((await fleet.call('rotations.preview', { of: { name: 'token' } }))[0]?.refusal).toContain(error);
-  await fleet.call('rotations.start', { name: 'token' });
+  expect(await fleet.call('rotations.start', { name: 'token' })).toEqual({
+    warnings: [expect.stringContaining(error)],
+  });
   expect(await rotationResult()).toContain(error);
 });
 

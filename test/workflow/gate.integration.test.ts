@@ -91,7 +91,10 @@ beforeAll(async () => {
   );
   const mirror = {
     fetch: async () => ({ repository: null, commit: latest(), tree: latest(), author: 'Ann', dirty: false }),
-    build: (commit: string) => build(commits[Number(commit) - 1]),
+    build: (commit: string, warn?: (warning: string) => void) => {
+      warn?.('site.ts:2: unused');
+      return build(commits[Number(commit) - 1]);
+    },
     verify: () => Promise.reject(new Error('The commits are not signed')),
   };
   fleet = await Environments.open({
@@ -107,6 +110,12 @@ afterAll(async () => {
   await fleet?.close();
   receiver?.close();
   rmSync(directory, { recursive: true });
+});
+
+test("a commit's plan shows the compiler's warnings", async () => {
+  const [plan] = await fleet.call('runs.list', { limit: 1, mode: 'plan' });
+  const { text } = await fleet.send('runs.events', { run: plan?.run, after: 0, follow: false });
+  expect(text).toContain('warning: site.ts:2: unused');
 });
 
 test('a commit waits for a freeze without a run, is announced, and is replaced by its revert', async () => {

@@ -20,9 +20,9 @@ const mirrorOf = (url = server.url) =>
     { environment: { no_proxy: '127.0.0.1' } },
   );
 
-async function build(files: Readonly<Record<string, string>>): Promise<Uint8Array> {
+async function build(files: Readonly<Record<string, string>>, warn?: (warning: string) => void): Promise<Uint8Array> {
   await server.commit(files);
-  return mirrorOf().build((await mirrorOf().fetch()).commit);
+  return mirrorOf().build((await mirrorOf().fetch()).commit, warn);
 }
 
 test('the command line reports the same commit as the controller, without credentials, and notices new files', async () => {
@@ -59,6 +59,15 @@ test('only a commit that an allowed key has signed, and that descends from the p
   for (const commit of [unsigned, foreign])
     await expect(mirror.verify(commit, signers, first)).rejects.toThrow('no valid signature');
   await expect(mirror.verify(first, signers, last)).rejects.toThrow('does not descend');
+});
+
+test("a build passes on the compiler's warnings", async () => {
+  const site = `import { defineRole, defineSite, pkg, z } from '@rolecall/roles';
+const web = defineRole({ name: 'web', params: z.object({}), resources: () => { pkg('nginx'); return []; } });
+export default defineSite({ name: 'shop', hosts: { a: {} }, use: () => { web.on('a', {}); } });`;
+  const warnings: string[] = [];
+  await build({ 'site.ts': site }, (warning) => warnings.push(warning));
+  expect(warnings).toEqual([expect.stringMatching(/^site.ts:2\b/)]);
 });
 
 test('a build reads no file outside the repository', async () => {

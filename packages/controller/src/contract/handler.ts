@@ -9,6 +9,8 @@ export interface Unattended {
   readonly term?: number;
   /** An operator's reason for ignoring windows and freezes. */
   readonly overrideWindow?: string | undefined;
+  /** The compiler's warnings, for the plan to show. */
+  readonly warnings?: readonly string[] | undefined;
   /** Returns writes to commit with the new apply. They throw if the work is no longer wanted. */
   readonly claim?: (run: RunId) => readonly StoreWrite[];
 }

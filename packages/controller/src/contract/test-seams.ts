@@ -18,7 +18,7 @@ export interface TestSeams {
   readonly mirror?: {
     fetch(): Promise<GitOrigin>;
     verify(commit: string): Promise<void>;
-    build(commit: string): Promise<Uint8Array>;
+    build(commit: string, warn?: (warning: string) => void): Promise<Uint8Array>;
   };
   readonly openEvaluator?: (content: Uint8Array) => {
     readonly bundle: Sha256;

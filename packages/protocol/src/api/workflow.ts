@@ -8,6 +8,9 @@ import { SiteParameters } from '../site-document.ts';
 import { Grants } from './grants.ts';
 import { answers } from './route.ts';
 
+/** Omitted if there are none. */
+const warnings = z.array(z.string()).optional();
+
 const Name = z.string().regex(/^[a-z0-9][a-z0-9-]{0,39}$/, 'use at most 40 lowercase letters, digits and "-"');
 const Site = z.string().min(1).max(63);
 const empty = z.strictObject({});
@@ -73,7 +76,7 @@ export const FollowedSite = FollowSettings.extend({
       ]),
       /** The last commit that could be built, and its apply. A deployment with a term above `term` overrides it. */
       built: z
-        .strictObject({ commit: z.string(), site: Site, code: Sha256, term: z.int(), run: RunId.optional() })
+        .strictObject({ commit: z.string(), site: Site, code: Sha256, term: z.int(), run: RunId.optional(), warnings })
         .optional(),
       /** The reason why it waits. */
       why: z.string().optional(),
@@ -194,7 +197,11 @@ export const workflowRoutes = {
     ),
   ),
   /** Starts a rotation, or resumes one that has stopped. */
-  'rotations.start': answers('admin', z.strictObject({ name: SecretName, force: z.boolean().optional() }), empty),
+  'rotations.start': answers(
+    'admin',
+    z.strictObject({ name: SecretName, force: z.boolean().optional() }),
+    z.strictObject({ warnings }),
+  ),
   /** Takes back a stopped rotation whose clients still use the old value. */
   'rotations.abort': answers('admin', z.strictObject({ name: SecretName }), empty),
   /** Revokes a host, and starts a rotation for each secret that it has received. */
@@ -202,7 +209,7 @@ export const workflowRoutes = {
     'admin',
     z.strictObject({ host: HostName }),
     /** `recordedSince` is set if secrets were in use before the controller began to record their deliveries. */
-    z.strictObject({ names: z.array(SecretName), recordedSince: z.number().nullable() }),
+    z.strictObject({ names: z.array(SecretName), recordedSince: z.number().nullable(), warnings }),
   ),
   /** Lists the rotations of secrets. */
   'rotations.list': answers('admin', empty, z.array(Rotation)),

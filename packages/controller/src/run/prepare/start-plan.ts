@@ -3,8 +3,10 @@ import { type PlanDeps, withoutApproval } from '../../plan/index.ts';
 import type { RunLog } from '../state/run-log.ts';
 import { controllerBackupNotes } from './controller-backup.ts';
 import { gitOriginOf } from './git-origin.ts';
+import { mountSizeNotes } from './mount-size-notes.ts';
 import { omittedParameterNotes } from './parameter-notes.ts';
 import { readPlan } from './read-plan.ts';
+import { otherRepositoryNotes } from './repository-notes.ts';
 import { createPlan, hostsOf } from './start.ts';
 import { type Limits, makePlanWithin, planningOf } from './within.ts';
 
@@ -40,6 +42,13 @@ export async function startPlan(
   unapproved ||= needsApproval?.(prepared.instances.flatMap(hostsOf)) === true;
   const notes = [
     ...prepared.notes,
+    ...(limits.unattended?.warnings ?? []).map((warning) => ({
+      event: 'noted' as const,
+      about: prepared.site.name,
+      note: `warning: ${warning}`,
+    })),
+    ...(await otherRepositoryNotes(database, request, prepared.site.name)),
+    ...(await mountSizeNotes(prepared)),
     ...(await omittedParameterNotes(database, request, prepared.site.name, limits)),
     ...(await controllerBackupNotes(deps.services, request, prepared.site, limits)),
   ];

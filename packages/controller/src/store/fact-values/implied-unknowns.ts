@@ -33,9 +33,12 @@ const MARKERS: Readonly<Record<string, (entry: Json) => Json>> = {
     Object.hasOwn(disk as object, 'ids') ? disk : { ...(disk as object), serial: TOO_OLD, ids: TOO_OLD },
 };
 
+export const isUnmeasured = ({ type, size }: { readonly type: string; readonly size: number }): boolean =>
+  size === 0 && UNMEASURED.test(type);
+
 function withUnknownSize(mount: Json): Json {
   const { type, size } = mount as { readonly type: string; readonly size: number };
-  if (size !== 0 || !UNMEASURED.test(type)) return mount;
+  if (!isUnmeasured({ type, size })) return mount;
   return { ...(mount as object), size: { unknown: `the size of ${type} mounts is not measured` } };
 }
 

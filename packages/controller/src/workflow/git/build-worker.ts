@@ -1,18 +1,38 @@
 // Builds the site in the working directory. Usage: build-worker SITE PARAMETERS_JSON OUTPUT_FILE PLACEHOLDERS_FILE
-// Prints the site's errors, if it has any. None of the site's code runs here.
+// Prints the site's errors, if it has any, or else writes the bundle and prints its warnings.
+// None of the site's code runs here.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { bundleSite } from '@rolecall/compiler/bundle-site';
-import { checkTypes } from '@rolecall/compiler/check-types';
+import { checkSource } from '@rolecall/compiler/check-types';
 import { confineTo } from '@rolecall/compiler/confine';
+import type { Finding } from '@rolecall/protocol';
 import { showSource } from '@rolecall/protocol/show-source';
 
 const MAX_FINDINGS = 5;
+const MAX_WARNINGS = 20;
+const MAX_WARNING_LENGTH = 1000;
+
+const textOf = ({ at, message }: Finding): string => `${at === null ? '' : `${showSource(at)}: `}${message}`;
+
+const warningLine = ({ message, ...finding }: Finding): string =>
+  textOf({
+    ...finding,
+    message: message
+      .replace(/^warning: /, '')
+      .replaceAll('\n', ' ')
+      .slice(0, MAX_WARNING_LENGTH),
+  });
 
 const [site = '', parameters = '', output = '', placeholders = ''] = process.argv.slice(2);
 confineTo(process.cwd(), JSON.parse(readFileSync(placeholders, 'utf8')));
 const bundled = await bundleSite(site, JSON.parse(parameters));
-const findings = bundled.ok ? await checkTypes(site) : bundled.findings;
-for (const { at, message } of findings.slice(0, MAX_FINDINGS))
-  process.stdout.write(`${at === null ? '' : `${showSource(at)}: `}${message}\n`);
-if (bundled.ok && findings.length === 0) writeFileSync(output, await bundled.content());
+const { findings, warnings } = bundled.ok ? await checkSource(site) : { ...bundled, warnings: [] };
+for (const finding of findings.slice(0, MAX_FINDINGS)) process.stdout.write(`${textOf(finding)}\n`);
+if (bundled.ok && findings.length === 0) {
+  writeFileSync(output, await bundled.content());
+  const lines = [...bundled.hints, ...warnings].map(warningLine);
+  const omitted = lines.splice(MAX_WARNINGS).length;
+  if (omitted > 0) lines.push(`${omitted} more warnings; validate the site in a checkout to see them`);
+  process.stdout.write(lines.join('\n'));
+}

@@ -42,6 +42,7 @@ export async function buildCheckout(
   scratch: string,
   { path, parameters }: Pick<FollowSettings, 'path' | 'parameters'>,
   options: ProgramOptions,
+  warn?: (warning: string) => void,
 ): Promise<Uint8Array> {
   const { tree } = checkout;
   if (!existsSync(join(tree, path)))
@@ -53,11 +54,12 @@ export async function buildCheckout(
     environment: { npm_config_cache: join(scratch, 'npm'), ...options.environment },
   });
   const output = join(scratch, 'bundle');
-  const errors = await runProgram([process.execPath, WORKER, path, JSON.stringify(parameters), output, placeholders], {
+  const printed = await runProgram([process.execPath, WORKER, path, JSON.stringify(parameters), output, placeholders], {
     ...options,
     cwd: tree,
     environment: { XDG_CACHE_HOME: scratch },
   });
-  if (errors.length > 0) throw new ControllerError('bad_site', errors.toString().trim() + submoduleNote(checkout));
+  if (!existsSync(output)) throw new ControllerError('bad_site', printed.toString().trim() + submoduleNote(checkout));
+  for (const line of printed.toString().split('\n')) if (line !== '') warn?.(line);
   return readFile(output);
 }

@@ -82,8 +82,8 @@ export class Deployer {
     await fail(this.#branch, head, errorText(error));
   }
 
-  async #build(id: string): Promise<Sha256> {
-    return this.#branch.deps.blobs.put(await this.#mirror.build(id));
+  async #build(id: string, warn?: (warning: string) => void): Promise<Sha256> {
+    return this.#branch.deps.blobs.put(await this.#mirror.build(id, warn));
   }
 
   async #receive(id: string, term: number): Promise<void> {
@@ -94,7 +94,8 @@ export class Deployer {
       await this.#mirror.verify(id, signers, verified);
       await branch.save({ verified: id });
     }
-    const code = await this.#build(id);
+    const warnings: string[] = [];
+    const code = await this.#build(id, (warning) => warnings.push(warning));
     const { name: site } = await planning.evaluatorOf(code).ask({ call: 'site' });
     await catchUp(branch);
     const { head } = branch.record;
@@ -103,7 +104,7 @@ export class Deployer {
       const error = state === 'failed' ? head.error : undefined;
       return branch.save({ head: { ...head, commit: id, state, error, built: { ...head.built, commit: id } } });
     }
-    const built = { commit: id, site, code, term };
+    const built = { commit: id, site, code, term, ...(warnings.length > 0 && { warnings }) };
     await branch.save({ head: { commit: id, state: 'planning', built } }, withdrawRequest(head));
   }
 
@@ -147,7 +148,7 @@ export class Deployer {
     }
   }
 
-  async #startPlan(git: GitOrigin, { code }: Built): Promise<RunId> {
+  async #startPlan(git: GitOrigin, { code, warnings }: Built): Promise<RunId> {
     const { parameters, reviewed, head } = this.#branch.record;
     const { run } = await this.#branch.call(
       'runs.start',
@@ -159,7 +160,7 @@ export class Deployer {
         git,
         ...(reviewed && { review: 'require' }),
       },
-      { unattended: { cause: 'commit' } },
+      { unattended: { cause: 'commit', warnings } },
     );
     const planning = { state: 'planning', plan: run, run: undefined, why: undefined, waitingFor: undefined } as const;
     await this.#branch.save({ head: { ...this.#head, ...planning } }, withdrawRequest(head));

@@ -89,7 +89,7 @@ export class Mirror {
   }
 
   /** Returns the bundle of the site at a commit. */
-  async build(commit: string): Promise<Uint8Array> {
+  async build(commit: string, warn?: (warning: string) => void): Promise<Uint8Array> {
     await using _ = await this.#openScratch();
     const tree = join(this.#scratch, 'tree');
     await mkdir(tree);
@@ -101,7 +101,7 @@ export class Mirror {
       submodules: directories.split('\0').flatMap((entry) => /^160000 .*?\t(.*)$/s.exec(entry)?.[1] ?? []),
       lfsFiles: pointers.split('\0').filter((path) => path !== ''),
     };
-    return await buildCheckout(checkout, this.#scratch, this.#settings, this.#options);
+    return await buildCheckout(checkout, this.#scratch, this.#settings, this.#options, warn);
   }
 
   async #openScratch(): Promise<AsyncDisposable> {

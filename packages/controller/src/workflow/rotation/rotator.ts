@@ -93,6 +93,16 @@ async function preview(deps: WorkflowDeps, name: SecretName): Promise<Output<'ro
   }
 }
 
+/** A caller may have skipped the preview. */
+async function warningsAbout(deps: WorkflowDeps, names: readonly SecretName[]): Promise<Output<'rotations.start'>> {
+  const warnings: string[] = [];
+  for (const name of names) {
+    const { refusal, warning = refusal } = await preview(deps, name);
+    if (warning !== undefined) warnings.push(`${name}: ${warning}`);
+  }
+  return warnings.length === 0 ? {} : { warnings };
+}
+
 export const rotationHandlers = (
   deps: WorkflowDeps,
 ): Handlers<'rotations.preview' | 'rotations.start' | 'rotations.abort' | 'rotations.seenBy' | 'rotations.list'> => ({
@@ -107,8 +117,9 @@ export const rotationHandlers = (
   },
   'rotations.start': async ({ name, force = false }, { operator }) => {
     deps.secrets.current(name);
+    const warnings = await warningsAbout(deps, [name]);
     await commit(deps.database, ...(await resumeOrRequest(deps, name, operator, { isExposed: false, force })));
-    return {};
+    return warnings;
   },
   'rotations.abort': async ({ name }, { operator }) => {
     const refusal = cannotRotate(
@@ -130,12 +141,13 @@ export const rotationHandlers = (
     requireHost(deps, host);
     await methods['hosts.revoke']({ host }, caller);
     const names = await secretsSeenBy(deps, host);
+    const warnings = await warningsAbout(deps, names);
     const writes: StoreWrite[] = [];
     // The lost host's own sessions must not keep a leaked password valid.
     for (const name of names)
       writes.push(...(await resumeOrRequest(deps, name, caller.operator, { isExposed: true, force: true })));
     await commit(database, ...writes);
-    return { names, recordedSince: (await positions.get(database, DELIVERIES))?.at || null };
+    return { names, recordedSince: (await positions.get(database, DELIVERIES))?.at || null, ...warnings };
   },
 });
 

@@ -1,0 +1,29 @@
+import type { Input } from '@rolecall/protocol';
+import { bedForEach } from '../../testing/bed.ts';
+import { Elastic } from '../../testing/elastic.ts';
+
+const bed = bedForEach();
+const site = new Elastic(bed);
+
+async function warningsOf(version: number, more: Partial<Input<'runs.start'>> = {}): Promise<readonly string[]> {
+  const events = await bed.controller.finished(await site.versions.plan({ ...(await site.of(version)), ...more }));
+  return events.flatMap((event) => (event.event === 'noted' && event.note.startsWith('warning') ? event.note : []));
+}
+
+beforeEach(() => site.enroll('b'));
+
+test('a plan warns only if a role uses the size of an unmeasured mount', async () => {
+  await site.changeFacts('a', { mounts: [{ path: '/tank', device: 'tank', type: 'zfs', options: '', size: 0 }] });
+  expect(await warningsOf(1)).toEqual([]);
+  expect(await warningsOf(9)).toEqual([expect.stringContaining('reads as 0 (on a: /tank)')]);
+});
+
+test('a plan warns if its site was last applied from another repository', async () => {
+  const commit = 'a'.repeat(40);
+  const from = (repository: string) => ({ git: { repository, commit, tree: commit, author: 'Ann', dirty: false } });
+  await site.apply(1, from('https://example.test/shop/ansible.git'));
+  expect(await warningsOf(9, from('git@example.test:shop/ansible'))).toEqual([]);
+  expect(await warningsOf(9, from('https://example.test/mail/ansible.git'))).toEqual([
+    expect.stringContaining('another repository'),
+  ]);
+});
