@@ -170,3 +170,12 @@ test('refuses a command that leaves a program in the background', () => {
   });
   expect(reasons).toEqual([expect.stringContaining('in the background')]);
 });
+
+test.each([
+  ['-m', true],
+  ['-dm', false],
+])('after setfacl %s, a directory is a resource: %s', async (flags, isResource) => {
+  const tasks = `[{command: "setfacl ${flags} u:app:rwx /srv"}, {file: {path: /srv/a, state: directory}}]`;
+  expect(convert({ 'site.yml': `- {hosts: web, become: true, tasks: ${tasks}}` }).reasons).toEqual([]);
+  expect((await resources()).some(({ kind }) => kind === 'directory')).toBe(isResource);
+});

@@ -112,6 +112,21 @@ test("hard links, a user's directory and setgid directories are written as in An
   expect(await onHost('cat', '/srv/one', '/srv/two')).toBe('newold\n');
 });
 
+test('tasks follow limits.conf and the default ACL of an existing directory', async () => {
+  // This is `setfacl -d -m u::rwx,g::rwx,o::-`, which needs no package.
+  const acl = '0200000001000700ffffffff04000700ffffffff20000000ffffffff';
+  await onHost('sh', '-ec', 'mkdir /srv/acl; echo root - nofile 2777 >/etc/security/limits.d/test.conf');
+  await onHost(
+    'python3',
+    '-c',
+    `import os; os.setxattr('/srv/acl', 'system.posix_acl_default', bytes.fromhex('${acl}'))`,
+  );
+  const tasks = '[{file: {path: /srv/acl/a, state: directory}}, {shell: ulimit -n >/srv/limit}]';
+  write({ 'login.yml': `- {hosts: web, become: true, tasks: ${tasks}}\n` });
+  await apply('login.yml');
+  expect(await onHost('sh', '-ec', 'stat -c %a /srv/acl/a; cat /srv/limit')).toBe('770\n2777\n');
+});
+
 test('a shell task sees /etc/environment, and a host task reports the daemon that was stopped', async () => {
   await onHost('sh', '-c', `echo 'APP_HOME="/srv/my app"' >>/etc/environment`);
   write({

@@ -266,14 +266,19 @@ test('a plan only checks the host tasks whose inputs it can know, and hides diff
   ]);
 });
 
-test('a difference in Jinja is reported with the next change, and is not a change itself', async () => {
+test('a difference in Jinja is reported by its task, and is not a change itself', async () => {
   const tasks = `
 - set_fact: { limit: "{{ now().year ** 9 }}" }
-- { assert: { that: limit is defined }, changed_when: true }
+- set_fact: { pairs: "{{ {'year': now().year} | dictsort }}" }
+- { assert: { that: "pairs | string != '' and limit is defined" }, changed_when: true }
 `;
   const host = new FakeHost({ files: { '/run/keep': '' } });
   const outcomes: unknown[] = [];
   for (const { params } of await declaredBy(...roleWith(tasks), {}, {}, OPTIONS))
     outcomes.push(await provider.write(host, [{ params } as never]));
-  expect(outcomes.slice(1)).toEqual([{ changed: false }, expect.stringContaining('2^53')]);
+  expect(outcomes.slice(1)).toEqual([
+    { changed: false, warning: expect.stringContaining('2^53') },
+    { changed: false },
+    expect.stringContaining('tuple'),
+  ]);
 });

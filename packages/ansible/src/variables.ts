@@ -1,3 +1,4 @@
+import { copyOf } from './jinja/differences.ts';
 import type { Engine } from './jinja/engine.ts';
 import { JinjaError } from './jinja/error.ts';
 import { evaluate } from './jinja/evaluate.ts';
@@ -202,7 +203,11 @@ export class Variables implements Names {
     if (typeof value === 'string') return isTemplate(value) ? this.#fillText(value) : value;
     if (value instanceof Literal) return value.value;
     if (value instanceof Implied) return this.fill(value.value);
-    if (isList(value)) return value.map((item) => this.fill(item));
+    if (isList(value))
+      return copyOf(
+        value,
+        value.map((item) => this.fill(item)),
+      );
     if (!isDict(value) || value === omit) return value;
     for (const key of Object.keys(value)) if (isTemplate(key)) this.#templatedKeys.add(key);
     return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, this.fill(item)]));

@@ -24,6 +24,12 @@ function mayCopyIntoDirectory({ module, given: { src, dest } }: Task): boolean {
   return !posix.basename(src).startsWith(name) && !/\.(?!d$)\w+$/.test(name);
 }
 
+const setsDefaultAcl = ({ task }: TaskNode): boolean =>
+  task !== undefined &&
+  (/(^|\.)acl$/.test(task.module)
+    ? !isNo(task.given.default ?? false) || /^d(efault)?:/.test(String(task.given.entry))
+    : isCommand(task.module) && /\bsetfacl\b.*(\W-[a-zA-Z]*d|\bd(efault)?:)/.test(JSON.stringify(task.given)));
+
 /** Resources only imitate the parts of a result that say whether they have changed something. */
 function needsResult({ entry: { register } }: TaskNode, module: string, flow: VariableFlow): boolean {
   if (typeof register !== 'string') return false;
@@ -60,6 +66,8 @@ export function inexactReason(node: TaskNode, flow: VariableFlow): string | unde
   if (/^(copy|template)$/.test(task.module) && String(task.given.dest).endsWith('/'))
     return 'it may create its directory';
   if (/^(command|shell)$/.test(task.module)) return 'it needs the environment and working directory of a login';
+  if (/^(copy|template|file)$/.test(task.module) && flow.nodes.some(setsDefaultAcl))
+    return 'the playbook sets a default ACL';
   if (mayCopyIntoDirectory(task)) return 'its destination may be a directory';
   if (!isBootstrap && (own.until ?? own.retries) !== undefined) return 'it has `retries`';
   if (/^(line|block)infile$/.test(task.module)) return 'edits of one file must stay separate and in order';

@@ -1,3 +1,4 @@
+import { copyOf } from '../jinja/differences.ts';
 import { JinjaError } from '../jinja/error.ts';
 import { readExpression } from '../jinja/read-template.ts';
 import { assertKnown, type Dict, isDict, isEqual, isList, omit, textOf } from '../jinja/values.ts';
@@ -9,7 +10,7 @@ export const ADDED = 'rolecall_inventory';
 /** Rejects undefined parts of a value, and removes the entries that are `omit`. */
 export function complete(value: unknown): unknown {
   assertKnown(value);
-  if (isList(value)) return value.filter((item) => item !== omit).map(complete);
+  if (isList(value)) return copyOf(value, value.filter((item) => item !== omit).map(complete));
   if (!isDict(value) || value === omit) return value;
   return Object.fromEntries(
     Object.entries(value).flatMap(([key, item]) => (item === omit ? [] : [[key, complete(item)]])),

@@ -31,7 +31,6 @@ async function startPlay(host: Host, { directory, play }: Params, start: NonNull
   for (const [name, packed] of Object.entries(start.modules))
     await store.write(`module-${name}`, JSON.stringify(packed));
   if (start.keepsFacts) return;
-  await store.remove('differences');
   const facts: Record<string, unknown> = {};
   for (const earlier of start.factsFrom) Object.assign(facts, await new Store(host, directory, earlier).facts());
   const date_time = dateTimeFact(new Date());
@@ -58,19 +57,7 @@ function failure(name: string, result: Dict, { noLog }: TaskSpec): ResourceError
 const UNCHANGED = { changed: false } as const;
 
 /** A string is a warning, for example about an ignored failure. Undefined means that it made a change. */
-type Outcome = string | typeof UNCHANGED | undefined;
-
-/** A warning counts as a change, which could trigger handlers. It therefore waits for the next task that has changed. */
-async function differencesToReport(
-  store: Store,
-  found: ReadonlySet<string>,
-  hasChanged: boolean,
-): Promise<readonly string[]> {
-  if (!hasChanged && found.size === 0) return [];
-  const all = [...new Set([...((await store.read('differences'))?.split('\n') ?? []), ...found])];
-  await (hasChanged ? store.remove('differences') : store.write('differences', all.join('\n')));
-  return hasChanged ? all : [];
-}
+type Outcome = string | { readonly changed: false; readonly warning?: string } | undefined;
 
 async function runTask(host: Host, params: Params, task: TaskSpec): Promise<Outcome> {
   const { name, directory, play, runOn, marker } = params;
@@ -97,8 +84,10 @@ async function runTask(host: Host, params: Params, task: TaskSpec): Promise<Outc
   await store.saveFacts(execution.facts);
   await settle();
   if (error !== undefined) return `${error.message} (${isFatal ? 'handled by its block' : 'ignored'})`;
-  const differences = await differencesToReport(store, execution.differences, result.changed === true);
-  if (differences.length > 0) return [...warnings, ...differences].join('; ').slice(0, 1000);
+  if (execution.differences.size > 0) {
+    const warning = [...warnings, ...execution.differences].join('; ').slice(0, 1000);
+    return result.changed === true ? warning : { ...UNCHANGED, warning };
+  }
   if (warnings.length > 0 && /^(command|shell|script|raw)$/.test(task.module)) return warnings[0];
   return result.changed === true ? warnings[0] : UNCHANGED;
 }
@@ -172,7 +161,7 @@ export const provider: Provider<Params, State> = {
     const outcomes: Outcome[] = [];
     for (const { params } of changes) outcomes.push(await write(host, params));
     const warning = outcomes.findLast((outcome) => typeof outcome === 'string');
-    return warning ?? (outcomes.includes(undefined) ? undefined : UNCHANGED);
+    return warning ?? (outcomes.includes(undefined) ? undefined : outcomes.at(-1));
   },
   /** A task's effects can't be undone. */
   async remove() {},

@@ -7,10 +7,12 @@ import sys
 
 try:
     import base64
+    import glob
     import json
     import os
     import pwd
     import re
+    import resource
     import shlex
     import shutil
     import subprocess
@@ -54,6 +56,24 @@ def log_in(name):
     os.environ.update(variables)
     home = os.path.expanduser(f"~{name}")
     os.chdir(home if os.path.isdir(home) else "/")
+
+
+def has_limits(path):
+    with open(path, errors="replace") as file:
+        return re.search(r"^[ \t]*[^#\s]+[ \t]+\S+[ \t]+(?!core\b)\w", file.read(), re.M)
+
+
+def set_limits(name):
+    """Sets the resource limits of a login, except that core dumps stay disabled. Node has raised the one on open files."""
+    hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+    resource.setrlimit(resource.RLIMIT_NOFILE, (min(1024, hard), hard))
+    paths = filter(os.path.isfile, ["/etc/security/limits.conf", *glob.glob("/etc/security/limits.d/*.conf")])
+    if not any(map(has_limits, paths)):  # PAM logs each session.
+        return
+    listing = ["/usr/bin/prlimit", "--raw", "--noheadings", "--output=RESOURCE,SOFT,HARD"]
+    text = subprocess.check_output(["/sbin/runuser", "-u", name, "--", *listing], env={}).decode().lower()
+    limits = re.findall(r"^(?!core )(\w+) (\d+|unlimited) (\d+|unlimited)$", text, re.M)
+    subprocess.check_call([listing[0], f"--pid={os.getpid()}", *("--%s=%s:%s" % limit for limit in limits)])
 
 
 def finish(result):
@@ -212,6 +232,8 @@ def child(request):
     os.chdir("/" if user else "/root")
     if "login" in request:
         log_in(request["login"])
+        if "result" in request:
+            set_limits(user or "root")
     become(user or "root")
     folder = make_folder(request)
     os.environ.update(request["environment"])

@@ -1,4 +1,5 @@
 import { secretsIn } from '@rolecall/protocol/secret-marker';
+import { asTuple, isTuple } from '../jinja/differences.ts';
 import { type Dict, Float, isDict, isList, isSecret, omit } from '../jinja/values.ts';
 import type { Extended } from '../loop-variables.ts';
 import { Literal } from '../variables.ts';
@@ -94,6 +95,13 @@ export function encode(value: unknown): unknown {
   return mapChildren(value, encode);
 }
 
+/** Like `encode`, but marks tuples, so that a later task can warn if it prints one. */
+export function encodeFacts(value: unknown): unknown {
+  if (value === omit || isSecret(value) || !(isList(value) || isDict(value))) return encode(value);
+  const encoded = mapChildren(value, encodeFacts);
+  return isTuple(value) ? { $tuple: encoded } : encoded;
+}
+
 /** Maps the items of a list or dictionary. The order of the keys is recorded, because canonical JSON sorts them. */
 export function mapChildren(value: unknown, map: (child: unknown) => unknown): unknown {
   if (isList(value)) return value.map((item) => map(item));
@@ -107,6 +115,7 @@ export function mapChildren(value: unknown, map: (child: unknown) => unknown): u
 export function decode(value: unknown): unknown {
   if (isList(value)) return value.map(decode);
   if (!isDict(value)) return value;
+  if (isList(value.$tuple)) return asTuple(value.$tuple.map(decode));
   if (value.$omit === true) return omit;
   if (typeof value.$float === 'number') return new Float(value.$float);
   if (typeof value.$text === 'string') return new Literal(value.$text);

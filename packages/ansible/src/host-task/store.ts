@@ -3,7 +3,7 @@ import { type Host, ResourceError } from '@rolecall/roles/provider';
 import { ansibleEngine } from '../jinja/index.ts';
 import { type Dict, isDict } from '../jinja/values.ts';
 import { Variables } from '../variables.ts';
-import { decode, encode } from './spec.ts';
+import { decode, encodeFacts } from './spec.ts';
 
 const ROOT = { owner: 'root', group: 'root' };
 
@@ -56,6 +56,6 @@ export class Store {
   }
 
   saveFacts(facts: Dict): Promise<void> {
-    return this.write('facts', JSON.stringify(encode(facts)));
+    return this.write('facts', JSON.stringify(encodeFacts(facts)));
   }
 }

@@ -17,6 +17,8 @@ test.each([
   ['{{ dict(ports.values() | zip(ports)) }}', 'dict made'],
   ["{% for port in {443: 'a', 80: 'b'} %}{{ port }}{% endfor %}", 'numeric keys'],
   ['{{ (1, 2) }}', 'tuple'],
+  ["{{ '%s' | format(pairs[0]) }}", 'tuple'],
+  ["{{ '{a}'.format(a=pairs) }}", 'tuple'],
   ['{{ pairs }}', 'tuple'],
   ["{{ 'a' ~ ports.items() | first }}", 'tuple'],
   ["{{ pairs | join(',') }}", 'tuple'],

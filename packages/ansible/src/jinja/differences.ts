@@ -7,6 +7,16 @@ import { isDict, isList } from './values.ts';
 /** The lists that would be tuples in Python. */
 const tuples = new WeakSet<object>();
 
+export const isTuple = (value: unknown): boolean => isList(value) && tuples.has(value);
+
+export function asTuple(items: unknown[]): unknown[] {
+  tuples.add(items);
+  return items;
+}
+
+/** Returns the copy of a list, which stays a tuple if the original is one. */
+export const copyOf = (original: unknown, copy: unknown[]): unknown[] => (isTuple(original) ? asTuple(copy) : copy);
+
 const RETURNS_TUPLE = /^(splitext|win_splitdrive|r?partition)$/;
 const RETURNS_TUPLES = /^(combinations|dictsort|groupby|(iter)?items|permutations|product|subelements|zip(_longest)?)$/;
 const BUILDS_DICTIONARY = /^(combine|dict|items2dict|rekey_on_member)$/;
@@ -22,7 +32,7 @@ const isRounded = (value: unknown): boolean => Number.isInteger(value) && !Numbe
 const hasNumericKey = (value: unknown): boolean => isDict(value) && /^(0|[1-9]\d*)$/.test(Object.keys(value)[0] ?? '');
 
 /** Returns the name of the filter, function or method that a node calls, or an empty string. */
-function calleeOf(node: Expression): string {
+export function calleeOf(node: Expression): string {
   if (node.is === 'filter') return node.name;
   return node.is === 'call' && (node.of.is === 'name' || node.of.is === 'attribute') ? node.of.name : '';
 }
@@ -47,7 +57,7 @@ export function checkResult(node: Expression, value: unknown, { warn }: Engine):
 
 /** Warns if a value that is about to become text contains a tuple. Returns the value. */
 export function checkPrinted(value: unknown, { warn }: Engine): unknown {
-  if (warn !== undefined && contains(value, (part) => isList(part) && tuples.has(part)))
+  if (warn !== undefined && contains(value, isTuple))
     warn('Jinja printed a tuple with square brackets, where Ansible may print parentheses. Format it with `join`');
   return value;
 }

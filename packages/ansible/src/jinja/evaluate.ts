@@ -1,4 +1,4 @@
-import { checkPrinted, checkResult } from './differences.ts';
+import { calleeOf, checkPrinted, checkResult } from './differences.ts';
 import type { Applied, Engine } from './engine.ts';
 import { JinjaError } from './error.ts';
 import { attributeOf, itemOf, sliceOf } from './members.ts';
@@ -56,7 +56,7 @@ function compute(node: Expression, names: Names, engine: Engine): unknown {
     case 'slice':
       return sliceOf(of(node.of), node.from && of(node.from), node.to && of(node.to), node.step && of(node.step));
     case 'call':
-      return call(of(node.of), node.args, of);
+      return call(of(node.of), node.args, argumentEvaluator(calleeOf(node), of, engine));
     case 'filter':
       return apply('filter', node, of, engine);
     case 'test':
@@ -80,7 +80,7 @@ function compute(node: Expression, names: Names, engine: Engine): unknown {
       return node.parts.map((part) => textOf(checkPrinted(of(part), engine))).join('');
     case 'binary': {
       const [left, right] = [of(node.left), of(node.right)];
-      if (node.sign === '%' && isList(right)) checkPrinted([...right], engine);
+      if (node.sign === '%' && typeof right === 'object') checkPrinted(isList(right) ? [...right] : right, engine);
       return calculate(node.sign, left, right);
     }
     case 'choice':
@@ -107,6 +107,10 @@ export function given(args: Arguments, of: Evaluator): readonly [readonly unknow
   const named = Object.fromEntries(Object.entries(args.named).map(([name, value]) => [name, of(value)]));
   return [[...args.positional.map(of), ...spread], { ...(isDict(spreadNamed) ? spreadNamed : {}), ...named }];
 }
+
+/** The filter and the method `format` print their arguments. A tuple after `*` also warns, needlessly. */
+const argumentEvaluator = (callee: string, of: Evaluator, engine: Engine): Evaluator =>
+  callee === 'format' ? (node) => checkPrinted(of(node), engine) : of;
 
 function call(callee: unknown, args: Arguments, of: Evaluator): unknown {
   assertKnown(callee);
@@ -147,7 +151,7 @@ function apply(
     assertNotSecret(value, `the ${name} filter`);
   if (kind === 'filter' && name === 'string') checkPrinted(value, engine);
   if (name === 'join' && isList(value) && args.named.attribute === undefined) checkPrinted([...value], engine);
-  return implementation(value, ...given(args, of), engine);
+  return implementation(value, ...given(args, argumentEvaluator(name, of, engine)), engine);
 }
 
 function signed(value: unknown, sign: number): unknown {

@@ -1,6 +1,4 @@
-import { hash } from 'node:crypto';
-import { existsSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import {
   convertProject,
   type Finding,
@@ -9,7 +7,6 @@ import {
   type ImportedProject,
   judgeFindings,
   loadProject,
-  roleNameOf,
 } from '@rolecall/ansible/convert';
 import { bundleSite } from '@rolecall/compiler/bundle-site';
 import { checkTypes } from '@rolecall/compiler/check-types';
@@ -21,9 +18,7 @@ import { familiesIn } from './conversion.ts';
 import { type EnrolledNames, findEnrolledNames, targetsOf } from './enrolled-names.ts';
 import { withLoginUser } from './login-users.ts';
 import type { PlaybookOptions } from './options.ts';
-
-/** Leaves room for the name of a play and its parts. */
-const MAX_NAME_LENGTH = 12;
+import { projectNameOf } from './project.ts';
 
 export interface ConvertedPlaybook extends ImportedProject {
   readonly site: string;
@@ -32,18 +27,6 @@ export interface ConvertedPlaybook extends ImportedProject {
   /** The differences and errors that keep the playbook from running. */
   readonly reasons: readonly Finding[];
   readonly warnings: readonly Finding[];
-}
-
-/** All playbooks of a project share one site, so that they can manage the same files in turn. */
-export function projectNameOf(playbook: string): string {
-  const own = dirname(resolve(playbook));
-  const isRoot = (directory: string) => ['ansible.cfg', '.git'].some((name) => existsSync(join(directory, name)));
-  let root = own;
-  while (root !== dirname(root) && !isRoot(root)) root = dirname(root);
-  const name = roleNameOf(basename(root) || basename(own));
-  if (name.length <= MAX_NAME_LENGTH) return name;
-  // infrastructure-prod and infrastructure-staging must not share a site.
-  return `${roleNameOf(name.slice(0, MAX_NAME_LENGTH - 5))}-${hash('sha256', name).slice(0, 4)}`;
 }
 
 /** @throws UnreadableFile */

@@ -7,7 +7,8 @@ import type { ConvertedPlaybook } from './convert-playbook.ts';
 import { storeSecrets } from './secrets.ts';
 
 /** The agent's warnings about paths that Ansible's modules can write. Warnings have no codes. */
-const OBSTACLE = /who could replace|could have (moved|created)|has \d+ hard links|from the setgid directory/;
+const OBSTACLE =
+  /who could replace|could have (moved|created)|has \d+ hard links|from the setgid directory|ACL that it inherits/;
 
 /** Returns the positions of the tasks whose resources would fail on a host, or differ from Ansible's result. */
 function obstructedTasks({ instances }: RunView): readonly string[] {

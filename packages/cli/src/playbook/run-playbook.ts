@@ -16,11 +16,12 @@ import { openClient } from '../open.ts';
 import { runCommand } from '../standalone/options.ts';
 import { printable } from '../views/printable.ts';
 import { each, fallbackText } from './arguments.ts';
-import { writeToCache } from './cache.ts';
+import { playbookCache, writeToCache } from './cache.ts';
 import { familiesIn, findingLines, siteHooks } from './conversion.ts';
-import { type ConvertedPlaybook, convertPlaybook, projectNameOf } from './convert-playbook.ts';
+import { type ConvertedPlaybook, convertPlaybook } from './convert-playbook.ts';
 import { reviser } from './obstructed-tasks.ts';
 import type { PlaybookOptions, SiteCommand } from './options.ts';
+import { projectNameOf, sharedSiteWarning } from './project.ts';
 import { storeSecrets, vaultIdsOf } from './secrets.ts';
 
 /** The errors with which the controller rejects a site before it changes anything. */
@@ -66,7 +67,8 @@ export async function runPlaybook<Options extends PlaybookOptions>(
     stderr.write('Nothing to do: no task is selected for any host.\n');
     return EXIT.success;
   }
-  for (const warning of converted.enrolled.check(converted.hosts.keys()))
+  const shared = sharedSiteWarning(playbook, playbookCache()) ?? [];
+  for (const warning of [...converted.enrolled.check(converted.hosts.keys()), shared].flat())
     stderr.write(`warning: ${printable(warning)}\n`);
   const { tags: _, skipTags: __, inventory: ___, vaultPasswordFile, user, ...others } = options;
   const login = options.ssh && { inventory: converted.inventories, inventoryArgs, vaultPasswordFile, user };

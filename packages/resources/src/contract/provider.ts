@@ -41,7 +41,7 @@ export interface Provider<Params, State extends object> {
   /**
    * Brings the differing resources to their desired state, or throws a `ResourceError`. Unless `together` is set, it may
    * resolve to a string, which the result shows as a warning. An action that is not `provable` may resolve to
-   * `{ changed: false }` if it found nothing to do.
+   * `{ changed: false }` if it found nothing to do, optionally with a `warning`.
    */
   write(host: Host, changes: readonly Write<Params, State>[]): Promise<unknown>;
   /**

@@ -5,16 +5,33 @@ import { folderOf } from './paths.ts';
 
 const SETGID = 0o2000;
 
-/** Returns a warning if other programs would give a new entry the group of its directory. */
+/** Returns a warning if other programs would give a new entry the group of its directory, or another ACL. */
 export async function setgidWarnings(
   host: Host,
-  { params, state, going, back }: PlannedWrite<Stated & { readonly path: string }, unknown>,
+  {
+    params,
+    state,
+    going,
+    back,
+  }: PlannedWrite<
+    Stated & {
+      readonly path: string;
+      readonly keepOwnership?: boolean | undefined;
+      readonly parents?: boolean | undefined;
+    },
+    unknown
+  >,
 ): Promise<readonly string[]> {
-  if (going || (back ?? state ?? params.group) !== undefined) return [];
+  if (going || (back ?? state) !== undefined) return [];
+  // Tasks from Ansible have these options. Other resources don't pay for the process.
+  const checksAcl = params.keepOwnership || (params.parents && params.mode === undefined);
+  if (!checksAcl && params.group !== undefined) return [];
   for (let directory = folderOf(params.path); directory !== '/'; directory = folderOf(directory)) {
     const entry = await host.stat(directory);
     if (entry === undefined) continue;
-    if ((entry.mode & SETGID) === 0 || entry.group === 'root') return [];
+    if (checksAcl && (await host.query(['ls', '-ldL', directory])).stdout[10] === '+')
+      return [`Its mode limits any ACL that it inherits from ${directory}`];
+    if (params.group !== undefined || (entry.mode & SETGID) === 0 || entry.group === 'root') return [];
     return [`It does not inherit the group ${entry.group} from the setgid directory ${directory}. Set \`group\``];
   }
   return [];

@@ -48,12 +48,12 @@ async function write(
   if (reason !== undefined)
     return { at: 'done', outcome: 'ok', change: { ...planned, action: 'keep', differences: [], reason } };
   const result = await provider.write(host, [{ params, found }]);
-  const change = withWarning(planned, result, bound);
+  const change = withWarning(planned, isUnchanged(result) ? result.warning : result, bound);
   if (isRoutine(bound) || (!isVerifiable(bound) && isUnchanged(result))) return { at: 'done', outcome: 'ok', change };
   return isVerifiable(bound) ? { at: 'verifying', change } : changed(change);
 }
 
-const isUnchanged = (result: unknown): boolean =>
+const isUnchanged = (result: unknown): result is { readonly warning?: unknown } =>
   typeof result === 'object' && result !== null && 'changed' in result && result.changed === false;
 
 /** Adds the warning that a provider's `write` returned, if any. */

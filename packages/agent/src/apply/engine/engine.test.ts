@@ -65,14 +65,15 @@ test('writes the resources that differ and only counts the others', async () => 
 });
 
 test.each([
-  [{ changed: false }, 'ok'],
-  [undefined, 'changed'],
-])('an action that returns %j is %s', async (result, outcome) => {
+  [{ changed: false }, 'ok', {}],
+  [{ changed: false, warning: 'rounded' }, 'ok', { reason: 'rounded' }],
+  [undefined, 'changed', {}],
+])('an action that returns %j is %s', async (result, outcome, change) => {
   const [found] = bindTo(new MemoryHost(), [setting('a')]);
   if (found === undefined) throw new Error('the resource was not bound');
   const bound = { ...found, provider: { ...found.provider, provable: () => false, write: async () => result } };
   const writing = await advance({ at: 'reading' }, bound, readOne);
-  expect(await advance(writing, bound, readOne)).toMatchObject({ at: 'done', outcome });
+  expect(await advance(writing, bound, readOne)).toMatchObject({ at: 'done', outcome, change });
 });
 
 test('a plan includes warnings even for unchanged resources', async () => {

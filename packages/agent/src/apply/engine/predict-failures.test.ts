@@ -128,7 +128,10 @@ test('a plan warns that earlier changes may trigger a reboot that is not needed 
 });
 
 test('a plan warns that new entries do not inherit the group of a setgid directory', async () => {
-  const host = new FakeHost({ files: { '/srv': { type: 'directory', group: 'app', mode: '2755' }, '/srv/old': '' } });
+  const host = new FakeHost({
+    files: { '/srv': { type: 'directory', group: 'app', mode: '2755' }, '/srv/old': '' },
+    commands: [{ argv: ['ls', '…'], stdout: 'drwxr-sr-x 2' }],
+  });
   const site: readonly Declared[] = [
     ['file', { path: '/srv/new', content: 'a', keepOwnership: true }],
     ['file', { path: '/srv/old', content: 'a', keepOwnership: true }],
@@ -139,5 +142,17 @@ test('a plan warns that new entries do not inherit the group of a setgid directo
     ['/srv/new', '/srv/a/b'].map(
       (path) => `${path}: It does not inherit the group app from the setgid directory /srv. Set \`group\``,
     ),
+  );
+});
+
+test("a plan warns that an Ansible task's new entries limit an inherited ACL", async () => {
+  const commands = [{ argv: ['ls', '-ldL', '/srv'], stdout: 'drwxr-xr-x+ 2' }];
+  const site: readonly Declared[] = [
+    ['file', { path: '/srv/new', content: 'a', group: 'root', keepOwnership: true }],
+    ['directory', { path: '/srv/a/b', parents: true }],
+    ['directory', { path: '/srv/own', parents: true, mode: 0o700 }],
+  ];
+  expect(await warnings(new FakeHost({ files: { '/srv': { type: 'directory' } }, commands }), site)).toEqual(
+    ['/srv/new', '/srv/a/b'].map((path) => `${path}: Its mode limits any ACL that it inherits from /srv`),
   );
 });

@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { parseEnv, promisify } from 'node:util';
+import { limitsOf } from './limits.ts';
 
 export interface Login {
   readonly argv: readonly string[];
@@ -27,5 +28,10 @@ export async function loginOf(user: string, command: string): Promise<Login> {
   const asUser =
     process.getuid?.() === 0 ? ['/usr/bin/setpriv', `--reuid=${uid}`, `--regid=${gid}`, '--init-groups', '--'] : [];
   if (asUser.length === 0 && Number(uid) !== process.getuid?.()) throw new Error(`only root can log in as "${user}"`);
-  return { argv: [...asUser, shell, '-c', command], uid: Number(uid), cwd: existsSync(home) ? home : '/', env };
+  return {
+    argv: [...(await limitsOf(user)), ...asUser, shell, '-c', command],
+    uid: Number(uid),
+    cwd: existsSync(home) ? home : '/',
+    env,
+  };
 }

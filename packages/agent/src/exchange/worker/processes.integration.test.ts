@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { userInfo } from 'node:os';
 import { MAX_EXCHANGE_BYTES } from '@rolecall/protocol/limits';
 import { Processes } from './processes.ts';
@@ -26,4 +27,11 @@ test('reports the exit only with the last of the output', async () => {
 
 test('reports the result of an unknown process as unknown', async () => {
   expect(await new Processes().exchange(request)).toEqual({ failure: expect.stringContaining('unknown') });
+});
+
+test("a command gets a login's limit on open files, which Node has raised for itself", async () => {
+  const login = process.getuid?.() === 0 ? ['/sbin/runuser', '-u', 'root', '--'] : [];
+  const expected = execFileSync('prlimit', ['--nofile=1024:', ...login, 'sh', '-c', 'ulimit -n']);
+  const result = await new Processes().exchange({ ...request, start: start('ulimit -n'), waitFor: 'exit' });
+  expect(result).toMatchObject({ stdout: expected.toString('base64') });
 });
