@@ -43,8 +43,8 @@ export function updatesFrom(reply: Reply<'updates'>): Updates {
   return {
     lists: new Date(fetchedAt * 1000).toISOString().slice(0, 10),
     count: packages.length,
-    security: packages.filter(({ security }) => security).length,
-    unclassified: updates.filter((update) => update.unclassified).length,
+    security: updates.filter((it) => it.security).length,
+    unclassified: updates.filter((it) => it.unclassified).length,
     packages: limitToBudget(packages, DETAIL_BUDGETS.updates),
   };
 }

@@ -20,37 +20,32 @@ const KERNEL_TYPES = new Set(
 const TRANSIENT =
   /^\/((dev|proc|sys)(\/|$)|(run|snap|var\/lib\/(docker|containers|containerd|kubelet|machines|lxc|lxd))\/)/;
 
-/** Network file systems. Querying their size blocks indefinitely if the server is down. */
-const REMOTE = /^(nfs|cifs|smb|9p|afs|ceph|gluster|lustre|ncp|fuse(\.|$))/;
-
-/** Pooled file systems, whose reported total varies with usage. */
-const POOLED = new Set(['zfs']);
-
-/** Returns true if a mount's size is stable and can be queried without blocking. */
-export const hasFixedSize = (mount: Mount): boolean => !REMOTE.test(mount.type) && !POOLED.has(mount.type);
-
 /** Returns true for a network file system, where querying free space can hang. */
-export const isRemote = (mount: Mount): boolean => REMOTE.test(mount.type);
+export const isRemote = (mount: Mount): boolean =>
+  /^(nfs|cifs|smb|9p|afs|ceph|gluster|lustre|ncp|fuse(\.|$))/.test(mount.type);
 
 /** Returns the host's persistent mounts, sorted by path. If several share a path, the topmost wins. */
 export function mountTable(source: Pick<FactSource, 'root'>): readonly Mount[] {
-  const byPath = new Map<string, Mount>();
-  for (const line of readText(source, '/proc/self/mountinfo').split('\n')) {
-    const mount = parseMount(line);
-    if (mount !== undefined && isPersistent(mount)) byPath.set(mount.path, mount);
-  }
+  const byPath = new Map(
+    allMounts(source)
+      .filter(isPersistent)
+      .map((mount) => [mount.path, mount]),
+  );
   return [...byPath.values()].sort((a, b) => (a.path < b.path ? -1 : 1)).slice(0, 1024);
 }
 
 /** Returns the mount points of network file systems, including automounts. */
 export const networkMounts = (source: Pick<FactSource, 'root'>): ReadonlySet<string> =>
   new Set(
-    readText(source, '/proc/self/mountinfo')
-      .split('\n')
-      .flatMap((line) => parseMount(line) ?? [])
+    allMounts(source)
       .filter((mount) => isRemote(mount) || mount.type === 'autofs')
       .map(({ path }) => path),
   );
+
+const allMounts = (source: Pick<FactSource, 'root'>): readonly Mount[] =>
+  readText(source, '/proc/self/mountinfo')
+    .split('\n')
+    .flatMap((line) => parseMount(line) ?? []);
 
 const isPersistent = ({ path, type }: Mount): boolean =>
   !KERNEL_TYPES.has(type) && !TRANSIENT.test(path) && (type !== 'overlay' || path === '/');

@@ -42,20 +42,8 @@ export function readSshdConfig(source: Source): readonly SshdSetting[] {
         .flatMap((included) => read(included, conditions, depth + 1));
     });
   };
-  return [
-    ...read('/etc/ssh/sshd_config', [], 0),
-    { keyword: COMMAND_LINE, values: overridingFiles(source), conditions: [] },
-  ];
-}
-
-/** A made-up keyword, which is set if sshd's arguments change where it looks for keys. */
-export const COMMAND_LINE = 'its command line';
-
-const OVERRIDE = /^[^#\n]*(sshd|OPTS|OPTIONS)\b.*[^\w\n]-[De46]*(f|o\W*(AuthorizedKeys|TrustedUser))/im;
-
-/** A socket-activated sshd may not be running, so its units count too. */
-const overridingFiles = (source: Source): readonly string[] =>
-  [
+  // A socket-activated sshd may not be running, so its units count too.
+  const values = [
     `/proc/${readAttribute(source, '/run/sshd.pid')}/cmdline`,
     '/etc/default/ssh',
     '/etc/sysconfig/sshd',
@@ -64,7 +52,16 @@ const overridingFiles = (source: Source): readonly string[] =>
     '/lib/systemd/system/ssh*.d/*.conf',
   ]
     .flatMap((pattern) => expandPattern(source, pattern))
-    .filter((path) => OVERRIDE.test(readAttribute(source, path) ?? ''));
+    .filter((path) =>
+      /^[^#\n]*(sshd|OPTS|OPTIONS)\b.*[^\w\n]-[De46]*(f|o\W*(AuthorizedKeys|TrustedUser))/im.test(
+        readAttribute(source, path) ?? '',
+      ),
+    );
+  return [...read('/etc/ssh/sshd_config', [], 0), { keyword: COMMAND_LINE, values, conditions: [] }];
+}
+
+/** A made-up keyword, which is set if sshd's arguments change where it looks for keys. */
+export const COMMAND_LINE = 'its command line';
 
 function splitArguments(text: string): readonly string[] {
   const args = text.match(/(?:"[^"]*"|'[^']*'|\\.|\S)+/g) ?? [];

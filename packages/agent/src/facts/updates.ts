@@ -25,7 +25,7 @@ interface Update {
 }
 
 let cached:
-  | { readonly of: string; readonly status: string; readonly at: number; readonly updates: readonly Update[] }
+  | { readonly of: string; readonly status: number; readonly at: number; readonly updates: readonly Update[] }
   | undefined;
 
 /** Lists the available updates according to apt's current lists. Doesn't fetch anything or take any lock. */
@@ -34,7 +34,7 @@ export async function readUpdates(source: DetailSource): Promise<NonNullable<Det
   if (!listIfAny(source, LISTS).some((name) => name.includes('_Packages'))) return { unknown: NO_LISTS };
   const touched = Math.max(...UPDATE_STAMPS.map((path) => modifiedAt(source, path)));
   const of = `${source.root} ${touched}`;
-  const status = `${modifiedAt(source, '/var/lib/dpkg/status')}`;
+  const status = modifiedAt(source, '/var/lib/dpkg/status');
   const isFresh =
     cached?.of === of && (cached.status === status || performance.now() - cached.at < MIN_QUERY_INTERVAL_MS);
   if (!isFresh) cached = { of, status, at: performance.now(), updates: await queryApt(source) };

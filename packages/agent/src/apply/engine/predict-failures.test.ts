@@ -57,7 +57,10 @@ test('a plan warns about a root-owned file in a directory that will belong to an
 
 describe('a missing directory', () => {
   const certificate: Declared = ['certificate', { path: '/srv/tls/a.crt', keyPath: '/srv/tls/a.key', names: ['a'] }];
-  const host = new FakeHost({ files: { '/srv': { type: 'directory' }, '/etc/passwd': '' } });
+  const host = new FakeHost({
+    commands: [{ argv: ['ls', '…'] }],
+    files: { '/srv': { type: 'directory' }, '/etc/passwd': '' },
+  });
 
   test.each<Declared>([
     ['directory', { path: '/srv/other' }],
