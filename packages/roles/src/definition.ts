@@ -125,7 +125,7 @@ export interface Definition<
    * a `restartWarning`, plans show that message for each member that they would stop. Every plan shows the sentences
    * in its `warnings`. `controller patch` holds back the packages in its `patchHolds`, a list of
    * `{ host, packages, reason }`. Its `unverifiedSettings` are the keys of the `settings` parameter that cannot be read
-   * back, which plans name when they change.
+   * back, which plans name when they change. For other parameters, give a path such as `['nodes', 'db-1', 'key']`.
    */
   readonly decide?: (
     context: ClusterContext<z.output<Params>, NetworkedHost> & {

@@ -17,8 +17,10 @@ async function apply(parameters: Record<string, string>): Promise<readonly strin
 }
 
 test('a plan names a setting that cannot be read back, but only when it changes', async () => {
-  const notes = [expect.stringMatching(/cannot be read back.*: hidden$/)];
-  expect(await apply({ shown: '1', hidden: '1' })).toEqual(notes);
+  const notes = (names: string) => [expect.stringMatching(`cannot be read back.*: ${names}$`)];
+  expect(await apply({ shown: '1', hidden: '1' })).toEqual(notes('hidden, node.password'));
   expect(await apply({ shown: '2', hidden: '1' })).toEqual([]);
-  expect(await apply({ shown: '2', hidden: '2' })).toEqual(notes);
+  expect(await apply({ shown: '2', hidden: '2' })).toEqual(notes('hidden'));
+  await bed.controller.services.secrets.set('store/password', 'another password');
+  expect(await apply({ shown: '3', hidden: '2' })).toEqual(notes('node.password'));
 });
