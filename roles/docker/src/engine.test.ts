@@ -1,6 +1,6 @@
 import { decide } from './engine.ts';
 import { params } from './params.ts';
-import { expectedSettings } from './read-back.ts';
+import { expectedSettings, unverified } from './read-back.ts';
 
 const engineWith = (settings: object, ...lines: readonly string[]) =>
   decide(params.parse({ settings }), [{ name: 'h' }] as never, { h: { is: 'value', value: lines } }).engines.h;
@@ -85,3 +85,8 @@ test.each([
 ])('refuses %j for an existing engine', (settings) =>
   expect(() => engineWith(settings, ...MOVED)).toThrow('would hide its containers and volumes'),
 );
+
+test('lists the settings that cannot be read back', () => {
+  expect(unverified({ debug: true, dns: ['10.0.0.53'] })).toEqual({ unverifiedSettings: ['dns'] });
+  expect(unverified({ debug: true })).toEqual({});
+});

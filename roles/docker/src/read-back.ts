@@ -46,6 +46,13 @@ export function expectedSettings(settings: Settings): Record<string, string> {
   return Object.fromEntries(entries);
 }
 
+/** Lists the other settings, so that plans can report changes to them. */
+export function unverified(settings: Settings): { readonly unverifiedSettings?: readonly string[] } {
+  const expected = expectedSettings(settings);
+  const names = Object.keys(settings).filter((key) => !(key in expected));
+  return names.length === 0 ? {} : { unverifiedSettings: names };
+}
+
 export const readBack = (settings: Settings): Declared =>
   liveSettings('docker', {
     expected: expectedSettings(settings),

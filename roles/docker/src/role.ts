@@ -22,6 +22,7 @@ import {
 import { type Decision, decide, type Engine, METRICS_PORT } from './engine.ts';
 import { engineResources, KEPT } from './engine-resources.ts';
 import { type Params, params } from './params.ts';
+import { unverified } from './read-back.ts';
 
 type Context = HostContext<Params> & { readonly decided: Decision };
 
@@ -149,7 +150,11 @@ export const docker = defineRole({
   decide({ params: options, peers, answers }) {
     const { engines } = decide(options, peers, answers.setup);
     const warnings = new Set(Object.values(engines).flatMap((engine) => engine.warnings));
-    return { engines, warnings: [...warnings, ...(options.ephemeral ? [] : bindMountWarnings(answers.unguarded))] };
+    return {
+      engines,
+      ...unverified(options.settings),
+      warnings: [...warnings, ...(options.ephemeral ? [] : bindMountWarnings(answers.unguarded))],
+    };
   },
   data,
   resources,

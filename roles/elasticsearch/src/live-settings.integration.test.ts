@@ -35,6 +35,14 @@ test('a hidden setting differs only if a cluster setting overrides it', async ()
   expect(await printed(command)).toEqual({ [name]: '_all' });
 });
 
+test('a setting stays unchecked if the API would hide an override', async () => {
+  const settings = { 'xpack.monitoring.exporters.a.auth.username': 'ann', 's3.client.a.endpoint': 'static' };
+  node.answers['GET /_nodes/_local/settings'] = '{}';
+  node.answers['GET /_cluster/settings'] = '{}';
+  const { command } = settingsCheck(params.parse({ server, settings }));
+  expect(await printed(command)).toEqual({ 's3.client.a.endpoint': 'UNREAD' });
+});
+
 test('an existing index that differs from the site is reported', async () => {
   const compare = async (people: object) =>
     compareIndexes(params.parse({ server, indices: { people } }).indices, await node.run(PRINT_INDEXES));

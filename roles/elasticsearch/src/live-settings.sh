@@ -22,7 +22,15 @@ print_settings() {
 
 print_settings '/_nodes/_local/settings?filter_path=nodes.*.settings'
 # The arguments name settings whose values cannot be compared.
-for name; do printf '%s\tUNREAD\t\n' "$name"; done
+for name; do
+  case $name in
+    # These can be cluster settings. If the API hides one, it would also hide an override, so it stays unchecked.
+    xpack.notification.* | xpack.monitoring.exporters.* | xpack.security.*.filter.* | cluster.*)
+      case $reply in *"\"$name\" : "*) ;; *) continue ;; esac
+      ;;
+  esac
+  printf '%s\tUNREAD\t\n' "$name"
+done
 for scope in persistent transient; do
   print_settings "/_cluster/settings?filter_path=$scope&master_timeout=3s" \
     "you to set the $scope cluster setting to null with PUT /_cluster/settings"

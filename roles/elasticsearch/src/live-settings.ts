@@ -44,10 +44,16 @@ export const settingsInEffect = (params: Params): Declared =>
     waitingFor: 'a restart of elasticsearch',
   });
 
+const unverifiedIn = (settings: Params['settings'] = {}): readonly string[] =>
+  Object.keys(settings).filter((name) => !flatten({ [name]: settings[name] }).every(isComparable));
+
 /** Lists the settings whose values are not compared, so that plans can report changes to them. */
-export function unverified({ settings }: Pick<Params, 'settings'>): {
-  readonly unverifiedSettings?: readonly string[];
+export function unverified({ settings, nodes }: Pick<Params, 'settings' | 'nodes'>): {
+  readonly unverifiedSettings?: readonly (string | readonly string[])[];
 } {
-  const names = Object.keys(settings).filter((name) => !flatten({ [name]: settings[name] }).every(isComparable));
-  return names.length === 0 ? {} : { unverifiedSettings: names };
+  const perNode = Object.entries(nodes).flatMap(([host, node]) =>
+    unverifiedIn(node.settings).map((name) => ['nodes', host, 'settings', name]),
+  );
+  const unverifiedSettings = [...unverifiedIn(settings), ...perNode];
+  return unverifiedSettings.length === 0 ? {} : { unverifiedSettings };
 }

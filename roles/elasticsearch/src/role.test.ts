@@ -78,9 +78,10 @@ describe('elasticsearch role', () => {
   });
 
   test('lists the settings that cannot be read back', () => {
-    const params = paramsOf({ settings: { 's3.client.other.endpoint': 'a', 'search.max_buckets': 9 } });
+    const settings = { 's3.client.other.endpoint': 'a', 'search.max_buckets': 9 };
+    const params = paramsOf({ settings, nodes: { a: { settings } } });
     expect(call({ call: 'decide', ...cluster, record: null, params, answers: {} })).toMatchObject({
-      unverifiedSettings: ['s3.client.other.endpoint'],
+      unverifiedSettings: ['s3.client.other.endpoint', ['nodes', 'a', 'settings', 's3.client.other.endpoint']],
     });
   });
 
