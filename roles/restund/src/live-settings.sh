@@ -20,12 +20,23 @@ print_port() {
   esac
 }
 
+has_text() { LC_ALL=C grep -qazE -e "$1" "/proc/$pid/exe"; }
+
+# The linker merges a name with a longer one that ends with it, so only the help text shows where a name starts.
+is_known() {
+  if has_text "--[a-z0-9_-]*$1[^a-z0-9_-]"; then
+    has_text "Usage: turnserver.*--$1[^a-z0-9_-]" && has_text "$1\$"
+  else
+    has_text "^$1\$"
+  fi
+}
+
 print_port port "$port"
 print_port tls.port "$tls_port"
 awk '/^Max open files/ { print "openFiles\t" $5 }' "/proc/$pid/limits"
 # coturn skips an unknown option. It logs that at its start, which the journal may have forgotten.
 for name in "$@"; do
-  if LC_ALL=C grep -qaz -e "$name\$" "/proc/$pid/exe"; then
+  if is_known "$name"; then
     printf 'settings.%s\taccepted\n' "$name"
   else
     printf 'settings.%s\tignored\ta coturn that knows this name (check its spelling)\n' "$name"

@@ -1,7 +1,7 @@
 import { type Declared, liveSettings, programText } from '@rolecall/roles';
 import type { Params } from './params.ts';
 
-const PROGRAM = programText(new URL('./live-settings.sh', import.meta.url));
+export const PROGRAM = programText(new URL('./live-settings.sh', import.meta.url));
 
 /** Reads back what the relay's process shows. The servers report other values only on an admin port, which is off. */
 export function relaySettings(uid: number, { server, port, tls, openFiles, settings }: Params): Declared {
