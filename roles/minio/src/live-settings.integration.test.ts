@@ -10,7 +10,10 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(directory, { recursive: true }));
 
-test('checks the names of sensitive variables without printing their values', () => {
+test.each([
+  ['hunter2', 'declared'],
+  ['other', 'overridden'],
+])('compares a sensitive variable with %s without printing its value', (value, state) => {
   const files = {
     exe: 'MINIO_BROWSERMINIO_KMS_SECRET_KEY',
     environ: 'MINIO_BROWSER=off\0MINIO_KMS_SECRET_KEY=hunter2\0MINIO_KMS_SECRETKEY=hunter2\0',
@@ -19,9 +22,10 @@ test('checks the names of sensitive variables without printing their values', ()
   for (const [name, content] of Object.entries(files)) writeFileSync(join(directory, name), content);
   const script = `systemctl() { :; }\n${PROGRAM.replace('/proc/', directory)}`;
   const args = ['MINIO_BROWSER', '--', 'MINIO_KMS_SECRET_KEY', 'MINIO_KMS_SECRETKEY'];
-  expect(execFileSync('sh', ['-c', script, 'sh', ...args], { encoding: 'utf8' }).split('\n')).toEqual([
+  const env = { ...process.env, DECLARED_MINIO_KMS_SECRET_KEY: value };
+  expect(execFileSync('sh', ['-c', script, 'sh', ...args], { encoding: 'utf8', env }).split('\n')).toEqual([
     'MINIO_BROWSER\toff',
-    'MINIO_KMS_SECRET_KEY\tknown',
+    `MINIO_KMS_SECRET_KEY\t${state}`,
     'MINIO_KMS_SECRETKEY\tignored\ta release that knows this name (check its spelling)',
     '',
   ]);

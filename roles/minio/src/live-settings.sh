@@ -1,7 +1,7 @@
 #!/bin/sh
 # usage: live-settings VARIABLE… -- SENSITIVE_VARIABLE…
 # Prints the running server's limit on open files, and these variables of its environment. Of the sensitive ones, it
-# checks only the names.
+# prints only whether they match DECLARED_VARIABLE.
 set -eu
 process=/proc/$(systemctl show --property MainPID --value minio)
 if [ ! -r "$process/exe" ]; then
@@ -24,7 +24,10 @@ for name in "$@"; do
   if [ "$name" = -- ]; then
     is_sensitive=true
   elif $is_sensitive && is_known "$name"; then
-    printf '%s\tknown\n' "$name"
+    declared=$(printenv "DECLARED_$name" | sed "s/^/$name=/" | last_value "$name")
+    state=overridden
+    [ "$(effective "$environment" "$name")" != "$declared" ] || state=declared
+    printf '%s\t%s\n' "$name" "$state"
   elif [ "$name" = MINIO_DNS_CACHE_TTL ] && grep -qa -e --dns-cache-ttl "$process/cmdline"; then
     printf '%s\toverridden\ta restart of minio without --dns-cache-ttl\n' "$name"
   elif is_known "$name"; then

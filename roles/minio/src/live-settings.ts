@@ -14,9 +14,12 @@ export function serverSettings({ settings, openFiles }: Params): Declared {
     expected: {
       openFiles: `${openFiles}`,
       ...Object.fromEntries(visible),
-      ...Object.fromEntries(hidden.map((name) => [name, 'known'])),
+      ...Object.fromEntries(hidden.map((name) => [name, 'declared'])),
     },
     command: ['sh', '-c', PROGRAM, 'live-settings', ...visible.map(([name]) => name), '--', ...hidden],
+    ...(hidden.length > 0 && {
+      environment: Object.fromEntries(hidden.map((name) => [`DECLARED_${name}`, settings[name] ?? ''])),
+    }),
     waitingFor:
       'a restart of minio, unless a drop-in (systemctl cat minio), its environment file or a limit of the host overrides it',
   });

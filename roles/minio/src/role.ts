@@ -179,6 +179,7 @@ export const minio = defineRole({
       ...(adopts.length === 0 ? {} : { adopts }),
       ...(Object.keys(refills).length === 0 ? {} : { refills }),
       ...(settings.checksForUpdates && { checksForUpdates: true }),
+      ...(settings.unverified.length > 0 && { unverifiedSettings: settings.unverified }),
       ...(leftovers.length > 0 && { leftovers }),
       ...(warnings.length > 0 && { warnings }),
     };

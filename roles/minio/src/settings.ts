@@ -3,6 +3,7 @@ import { type Inspected, keepsKey } from './inspect-settings.ts';
 import type { Params } from './params.ts';
 import { SHARED } from './paths.ts';
 import type { Decision } from './topology.ts';
+import { isUnverified, truncationWarnings } from './variables.ts';
 
 /** Variables that lose to the role's own files and options, each with the parameter that has the intended effect. */
 const OVERRIDDEN: Readonly<Record<string, string>> = {
@@ -49,8 +50,12 @@ export function decideSettings(params: Params, answers: Answers<Inspected>) {
   const current = valuesByHost(answers).flatMap(([, { names }]) => names);
   const declared = Object.keys(params.settings);
   const checksForUpdates = current.length > 0 && ![...current, ...declared].includes('MINIO_UPDATE');
-  const warnings = [...(checksForUpdates ? [UPDATE_WARNING] : []), ...overriddenSettings(params)];
-  return { checksForUpdates, warnings };
+  const warnings = [
+    ...(checksForUpdates ? [UPDATE_WARNING] : []),
+    ...overriddenSettings(params),
+    ...truncationWarnings(declared),
+  ];
+  return { checksForUpdates, warnings, unverified: declared.filter(isUnverified) };
 }
 
 /** Turns the update check off, unless the site or the decision keeps it. */

@@ -1,4 +1,4 @@
-import { type BackupSource, type Declared, type HostContext, hostProgram, pkg } from '@rolecall/roles';
+import { type BackupSource, type Declared, type HostContext, hostProgram, pkg, timer } from '@rolecall/roles';
 import type { Params } from '../params.ts';
 import { CLIENT, CLIENT_FOLDER, CONFIG_FOLDER } from '../paths.ts';
 import { placesOf, poolOf, poolsOf } from '../pools.ts';
@@ -30,5 +30,10 @@ export function backupTools({ use, params, host, peers, backups }: HostContext<P
     work: workOf(use),
     marker: RESTORE_MARKER,
   };
-  return [...['rclone', 'unzip'].map((name) => pkg(name, { remove: 'keep' })), ...program.install({ settings })];
+  const isInEverySet = pool.hosts.length === peers.length && pool.setSize >= peers.length;
+  return [
+    ...['rclone', 'unzip'].map((name) => pkg(name, { remove: 'keep' })),
+    ...program.install({ settings }),
+    ...(isInEverySet ? [] : [timer('minio-hidden-objects', { argv: program.argv('check-hidden'), calendar: '04:40' })]),
+  ];
 }

@@ -10,7 +10,7 @@ import { listingName } from './file-names.ts';
 import { exportIam, importIam } from './iam.ts';
 import { connect } from './mc.ts';
 import type { Context } from './model.ts';
-import { warnAboutOmissions } from './omissions.ts';
+import { failIfHidden, warnAboutOmissions } from './omissions.ts';
 import { claimCluster, restoreObjects } from './restore-objects.ts';
 import type { MinioServer } from './server.ts';
 import { clusterStorage, type Session, withSession } from './session.ts';
@@ -105,6 +105,7 @@ async function restore(session: Session): Promise<void> {
 export default defineProgram({
   actions: {
     'back-up': (context: Context) => withSession(context, 'back-up', backUp),
+    'check-hidden': failIfHidden,
     expire: (context: Context) => withSession(context, 'expire', deleteBackup),
     restore: (context: Context) => withSession(context, 'restore', restore),
   },

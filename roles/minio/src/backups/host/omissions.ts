@@ -1,12 +1,14 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { messageOf } from '@rolecall/roles/program';
+import { messageOf, ProgramError } from '@rolecall/roles/program';
 import { ROOT_ALIAS } from '../../paths.ts';
 import { mc } from './mc.ts';
 import type { Context } from './model.ts';
 import { outputLines } from './processes.ts';
 import type { MinioServer } from './server.ts';
 import { Tally } from './transfers.ts';
+
+const HIDDEN = 'objects that MinIO hides below the key of another object';
 
 /** MinIO serves `a/b`, but does not list it while `a` is an object too. Only the drives show such objects. */
 async function findHidden({ settings }: Context): Promise<string> {
@@ -20,6 +22,12 @@ async function findHidden({ settings }: Context): Promise<string> {
       if (isInObject(dirname(dirname(path)))) hidden.add(JSON.stringify(dirname(path)));
   }
   return `${hidden}`;
+}
+
+/** For a timer on each member, because a backup sees only the erasure sets of the member that takes it. */
+export async function failIfHidden(context: Context): Promise<void> {
+  const found = await findHidden(context);
+  if (found !== '') throw new ProgramError(`${HIDDEN} are not backed up, so rename them: ${found}`);
 }
 
 async function findVersioned(server: MinioServer): Promise<string> {
@@ -44,7 +52,7 @@ async function findTiers(context: Context): Promise<string> {
 export async function warnAboutOmissions(context: Context, server: MinioServer): Promise<void> {
   const checks = {
     'old versions of objects': () => findVersioned(server),
-    'objects that MinIO hides below the key of another object': () => findHidden(context),
+    [HIDDEN]: () => findHidden(context),
     'settings made with mc admin config': () => findConfigured(context),
     'the settings of remote tiers': () => findTiers(context),
   };
