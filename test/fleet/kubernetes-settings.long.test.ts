@@ -29,6 +29,7 @@ test('a misspelt or overridden setting is reported, and so is a new name until t
   await server().host.writeFile('/etc/kubernetes/kubelet.conf.d/99-local.conf', local);
   const { output } = await run('apply', changes);
   expect(output).toMatch(/kubeAPIQPS is not in effect.*99-local\.conf/);
+  expect(output).toContain('/proxy/configz');
   expect(output).toContain('maxPod is not in effect');
   expect(output).toContain('kube.example.org is not in effect');
   await sh(

@@ -1,4 +1,5 @@
 import { type Answers, type ClusterRecord, type Host, type RawAnswers, refuse, valuesByHost } from '@rolecall/roles';
+import { type InitialSettings, readApplied } from './later-changes.ts';
 import { DATA } from './paths.ts';
 
 /** A host's existing Kubernetes state. */
@@ -24,6 +25,7 @@ export interface Found {
   readonly version?: string;
   /** The immutable settings of the host's cluster. */
   readonly fixed?: Partial<ImmutableClusterSettings>;
+  readonly applied?: InitialSettings;
 }
 
 /** Settings that cannot change after a cluster is created. */
@@ -46,6 +48,7 @@ export function readFound({ stdout }: RawAnswers['command']): Found {
   );
   return {
     is,
+    ...readApplied(stdout),
     ...(has('no-data') ? { lostData: true } : {}),
     ...(has('data') ? { hasData: true } : {}),
     ...(has('no-manifests') ? { withoutManifests: true } : {}),

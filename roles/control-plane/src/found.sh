@@ -26,6 +26,8 @@ case $servers in
   https://127.0.0.1:2379 | 'https://[::1]:2379') [ ! -e manifests/etcd.yaml ] || echo 'etcd local' ;;
   ?*) [ -e manifests/etcd.yaml ] || echo 'etcd external' ;;
 esac
+# Only the role's own file, because a hand-made one may have a token.
+! grep -qs '"ttl": "1m0s"$' kubeadm.yaml || sed 's/^/config /' kubeadm.yaml
 # The cluster's immutable settings.
 [ ! -e manifests/kube-apiserver.yaml ] || [ -e founding ] || {
   sed -n 's|^ *server: https://|endpoint |p' admin.conf

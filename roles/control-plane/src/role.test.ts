@@ -52,6 +52,15 @@ describe('a control plane', () => {
     expect(joinModes(false)).toEqual(['join', 'join', 'join']);
   });
 
+  test("compares kubelet's settings before it replaces them", () => {
+    const ids = (settings: object) =>
+      resources('control-1', { settings })
+        .map(({ key }) => key)
+        .join();
+    expect(ids({})).not.toContain('new kubelet values');
+    expect(ids({ maxPods: 9 })).toContain('new kubelet values,/etc/kubernetes/kubelet.conf.d/50-rolecall.conf');
+  });
+
   test('checks the parameters that only apply to a new cluster, as Kubernetes spells them', () => {
     const more = {
       names: ['kube.example.org'],

@@ -23,6 +23,7 @@ import {
   servicesAuthority,
   timer,
   unit,
+  valuesByHost,
 } from '@rolecall/roles';
 import { backup, backupSource, backups, drill, restore } from './backups.ts';
 import {
@@ -37,6 +38,7 @@ import {
 import { checkEtcdPlacement, type Decision, decide, readFound, restoreCommand } from './decide.ts';
 import { etcdData, etcdGuard, reusesData } from './guard.ts';
 import { keyWarnings } from './key-warnings.ts';
+import { imageWarnings, laterChangeWarnings } from './later-changes.ts';
 import { settingsInEffect } from './live-settings.ts';
 import { API_PORT, ETCD_PORTS, JOIN_PORT, KUBELET_PORT } from './network.ts';
 import { type Params, params, type Restoring } from './params.ts';
@@ -149,7 +151,12 @@ export const controlPlane = defineRole({
     const desired = { endpoint: endpointOf(params, use), pods, services, version: release.version };
     checkEtcdPlacement(answers.found, params.etcd === undefined ? 'local' : 'external');
     const decision = decide(peers, record, answers.found, desired, restoreCommand(context));
-    const warnings = keyWarnings(answers.found, params.etcdRelease !== undefined);
+    const planes = valuesByHost(answers.found).flatMap(([, found]) => (found.is === 'control plane' ? [found] : []));
+    const warnings = [
+      ...keyWarnings(answers.found, params.etcdRelease !== undefined),
+      ...laterChangeWarnings(planes, params),
+      ...imageWarnings(planes, params),
+    ];
     return warnings.length === 0 ? decision : { ...decision, warnings };
   },
   // The bootstrap node goes first, because the others join it.

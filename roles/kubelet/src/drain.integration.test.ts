@@ -187,6 +187,7 @@ test('a node whose kubelet is down stays cordoned, even if the API server report
   fake('/bin/curl', 'exit 7');
   expect(node('ready')).toEqual(fails('kubelet on worker-1 is not running'));
   expect([node('undrain'), lines('patches')]).toEqual([fails('stays cordoned'), []]);
+  expect(node('undrain')).toEqual(fails('even if you also ran kubectl cordon'));
 });
 
 describe('the test pod', () => {

@@ -136,7 +136,7 @@ drain_if_possible() {
   fi
 }
 
-stays_cordoned() { die "Node $name stays cordoned. $1 Fix the cause and apply again."; }
+stays_cordoned() { die "Node $name stays cordoned. $1 Fix the cause and apply again, which uncordons it even if you also ran kubectl cordon."; }
 undrain() {
   read_cordon
   [ "$cordon" != stale ] || remove_mark

@@ -80,3 +80,13 @@ test('a flag overrides only the feature gates that it names', () => {
     'featureGates used, featureGates.One false, featureGates.Two true',
   );
 });
+
+test('asks to check the values only if the settings file changes', () => {
+  const args = [join(import.meta.dirname, 'unread-values.sh'), join(dropIns(), '50-rolecall.conf'), 'worker-1'];
+  const run = (SETTINGS: string) => spawnSync('sh', args, { encoding: 'utf8', env: { ...process.env, SETTINGS } });
+  expect(run('maxPods: 9')).toMatchObject({ status: 0, stdout: 'values\tunchanged\n' });
+  expect(run('maxPods: 8')).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('/nodes/worker-1/proxy/configz'),
+  });
+});

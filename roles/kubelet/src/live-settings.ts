@@ -1,8 +1,11 @@
-import { type Declared, liveSettings } from '@rolecall/roles';
+import { type Declared, liveSettings, programText } from '@rolecall/roles';
+import { kubeletSettings } from './config.ts';
 import { FIELDS, FIELDS_MINOR } from './fields.ts';
 import type { NodeParams } from './params.ts';
+import { KUBELET_SETTINGS } from './paths.ts';
 import { LIVE_SETTINGS_PROGRAM } from './programs.ts';
 
+const UNREAD_VALUES = programText(new URL('./unread-values.sh', import.meta.url));
 const KNOWN = FIELDS.map((path) => path.toLowerCase());
 
 const hasFields = (path: string): boolean => KNOWN.some((known) => known.startsWith(`${path.toLowerCase()}.`));
@@ -39,4 +42,20 @@ export function settingsInEffect({ release, settings }: Pick<NodeParams, 'releas
     command: ['sh', '-c', LIVE_SETTINGS_PROGRAM, 'live-settings', ...paths.flat(), ...gates.flat()],
     waitingFor: 'you to remove its flag from /var/lib/kubelet/kubeadm-flags.env and restart kubelet',
   });
+}
+
+/**
+ * Warns when the settings file changes, so declare it before that file. `unverifiedSettings` needs a `decide`, which
+ * would give workers a cluster record.
+ */
+export function unreadValuesWarning(params: NodeParams, node: string): readonly Declared[] {
+  if (Object.keys(params.settings).length === 0) return [];
+  return [
+    liveSettings('new kubelet values', {
+      expected: { values: 'unchanged' },
+      command: ['sh', '-c', UNREAD_VALUES, 'unread-values', KUBELET_SETTINGS, node],
+      environment: { SETTINGS: kubeletSettings(params) },
+      waitingFor: 'an apply',
+    }),
+  ];
 }

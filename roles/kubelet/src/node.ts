@@ -24,6 +24,7 @@ import {
 import { KUBELET_UNIT, kubeletCommand, kubeletSettings, nodeSettings, task } from './config.ts';
 import { containerd, containerdPackages, pinningWarning } from './containerd.ts';
 import { labelsAndTaints } from './labels.ts';
+import { unreadValuesWarning } from './live-settings.ts';
 import { endpointAddresses, hostNetwork, routes } from './network.ts';
 import type { Join, NodeParams } from './params.ts';
 import {
@@ -194,6 +195,7 @@ export const prepared = (setup: Becoming): readonly Declared[] => [
   ...['kubeadm', 'kubectl', 'kubelet'].map((name) => link(`/usr/local/bin/${name}`, { target: `${PROGRAMS}/${name}` })),
   ...joinCertificate(setup),
   directory('/etc/kubernetes/kubelet.conf.d'),
+  ...unreadValuesWarning(setup.params, setup.host.name),
   file(KUBELET_SETTINGS, { content: kubeletSettings(setup.params) }),
   unit('kubelet.service', { content: KUBELET_UNIT }),
   unit('kubelet.service', { dropIn: 'rolecall', content: kubeletCommand(setup.host) }),
