@@ -100,6 +100,8 @@ test('spooled messages survive a shipper restart, and only messages in flight ma
   await out(collector(), 'systemctl', 'start', 'log-collector');
   await until('the last has arrived', async () => (await linesOf('number 4000 short')).length > 0, 120_000);
   expect(await arrived('restarted')).toBeGreaterThanOrEqual(4_000 - 2 * (16 + 8));
+  await until('the warning has arrived', async () => (await linesOf('Up to 24 messages')).length > 0);
+  await out(app(), 'systemctl', 'start', 'log-shipping-sizes');
 }, 300_000);
 
 test("ships over mutual TLS, including the collector's own journal", async () => {
