@@ -64,9 +64,13 @@ describe('cassandra recipes', () => {
 
   test('warn about single-replica keyspaces, even if they could not be listed', () => {
     const notes = (decided: object) => recipe(hostsWithSpare, lost, decided).notes;
-    expect(notes({ singleCopy: [] })).toEqual([]);
-    expect(notes({ singleCopy: ['one'] })).toEqual([expect.stringContaining('lose the rows that db-3 owned: one.')]);
-    expect(notes({})).toEqual([expect.stringContaining('no member could list the keyspaces')]);
+    const stale = expect.stringContaining('may miss recent writes');
+    expect(notes({ singleCopy: [] })).toEqual([stale]);
+    expect(notes({ singleCopy: ['one'] })).toEqual([
+      expect.stringContaining('lose the rows that db-3 owned: one.'),
+      stale,
+    ]);
+    expect(notes({})).toEqual([expect.stringContaining('no member could list the keyspaces'), stale]);
   });
 
   test('decommission a member only if enough replicas remain', () => {

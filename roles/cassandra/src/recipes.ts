@@ -147,7 +147,7 @@ export function replace(context: Context & Replacement): Recipe {
   }
   const overrides: Overrides = joining.name === leaving.name ? { rebuilding: true } : {};
   return {
-    notes: lostRows(context),
+    notes: [...lostRows(context), "until the new member's repair ends, reads at QUORUM may miss recent writes"],
     steps: [
       step.require('lost', `${leaving.name} is in the ring and is down`, {
         on: staying,

@@ -45,7 +45,7 @@ function uncomparedChanges(applied: InitialSettings | undefined, { names, proxy 
   return [...removed.map((name) => `removing ${name}`), ...lists.map(([path]) => `changing ${path}`)];
 }
 
-/** Warns about the changes that `settingsInEffect` cannot see, given what each existing control plane has applied. */
+/** Warns about the changes that `settingsInEffect` cannot see, given the applied parameters. */
 export function laterChangeWarnings(
   planes: readonly { readonly applied?: InitialSettings }[],
   params: InitialSettings,

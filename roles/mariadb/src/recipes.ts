@@ -79,6 +79,7 @@ export function restore(context: Context): Recipe {
   if (relocate !== 'yes' && relocate !== 'no') refuse(`invalid option --with relocate=${relocate}. Use yes or no`);
   const restoring = relocate === 'yes' ? 'relocate' : 'restore';
   return {
+    notes: ['backups exclude /etc/mysql and key files, so hand-made settings and keys are not restored'],
     steps: [
       fetch(context),
       step.apply(`restore ${context.use}`, server.host, { params: { restoring, reader: readerOf(context) }, noReturn }),

@@ -213,7 +213,13 @@ function restoreSteps(context: Context, isDrill: boolean): readonly Step[] {
 }
 
 export const restore = (context: Context): Recipe =>
-  withManifest(context, { steps: restoreSteps(context, false), notes: restoreNotes(context) });
+  withManifest(context, {
+    steps: restoreSteps(context, false),
+    notes: [
+      ...restoreNotes(context),
+      'backups exclude /etc/postgresql, so hand-made settings and access rules are not restored',
+    ],
+  });
 
 export const drill = (context: Context): Recipe =>
   withManifest(context, {

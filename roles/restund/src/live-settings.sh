@@ -22,7 +22,7 @@ print_port() {
 
 has_text() { LC_ALL=C grep -qazE -e "$1" "/proc/$pid/exe"; }
 
-# The linker merges a name with a longer one that ends with it, so only the help text shows where a name starts.
+# The linker merges strings with the same ending, so only the help text shows where a name starts.
 is_known() {
   if has_text "--[a-z0-9_-]*$1[^a-z0-9_-]"; then
     has_text "Usage: turnserver.*--$1[^a-z0-9_-]" && has_text "$1\$"

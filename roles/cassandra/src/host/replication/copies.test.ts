@@ -66,3 +66,14 @@ test('changes no further keyspace while the members disagree on the schema', asy
   expect(error?.message).toBe('the members did not reach schema agreement after growing was changed.');
   expect(world.cassandra.keyspaces.has('fresh')).toBe(false);
 });
+
+test('warns that the new replicas of an existing keyspace are empty', async () => {
+  const warnings: string[] = [];
+  const warn = (message: string): void => void warnings.push(message);
+  await simulate({
+    setup,
+    run: (member, attempt) =>
+      copies({ ...simulatedContext(member, attempt, 'replicate', 'growing=3', 'fresh=2'), warn }),
+  });
+  expect(warnings).toEqual([expect.stringContaining('growing may miss rows')]);
+});

@@ -65,6 +65,8 @@ async function replicate(context: Context): Promise<boolean> {
   await recoverLogins(context);
   await refuseMixedVersions(context);
   for (const change of await pendingChanges(context)) {
+    if (change.kind !== 'create' && !SYSTEM_KEYSPACES.includes(change.keyspace))
+      context.warn(`reads from any new replica of ${change.keyspace} may miss rows until every member has repaired it`);
     await applyChange(context, change);
     if (change.keyspace === 'system_auth') await copyLogins(context);
   }
