@@ -1,4 +1,4 @@
-import type { InstanceId, JsonObject, Sha256 } from '@rolecall/protocol';
+import type { HostName, InstanceId, JsonObject, Sha256 } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { prepare } from '../../plan/prepare.ts';
 import { appliedStates } from '../../store/applied/applied-state.ts';
@@ -39,11 +39,11 @@ async function factsAt(database: Database, hosts: readonly string[], after: numb
 async function catalogsWith(
   deps: AutomaticDeps,
   plan: FinishedRun,
-  { bundle, outdated }: Change,
+  { bundle }: Change,
+  only: ReadonlySet<HostName>,
   assumedFacts: FactsByHost,
 ): Promise<ReadonlyMap<InstanceId, Sha256 | null>> {
   const planning = planningOf(deps.planning, plan);
-  const only = new Set([...outdated].map((instance) => partsOfInstance(instance).host));
   const { instances } = await prepare(
     { ...planning, services: { ...planning.services, assumedFacts } },
     { bundle, only, limit: null, tags: plan.created?.tags, recorded: plan.decided, observes: false },
@@ -75,8 +75,10 @@ export async function refuseChangedFacts(deps: AutomaticDeps, plan: FinishedRun,
       at,
     );
     if (past.size === 0) continue;
-    const before = await catalogsWith(deps, plan, change, past);
-    const now = await catalogsWith(deps, plan, change, new Map());
+    // Nearly every instance has its own time, so evaluating all of them for each would be quadratic.
+    const only = new Set(group.map(({ instance }) => partsOfInstance(instance).host));
+    const before = await catalogsWith(deps, plan, change, only, past);
+    const now = await catalogsWith(deps, plan, change, only, new Map());
     const found = group.find(({ instance }) => before.get(instance) !== now.get(instance));
     if (found !== undefined)
       throw blocked(`${found.instance} would also change because of new facts (see plan ${plan.run}). Apply the site`);
