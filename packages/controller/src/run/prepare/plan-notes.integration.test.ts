@@ -22,7 +22,13 @@ test('a plan warns if its site was last applied from another repository', async 
   const commit = 'a'.repeat(40);
   const from = (repository: string) => ({ git: { repository, commit, tree: commit, author: 'Ann', dirty: false } });
   await site.apply(1, from('https://example.test/shop/ansible.git'));
-  expect(await warningsOf(9, from('git@example.test:shop/ansible'))).toEqual([]);
+  for (const same of [
+    'git@example.test:shop/ansible',
+    'git@example.test:v3/shop/ansible',
+    'https://example.test/shop/_git/ansible',
+    'https://example.test/scm/shop/ansible.git',
+  ])
+    expect(await warningsOf(9, from(same))).toEqual([]);
   expect(await warningsOf(9, from('https://example.test/mail/ansible.git'))).toEqual([
     expect.stringContaining('another repository'),
   ]);

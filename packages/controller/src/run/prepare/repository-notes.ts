@@ -3,8 +3,15 @@ import type { Database } from '../../store/core/database.ts';
 import { createdOf } from '../../store/runs/runs.ts';
 import { desiredOf, findVersion } from '../../store/versions/site-versions.ts';
 
+/** Bitbucket Server and Azure DevOps add these to the path for only one of SSH and HTTPS. */
+const PROTOCOL_SEGMENTS = /^(scm|v3)\/|(?<=\/)_git\//g;
+
 /** Only the path counts, because one server can have several names and protocols. */
-const pathOf = (url: string): string => url.replace(/^([\w+]+:\/\/[^/]*|[^/]*:)\/*|(\.git)?\/*$/g, '').toLowerCase();
+const pathOf = (url: string): string =>
+  url
+    .replace(/^([\w+]+:\/\/[^/]*|[^/]*:)\/*|(\.git)?\/*$/g, '')
+    .replace(PROTOCOL_SEGMENTS, '')
+    .toLowerCase();
 
 /** Warns if two projects may share a site by accident. A playbook's site is merely named after its directory. */
 export async function otherRepositoryNotes(
