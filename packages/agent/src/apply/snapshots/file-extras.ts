@@ -12,9 +12,13 @@ for (<STDIN>) {
   $size >= 0 or $! == $ENOTSUP or die;
   print substr($names, 0, $size < 0 ? 0 : $size) =~ tr/\n/ /r, "\n";
 }`;
-const PYTHON = String.raw`import os, sys
+const PYTHON = String.raw`import errno, os, sys
 for path in sys.stdin.buffer.read().split(b'\0'):
-    print('\0'.join(os.listxattr(path, follow_symlinks=False)).replace('\n', ' '))`;
+    try: names = os.listxattr(path, follow_symlinks=False)
+    except OSError as error:
+        if error.errno != errno.ENOTSUP: raise
+        names = []
+    print('\0'.join(names).replace('\n', ' '))`;
 const LLISTXATTR = process.arch === 'arm64' ? '12' : '195';
 
 /** The system sets these on a restored file. */
@@ -65,7 +69,7 @@ export async function withLostExtras(records: readonly SnapshotRecord[]): Promis
   const found = await extrasOf(records.flatMap(({ extras = [] }) => extras.map(({ path }) => path)));
   return records.map((record) => {
     const lost = (record.extras ?? [])
-      .filter(({ path, what }) => !found.get(path)?.includes(what))
+      .filter(({ path, what }) => what === UNREADABLE || !found.get(path)?.includes(what))
       .map(({ path, what }) => `${what} of ${path}`);
     return lost.length === 0
       ? record
