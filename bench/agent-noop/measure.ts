@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { CatalogResource } from '@rolecall/protocol';
 import { type Floor, prepareFloor } from '../peers/floor.ts';
 import { workload } from '../peers/workload.ts';
@@ -40,7 +41,8 @@ export async function measureNoop(counts: readonly number[], runs: number): Prom
 
 async function measure(agent: RealAgent, count: number, runs: number): Promise<Measured> {
   const { resources, look } = await prepare(agent, count);
-  // Warm up the agent's caches, which are cold on the first apply.
+  // Warm up the agent's caches, which are cold on the first apply and skip files younger than 42.5 s.
+  await sleep(43_000);
   for (let i = 0; i < 3; i++) await noop(agent, resources);
   const times = { agent: [] as number[], floor: [] as number[], oneChanged: [] as number[] };
   const before = await agent.cpuMs();

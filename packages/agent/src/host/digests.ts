@@ -25,6 +25,12 @@ const MIN_AGE_MS = 2_500;
 export const isSettled = ({ mtimeMs, ctimeMs }: Stats, now: number): boolean =>
   now - Math.max(mtimeMs, ctimeMs) > MIN_AGE_MS;
 
+/**
+ * Only the first write to a mapped page sets the file's times, until the kernel has written the page back. By default,
+ * that takes up to 35 s. Forcing it with fdatasync costs far more than hashing again.
+ */
+const WRITEBACK_MS = 40_000;
+
 /** Maximum number of cached hashes, at about 300 bytes each. The oldest are evicted. */
 const MAX_ENTRIES = 32_768;
 
@@ -50,7 +56,7 @@ export class Digests {
    */
   keep(path: string, stats: Stats, now: number, sha256: string): void {
     this.#cache.delete(path);
-    if (!isSettled(stats, now)) return;
+    if (!isSettled(stats, now - WRITEBACK_MS)) return;
     this.#cache.set(path, { stamp: stampOf(stats), sha256 });
     if (this.#cache.size > MAX_ENTRIES) this.#cache.delete(this.#cache.keys().next().value ?? '');
   }

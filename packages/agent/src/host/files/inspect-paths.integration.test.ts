@@ -61,10 +61,11 @@ test('returns a result for each path in order: files, directories, links, and mi
   ]);
 });
 
-test('caches a hash only if the file is older than the timestamp resolution', async () => {
+test('caches a hash only once the kernel has had time to write back mapped pages', async () => {
   const path = join(directory, 'f');
   writeFileSync(path, 'one');
   await hashes([path]);
+  await hashes([path], { now: () => Date.now() + 35_000 });
   expect(digests.get(path, statSync(path))).toBeUndefined();
   await hashes([path], { now: later });
   expect(digests.get(path, statSync(path))).toBe(sha256('one'));
