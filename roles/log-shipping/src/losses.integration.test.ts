@@ -20,9 +20,13 @@ test('a start warns only if the last stop left a queue behind', () => {
   expect(run('report-gap.sh', directory).stderr).toContain('Up to 24 messages');
 });
 
+const withMessage = (bytes: number): string =>
+  `case $* in *--grep*) echo '{"__CURSOR":"s=1;i=2"}' ;; *) head -c ${bytes} /dev/zero ;; esac`;
+
 test.each([
   ['no long message', 'return 1', 0, /^$/],
-  ['a long message', `echo '{"__CURSOR":"s=1;i=2"}'`, 1, /at most 1 MiB.*--cursor='s=1;i=2'/],
+  ['nothing about a message that fits', withMessage(100_000), 0, /^$/],
+  ['a long message', withMessage(2 ** 20), 1, /at most 1 MiB.*--cursor='s=1;i=2'/],
   ['an unreadable journal', 'echo damaged >&2; return 1', 1, /Could not check.*damaged/],
 ])('the size check reports %s', (_, journalctl, status, text) => {
   expect(run('check-sizes.sh', join(directory, 'stamp'), journalctl)).toMatchObject({
