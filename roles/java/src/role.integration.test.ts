@@ -87,7 +87,7 @@ describe('java role', () => {
     try {
       mkdirSync(join(home, 'bin'));
       writeFileSync(join(home, 'bin/java'), `#!/bin/sh\necho '${output}' >&2\n`, { mode: 0o755 });
-      const argv = resources({ version }).at(-1)?.params.argv ?? [];
+      const argv = resources({ version }).at(-2)?.params.argv ?? [];
       const [program = '', ...args] = argv.map((word) => (word === `/opt/java-${version}` ? home : word));
       expect(spawnSync(program, args).status).toBe(exitCode);
     } finally {
@@ -103,7 +103,7 @@ test('names the processes that still run on another release', () => {
   const program = spawn(join(releases, '1/java'));
   const printWith = (current: string): string => {
     execFileSync('ln', ['-sfn', current, join(releases, 'current')]);
-    return execFileSync('sh', [join(import.meta.dirname, 'print-release.sh'), releases], {
+    return execFileSync('sh', [join(import.meta.dirname, 'print-release.sh'), 'archive', `${releases}/current`], {
       encoding: 'utf8',
       stdio: 'pipe',
       env: { PATH: `${releases}:${process.env.PATH}` },
@@ -123,5 +123,27 @@ test('names the processes that still run on another release', () => {
   } finally {
     program.kill();
     rmSync(releases, { recursive: true });
+  }
+});
+
+test.each([
+  ['java-17-openjdk-amd64', 'java-17-openjdk-amd64'],
+  ['java-17-openjdk-17.0.1.el9', 'java-17-openjdk-17.0.2.el9'],
+])('names the processes that still run after a package replaces %s with %s', (before, after) => {
+  expect(resources({ version: 17 }).at(-1)?.kind).toBe('liveSettings');
+  const root = mkdtempSync(join(tmpdir(), 'java-'));
+  const install = (home: string) => execFileSync('install', ['-D', '/bin/sh', join(root, home, 'bin/java')]);
+  const print = (home: string): string =>
+    `${spawnSync('sh', [join(import.meta.dirname, 'print-release.sh'), 'package', join(root, home)]).stdout}`;
+  install(before);
+  const program = spawn(join(root, before, 'bin/java'));
+  try {
+    expect(print(before)).not.toContain('another');
+    rmSync(join(root, before), { recursive: true });
+    install(after);
+    expect(print(after)).toBe(`release\tanother\ta restart of these processes: ${program.pid}\n`);
+  } finally {
+    program.kill();
+    rmSync(root, { recursive: true });
   }
 });

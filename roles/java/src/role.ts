@@ -66,10 +66,10 @@ const IS_VERSION = programText(new URL('./is-version.sh', import.meta.url));
 const PRINT_RELEASE = programText(new URL('./print-release.sh', import.meta.url));
 
 /** Warns about programs that still run on another release. They belong to other roles, so this one cannot restart them. */
-const releaseInUse = (given: Params): Declared =>
+const releaseInUse = (given: Params, target: string): Declared =>
   liveSettings(`Java ${given.version}`, {
     expected: { release: 'current' },
-    command: ['sh', '-c', PRINT_RELEASE, 'print-release', releasesOf(given)],
+    command: ['sh', '-c', PRINT_RELEASE, 'print-release', given.release === undefined ? 'package' : 'archive', target],
     waitingFor: 'a restart of the programs that use it',
   });
 
@@ -87,7 +87,7 @@ export const java = defineRole({
       installer,
       link(home, { target }),
       command(`verify that Java ${given.version} is installed`, { argv: check, unless: check, onInterrupted: 'rerun' }),
-      ...(given.release === undefined ? [] : [releaseInUse(given)]),
+      releaseInUse(given, target),
     ];
   },
   clusterOutputs: ({ params: given }) => ({ home: homeOf(given), version: given.version }),
