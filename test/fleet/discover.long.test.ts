@@ -48,7 +48,8 @@ test('an exclusive directory keeps declared, accepted and packaged files, and a 
 test('shows an edit with its declaration, and hides what the site declares or accepts', async () => {
   await applySite(fleet, site);
   await sh('manual', 'echo by hand >>/etc/declared.conf');
-  const { stdout, exitCode } = await fleet.cli(['discover', 'manual', '--check'], SLOW);
+  const { stdout, stderr, exitCode } = await fleet.cli(['discover', 'manual', '--check'], SLOW);
+  expect(stderr).toContain('Not compared: permissions');
   expect(exitCode).toBe(2);
   expect(stdout).toMatch(/declared at \S*exclusive.ts:8\n.*\n.*\n +\+by hand/);
   expect(stdout).not.toMatch(/sudoers.d\/(vendor|declared)/);

@@ -208,7 +208,7 @@ test("a preview lists what would happen to a host's secrets, without revoking it
   await fleet.apply(first);
   expect(await fleet.call('rotations.preview', { of: { host: 'prod-1' } })).toEqual(
     expect.arrayContaining([
-      { name: 'token', servers: ['versions/server'], clients: [] },
+      { name: 'token', servers: ['versions/server'], clients: [], warning: expect.stringContaining('lose access') },
       expect.objectContaining({ name: 'job-key', refusal: expect.stringContaining('no applied role') }),
     ]),
   );

@@ -19,7 +19,7 @@ unmixed() {
     die "Cannot list the versions of the members on $name. Check that Cassandra is running there."
   series=$(printf '%s\n' "$rows" | awk -F '\t' '$2 != "" && split($1, part, ".") > 2 { print part[1] "." part[2] }' | sort -u | paste -sd ' ' -)
   case "$series" in
-    *' '*) die "The members run different versions of Cassandra ($series), so repairs and schema changes must wait. Finish the upgrade from the directory of the site: controller upgrade $use --site ./site.ts" ;;
+    *' '*) die "The members run different versions of Cassandra ($series), so repairs and schema changes must wait. To finish the upgrade of $use, repeat the command that started it." ;;
   esac
 }
 

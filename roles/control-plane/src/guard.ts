@@ -41,7 +41,7 @@ const startsAfresh = (input: GuardInput): boolean =>
   !reusesData(input) && (isInRecipe(input) || input.decided.emptied?.includes(input.host.name) === true);
 
 function adviceFor({ use, host, peers, backups }: GuardInput): string {
-  const restore = `run "${KEEPING_RESET}" and move ${DATA}/member out of ${DATA} on every control plane, and then "${restoreCommand({ use, backups }, '.')}" in the directory of the site`;
+  const restore = `run "${KEEPING_RESET}" and move ${DATA}/member out of ${DATA} on every control plane, and then "${restoreCommand({ use, backups }, '.')}" next to site.ts, with any --set that the site needs`;
   const mount = `Mount the right disk on ${DATA} again.`;
   const copies = `${BACKUPS} may have a newer copy (see controller backups ${use}).`;
   if (peers.length === 1) return `${mount} If the data is lost, ${restore}. ${copies}`;

@@ -19,6 +19,9 @@ interface Options {
   readonly timeout?: number;
 }
 
+const NOT_COMPARED =
+  'permissions and link targets of packaged files, passwords and shells of system users, and the rest of partly managed files';
+
 /** `controller discover EXPRESSION`: lists what neither the distribution nor a site accounts for. */
 export const define: Define = (command, context) => {
   command
@@ -61,6 +64,7 @@ async function discover(context: Context, where: string, options: Options): Prom
       `Findings: ${open.length} unexplained, ${findings.length - open.length} accepted. Hosts scanned: ${hosts.size}.\n`,
     );
   }
+  stderr.write(`note: Not compared: ${NOT_COMPARED}.\n`);
   for (const [reason, same] of Map.groupBy(gaps, (gap) => gap.reason))
     stderr.write(`error: The scan of ${foldNames(same.map(({ host }) => host))} is incomplete: ${printable(reason)}\n`);
   if (target !== undefined && hosts.size > 0) {

@@ -7,6 +7,8 @@ import { paintAction, type Style } from './style.ts';
 /** Maximum number of files to list. `--diff` and `--json` show all of them. */
 const MAX_FILES = 40;
 
+const NOT_LISTED = 'package databases, /var/cache, /var/log, /var/tmp, /run and /tmp';
+
 const ACTION = { created: 'create', changed: 'update', removed: 'remove' } as const;
 
 /** Formats the result of a simulation, which is shown below the host's resource changes. */
@@ -14,7 +16,7 @@ export function simulationText({ files, packages, unknown }: Simulation, { style
   const shown = diff ? files : files.slice(0, MAX_FILES);
   const more = files.length - shown.length;
   return {
-    head: `simulation: ${files.length} paths and ${packages.length} packages changed`,
+    head: `simulation: ${files.length} paths and ${packages.length} packages changed, not counting ${NOT_LISTED}`,
     details: [
       ...packages.map(({ name, from, to }) =>
         detail(`package ${printable(name)}`, `: ${from ?? 'none'} → ${to ?? 'none'}`),

@@ -229,6 +229,7 @@ export function restore(context: Context): Recipe {
     notes: [
       'keep clients away until the restore ends. It stops if one of them has created an index that is also in the backup',
       "the backup replaces the new cluster's templates, pipelines, persistent settings, users, and indexes whose names start with a dot",
+      'indexes lose any allocation filters that name nodes or addresses',
       ...policyWarnings(context),
     ],
   };

@@ -117,6 +117,7 @@ describe('the recipes', () => {
     const declared = withRepository(repository, { server: { ...server, version } });
     const { notes } = restore({ ...context, params: declared, decided, given: { from: server.sha256 } });
     expect(notes?.some((note) => note.includes('snapshot policies'))).toBe(warns);
+    expect(notes).toContainEqual(expect.stringContaining('allocation filters'));
   });
 
   test('never restore onto the data of a reinstalled host', () => {

@@ -172,7 +172,7 @@ export function uncertainTransactionNotes(
 export function olderAgentWarnings(revision: number | undefined, changes: readonly Change[]): readonly Warning[] {
   if (revision === undefined || revision >= REVISION_OF_TRANSACTIONS) return [];
   const sentence =
-    'This agent is too old to check package transactions, so apt may change or remove other packages. Run: controller hosts upgrade';
+    'This agent is too old to check package transactions, so apt may change or remove other packages, which a rollback does not restore. Run: controller hosts upgrade';
   return changes
     .filter(({ kind, action }) => isPackageKind(kind) && action !== 'keep' && action !== 'remove')
     .slice(0, 1)

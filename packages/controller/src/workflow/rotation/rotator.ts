@@ -17,7 +17,7 @@ import type { WorkflowDeps } from '../deps.ts';
 import { errorText, openApplies } from '../runs.ts';
 import type { RetryIfTransient } from '../tasks.ts';
 import { PHASES } from './phases.ts';
-import { cannotRotate, checkTargets, refuseExternal, targetsOf, temporaryAccountWarning } from './targets.ts';
+import { cannotRotate, checkTargets, lockoutWarning, refuseExternal, targetsOf } from './targets.ts';
 import { SiteOccupied } from './waiting.ts';
 
 const DELIVERIES = 'secret-deliveries';
@@ -83,7 +83,7 @@ async function preview(deps: WorkflowDeps, name: SecretName): Promise<Output<'ro
     checkTargets(name, targets);
     return {
       name,
-      warning: temporaryAccountWarning(targets),
+      warning: lockoutWarning(targets),
       servers: targets.flatMap(({ document, servers }) => servers.map(({ use }) => `${document.name}/${use}`)),
       clients: targets.flatMap(({ document, clients }) => clients.map((use) => `${document.name}/${use}`)),
     };

@@ -1,11 +1,11 @@
-import { type Target, temporaryAccountWarning } from './targets.ts';
+import { lockoutWarning, type Target } from './targets.ts';
 
 test.each([
   ['logins', ['app'], expect.stringContaining('temporary account')],
-  ['logins', [], undefined],
-  [undefined, ['app'], undefined],
-])('warns only if clients change their login (output: %s, clients: %j)', (loginOutput, clients, expected) => {
+  ['logins', [], expect.stringMatching(/no site declares .* detected$/)],
+  [undefined, ['app'], expect.stringMatching(/no site declares .* detected$/)],
+])('names the clients that may be locked out (output: %s, clients: %j)', (loginOutput, clients, expected) => {
   const document = { roles: [{ name: 'db', rotation: { secrets: ['password'], loginOutput } }] };
   const target = { document, servers: [{ role: 'db' }], clients } as unknown as Target;
-  expect(temporaryAccountWarning([target])).toEqual(expected);
+  expect(lockoutWarning([target])).toEqual(expected);
 });

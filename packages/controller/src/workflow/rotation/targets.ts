@@ -148,12 +148,14 @@ export function checkTargets(name: SecretName, targets: readonly Target[]): void
   }
 }
 
-/** Returns a warning if clients will log in under another name, for which roles grant only the declared access. */
-export function temporaryAccountWarning(targets: readonly Target[]): string | undefined {
+const UNDECLARED_CLIENTS = 'clients that no site declares lose access, and cannot always be detected';
+
+/** Says who may be locked out. If clients log in under another name, roles grant it only the declared access. */
+export function lockoutWarning(targets: readonly Target[]): string {
   const movesClients = targets.some(
     ({ document, servers, clients }) =>
       clients.length > 0 && servers.some((use) => rotationOfUse(document, use)?.loginOutput),
   );
-  if (!movesClients) return undefined;
-  return 'clients move to a temporary account, without any pg_hba.conf lines or MariaDB privileges that were added by hand. If they need those, declare them in the site first';
+  if (!movesClients) return UNDECLARED_CLIENTS;
+  return `${UNDECLARED_CLIENTS}. The others move to a temporary account, without any pg_hba.conf lines or MariaDB privileges that were added by hand. If they need those, declare them in the site first`;
 }

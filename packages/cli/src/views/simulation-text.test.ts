@@ -1,0 +1,7 @@
+import { simulationText } from './simulation-text.ts';
+import { PLAIN } from './style.ts';
+
+test('a simulation without changes says what it leaves out', () => {
+  const { head } = simulationText({ files: [], packages: [], unknown: [] }, { style: PLAIN, diff: false });
+  expect(head).toMatch(/^simulation: 0 paths .* not counting .*\/var\/log/);
+});
