@@ -18,13 +18,13 @@ export const shortNames: Plugin = {
   },
 };
 
-/** esbuild names each module's initializer after its path. The part below `src` or `dist` is enough for a stack trace. */
+/** esbuild names each module's initializer after its path. Its last part is enough for a stack trace. */
 export const withShortLabels = (bundle: string): string =>
   bundle.replaceAll(
-    /(?<=__esm\(\{")(packages\/\w+\/src|node_modules\/yaml\/browser\/dist)\/([^"]+)\.[jt]s(?=")/g,
+    /(?<=__(?:esm|commonJS)\(\{")(packages\/\w+\/src|node_modules(?:\/yaml\/browser\/dist)?)\/([^"]+)\.[jt]s(?=")/g,
     '$2',
   );
 
 /** The whole bundle is strict, but esbuild repeats the directive in each module's initializer. */
 export const withoutRepeatedDirectives = (bundle: string): string =>
-  bundle.replaceAll(/(__esm\(\{"[^"]+"\(\)\{)"use strict";/g, '$1');
+  bundle.replaceAll(/(__(?:esm|commonJS)\(\{"[^"]+"\([\w,]*\)\{)"use strict";/g, '$1');
