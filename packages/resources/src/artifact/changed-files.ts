@@ -4,6 +4,7 @@ import type { Host } from '../contract/host.ts';
 import { succeeded } from '../host/checked.ts';
 import { reasonOf } from '../host/read-each.ts';
 import { reasonToKeep } from './added-files.ts';
+import { unpackHint } from './layout.ts';
 import { ARTIFACT_RECORD, type ArtifactRecord, MAX_RECORDED, nameList } from './record.ts';
 import type { ArtifactParams } from './resource.ts';
 
@@ -49,10 +50,10 @@ export async function changedFilesWarning(
     const changed = (await changedEntries(host, folder, record)).filter((name) => !isManaged(name));
     const more = changed.length > MAX_NAMED ? ' and others' : '';
     if (changed.length > 0)
-      return `files were changed or deleted after unpacking: ${changed.slice(0, MAX_NAMED).join(', ')}${more}. To unpack it again, move ${folder} away`;
+      return `files were changed or deleted after unpacking: ${changed.slice(0, MAX_NAMED).join(', ')}${more}. ${unpackHint(folder)}`;
     if (record.rest !== undefined || record.entries.length < MAX_RECORDED) return undefined;
     const reason = await reasonToKeep(host, path, { name: version, record });
-    return reason && `it may differ from its archive, because ${reason}`;
+    return reason && `it may differ from its archive, because ${reason}. ${unpackHint(folder)}`;
   } catch (error) {
     return `could not check ${folder} for changed files: ${reasonOf(error)}`;
   }

@@ -85,5 +85,7 @@ test.each<[string, (path: string) => void]>([
   expect(await warning()).toContain('changed or deleted after unpacking: -last one.');
   expect(await warning(`${root}/current/-last one`)).toBeUndefined();
   const { rest: _, ...truncated } = record;
-  expect(await changedFilesWarning(host, { path: root, version }, truncated)).toContain('may differ from its archive');
+  expect(await changedFilesWarning(host, { path: root, version }, truncated)).toMatch(
+    /may differ from its archive.* move \S+ away$/,
+  );
 });

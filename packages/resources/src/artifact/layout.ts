@@ -10,6 +10,9 @@ export const nameOf = ({ as, path }: ArtifactParams): string => as ?? path.slice
 export const desiredLayout = (params: ArtifactParams): string =>
   layoutOf({ ...params, format: formatOf(params) ?? 'tar', as: { name: nameOf(params), mode: params.mode } });
 
+/** Never suggests deleting the directory, which may hold data. */
+export const unpackHint = (folder: string): string => `To unpack it again, move ${folder} away`;
+
 /** `stat` reports names, so a numeric ID cannot be compared. */
 const differs = (declared: string, actual: string): boolean => !/^\d+$/.test(declared) && declared !== actual;
 
@@ -25,7 +28,7 @@ export async function ownershipWarning(
   const isFile = formatOf(params) === 'file';
   const path = isFile ? `${folder}/${nameOf(params)}` : folder;
   const entry = await host.stat(path);
-  const advice = `To unpack it again, delete ${folder}`;
+  const advice = unpackHint(folder);
   if (entry === undefined) return `${path} does not exist. ${advice}`;
   const isOtherMode = isFile && (entry.mode & 0o755) !== (params.mode & 0o755);
   if (!differs(params.owner, entry.owner) && !differs(params.group, entry.group) && !isOtherMode) return undefined;

@@ -10,7 +10,15 @@ import { reasonToKeep } from './added-files.ts';
 import { changedFilesWarning } from './changed-files.ts';
 import { formatOf } from './format.ts';
 import { folderOf, inspectVersion } from './inspect.ts';
-import { desiredLayout, nameOf, ownershipWarning, recordedLayout, refuseLosingFiles, unsavedLayout } from './layout.ts';
+import {
+  desiredLayout,
+  nameOf,
+  ownershipWarning,
+  recordedLayout,
+  refuseLosingFiles,
+  unpackHint,
+  unsavedLayout,
+} from './layout.ts';
 import { ARTIFACT_PREFIX, ARTIFACT_RECORD } from './record.ts';
 import type { ArtifactParams } from './resource.ts';
 import { missingIn, type Version, versionsIn } from './versions.ts';
@@ -272,9 +280,7 @@ export const artifactProvider: Provider<ArtifactParams, ArtifactState> = {
   warnings: (_params, state) => [state?.warning ?? [], state?.changed ?? [], state?.held ?? []].flat(),
   warningsAboutEdit: (before, params, state) =>
     state?.isLayoutAssumed && desiredLayout(before) !== desiredLayout(params)
-      ? [
-          `the new options have no effect on a version that Rolecall 0.1 unpacked. To unpack it again, move ${folderOf(params)} away`,
-        ]
+      ? [`the new options have no effect on a version that Rolecall 0.1 unpacked. ${unpackHint(folderOf(params))}`]
       : [],
   neededBy: (host, removed, always) =>
     Promise.all(removed.map((params, i) => (always?.[i] ? undefined : reasonToKeepAny(host, params)))),
