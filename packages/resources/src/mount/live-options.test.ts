@@ -15,12 +15,18 @@ const declared = (type: string, options: string) => ({
 });
 
 /** Returns a host whose unit has the options `previous`, and whose kernel lists `live`, then `after` a remount. */
-function hostWith(type: string, previous: string, live: string, after: string | undefined): FakeHost {
+function hostWith(
+  type: string,
+  previous: string,
+  live: string,
+  after: string | undefined,
+  files: Record<string, string> = {},
+): FakeHost {
   const mounts = (options: string) => ({
     '/proc/1/mounts': `root / ext4 rw,nodev,relatime 0 0\ndisk /srv ${type} ${options} 0 0\n`,
   });
   return new FakeHost({
-    files: { ...mounts(live), [UNIT]: unitText(declared(type, previous)), '/run': { type: 'directory' } },
+    files: { ...files, ...mounts(live), [UNIT]: unitText(declared(type, previous)), '/run': { type: 'directory' } },
     commands: [
       { argv: ['systemctl', 'show', '…'], stdout: ['Id=srv.mount', 'Names=srv.mount', 'UnitFileState=enabled'] },
       { argv: ['systemctl', '…'] },
@@ -72,6 +78,8 @@ test.each([
   ['cifs', 'hard', ',soft', ['soft']],
   ['f2fs', '', ',discard', []],
   ['nfs4', 'lookupcache=positive', ',lookupcache=pos', []],
+  ['ext4', 'barrier=1', ',nobarrier', ['barrier']],
+  ['ext4', 'barrier=1', '', []],
   ['ext4', 'barrier=0,acl', ',nobarrier', []],
   ['nfs4', 'hard,vers=4.2,rsize=99999', ',vers=4.1,soft,rsize=65536', ['vers', 'soft']],
   ['tmpfs', 'mode=0750,uid=ann', ',size=4k,mode=750,uid=1000', []],
@@ -114,4 +122,9 @@ test("restores an earlier release's snapshot without touching the flags that it 
   const host = hostWith('ext4', '', 'ro,sync,relatime', 'rw,sync,relatime');
   await mountProvider.restore?.(host, declared('ext4', ''), { state: { mounted: true, options: [] } });
   expect(commandsOf(host).at(-1)).toBe('mount -o remount,rw -- /srv');
+});
+
+test.each(['discard', ''])('a default in the superblock of ext4 causes no warning with "%s"', async (options) => {
+  const host = hostWith('ext4', options, 'rw,relatime', undefined, { '/proc/fs/ext4/disk/options': 'rw\ndiscard\n' });
+  expect(await warningsOf(host, 'mount', declared('ext4', options))).toEqual([]);
 });

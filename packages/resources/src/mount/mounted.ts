@@ -45,6 +45,15 @@ export async function deviceOf(host: Host, source: string): Promise<string> {
   return succeeded(real) ? real.stdout.trim() : device;
 }
 
+/** Adds those of `options` that are in effect, but that ext4 omits because they are defaults in its superblock. */
+export async function withDefaults(host: Host, mounted: Mounted, options: readonly string[]): Promise<Mounted> {
+  if (mounted.type !== 'ext4' || !options.some((option) => /^(discard|nobarrier|nodelalloc|data=)/.test(option)))
+    return mounted;
+  const device = await deviceOf(host, mounted.source);
+  const all = (await textOf(host, `/proc/fs/ext4/${device.split('/').at(-1)}/options`))?.split('\n');
+  return { ...mounted, options: mounted.options.concat(options.filter((option) => all?.includes(option))) };
+}
+
 /** File system types that the kernel may report under another name. */
 const SHOWN_AS: Readonly<Record<string, readonly string[]>> = {
   nfs: ['nfs4'],

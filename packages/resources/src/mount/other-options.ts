@@ -11,7 +11,8 @@ const PLAIN_VALUE = /^[\w-]+=[\w.-]+(:\d+)?$/;
 
 function isOverridden(mounted: Mounted, option: string): boolean {
   if (isListed(mounted, option) || isContradicted(mounted, option)) return false;
-  const opposite = option.startsWith('no') ? option.slice(2) : `no${option}`;
+  // `barrier=1` is another spelling of `barrier`.
+  const opposite = option.startsWith('no') ? option.slice(2) : `no${option.replace(/=1$/, '')}`;
   if (ALWAYS_LISTED.test(option) || isListed(mounted, opposite)) return true;
   return (
     PLAIN_VALUE.test(option) &&

@@ -12,7 +12,7 @@ import { readEach } from '../host/read-each.ts';
 import { insteadOf, textOf } from '../host/regular-file.ts';
 import { isBindMountOf, rootAt } from './bound-from.ts';
 import { desiredFlags, isPending, optionsInEffect, remount } from './live-options.ts';
-import { isInFstab, isMountOf, type Mounted, mountedAt, systemMounts } from './mounted.ts';
+import { isInFstab, isMountOf, type Mounted, mountedAt, systemMounts, withDefaults } from './mounted.ts';
 import { FLAGS, fileSystemOptions, isBind, isListed, liveFlags, nameOf, removedOptions, resetOf } from './options.ts';
 import { differingOptions } from './other-options.ts';
 import type { MountParams } from './resource.ts';
@@ -71,7 +71,9 @@ async function read(host: Host, params: MountParams): Promise<Observed<MountStat
   };
   const differing =
     mounted && unit === unitText(params)
-      ? differingOptions(mounted, options).filter((name) => !state.pending.includes(name))
+      ? differingOptions(await withDefaults(host, mounted, options), options).filter(
+          (name) => !state.pending.includes(name),
+        )
       : [];
   return { is: 'present', state: differing.length === 0 ? state : { ...state, differing } };
 }
