@@ -25,7 +25,7 @@ test.each<[string, KnownKind, Given, object, readonly string[]]>([
     'timer',
     {
       files: { [`${UNITS}/x.service`]: '', [`${UNITS}/x.timer`]: '', '/var/lib/systemd/timers/stamp-x.timer': '' },
-      commands: [reload, { argv: ['systemctl', 'disable', '--now', 'x.timer'] }],
+      commands: [reload, { argv: ['systemctl', 'show', '…'] }, { argv: ['systemctl', 'disable', '--now', 'x.timer'] }],
     },
     { name: 'x', argv: ['true'], calendar: 'daily' },
     [

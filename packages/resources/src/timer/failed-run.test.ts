@@ -22,3 +22,20 @@ test.each([
   expect(found?.is).toBe('present');
   expect(timerProvider.warnings?.(params, found?.is === 'present' ? found.state : undefined)).toEqual(expected);
 });
+
+test.each([
+  ['failed', 2],
+  ['inactive', 0],
+])('a removal and a rollback clear only a failed run: %s', async (state, resets) => {
+  const host = new FakeHost({
+    commands: [
+      { argv: ['systemctl', 'show', '…'], stdout: `Id=job.service\nLoadState=not-found\nActiveState=${state}\n` },
+      { argv: ['systemctl', '…'] },
+    ],
+  });
+  await timerProvider.remove(host, params);
+  await timerProvider.restore?.(host, params, { paths: { '/etc/systemd/system/job.timer': null } });
+  expect(host.commands.filter(({ argv }) => argv.join(' ') === 'systemctl reset-failed job.service')).toHaveLength(
+    resets,
+  );
+});

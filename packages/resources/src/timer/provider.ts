@@ -92,8 +92,21 @@ async function write(host: Host, params: TimerParams): Promise<void> {
   ]);
 }
 
-/** Returns the file in which systemd records the last run for `catchUp`. */
-const stampOf = ({ name }: TimerParams): string => `/var/lib/systemd/timers/stamp-${name}.timer`;
+const control = (host: Host, params: TimerParams, ...args: readonly string[]): Promise<unknown> =>
+  systemctl(host, failureMessage(params), ...args);
+
+async function disable(host: Host, params: TimerParams): Promise<void> {
+  const { timer } = unitsOf(params);
+  if ((await unitTextAt(host, timer)) !== undefined) await control(host, params, 'disable', '--now', timer);
+}
+
+/** systemd keeps the time of a removed timer's last run, and a failure, which would leave the host degraded. */
+async function clearLastRun(host: Host, params: TimerParams): Promise<void> {
+  const { service, timer } = unitsOf(params);
+  await dropFile(host, `/var/lib/systemd/timers/stamp-${timer}`);
+  if ((await unitsAt(host, [service])).get(service)?.get('ActiveState') === 'failed')
+    await control(host, params, 'reset-failed', service);
+}
 
 const pathsOf = (params: TimerParams): readonly string[] => Object.values(unitsOf(params)).map(unitPath);
 
@@ -118,12 +131,9 @@ export const timerProvider: Provider<TimerParams, TimerState> = {
     for (const { params } of changes) await write(host, params);
   },
   async remove(host, params) {
-    const names = unitsOf(params);
-    if ((await unitTextAt(host, names.timer)) !== undefined) {
-      await systemctl(host, failureMessage(params), 'disable', '--now', names.timer);
-    }
-    if (await dropUnits(host, Object.values(names))) await systemctl(host, failureMessage(params), 'daemon-reload');
-    await dropFile(host, stampOf(params));
+    await disable(host, params);
+    if (await dropUnits(host, Object.values(unitsOf(params)))) await control(host, params, 'daemon-reload');
+    await clearLastRun(host, params);
   },
   footprint: (params) => ({ paths: pathsOf(params) }),
   async capture(host, params) {
@@ -134,12 +144,11 @@ export const timerProvider: Provider<TimerParams, TimerState> = {
   },
   async restore(host, params, { paths = {}, state = {} }) {
     const { timer } = unitsOf(params);
-    if ((await unitTextAt(host, timer)) !== undefined)
-      await systemctl(host, failureMessage(params), 'disable', '--now', timer);
+    await disable(host, params);
     await restorePaths(host, paths);
-    if (paths[unitPath(timer)] === null) await dropFile(host, stampOf(params));
-    await systemctl(host, failureMessage(params), 'daemon-reload');
-    if (state.enabled === true) await systemctl(host, failureMessage(params), 'enable', timer);
-    if (state.running === true) await systemctl(host, failureMessage(params), 'restart', timer);
+    if (paths[unitPath(timer)] === null) await clearLastRun(host, params);
+    await control(host, params, 'daemon-reload');
+    if (state.enabled === true) await control(host, params, 'enable', timer);
+    if (state.running === true) await control(host, params, 'restart', timer);
   },
 };
