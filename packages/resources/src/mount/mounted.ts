@@ -45,7 +45,7 @@ export async function deviceOf(host: Host, source: string): Promise<string> {
   return succeeded(real) ? real.stdout.trim() : device;
 }
 
-/** Adds those of `options` that are in effect, but that ext4 omits because they are defaults in its superblock. */
+/** Adds the declared options that ext4 does not list because they are defaults in its superblock. */
 export async function withDefaults(host: Host, mounted: Mounted, options: readonly string[]): Promise<Mounted> {
   if (mounted.type !== 'ext4' || !options.some((option) => /^(discard|nobarrier|nodelalloc|data=)/.test(option)))
     return mounted;
