@@ -15,10 +15,13 @@ const MAX_UNPACKING_MS = 3_600_000;
 const MAX_LIST_BYTES = 32 * 1024 * 1024;
 const MAX_NAMED = 3;
 
-/** Prints the names that are missing, or whose time is not that of the unpacking. `cp -p` leaves an older time. */
+/**
+ * Prints the names that are missing, that another user can write to, or whose time is not that of the unpacking.
+ * `cp -p` leaves an older time.
+ */
 const FIND_CHANGED = String.raw`record=$1 start=$2; shift 2; missing=false
 for name; do [ -e "$name" ] || [ -L "$name" ] || { printf '%s\0' "$name"; missing=true; }; done
-find "$@" -maxdepth 0 \( -newer "$record" -o ! -newermt "$start" \) -print0 || $missing`;
+find "$@" -maxdepth 0 \( -newer "$record" -o ! -newermt "$start" -o ! -type l \( -perm /022 -o ! -uid "$(stat -c %u .)" \) \) -print0 || $missing`;
 
 /** Compares times, because hashing whole releases would make every plan and drift check slow. */
 async function changedEntries(

@@ -70,6 +70,7 @@ test('a version with too many entries to list is kept once older files were move
 test.each<[string, (path: string) => void]>([
   ['edited', (path) => writeFileSync(path, 'patched')],
   ['deleted', (path) => rmSync(path)],
+  ['unprotected', (path) => chmodSync(path, 0o777)],
   ['backdated', (path) => utimesSync(path, 1, 1)],
 ])('warns about a file beyond the first 1,000 that was %s, unless the role declares it', async (version, change) => {
   mkdirSync(`${root}/${version}`);

@@ -25,8 +25,9 @@ const LLISTXATTR = process.arch === 'arm64' ? '12' : '195';
 const AUTOMATIC = /^security\.(selinux|ima|evm)$/;
 const UNREADABLE = 'any extended attributes';
 
+/** The saved mode of a file with an ACL has the mask in place of the group's rights. */
 const describe = (name: string): string =>
-  name.startsWith('system.posix_acl') ? 'the ACL' : `the extended attribute ${name}`;
+  name === 'system.posix_acl_access' ? 'the ACL (so the group may gain access)' : `the extended attribute ${name}`;
 
 async function attributesOf(paths: readonly string[]): Promise<readonly (readonly string[])[]> {
   if (paths.length === 0) return [];

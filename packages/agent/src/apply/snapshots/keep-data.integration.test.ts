@@ -112,17 +112,22 @@ test('a rollback warns about the state that a snapshot did not save, even if not
 
 test('a rollback names the hard links and extended attributes that deleted files had', async () => {
   const directory = mkdtempSync('/var/tmp/extras-');
-  const [plain, special] = [`${directory}/plain`, `${directory}/special`];
+  const [plain, special, shared] = [`${directory}/plain`, `${directory}/special`, `${directory}/shared`];
   try {
-    host = new FakeHost({ files: { [plain]: '', [special]: '' } });
-    for (const path of [plain, special]) writeFileSync(path, '');
+    host = new FakeHost({ files: { [plain]: '', [special]: '', [shared]: '' } });
+    for (const path of [plain, special, shared]) writeFileSync(path, '');
     linkSync(special, `${directory}/link`);
     execFileSync('python3', ['-c', 'import os, sys; os.setxattr(sys.argv[1], "user.tag", b"1")', special]);
-    const { run } = await apply([plain, special].map((path) => declare('absent', path, { path })));
+    const setAcl = `import os, struct, sys
+entries = [(1, 6, -1), (2, 6, 1000), (4, 4, -1), (16, 6, -1), (32, 0, -1)]  # As after setfacl -m u:1000:rw
+os.setxattr(sys.argv[1], "system.posix_acl_access", struct.pack("<I", 2) + b"".join(struct.pack("<HHi", *e) for e in entries))`;
+    execFileSync('python3', ['-c', setAcl, shared]);
+    const { run } = await apply([plain, special, shared].map((path) => declare('absent', path, { path })));
     // The apply deleted only the fake host's files, so nothing is lost yet.
     expect(await warningsOfRollback(run)).toEqual([]);
-    for (const path of [plain, special]) rmSync(path);
-    expect(await warningsOfRollback(run)).toEqual([
+    for (const path of [plain, special, shared]) rmSync(path);
+    expect((await warningsOfRollback(run)).toSorted()).toEqual([
+      `${shared}: the rollback cannot restore the ACL (so the group may gain access) of ${shared}`,
       `${special}: the rollback cannot restore the hard links of ${special}, the extended attribute user.tag of ${special}`,
     ]);
   } finally {
