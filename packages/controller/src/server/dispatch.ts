@@ -7,8 +7,9 @@ import type { AllHandlers, Parts } from '../api/parts.ts';
 import { callMethod, routeFor } from '../api/rights/call-method.ts';
 import type { Operator } from '../auth/operators/operators.ts';
 import { historyWarning } from '../query/history-warning.ts';
-import { cveWarningsHeader } from './cve-warnings.ts';
+import { omittedPaths } from '../query/mentioned.ts';
 import { OPERATORS_BODY, readJson, sendJson } from './http/respond.ts';
+import { queryWarningsHeader } from './query-warnings.ts';
 import { operatorInBrowser } from './web/session.ts';
 
 /** The methods that a new leader serves before the hosts have reconnected. */
@@ -38,14 +39,14 @@ export async function dispatch(
   const { signal } = disconnect;
   const call = (method: string, given: unknown): unknown =>
     callMethod(parts.database, handlers, operator, { method, route: routeFor(operator, method), given, signal });
-  const warnings = await cveWarningsHeader(given, call);
+  const warnings = await queryWarningsHeader(given, call);
   if (warnings !== undefined) response.setHeader(WARNINGS_HEADER, warnings);
   if (signal.aborted) return;
   const result = call(method, given);
   if (route.streams) return await sendLines(response, result as AsyncIterable<unknown>, signal);
   const output = await result;
   // The call has validated the input.
-  const warning = method === 'query.at' ? historyWarning(given as Input<'query.at'>) : undefined;
+  const warning = warningAbout(method, given);
   if (warning !== undefined)
     response.setHeader(WARNINGS_HEADER, JSON.stringify([...JSON.parse(warnings ?? '[]'), warning]));
   sendJson(response, 200, output);
@@ -72,4 +73,14 @@ async function sendLines(response: ServerResponse, items: AsyncIterable<unknown>
     await once(response, 'drain', { signal: closed }).catch(() => {});
   }
   response.end();
+}
+
+function warningAbout(method: string, input: unknown): string | undefined {
+  if (method === 'query.at') return historyWarning(input as Input<'query.at'>);
+  if (method !== 'query') return undefined;
+  const { where, withMentioned } = input as Input<'query'>;
+  const omitted = withMentioned ? omittedPaths(where).length : 0;
+  return omitted === 0
+    ? undefined
+    : `the result omits ${omitted} of the expression's facts; choose columns with --select`;
 }

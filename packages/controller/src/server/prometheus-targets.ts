@@ -7,8 +7,8 @@ import { WARNINGS_HEADER } from '@rolecall/protocol/query-warnings';
 import { z } from 'zod';
 import type { AllHandlers, Parts } from '../api/parts.ts';
 import { callMethod, routeFor } from '../api/rights/call-method.ts';
-import { cveWarningsHeader } from './cve-warnings.ts';
 import { sendJson } from './http/respond.ts';
+import { queryWarningsHeader } from './query-warnings.ts';
 
 export const TargetsQuery = z.strictObject({
   port: z.int('expected a port number').min(1).max(65_535).describe('The port to scrape on each host.'),
@@ -41,7 +41,7 @@ export async function prometheusTargets(
   const groups = matches.map(({ host, unknown }) =>
     targetGroup(rows.get(host) ?? { name: host, address: '', labels: {} }, port, unknown === true),
   );
-  const warnings = await cveWarningsHeader({ where }, call);
+  const warnings = await queryWarningsHeader({ where }, call);
   if (warnings !== undefined) response.setHeader(WARNINGS_HEADER, warnings);
   sendJson(response, 200, groups);
 }

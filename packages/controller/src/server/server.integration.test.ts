@@ -40,6 +40,13 @@ test('rejects TLS 1.2 and accepts TLS 1.3', async () => {
   expect(await handshake('TLSv1.3')).toBe('TLSv1.3');
 });
 
+test('a query says how many of its facts the result omits', async () => {
+  const where = [...'abcdefgh'].map((name) => `label.${name} = x`).join(' or ');
+  const body = JSON.stringify({ where, select: [], withMentioned: true });
+  const { headers } = await live.ask('POST', '/api/query', { headers: asOperator(), body });
+  expect(headers['rolecall-warnings']).toContain("omits 2 of the expression's facts");
+});
+
 test('rejects API calls with a missing or invalid token', async () => {
   for (const headers of [{}, asOperator('rco_wrong'), { authorization: live.operator }]) {
     const response = await live.ask('POST', '/api/status', { headers, body: '{}' });

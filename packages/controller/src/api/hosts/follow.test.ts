@@ -111,9 +111,3 @@ test('adds the mentioned facts on request, and distinguishes unknown values from
     { values: { 'os.codename': 'bookworm', 'cloud.region': null, 'label.rack': null }, incomplete: ['cloud.region'] },
   ]);
 });
-
-test('adds every fact that a long expression mentions', async () => {
-  const mentioned = [...'abcdefgh'].map((name) => `label.${name}`);
-  const updates = follow(mentioned.map((path) => `${path} = x`).join(' or '), [], { withMentioned: true });
-  expect((await updates.next()).value).toEqual({ is: 'begins', mentioned });
-});

@@ -1,5 +1,6 @@
 import type { ApiMethod, Input, Output } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { RHEL_IDS } from '@rolecall/protocol/os-family';
 import { cvesIn } from '@rolecall/protocol/query-warnings';
 
 /** Calls the API with the operator's own rights. */
@@ -21,12 +22,13 @@ async function warningsFor(id: string, call: Call): Promise<readonly string[]> {
 
 async function securityUpdateWarnings(expressions: readonly string[], call: Call): Promise<readonly string[]> {
   if (!expressions.some((text) => /\bupdates\b.*\bsecurity\b/.test(text))) return [];
-  const where = 'updates.unclassified > 0';
+  // Agents of 0.2.0 do not count these updates.
+  const where = `updates.unclassified > 0 or (os.id in (${RHEL_IDS.join(', ')}) and updates.count > 0 and not updates.unclassified exists)`;
   try {
     const rows = (await call('query', { where, select: [], withUnknown: true })) as Output<'query'>;
     if (rows.every(({ unknown }) => unknown)) return [];
     return [
-      `updates.security omits pending updates from repositories without advisories; see: controller query '${where}'`,
+      `updates.security may omit pending updates from repositories without advisories; see: controller query '${where}'`,
     ];
   } catch (error) {
     if (!(error instanceof ControllerError)) throw error;
@@ -35,7 +37,7 @@ async function securityUpdateWarnings(expressions: readonly string[], call: Call
 }
 
 /** Returns the header that names the limits of the `cve` and `updates.security` facts in a call's input, if there are any. */
-export async function cveWarningsHeader(input: unknown, call: Call): Promise<string | undefined> {
+export async function queryWarningsHeader(input: unknown, call: Call): Promise<string | undefined> {
   const { where, limit, select } = (input ?? {}) as Record<string, unknown>;
   const expressions = [where, limit, select].flat().filter((value) => typeof value === 'string');
   const ids = cvesIn(...expressions);
