@@ -65,7 +65,7 @@ export async function withExtras(records: readonly SnapshotRecord[]): Promise<re
   });
 }
 
-/** Adds those that the files have lost since to `unsaved`, so that a rollback warns about them. */
+/** Adds lost links and attributes to `unsaved`, so that a rollback warns about them. */
 export async function withLostExtras(records: readonly SnapshotRecord[]): Promise<readonly SnapshotRecord[]> {
   const found = await extrasOf(records.flatMap(({ extras = [] }) => extras.map(({ path }) => path)));
   return records.map((record) => {

@@ -150,7 +150,7 @@ export function checkTargets(name: SecretName, targets: readonly Target[]): void
 
 const UNDECLARED_CLIENTS = 'clients that no site declares lose access, and cannot always be detected';
 
-/** Says who may be locked out. If clients log in under another name, roles grant it only the declared access. */
+/** Names the clients that may be locked out. If clients log in under another name, roles grant it only the declared access. */
 export function lockoutWarning(targets: readonly Target[]): string {
   const movesClients = targets.some(
     ({ document, servers, clients }) =>
