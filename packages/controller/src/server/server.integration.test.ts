@@ -40,7 +40,7 @@ test('rejects TLS 1.2 and accepts TLS 1.3', async () => {
   expect(await handshake('TLSv1.3')).toBe('TLSv1.3');
 });
 
-test('a query says how many of its facts the result omits', async () => {
+test('a query reports how many of its facts the result omits', async () => {
   const where = [...'abcdefgh'].map((name) => `label.${name} = x`).join(' or ');
   const body = JSON.stringify({ where, select: [], withMentioned: true });
   const { headers } = await live.ask('POST', '/api/query', { headers: asOperator(), body });

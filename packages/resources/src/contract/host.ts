@@ -117,7 +117,7 @@ export interface Guard {
 export interface GuardResult extends Completed {
   /** Set if the read-only file system got in the guard's way, for example the guard's own error message. */
   readonly obstacle?: string | undefined;
-  /** Why the guard could not be checked for denied writes, if its result needed that. */
+  /** The reason that a required check for denied writes did not run. */
   readonly untraced?: string | undefined;
 }
 

@@ -56,7 +56,7 @@ function sharedHost(hostFor: HostFor): HostFor {
   };
 }
 
-/** Tells each artifact which paths inside it the catalog declares, or accepts with `unmanaged`. */
+/** Gives each artifact the paths inside it that the catalog declares, or accepts with `unmanaged`. */
 const withManagedFiles = (bounds: readonly BoundResource[], { resources }: Catalog): readonly BoundResource[] =>
   bounds.map((bound) => {
     if (bound.resource.kind !== 'artifact') return bound;

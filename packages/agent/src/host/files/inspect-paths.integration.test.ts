@@ -25,7 +25,7 @@ const TICK_MS = 15;
 let directory: string;
 let digests: Digests;
 beforeEach(() => {
-  // /tmp may be a tmpfs, where nothing is cached.
+  // /tmp may be a tmpfs, whose files are never cached.
   directory = mkdtempSync('/var/tmp/look-');
   digests = new Digests();
 });
