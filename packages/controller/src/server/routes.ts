@@ -1,6 +1,4 @@
-import { createReadStream } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { pipeline } from 'node:stream/promises';
 import { MAX_BUNDLE_BYTES, USE_ARTIFACT } from '@rolecall/compiler/size-limits';
 import { Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
@@ -39,6 +37,7 @@ import { prometheusTargets } from './prometheus-targets.ts';
 import { type KeptFor, recipeUploadRoutes } from './recipe-uploads.ts';
 import { relayOf } from './relayed-socket.ts';
 import { relayRoutes } from './relays.ts';
+import { sendFile } from './send-file.ts';
 import { manualRoute } from './web/manual.ts';
 import { pageRoutes } from './web/pages.ts';
 import { sessionRoutes } from './web/session.ts';
@@ -227,7 +226,7 @@ async function sendRest(
 ): Promise<void> {
   writeBlobHead(response, start, size);
   response.setTimeout(STALLED_MS, () => response.destroy());
-  if (typeof content === 'string') await pipeline(createReadStream(content, { start }), response);
+  if (typeof content === 'string') await sendFile(response, content, start);
   else response.end(content.subarray(start));
 }
 

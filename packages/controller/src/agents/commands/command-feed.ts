@@ -27,8 +27,13 @@ interface Position {
   received: number;
   delivered: number;
   first?: Uint8Array;
-  /** The chunks beyond the part of the stream that the store keeps. */
+  /** Copies of the chunks beyond the part of the stream that the store keeps. */
   readonly unstored: OutputChunk[];
+}
+
+/** Chunks that wait for a slow reader reach V8's old generation, which is only collected after 64 MB of them. */
+function free({ buffer }: Uint8Array): void {
+  (buffer as ArrayBuffer).transfer(0);
 }
 
 /**
@@ -54,7 +59,7 @@ export class CommandFeed {
     if (chunk.offset === 0 && position.received <= SHORT_OUTPUT_BYTES) position.first = Uint8Array.from(chunk.bytes);
     if (chunk.offset < MAX_STREAM_BYTES) return;
     const isWithinLimit = position.received - Math.max(position.delivered, MAX_STREAM_BYTES) <= MAX_UNSTORED_BYTES;
-    if (isWithinLimit) position.unstored.push(chunk);
+    if (isWithinLimit) position.unstored.push({ ...chunk, bytes: new Uint8Array(chunk.bytes) });
   }
 
   end(report: ReportOf<'command'>): void {
@@ -80,8 +85,11 @@ export class CommandFeed {
     for (const [stream, position] of this.#positions) {
       if (position.delivered >= position.received) continue;
       for (const bytes of await this.#nextBatch(stream, position)) {
-        yield { is: 'output', host: this.host, stream, bytes: Buffer.from(bytes).toString('base64') };
+        const view = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+        yield { is: 'output', host: this.host, stream, bytes: view.toString('base64') };
+        const isUnstored = position.delivered >= MAX_STREAM_BYTES;
         position.delivered += bytes.length;
+        if (isUnstored) free(bytes);
       }
       this.#options.acknowledge?.(stream, position.delivered);
     }

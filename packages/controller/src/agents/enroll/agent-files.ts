@@ -1,6 +1,6 @@
-import { createReadStream } from 'node:fs';
 import type { Sha256 } from '@rolecall/protocol';
 import type { Blobs } from '../../content/blobs/blobs.ts';
+import { scanFile } from '../../content/blobs/scan-file.ts';
 
 /** A build output, served by its hash. */
 export interface BuiltFile {
@@ -44,7 +44,7 @@ export async function withZstdRuntimes(files: AgentFiles, onError: (error: unkno
 export async function publish(blobs: Blobs, { bundle, runtimes }: AgentFiles): Promise<ReadonlySet<Sha256>> {
   const files = [bundle, ...runtimes, ...runtimes.flatMap(({ zstd }) => zstd ?? [])];
   for (const { path, sha256 } of files) {
-    if (!(await blobs.has(sha256))) await blobs.receive(sha256, createReadStream(path));
+    if (!(await blobs.has(sha256))) await blobs.receive(sha256, scanFile(path));
   }
   return new Set(files.map(({ sha256 }) => sha256));
 }

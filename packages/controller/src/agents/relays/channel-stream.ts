@@ -55,7 +55,8 @@ export class ChannelStream extends Duplex {
     this.#idleTimer?.refresh();
     if (data.length === 0 || !this.#channel.isOpen) this.#finishWrite();
     else {
-      this.#channel.forward(data.subarray(0, CHUNK_BYTES), true);
+      // `send` copies the bytes. Frames are batched, and the writer may reuse its buffer before this one goes out.
+      this.#channel.send(data.subarray(0, CHUNK_BYTES));
       this.#channel.onceRoom(() => this.#send(data.subarray(CHUNK_BYTES)));
     }
   }
