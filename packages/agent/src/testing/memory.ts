@@ -86,6 +86,10 @@ export class MemoryHost implements PendingRestartLedger {
     ...this.setting,
     holdsData: true,
     keptIfOmitted: ['owner'],
+    neededBy: async (_, removed, withData) =>
+      removed.map(({ name }, i) =>
+        this.settings.get(name) === 'filled' && !withData?.[i] ? 'it is in use' : undefined,
+      ),
     warningsAboutEdit: (before: object, params: object) =>
       'server' in before && !('server' in params) ? [`it stays on ${before.server}`] : [],
   };

@@ -282,8 +282,8 @@ export const artifactProvider: Provider<ArtifactParams, ArtifactState> = {
     state?.isLayoutAssumed && desiredLayout(before) !== desiredLayout(params)
       ? [`the new options have no effect on a version that Rolecall 0.1 unpacked. ${unpackHint(folderOf(params))}`]
       : [],
-  neededBy: (host, removed, always) =>
-    Promise.all(removed.map((params, i) => (always?.[i] ? undefined : reasonToKeepAny(host, params)))),
+  neededBy: (host, removed, withData) =>
+    Promise.all(removed.map((params, i) => (withData?.[i] ? undefined : reasonToKeepAny(host, params)))),
   footprint: ({ path }) => ({ paths: [path], trees: [path] }),
   remove,
   capture,

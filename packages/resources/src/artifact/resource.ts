@@ -129,7 +129,7 @@ service('prometheus', { enabled: true, running: true, restartOn: ['artifact:/opt
     'Plans warn about unpacked files that were deleted, became writable by other users, or have another modification time, unless the same role declares them. If one of the first 1,000 is missing, the version is unpacked again, unless that would discard files that were added or changed. The running program should not have write access to them.',
     'Changing `owner`, `group`, `mode`, `as`, `strip` or `setuid` unpacks the version again. That is refused if files in it were added or changed. For a version that Rolecall 0.1 unpacked, the plan warns that it has no effect. A rollback warns that it cannot undo it. Plans warn about a changed owner of the directory, or mode of a single file.',
     'An interrupted download resumes, even after the agent or host restarts.',
-    "A version in which files were added or changed is never deleted, except by `remove: 'always'`. Pruning skips it with a warning, a rollback or removal leaves it in place, and replacing it through `previous` is refused.",
+    "A version in which files were added or changed is never deleted, except by `remove: 'always'` or `'made'`. Pruning skips it with a warning, a rollback or removal leaves it in place, and replacing it through `previous` is refused.",
     'zip archives over 4 GiB or with 65,535 entries or more (zip64) are refused. Use tar.',
   ],
 });

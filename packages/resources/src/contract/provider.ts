@@ -79,13 +79,13 @@ export interface Provider<Params, State extends object> {
   gone?(state: State): boolean;
   /**
    * Given undeclared resources that would be removed together, returns for each, in order, the reason if something
-   * outside the set still needs it. Must not change anything. By default, none is needed. `always` says for each
+   * outside the set still needs it. Must not change anything. By default, none is needed. `withData` says for each
    * whether the author asked to delete its data too.
    */
   neededBy?(
     host: Host,
     params: readonly Params[],
-    always?: readonly boolean[],
+    withData?: readonly boolean[],
   ): Promise<readonly (string | undefined)[]>;
   /** For kinds that let several instances own parts of one resource. */
   readonly shared?: Shared<Params, State>;

@@ -185,6 +185,7 @@ describe('a resource that is no longer declared', () => {
     const data = (name: string) => ({ ...resource('store', name, { value: 'on' }), remove: 'made' as const });
     site.memory.settings.set('older data', 'off');
     await apply([setting('old', { remove: 'made' }), data('data'), data('older data')]);
+    site.memory.settings.set('data', 'filled');
     expect((await apply([])).said).toEqual([
       'ok keep older data (it already existed)',
       'removed remove data',
