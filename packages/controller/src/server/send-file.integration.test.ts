@@ -23,7 +23,7 @@ async function download(path: string, start = 0) {
   const [, response] = await once(server, 'request');
   server.close();
   const received = once(request, 'response').then(([message]) => message as IncomingMessage);
-  return { sent: sendFile(response, path, start), received };
+  return { sent: sendFile(response, path, start), received, response };
 }
 
 test.each([0, 70_001, CONTENT.length])('a slow client gets every byte from offset %i', async (start) => {
@@ -34,17 +34,17 @@ test.each([0, 70_001, CONTENT.length])('a slow client gets every byte from offse
 });
 
 test.each([0, 300])('rejects when the client disconnects after %i ms', async (ms) => {
-  const { sent, received } = await download(file);
+  const { sent, received, response } = await download(file);
   const message = await received;
   await sleep(ms);
   message.destroy();
   await expect(sent).rejects.toMatchObject({ code: expect.stringMatching(/CLOSE|DESTROYED|EPIPE|RESET|CANCELED/) });
+  expect(response.destroyed).toBe(true);
 });
 
-test('closes the connection if the file cannot be read', async () => {
-  const { sent, received } = await download(join(directory, 'missing'));
-  await Promise.all([
-    expect(sent).rejects.toMatchObject({ code: 'ENOENT' }),
-    expect(received).rejects.toMatchObject({ code: 'ECONNRESET' }),
-  ]);
+test('leaves a read error for the caller to report', async () => {
+  const { sent, received, response } = await download(join(directory, 'missing'));
+  await expect(sent).rejects.toMatchObject({ code: 'ENOENT' });
+  response.writeHead(500).end();
+  expect((await received).resume().statusCode).toBe(500);
 });
