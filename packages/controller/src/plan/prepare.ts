@@ -280,7 +280,7 @@ export async function prepareInstance(
     successorOf === undefined ? [] : await inheritedFrom(services, owner, successorOf, role.identity ?? []);
   const restored = await withRestored(services, owner, resources, role.source, inherited);
   const due = restarts.includes(use) ? restored.map(withImmediateRestart) : restored;
-  const declared = throwaway ? due.map(asThrowaway) : due;
+  const declared = throwaway ? await asThrowaway(services, host, due) : due;
   claims.add(host, use, declared);
   const stored = await storeCatalogTogether(services, { ...common, site: realSiteName(site.name) }, declared, packs);
   return { ...common, ...stored, frozen, becomes: stored.catalog, outcome: null, why: null };

@@ -1,8 +1,9 @@
 import type { Catalog, HostName, Input, RunEvent, RunId } from '@rolecall/protocol';
-import { appliedOf, sitesWith } from '../store/applied/applied.ts';
+import { appliedOf, noteApplied, sitesWith } from '../store/applied/applied.ts';
 import { clusterRecord } from '../store/applied/cluster-records.ts';
 import { jobRecord } from '../store/applied/jobs.ts';
 import { lastDrillOf } from '../store/content/drills.ts';
+import { commit } from '../store/core/commit.ts';
 import { heldLocks } from '../store/runs/locks.ts';
 import { eventsOf, listRuns } from '../store/runs/runs.ts';
 import {
@@ -137,6 +138,14 @@ describe('a drill', () => {
     expect((await plannedResources(plan)).map(({ remove }) => remove)).toEqual(['made']);
     const [graph] = all(await bodies(plan), 'graph');
     expect(graph?.instances.at(-1)?.step).toMatchObject({ does: 'remove', always: true });
+  });
+
+  test('does not mark what a real role on the spare host also declares', async () => {
+    const [graph] = all(await bodies(await planned(drill)), 'graph');
+    const catalog = graph?.instances.find(({ instance }) => instance === ('db@d' as never))?.catalog;
+    const neighbour = { site: 'other', instance: 'app@d', catalog, after: [], output: null, frozen: null, run: 'r' };
+    await commit(controller.database, noteApplied(neighbour as never));
+    expect((await plannedResources(await planned(drill))).map(({ remove }) => remove)).toEqual([undefined]);
   });
 
   test("uses the role's drill parameters, falling back to the site's", async () => {

@@ -9,8 +9,12 @@ import type {
   UseName,
 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { resourceId } from '@rolecall/protocol/id-parts';
+import { flatMapAsync } from '../../async-arrays.ts';
+import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { Services } from '../../contract/services.ts';
 import { DRILL_MARKER } from '../../drill-site.ts';
+import { appliedRowsOn } from '../../store/applied/applied.ts';
 import { findHost } from '../../store/hosts/hosts.ts';
 
 export { realSiteName } from '../../drill-site.ts';
@@ -80,8 +84,19 @@ export function withoutRevokedHosts({ database }: Services, request: RecipeReque
 }
 
 /**
- * Marks a resource on a throwaway host for removal along with its data, unless it existed before. File systems are
- * exempt, because formatting cannot be undone.
+ * Marks a drill's resources for removal along with their data, unless they existed before. File systems are exempt,
+ * because formatting cannot be undone. So is whatever a real role on the host declares: if that role is removed before
+ * the cleanup, the agent can no longer tell whose data it is.
  */
-export const asThrowaway = (declared: Declared): Declared =>
-  declared.kind === 'filesystem' || declared.remove === 'always' ? declared : { ...declared, remove: 'made' };
+export async function asThrowaway(
+  { database, blobs }: Services,
+  host: HostName,
+  resources: readonly Declared[],
+): Promise<readonly Declared[]> {
+  const neighbours = (await appliedRowsOn(database, host)).filter(({ site }) => !isOfDrill(site));
+  const theirs = await flatMapAsync(neighbours, ({ catalog }) => resourcesIn(blobs, catalog));
+  const shared = new Set(theirs.map(({ kind, key }) => resourceId(kind, key)));
+  const isExempt = ({ kind, key, remove }: Declared): boolean =>
+    kind === 'filesystem' || remove === 'always' || shared.has(resourceId(kind, key));
+  return resources.map((declared) => (isExempt(declared) ? declared : { ...declared, remove: 'made' }));
+}
