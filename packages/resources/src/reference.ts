@@ -84,7 +84,7 @@ function rows(name: string, schema: Schema, required: readonly string[]): readon
 const REMOVE: Schema = {
   enum: ['always', 'keep', 'made'],
   description:
-    'What happens when it is no longer declared: always remove it, keep it, or remove it unless it was there before.',
+    'What happens when it is no longer declared: always remove it, keep it, or remove it unless it was there before. Removing it this way also deletes its data.',
 };
 
 /** The parts of a kind that are used for documentation. */

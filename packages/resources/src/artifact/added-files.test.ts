@@ -45,6 +45,12 @@ test('a rollback keeps it, and so does a removal that is not forced', async () =
   ]);
 });
 
+test('a forced removal records that a rollback cannot bring it back', async () => {
+  const unsaved = (going: boolean) =>
+    provider.unsaved?.(hostWithUpload(), { params: paramsOf({}), state: undefined, going });
+  expect([await unsaved(true), await unsaved(false)]).toEqual(['added or changed files', undefined]);
+});
+
 test('warns that new options do not reach a version without a recorded layout', async () => {
   const before = paramsOf({ version: '1', sha256: OLD });
   const params = { ...before, strip: 1 };

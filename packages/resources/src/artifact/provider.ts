@@ -287,6 +287,7 @@ export const artifactProvider: Provider<ArtifactParams, ArtifactState> = {
   footprint: ({ path }) => ({ paths: [path], trees: [path] }),
   remove,
   capture,
-  unsaved: async (_host, { params, state }) => unsavedLayout(params, state?.layout),
+  unsaved: async (host, { params, state, going }) =>
+    going && (await reasonToKeepAny(host, params)) ? 'added or changed files' : unsavedLayout(params, state?.layout),
   restore,
 };

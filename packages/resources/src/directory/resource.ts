@@ -34,7 +34,7 @@ export const directory = defineKind({
   holdsData: true,
   notes: [
     'A symbolic link to a directory counts as that directory, if only root could have created the link. It is never removed, and a missing target is not created.',
-    "Only an empty directory is removed, unless you set `remove: 'always'`, which deletes everything in it except mounted file systems. That is refused if a parent directory is writable by anyone but root. A rollback restores the directory, and warns that its contents are lost.",
+    "Only an empty directory is removed, unless you set `remove` to `'always'` or `'made'`, which deletes everything in it except mounted file systems. That is refused if a parent directory is writable by anyone but root. A rollback restores the directory, and warns that its contents are lost.",
   ],
 });
 

@@ -115,7 +115,7 @@ async function keepNeeded(bounds: BoundResource[], context: LeftoverContext): Pr
     const reasons = await provider.neededBy(
       first.host,
       ofKind.map(({ params }) => params),
-      ofKind.map(({ resource }) => resource.remove === 'always' || resource.remove === 'made'),
+      ofKind.map(({ resource }) => resource.remove !== undefined),
     );
     for (const [i, bound] of ofKind.entries()) {
       const needed = reasons[i];
