@@ -60,7 +60,7 @@ longTest("no key on a host opens the controller's backup", async () => {
   await site.s3.mc('cp', path, `${site.mount}/copy`);
   const check = (...args: string[]) => ['data', 'check', `${site.mount}/copy`, ...args];
   const files = (await out(host, 'find', '/usr/local/lib/rolecall', '-name', 'backups-*.secret')).trim().split('\n');
-  expect(files).toHaveLength(3);
+  expect(files).toHaveLength(4);
   for (const file of files) {
     writeFileSync(`${site.mount}/key`, await host.readFile(file));
     expect(await failureOf(fleet, ...check('--passphrase-file', `${site.mount}/key`))).toContain('does not decrypt');
