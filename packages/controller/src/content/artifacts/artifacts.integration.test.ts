@@ -1,5 +1,14 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
@@ -50,6 +59,19 @@ async function* interrupted(...chunks: Uint8Array[]): AsyncGenerator<Uint8Array>
   yield* chunks;
   throw new Error('cut');
 }
+
+test.each(['a rel', 'a RELEASE'])(
+  'adding an artifact again repairs a stored file that has become "%s"',
+  async (damaged) => {
+    const [artifacts, content] = [await open(), Buffer.from('a release')];
+    await add(artifacts, content);
+    const path = await blobs.pathOf(hashOf(content));
+    writeFileSync(path, damaged);
+    await add(artifacts, content);
+    expect(readFileSync(path, 'utf8')).toBe('a release');
+    expect(await artifacts.list()).toMatchObject({ artifacts: [{ size: 9 }], uploads: [], used: 9 });
+  },
+);
 
 test('completes an upload despite any sequence of interruptions and controller crashes', async () => {
   const cuts = fc.array(fc.record({ at: fc.nat(5_000), dies: fc.boolean(), tears: fc.boolean() }), { maxLength: 8 });

@@ -64,20 +64,22 @@ export class Artifacts {
   }
 
   /** @throws ControllerError `version_taken`, `over_quota`, `disk_full` or `too_many_uploads` */
-  begin(request: Input<'artifacts.begin'>, operator: string): Promise<Output<'artifacts.begin'>> {
-    return this.#mutex.run(() => this.#begin(request, operator));
+  async begin(request: Input<'artifacts.begin'>, operator: string): Promise<Output<'artifacts.begin'>> {
+    const isDamaged = await this.#parts.blobs.files.isDamaged(request.sha256);
+    return this.#mutex.run(() => this.#begin(request, operator, isDamaged));
   }
 
   async #begin(
     { keepTitle, ...given }: Input<'artifacts.begin'>,
     operator: string,
+    isDamaged: boolean,
   ): Promise<Output<'artifacts.begin'>> {
     const { database, blobs } = this.#parts;
     const known = keepTitle && ((await artifactOf(database, given.sha256)) ?? (await uploadOf(database, given.sha256)));
     const request = known ? { ...given, name: known.name, version: known.version } : given;
     await this.#forgetAbandoned();
     await this.#checkVersion(request);
-    if (await blobs.has(request.sha256)) return this.#registerStored(request, operator);
+    if (!isDamaged && (await blobs.has(request.sha256))) return this.#registerStored(request, operator);
     const before = await uploadOf(database, request.sha256);
     if (this.#busy.has(request.sha256)) throw uploadBusyError(request.name);
     // The same hash cannot have two sizes, so one of the two requests is wrong. Start over.

@@ -6,6 +6,7 @@ import { Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { StoreWrite } from '../../store/core/commit.ts';
 import { DRAFT, syncDirectory } from '../../store/disk/write-file.ts';
+import { scanFile } from './scan-file.ts';
 
 type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 
@@ -27,6 +28,14 @@ export class BlobFiles {
 
   async pathOf(hash: Sha256): Promise<string> {
     return join(this.directory, hash);
+  }
+
+  /** Whether the blob's file exists, but no longer matches its hash. Reads the whole file. */
+  async isDamaged(hash: Sha256): Promise<boolean> {
+    if (this.sizeOf(hash) === undefined) return false;
+    const actual = createHash('sha256');
+    for await (const chunk of scanFile(await this.pathOf(hash))) actual.update(chunk);
+    return actual.digest('hex') !== hash;
   }
 
   async list(): Promise<readonly Sha256[]> {
