@@ -129,6 +129,12 @@ describe('a resource that another site declares on the same host', () => {
     await execute();
     expect(outcomes((await execute(alike)).events)).toEqual({ 'same@d': 'ok' });
   });
+
+  test('is sent to the agent once, although nothing changes', async () => {
+    const alike = { bundle: await bed.controller.services.blobs.put(await contentOf('identical-file')) };
+    for (const site of [undefined, alike, alike]) await execute(site);
+    expect(bed.agents.get(d)?.executed.filter((assignment) => assignment.includes('same@d/converge'))).toHaveLength(1);
+  });
 });
 
 const id = (name: string) => name as InstanceId;

@@ -4,12 +4,12 @@ import type { HubListener } from '../contract/hub.ts';
 import type { Services } from '../contract/services.ts';
 import { faultOf } from '../fault.ts';
 import { openPlanDeps, type PlanDeps, type Prepared } from '../plan/index.ts';
-import { countMismatches } from '../store/applied/applied-state.ts';
 import type { StoreWrite } from '../store/core/commit.ts';
 import { isStoreClosed } from '../store/core/engine.ts';
 import { openRuns } from '../store/runs/runs.ts';
 import { endingEvents, INTERRUPTED } from './ansible/ending.ts';
 import type { DriftCheck } from './applied/drift-check.ts';
+import { hasOutdatedLedgers } from './applied/outdated-ledgers.ts';
 import { whyStale } from './applied/stale-plan.ts';
 import { RunDriver } from './drive/driver.ts';
 import { uploadTicketOf } from './drive/finish-run.ts';
@@ -25,6 +25,7 @@ import { HostPresence } from './host-presence.ts';
 import { beginApply } from './prepare/begin-apply.ts';
 import { grantControllerBackup } from './prepare/controller-backup.ts';
 import { prepareRun } from './prepare/prepare-run.ts';
+import { whyNotRemoveDirectory } from './prepare/removed-directories.ts';
 import { createApply, planFor } from './prepare/start.ts';
 import { startPlan } from './prepare/start-plan.ts';
 import { authorizeApply, type Limits, planningOf } from './prepare/within.ts';
@@ -186,13 +187,12 @@ export class Runs implements HubListener {
   async #begin(log: RunLog, planned: RunState): Promise<void> {
     const { database } = this.#services;
     await this.#services.reconnected;
-    const stale = await whyStale(database, planned);
+    const stale = (await whyStale(database, planned)) ?? (await whyNotRemoveDirectory(this.#services, planned));
     if (stale !== undefined) return log.append(finishedWith(stale));
     const strict = log.state.created?.strict === true;
     const isNoOp = !strict && !hasWork(planned) && (await isFresh(database, planned));
-    // An agent with outdated records must get its catalog, even if nothing differs.
-    const agentsAgree = (await countMismatches(database, planned.created?.site ?? '')) === 0;
-    return isNoOp && agentsAgree ? this.#applyNothing(log, planned) : this.#apply(log, planned);
+    const canSkipAgents = isNoOp && !(await hasOutdatedLedgers(database, planned));
+    return canSkipAgents ? this.#applyNothing(log, planned) : this.#apply(log, planned);
   }
 
   /** Finishes an apply whose recent plan found no changes, without contacting the hosts again. */

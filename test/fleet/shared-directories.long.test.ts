@@ -1,0 +1,143 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type Fleet, out, startFleet, until } from './harness/fleet.ts';
+
+const LONG_MS = 300_000;
+/** A role whose restore waits for as long as /srv/hold exists. */
+const LEDGER = `
+  data: () => ({ name: 'ledger', unit: 'ledger.service', paths: ['/srv/ledger'], count: ['sh', '-c', 'echo entries $(ls /srv/ledger | wc -l)'] }),
+  backup: () => ({
+    from: 'one',
+    dump: ['tar', '-cC', '/srv/ledger', '.'],
+    load: ['sh', '-c', 'tar -xC /srv/ledger; while test -e /srv/hold; do sleep 1; done'],
+  }),
+  resources: () => [
+    ...['ledger', 'early', 'late', 'parent'].map((name) => directory('/srv/' + name)),
+    unit('ledger.service', { content: '[Service]\\nExecStart=sleep infinity\\n' }),
+    service('ledger', { running: true }),
+  ],`;
+
+const sites = mkdtempSync(join(tmpdir(), 'rolecall-sites-'));
+let fleet: Fleet;
+
+beforeAll(async () => {
+  fleet = await startFleet({ hosts: ['db', 'spare'] });
+}, LONG_MS);
+afterAll(async () => {
+  rmSync(sites, { recursive: true });
+  await fleet?.remove();
+}, LONG_MS);
+
+function applyRole(name: string, host: string, parts: string) {
+  const path = join(sites, `${name}.ts`);
+  writeFileSync(
+    path,
+    `import { defineRole, defineSite, directory, service, unit } from '@rolecall/roles';
+const role = defineRole({ name: '${name}', ${parts} });
+export default defineSite({ name: '${name}', hosts: { ${host}: {} }, use: () => void role.on(['${host}'], {}) });`,
+  );
+  return fleet.cli(['apply', path, '-y']);
+}
+
+function tryToDeclare(site: string, names: readonly string[], options = {}) {
+  const resources = names.map((name) => `directory('/srv/${name}', ${JSON.stringify(options)})`);
+  return applyRole(site, 'spare', `resources: () => [${resources}]`);
+}
+
+async function declare(...args: Parameters<typeof tryToDeclare>) {
+  expect(await tryToDeclare(...args)).toEqual(expect.objectContaining({ exitCode: 0 }));
+}
+
+const onSpare = (script: string) => out(fleet.host('spare'), 'sh', '-ec', `cd /srv; ${script}`);
+const drill = () => fleet.cli(['drill', 'ledger', '--from', 'latest', '--on', 'spare', '-y']);
+
+async function interruptDrill() {
+  await onSpare('touch hold');
+  const drilling = drill();
+  await until('the restore', async () => (await onSpare('find . -name entry')) !== '', 120_000);
+  const [run = ''] = /\d{8}-\d{6}-\w+(?=.*drill)/.exec((await fleet.cli(['runs'])).stdout) ?? [];
+  // The second cancellation skips the cleanup.
+  await fleet.cli(['runs', 'cancel', run]);
+  await fleet.cli(['runs', 'cancel', run]);
+  await drilling;
+  await onSpare('rm hold; test -e ledger/entry');
+}
+
+async function cleanUp() {
+  const { stdout, stderr } = await drill();
+  expect(stdout + stderr).toContain('only cleaned up');
+  await onSpare('test ! -e ledger');
+}
+
+test(
+  'a removal keeps a directory that another site declared later, without changing anything',
+  async () => {
+    await declare('first', ['one'], { remove: 'made' });
+    await declare('second', ['one']);
+    await onSpare('echo kept >one/data');
+    await declare('first', []);
+    await declare('second', []);
+    expect(await onSpare('cat one/data')).toBe('kept\n');
+  },
+  LONG_MS,
+);
+
+test(
+  'a removal keeps a hand-made directory that another site declared earlier',
+  async () => {
+    await out(fleet.host('db'), 'sh', '-c', 'mkdir /srv/two; echo kept >/srv/two/data');
+    for (const [site, resources] of [
+      ['third', "directory('/srv/two')"],
+      ['fourth', "directory('/srv/two', { remove: 'always' }), directory('/srv/own')"],
+      ['fourth', ''],
+      ['third', ''],
+    ] as const) {
+      expect(await applyRole(site, 'db', `resources: () => [${resources}]`)).toMatchObject({ exitCode: 0 });
+      expect(await out(fleet.host('db'), 'cat', '/srv/two/data')).toBe('kept\n');
+    }
+  },
+  LONG_MS,
+);
+
+test(
+  'a directory is only removed once nothing in it is declared',
+  async () => {
+    await declare('first', ['three'], { remove: 'made' });
+    await declare('second', ['three/child']);
+    await onSpare('echo kept >three/child/data');
+    const refused = await tryToDeclare('first', []);
+    expect(refused.exitCode).not.toBe(0);
+    expect(refused.stdout + refused.stderr).toContain('first@spare would delete /srv/three, but second@spare declares');
+    expect(await onSpare('cat three/child/data')).toBe('kept\n');
+    await declare('second', []);
+    await declare('first', []);
+    await onSpare('test ! -e three');
+  },
+  LONG_MS,
+);
+
+test(
+  'cleaning up after interrupted drills keeps the data of real roles',
+  async () => {
+    expect(await applyRole('ledger', 'db', LEDGER)).toMatchObject({ exitCode: 0 });
+    await out(fleet.host('db'), 'touch', '/srv/ledger/entry');
+    expect(await fleet.cli(['backup', 'ledger', '-y'])).toMatchObject({ exitCode: 0 });
+    await declare('first', ['early']);
+    await interruptDrill();
+    await declare('first', ['late']);
+    await declare('second', ['parent/child']);
+    await onSpare('for name in early late parent/child; do echo kept >$name/data; done');
+
+    const refused = await drill();
+    expect(refused.stdout + refused.stderr).toContain('would delete /srv/parent');
+    await declare('second', ['parent', 'parent/child']);
+    await cleanUp();
+
+    await interruptDrill();
+    await declare('first', ['unrelated']);
+    await cleanUp();
+    expect(await onSpare('cat early/data late/data parent/child/data')).toBe('kept\n'.repeat(3));
+  },
+  LONG_MS,
+);
