@@ -70,32 +70,22 @@ async function cleanUp() {
   await onSpare('test ! -e ledger');
 }
 
-test(
-  'a removal keeps a directory that another site declared later, without changing anything',
-  async () => {
-    await declare('first', ['one'], { remove: 'made' });
-    await declare('second', ['one']);
-    await onSpare('echo kept >one/data');
+test.each(['made', 'always'])(
+  "remove: '%s' keeps a directory that another site declared without changing anything",
+  async (remove) => {
+    const other = `beside-${remove}`;
+    await declare('first', [remove], { remove });
+    await declare(other, [remove]);
+    await onSpare(`echo kept >${remove}/data`);
+    const refused = await tryToDeclare('first', []);
+    expect(refused.exitCode).not.toBe(0);
+    expect(refused.stdout + refused.stderr).toContain(`apply site "${other}" with --limit spare`);
+    expect(await fleet.cli(['apply', join(sites, `${other}.ts`), '--limit', 'spare', '-y'])).toMatchObject({
+      exitCode: 0,
+    });
     await declare('first', []);
-    await declare('second', []);
-    expect(await onSpare('cat one/data')).toBe('kept\n');
-  },
-  LONG_MS,
-);
-
-test(
-  'a removal keeps a hand-made directory that another site declared earlier',
-  async () => {
-    await out(fleet.host('db'), 'sh', '-c', 'mkdir /srv/two; echo kept >/srv/two/data');
-    for (const [site, resources] of [
-      ['third', "directory('/srv/two')"],
-      ['fourth', "directory('/srv/two', { remove: 'always' }), directory('/srv/own')"],
-      ['fourth', ''],
-      ['third', ''],
-    ] as const) {
-      expect(await applyRole(site, 'db', `resources: () => [${resources}]`)).toMatchObject({ exitCode: 0 });
-      expect(await out(fleet.host('db'), 'cat', '/srv/two/data')).toBe('kept\n');
-    }
+    await declare(other, []);
+    expect(await onSpare(`cat ${remove}/data`)).toBe('kept\n');
   },
   LONG_MS,
 );

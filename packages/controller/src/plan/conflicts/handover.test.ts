@@ -36,11 +36,11 @@ async function catalogOf(instance: string, paths: readonly string[]): Promise<Sh
   return blobs.put(Buffer.from(canonical(catalog)));
 }
 
-async function recordApplied(instance: string, paths: readonly string[], site = 's'): Promise<void> {
+async function recordApplied(instance: string, paths: readonly string[]): Promise<void> {
   const catalog = await catalogOf(instance, paths);
   await commit(
     database,
-    noteApplied({ site, instance: instance as InstanceId, catalog, after: [], run: 'r-1' as RunId }),
+    noteApplied({ site: 's', instance: instance as InstanceId, catalog, after: [], run: 'r-1' as RunId }),
   );
 }
 
@@ -82,14 +82,6 @@ test('hands a resource over when it moves to another role on the same host', asy
     'one@a': [{ id: 'file:/y', instance: 'two@a' }],
     'two@a': 'nothing',
   });
-});
-
-test('hands a resource over to another site that declares it, but not to a drill', async () => {
-  await recordApplied('one@a', ['/x', '/y', '/z']);
-  await recordApplied('two@a', ['/y'], 'other');
-  await recordApplied('db@a', ['/z'], 'other (drill of db)');
-  await recordApplied('two@b', ['/x'], 'other');
-  expect(await passing({ one: [] })).toEqual({ 'one@a': [{ id: 'file:/y', instance: 'two@a' }] });
 });
 
 test('does not hand over dropped, shared or unchanged resources', async () => {

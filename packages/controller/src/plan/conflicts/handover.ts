@@ -1,13 +1,12 @@
-import type { Catalog, HostName, InstanceId, Sha256 } from '@rolecall/protocol';
+import type { Catalog, InstanceId, Sha256 } from '@rolecall/protocol';
 import { instanceId, resourceId } from '@rolecall/protocol/id-parts';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { Services } from '../../contract/services.ts';
-import { appliedOf, appliedRowsOn } from '../../store/applied/applied.ts';
+import { appliedOf } from '../../store/applied/applied.ts';
 import { storePassingOn } from '../catalog/catalog.ts';
 import { mapWithConcurrency } from '../map-with-concurrency.ts';
 import type { PreparedInstance } from '../prepared.ts';
-import { isOfDrill } from '../recipe/drill.ts';
 import type { Claims } from './conflicts.ts';
 
 /**
@@ -27,32 +26,15 @@ export async function handOverResources(
     const former = [instance, ...formerly].flatMap((name) => applied.get(name) ?? []);
     if (catalog === null || former.every((hash) => hash === catalog)) return prepared;
     const own = new Set(await idsIn(blobs, catalog));
-    const dropped = [...new Set(await flatMapAsync(former, (hash) => idsIn(blobs, hash)))].filter((id) => !own.has(id));
-    if (dropped.length === 0) return prepared;
-    const foreign = await claimsOfOtherSites({ database, blobs }, site, host);
-    const passed = dropped.flatMap((id) => {
-      const use = claims.claimantOf(host, id);
-      const newOwner = use === undefined ? (foreign.get(id) ?? instance) : instanceId(use, host);
+    const passed = [...new Set(await flatMapAsync(former, async (hash) => idsIn(blobs, hash)))].flatMap((id) => {
+      const use = own.has(id) ? undefined : claims.claimantOf(host, id);
+      const newOwner = use === undefined ? instance : instanceId(use, host);
       return newOwner === instance ? [] : [{ id, instance: newOwner as InstanceId }];
     });
     return passed.length === 0
       ? prepared
       : { ...prepared, catalog: await storePassingOn(blobs, host, catalog, passed) };
   });
-}
-
-/** The agent does not know of another site's resources if applying them had nothing to change. */
-async function claimsOfOtherSites(
-  { database, blobs }: Pick<Services, 'database' | 'blobs'>,
-  site: string,
-  host: HostName,
-): Promise<ReadonlyMap<Passed['id'], InstanceId>> {
-  const others = (await appliedRowsOn(database, host)).filter((row) => row.site !== site && !isOfDrill(row.site));
-  return new Map(
-    await flatMapAsync(others, async ({ instance, catalog }) =>
-      (await idsIn(blobs, catalog)).map((id) => [id, instance] as const),
-    ),
-  );
 }
 
 const idsIn = async (blobs: Services['blobs'], hash: Sha256): Promise<readonly Passed['id'][]> =>

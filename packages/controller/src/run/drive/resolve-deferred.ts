@@ -9,6 +9,7 @@ import {
 } from '../../plan/index.ts';
 import { planInterruptions } from '../prepare/plan-interruptions.ts';
 import { rolloutEvents } from '../prepare/plan-rollouts.ts';
+import { refusedRemovals } from '../prepare/refused-removals.ts';
 import type { Move } from '../schedule/move.ts';
 import { founderChanges } from '../state/founder-changes.ts';
 import { graphOf } from '../state/plan-run.ts';
@@ -72,7 +73,10 @@ async function resolve(
   const state = events.reduce<RunState>((run, body) => reduce(run, { body }), log.state);
   const resolved = planned.flatMap(({ instance }) => state.instances.get(instance) ?? []);
   const interruptions = await planInterruptions(planning, state, prepared, resolved);
-  const refused = interruptions.refused.map((refusal): RunEvent => ({ event: 'ended', outcome: 'failed', ...refusal }));
+  const refusals = [...(await refusedRemovals(planning.services, state, resolved)), ...interruptions.refused];
+  const refused = [...new Map(refusals.map((refusal) => [refusal.instance, refusal])).values()].map(
+    (refusal): RunEvent => ({ event: 'ended', outcome: 'failed', ...refusal }),
+  );
   await log.appendAll(
     [
       ...events,

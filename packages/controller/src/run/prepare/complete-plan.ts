@@ -13,6 +13,7 @@ import { emptyState, type RunState, reduce } from '../state/state.ts';
 import { partialChangeError } from './partial-change.ts';
 import { planInterruptions } from './plan-interruptions.ts';
 import { rolloutEvents } from './plan-rollouts.ts';
+import { refusedRemovals } from './refused-removals.ts';
 
 /** An unapproved plan whose unknown parts have been filled in. */
 export interface CompletedPlan {
@@ -56,10 +57,11 @@ export async function completePlan(planning: PlanDeps, plan: RunState, prepared:
   const fault = failed?.fault && { ...failed.fault, message: `${failed.instance}: ${failed.fault.message}` };
   const rollouts = await rolloutEvents(planning.services, state, prepared);
   const interruptions = await planInterruptions(planning, state, prepared);
+  const [refused] = [...interruptions.refused, ...(await refusedRemovals(planning.services, state))];
   return {
     events: [...events, ...interruptions.events, ...rollouts],
     state,
-    fault: fault ?? interruptions.refused[0]?.fault ?? (await partialChangeError(planning, state)),
+    fault: fault ?? refused?.fault ?? (await partialChangeError(planning, state)),
   };
 }
 

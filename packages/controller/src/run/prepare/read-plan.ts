@@ -20,7 +20,7 @@ import { partialChangeError } from './partial-change.ts';
 import { availabilityWarnings, whyNotRemoveMember } from './plan-availability.ts';
 import { planInterruptions } from './plan-interruptions.ts';
 import { rolloutEvents } from './plan-rollouts.ts';
-import { whyNotRemoveDirectory } from './removed-directories.ts';
+import { refusedRemovals } from './refused-removals.ts';
 import { reviewNotes, settleReview } from './review.ts';
 import { unverifiedSettingNotes } from './unverified-settings.ts';
 import { planningOf } from './within.ts';
@@ -44,7 +44,7 @@ export async function readPlan(planning: PlanDeps, log: RunLog, { prepared, left
     interruptions.refused[0]?.fault ??
     (await partialChangeError(scoped, log.state)) ??
     (await whyNotRemoveMember(scoped, log.state, prepared)) ??
-    (await whyNotRemoveDirectory(planning.services, log.state)) ??
+    (await refusedRemovals(planning.services, log.state))[0]?.fault ??
     (await settleReview(planning.services, log.state, prepared.site));
   if (refused !== undefined) return log.append(finishedWith(refused));
   await log.appendAll([
