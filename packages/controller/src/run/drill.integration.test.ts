@@ -140,7 +140,7 @@ describe('a drill', () => {
     expect(graph?.instances.at(-1)?.step).toMatchObject({ does: 'remove', always: true });
   });
 
-  test('does not mark what a real role on the spare host also declares', async () => {
+  test('does not mark resources that a real role on the spare host also declares', async () => {
     const [graph] = all(await bodies(await planned(drill)), 'graph');
     const catalog = graph?.instances.find(({ instance }) => instance === ('db@d' as never))?.catalog;
     const neighbour = { site: 'other', instance: 'app@d', catalog, after: [], output: null, frozen: null, run: 'r' };
