@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { anchorOf } from '../../publish/manual/markdown.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-const pages = globSync('**/*.md', { cwd: ROOT, exclude: (name) => /node_modules|^\.|\/dist$/.test(name) });
+const pages = globSync('**/*.md', { cwd: ROOT, exclude: (name) => /node_modules|^\.|(^|\/)dist$/.test(name) });
 
 /** Returns a page without its code blocks, which could otherwise be mistaken for links and headings. */
 const proseOf = (page: string): string => readFileSync(join(ROOT, page), 'utf8').replace(/^```.*?^```/gms, '');
