@@ -63,7 +63,7 @@ async function* interrupted(...chunks: Uint8Array[]): AsyncGenerator<Uint8Array>
 test.each(['a rel', 'a RELEASE'])(
   'adding an artifact again repairs a stored file that has become "%s"',
   async (damaged) => {
-    const [artifacts, content] = [await open(), Buffer.from('a release')];
+    const [artifacts, content] = [await open({ quota: 15, keptFree: 0 }), Buffer.from('a release')];
     await add(artifacts, content);
     const path = await blobs.pathOf(hashOf(content));
     writeFileSync(path, damaged);

@@ -5,6 +5,7 @@ import {
   chunkedBlobs,
   dropChunks,
   dropOrphanedChunks,
+  hasIntactChunks,
   readChunks,
   runStatement,
   writeChunks,
@@ -17,6 +18,8 @@ export class SharedBlobFiles extends BlobFiles {
   /** Only the leader writes, so this stays equal to the table. */
   readonly #sizes: Map<Sha256, number>;
   readonly #transfers = new Map<Sha256, Promise<void>>();
+  /** Blobs whose chunks the next `adopt` replaces. */
+  readonly #damaged = new Set<Sha256>();
 
   private constructor(database: Database, directory: string, sizes: Map<Sha256, number>) {
     super(directory);
@@ -43,6 +46,14 @@ export class SharedBlobFiles extends BlobFiles {
     return super.pathOf(hash);
   }
 
+  /** Checks the chunks, and the cached copy if there is one. */
+  override async isDamaged(hash: Sha256): Promise<boolean> {
+    if (!this.#sizes.has(hash)) return false;
+    if (await hasIntactChunks(this.#database, hash)) return super.sizeOf(hash) !== undefined && super.isDamaged(hash);
+    this.#damaged.add(hash);
+    return true;
+  }
+
   /** Includes cached copies of deleted blobs, so that they are collected too. */
   override async list(): Promise<readonly Sha256[]> {
     return [...new Set([...this.#sizes.keys(), ...(await super.list())])];
@@ -50,6 +61,10 @@ export class SharedBlobFiles extends BlobFiles {
 
   override async adopt(hash: Sha256, path: string): Promise<void> {
     const run = (sql: string, ...values: unknown[]) => commit(this.#database, runStatement(sql, ...values));
+    if (this.#damaged.has(hash)) {
+      await commit(this.#database, dropChunks([hash]));
+      if (this.#damaged.delete(hash)) this.#sizes.delete(hash);
+    }
     while (!this.#sizes.has(hash))
       await this.#transfer(hash, async () => void this.#sizes.set(hash, await writeChunks(run, hash, path)));
     await super.adopt(hash, path);
@@ -63,6 +78,7 @@ export class SharedBlobFiles extends BlobFiles {
 
   override remove(hash: Sha256): void {
     this.#sizes.delete(hash);
+    this.#damaged.delete(hash);
     super.remove(hash);
   }
 

@@ -1,5 +1,7 @@
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
+import { Readable } from 'node:stream';
+import { finished } from 'node:stream/promises';
 import type { Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Reader } from '../core/reader.ts';
@@ -49,8 +51,18 @@ export async function* readChunks(reader: Reader, hash: Sha256): AsyncGenerator<
   }
   if (actual.digest('hex') === hash) return;
   throw new ControllerError('damaged', `blob ${hash} is damaged: its content does not match its checksum`, {
-    hint: 'If it is an artifact, delete it and add it again. Otherwise, restore a backup.',
+    hint: 'If it is an artifact, add it again. Otherwise, restore a backup.',
   });
+}
+
+export async function hasIntactChunks(reader: Reader, hash: Sha256): Promise<boolean> {
+  try {
+    await finished(Readable.from(readChunks(reader, hash)).resume());
+    return true;
+  } catch (error) {
+    if (error instanceof ControllerError && error.code === 'damaged') return false;
+    throw error;
+  }
 }
 
 export const dropChunks = defineWrite(async (transaction, hashes: readonly Sha256[]): Promise<void> => {
