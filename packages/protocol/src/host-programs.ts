@@ -4,6 +4,9 @@ export const PROGRAM_SOURCE = /\.program\.[jt]s$/;
 /** The directory on a host that contains each program's versions, settings and secrets. */
 export const PROGRAMS_DIRECTORY = '/usr/local/lib/rolecall/programs';
 
+/** The directory on a host that contains the programs' Node. */
+export const RUNTIME_DIRECTORY = '/usr/local/lib/rolecall/node';
+
 /** The key of the command that installs the programs' runtime. */
 export const INSTALL_NODE_COMMAND = 'install Node for host programs';
 
@@ -22,3 +25,7 @@ export const isProgramRuntime = ({ kind, key }: Named): boolean => kind === 'com
 /** Whether a resource is a host program's code, settings, secret or runtime. */
 export const isHostProgram = (resource: Named): boolean =>
   resource.key.startsWith(`${PROGRAMS_DIRECTORY}/`) || isProgramRuntime(resource);
+
+/** Whether a resource is one of the directories that all roles with host programs share. */
+export const isProgramDirectory = ({ kind, key }: Named): boolean =>
+  kind === 'directory' && (key === PROGRAMS_DIRECTORY || key === RUNTIME_DIRECTORY);

@@ -7,7 +7,7 @@ export const MAX_FRAME_BYTES = 256 * 1024;
 export const MAX_JSON_DEPTH = 32;
 
 /** The oldest and newest protocol revisions that this release supports. */
-export const REVISION = { min: 1, max: 16 } as const;
+export const REVISION = { min: 1, max: 17 } as const;
 
 /** First revision with packs. `packs` isn't sent to older agents. */
 export const REVISION_OF_PACKS = 2;
@@ -155,6 +155,12 @@ export const REVISION_OF_HTTP_HEADERS = 15;
 
 /** First revision with `exchange`, which carries Ansible's connections. */
 export const REVISION_OF_EXCHANGES = 16;
+
+/** First revision in which a plan lists the removal of a resource that several instances drop together. */
+export const REVISION_OF_SIBLINGS = 17;
+
+/** Maximum number of `siblings` in a plan request, so that it fits in a frame. */
+export const MAX_SIBLINGS = 500;
 
 /** Maximum input or output per exchange, so that it fits in a frame as base64. */
 export const MAX_EXCHANGE_BYTES = 168 * 1024;

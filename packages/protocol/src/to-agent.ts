@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { Ask } from './ask.ts';
 import { ExclusiveRules } from './exclusive-rules.ts';
 import { AssignmentId, HostName, InstanceId, Sha256 } from './ids.ts';
-import { MAX_ADDRESSES, MAX_INLINE_CATALOG_BYTES, MAX_TYPED_BYTES } from './limits.ts';
+import { MAX_ADDRESSES, MAX_INLINE_CATALOG_BYTES, MAX_SIBLINGS, MAX_TYPED_BYTES } from './limits.ts';
 import { PackageRules } from './package-rules.ts';
 import { Preparation } from './preparation.ts';
 import { SealedSecret } from './secret.ts';
@@ -63,6 +63,11 @@ export const ToAgent = z.discriminatedUnion('type', [
     unapproved: z.literal(true).optional(),
     /** The instance's applied catalog. An apply that changes nothing does not reach the agent's own ledger. */
     applied: Sha256.optional(),
+    /** The catalogs that the same run will apply to the host's other instances. */
+    siblings: z
+      .array(z.strictObject({ instance: InstanceId, catalog: Sha256 }))
+      .max(MAX_SIBLINGS)
+      .optional(),
     packages: PackageRules.optional(),
     exclusive: ExclusiveRules.optional(),
   }),

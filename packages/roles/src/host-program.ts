@@ -4,6 +4,7 @@ import {
   PROGRAM_SOURCE,
   PROGRAMS_DIRECTORY,
   programChecksum,
+  RUNTIME_DIRECTORY,
 } from '@rolecall/protocol/host-programs';
 import { act } from './act.ts';
 import { type Asked, ask, type RawAnswers, type Until } from './ask.ts';
@@ -14,7 +15,7 @@ import { artifact, command, directory, file } from './kinds.ts';
 import { placeOf } from './place.ts';
 import type { Program } from './program/define.ts';
 import { UNKNOWN_TASK } from './program/errors.ts';
-import { LAUNCHERS, RUNTIME, secretFile, settingsFile } from './program/layout.ts';
+import { LAUNCHERS, secretFile, settingsFile } from './program/layout.ts';
 import { repeatable } from './repeatable.ts';
 import { containsSecret, type Secret } from './secret.ts';
 
@@ -71,11 +72,11 @@ const UNBUNDLED = '0'.repeat(64);
 const KEPT_VERSIONS = 10;
 
 function runtime(): readonly Declared[] {
-  const task = (name: string) => ['sh', '-c', INSTALL_NODE, 'install-node', name, AGENT_NODE, RUNTIME];
+  const task = (name: string) => ['sh', '-c', INSTALL_NODE, 'install-node', name, AGENT_NODE, RUNTIME_DIRECTORY];
   return [
     directory(LAUNCHERS),
     directory(PROGRAMS_DIRECTORY, { remove: 'made' }),
-    directory(RUNTIME, { remove: 'always' }),
+    directory(RUNTIME_DIRECTORY, { remove: 'always' }),
     command(INSTALL_NODE_COMMAND, { argv: task('install'), unless: task('check') }),
   ];
 }

@@ -63,6 +63,7 @@ export interface HostPlanRequest {
   readonly unapproved?: true;
   /** The catalog that the instance was last applied with. Its guards count as already applied. */
   readonly applied?: Sha256 | undefined;
+  readonly siblings?: ToAgentOf<'plan'>['siblings'];
   /** The packages of the host's other roles. */
   readonly packages?: PackageRules;
   readonly exclusive?: ExclusiveRules;

@@ -33,7 +33,7 @@ export async function bindPlan(message: ToAgentOf<'plan'>, declared: Catalog, gi
     work: `plan:${message.id}`,
   };
   const past = pastOf(task, parts);
-  const bound = await bindWork(task, { past, leftovers: await past.leftovers(), isWhole: true }, parts);
+  const bound = await bindWork(task, { past, leftovers: await past.leftovers(message.siblings), isWhole: true }, parts);
   const bounds = unapproved === undefined ? bound.resources : bound.resources.map(unapproved.restrict);
   const resources =
     catalog.undo === null

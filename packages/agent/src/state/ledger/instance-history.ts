@@ -37,6 +37,12 @@ export interface Declarations {
   readonly others: readonly CatalogResource[];
 }
 
+/** Another instance on this host, and the catalog that it is about to get. */
+export interface Sibling {
+  readonly instance: string;
+  readonly catalog: Sha256;
+}
+
 const idOf = ({ kind, key }: CatalogResource): string => resourceId(kind, key);
 
 /** The ledger's history for a catalog's instance and the host's other instances. Computed lazily and cached. */
@@ -67,8 +73,9 @@ export class InstanceHistory {
    * Returns the resources that the ledger has for this instance, under any of its names, but that the catalog no longer
    * declares. They are in removal order, last declared first. Resources that another instance declares or is taking
    * over are excluded, unless they are shared in parts.
+   * @param siblings In a plan, the ledger does not yet show what these instances drop in the same run.
    */
-  async leftovers(): Promise<readonly Leftover[]> {
+  async leftovers(siblings: readonly Sibling[] = []): Promise<readonly Leftover[]> {
     const { resources, elsewhere = [] } = this.#catalog;
     if (this.#isSettled) return [];
     const declared = new Set<string>(resources.map(idOf));
@@ -79,12 +86,23 @@ export class InstanceHistory {
     );
     if (undeclared.length === 0) return [];
     const others = await this.#otherEntries();
+    const mayDropTogether = siblings.length > 0 && undeclared.some(({ id }) => others.byId.has(id));
+    const remaining = mayDropTogether ? await this.#declaredAfter(siblings) : others.byId;
     return undeclared
       .flatMap((entry): readonly Leftover[] => {
         if (!others.byId.has(entry.id)) return moving.has(entry.id) ? [] : [entry];
-        return own.inParts.has(entry.id) ? [{ ...entry, shared: true }] : [];
+        if (own.inParts.has(entry.id)) return [{ ...entry, shared: true }];
+        return remaining.has(entry.id) || moving.has(entry.id) ? [] : [entry];
       })
       .reverse();
+  }
+
+  /** Returns the IDs that other instances will declare once the siblings have their new catalogs. */
+  async #declaredAfter(siblings: readonly Sibling[]): Promise<ReadonlySet<string>> {
+    const unchanged = this.#otherNames.filter((name) => !siblings.some(({ instance }) => instance === name));
+    const ids = new Set((await entriesOf(this.#ledger, unchanged, this.#fromCatalog, this.#ownsParts)).byId.keys());
+    for (const { catalog } of siblings) for (const id of await this.#fromCatalog(catalog, idOf)) ids.add(id);
+    return ids;
   }
 
   /**
@@ -147,6 +165,10 @@ export class InstanceHistory {
     return [...this.#catalog.formerly, this.#catalog.instance];
   }
 
+  get #otherNames(): readonly string[] {
+    return Object.keys(this.#ledger.instances).filter((name) => !this.#names.includes(name));
+  }
+
   #ownEntries(): Promise<Entries> {
     this.#own ??= entriesOf(this.#ledger, this.#names, this.#fromCatalog, this.#ownsParts);
     return this.#own;
@@ -154,8 +176,7 @@ export class InstanceHistory {
 
   /** Loads the ledger entries of all other instances on this host. */
   #otherEntries(): Promise<Entries> {
-    const names = Object.keys(this.#ledger.instances).filter((name) => !this.#names.includes(name));
-    this.#others ??= entriesOf(this.#ledger, names, this.#fromCatalog, this.#ownsParts);
+    this.#others ??= entriesOf(this.#ledger, this.#otherNames, this.#fromCatalog, this.#ownsParts);
     return this.#others;
   }
 }

@@ -1,5 +1,14 @@
 import { rmSync } from 'node:fs';
-import type { AssignmentId, Catalog, CatalogResource, Change, InstanceId, ResourceId, RunId } from '@rolecall/protocol';
+import type {
+  AssignmentId,
+  Catalog,
+  CatalogResource,
+  Change,
+  InstanceId,
+  ResourceId,
+  RunId,
+  ToAgentOf,
+} from '@rolecall/protocol';
 import { resource } from '../../testing/memory.ts';
 import { TestSite } from '../../testing/site.ts';
 
@@ -20,6 +29,7 @@ afterEach(() => site.end());
 
 type CatalogOptions = Partial<Pick<Catalog, 'instance' | 'formerly' | 'undo' | 'elsewhere' | 'prepares'>> & {
   readonly stage?: string;
+  readonly siblings?: ToAgentOf<'plan'>['siblings'];
 };
 
 /** Applies a catalog in a new run, and returns the result and the resource reports. */
@@ -36,11 +46,19 @@ async function apply(resources: readonly CatalogResource[], { stage = 'converge'
   return { run, finished, said };
 }
 
-async function fullPlan(resources: readonly CatalogResource[], of: CatalogOptions = {}) {
+async function fullPlan(resources: readonly CatalogResource[], { siblings, ...of }: CatalogOptions = {}) {
   const { instance = 'redis@db-1' as InstanceId } = of;
   const id = `p${++runs}`;
   const catalog = site.put(resources, { ...of, instance });
-  site.controller.send({ type: 'plan', id, instance, catalog, sealed: [], simulate: false });
+  site.controller.send({
+    type: 'plan',
+    id,
+    instance,
+    catalog,
+    sealed: [],
+    simulate: false,
+    ...(siblings && { siblings }),
+  });
   return site.controller.until(() => site.controller.messages('planned').find((message) => message.id === id));
 }
 
@@ -248,6 +266,30 @@ describe('a resource that is no longer declared', () => {
     expect(said).toEqual(['removed remove b', 'changed update db']);
     expect(site.memory.log).toEqual(['expect db setting:b', 'remove b', 'confirm db setting:b', 'restart db']);
     expect((await apply([setting('a'), service('db', 'setting:a')])).finished.outcome).toBe('ok');
+  });
+});
+
+describe('a resource that several roles declare', () => {
+  const [second, third] = ['second@db-1', 'third@db-1'] as [InstanceId, InstanceId];
+  const data = { ...resource('store', 'data', { value: 'on' }), remove: 'made' as const };
+  const planBeside = (resources: readonly CatalogResource[]) =>
+    plan([], { siblings: [{ instance: second, catalog: site.put(resources, { instance: second }) }] });
+
+  beforeEach(async () => {
+    await apply([data, setting('a')]);
+    await apply([data, setting('a')], { instance: second });
+  });
+
+  test('is listed in the plan if all of them drop it in one run', async () => {
+    expect(await planBeside([])).toEqual(['remove a', 'remove data']);
+    expect((await apply([])).said).toEqual([]);
+    expect((await apply([], { instance: second })).said).toEqual(['removed remove a', 'removed remove data']);
+  });
+
+  test('is not listed while one of them keeps it, in or outside the run', async () => {
+    expect(await planBeside([data])).toEqual(['remove a']);
+    await apply([setting('a')], { instance: third });
+    expect(await planBeside([data])).toEqual([]);
   });
 });
 

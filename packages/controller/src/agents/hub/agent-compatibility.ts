@@ -7,6 +7,7 @@ import {
   REVISION_OF_HTTP_HEADERS,
   REVISION_OF_LIVE_QUERIES,
   REVISION_OF_READING,
+  REVISION_OF_SIBLINGS,
   REVISION_OF_SIDE_EFFECTS,
   REVISION_OF_TRANSACTIONS,
   type ToAgentOf,
@@ -44,7 +45,7 @@ export const asksFor = ({ revision }: { readonly revision: number }, asks: reado
  */
 export function planFor(
   { host, revision }: { readonly host: string; readonly revision: number },
-  { sealed, applied, packages, ...request }: HostPlanRequest,
+  { sealed, applied, siblings, packages, ...request }: HostPlanRequest,
 ): Omit<ToAgentOf<'plan'>, 'type' | 'id'> {
   const supportsGuards = revision >= REVISION_OF_GUARDS;
   if (request.unapproved && !supportsGuards) {
@@ -61,6 +62,7 @@ export function planFor(
     sealed: [...sealed],
     ...(supportsGuards && applied !== undefined && { applied }),
     ...(revision >= REVISION_OF_TRANSACTIONS && packages !== undefined && { packages }),
+    ...(revision >= REVISION_OF_SIBLINGS && siblings?.length ? { siblings } : {}),
   };
 }
 

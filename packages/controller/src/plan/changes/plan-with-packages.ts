@@ -3,14 +3,10 @@ import type { HostPlanRequest, Planned } from '../../contract/hub.ts';
 import type { Services } from '../../contract/services.ts';
 import { exclusiveRulesFor, removesUnmanagedFiles } from '../conflicts/exclusive-rules.ts';
 import { DeclaredPackages, hasTransactions, touchesAny } from '../conflicts/package-rules.ts';
-import type { Prepared, PreparedInstance } from '../prepared.ts';
+import type { Prepared } from '../prepared.ts';
+import { instancesOn } from './siblings.ts';
 
-interface Lookup {
-  readonly packages: DeclaredPackages;
-  readonly byHost: ReadonlyMap<HostName, readonly PreparedInstance[]>;
-}
-
-const lookups = new WeakMap<Prepared, Lookup>();
+const lookups = new WeakMap<Prepared, DeclaredPackages>();
 
 /**
  * Has an agent plan a catalog. If a transaction touches a package of another role on the host, plans again with those
@@ -26,13 +22,11 @@ export async function planWithPackages(
   const planned = await services.hub.plan(host, request);
   const removesFiles = planned.changes.some(removesUnmanagedFiles);
   if (!removesFiles && !hasTransactions(planned.changes)) return planned;
-  const lookup = lookups.get(prepared) ?? {
-    packages: new DeclaredPackages(services, prepared.site.name, prepared.unselectedPackages),
-    byHost: Map.groupBy(prepared.instances, (node) => node.host),
-  };
-  lookups.set(prepared, lookup);
-  const onHost = lookup.byHost.get(host) ?? [];
-  const declared = await lookup.packages.besides(request.instance, onHost);
+  const packages =
+    lookups.get(prepared) ?? new DeclaredPackages(services, prepared.site.name, prepared.unselectedPackages);
+  lookups.set(prepared, packages);
+  const onHost = instancesOn(prepared, host);
+  const declared = await packages.besides(request.instance, onHost);
   const exclusive = removesFiles ? exclusiveRulesFor(request.instance, onHost, []) : undefined;
   if (exclusive === undefined && !touchesAny(planned.changes, declared)) return planned;
   return services.hub.plan(host, { ...request, packages: { declared }, ...(exclusive && { exclusive }) });

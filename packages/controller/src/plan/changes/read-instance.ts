@@ -14,6 +14,7 @@ import { UNAPPROVED, unknownRole } from '../scope/withheld.ts';
 import { sealPlannedSecrets } from '../secrets/catalog-secrets.ts';
 import { disturbanceOf, sharedReasons } from './disturbance.ts';
 import { planWithPackages } from './plan-with-packages.ts';
+import { siblingsOf, unplannedRemovalWarnings } from './siblings.ts';
 import { stageCatalog } from './stages.ts';
 
 type Planned = RunEventOf<'planned'>;
@@ -41,7 +42,16 @@ export async function readInstance(
     const isUnapproved = services.unapproved?.covers(host) === true;
     const sealed = await sealPlannedSecrets(services, host, { catalog, secrets: target.secrets });
     const applied = await appliedCatalog(services.database, prepared.site.name, instance);
-    const wanted = { instance, catalog, sealed, simulate, applied, ...(isUnapproved && { unapproved: true as const }) };
+    const siblings = siblingsOf(prepared, target, applied);
+    const wanted = {
+      instance,
+      catalog,
+      sealed,
+      simulate,
+      applied,
+      siblings,
+      ...(isUnapproved && { unapproved: true as const }),
+    };
     const { changes, okCount, warnings, simulated, fault } = await planWithPackages(services, prepared, host, wanted);
     if (fault !== undefined)
       return { ...emptyResult(target, 'failed', fault), changes: [...changes], okCount, warnings: [...warnings] };
@@ -58,6 +68,7 @@ export async function readInstance(
         ...restartWarning(target, changes),
         ...sharedFileWarnings(prepared.sharedFiles, partsOfInstance(instance), changes),
         ...olderAgentWarnings(services.hub.revisionOf(host), changes),
+        ...(await unplannedRemovalWarnings(services, host, wanted, changes)),
         ...warnings,
       ]),
     };

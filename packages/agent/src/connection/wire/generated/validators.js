@@ -1,7 +1,7 @@
 // Made from the zod schemas by build/generate.ts: change those, then run `npm run generate`.
 "use strict";
 export const toAgent = validate20;
-const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"sourcesHash":0,"term":0,"addresses":0,"standbys":0,"heartbeatMs":0,"spreadMs":0,"time":0}},"3":{"properties":{"type":0,"id":0,"instance":0,"catalog":0,"sealed":0,"simulate":0,"unapproved":0,"applied":0,"packages":0,"exclusive":0}},"4":{"properties":{"type":0,"assignment":0,"catalog":0,"sealed":0,"term":0,"notAfter":0,"preparation":0,"packages":0,"exclusive":0,"checks":0}}}};
+const schema31 = {"oneOf":{"0":{"properties":{"type":0,"revision":0,"host":0,"acknowledged":0,"factsHash":0,"packagesHash":0,"detailsHash":0,"sourcesHash":0,"term":0,"addresses":0,"standbys":0,"heartbeatMs":0,"spreadMs":0,"time":0}},"3":{"properties":{"type":0,"id":0,"instance":0,"catalog":0,"sealed":0,"simulate":0,"unapproved":0,"applied":0,"siblings":0,"packages":0,"exclusive":0}},"4":{"properties":{"type":0,"assignment":0,"catalog":0,"sealed":0,"term":0,"notAfter":0,"preparation":0,"packages":0,"exclusive":0,"checks":0}}}};
 const func1 = Object.prototype.hasOwnProperty;
 const pattern4 = new RegExp("^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$", "u");
 const pattern5 = new RegExp("^[0-9a-f]{64}$", "u");
@@ -9,11 +9,11 @@ const pattern9 = new RegExp("^https:\\/\\/[\\w.:[\\]-]+$", "u");
 const pattern11 = new RegExp("^[a-z][a-z0-9-]{0,62}(\\.[a-z][a-z0-9-]{0,40})?@[a-z0-9-]{1,63}$", "u");
 const pattern13 = new RegExp("^[A-Za-z0-9._-]+(\\/[A-Za-z0-9._-]+)*$", "u");
 const pattern14 = new RegExp("^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$", "u");
-const pattern17 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(prepare|stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
-const pattern24 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
-const pattern25 = new RegExp("^[A-Za-z0-9_.:-]{1,260}$", "u");
-const pattern26 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
-const pattern30 = new RegExp("^[0-9a-f]{12}$", "u");
+const pattern19 = new RegExp("^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(prepare|stage|drain|converge|undrain|job)\\/[0-9]{1,6}$", "u");
+const pattern26 = new RegExp("^https?:\\/\\/[^\\s/?#][^\\s]*$", "u");
+const pattern27 = new RegExp("^[A-Za-z0-9_.:-]{1,260}$", "u");
+const pattern28 = new RegExp("^[a-z_][a-z0-9_-]{0,31}$", "u");
+const pattern32 = new RegExp("^[0-9a-f]{12}$", "u");
 
 function validate20(data, {instancePath=""}={}){
 let vErrors = null;
@@ -914,218 +914,89 @@ else {
 var valid14 = true;
 }
 if(valid14){
-if(data.packages !== undefined){
-let data32 = data.packages;
+if(data.siblings !== undefined){
+let data32 = data.siblings;
 const _errs95 = errors;
 if(true){
-if(isTable(data32)){
-let missing5;
-if((data32.declared === undefined) && (missing5 = "declared")){
-return refuse(validate20, instancePath+path27, lacking(missing5));
+if(isArray(data32)){
+if(data32.length > 500){
+return refuse(validate20, instancePath+path27, 29);
 }
 else {
+var valid17 = true;
+const len3 = data32.length;
+for(let i3=0; i3<len3; i3++){
+let data33 = data32[i3];
 const _errs97 = errors;
-for(const key5 in data32){
-if(!((((key5 === "declared") || (key5 === "planned")) || (key5 === "exact")) || (key5 === "unknownFrom"))){
-return refuse(validate20, instancePath+path27, 0);
+if(true){
+if(isTable(data33)){
+let missing5;
+if(((data33.instance === undefined) && (missing5 = "instance")) || ((data33.catalog === undefined) && (missing5 = "catalog"))){
+return refuse(validate20, instancePath+path28 + i3, lacking(missing5));
+}
+else {
+const _errs99 = errors;
+for(const key5 in data33){
+if(!((key5 === "instance") || (key5 === "catalog"))){
+return refuse(validate20, instancePath+path28 + i3, 0);
 break;
 }
 }
-if(_errs97 === errors){
-if(data32.declared !== undefined){
-let data33 = data32.declared;
-const _errs98 = errors;
-if(true){
-if(isArray(data33)){
-if(data33.length > 1000){
-return refuse(validate20, instancePath+path28, 29);
-}
-else {
-var valid18 = true;
-const len3 = data33.length;
-for(let i3=0; i3<len3; i3++){
-let data34 = data33[i3];
+if(_errs99 === errors){
+if(data33.instance !== undefined){
+let data34 = data33.instance;
 const _errs100 = errors;
 if(true){
-if(isTable(data34)){
-let missing6;
-if((data34.name === undefined) && (missing6 = "name")){
-return refuse(validate20, instancePath+path29 + i3, lacking(missing6));
-}
-else {
-const _errs102 = errors;
-for(const key6 in data34){
-if(!(((key6 === "name") || (key6 === "version")) || (key6 === "absent"))){
-return refuse(validate20, instancePath+path29 + i3, 0);
-break;
-}
-}
-if(_errs102 === errors){
-if(data34.name !== undefined){
-let data35 = data34.name;
-const _errs103 = errors;
-if(true){
-if(isString(data35)){
-if(isLonger(data35, 250)){
-return refuse(validate20, instancePath+path29 + i3+path22, 30);
+if(isString(data34)){
+if(!pattern11.test(data34)){
+return refuse(validate20, instancePath+path28 + i3+path18, 22);
 }
 }
 else {
-return refuse(validate20, instancePath+path29 + i3+path22, 1);
-}
-}
-var valid19 = _errs103 === errors;
-}
-else {
-var valid19 = true;
-}
-if(valid19){
-if(data34.version !== undefined){
-let data36 = data34.version;
-const _errs105 = errors;
-if(true){
-if(isString(data36)){
-if(isLonger(data36, 200)){
-return refuse(validate20, instancePath+path29 + i3+path23, 25);
-}
-}
-else {
-return refuse(validate20, instancePath+path29 + i3+path23, 1);
-}
-}
-var valid19 = _errs105 === errors;
-}
-else {
-var valid19 = true;
-}
-if(valid19){
-if(data34.absent !== undefined){
-let data37 = data34.absent;
-const _errs107 = errors;
-if(typeof data37 !== "boolean"){
-return refuse(validate20, instancePath+path29 + i3+path30, 28);
-}
-if(true !== data37){
-return refuse(validate20, instancePath+path29 + i3+path30, 2);
-}
-var valid19 = _errs107 === errors;
-}
-else {
-var valid19 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path29 + i3, 18);
+return refuse(validate20, instancePath+path28 + i3+path18, 1);
 }
 }
 var valid18 = _errs100 === errors;
-if(!valid18){
+}
+else {
+var valid18 = true;
+}
+if(valid18){
+if(data33.catalog !== undefined){
+let data35 = data33.catalog;
+const _errs102 = errors;
+if(true){
+if(isString(data35)){
+if(!pattern5.test(data35)){
+return refuse(validate20, instancePath+path28 + i3+path19, 8);
+}
+}
+else {
+return refuse(validate20, instancePath+path28 + i3+path19, 1);
+}
+}
+var valid18 = _errs102 === errors;
+}
+else {
+var valid18 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path28 + i3, 18);
+}
+}
+var valid17 = _errs97 === errors;
+if(!valid17){
 break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path28, 14);
-}
-}
-var valid17 = _errs98 === errors;
-}
-else {
-var valid17 = true;
-}
-if(valid17){
-if(data32.planned !== undefined){
-let data38 = data32.planned;
-const _errs109 = errors;
-if(true){
-if(isArray(data38)){
-if(data38.length > 2500){
-return refuse(validate20, instancePath+path31, 31);
-}
-else {
-var valid20 = true;
-const len4 = data38.length;
-for(let i4=0; i4<len4; i4++){
-let data39 = data38[i4];
-const _errs111 = errors;
-if(true){
-if(isString(data39)){
-if(isLonger(data39, 500)){
-return refuse(validate20, instancePath+path32 + i4, 32);
-}
-}
-else {
-return refuse(validate20, instancePath+path32 + i4, 1);
-}
-}
-var valid20 = _errs111 === errors;
-if(!valid20){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path31, 14);
-}
-}
-var valid17 = _errs109 === errors;
-}
-else {
-var valid17 = true;
-}
-if(valid17){
-if(data32.exact !== undefined){
-let data40 = data32.exact;
-const _errs113 = errors;
-if(typeof data40 !== "boolean"){
-return refuse(validate20, instancePath+path33, 28);
-}
-if(true !== data40){
-return refuse(validate20, instancePath+path33, 2);
-}
-var valid17 = _errs113 === errors;
-}
-else {
-var valid17 = true;
-}
-if(valid17){
-if(data32.unknownFrom !== undefined){
-let data41 = data32.unknownFrom;
-const _errs115 = errors;
-if(!(isInteger(data41))){
-return refuse(validate20, instancePath+path34, 3);
-}
-if(errors === _errs115){
-if(isNumber(data41)){
-if(data41 > 9007199254740991 || isNaN(data41)){
-return refuse(validate20, instancePath+path34, 4);
-}
-else {
-if(data41 < 0 || isNaN(data41)){
-return refuse(validate20, instancePath+path34, 7);
-}
-}
-}
-}
-var valid17 = _errs115 === errors;
-}
-else {
-var valid17 = true;
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path27, 18);
+return refuse(validate20, instancePath+path27, 14);
 }
 }
 var valid14 = _errs95 === errors;
@@ -1134,49 +1005,156 @@ else {
 var valid14 = true;
 }
 if(valid14){
-if(data.exclusive !== undefined){
-let data42 = data.exclusive;
-const _errs117 = errors;
+if(data.packages !== undefined){
+let data36 = data.packages;
+const _errs104 = errors;
 if(true){
-if(isTable(data42)){
-let missing7;
-if(((data42.catalogs === undefined) && (missing7 = "catalogs")) || ((data42.removable === undefined) && (missing7 = "removable"))){
-return refuse(validate20, instancePath+path35, lacking(missing7));
+if(isTable(data36)){
+let missing6;
+if((data36.declared === undefined) && (missing6 = "declared")){
+return refuse(validate20, instancePath+path29, lacking(missing6));
 }
 else {
-const _errs119 = errors;
-for(const key7 in data42){
-if(!((key7 === "catalogs") || (key7 === "removable"))){
-return refuse(validate20, instancePath+path35, 0);
+const _errs106 = errors;
+for(const key6 in data36){
+if(!((((key6 === "declared") || (key6 === "planned")) || (key6 === "exact")) || (key6 === "unknownFrom"))){
+return refuse(validate20, instancePath+path29, 0);
 break;
 }
 }
-if(_errs119 === errors){
-if(data42.catalogs !== undefined){
-let data43 = data42.catalogs;
-const _errs120 = errors;
+if(_errs106 === errors){
+if(data36.declared !== undefined){
+let data37 = data36.declared;
+const _errs107 = errors;
 if(true){
-if(isArray(data43)){
-if(data43.length > 1000){
-return refuse(validate20, instancePath+path36, 29);
+if(isArray(data37)){
+if(data37.length > 1000){
+return refuse(validate20, instancePath+path30, 30);
+}
+else {
+var valid20 = true;
+const len4 = data37.length;
+for(let i4=0; i4<len4; i4++){
+let data38 = data37[i4];
+const _errs109 = errors;
+if(true){
+if(isTable(data38)){
+let missing7;
+if((data38.name === undefined) && (missing7 = "name")){
+return refuse(validate20, instancePath+path31 + i4, lacking(missing7));
+}
+else {
+const _errs111 = errors;
+for(const key7 in data38){
+if(!(((key7 === "name") || (key7 === "version")) || (key7 === "absent"))){
+return refuse(validate20, instancePath+path31 + i4, 0);
+break;
+}
+}
+if(_errs111 === errors){
+if(data38.name !== undefined){
+let data39 = data38.name;
+const _errs112 = errors;
+if(true){
+if(isString(data39)){
+if(isLonger(data39, 250)){
+return refuse(validate20, instancePath+path31 + i4+path22, 31);
+}
+}
+else {
+return refuse(validate20, instancePath+path31 + i4+path22, 1);
+}
+}
+var valid21 = _errs112 === errors;
+}
+else {
+var valid21 = true;
+}
+if(valid21){
+if(data38.version !== undefined){
+let data40 = data38.version;
+const _errs114 = errors;
+if(true){
+if(isString(data40)){
+if(isLonger(data40, 200)){
+return refuse(validate20, instancePath+path31 + i4+path23, 25);
+}
+}
+else {
+return refuse(validate20, instancePath+path31 + i4+path23, 1);
+}
+}
+var valid21 = _errs114 === errors;
+}
+else {
+var valid21 = true;
+}
+if(valid21){
+if(data38.absent !== undefined){
+let data41 = data38.absent;
+const _errs116 = errors;
+if(typeof data41 !== "boolean"){
+return refuse(validate20, instancePath+path31 + i4+path32, 28);
+}
+if(true !== data41){
+return refuse(validate20, instancePath+path31 + i4+path32, 2);
+}
+var valid21 = _errs116 === errors;
+}
+else {
+var valid21 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path31 + i4, 18);
+}
+}
+var valid20 = _errs109 === errors;
+if(!valid20){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path30, 14);
+}
+}
+var valid19 = _errs107 === errors;
+}
+else {
+var valid19 = true;
+}
+if(valid19){
+if(data36.planned !== undefined){
+let data42 = data36.planned;
+const _errs118 = errors;
+if(true){
+if(isArray(data42)){
+if(data42.length > 2500){
+return refuse(validate20, instancePath+path33, 32);
 }
 else {
 var valid22 = true;
-const len5 = data43.length;
+const len5 = data42.length;
 for(let i5=0; i5<len5; i5++){
-let data44 = data43[i5];
-const _errs122 = errors;
+let data43 = data42[i5];
+const _errs120 = errors;
 if(true){
-if(isString(data44)){
-if(!pattern5.test(data44)){
-return refuse(validate20, instancePath+path37 + i5, 8);
+if(isString(data43)){
+if(isLonger(data43, 500)){
+return refuse(validate20, instancePath+path34 + i5, 33);
 }
 }
 else {
-return refuse(validate20, instancePath+path37 + i5, 1);
+return refuse(validate20, instancePath+path34 + i5, 1);
 }
 }
-var valid22 = _errs122 === errors;
+var valid22 = _errs120 === errors;
 if(!valid22){
 break;
 }
@@ -1184,41 +1162,113 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path36, 14);
+return refuse(validate20, instancePath+path33, 14);
 }
 }
-var valid21 = _errs120 === errors;
+var valid19 = _errs118 === errors;
 }
 else {
-var valid21 = true;
+var valid19 = true;
 }
-if(valid21){
-if(data42.removable !== undefined){
-let data45 = data42.removable;
+if(valid19){
+if(data36.exact !== undefined){
+let data44 = data36.exact;
+const _errs122 = errors;
+if(typeof data44 !== "boolean"){
+return refuse(validate20, instancePath+path35, 28);
+}
+if(true !== data44){
+return refuse(validate20, instancePath+path35, 2);
+}
+var valid19 = _errs122 === errors;
+}
+else {
+var valid19 = true;
+}
+if(valid19){
+if(data36.unknownFrom !== undefined){
+let data45 = data36.unknownFrom;
 const _errs124 = errors;
-if(true){
-if(isArray(data45)){
-if(data45.length > 1000){
-return refuse(validate20, instancePath+path38, 29);
+if(!(isInteger(data45))){
+return refuse(validate20, instancePath+path36, 3);
+}
+if(errors === _errs124){
+if(isNumber(data45)){
+if(data45 > 9007199254740991 || isNaN(data45)){
+return refuse(validate20, instancePath+path36, 4);
 }
 else {
-var valid23 = true;
-const len6 = data45.length;
-for(let i6=0; i6<len6; i6++){
-let data46 = data45[i6];
+if(data45 < 0 || isNaN(data45)){
+return refuse(validate20, instancePath+path36, 7);
+}
+}
+}
+}
+var valid19 = _errs124 === errors;
+}
+else {
+var valid19 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path29, 18);
+}
+}
+var valid14 = _errs104 === errors;
+}
+else {
+var valid14 = true;
+}
+if(valid14){
+if(data.exclusive !== undefined){
+let data46 = data.exclusive;
 const _errs126 = errors;
 if(true){
-if(isString(data46)){
-if(isLonger(data46, 4096)){
-return refuse(validate20, instancePath+path39 + i6, 33);
+if(isTable(data46)){
+let missing8;
+if(((data46.catalogs === undefined) && (missing8 = "catalogs")) || ((data46.removable === undefined) && (missing8 = "removable"))){
+return refuse(validate20, instancePath+path37, lacking(missing8));
+}
+else {
+const _errs128 = errors;
+for(const key8 in data46){
+if(!((key8 === "catalogs") || (key8 === "removable"))){
+return refuse(validate20, instancePath+path37, 0);
+break;
+}
+}
+if(_errs128 === errors){
+if(data46.catalogs !== undefined){
+let data47 = data46.catalogs;
+const _errs129 = errors;
+if(true){
+if(isArray(data47)){
+if(data47.length > 1000){
+return refuse(validate20, instancePath+path38, 30);
+}
+else {
+var valid24 = true;
+const len6 = data47.length;
+for(let i6=0; i6<len6; i6++){
+let data48 = data47[i6];
+const _errs131 = errors;
+if(true){
+if(isString(data48)){
+if(!pattern5.test(data48)){
+return refuse(validate20, instancePath+path39 + i6, 8);
 }
 }
 else {
 return refuse(validate20, instancePath+path39 + i6, 1);
 }
 }
-var valid23 = _errs126 === errors;
-if(!valid23){
+var valid24 = _errs131 === errors;
+if(!valid24){
 break;
 }
 }
@@ -1228,23 +1278,65 @@ else {
 return refuse(validate20, instancePath+path38, 14);
 }
 }
-var valid21 = _errs124 === errors;
+var valid23 = _errs129 === errors;
 }
 else {
-var valid21 = true;
+var valid23 = true;
+}
+if(valid23){
+if(data46.removable !== undefined){
+let data49 = data46.removable;
+const _errs133 = errors;
+if(true){
+if(isArray(data49)){
+if(data49.length > 1000){
+return refuse(validate20, instancePath+path40, 30);
+}
+else {
+var valid25 = true;
+const len7 = data49.length;
+for(let i7=0; i7<len7; i7++){
+let data50 = data49[i7];
+const _errs135 = errors;
+if(true){
+if(isString(data50)){
+if(isLonger(data50, 4096)){
+return refuse(validate20, instancePath+path41 + i7, 34);
+}
+}
+else {
+return refuse(validate20, instancePath+path41 + i7, 1);
+}
+}
+var valid25 = _errs135 === errors;
+if(!valid25){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path40, 14);
+}
+}
+var valid23 = _errs133 === errors;
+}
+else {
+var valid23 = true;
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path35, 18);
+return refuse(validate20, instancePath+path37, 18);
 }
 }
-var valid14 = _errs117 === errors;
+var valid14 = _errs126 === errors;
 }
 else {
 var valid14 = true;
+}
 }
 }
 }
@@ -1267,120 +1359,48 @@ props0 = true;
 }
 }
 else if(tag0 === "apply"){
-const _errs128 = errors;
+const _errs137 = errors;
 if(true){
 if(isTable(data)){
-let missing8;
-if(((((((data.type === undefined) && (missing8 = "type")) || ((data.assignment === undefined) && (missing8 = "assignment"))) || ((data.catalog === undefined) && (missing8 = "catalog"))) || ((data.sealed === undefined) && (missing8 = "sealed"))) || ((data.term === undefined) && (missing8 = "term"))) || ((data.notAfter === undefined) && (missing8 = "notAfter"))){
-return refuse(validate20, instancePath, lacking(missing8));
+let missing9;
+if(((((((data.type === undefined) && (missing9 = "type")) || ((data.assignment === undefined) && (missing9 = "assignment"))) || ((data.catalog === undefined) && (missing9 = "catalog"))) || ((data.sealed === undefined) && (missing9 = "sealed"))) || ((data.term === undefined) && (missing9 = "term"))) || ((data.notAfter === undefined) && (missing9 = "notAfter"))){
+return refuse(validate20, instancePath, lacking(missing9));
 }
 else {
-const _errs130 = errors;
-for(const key8 in data){
-if(!(func1.call(schema31.oneOf[4].properties, key8))){
+const _errs139 = errors;
+for(const key9 in data){
+if(!(func1.call(schema31.oneOf[4].properties, key9))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs130 === errors){
+if(_errs139 === errors){
 if(data.type !== undefined){
-let data47 = data.type;
-const _errs131 = errors;
-if(!isString(data47)){
+let data51 = data.type;
+const _errs140 = errors;
+if(!isString(data51)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("apply" !== data47){
+if("apply" !== data51){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid25 = _errs131 === errors;
+var valid27 = _errs140 === errors;
 }
 else {
-var valid25 = true;
+var valid27 = true;
 }
-if(valid25){
+if(valid27){
 if(data.assignment !== undefined){
-let data48 = data.assignment;
-const _errs133 = errors;
-if(true){
-if(isString(data48)){
-if(!pattern17.test(data48)){
-return refuse(validate20, instancePath+path40, 34);
-}
-}
-else {
-return refuse(validate20, instancePath+path40, 1);
-}
-}
-var valid25 = _errs133 === errors;
-}
-else {
-var valid25 = true;
-}
-if(valid25){
-if(data.catalog !== undefined){
-let data49 = data.catalog;
-const _errs135 = errors;
-if(true){
-if(isString(data49)){
-if(!pattern5.test(data49)){
-return refuse(validate20, instancePath+path19, 8);
-}
-}
-else {
-return refuse(validate20, instancePath+path19, 1);
-}
-}
-var valid25 = _errs135 === errors;
-}
-else {
-var valid25 = true;
-}
-if(valid25){
-if(data.sealed !== undefined){
-let data50 = data.sealed;
-const _errs137 = errors;
-if(true){
-if(isArray(data50)){
-if(data50.length > 200){
-return refuse(validate20, instancePath+path20, 23);
-}
-else {
-var valid26 = true;
-const len7 = data50.length;
-for(let i7=0; i7<len7; i7++){
-let data51 = data50[i7];
-const _errs139 = errors;
-if(true){
-if(isTable(data51)){
-let missing9;
-if((((data51.name === undefined) && (missing9 = "name")) || ((data51.version === undefined) && (missing9 = "version"))) || ((data51.box === undefined) && (missing9 = "box"))){
-return refuse(validate20, instancePath+path21 + i7, lacking(missing9));
-}
-else {
-const _errs141 = errors;
-for(const key9 in data51){
-if(!(((key9 === "name") || (key9 === "version")) || (key9 === "box"))){
-return refuse(validate20, instancePath+path21 + i7, 0);
-break;
-}
-}
-if(_errs141 === errors){
-if(data51.name !== undefined){
-let data52 = data51.name;
+let data52 = data.assignment;
 const _errs142 = errors;
 if(true){
 if(isString(data52)){
-if(!pattern13.test(data52)){
-return refuse(validate20, instancePath+path21 + i7+path22, 24);
-}
-else {
-if(isLonger(data52, 200)){
-return refuse(validate20, instancePath+path21 + i7+path22, 25);
-}
+if(!pattern19.test(data52)){
+return refuse(validate20, instancePath+path42, 35);
 }
 }
 else {
-return refuse(validate20, instancePath+path21 + i7+path22, 1);
+return refuse(validate20, instancePath+path42, 1);
 }
 }
 var valid27 = _errs142 === errors;
@@ -1389,22 +1409,17 @@ else {
 var valid27 = true;
 }
 if(valid27){
-if(data51.version !== undefined){
-let data53 = data51.version;
+if(data.catalog !== undefined){
+let data53 = data.catalog;
 const _errs144 = errors;
-if(!(isInteger(data53))){
-return refuse(validate20, instancePath+path21 + i7+path23, 3);
+if(true){
+if(isString(data53)){
+if(!pattern5.test(data53)){
+return refuse(validate20, instancePath+path19, 8);
 }
-if(errors === _errs144){
-if(isNumber(data53)){
-if(data53 > 9007199254740991 || isNaN(data53)){
-return refuse(validate20, instancePath+path21 + i7+path23, 4);
 }
 else {
-if(data53 < 1 || isNaN(data53)){
-return refuse(validate20, instancePath+path21 + i7+path23, 5);
-}
-}
+return refuse(validate20, instancePath+path19, 1);
 }
 }
 var valid27 = _errs144 === errors;
@@ -1413,42 +1428,119 @@ else {
 var valid27 = true;
 }
 if(valid27){
-if(data51.box !== undefined){
-let data54 = data51.box;
+if(data.sealed !== undefined){
+let data54 = data.sealed;
 const _errs146 = errors;
 if(true){
-if(errors === _errs146){
-if(isString(data54)){
-if(!pattern14.test(data54)){
-return refuse(validate20, instancePath+path21 + i7+path24, 26);
+if(isArray(data54)){
+if(data54.length > 200){
+return refuse(validate20, instancePath+path20, 23);
 }
 else {
-if(isLonger(data54, 65536)){
-return refuse(validate20, instancePath+path21 + i7+path24, 27);
+var valid28 = true;
+const len8 = data54.length;
+for(let i8=0; i8<len8; i8++){
+let data55 = data54[i8];
+const _errs148 = errors;
+if(true){
+if(isTable(data55)){
+let missing10;
+if((((data55.name === undefined) && (missing10 = "name")) || ((data55.version === undefined) && (missing10 = "version"))) || ((data55.box === undefined) && (missing10 = "box"))){
+return refuse(validate20, instancePath+path21 + i8, lacking(missing10));
+}
+else {
+const _errs150 = errors;
+for(const key10 in data55){
+if(!(((key10 === "name") || (key10 === "version")) || (key10 === "box"))){
+return refuse(validate20, instancePath+path21 + i8, 0);
+break;
+}
+}
+if(_errs150 === errors){
+if(data55.name !== undefined){
+let data56 = data55.name;
+const _errs151 = errors;
+if(true){
+if(isString(data56)){
+if(!pattern13.test(data56)){
+return refuse(validate20, instancePath+path21 + i8+path22, 24);
+}
+else {
+if(isLonger(data56, 200)){
+return refuse(validate20, instancePath+path21 + i8+path22, 25);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path21 + i7+path24, 1);
+return refuse(validate20, instancePath+path21 + i8+path22, 1);
 }
 }
-}
-var valid27 = _errs146 === errors;
-}
-else {
-var valid27 = true;
-}
-}
-}
-}
-}
+var valid29 = _errs151 === errors;
 }
 else {
-return refuse(validate20, instancePath+path21 + i7, 18);
+var valid29 = true;
+}
+if(valid29){
+if(data55.version !== undefined){
+let data57 = data55.version;
+const _errs153 = errors;
+if(!(isInteger(data57))){
+return refuse(validate20, instancePath+path21 + i8+path23, 3);
+}
+if(errors === _errs153){
+if(isNumber(data57)){
+if(data57 > 9007199254740991 || isNaN(data57)){
+return refuse(validate20, instancePath+path21 + i8+path23, 4);
+}
+else {
+if(data57 < 1 || isNaN(data57)){
+return refuse(validate20, instancePath+path21 + i8+path23, 5);
 }
 }
-var valid26 = _errs139 === errors;
-if(!valid26){
+}
+}
+var valid29 = _errs153 === errors;
+}
+else {
+var valid29 = true;
+}
+if(valid29){
+if(data55.box !== undefined){
+let data58 = data55.box;
+const _errs155 = errors;
+if(true){
+if(errors === _errs155){
+if(isString(data58)){
+if(!pattern14.test(data58)){
+return refuse(validate20, instancePath+path21 + i8+path24, 26);
+}
+else {
+if(isLonger(data58, 65536)){
+return refuse(validate20, instancePath+path21 + i8+path24, 27);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path21 + i8+path24, 1);
+}
+}
+}
+var valid29 = _errs155 === errors;
+}
+else {
+var valid29 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path21 + i8, 18);
+}
+}
+var valid28 = _errs148 === errors;
+if(!valid28){
 break;
 }
 }
@@ -1458,164 +1550,73 @@ else {
 return refuse(validate20, instancePath+path20, 14);
 }
 }
-var valid25 = _errs137 === errors;
+var valid27 = _errs146 === errors;
 }
 else {
-var valid25 = true;
+var valid27 = true;
 }
-if(valid25){
+if(valid27){
 if(data.term !== undefined){
-let data55 = data.term;
-const _errs148 = errors;
-if(!(isInteger(data55))){
+let data59 = data.term;
+const _errs157 = errors;
+if(!(isInteger(data59))){
 return refuse(validate20, instancePath+path8, 3);
 }
-if(errors === _errs148){
-if(isNumber(data55)){
-if(data55 > 9007199254740991 || isNaN(data55)){
+if(errors === _errs157){
+if(isNumber(data59)){
+if(data59 > 9007199254740991 || isNaN(data59)){
 return refuse(validate20, instancePath+path8, 4);
 }
 else {
-if(data55 < 0 || isNaN(data55)){
+if(data59 < 0 || isNaN(data59)){
 return refuse(validate20, instancePath+path8, 7);
 }
 }
 }
 }
-var valid25 = _errs148 === errors;
+var valid27 = _errs157 === errors;
 }
 else {
-var valid25 = true;
+var valid27 = true;
 }
-if(valid25){
+if(valid27){
 if(data.notAfter !== undefined){
-let data56 = data.notAfter;
-const _errs150 = errors;
-if(!(isNumber(data56))){
+let data60 = data.notAfter;
+const _errs159 = errors;
+if(!(isNumber(data60))){
 return refuse(validate20, instancePath+"/notAfter", 17);
 }
-var valid25 = _errs150 === errors;
+var valid27 = _errs159 === errors;
 }
 else {
-var valid25 = true;
+var valid27 = true;
 }
-if(valid25){
+if(valid27){
 if(data.preparation !== undefined){
-let data57 = data.preparation;
-const _errs152 = errors;
+let data61 = data.preparation;
+const _errs161 = errors;
 if(true){
-if(isTable(data57)){
-let missing10;
-if(((data57.packages === undefined) && (missing10 = "packages")) || ((data57.resources === undefined) && (missing10 = "resources"))){
-return refuse(validate20, instancePath+path41, lacking(missing10));
-}
-else {
-const _errs154 = errors;
-for(const key10 in data57){
-if(!(((key10 === "packages") || (key10 === "resources")) || (key10 === "installs"))){
-return refuse(validate20, instancePath+path41, 0);
-break;
-}
-}
-if(_errs154 === errors){
-if(data57.packages !== undefined){
-let data58 = data57.packages;
-const _errs155 = errors;
-if(true){
-if(isArray(data58)){
-if(data58.length > 1500){
-return refuse(validate20, instancePath+path42, 35);
-}
-else {
-var valid29 = true;
-const len8 = data58.length;
-for(let i8=0; i8<len8; i8++){
-let data59 = data58[i8];
-const _errs157 = errors;
-if(true){
-if(isTable(data59)){
+if(isTable(data61)){
 let missing11;
-if((data59.name === undefined) && (missing11 = "name")){
-return refuse(validate20, instancePath+path43 + i8, lacking(missing11));
+if(((data61.packages === undefined) && (missing11 = "packages")) || ((data61.resources === undefined) && (missing11 = "resources"))){
+return refuse(validate20, instancePath+path43, lacking(missing11));
 }
 else {
-const _errs159 = errors;
-for(const key11 in data59){
-if(!((key11 === "name") || (key11 === "version"))){
-return refuse(validate20, instancePath+path43 + i8, 0);
+const _errs163 = errors;
+for(const key11 in data61){
+if(!(((key11 === "packages") || (key11 === "resources")) || (key11 === "installs"))){
+return refuse(validate20, instancePath+path43, 0);
 break;
 }
 }
-if(_errs159 === errors){
-if(data59.name !== undefined){
-let data60 = data59.name;
-const _errs160 = errors;
-if(true){
-if(isString(data60)){
-if(isLonger(data60, 250)){
-return refuse(validate20, instancePath+path43 + i8+path22, 30);
-}
-}
-else {
-return refuse(validate20, instancePath+path43 + i8+path22, 1);
-}
-}
-var valid30 = _errs160 === errors;
-}
-else {
-var valid30 = true;
-}
-if(valid30){
-if(data59.version !== undefined){
-let data61 = data59.version;
-const _errs162 = errors;
-if(true){
-if(isString(data61)){
-if(isLonger(data61, 200)){
-return refuse(validate20, instancePath+path43 + i8+path23, 25);
-}
-}
-else {
-return refuse(validate20, instancePath+path43 + i8+path23, 1);
-}
-}
-var valid30 = _errs162 === errors;
-}
-else {
-var valid30 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path43 + i8, 18);
-}
-}
-var valid29 = _errs157 === errors;
-if(!valid29){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path42, 14);
-}
-}
-var valid28 = _errs155 === errors;
-}
-else {
-var valid28 = true;
-}
-if(valid28){
-if(data57.resources !== undefined){
-let data62 = data57.resources;
+if(_errs163 === errors){
+if(data61.packages !== undefined){
+let data62 = data61.packages;
 const _errs164 = errors;
 if(true){
 if(isArray(data62)){
 if(data62.length > 1500){
-return refuse(validate20, instancePath+path44, 35);
+return refuse(validate20, instancePath+path44, 36);
 }
 else {
 var valid31 = true;
@@ -1623,19 +1624,64 @@ const len9 = data62.length;
 for(let i9=0; i9<len9; i9++){
 let data63 = data62[i9];
 const _errs166 = errors;
-if(!(isInteger(data63))){
-return refuse(validate20, instancePath+path45 + i9, 3);
-}
-if(errors === _errs166){
-if(isNumber(data63)){
-if(data63 > 9007199254740991 || isNaN(data63)){
-return refuse(validate20, instancePath+path45 + i9, 4);
+if(true){
+if(isTable(data63)){
+let missing12;
+if((data63.name === undefined) && (missing12 = "name")){
+return refuse(validate20, instancePath+path45 + i9, lacking(missing12));
 }
 else {
-if(data63 < 0 || isNaN(data63)){
-return refuse(validate20, instancePath+path45 + i9, 7);
+const _errs168 = errors;
+for(const key12 in data63){
+if(!((key12 === "name") || (key12 === "version"))){
+return refuse(validate20, instancePath+path45 + i9, 0);
+break;
 }
 }
+if(_errs168 === errors){
+if(data63.name !== undefined){
+let data64 = data63.name;
+const _errs169 = errors;
+if(true){
+if(isString(data64)){
+if(isLonger(data64, 250)){
+return refuse(validate20, instancePath+path45 + i9+path22, 31);
+}
+}
+else {
+return refuse(validate20, instancePath+path45 + i9+path22, 1);
+}
+}
+var valid32 = _errs169 === errors;
+}
+else {
+var valid32 = true;
+}
+if(valid32){
+if(data63.version !== undefined){
+let data65 = data63.version;
+const _errs171 = errors;
+if(true){
+if(isString(data65)){
+if(isLonger(data65, 200)){
+return refuse(validate20, instancePath+path45 + i9+path23, 25);
+}
+}
+else {
+return refuse(validate20, instancePath+path45 + i9+path23, 1);
+}
+}
+var valid32 = _errs171 === errors;
+}
+else {
+var valid32 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path45 + i9, 18);
 }
 }
 var valid31 = _errs166 === errors;
@@ -1649,119 +1695,98 @@ else {
 return refuse(validate20, instancePath+path44, 14);
 }
 }
-var valid28 = _errs164 === errors;
+var valid30 = _errs164 === errors;
 }
 else {
-var valid28 = true;
+var valid30 = true;
 }
-if(valid28){
-if(data57.installs !== undefined){
-let data64 = data57.installs;
-const _errs168 = errors;
+if(valid30){
+if(data61.resources !== undefined){
+let data66 = data61.resources;
+const _errs173 = errors;
 if(true){
-if(isArray(data64)){
-if(data64.length > 16){
+if(isArray(data66)){
+if(data66.length > 1500){
 return refuse(validate20, instancePath+path46, 36);
 }
 else {
-var valid32 = true;
-const len10 = data64.length;
+var valid33 = true;
+const len10 = data66.length;
 for(let i10=0; i10<len10; i10++){
-let data65 = data64[i10];
-const _errs170 = errors;
-if(true){
-if(isTable(data65)){
-let missing12;
-if(((data65.assignment === undefined) && (missing12 = "assignment")) || ((data65.packages === undefined) && (missing12 = "packages"))){
-return refuse(validate20, instancePath+path47 + i10, lacking(missing12));
+let data67 = data66[i10];
+const _errs175 = errors;
+if(!(isInteger(data67))){
+return refuse(validate20, instancePath+path47 + i10, 3);
+}
+if(errors === _errs175){
+if(isNumber(data67)){
+if(data67 > 9007199254740991 || isNaN(data67)){
+return refuse(validate20, instancePath+path47 + i10, 4);
 }
 else {
-const _errs172 = errors;
-for(const key12 in data65){
-if(!((key12 === "assignment") || (key12 === "packages"))){
-return refuse(validate20, instancePath+path47 + i10, 0);
+if(data67 < 0 || isNaN(data67)){
+return refuse(validate20, instancePath+path47 + i10, 7);
+}
+}
+}
+}
+var valid33 = _errs175 === errors;
+if(!valid33){
 break;
 }
 }
-if(_errs172 === errors){
-if(data65.assignment !== undefined){
-let data66 = data65.assignment;
-const _errs173 = errors;
-if(true){
-if(isString(data66)){
-if(!pattern17.test(data66)){
-return refuse(validate20, instancePath+path47 + i10+path40, 34);
 }
 }
 else {
-return refuse(validate20, instancePath+path47 + i10+path40, 1);
+return refuse(validate20, instancePath+path46, 14);
 }
 }
-var valid33 = _errs173 === errors;
+var valid30 = _errs173 === errors;
 }
 else {
-var valid33 = true;
+var valid30 = true;
 }
-if(valid33){
-if(data65.packages !== undefined){
-let data67 = data65.packages;
-const _errs175 = errors;
+if(valid30){
+if(data61.installs !== undefined){
+let data68 = data61.installs;
+const _errs177 = errors;
 if(true){
-if(isArray(data67)){
-if(data67.length > 500){
-return refuse(validate20, instancePath+path47 + i10+path27, 37);
+if(isArray(data68)){
+if(data68.length > 16){
+return refuse(validate20, instancePath+path48, 37);
 }
 else {
 var valid34 = true;
-const len11 = data67.length;
+const len11 = data68.length;
 for(let i11=0; i11<len11; i11++){
-let data68 = data67[i11];
-const _errs177 = errors;
+let data69 = data68[i11];
+const _errs179 = errors;
 if(true){
-if(isTable(data68)){
+if(isTable(data69)){
 let missing13;
-if((((data68.name === undefined) && (missing13 = "name")) || ((data68.version === undefined) && (missing13 = "version"))) || ((data68.start === undefined) && (missing13 = "start"))){
-return refuse(validate20, instancePath+path47 + i10+path48 + i11, lacking(missing13));
+if(((data69.assignment === undefined) && (missing13 = "assignment")) || ((data69.packages === undefined) && (missing13 = "packages"))){
+return refuse(validate20, instancePath+path49 + i11, lacking(missing13));
 }
 else {
-const _errs179 = errors;
-for(const key13 in data68){
-if(!(((key13 === "name") || (key13 === "version")) || (key13 === "start"))){
-return refuse(validate20, instancePath+path47 + i10+path48 + i11, 0);
+const _errs181 = errors;
+for(const key13 in data69){
+if(!((key13 === "assignment") || (key13 === "packages"))){
+return refuse(validate20, instancePath+path49 + i11, 0);
 break;
 }
 }
-if(_errs179 === errors){
-if(data68.name !== undefined){
-let data69 = data68.name;
-const _errs180 = errors;
-if(true){
-if(isString(data69)){
-if(isLonger(data69, 250)){
-return refuse(validate20, instancePath+path47 + i10+path48 + i11+path22, 30);
-}
-}
-else {
-return refuse(validate20, instancePath+path47 + i10+path48 + i11+path22, 1);
-}
-}
-var valid35 = _errs180 === errors;
-}
-else {
-var valid35 = true;
-}
-if(valid35){
-if(data68.version !== undefined){
-let data70 = data68.version;
+if(_errs181 === errors){
+if(data69.assignment !== undefined){
+let data70 = data69.assignment;
 const _errs182 = errors;
 if(true){
 if(isString(data70)){
-if(isLonger(data70, 200)){
-return refuse(validate20, instancePath+path47 + i10+path48 + i11+path23, 25);
+if(!pattern19.test(data70)){
+return refuse(validate20, instancePath+path49 + i11+path42, 35);
 }
 }
 else {
-return refuse(validate20, instancePath+path47 + i10+path48 + i11+path23, 1);
+return refuse(validate20, instancePath+path49 + i11+path42, 1);
 }
 }
 var valid35 = _errs182 === errors;
@@ -1770,10 +1795,102 @@ else {
 var valid35 = true;
 }
 if(valid35){
-if(data68.start !== undefined){
+if(data69.packages !== undefined){
+let data71 = data69.packages;
 const _errs184 = errors;
-if(typeof data68.start !== "boolean"){
-return refuse(validate20, instancePath+path47 + i10+path48 + i11+path49, 28);
+if(true){
+if(isArray(data71)){
+if(data71.length > 500){
+return refuse(validate20, instancePath+path49 + i11+path29, 29);
+}
+else {
+var valid36 = true;
+const len12 = data71.length;
+for(let i12=0; i12<len12; i12++){
+let data72 = data71[i12];
+const _errs186 = errors;
+if(true){
+if(isTable(data72)){
+let missing14;
+if((((data72.name === undefined) && (missing14 = "name")) || ((data72.version === undefined) && (missing14 = "version"))) || ((data72.start === undefined) && (missing14 = "start"))){
+return refuse(validate20, instancePath+path49 + i11+path50 + i12, lacking(missing14));
+}
+else {
+const _errs188 = errors;
+for(const key14 in data72){
+if(!(((key14 === "name") || (key14 === "version")) || (key14 === "start"))){
+return refuse(validate20, instancePath+path49 + i11+path50 + i12, 0);
+break;
+}
+}
+if(_errs188 === errors){
+if(data72.name !== undefined){
+let data73 = data72.name;
+const _errs189 = errors;
+if(true){
+if(isString(data73)){
+if(isLonger(data73, 250)){
+return refuse(validate20, instancePath+path49 + i11+path50 + i12+path22, 31);
+}
+}
+else {
+return refuse(validate20, instancePath+path49 + i11+path50 + i12+path22, 1);
+}
+}
+var valid37 = _errs189 === errors;
+}
+else {
+var valid37 = true;
+}
+if(valid37){
+if(data72.version !== undefined){
+let data74 = data72.version;
+const _errs191 = errors;
+if(true){
+if(isString(data74)){
+if(isLonger(data74, 200)){
+return refuse(validate20, instancePath+path49 + i11+path50 + i12+path23, 25);
+}
+}
+else {
+return refuse(validate20, instancePath+path49 + i11+path50 + i12+path23, 1);
+}
+}
+var valid37 = _errs191 === errors;
+}
+else {
+var valid37 = true;
+}
+if(valid37){
+if(data72.start !== undefined){
+const _errs193 = errors;
+if(typeof data72.start !== "boolean"){
+return refuse(validate20, instancePath+path49 + i11+path50 + i12+path51, 28);
+}
+var valid37 = _errs193 === errors;
+}
+else {
+var valid37 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path49 + i11+path50 + i12, 18);
+}
+}
+var valid36 = _errs186 === errors;
+if(!valid36){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path49 + i11+path29, 14);
+}
 }
 var valid35 = _errs184 === errors;
 }
@@ -1784,12 +1901,11 @@ var valid35 = true;
 }
 }
 }
-}
 else {
-return refuse(validate20, instancePath+path47 + i10+path48 + i11, 18);
+return refuse(validate20, instancePath+path49 + i11, 18);
 }
 }
-var valid34 = _errs177 === errors;
+var valid34 = _errs179 === errors;
 if(!valid34){
 break;
 }
@@ -1797,37 +1913,13 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path47 + i10+path27, 14);
+return refuse(validate20, instancePath+path48, 14);
 }
 }
-var valid33 = _errs175 === errors;
-}
-else {
-var valid33 = true;
-}
-}
-}
-}
+var valid30 = _errs177 === errors;
 }
 else {
-return refuse(validate20, instancePath+path47 + i10, 18);
-}
-}
-var valid32 = _errs170 === errors;
-if(!valid32){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path46, 14);
-}
-}
-var valid28 = _errs168 === errors;
-}
-else {
-var valid28 = true;
+var valid30 = true;
 }
 }
 }
@@ -1835,165 +1927,124 @@ var valid28 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path41, 18);
+return refuse(validate20, instancePath+path43, 18);
 }
 }
-var valid25 = _errs152 === errors;
+var valid27 = _errs161 === errors;
 }
 else {
-var valid25 = true;
+var valid27 = true;
 }
-if(valid25){
+if(valid27){
 if(data.packages !== undefined){
-let data72 = data.packages;
-const _errs186 = errors;
+let data76 = data.packages;
+const _errs195 = errors;
 if(true){
-if(isTable(data72)){
-let missing14;
-if((data72.declared === undefined) && (missing14 = "declared")){
-return refuse(validate20, instancePath+path27, lacking(missing14));
-}
-else {
-const _errs188 = errors;
-for(const key14 in data72){
-if(!((((key14 === "declared") || (key14 === "planned")) || (key14 === "exact")) || (key14 === "unknownFrom"))){
-return refuse(validate20, instancePath+path27, 0);
-break;
-}
-}
-if(_errs188 === errors){
-if(data72.declared !== undefined){
-let data73 = data72.declared;
-const _errs189 = errors;
-if(true){
-if(isArray(data73)){
-if(data73.length > 1000){
-return refuse(validate20, instancePath+path28, 29);
-}
-else {
-var valid37 = true;
-const len12 = data73.length;
-for(let i12=0; i12<len12; i12++){
-let data74 = data73[i12];
-const _errs191 = errors;
-if(true){
-if(isTable(data74)){
+if(isTable(data76)){
 let missing15;
-if((data74.name === undefined) && (missing15 = "name")){
-return refuse(validate20, instancePath+path29 + i12, lacking(missing15));
+if((data76.declared === undefined) && (missing15 = "declared")){
+return refuse(validate20, instancePath+path29, lacking(missing15));
 }
 else {
-const _errs193 = errors;
-for(const key15 in data74){
-if(!(((key15 === "name") || (key15 === "version")) || (key15 === "absent"))){
-return refuse(validate20, instancePath+path29 + i12, 0);
+const _errs197 = errors;
+for(const key15 in data76){
+if(!((((key15 === "declared") || (key15 === "planned")) || (key15 === "exact")) || (key15 === "unknownFrom"))){
+return refuse(validate20, instancePath+path29, 0);
 break;
 }
 }
-if(_errs193 === errors){
-if(data74.name !== undefined){
-let data75 = data74.name;
-const _errs194 = errors;
-if(true){
-if(isString(data75)){
-if(isLonger(data75, 250)){
-return refuse(validate20, instancePath+path29 + i12+path22, 30);
-}
-}
-else {
-return refuse(validate20, instancePath+path29 + i12+path22, 1);
-}
-}
-var valid38 = _errs194 === errors;
-}
-else {
-var valid38 = true;
-}
-if(valid38){
-if(data74.version !== undefined){
-let data76 = data74.version;
-const _errs196 = errors;
-if(true){
-if(isString(data76)){
-if(isLonger(data76, 200)){
-return refuse(validate20, instancePath+path29 + i12+path23, 25);
-}
-}
-else {
-return refuse(validate20, instancePath+path29 + i12+path23, 1);
-}
-}
-var valid38 = _errs196 === errors;
-}
-else {
-var valid38 = true;
-}
-if(valid38){
-if(data74.absent !== undefined){
-let data77 = data74.absent;
+if(_errs197 === errors){
+if(data76.declared !== undefined){
+let data77 = data76.declared;
 const _errs198 = errors;
-if(typeof data77 !== "boolean"){
-return refuse(validate20, instancePath+path29 + i12+path30, 28);
-}
-if(true !== data77){
-return refuse(validate20, instancePath+path29 + i12+path30, 2);
-}
-var valid38 = _errs198 === errors;
-}
-else {
-var valid38 = true;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path29 + i12, 18);
-}
-}
-var valid37 = _errs191 === errors;
-if(!valid37){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path28, 14);
-}
-}
-var valid36 = _errs189 === errors;
-}
-else {
-var valid36 = true;
-}
-if(valid36){
-if(data72.planned !== undefined){
-let data78 = data72.planned;
-const _errs200 = errors;
 if(true){
-if(isArray(data78)){
-if(data78.length > 2500){
-return refuse(validate20, instancePath+path31, 31);
+if(isArray(data77)){
+if(data77.length > 1000){
+return refuse(validate20, instancePath+path30, 30);
 }
 else {
 var valid39 = true;
-const len13 = data78.length;
+const len13 = data77.length;
 for(let i13=0; i13<len13; i13++){
-let data79 = data78[i13];
+let data78 = data77[i13];
+const _errs200 = errors;
+if(true){
+if(isTable(data78)){
+let missing16;
+if((data78.name === undefined) && (missing16 = "name")){
+return refuse(validate20, instancePath+path31 + i13, lacking(missing16));
+}
+else {
 const _errs202 = errors;
+for(const key16 in data78){
+if(!(((key16 === "name") || (key16 === "version")) || (key16 === "absent"))){
+return refuse(validate20, instancePath+path31 + i13, 0);
+break;
+}
+}
+if(_errs202 === errors){
+if(data78.name !== undefined){
+let data79 = data78.name;
+const _errs203 = errors;
 if(true){
 if(isString(data79)){
-if(isLonger(data79, 500)){
-return refuse(validate20, instancePath+path32 + i13, 32);
+if(isLonger(data79, 250)){
+return refuse(validate20, instancePath+path31 + i13+path22, 31);
 }
 }
 else {
-return refuse(validate20, instancePath+path32 + i13, 1);
+return refuse(validate20, instancePath+path31 + i13+path22, 1);
 }
 }
-var valid39 = _errs202 === errors;
+var valid40 = _errs203 === errors;
+}
+else {
+var valid40 = true;
+}
+if(valid40){
+if(data78.version !== undefined){
+let data80 = data78.version;
+const _errs205 = errors;
+if(true){
+if(isString(data80)){
+if(isLonger(data80, 200)){
+return refuse(validate20, instancePath+path31 + i13+path23, 25);
+}
+}
+else {
+return refuse(validate20, instancePath+path31 + i13+path23, 1);
+}
+}
+var valid40 = _errs205 === errors;
+}
+else {
+var valid40 = true;
+}
+if(valid40){
+if(data78.absent !== undefined){
+let data81 = data78.absent;
+const _errs207 = errors;
+if(typeof data81 !== "boolean"){
+return refuse(validate20, instancePath+path31 + i13+path32, 28);
+}
+if(true !== data81){
+return refuse(validate20, instancePath+path31 + i13+path32, 2);
+}
+var valid40 = _errs207 === errors;
+}
+else {
+var valid40 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path31 + i13, 18);
+}
+}
+var valid39 = _errs200 === errors;
 if(!valid39){
 break;
 }
@@ -2001,112 +2052,40 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path31, 14);
+return refuse(validate20, instancePath+path30, 14);
 }
 }
-var valid36 = _errs200 === errors;
-}
-else {
-var valid36 = true;
-}
-if(valid36){
-if(data72.exact !== undefined){
-let data80 = data72.exact;
-const _errs204 = errors;
-if(typeof data80 !== "boolean"){
-return refuse(validate20, instancePath+path33, 28);
-}
-if(true !== data80){
-return refuse(validate20, instancePath+path33, 2);
-}
-var valid36 = _errs204 === errors;
+var valid38 = _errs198 === errors;
 }
 else {
-var valid36 = true;
+var valid38 = true;
 }
-if(valid36){
-if(data72.unknownFrom !== undefined){
-let data81 = data72.unknownFrom;
-const _errs206 = errors;
-if(!(isInteger(data81))){
-return refuse(validate20, instancePath+path34, 3);
-}
-if(errors === _errs206){
-if(isNumber(data81)){
-if(data81 > 9007199254740991 || isNaN(data81)){
-return refuse(validate20, instancePath+path34, 4);
-}
-else {
-if(data81 < 0 || isNaN(data81)){
-return refuse(validate20, instancePath+path34, 7);
-}
-}
-}
-}
-var valid36 = _errs206 === errors;
-}
-else {
-var valid36 = true;
-}
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path27, 18);
-}
-}
-var valid25 = _errs186 === errors;
-}
-else {
-var valid25 = true;
-}
-if(valid25){
-if(data.exclusive !== undefined){
-let data82 = data.exclusive;
-const _errs208 = errors;
+if(valid38){
+if(data76.planned !== undefined){
+let data82 = data76.planned;
+const _errs209 = errors;
 if(true){
-if(isTable(data82)){
-let missing16;
-if(((data82.catalogs === undefined) && (missing16 = "catalogs")) || ((data82.removable === undefined) && (missing16 = "removable"))){
-return refuse(validate20, instancePath+path35, lacking(missing16));
-}
-else {
-const _errs210 = errors;
-for(const key16 in data82){
-if(!((key16 === "catalogs") || (key16 === "removable"))){
-return refuse(validate20, instancePath+path35, 0);
-break;
-}
-}
-if(_errs210 === errors){
-if(data82.catalogs !== undefined){
-let data83 = data82.catalogs;
-const _errs211 = errors;
-if(true){
-if(isArray(data83)){
-if(data83.length > 1000){
-return refuse(validate20, instancePath+path36, 29);
+if(isArray(data82)){
+if(data82.length > 2500){
+return refuse(validate20, instancePath+path33, 32);
 }
 else {
 var valid41 = true;
-const len14 = data83.length;
+const len14 = data82.length;
 for(let i14=0; i14<len14; i14++){
-let data84 = data83[i14];
-const _errs213 = errors;
+let data83 = data82[i14];
+const _errs211 = errors;
 if(true){
-if(isString(data84)){
-if(!pattern5.test(data84)){
-return refuse(validate20, instancePath+path37 + i14, 8);
+if(isString(data83)){
+if(isLonger(data83, 500)){
+return refuse(validate20, instancePath+path34 + i14, 33);
 }
 }
 else {
-return refuse(validate20, instancePath+path37 + i14, 1);
+return refuse(validate20, instancePath+path34 + i14, 1);
 }
 }
-var valid41 = _errs213 === errors;
+var valid41 = _errs211 === errors;
 if(!valid41){
 break;
 }
@@ -2114,41 +2093,113 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path36, 14);
+return refuse(validate20, instancePath+path33, 14);
 }
 }
-var valid40 = _errs211 === errors;
+var valid38 = _errs209 === errors;
 }
 else {
-var valid40 = true;
+var valid38 = true;
 }
-if(valid40){
-if(data82.removable !== undefined){
-let data85 = data82.removable;
+if(valid38){
+if(data76.exact !== undefined){
+let data84 = data76.exact;
+const _errs213 = errors;
+if(typeof data84 !== "boolean"){
+return refuse(validate20, instancePath+path35, 28);
+}
+if(true !== data84){
+return refuse(validate20, instancePath+path35, 2);
+}
+var valid38 = _errs213 === errors;
+}
+else {
+var valid38 = true;
+}
+if(valid38){
+if(data76.unknownFrom !== undefined){
+let data85 = data76.unknownFrom;
 const _errs215 = errors;
-if(true){
-if(isArray(data85)){
-if(data85.length > 1000){
-return refuse(validate20, instancePath+path38, 29);
+if(!(isInteger(data85))){
+return refuse(validate20, instancePath+path36, 3);
+}
+if(errors === _errs215){
+if(isNumber(data85)){
+if(data85 > 9007199254740991 || isNaN(data85)){
+return refuse(validate20, instancePath+path36, 4);
 }
 else {
-var valid42 = true;
-const len15 = data85.length;
-for(let i15=0; i15<len15; i15++){
-let data86 = data85[i15];
+if(data85 < 0 || isNaN(data85)){
+return refuse(validate20, instancePath+path36, 7);
+}
+}
+}
+}
+var valid38 = _errs215 === errors;
+}
+else {
+var valid38 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path29, 18);
+}
+}
+var valid27 = _errs195 === errors;
+}
+else {
+var valid27 = true;
+}
+if(valid27){
+if(data.exclusive !== undefined){
+let data86 = data.exclusive;
 const _errs217 = errors;
 if(true){
-if(isString(data86)){
-if(isLonger(data86, 4096)){
-return refuse(validate20, instancePath+path39 + i15, 33);
+if(isTable(data86)){
+let missing17;
+if(((data86.catalogs === undefined) && (missing17 = "catalogs")) || ((data86.removable === undefined) && (missing17 = "removable"))){
+return refuse(validate20, instancePath+path37, lacking(missing17));
+}
+else {
+const _errs219 = errors;
+for(const key17 in data86){
+if(!((key17 === "catalogs") || (key17 === "removable"))){
+return refuse(validate20, instancePath+path37, 0);
+break;
+}
+}
+if(_errs219 === errors){
+if(data86.catalogs !== undefined){
+let data87 = data86.catalogs;
+const _errs220 = errors;
+if(true){
+if(isArray(data87)){
+if(data87.length > 1000){
+return refuse(validate20, instancePath+path38, 30);
+}
+else {
+var valid43 = true;
+const len15 = data87.length;
+for(let i15=0; i15<len15; i15++){
+let data88 = data87[i15];
+const _errs222 = errors;
+if(true){
+if(isString(data88)){
+if(!pattern5.test(data88)){
+return refuse(validate20, instancePath+path39 + i15, 8);
 }
 }
 else {
 return refuse(validate20, instancePath+path39 + i15, 1);
 }
 }
-var valid42 = _errs217 === errors;
-if(!valid42){
+var valid43 = _errs222 === errors;
+if(!valid43){
 break;
 }
 }
@@ -2158,68 +2209,37 @@ else {
 return refuse(validate20, instancePath+path38, 14);
 }
 }
-var valid40 = _errs215 === errors;
+var valid42 = _errs220 === errors;
 }
 else {
-var valid40 = true;
+var valid42 = true;
 }
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path35, 18);
-}
-}
-var valid25 = _errs208 === errors;
-}
-else {
-var valid25 = true;
-}
-if(valid25){
-if(data.checks !== undefined){
-let data87 = data.checks;
-const _errs219 = errors;
+if(valid42){
+if(data86.removable !== undefined){
+let data89 = data86.removable;
+const _errs224 = errors;
 if(true){
-if(isTable(data87)){
-let missing17;
-if((data87.mayStop === undefined) && (missing17 = "mayStop")){
-return refuse(validate20, instancePath+path50, lacking(missing17));
-}
-else {
-const _errs221 = errors;
-for(const key17 in data87){
-if(!((key17 === "mayStop") || (key17 === "noUndo"))){
-return refuse(validate20, instancePath+path50, 0);
-break;
-}
-}
-if(_errs221 === errors){
-if(data87.mayStop !== undefined){
-let data88 = data87.mayStop;
-const _errs222 = errors;
-if(true){
-if(isArray(data88)){
-if(data88.length > 1024){
-return refuse(validate20, instancePath+path51, 38);
+if(isArray(data89)){
+if(data89.length > 1000){
+return refuse(validate20, instancePath+path40, 30);
 }
 else {
 var valid44 = true;
-const len16 = data88.length;
+const len16 = data89.length;
 for(let i16=0; i16<len16; i16++){
-let data89 = data88[i16];
-const _errs224 = errors;
+let data90 = data89[i16];
+const _errs226 = errors;
 if(true){
-if(isString(data89)){
-if(isLonger(data89, 300)){
-return refuse(validate20, instancePath+path52 + i16, 13);
+if(isString(data90)){
+if(isLonger(data90, 4096)){
+return refuse(validate20, instancePath+path41 + i16, 34);
 }
 }
 else {
-return refuse(validate20, instancePath+path52 + i16, 1);
+return refuse(validate20, instancePath+path41 + i16, 1);
 }
 }
-var valid44 = _errs224 === errors;
+var valid44 = _errs226 === errors;
 if(!valid44){
 break;
 }
@@ -2227,45 +2247,117 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path51, 14);
+return refuse(validate20, instancePath+path40, 14);
 }
 }
-var valid43 = _errs222 === errors;
+var valid42 = _errs224 === errors;
 }
 else {
-var valid43 = true;
+var valid42 = true;
 }
-if(valid43){
-if(data87.noUndo !== undefined){
-let data90 = data87.noUndo;
-const _errs226 = errors;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path37, 18);
+}
+}
+var valid27 = _errs217 === errors;
+}
+else {
+var valid27 = true;
+}
+if(valid27){
+if(data.checks !== undefined){
+let data91 = data.checks;
+const _errs228 = errors;
 if(true){
-if(isString(data90)){
-if(isLonger(data90, 1024)){
-return refuse(validate20, instancePath+path53, 39);
+if(isTable(data91)){
+let missing18;
+if((data91.mayStop === undefined) && (missing18 = "mayStop")){
+return refuse(validate20, instancePath+path52, lacking(missing18));
+}
+else {
+const _errs230 = errors;
+for(const key18 in data91){
+if(!((key18 === "mayStop") || (key18 === "noUndo"))){
+return refuse(validate20, instancePath+path52, 0);
+break;
+}
+}
+if(_errs230 === errors){
+if(data91.mayStop !== undefined){
+let data92 = data91.mayStop;
+const _errs231 = errors;
+if(true){
+if(isArray(data92)){
+if(data92.length > 1024){
+return refuse(validate20, instancePath+path53, 38);
+}
+else {
+var valid46 = true;
+const len17 = data92.length;
+for(let i17=0; i17<len17; i17++){
+let data93 = data92[i17];
+const _errs233 = errors;
+if(true){
+if(isString(data93)){
+if(isLonger(data93, 300)){
+return refuse(validate20, instancePath+path54 + i17, 13);
 }
 }
 else {
-return refuse(validate20, instancePath+path53, 1);
+return refuse(validate20, instancePath+path54 + i17, 1);
 }
 }
-var valid43 = _errs226 === errors;
-}
-else {
-var valid43 = true;
-}
+var valid46 = _errs233 === errors;
+if(!valid46){
+break;
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path50, 18);
+return refuse(validate20, instancePath+path53, 14);
 }
 }
-var valid25 = _errs219 === errors;
+var valid45 = _errs231 === errors;
 }
 else {
-var valid25 = true;
+var valid45 = true;
+}
+if(valid45){
+if(data91.noUndo !== undefined){
+let data94 = data91.noUndo;
+const _errs235 = errors;
+if(true){
+if(isString(data94)){
+if(isLonger(data94, 1024)){
+return refuse(validate20, instancePath+path55, 39);
+}
+}
+else {
+return refuse(validate20, instancePath+path55, 1);
+}
+}
+var valid45 = _errs235 === errors;
+}
+else {
+var valid45 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path52, 18);
+}
+}
+var valid27 = _errs228 === errors;
+}
+else {
+var valid27 = true;
 }
 }
 }
@@ -2288,65 +2380,65 @@ props0 = true;
 }
 }
 else if(tag0 === "cancel"){
-const _errs228 = errors;
+const _errs237 = errors;
 if(true){
 if(isTable(data)){
-let missing18;
-if(((data.type === undefined) && (missing18 = "type")) || ((data.assignment === undefined) && (missing18 = "assignment"))){
-return refuse(validate20, instancePath, lacking(missing18));
+let missing19;
+if(((data.type === undefined) && (missing19 = "type")) || ((data.assignment === undefined) && (missing19 = "assignment"))){
+return refuse(validate20, instancePath, lacking(missing19));
 }
 else {
-const _errs230 = errors;
-for(const key18 in data){
-if(!(((key18 === "type") || (key18 === "assignment")) || (key18 === "kill"))){
+const _errs239 = errors;
+for(const key19 in data){
+if(!(((key19 === "type") || (key19 === "assignment")) || (key19 === "kill"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs230 === errors){
+if(_errs239 === errors){
 if(data.type !== undefined){
-let data91 = data.type;
-const _errs231 = errors;
-if(!isString(data91)){
+let data95 = data.type;
+const _errs240 = errors;
+if(!isString(data95)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("cancel" !== data91){
+if("cancel" !== data95){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid46 = _errs231 === errors;
+var valid48 = _errs240 === errors;
 }
 else {
-var valid46 = true;
+var valid48 = true;
 }
-if(valid46){
+if(valid48){
 if(data.assignment !== undefined){
-let data92 = data.assignment;
-const _errs233 = errors;
+let data96 = data.assignment;
+const _errs242 = errors;
 if(true){
-if(isString(data92)){
-if(!pattern17.test(data92)){
-return refuse(validate20, instancePath+path40, 34);
+if(isString(data96)){
+if(!pattern19.test(data96)){
+return refuse(validate20, instancePath+path42, 35);
 }
 }
 else {
-return refuse(validate20, instancePath+path40, 1);
+return refuse(validate20, instancePath+path42, 1);
 }
 }
-var valid46 = _errs233 === errors;
+var valid48 = _errs242 === errors;
 }
 else {
-var valid46 = true;
+var valid48 = true;
 }
-if(valid46){
+if(valid48){
 if(data.kill !== undefined){
-const _errs235 = errors;
+const _errs244 = errors;
 if(typeof data.kill !== "boolean"){
 return refuse(validate20, instancePath+"/kill", 28);
 }
-var valid46 = _errs235 === errors;
+var valid48 = _errs244 === errors;
 }
 else {
-var valid46 = true;
+var valid48 = true;
 }
 }
 }
@@ -2362,47 +2454,47 @@ props0 = true;
 }
 }
 else if(tag0 === "question"){
-const _errs237 = errors;
+const _errs246 = errors;
 if(true){
 if(isTable(data)){
-let missing19;
-if(((((data.type === undefined) && (missing19 = "type")) || ((data.id === undefined) && (missing19 = "id"))) || ((data.asks === undefined) && (missing19 = "asks"))) || ((data.sealed === undefined) && (missing19 = "sealed"))){
-return refuse(validate20, instancePath, lacking(missing19));
+let missing20;
+if(((((data.type === undefined) && (missing20 = "type")) || ((data.id === undefined) && (missing20 = "id"))) || ((data.asks === undefined) && (missing20 = "asks"))) || ((data.sealed === undefined) && (missing20 = "sealed"))){
+return refuse(validate20, instancePath, lacking(missing20));
 }
 else {
-const _errs239 = errors;
-for(const key19 in data){
-if(!((((key19 === "type") || (key19 === "id")) || (key19 === "asks")) || (key19 === "sealed"))){
+const _errs248 = errors;
+for(const key20 in data){
+if(!((((key20 === "type") || (key20 === "id")) || (key20 === "asks")) || (key20 === "sealed"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs239 === errors){
+if(_errs248 === errors){
 if(data.type !== undefined){
-let data94 = data.type;
-const _errs240 = errors;
-if(!isString(data94)){
+let data98 = data.type;
+const _errs249 = errors;
+if(!isString(data98)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("question" !== data94){
+if("question" !== data98){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid48 = _errs240 === errors;
+var valid50 = _errs249 === errors;
 }
 else {
-var valid48 = true;
+var valid50 = true;
 }
-if(valid48){
+if(valid50){
 if(data.id !== undefined){
-let data95 = data.id;
-const _errs242 = errors;
+let data99 = data.id;
+const _errs251 = errors;
 if(true){
-if(isString(data95)){
-if(isLonger(data95, 64)){
+if(isString(data99)){
+if(isLonger(data99, 64)){
 return refuse(validate20, instancePath+path17, 20);
 }
 else {
-if(data95.length < 1){
+if(data99.length < 1){
 return refuse(validate20, instancePath+path17, 21);
 }
 }
@@ -2411,170 +2503,81 @@ else {
 return refuse(validate20, instancePath+path17, 1);
 }
 }
-var valid48 = _errs242 === errors;
+var valid50 = _errs251 === errors;
 }
 else {
-var valid48 = true;
+var valid50 = true;
 }
-if(valid48){
+if(valid50){
 if(data.asks !== undefined){
-let data96 = data.asks;
-const _errs244 = errors;
+let data100 = data.asks;
+const _errs253 = errors;
 if(true){
-if(isArray(data96)){
-if(data96.length > 64){
-return refuse(validate20, instancePath+path54, 40);
+if(isArray(data100)){
+if(data100.length > 64){
+return refuse(validate20, instancePath+path56, 40);
 }
 else {
-if(data96.length < 1){
-return refuse(validate20, instancePath+path54, 41);
+if(data100.length < 1){
+return refuse(validate20, instancePath+path56, 41);
 }
 else {
-var valid49 = true;
-const len17 = data96.length;
-for(let i17=0; i17<len17; i17++){
-let data97 = data96[i17];
-const _errs246 = errors;
+var valid51 = true;
+const len18 = data100.length;
+for(let i18=0; i18<len18; i18++){
+let data101 = data100[i18];
+const _errs255 = errors;
 if(true){
-if(isTable(data97)){
-const tag1 = data97.ask;
+if(isTable(data101)){
+const tag1 = data101.ask;
 if(typeof tag1 == "string"){
 if(tag1 === "tcp"){
-const _errs249 = errors;
-if(true){
-if(isTable(data97)){
-if(data97.timeoutMs === undefined){
-data97.timeoutMs = 5000;
-}
-let missing20;
-if(((data97.ask === undefined) && (missing20 = "ask")) || ((data97.port === undefined) && (missing20 = "port"))){
-return refuse(validate20, instancePath+path55 + i17, lacking(missing20));
-}
-else {
-const _errs251 = errors;
-for(const key20 in data97){
-if(!((((key20 === "ask") || (key20 === "host")) || (key20 === "port")) || (key20 === "timeoutMs"))){
-return refuse(validate20, instancePath+path55 + i17, 0);
-break;
-}
-}
-if(_errs251 === errors){
-if(data97.ask !== undefined){
-let data98 = data97.ask;
-const _errs252 = errors;
-if(!isString(data98)){
-return refuse(validate20, instancePath+path55 + i17+path56, 1);
-}
-if("tcp" !== data98){
-return refuse(validate20, instancePath+path55 + i17+path56, 2);
-}
-var valid52 = _errs252 === errors;
-}
-else {
-var valid52 = true;
-}
-if(valid52){
-if(data97.host !== undefined){
-let data99 = data97.host;
-const _errs254 = errors;
-if(true){
-if(isString(data99)){
-if(isLonger(data99, 255)){
-return refuse(validate20, instancePath+path55 + i17+path2, 42);
-}
-}
-else {
-return refuse(validate20, instancePath+path55 + i17+path2, 1);
-}
-}
-var valid52 = _errs254 === errors;
-}
-else {
-var valid52 = true;
-}
-if(valid52){
-if(data97.port !== undefined){
-let data100 = data97.port;
-const _errs256 = errors;
-if(!(isInteger(data100))){
-return refuse(validate20, instancePath+path55 + i17+path57, 3);
-}
-if(errors === _errs256){
-if(isNumber(data100)){
-if(data100 > 65535 || isNaN(data100)){
-return refuse(validate20, instancePath+path55 + i17+path57, 43);
-}
-else {
-if(data100 < 1 || isNaN(data100)){
-return refuse(validate20, instancePath+path55 + i17+path57, 5);
-}
-}
-}
-}
-var valid52 = _errs256 === errors;
-}
-else {
-var valid52 = true;
-}
-if(valid52){
-let data101 = data97.timeoutMs;
 const _errs258 = errors;
-if(!(isInteger(data101))){
-return refuse(validate20, instancePath+path55 + i17+path58, 3);
-}
-if(errors === _errs258){
-if(isNumber(data101)){
-if(data101 > 60000 || isNaN(data101)){
-return refuse(validate20, instancePath+path55 + i17+path58, 44);
-}
-else {
-if(data101 < 100 || isNaN(data101)){
-return refuse(validate20, instancePath+path55 + i17+path58, 45);
-}
-}
-}
-}
-var valid52 = _errs258 === errors;
-}
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path55 + i17, 18);
-}
-}
-var props1 = true;
-}
-else if(tag1 === "http"){
-const _errs260 = errors;
 if(true){
-if(isTable(data97)){
-if(data97.timeoutMs === undefined){
-data97.timeoutMs = 5000;
+if(isTable(data101)){
+if(data101.timeoutMs === undefined){
+data101.timeoutMs = 5000;
 }
 let missing21;
-if(((data97.ask === undefined) && (missing21 = "ask")) || ((data97.url === undefined) && (missing21 = "url"))){
-return refuse(validate20, instancePath+path55 + i17, lacking(missing21));
+if(((data101.ask === undefined) && (missing21 = "ask")) || ((data101.port === undefined) && (missing21 = "port"))){
+return refuse(validate20, instancePath+path57 + i18, lacking(missing21));
 }
 else {
-const _errs262 = errors;
-for(const key21 in data97){
-if(!((((key21 === "ask") || (key21 === "url")) || (key21 === "headers")) || (key21 === "timeoutMs"))){
-return refuse(validate20, instancePath+path55 + i17, 0);
+const _errs260 = errors;
+for(const key21 in data101){
+if(!((((key21 === "ask") || (key21 === "host")) || (key21 === "port")) || (key21 === "timeoutMs"))){
+return refuse(validate20, instancePath+path57 + i18, 0);
 break;
 }
 }
-if(_errs262 === errors){
-if(data97.ask !== undefined){
-let data102 = data97.ask;
-const _errs263 = errors;
+if(_errs260 === errors){
+if(data101.ask !== undefined){
+let data102 = data101.ask;
+const _errs261 = errors;
 if(!isString(data102)){
-return refuse(validate20, instancePath+path55 + i17+path56, 1);
+return refuse(validate20, instancePath+path57 + i18+path58, 1);
 }
-if("http" !== data102){
-return refuse(validate20, instancePath+path55 + i17+path56, 2);
+if("tcp" !== data102){
+return refuse(validate20, instancePath+path57 + i18+path58, 2);
+}
+var valid54 = _errs261 === errors;
+}
+else {
+var valid54 = true;
+}
+if(valid54){
+if(data101.host !== undefined){
+let data103 = data101.host;
+const _errs263 = errors;
+if(true){
+if(isString(data103)){
+if(isLonger(data103, 255)){
+return refuse(validate20, instancePath+path57 + i18+path2, 42);
+}
+}
+else {
+return refuse(validate20, instancePath+path57 + i18+path2, 1);
+}
 }
 var valid54 = _errs263 === errors;
 }
@@ -2582,22 +2585,22 @@ else {
 var valid54 = true;
 }
 if(valid54){
-if(data97.url !== undefined){
-let data103 = data97.url;
+if(data101.port !== undefined){
+let data104 = data101.port;
 const _errs265 = errors;
-if(true){
-if(isString(data103)){
-if(!pattern24.test(data103)){
-return refuse(validate20, instancePath+path55 + i17+path59, 46);
+if(!(isInteger(data104))){
+return refuse(validate20, instancePath+path57 + i18+path59, 3);
+}
+if(errors === _errs265){
+if(isNumber(data104)){
+if(data104 > 65535 || isNaN(data104)){
+return refuse(validate20, instancePath+path57 + i18+path59, 43);
 }
 else {
-if(isLonger(data103, 2048)){
-return refuse(validate20, instancePath+path55 + i17+path59, 47);
+if(data104 < 1 || isNaN(data104)){
+return refuse(validate20, instancePath+path57 + i18+path59, 5);
 }
 }
-}
-else {
-return refuse(validate20, instancePath+path55 + i17+path59, 1);
 }
 }
 var valid54 = _errs265 === errors;
@@ -2606,122 +2609,120 @@ else {
 var valid54 = true;
 }
 if(valid54){
-if(data97.headers !== undefined){
-let data104 = data97.headers;
+let data105 = data101.timeoutMs;
 const _errs267 = errors;
-if(true){
-if(isTable(data104)){
-const _errs269 = errors;
-for(const key22 in data104){
-if(!((key22 === "Host") || (key22 === "X-Forwarded-Proto"))){
-return refuse(validate20, instancePath+path55 + i17+path60, 0);
-break;
+if(!(isInteger(data105))){
+return refuse(validate20, instancePath+path57 + i18+path60, 3);
 }
-}
-if(_errs269 === errors){
-if(data104.Host !== undefined){
-let data105 = data104.Host;
-const _errs270 = errors;
-if(true){
-if(isString(data105)){
-if(!pattern25.test(data105)){
-return refuse(validate20, instancePath+path55 + i17+path61, 48);
-}
+if(errors === _errs267){
+if(isNumber(data105)){
+if(data105 > 60000 || isNaN(data105)){
+return refuse(validate20, instancePath+path57 + i18+path60, 44);
 }
 else {
-return refuse(validate20, instancePath+path55 + i17+path61, 1);
+if(data105 < 100 || isNaN(data105)){
+return refuse(validate20, instancePath+path57 + i18+path60, 45);
 }
 }
-var valid55 = _errs270 === errors;
-}
-else {
-var valid55 = true;
-}
-if(valid55){
-if(data104["X-Forwarded-Proto"] !== undefined){
-let data106 = data104["X-Forwarded-Proto"];
-const _errs272 = errors;
-if(!isString(data106)){
-return refuse(validate20, instancePath+path55 + i17+"/headers/X-Forwarded-Proto", 1);
-}
-if(!((data106 === "http") || (data106 === "https"))){
-return refuse(validate20, instancePath+path55 + i17+"/headers/X-Forwarded-Proto", 49);
-}
-var valid55 = _errs272 === errors;
-}
-else {
-var valid55 = true;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path55 + i17+path60, 18);
 }
 }
 var valid54 = _errs267 === errors;
 }
-else {
-var valid54 = true;
 }
-if(valid54){
-let data107 = data97.timeoutMs;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path57 + i18, 18);
+}
+}
+var props1 = true;
+}
+else if(tag1 === "http"){
+const _errs269 = errors;
+if(true){
+if(isTable(data101)){
+if(data101.timeoutMs === undefined){
+data101.timeoutMs = 5000;
+}
+let missing22;
+if(((data101.ask === undefined) && (missing22 = "ask")) || ((data101.url === undefined) && (missing22 = "url"))){
+return refuse(validate20, instancePath+path57 + i18, lacking(missing22));
+}
+else {
+const _errs271 = errors;
+for(const key22 in data101){
+if(!((((key22 === "ask") || (key22 === "url")) || (key22 === "headers")) || (key22 === "timeoutMs"))){
+return refuse(validate20, instancePath+path57 + i18, 0);
+break;
+}
+}
+if(_errs271 === errors){
+if(data101.ask !== undefined){
+let data106 = data101.ask;
+const _errs272 = errors;
+if(!isString(data106)){
+return refuse(validate20, instancePath+path57 + i18+path58, 1);
+}
+if("http" !== data106){
+return refuse(validate20, instancePath+path57 + i18+path58, 2);
+}
+var valid56 = _errs272 === errors;
+}
+else {
+var valid56 = true;
+}
+if(valid56){
+if(data101.url !== undefined){
+let data107 = data101.url;
 const _errs274 = errors;
-if(!(isInteger(data107))){
-return refuse(validate20, instancePath+path55 + i17+path58, 3);
-}
-if(errors === _errs274){
-if(isNumber(data107)){
-if(data107 > 60000 || isNaN(data107)){
-return refuse(validate20, instancePath+path55 + i17+path58, 44);
+if(true){
+if(isString(data107)){
+if(!pattern26.test(data107)){
+return refuse(validate20, instancePath+path57 + i18+path61, 46);
 }
 else {
-if(data107 < 100 || isNaN(data107)){
-return refuse(validate20, instancePath+path55 + i17+path58, 45);
-}
-}
-}
-}
-var valid54 = _errs274 === errors;
-}
-}
-}
+if(isLonger(data107, 2048)){
+return refuse(validate20, instancePath+path57 + i18+path61, 47);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path55 + i17, 18);
+return refuse(validate20, instancePath+path57 + i18+path61, 1);
 }
 }
-if(props1 !== true){
-props1 = true;
+var valid56 = _errs274 === errors;
 }
+else {
+var valid56 = true;
 }
-else if(tag1 === "file"){
+if(valid56){
+if(data101.headers !== undefined){
+let data108 = data101.headers;
 const _errs276 = errors;
 if(true){
-if(isTable(data97)){
-let missing22;
-if(((data97.ask === undefined) && (missing22 = "ask")) || ((data97.path === undefined) && (missing22 = "path"))){
-return refuse(validate20, instancePath+path55 + i17, lacking(missing22));
-}
-else {
+if(isTable(data108)){
 const _errs278 = errors;
-for(const key23 in data97){
-if(!(((key23 === "ask") || (key23 === "path")) || (key23 === "as"))){
-return refuse(validate20, instancePath+path55 + i17, 0);
+for(const key23 in data108){
+if(!((key23 === "Host") || (key23 === "X-Forwarded-Proto"))){
+return refuse(validate20, instancePath+path57 + i18+path62, 0);
 break;
 }
 }
 if(_errs278 === errors){
-if(data97.ask !== undefined){
-let data108 = data97.ask;
+if(data108.Host !== undefined){
+let data109 = data108.Host;
 const _errs279 = errors;
-if(!isString(data108)){
-return refuse(validate20, instancePath+path55 + i17+path56, 1);
+if(true){
+if(isString(data109)){
+if(!pattern27.test(data109)){
+return refuse(validate20, instancePath+path57 + i18+path63, 48);
 }
-if("file" !== data108){
-return refuse(validate20, instancePath+path55 + i17+path56, 2);
+}
+else {
+return refuse(validate20, instancePath+path57 + i18+path63, 1);
+}
 }
 var valid57 = _errs279 === errors;
 }
@@ -2729,77 +2730,90 @@ else {
 var valid57 = true;
 }
 if(valid57){
-if(data97.path !== undefined){
-let data109 = data97.path;
+if(data108["X-Forwarded-Proto"] !== undefined){
+let data110 = data108["X-Forwarded-Proto"];
 const _errs281 = errors;
-if(true){
-if(isString(data109)){
-if(isLonger(data109, 4096)){
-return refuse(validate20, instancePath+path55 + i17+path62, 33);
+if(!isString(data110)){
+return refuse(validate20, instancePath+path57 + i18+"/headers/X-Forwarded-Proto", 1);
 }
-}
-else {
-return refuse(validate20, instancePath+path55 + i17+path62, 1);
-}
+if(!((data110 === "http") || (data110 === "https"))){
+return refuse(validate20, instancePath+path57 + i18+"/headers/X-Forwarded-Proto", 49);
 }
 var valid57 = _errs281 === errors;
 }
 else {
 var valid57 = true;
 }
-if(valid57){
-if(data97.as !== undefined){
-let data110 = data97.as;
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path57 + i18+path62, 18);
+}
+}
+var valid56 = _errs276 === errors;
+}
+else {
+var valid56 = true;
+}
+if(valid56){
+let data111 = data101.timeoutMs;
 const _errs283 = errors;
-if(!isString(data110)){
-return refuse(validate20, instancePath+path55 + i17+path63, 1);
+if(!(isInteger(data111))){
+return refuse(validate20, instancePath+path57 + i18+path60, 3);
 }
-if(!((data110 === "digest") || (data110 === "bytes"))){
-return refuse(validate20, instancePath+path55 + i17+path63, 49);
-}
-var valid57 = _errs283 === errors;
-}
-else {
-var valid57 = true;
-}
-}
-}
-}
-}
+if(errors === _errs283){
+if(isNumber(data111)){
+if(data111 > 60000 || isNaN(data111)){
+return refuse(validate20, instancePath+path57 + i18+path60, 44);
 }
 else {
-return refuse(validate20, instancePath+path55 + i17, 18);
+if(data111 < 100 || isNaN(data111)){
+return refuse(validate20, instancePath+path57 + i18+path60, 45);
+}
+}
+}
+}
+var valid56 = _errs283 === errors;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path57 + i18, 18);
 }
 }
 if(props1 !== true){
 props1 = true;
 }
 }
-else if(tag1 === "unit"){
+else if(tag1 === "file"){
 const _errs285 = errors;
 if(true){
-if(isTable(data97)){
+if(isTable(data101)){
 let missing23;
-if(((data97.ask === undefined) && (missing23 = "ask")) || ((data97.name === undefined) && (missing23 = "name"))){
-return refuse(validate20, instancePath+path55 + i17, lacking(missing23));
+if(((data101.ask === undefined) && (missing23 = "ask")) || ((data101.path === undefined) && (missing23 = "path"))){
+return refuse(validate20, instancePath+path57 + i18, lacking(missing23));
 }
 else {
 const _errs287 = errors;
-for(const key24 in data97){
-if(!((key24 === "ask") || (key24 === "name"))){
-return refuse(validate20, instancePath+path55 + i17, 0);
+for(const key24 in data101){
+if(!(((key24 === "ask") || (key24 === "path")) || (key24 === "as"))){
+return refuse(validate20, instancePath+path57 + i18, 0);
 break;
 }
 }
 if(_errs287 === errors){
-if(data97.ask !== undefined){
-let data111 = data97.ask;
+if(data101.ask !== undefined){
+let data112 = data101.ask;
 const _errs288 = errors;
-if(!isString(data111)){
-return refuse(validate20, instancePath+path55 + i17+path56, 1);
+if(!isString(data112)){
+return refuse(validate20, instancePath+path57 + i18+path58, 1);
 }
-if("unit" !== data111){
-return refuse(validate20, instancePath+path55 + i17+path56, 2);
+if("file" !== data112){
+return refuse(validate20, instancePath+path57 + i18+path58, 2);
 }
 var valid59 = _errs288 === errors;
 }
@@ -2807,20 +2821,35 @@ else {
 var valid59 = true;
 }
 if(valid59){
-if(data97.name !== undefined){
-let data112 = data97.name;
+if(data101.path !== undefined){
+let data113 = data101.path;
 const _errs290 = errors;
 if(true){
-if(isString(data112)){
-if(isLonger(data112, 256)){
-return refuse(validate20, instancePath+path55 + i17+path22, 50);
+if(isString(data113)){
+if(isLonger(data113, 4096)){
+return refuse(validate20, instancePath+path57 + i18+path64, 34);
 }
 }
 else {
-return refuse(validate20, instancePath+path55 + i17+path22, 1);
+return refuse(validate20, instancePath+path57 + i18+path64, 1);
 }
 }
 var valid59 = _errs290 === errors;
+}
+else {
+var valid59 = true;
+}
+if(valid59){
+if(data101.as !== undefined){
+let data114 = data101.as;
+const _errs292 = errors;
+if(!isString(data114)){
+return refuse(validate20, instancePath+path57 + i18+path65, 1);
+}
+if(!((data114 === "digest") || (data114 === "bytes"))){
+return refuse(validate20, instancePath+path57 + i18+path65, 49);
+}
+var valid59 = _errs292 === errors;
 }
 else {
 var valid59 = true;
@@ -2829,61 +2858,40 @@ var valid59 = true;
 }
 }
 }
+}
 else {
-return refuse(validate20, instancePath+path55 + i17, 18);
+return refuse(validate20, instancePath+path57 + i18, 18);
 }
 }
 if(props1 !== true){
 props1 = true;
 }
 }
-else if(tag1 === "redis"){
-const _errs292 = errors;
+else if(tag1 === "unit"){
+const _errs294 = errors;
 if(true){
-if(isTable(data97)){
-if(data97.timeoutMs === undefined){
-data97.timeoutMs = 5000;
-}
+if(isTable(data101)){
 let missing24;
-if((((data97.ask === undefined) && (missing24 = "ask")) || ((data97.port === undefined) && (missing24 = "port"))) || ((data97.words === undefined) && (missing24 = "words"))){
-return refuse(validate20, instancePath+path55 + i17, lacking(missing24));
+if(((data101.ask === undefined) && (missing24 = "ask")) || ((data101.name === undefined) && (missing24 = "name"))){
+return refuse(validate20, instancePath+path57 + i18, lacking(missing24));
 }
 else {
-const _errs294 = errors;
-for(const key25 in data97){
-if(!((((((key25 === "ask") || (key25 === "host")) || (key25 === "port")) || (key25 === "words")) || (key25 === "password")) || (key25 === "timeoutMs"))){
-return refuse(validate20, instancePath+path55 + i17, 0);
+const _errs296 = errors;
+for(const key25 in data101){
+if(!((key25 === "ask") || (key25 === "name"))){
+return refuse(validate20, instancePath+path57 + i18, 0);
 break;
 }
 }
-if(_errs294 === errors){
-if(data97.ask !== undefined){
-let data113 = data97.ask;
-const _errs295 = errors;
-if(!isString(data113)){
-return refuse(validate20, instancePath+path55 + i17+path56, 1);
-}
-if("redis" !== data113){
-return refuse(validate20, instancePath+path55 + i17+path56, 2);
-}
-var valid61 = _errs295 === errors;
-}
-else {
-var valid61 = true;
-}
-if(valid61){
-if(data97.host !== undefined){
-let data114 = data97.host;
+if(_errs296 === errors){
+if(data101.ask !== undefined){
+let data115 = data101.ask;
 const _errs297 = errors;
-if(true){
-if(isString(data114)){
-if(isLonger(data114, 255)){
-return refuse(validate20, instancePath+path55 + i17+path2, 42);
+if(!isString(data115)){
+return refuse(validate20, instancePath+path57 + i18+path58, 1);
 }
-}
-else {
-return refuse(validate20, instancePath+path55 + i17+path2, 1);
-}
+if("unit" !== data115){
+return refuse(validate20, instancePath+path57 + i18+path58, 2);
 }
 var valid61 = _errs297 === errors;
 }
@@ -2891,22 +2899,17 @@ else {
 var valid61 = true;
 }
 if(valid61){
-if(data97.port !== undefined){
-let data115 = data97.port;
+if(data101.name !== undefined){
+let data116 = data101.name;
 const _errs299 = errors;
-if(!(isInteger(data115))){
-return refuse(validate20, instancePath+path55 + i17+path57, 3);
+if(true){
+if(isString(data116)){
+if(isLonger(data116, 256)){
+return refuse(validate20, instancePath+path57 + i18+path22, 50);
 }
-if(errors === _errs299){
-if(isNumber(data115)){
-if(data115 > 65535 || isNaN(data115)){
-return refuse(validate20, instancePath+path55 + i17+path57, 43);
 }
 else {
-if(data115 < 1 || isNaN(data115)){
-return refuse(validate20, instancePath+path55 + i17+path57, 5);
-}
-}
+return refuse(validate20, instancePath+path57 + i18+path22, 1);
 }
 }
 var valid61 = _errs299 === errors;
@@ -2914,37 +2917,126 @@ var valid61 = _errs299 === errors;
 else {
 var valid61 = true;
 }
-if(valid61){
-if(data97.words !== undefined){
-let data116 = data97.words;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path57 + i18, 18);
+}
+}
+if(props1 !== true){
+props1 = true;
+}
+}
+else if(tag1 === "redis"){
 const _errs301 = errors;
 if(true){
-if(isArray(data116)){
-if(data116.length > 16){
-return refuse(validate20, instancePath+path55 + i17+path64, 36);
+if(isTable(data101)){
+if(data101.timeoutMs === undefined){
+data101.timeoutMs = 5000;
+}
+let missing25;
+if((((data101.ask === undefined) && (missing25 = "ask")) || ((data101.port === undefined) && (missing25 = "port"))) || ((data101.words === undefined) && (missing25 = "words"))){
+return refuse(validate20, instancePath+path57 + i18, lacking(missing25));
 }
 else {
-if(data116.length < 1){
-return refuse(validate20, instancePath+path55 + i17+path64, 41);
-}
-else {
-var valid62 = true;
-const len18 = data116.length;
-for(let i18=0; i18<len18; i18++){
-let data117 = data116[i18];
 const _errs303 = errors;
+for(const key26 in data101){
+if(!((((((key26 === "ask") || (key26 === "host")) || (key26 === "port")) || (key26 === "words")) || (key26 === "password")) || (key26 === "timeoutMs"))){
+return refuse(validate20, instancePath+path57 + i18, 0);
+break;
+}
+}
+if(_errs303 === errors){
+if(data101.ask !== undefined){
+let data117 = data101.ask;
+const _errs304 = errors;
+if(!isString(data117)){
+return refuse(validate20, instancePath+path57 + i18+path58, 1);
+}
+if("redis" !== data117){
+return refuse(validate20, instancePath+path57 + i18+path58, 2);
+}
+var valid63 = _errs304 === errors;
+}
+else {
+var valid63 = true;
+}
+if(valid63){
+if(data101.host !== undefined){
+let data118 = data101.host;
+const _errs306 = errors;
 if(true){
-if(isString(data117)){
-if(isLonger(data117, 1024)){
-return refuse(validate20, instancePath+path55 + i17+path65 + i18, 39);
+if(isString(data118)){
+if(isLonger(data118, 255)){
+return refuse(validate20, instancePath+path57 + i18+path2, 42);
 }
 }
 else {
-return refuse(validate20, instancePath+path55 + i17+path65 + i18, 1);
+return refuse(validate20, instancePath+path57 + i18+path2, 1);
 }
 }
-var valid62 = _errs303 === errors;
-if(!valid62){
+var valid63 = _errs306 === errors;
+}
+else {
+var valid63 = true;
+}
+if(valid63){
+if(data101.port !== undefined){
+let data119 = data101.port;
+const _errs308 = errors;
+if(!(isInteger(data119))){
+return refuse(validate20, instancePath+path57 + i18+path59, 3);
+}
+if(errors === _errs308){
+if(isNumber(data119)){
+if(data119 > 65535 || isNaN(data119)){
+return refuse(validate20, instancePath+path57 + i18+path59, 43);
+}
+else {
+if(data119 < 1 || isNaN(data119)){
+return refuse(validate20, instancePath+path57 + i18+path59, 5);
+}
+}
+}
+}
+var valid63 = _errs308 === errors;
+}
+else {
+var valid63 = true;
+}
+if(valid63){
+if(data101.words !== undefined){
+let data120 = data101.words;
+const _errs310 = errors;
+if(true){
+if(isArray(data120)){
+if(data120.length > 16){
+return refuse(validate20, instancePath+path57 + i18+path66, 37);
+}
+else {
+if(data120.length < 1){
+return refuse(validate20, instancePath+path57 + i18+path66, 41);
+}
+else {
+var valid64 = true;
+const len19 = data120.length;
+for(let i19=0; i19<len19; i19++){
+let data121 = data120[i19];
+const _errs312 = errors;
+if(true){
+if(isString(data121)){
+if(isLonger(data121, 1024)){
+return refuse(validate20, instancePath+path57 + i18+path67 + i19, 39);
+}
+}
+else {
+return refuse(validate20, instancePath+path57 + i18+path67 + i19, 1);
+}
+}
+var valid64 = _errs312 === errors;
+if(!valid64){
 break;
 }
 }
@@ -2952,52 +3044,52 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path55 + i17+path64, 14);
+return refuse(validate20, instancePath+path57 + i18+path66, 14);
 }
 }
-var valid61 = _errs301 === errors;
+var valid63 = _errs310 === errors;
 }
 else {
-var valid61 = true;
+var valid63 = true;
 }
-if(valid61){
-if(data97.password !== undefined){
-let data118 = data97.password;
-const _errs305 = errors;
+if(valid63){
+if(data101.password !== undefined){
+let data122 = data101.password;
+const _errs314 = errors;
 if(true){
-if(isString(data118)){
-if(isLonger(data118, 1024)){
-return refuse(validate20, instancePath+path55 + i17+path66, 39);
+if(isString(data122)){
+if(isLonger(data122, 1024)){
+return refuse(validate20, instancePath+path57 + i18+path68, 39);
 }
 }
 else {
-return refuse(validate20, instancePath+path55 + i17+path66, 1);
+return refuse(validate20, instancePath+path57 + i18+path68, 1);
 }
 }
-var valid61 = _errs305 === errors;
-}
-else {
-var valid61 = true;
-}
-if(valid61){
-let data119 = data97.timeoutMs;
-const _errs307 = errors;
-if(!(isInteger(data119))){
-return refuse(validate20, instancePath+path55 + i17+path58, 3);
-}
-if(errors === _errs307){
-if(isNumber(data119)){
-if(data119 > 60000 || isNaN(data119)){
-return refuse(validate20, instancePath+path55 + i17+path58, 44);
+var valid63 = _errs314 === errors;
 }
 else {
-if(data119 < 100 || isNaN(data119)){
-return refuse(validate20, instancePath+path55 + i17+path58, 45);
+var valid63 = true;
+}
+if(valid63){
+let data123 = data101.timeoutMs;
+const _errs316 = errors;
+if(!(isInteger(data123))){
+return refuse(validate20, instancePath+path57 + i18+path60, 3);
+}
+if(errors === _errs316){
+if(isNumber(data123)){
+if(data123 > 60000 || isNaN(data123)){
+return refuse(validate20, instancePath+path57 + i18+path60, 44);
+}
+else {
+if(data123 < 100 || isNaN(data123)){
+return refuse(validate20, instancePath+path57 + i18+path60, 45);
 }
 }
 }
 }
-var valid61 = _errs307 === errors;
+var valid63 = _errs316 === errors;
 }
 }
 }
@@ -3007,7 +3099,7 @@ var valid61 = _errs307 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path55 + i17, 18);
+return refuse(validate20, instancePath+path57 + i18, 18);
 }
 }
 if(props1 !== true){
@@ -3015,138 +3107,138 @@ props1 = true;
 }
 }
 else if(tag1 === "command"){
-const _errs309 = errors;
-if(true){
-if(isTable(data97)){
-if(data97.timeoutMs === undefined){
-data97.timeoutMs = 5000;
-}
-let missing25;
-if(((data97.ask === undefined) && (missing25 = "ask")) || ((data97.argv === undefined) && (missing25 = "argv"))){
-return refuse(validate20, instancePath+path55 + i17, lacking(missing25));
-}
-else {
-const _errs311 = errors;
-for(const key26 in data97){
-if(!(((((key26 === "ask") || (key26 === "argv")) || (key26 === "group")) || (key26 === "reads")) || (key26 === "timeoutMs"))){
-return refuse(validate20, instancePath+path55 + i17, 0);
-break;
-}
-}
-if(_errs311 === errors){
-if(data97.ask !== undefined){
-let data120 = data97.ask;
-const _errs312 = errors;
-if(!isString(data120)){
-return refuse(validate20, instancePath+path55 + i17+path56, 1);
-}
-if("command" !== data120){
-return refuse(validate20, instancePath+path55 + i17+path56, 2);
-}
-var valid64 = _errs312 === errors;
-}
-else {
-var valid64 = true;
-}
-if(valid64){
-if(data97.argv !== undefined){
-let data121 = data97.argv;
-const _errs314 = errors;
-if(true){
-if(isArray(data121)){
-if(data121.length > 256){
-return refuse(validate20, instancePath+path55 + i17+path67, 51);
-}
-else {
-if(data121.length < 1){
-return refuse(validate20, instancePath+path55 + i17+path67, 41);
-}
-else {
-var valid65 = true;
-const len19 = data121.length;
-for(let i19=0; i19<len19; i19++){
-let data122 = data121[i19];
-const _errs316 = errors;
-if(true){
-if(isString(data122)){
-if(isLonger(data122, 4096)){
-return refuse(validate20, instancePath+path55 + i17+path68 + i19, 33);
-}
-}
-else {
-return refuse(validate20, instancePath+path55 + i17+path68 + i19, 1);
-}
-}
-var valid65 = _errs316 === errors;
-if(!valid65){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path55 + i17+path67, 14);
-}
-}
-var valid64 = _errs314 === errors;
-}
-else {
-var valid64 = true;
-}
-if(valid64){
-if(data97.group !== undefined){
-let data123 = data97.group;
 const _errs318 = errors;
 if(true){
-if(isString(data123)){
-if(!pattern26.test(data123)){
-return refuse(validate20, instancePath+path55 + i17+path69, 52);
+if(isTable(data101)){
+if(data101.timeoutMs === undefined){
+data101.timeoutMs = 5000;
 }
-}
-else {
-return refuse(validate20, instancePath+path55 + i17+path69, 1);
-}
-}
-var valid64 = _errs318 === errors;
+let missing26;
+if(((data101.ask === undefined) && (missing26 = "ask")) || ((data101.argv === undefined) && (missing26 = "argv"))){
+return refuse(validate20, instancePath+path57 + i18, lacking(missing26));
 }
 else {
-var valid64 = true;
-}
-if(valid64){
-if(data97.reads !== undefined){
-let data124 = data97.reads;
 const _errs320 = errors;
+for(const key27 in data101){
+if(!(((((key27 === "ask") || (key27 === "argv")) || (key27 === "group")) || (key27 === "reads")) || (key27 === "timeoutMs"))){
+return refuse(validate20, instancePath+path57 + i18, 0);
+break;
+}
+}
+if(_errs320 === errors){
+if(data101.ask !== undefined){
+let data124 = data101.ask;
+const _errs321 = errors;
 if(!isString(data124)){
-return refuse(validate20, instancePath+path55 + i17+path70, 1);
+return refuse(validate20, instancePath+path57 + i18+path58, 1);
 }
-if("everything" !== data124){
-return refuse(validate20, instancePath+path55 + i17+path70, 2);
+if("command" !== data124){
+return refuse(validate20, instancePath+path57 + i18+path58, 2);
 }
-var valid64 = _errs320 === errors;
-}
-else {
-var valid64 = true;
-}
-if(valid64){
-let data125 = data97.timeoutMs;
-const _errs322 = errors;
-if(!(isInteger(data125))){
-return refuse(validate20, instancePath+path55 + i17+path58, 3);
-}
-if(errors === _errs322){
-if(isNumber(data125)){
-if(data125 > 60000 || isNaN(data125)){
-return refuse(validate20, instancePath+path55 + i17+path58, 44);
+var valid66 = _errs321 === errors;
 }
 else {
-if(data125 < 100 || isNaN(data125)){
-return refuse(validate20, instancePath+path55 + i17+path58, 45);
+var valid66 = true;
+}
+if(valid66){
+if(data101.argv !== undefined){
+let data125 = data101.argv;
+const _errs323 = errors;
+if(true){
+if(isArray(data125)){
+if(data125.length > 256){
+return refuse(validate20, instancePath+path57 + i18+path69, 51);
+}
+else {
+if(data125.length < 1){
+return refuse(validate20, instancePath+path57 + i18+path69, 41);
+}
+else {
+var valid67 = true;
+const len20 = data125.length;
+for(let i20=0; i20<len20; i20++){
+let data126 = data125[i20];
+const _errs325 = errors;
+if(true){
+if(isString(data126)){
+if(isLonger(data126, 4096)){
+return refuse(validate20, instancePath+path57 + i18+path70 + i20, 34);
+}
+}
+else {
+return refuse(validate20, instancePath+path57 + i18+path70 + i20, 1);
+}
+}
+var valid67 = _errs325 === errors;
+if(!valid67){
+break;
 }
 }
 }
 }
-var valid64 = _errs322 === errors;
+}
+else {
+return refuse(validate20, instancePath+path57 + i18+path69, 14);
+}
+}
+var valid66 = _errs323 === errors;
+}
+else {
+var valid66 = true;
+}
+if(valid66){
+if(data101.group !== undefined){
+let data127 = data101.group;
+const _errs327 = errors;
+if(true){
+if(isString(data127)){
+if(!pattern28.test(data127)){
+return refuse(validate20, instancePath+path57 + i18+path71, 52);
+}
+}
+else {
+return refuse(validate20, instancePath+path57 + i18+path71, 1);
+}
+}
+var valid66 = _errs327 === errors;
+}
+else {
+var valid66 = true;
+}
+if(valid66){
+if(data101.reads !== undefined){
+let data128 = data101.reads;
+const _errs329 = errors;
+if(!isString(data128)){
+return refuse(validate20, instancePath+path57 + i18+path72, 1);
+}
+if("everything" !== data128){
+return refuse(validate20, instancePath+path57 + i18+path72, 2);
+}
+var valid66 = _errs329 === errors;
+}
+else {
+var valid66 = true;
+}
+if(valid66){
+let data129 = data101.timeoutMs;
+const _errs331 = errors;
+if(!(isInteger(data129))){
+return refuse(validate20, instancePath+path57 + i18+path60, 3);
+}
+if(errors === _errs331){
+if(isNumber(data129)){
+if(data129 > 60000 || isNaN(data129)){
+return refuse(validate20, instancePath+path57 + i18+path60, 44);
+}
+else {
+if(data129 < 100 || isNaN(data129)){
+return refuse(validate20, instancePath+path57 + i18+path60, 45);
+}
+}
+}
+}
+var valid66 = _errs331 === errors;
 }
 }
 }
@@ -3155,7 +3247,7 @@ var valid64 = _errs322 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path55 + i17, 18);
+return refuse(validate20, instancePath+path57 + i18, 18);
 }
 }
 if(props1 !== true){
@@ -3163,36 +3255,36 @@ props1 = true;
 }
 }
 else if(tag1 === "clock"){
-const _errs324 = errors;
+const _errs333 = errors;
 if(true){
-if(isTable(data97)){
-let missing26;
-if((data97.ask === undefined) && (missing26 = "ask")){
-return refuse(validate20, instancePath+path55 + i17, lacking(missing26));
+if(isTable(data101)){
+let missing27;
+if((data101.ask === undefined) && (missing27 = "ask")){
+return refuse(validate20, instancePath+path57 + i18, lacking(missing27));
 }
 else {
-const _errs326 = errors;
-for(const key27 in data97){
-if(!(key27 === "ask")){
-return refuse(validate20, instancePath+path55 + i17, 0);
+const _errs335 = errors;
+for(const key28 in data101){
+if(!(key28 === "ask")){
+return refuse(validate20, instancePath+path57 + i18, 0);
 break;
 }
 }
-if(_errs326 === errors){
-if(data97.ask !== undefined){
-let data126 = data97.ask;
-if(!isString(data126)){
-return refuse(validate20, instancePath+path55 + i17+path56, 1);
+if(_errs335 === errors){
+if(data101.ask !== undefined){
+let data130 = data101.ask;
+if(!isString(data130)){
+return refuse(validate20, instancePath+path57 + i18+path58, 1);
 }
-if("clock" !== data126){
-return refuse(validate20, instancePath+path55 + i17+path56, 2);
+if("clock" !== data130){
+return refuse(validate20, instancePath+path57 + i18+path58, 2);
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path55 + i17, 18);
+return refuse(validate20, instancePath+path57 + i18, 18);
 }
 }
 if(props1 !== true){
@@ -3200,192 +3292,74 @@ props1 = true;
 }
 }
 else if(tag1 === "ports"){
-const _errs329 = errors;
-if(true){
-if(isTable(data97)){
-let missing27;
-if(((data97.ask === undefined) && (missing27 = "ask")) || ((data97.ports === undefined) && (missing27 = "ports"))){
-return refuse(validate20, instancePath+path55 + i17, lacking(missing27));
-}
-else {
-const _errs331 = errors;
-for(const key28 in data97){
-if(!((key28 === "ask") || (key28 === "ports"))){
-return refuse(validate20, instancePath+path55 + i17, 0);
-break;
-}
-}
-if(_errs331 === errors){
-if(data97.ask !== undefined){
-let data127 = data97.ask;
-const _errs332 = errors;
-if(!isString(data127)){
-return refuse(validate20, instancePath+path55 + i17+path56, 1);
-}
-if("ports" !== data127){
-return refuse(validate20, instancePath+path55 + i17+path56, 2);
-}
-var valid69 = _errs332 === errors;
-}
-else {
-var valid69 = true;
-}
-if(valid69){
-if(data97.ports !== undefined){
-let data128 = data97.ports;
-const _errs334 = errors;
-if(true){
-if(isArray(data128)){
-if(data128.length > 256){
-return refuse(validate20, instancePath+path55 + i17+path71, 51);
-}
-else {
-var valid70 = true;
-const len20 = data128.length;
-for(let i20=0; i20<len20; i20++){
-let data129 = data128[i20];
-const _errs336 = errors;
-if(true){
-if(isTable(data129)){
-let missing28;
-if(((data129.transport === undefined) && (missing28 = "transport")) || ((data129.port === undefined) && (missing28 = "port"))){
-return refuse(validate20, instancePath+path55 + i17+path72 + i20, lacking(missing28));
-}
-else {
 const _errs338 = errors;
-for(const key29 in data129){
-if(!((key29 === "transport") || (key29 === "port"))){
-return refuse(validate20, instancePath+path55 + i17+path72 + i20, 0);
+if(true){
+if(isTable(data101)){
+let missing28;
+if(((data101.ask === undefined) && (missing28 = "ask")) || ((data101.ports === undefined) && (missing28 = "ports"))){
+return refuse(validate20, instancePath+path57 + i18, lacking(missing28));
+}
+else {
+const _errs340 = errors;
+for(const key29 in data101){
+if(!((key29 === "ask") || (key29 === "ports"))){
+return refuse(validate20, instancePath+path57 + i18, 0);
 break;
 }
 }
-if(_errs338 === errors){
-if(data129.transport !== undefined){
-let data130 = data129.transport;
-const _errs339 = errors;
-if(!isString(data130)){
-return refuse(validate20, instancePath+path55 + i17+path72 + i20+path73, 1);
-}
-if(!((data130 === "tcp") || (data130 === "udp"))){
-return refuse(validate20, instancePath+path55 + i17+path72 + i20+path73, 49);
-}
-var valid71 = _errs339 === errors;
-}
-else {
-var valid71 = true;
-}
-if(valid71){
-if(data129.port !== undefined){
-let data131 = data129.port;
+if(_errs340 === errors){
+if(data101.ask !== undefined){
+let data131 = data101.ask;
 const _errs341 = errors;
-if(!(isInteger(data131))){
-return refuse(validate20, instancePath+path55 + i17+path72 + i20+path57, 3);
+if(!isString(data131)){
+return refuse(validate20, instancePath+path57 + i18+path58, 1);
 }
-if(errors === _errs341){
-if(isNumber(data131)){
-if(data131 > 65535 || isNaN(data131)){
-return refuse(validate20, instancePath+path55 + i17+path72 + i20+path57, 43);
-}
-else {
-if(data131 < 1 || isNaN(data131)){
-return refuse(validate20, instancePath+path55 + i17+path72 + i20+path57, 5);
-}
-}
-}
+if("ports" !== data131){
+return refuse(validate20, instancePath+path57 + i18+path58, 2);
 }
 var valid71 = _errs341 === errors;
 }
 else {
 var valid71 = true;
 }
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path55 + i17+path72 + i20, 18);
-}
-}
-var valid70 = _errs336 === errors;
-if(!valid70){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path55 + i17+path71, 14);
-}
-}
-var valid69 = _errs334 === errors;
-}
-else {
-var valid69 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path55 + i17, 18);
-}
-}
-if(props1 !== true){
-props1 = true;
-}
-}
-else if(tag1 === "lookup"){
+if(valid71){
+if(data101.ports !== undefined){
+let data132 = data101.ports;
 const _errs343 = errors;
 if(true){
-if(isTable(data97)){
-if(data97.timeoutMs === undefined){
-data97.timeoutMs = 5000;
-}
-let missing29;
-if(((data97.ask === undefined) && (missing29 = "ask")) || ((data97.name === undefined) && (missing29 = "name"))){
-return refuse(validate20, instancePath+path55 + i17, lacking(missing29));
+if(isArray(data132)){
+if(data132.length > 256){
+return refuse(validate20, instancePath+path57 + i18+path73, 51);
 }
 else {
+var valid72 = true;
+const len21 = data132.length;
+for(let i21=0; i21<len21; i21++){
+let data133 = data132[i21];
 const _errs345 = errors;
-for(const key30 in data97){
-if(!(((key30 === "ask") || (key30 === "name")) || (key30 === "timeoutMs"))){
-return refuse(validate20, instancePath+path55 + i17, 0);
+if(true){
+if(isTable(data133)){
+let missing29;
+if(((data133.transport === undefined) && (missing29 = "transport")) || ((data133.port === undefined) && (missing29 = "port"))){
+return refuse(validate20, instancePath+path57 + i18+path74 + i21, lacking(missing29));
+}
+else {
+const _errs347 = errors;
+for(const key30 in data133){
+if(!((key30 === "transport") || (key30 === "port"))){
+return refuse(validate20, instancePath+path57 + i18+path74 + i21, 0);
 break;
 }
 }
-if(_errs345 === errors){
-if(data97.ask !== undefined){
-let data132 = data97.ask;
-const _errs346 = errors;
-if(!isString(data132)){
-return refuse(validate20, instancePath+path55 + i17+path56, 1);
-}
-if("lookup" !== data132){
-return refuse(validate20, instancePath+path55 + i17+path56, 2);
-}
-var valid73 = _errs346 === errors;
-}
-else {
-var valid73 = true;
-}
-if(valid73){
-if(data97.name !== undefined){
-let data133 = data97.name;
+if(_errs347 === errors){
+if(data133.transport !== undefined){
+let data134 = data133.transport;
 const _errs348 = errors;
-if(true){
-if(isString(data133)){
-if(isLonger(data133, 253)){
-return refuse(validate20, instancePath+path55 + i17+path22, 53);
+if(!isString(data134)){
+return refuse(validate20, instancePath+path57 + i18+path74 + i21+path75, 1);
 }
-else {
-if(data133.length < 1){
-return refuse(validate20, instancePath+path55 + i17+path22, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path55 + i17+path22, 1);
-}
+if(!((data134 === "tcp") || (data134 === "udp"))){
+return refuse(validate20, instancePath+path57 + i18+path74 + i21+path75, 49);
 }
 var valid73 = _errs348 === errors;
 }
@@ -3393,62 +3367,93 @@ else {
 var valid73 = true;
 }
 if(valid73){
-let data134 = data97.timeoutMs;
+if(data133.port !== undefined){
+let data135 = data133.port;
 const _errs350 = errors;
-if(!(isInteger(data134))){
-return refuse(validate20, instancePath+path55 + i17+path58, 3);
+if(!(isInteger(data135))){
+return refuse(validate20, instancePath+path57 + i18+path74 + i21+path59, 3);
 }
 if(errors === _errs350){
-if(isNumber(data134)){
-if(data134 > 60000 || isNaN(data134)){
-return refuse(validate20, instancePath+path55 + i17+path58, 44);
+if(isNumber(data135)){
+if(data135 > 65535 || isNaN(data135)){
+return refuse(validate20, instancePath+path57 + i18+path74 + i21+path59, 43);
 }
 else {
-if(data134 < 100 || isNaN(data134)){
-return refuse(validate20, instancePath+path55 + i17+path58, 45);
+if(data135 < 1 || isNaN(data135)){
+return refuse(validate20, instancePath+path57 + i18+path74 + i21+path59, 5);
 }
 }
 }
 }
 var valid73 = _errs350 === errors;
 }
+else {
+var valid73 = true;
+}
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path55 + i17, 18);
+return refuse(validate20, instancePath+path57 + i18+path74 + i21, 18);
+}
+}
+var valid72 = _errs345 === errors;
+if(!valid72){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path57 + i18+path73, 14);
+}
+}
+var valid71 = _errs343 === errors;
+}
+else {
+var valid71 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path57 + i18, 18);
 }
 }
 if(props1 !== true){
 props1 = true;
 }
 }
-else if(tag1 === "listen"){
+else if(tag1 === "lookup"){
 const _errs352 = errors;
 if(true){
-if(isTable(data97)){
+if(isTable(data101)){
+if(data101.timeoutMs === undefined){
+data101.timeoutMs = 5000;
+}
 let missing30;
-if(((((data97.ask === undefined) && (missing30 = "ask")) || ((data97.transport === undefined) && (missing30 = "transport"))) || ((data97.port === undefined) && (missing30 = "port"))) || ((data97.forMs === undefined) && (missing30 = "forMs"))){
-return refuse(validate20, instancePath+path55 + i17, lacking(missing30));
+if(((data101.ask === undefined) && (missing30 = "ask")) || ((data101.name === undefined) && (missing30 = "name"))){
+return refuse(validate20, instancePath+path57 + i18, lacking(missing30));
 }
 else {
 const _errs354 = errors;
-for(const key31 in data97){
-if(!((((key31 === "ask") || (key31 === "transport")) || (key31 === "port")) || (key31 === "forMs"))){
-return refuse(validate20, instancePath+path55 + i17, 0);
+for(const key31 in data101){
+if(!(((key31 === "ask") || (key31 === "name")) || (key31 === "timeoutMs"))){
+return refuse(validate20, instancePath+path57 + i18, 0);
 break;
 }
 }
 if(_errs354 === errors){
-if(data97.ask !== undefined){
-let data135 = data97.ask;
+if(data101.ask !== undefined){
+let data136 = data101.ask;
 const _errs355 = errors;
-if(!isString(data135)){
-return refuse(validate20, instancePath+path55 + i17+path56, 1);
+if(!isString(data136)){
+return refuse(validate20, instancePath+path57 + i18+path58, 1);
 }
-if("listen" !== data135){
-return refuse(validate20, instancePath+path55 + i17+path56, 2);
+if("lookup" !== data136){
+return refuse(validate20, instancePath+path57 + i18+path58, 2);
 }
 var valid75 = _errs355 === errors;
 }
@@ -3456,14 +3461,23 @@ else {
 var valid75 = true;
 }
 if(valid75){
-if(data97.transport !== undefined){
-let data136 = data97.transport;
+if(data101.name !== undefined){
+let data137 = data101.name;
 const _errs357 = errors;
-if(!isString(data136)){
-return refuse(validate20, instancePath+path55 + i17+path73, 1);
+if(true){
+if(isString(data137)){
+if(isLonger(data137, 253)){
+return refuse(validate20, instancePath+path57 + i18+path22, 53);
 }
-if(!((data136 === "tcp") || (data136 === "udp"))){
-return refuse(validate20, instancePath+path55 + i17+path73, 49);
+else {
+if(data137.length < 1){
+return refuse(validate20, instancePath+path57 + i18+path22, 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path57 + i18+path22, 1);
+}
 }
 var valid75 = _errs357 === errors;
 }
@@ -3471,95 +3485,77 @@ else {
 var valid75 = true;
 }
 if(valid75){
-if(data97.port !== undefined){
-let data137 = data97.port;
+let data138 = data101.timeoutMs;
 const _errs359 = errors;
-if(!(isInteger(data137))){
-return refuse(validate20, instancePath+path55 + i17+path57, 3);
+if(!(isInteger(data138))){
+return refuse(validate20, instancePath+path57 + i18+path60, 3);
 }
 if(errors === _errs359){
-if(isNumber(data137)){
-if(data137 > 65535 || isNaN(data137)){
-return refuse(validate20, instancePath+path55 + i17+path57, 43);
+if(isNumber(data138)){
+if(data138 > 60000 || isNaN(data138)){
+return refuse(validate20, instancePath+path57 + i18+path60, 44);
 }
 else {
-if(data137 < 1 || isNaN(data137)){
-return refuse(validate20, instancePath+path55 + i17+path57, 5);
+if(data138 < 100 || isNaN(data138)){
+return refuse(validate20, instancePath+path57 + i18+path60, 45);
 }
 }
 }
 }
 var valid75 = _errs359 === errors;
 }
-else {
-var valid75 = true;
-}
-if(valid75){
-if(data97.forMs !== undefined){
-let data138 = data97.forMs;
-const _errs361 = errors;
-if(!(isInteger(data138))){
-return refuse(validate20, instancePath+path55 + i17+path74, 3);
-}
-if(errors === _errs361){
-if(isNumber(data138)){
-if(data138 > 60000 || isNaN(data138)){
-return refuse(validate20, instancePath+path55 + i17+path74, 44);
-}
-else {
-if(data138 < 100 || isNaN(data138)){
-return refuse(validate20, instancePath+path55 + i17+path74, 45);
-}
-}
-}
-}
-var valid75 = _errs361 === errors;
-}
-else {
-var valid75 = true;
-}
-}
-}
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path55 + i17, 18);
+return refuse(validate20, instancePath+path57 + i18, 18);
 }
 }
 if(props1 !== true){
 props1 = true;
 }
 }
-else if(tag1 === "udp"){
-const _errs363 = errors;
+else if(tag1 === "listen"){
+const _errs361 = errors;
 if(true){
-if(isTable(data97)){
-if(data97.timeoutMs === undefined){
-data97.timeoutMs = 5000;
-}
+if(isTable(data101)){
 let missing31;
-if((((data97.ask === undefined) && (missing31 = "ask")) || ((data97.host === undefined) && (missing31 = "host"))) || ((data97.port === undefined) && (missing31 = "port"))){
-return refuse(validate20, instancePath+path55 + i17, lacking(missing31));
+if(((((data101.ask === undefined) && (missing31 = "ask")) || ((data101.transport === undefined) && (missing31 = "transport"))) || ((data101.port === undefined) && (missing31 = "port"))) || ((data101.forMs === undefined) && (missing31 = "forMs"))){
+return refuse(validate20, instancePath+path57 + i18, lacking(missing31));
 }
 else {
-const _errs365 = errors;
-for(const key32 in data97){
-if(!((((key32 === "ask") || (key32 === "host")) || (key32 === "port")) || (key32 === "timeoutMs"))){
-return refuse(validate20, instancePath+path55 + i17, 0);
+const _errs363 = errors;
+for(const key32 in data101){
+if(!((((key32 === "ask") || (key32 === "transport")) || (key32 === "port")) || (key32 === "forMs"))){
+return refuse(validate20, instancePath+path57 + i18, 0);
 break;
 }
 }
-if(_errs365 === errors){
-if(data97.ask !== undefined){
-let data139 = data97.ask;
-const _errs366 = errors;
+if(_errs363 === errors){
+if(data101.ask !== undefined){
+let data139 = data101.ask;
+const _errs364 = errors;
 if(!isString(data139)){
-return refuse(validate20, instancePath+path55 + i17+path56, 1);
+return refuse(validate20, instancePath+path57 + i18+path58, 1);
 }
-if("udp" !== data139){
-return refuse(validate20, instancePath+path55 + i17+path56, 2);
+if("listen" !== data139){
+return refuse(validate20, instancePath+path57 + i18+path58, 2);
+}
+var valid77 = _errs364 === errors;
+}
+else {
+var valid77 = true;
+}
+if(valid77){
+if(data101.transport !== undefined){
+let data140 = data101.transport;
+const _errs366 = errors;
+if(!isString(data140)){
+return refuse(validate20, instancePath+path57 + i18+path75, 1);
+}
+if(!((data140 === "tcp") || (data140 === "udp"))){
+return refuse(validate20, instancePath+path57 + i18+path75, 49);
 }
 var valid77 = _errs366 === errors;
 }
@@ -3567,17 +3563,22 @@ else {
 var valid77 = true;
 }
 if(valid77){
-if(data97.host !== undefined){
-let data140 = data97.host;
+if(data101.port !== undefined){
+let data141 = data101.port;
 const _errs368 = errors;
-if(true){
-if(isString(data140)){
-if(isLonger(data140, 255)){
-return refuse(validate20, instancePath+path55 + i17+path2, 42);
+if(!(isInteger(data141))){
+return refuse(validate20, instancePath+path57 + i18+path59, 3);
 }
+if(errors === _errs368){
+if(isNumber(data141)){
+if(data141 > 65535 || isNaN(data141)){
+return refuse(validate20, instancePath+path57 + i18+path59, 43);
 }
 else {
-return refuse(validate20, instancePath+path55 + i17+path2, 1);
+if(data141 < 1 || isNaN(data141)){
+return refuse(validate20, instancePath+path57 + i18+path59, 5);
+}
+}
 }
 }
 var valid77 = _errs368 === errors;
@@ -3586,20 +3587,20 @@ else {
 var valid77 = true;
 }
 if(valid77){
-if(data97.port !== undefined){
-let data141 = data97.port;
+if(data101.forMs !== undefined){
+let data142 = data101.forMs;
 const _errs370 = errors;
-if(!(isInteger(data141))){
-return refuse(validate20, instancePath+path55 + i17+path57, 3);
+if(!(isInteger(data142))){
+return refuse(validate20, instancePath+path57 + i18+path76, 3);
 }
 if(errors === _errs370){
-if(isNumber(data141)){
-if(data141 > 65535 || isNaN(data141)){
-return refuse(validate20, instancePath+path55 + i17+path57, 43);
+if(isNumber(data142)){
+if(data142 > 60000 || isNaN(data142)){
+return refuse(validate20, instancePath+path57 + i18+path76, 44);
 }
 else {
-if(data141 < 1 || isNaN(data141)){
-return refuse(validate20, instancePath+path55 + i17+path57, 5);
+if(data142 < 100 || isNaN(data142)){
+return refuse(validate20, instancePath+path57 + i18+path76, 45);
 }
 }
 }
@@ -3609,25 +3610,6 @@ var valid77 = _errs370 === errors;
 else {
 var valid77 = true;
 }
-if(valid77){
-let data142 = data97.timeoutMs;
-const _errs372 = errors;
-if(!(isInteger(data142))){
-return refuse(validate20, instancePath+path55 + i17+path58, 3);
-}
-if(errors === _errs372){
-if(isNumber(data142)){
-if(data142 > 60000 || isNaN(data142)){
-return refuse(validate20, instancePath+path55 + i17+path58, 44);
-}
-else {
-if(data142 < 100 || isNaN(data142)){
-return refuse(validate20, instancePath+path55 + i17+path58, 45);
-}
-}
-}
-}
-var valid77 = _errs372 === errors;
 }
 }
 }
@@ -3635,38 +3617,60 @@ var valid77 = _errs372 === errors;
 }
 }
 else {
-return refuse(validate20, instancePath+path55 + i17, 18);
+return refuse(validate20, instancePath+path57 + i18, 18);
 }
 }
 if(props1 !== true){
 props1 = true;
 }
 }
-else if(tag1 === "processes"){
-const _errs374 = errors;
+else if(tag1 === "udp"){
+const _errs372 = errors;
 if(true){
-if(isTable(data97)){
+if(isTable(data101)){
+if(data101.timeoutMs === undefined){
+data101.timeoutMs = 5000;
+}
 let missing32;
-if((data97.ask === undefined) && (missing32 = "ask")){
-return refuse(validate20, instancePath+path55 + i17, lacking(missing32));
+if((((data101.ask === undefined) && (missing32 = "ask")) || ((data101.host === undefined) && (missing32 = "host"))) || ((data101.port === undefined) && (missing32 = "port"))){
+return refuse(validate20, instancePath+path57 + i18, lacking(missing32));
 }
 else {
-const _errs376 = errors;
-for(const key33 in data97){
-if(!(((key33 === "ask") || (key33 === "name")) || (key33 === "arguments"))){
-return refuse(validate20, instancePath+path55 + i17, 0);
+const _errs374 = errors;
+for(const key33 in data101){
+if(!((((key33 === "ask") || (key33 === "host")) || (key33 === "port")) || (key33 === "timeoutMs"))){
+return refuse(validate20, instancePath+path57 + i18, 0);
 break;
 }
 }
-if(_errs376 === errors){
-if(data97.ask !== undefined){
-let data143 = data97.ask;
-const _errs377 = errors;
+if(_errs374 === errors){
+if(data101.ask !== undefined){
+let data143 = data101.ask;
+const _errs375 = errors;
 if(!isString(data143)){
-return refuse(validate20, instancePath+path55 + i17+path56, 1);
+return refuse(validate20, instancePath+path57 + i18+path58, 1);
 }
-if("processes" !== data143){
-return refuse(validate20, instancePath+path55 + i17+path56, 2);
+if("udp" !== data143){
+return refuse(validate20, instancePath+path57 + i18+path58, 2);
+}
+var valid79 = _errs375 === errors;
+}
+else {
+var valid79 = true;
+}
+if(valid79){
+if(data101.host !== undefined){
+let data144 = data101.host;
+const _errs377 = errors;
+if(true){
+if(isString(data144)){
+if(isLonger(data144, 255)){
+return refuse(validate20, instancePath+path57 + i18+path2, 42);
+}
+}
+else {
+return refuse(validate20, instancePath+path57 + i18+path2, 1);
+}
 }
 var valid79 = _errs377 === errors;
 }
@@ -3674,22 +3678,22 @@ else {
 var valid79 = true;
 }
 if(valid79){
-if(data97.name !== undefined){
-let data144 = data97.name;
+if(data101.port !== undefined){
+let data145 = data101.port;
 const _errs379 = errors;
-if(true){
-if(isString(data144)){
-if(isLonger(data144, 256)){
-return refuse(validate20, instancePath+path55 + i17+path22, 50);
+if(!(isInteger(data145))){
+return refuse(validate20, instancePath+path57 + i18+path59, 3);
+}
+if(errors === _errs379){
+if(isNumber(data145)){
+if(data145 > 65535 || isNaN(data145)){
+return refuse(validate20, instancePath+path57 + i18+path59, 43);
 }
 else {
-if(data144.length < 1){
-return refuse(validate20, instancePath+path55 + i17+path22, 21);
+if(data145 < 1 || isNaN(data145)){
+return refuse(validate20, instancePath+path57 + i18+path59, 5);
 }
 }
-}
-else {
-return refuse(validate20, instancePath+path55 + i17+path22, 1);
 }
 }
 var valid79 = _errs379 === errors;
@@ -3698,54 +3702,63 @@ else {
 var valid79 = true;
 }
 if(valid79){
-if(data97.arguments !== undefined){
+let data146 = data101.timeoutMs;
 const _errs381 = errors;
-if(typeof data97.arguments !== "boolean"){
-return refuse(validate20, instancePath+path55 + i17+"/arguments", 28);
+if(!(isInteger(data146))){
+return refuse(validate20, instancePath+path57 + i18+path60, 3);
+}
+if(errors === _errs381){
+if(isNumber(data146)){
+if(data146 > 60000 || isNaN(data146)){
+return refuse(validate20, instancePath+path57 + i18+path60, 44);
+}
+else {
+if(data146 < 100 || isNaN(data146)){
+return refuse(validate20, instancePath+path57 + i18+path60, 45);
+}
+}
+}
 }
 var valid79 = _errs381 === errors;
 }
-else {
-var valid79 = true;
-}
 }
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path55 + i17, 18);
+return refuse(validate20, instancePath+path57 + i18, 18);
 }
 }
 if(props1 !== true){
 props1 = true;
 }
 }
-else if(tag1 === "sockets"){
+else if(tag1 === "processes"){
 const _errs383 = errors;
 if(true){
-if(isTable(data97)){
+if(isTable(data101)){
 let missing33;
-if((data97.ask === undefined) && (missing33 = "ask")){
-return refuse(validate20, instancePath+path55 + i17, lacking(missing33));
+if((data101.ask === undefined) && (missing33 = "ask")){
+return refuse(validate20, instancePath+path57 + i18, lacking(missing33));
 }
 else {
 const _errs385 = errors;
-for(const key34 in data97){
-if(!((key34 === "ask") || (key34 === "port"))){
-return refuse(validate20, instancePath+path55 + i17, 0);
+for(const key34 in data101){
+if(!(((key34 === "ask") || (key34 === "name")) || (key34 === "arguments"))){
+return refuse(validate20, instancePath+path57 + i18, 0);
 break;
 }
 }
 if(_errs385 === errors){
-if(data97.ask !== undefined){
-let data146 = data97.ask;
+if(data101.ask !== undefined){
+let data147 = data101.ask;
 const _errs386 = errors;
-if(!isString(data146)){
-return refuse(validate20, instancePath+path55 + i17+path56, 1);
+if(!isString(data147)){
+return refuse(validate20, instancePath+path57 + i18+path58, 1);
 }
-if("sockets" !== data146){
-return refuse(validate20, instancePath+path55 + i17+path56, 2);
+if("processes" !== data147){
+return refuse(validate20, instancePath+path57 + i18+path58, 2);
 }
 var valid81 = _errs386 === errors;
 }
@@ -3753,25 +3766,36 @@ else {
 var valid81 = true;
 }
 if(valid81){
-if(data97.port !== undefined){
-let data147 = data97.port;
+if(data101.name !== undefined){
+let data148 = data101.name;
 const _errs388 = errors;
-if(!(isInteger(data147))){
-return refuse(validate20, instancePath+path55 + i17+path57, 3);
-}
-if(errors === _errs388){
-if(isNumber(data147)){
-if(data147 > 65535 || isNaN(data147)){
-return refuse(validate20, instancePath+path55 + i17+path57, 43);
+if(true){
+if(isString(data148)){
+if(isLonger(data148, 256)){
+return refuse(validate20, instancePath+path57 + i18+path22, 50);
 }
 else {
-if(data147 < 1 || isNaN(data147)){
-return refuse(validate20, instancePath+path55 + i17+path57, 5);
+if(data148.length < 1){
+return refuse(validate20, instancePath+path57 + i18+path22, 21);
 }
 }
+}
+else {
+return refuse(validate20, instancePath+path57 + i18+path22, 1);
 }
 }
 var valid81 = _errs388 === errors;
+}
+else {
+var valid81 = true;
+}
+if(valid81){
+if(data101.arguments !== undefined){
+const _errs390 = errors;
+if(typeof data101.arguments !== "boolean"){
+return refuse(validate20, instancePath+path57 + i18+"/arguments", 28);
+}
+var valid81 = _errs390 === errors;
 }
 else {
 var valid81 = true;
@@ -3780,66 +3804,40 @@ var valid81 = true;
 }
 }
 }
+}
 else {
-return refuse(validate20, instancePath+path55 + i17, 18);
+return refuse(validate20, instancePath+path57 + i18, 18);
 }
 }
 if(props1 !== true){
 props1 = true;
 }
 }
-else if(tag1 === "journal"){
-const _errs390 = errors;
+else if(tag1 === "sockets"){
+const _errs392 = errors;
 if(true){
-if(isTable(data97)){
-if(data97.timeoutMs === undefined){
-data97.timeoutMs = 5000;
-}
+if(isTable(data101)){
 let missing34;
-if((((data97.ask === undefined) && (missing34 = "ask")) || ((data97.unit === undefined) && (missing34 = "unit"))) || ((data97.lines === undefined) && (missing34 = "lines"))){
-return refuse(validate20, instancePath+path55 + i17, lacking(missing34));
+if((data101.ask === undefined) && (missing34 = "ask")){
+return refuse(validate20, instancePath+path57 + i18, lacking(missing34));
 }
 else {
-const _errs392 = errors;
-for(const key35 in data97){
-if(!(((((key35 === "ask") || (key35 === "unit")) || (key35 === "lines")) || (key35 === "withinMs")) || (key35 === "timeoutMs"))){
-return refuse(validate20, instancePath+path55 + i17, 0);
+const _errs394 = errors;
+for(const key35 in data101){
+if(!((key35 === "ask") || (key35 === "port"))){
+return refuse(validate20, instancePath+path57 + i18, 0);
 break;
 }
 }
-if(_errs392 === errors){
-if(data97.ask !== undefined){
-let data148 = data97.ask;
-const _errs393 = errors;
-if(!isString(data148)){
-return refuse(validate20, instancePath+path55 + i17+path56, 1);
-}
-if("journal" !== data148){
-return refuse(validate20, instancePath+path55 + i17+path56, 2);
-}
-var valid83 = _errs393 === errors;
-}
-else {
-var valid83 = true;
-}
-if(valid83){
-if(data97.unit !== undefined){
-let data149 = data97.unit;
+if(_errs394 === errors){
+if(data101.ask !== undefined){
+let data150 = data101.ask;
 const _errs395 = errors;
-if(true){
-if(isString(data149)){
-if(isLonger(data149, 256)){
-return refuse(validate20, instancePath+path55 + i17+path75, 50);
+if(!isString(data150)){
+return refuse(validate20, instancePath+path57 + i18+path58, 1);
 }
-else {
-if(data149.length < 1){
-return refuse(validate20, instancePath+path55 + i17+path75, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path55 + i17+path75, 1);
-}
+if("sockets" !== data150){
+return refuse(validate20, instancePath+path57 + i18+path58, 2);
 }
 var valid83 = _errs395 === errors;
 }
@@ -3847,20 +3845,20 @@ else {
 var valid83 = true;
 }
 if(valid83){
-if(data97.lines !== undefined){
-let data150 = data97.lines;
+if(data101.port !== undefined){
+let data151 = data101.port;
 const _errs397 = errors;
-if(!(isInteger(data150))){
-return refuse(validate20, instancePath+path55 + i17+path76, 3);
+if(!(isInteger(data151))){
+return refuse(validate20, instancePath+path57 + i18+path59, 3);
 }
 if(errors === _errs397){
-if(isNumber(data150)){
-if(data150 > 1000 || isNaN(data150)){
-return refuse(validate20, instancePath+path55 + i17+path76, 54);
+if(isNumber(data151)){
+if(data151 > 65535 || isNaN(data151)){
+return refuse(validate20, instancePath+path57 + i18+path59, 43);
 }
 else {
-if(data150 < 1 || isNaN(data150)){
-return refuse(validate20, instancePath+path55 + i17+path76, 5);
+if(data151 < 1 || isNaN(data151)){
+return refuse(validate20, instancePath+path57 + i18+path59, 5);
 }
 }
 }
@@ -3870,92 +3868,94 @@ var valid83 = _errs397 === errors;
 else {
 var valid83 = true;
 }
-if(valid83){
-if(data97.withinMs !== undefined){
-let data151 = data97.withinMs;
-const _errs399 = errors;
-if(!(isInteger(data151))){
-return refuse(validate20, instancePath+path55 + i17+path77, 3);
-}
-if(errors === _errs399){
-if(isNumber(data151)){
-if(data151 > 9007199254740991 || isNaN(data151)){
-return refuse(validate20, instancePath+path55 + i17+path77, 4);
-}
-else {
-if(data151 < 1000 || isNaN(data151)){
-return refuse(validate20, instancePath+path55 + i17+path77, 16);
-}
-}
-}
-}
-var valid83 = _errs399 === errors;
-}
-else {
-var valid83 = true;
-}
-if(valid83){
-let data152 = data97.timeoutMs;
-const _errs401 = errors;
-if(!(isInteger(data152))){
-return refuse(validate20, instancePath+path55 + i17+path58, 3);
-}
-if(errors === _errs401){
-if(isNumber(data152)){
-if(data152 > 60000 || isNaN(data152)){
-return refuse(validate20, instancePath+path55 + i17+path58, 44);
-}
-else {
-if(data152 < 100 || isNaN(data152)){
-return refuse(validate20, instancePath+path55 + i17+path58, 45);
-}
-}
-}
-}
-var valid83 = _errs401 === errors;
-}
-}
-}
 }
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path55 + i17, 18);
+return refuse(validate20, instancePath+path57 + i18, 18);
 }
 }
 if(props1 !== true){
 props1 = true;
 }
 }
-else if(tag1 === "health"){
-const _errs403 = errors;
+else if(tag1 === "journal"){
+const _errs399 = errors;
 if(true){
-if(isTable(data97)){
-if(data97.timeoutMs === undefined){
-data97.timeoutMs = 5000;
+if(isTable(data101)){
+if(data101.timeoutMs === undefined){
+data101.timeoutMs = 5000;
 }
 let missing35;
-if(((data97.ask === undefined) && (missing35 = "ask")) || ((data97.withinMs === undefined) && (missing35 = "withinMs"))){
-return refuse(validate20, instancePath+path55 + i17, lacking(missing35));
+if((((data101.ask === undefined) && (missing35 = "ask")) || ((data101.unit === undefined) && (missing35 = "unit"))) || ((data101.lines === undefined) && (missing35 = "lines"))){
+return refuse(validate20, instancePath+path57 + i18, lacking(missing35));
 }
 else {
-const _errs405 = errors;
-for(const key36 in data97){
-if(!((((key36 === "ask") || (key36 === "units")) || (key36 === "withinMs")) || (key36 === "timeoutMs"))){
-return refuse(validate20, instancePath+path55 + i17, 0);
+const _errs401 = errors;
+for(const key36 in data101){
+if(!(((((key36 === "ask") || (key36 === "unit")) || (key36 === "lines")) || (key36 === "withinMs")) || (key36 === "timeoutMs"))){
+return refuse(validate20, instancePath+path57 + i18, 0);
 break;
 }
 }
-if(_errs405 === errors){
-if(data97.ask !== undefined){
-let data153 = data97.ask;
-const _errs406 = errors;
-if(!isString(data153)){
-return refuse(validate20, instancePath+path55 + i17+path56, 1);
+if(_errs401 === errors){
+if(data101.ask !== undefined){
+let data152 = data101.ask;
+const _errs402 = errors;
+if(!isString(data152)){
+return refuse(validate20, instancePath+path57 + i18+path58, 1);
 }
-if("health" !== data153){
-return refuse(validate20, instancePath+path55 + i17+path56, 2);
+if("journal" !== data152){
+return refuse(validate20, instancePath+path57 + i18+path58, 2);
+}
+var valid85 = _errs402 === errors;
+}
+else {
+var valid85 = true;
+}
+if(valid85){
+if(data101.unit !== undefined){
+let data153 = data101.unit;
+const _errs404 = errors;
+if(true){
+if(isString(data153)){
+if(isLonger(data153, 256)){
+return refuse(validate20, instancePath+path57 + i18+path77, 50);
+}
+else {
+if(data153.length < 1){
+return refuse(validate20, instancePath+path57 + i18+path77, 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path57 + i18+path77, 1);
+}
+}
+var valid85 = _errs404 === errors;
+}
+else {
+var valid85 = true;
+}
+if(valid85){
+if(data101.lines !== undefined){
+let data154 = data101.lines;
+const _errs406 = errors;
+if(!(isInteger(data154))){
+return refuse(validate20, instancePath+path57 + i18+path78, 3);
+}
+if(errors === _errs406){
+if(isNumber(data154)){
+if(data154 > 1000 || isNaN(data154)){
+return refuse(validate20, instancePath+path57 + i18+path78, 54);
+}
+else {
+if(data154 < 1 || isNaN(data154)){
+return refuse(validate20, instancePath+path57 + i18+path78, 5);
+}
+}
+}
 }
 var valid85 = _errs406 === errors;
 }
@@ -3963,44 +3963,22 @@ else {
 var valid85 = true;
 }
 if(valid85){
-if(data97.units !== undefined){
-let data154 = data97.units;
+if(data101.withinMs !== undefined){
+let data155 = data101.withinMs;
 const _errs408 = errors;
-if(true){
-if(isArray(data154)){
-if(data154.length > 256){
-return refuse(validate20, instancePath+path55 + i17+path78, 51);
+if(!(isInteger(data155))){
+return refuse(validate20, instancePath+path57 + i18+path79, 3);
+}
+if(errors === _errs408){
+if(isNumber(data155)){
+if(data155 > 9007199254740991 || isNaN(data155)){
+return refuse(validate20, instancePath+path57 + i18+path79, 4);
 }
 else {
-var valid86 = true;
-const len21 = data154.length;
-for(let i21=0; i21<len21; i21++){
-let data155 = data154[i21];
-const _errs410 = errors;
-if(true){
-if(isString(data155)){
-if(isLonger(data155, 256)){
-return refuse(validate20, instancePath+path55 + i17+path79 + i21, 50);
-}
-else {
-if(data155.length < 1){
-return refuse(validate20, instancePath+path55 + i17+path79 + i21, 21);
+if(data155 < 1000 || isNaN(data155)){
+return refuse(validate20, instancePath+path57 + i18+path79, 16);
 }
 }
-}
-else {
-return refuse(validate20, instancePath+path55 + i17+path79 + i21, 1);
-}
-}
-var valid86 = _errs410 === errors;
-if(!valid86){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path55 + i17+path78, 14);
 }
 }
 var valid85 = _errs408 === errors;
@@ -4009,56 +3987,170 @@ else {
 var valid85 = true;
 }
 if(valid85){
-if(data97.withinMs !== undefined){
-let data156 = data97.withinMs;
-const _errs412 = errors;
+let data156 = data101.timeoutMs;
+const _errs410 = errors;
 if(!(isInteger(data156))){
-return refuse(validate20, instancePath+path55 + i17+path77, 3);
+return refuse(validate20, instancePath+path57 + i18+path60, 3);
 }
-if(errors === _errs412){
+if(errors === _errs410){
 if(isNumber(data156)){
-if(data156 > 9007199254740991 || isNaN(data156)){
-return refuse(validate20, instancePath+path55 + i17+path77, 4);
+if(data156 > 60000 || isNaN(data156)){
+return refuse(validate20, instancePath+path57 + i18+path60, 44);
 }
 else {
-if(data156 < 1 || isNaN(data156)){
-return refuse(validate20, instancePath+path55 + i17+path77, 5);
+if(data156 < 100 || isNaN(data156)){
+return refuse(validate20, instancePath+path57 + i18+path60, 45);
 }
 }
 }
 }
-var valid85 = _errs412 === errors;
+var valid85 = _errs410 === errors;
+}
+}
+}
+}
+}
+}
 }
 else {
-var valid85 = true;
+return refuse(validate20, instancePath+path57 + i18, 18);
 }
-if(valid85){
-let data157 = data97.timeoutMs;
+}
+if(props1 !== true){
+props1 = true;
+}
+}
+else if(tag1 === "health"){
+const _errs412 = errors;
+if(true){
+if(isTable(data101)){
+if(data101.timeoutMs === undefined){
+data101.timeoutMs = 5000;
+}
+let missing36;
+if(((data101.ask === undefined) && (missing36 = "ask")) || ((data101.withinMs === undefined) && (missing36 = "withinMs"))){
+return refuse(validate20, instancePath+path57 + i18, lacking(missing36));
+}
+else {
 const _errs414 = errors;
-if(!(isInteger(data157))){
-return refuse(validate20, instancePath+path55 + i17+path58, 3);
-}
-if(errors === _errs414){
-if(isNumber(data157)){
-if(data157 > 60000 || isNaN(data157)){
-return refuse(validate20, instancePath+path55 + i17+path58, 44);
-}
-else {
-if(data157 < 100 || isNaN(data157)){
-return refuse(validate20, instancePath+path55 + i17+path58, 45);
+for(const key37 in data101){
+if(!((((key37 === "ask") || (key37 === "units")) || (key37 === "withinMs")) || (key37 === "timeoutMs"))){
+return refuse(validate20, instancePath+path57 + i18, 0);
+break;
 }
 }
+if(_errs414 === errors){
+if(data101.ask !== undefined){
+let data157 = data101.ask;
+const _errs415 = errors;
+if(!isString(data157)){
+return refuse(validate20, instancePath+path57 + i18+path58, 1);
 }
+if("health" !== data157){
+return refuse(validate20, instancePath+path57 + i18+path58, 2);
 }
-var valid85 = _errs414 === errors;
-}
-}
-}
-}
-}
+var valid87 = _errs415 === errors;
 }
 else {
-return refuse(validate20, instancePath+path55 + i17, 18);
+var valid87 = true;
+}
+if(valid87){
+if(data101.units !== undefined){
+let data158 = data101.units;
+const _errs417 = errors;
+if(true){
+if(isArray(data158)){
+if(data158.length > 256){
+return refuse(validate20, instancePath+path57 + i18+path80, 51);
+}
+else {
+var valid88 = true;
+const len22 = data158.length;
+for(let i22=0; i22<len22; i22++){
+let data159 = data158[i22];
+const _errs419 = errors;
+if(true){
+if(isString(data159)){
+if(isLonger(data159, 256)){
+return refuse(validate20, instancePath+path57 + i18+path81 + i22, 50);
+}
+else {
+if(data159.length < 1){
+return refuse(validate20, instancePath+path57 + i18+path81 + i22, 21);
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path57 + i18+path81 + i22, 1);
+}
+}
+var valid88 = _errs419 === errors;
+if(!valid88){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path57 + i18+path80, 14);
+}
+}
+var valid87 = _errs417 === errors;
+}
+else {
+var valid87 = true;
+}
+if(valid87){
+if(data101.withinMs !== undefined){
+let data160 = data101.withinMs;
+const _errs421 = errors;
+if(!(isInteger(data160))){
+return refuse(validate20, instancePath+path57 + i18+path79, 3);
+}
+if(errors === _errs421){
+if(isNumber(data160)){
+if(data160 > 9007199254740991 || isNaN(data160)){
+return refuse(validate20, instancePath+path57 + i18+path79, 4);
+}
+else {
+if(data160 < 1 || isNaN(data160)){
+return refuse(validate20, instancePath+path57 + i18+path79, 5);
+}
+}
+}
+}
+var valid87 = _errs421 === errors;
+}
+else {
+var valid87 = true;
+}
+if(valid87){
+let data161 = data101.timeoutMs;
+const _errs423 = errors;
+if(!(isInteger(data161))){
+return refuse(validate20, instancePath+path57 + i18+path60, 3);
+}
+if(errors === _errs423){
+if(isNumber(data161)){
+if(data161 > 60000 || isNaN(data161)){
+return refuse(validate20, instancePath+path57 + i18+path60, 44);
+}
+else {
+if(data161 < 100 || isNaN(data161)){
+return refuse(validate20, instancePath+path57 + i18+path60, 45);
+}
+}
+}
+}
+var valid87 = _errs423 === errors;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path57 + i18, 18);
 }
 }
 if(props1 !== true){
@@ -4066,19 +4158,19 @@ props1 = true;
 }
 }
 else {
-return refuse(validate20, instancePath+path55 + i17, 55);
+return refuse(validate20, instancePath+path57 + i18, 55);
 }
 }
 else {
-return refuse(validate20, instancePath+path55 + i17, 56);
+return refuse(validate20, instancePath+path57 + i18, 56);
 }
 }
 else {
-return refuse(validate20, instancePath+path55 + i17, 18);
+return refuse(validate20, instancePath+path57 + i18, 18);
 }
 }
-var valid49 = _errs246 === errors;
-if(!valid49){
+var valid51 = _errs255 === errors;
+if(!valid51){
 break;
 }
 }
@@ -4086,128 +4178,128 @@ break;
 }
 }
 else {
-return refuse(validate20, instancePath+path54, 14);
+return refuse(validate20, instancePath+path56, 14);
 }
 }
-var valid48 = _errs244 === errors;
+var valid50 = _errs253 === errors;
 }
 else {
-var valid48 = true;
+var valid50 = true;
 }
-if(valid48){
+if(valid50){
 if(data.sealed !== undefined){
-let data158 = data.sealed;
-const _errs416 = errors;
+let data162 = data.sealed;
+const _errs425 = errors;
 if(true){
-if(isArray(data158)){
-if(data158.length > 200){
+if(isArray(data162)){
+if(data162.length > 200){
 return refuse(validate20, instancePath+path20, 23);
 }
 else {
-var valid87 = true;
-const len22 = data158.length;
-for(let i22=0; i22<len22; i22++){
-let data159 = data158[i22];
-const _errs418 = errors;
+var valid89 = true;
+const len23 = data162.length;
+for(let i23=0; i23<len23; i23++){
+let data163 = data162[i23];
+const _errs427 = errors;
 if(true){
-if(isTable(data159)){
-let missing36;
-if((((data159.name === undefined) && (missing36 = "name")) || ((data159.version === undefined) && (missing36 = "version"))) || ((data159.box === undefined) && (missing36 = "box"))){
-return refuse(validate20, instancePath+path21 + i22, lacking(missing36));
+if(isTable(data163)){
+let missing37;
+if((((data163.name === undefined) && (missing37 = "name")) || ((data163.version === undefined) && (missing37 = "version"))) || ((data163.box === undefined) && (missing37 = "box"))){
+return refuse(validate20, instancePath+path21 + i23, lacking(missing37));
 }
 else {
-const _errs420 = errors;
-for(const key37 in data159){
-if(!(((key37 === "name") || (key37 === "version")) || (key37 === "box"))){
-return refuse(validate20, instancePath+path21 + i22, 0);
+const _errs429 = errors;
+for(const key38 in data163){
+if(!(((key38 === "name") || (key38 === "version")) || (key38 === "box"))){
+return refuse(validate20, instancePath+path21 + i23, 0);
 break;
 }
 }
-if(_errs420 === errors){
-if(data159.name !== undefined){
-let data160 = data159.name;
-const _errs421 = errors;
+if(_errs429 === errors){
+if(data163.name !== undefined){
+let data164 = data163.name;
+const _errs430 = errors;
 if(true){
-if(isString(data160)){
-if(!pattern13.test(data160)){
-return refuse(validate20, instancePath+path21 + i22+path22, 24);
+if(isString(data164)){
+if(!pattern13.test(data164)){
+return refuse(validate20, instancePath+path21 + i23+path22, 24);
 }
 else {
-if(isLonger(data160, 200)){
-return refuse(validate20, instancePath+path21 + i22+path22, 25);
+if(isLonger(data164, 200)){
+return refuse(validate20, instancePath+path21 + i23+path22, 25);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path21 + i22+path22, 1);
+return refuse(validate20, instancePath+path21 + i23+path22, 1);
 }
 }
-var valid88 = _errs421 === errors;
-}
-else {
-var valid88 = true;
-}
-if(valid88){
-if(data159.version !== undefined){
-let data161 = data159.version;
-const _errs423 = errors;
-if(!(isInteger(data161))){
-return refuse(validate20, instancePath+path21 + i22+path23, 3);
-}
-if(errors === _errs423){
-if(isNumber(data161)){
-if(data161 > 9007199254740991 || isNaN(data161)){
-return refuse(validate20, instancePath+path21 + i22+path23, 4);
+var valid90 = _errs430 === errors;
 }
 else {
-if(data161 < 1 || isNaN(data161)){
-return refuse(validate20, instancePath+path21 + i22+path23, 5);
+var valid90 = true;
 }
+if(valid90){
+if(data163.version !== undefined){
+let data165 = data163.version;
+const _errs432 = errors;
+if(!(isInteger(data165))){
+return refuse(validate20, instancePath+path21 + i23+path23, 3);
 }
-}
-}
-var valid88 = _errs423 === errors;
+if(errors === _errs432){
+if(isNumber(data165)){
+if(data165 > 9007199254740991 || isNaN(data165)){
+return refuse(validate20, instancePath+path21 + i23+path23, 4);
 }
 else {
-var valid88 = true;
+if(data165 < 1 || isNaN(data165)){
+return refuse(validate20, instancePath+path21 + i23+path23, 5);
 }
-if(valid88){
-if(data159.box !== undefined){
-let data162 = data159.box;
-const _errs425 = errors;
+}
+}
+}
+var valid90 = _errs432 === errors;
+}
+else {
+var valid90 = true;
+}
+if(valid90){
+if(data163.box !== undefined){
+let data166 = data163.box;
+const _errs434 = errors;
 if(true){
-if(errors === _errs425){
-if(isString(data162)){
-if(!pattern14.test(data162)){
-return refuse(validate20, instancePath+path21 + i22+path24, 26);
+if(errors === _errs434){
+if(isString(data166)){
+if(!pattern14.test(data166)){
+return refuse(validate20, instancePath+path21 + i23+path24, 26);
 }
 else {
-if(isLonger(data162, 65536)){
-return refuse(validate20, instancePath+path21 + i22+path24, 27);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path21 + i22+path24, 1);
-}
-}
-}
-var valid88 = _errs425 === errors;
-}
-else {
-var valid88 = true;
-}
-}
-}
+if(isLonger(data166, 65536)){
+return refuse(validate20, instancePath+path21 + i23+path24, 27);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path21 + i22, 18);
+return refuse(validate20, instancePath+path21 + i23+path24, 1);
 }
 }
-var valid87 = _errs418 === errors;
-if(!valid87){
+}
+var valid90 = _errs434 === errors;
+}
+else {
+var valid90 = true;
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path21 + i23, 18);
+}
+}
+var valid89 = _errs427 === errors;
+if(!valid89){
 break;
 }
 }
@@ -4217,10 +4309,10 @@ else {
 return refuse(validate20, instancePath+path20, 14);
 }
 }
-var valid48 = _errs416 === errors;
+var valid50 = _errs425 === errors;
 }
 else {
-var valid48 = true;
+var valid50 = true;
 }
 }
 }
@@ -4237,243 +4329,243 @@ props0 = true;
 }
 }
 else if(tag0 === "command"){
-const _errs427 = errors;
+const _errs436 = errors;
 if(true){
 if(isTable(data)){
-let missing37;
-if((((((data.type === undefined) && (missing37 = "type")) || ((data.command === undefined) && (missing37 = "command"))) || ((data.argv === undefined) && (missing37 = "argv"))) || ((data.tty === undefined) && (missing37 = "tty"))) || ((data.timeoutMs === undefined) && (missing37 = "timeoutMs"))){
-return refuse(validate20, instancePath, lacking(missing37));
+let missing38;
+if((((((data.type === undefined) && (missing38 = "type")) || ((data.command === undefined) && (missing38 = "command"))) || ((data.argv === undefined) && (missing38 = "argv"))) || ((data.tty === undefined) && (missing38 = "tty"))) || ((data.timeoutMs === undefined) && (missing38 = "timeoutMs"))){
+return refuse(validate20, instancePath, lacking(missing38));
 }
 else {
-const _errs429 = errors;
-for(const key38 in data){
-if(!(((((((key38 === "type") || (key38 === "command")) || (key38 === "argv")) || (key38 === "tty")) || (key38 === "timeoutMs")) || (key38 === "interactive")) || (key38 === "window"))){
+const _errs438 = errors;
+for(const key39 in data){
+if(!(((((((key39 === "type") || (key39 === "command")) || (key39 === "argv")) || (key39 === "tty")) || (key39 === "timeoutMs")) || (key39 === "interactive")) || (key39 === "window"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs429 === errors){
+if(_errs438 === errors){
 if(data.type !== undefined){
-let data163 = data.type;
-const _errs430 = errors;
-if(!isString(data163)){
+let data167 = data.type;
+const _errs439 = errors;
+if(!isString(data167)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("command" !== data163){
+if("command" !== data167){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid90 = _errs430 === errors;
-}
-else {
-var valid90 = true;
-}
-if(valid90){
-if(data.command !== undefined){
-let data164 = data.command;
-const _errs432 = errors;
-if(true){
-if(isString(data164)){
-if(isLonger(data164, 64)){
-return refuse(validate20, instancePath+path80, 20);
-}
-else {
-if(data164.length < 1){
-return refuse(validate20, instancePath+path80, 21);
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path80, 1);
-}
-}
-var valid90 = _errs432 === errors;
-}
-else {
-var valid90 = true;
-}
-if(valid90){
-if(data.argv !== undefined){
-let data165 = data.argv;
-const _errs434 = errors;
-if(true){
-if(isArray(data165)){
-if(data165.length > 256){
-return refuse(validate20, instancePath+path67, 51);
-}
-else {
-if(data165.length < 1){
-return refuse(validate20, instancePath+path67, 41);
-}
-else {
-var valid91 = true;
-const len23 = data165.length;
-for(let i23=0; i23<len23; i23++){
-let data166 = data165[i23];
-const _errs436 = errors;
-if(true){
-if(isString(data166)){
-if(isLonger(data166, 65536)){
-return refuse(validate20, instancePath+path68 + i23, 27);
-}
-}
-else {
-return refuse(validate20, instancePath+path68 + i23, 1);
-}
-}
-var valid91 = _errs436 === errors;
-if(!valid91){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path67, 14);
-}
-}
-var valid90 = _errs434 === errors;
-}
-else {
-var valid90 = true;
-}
-if(valid90){
-if(data.tty !== undefined){
-const _errs438 = errors;
-if(typeof data.tty !== "boolean"){
-return refuse(validate20, instancePath+path81, 28);
-}
-var valid90 = _errs438 === errors;
-}
-else {
-var valid90 = true;
-}
-if(valid90){
-if(data.timeoutMs !== undefined){
-let data168 = data.timeoutMs;
-const _errs440 = errors;
-if(!(isInteger(data168))){
-return refuse(validate20, instancePath+path58, 3);
-}
-if(errors === _errs440){
-if(isNumber(data168)){
-if(data168 > 86400000 || isNaN(data168)){
-return refuse(validate20, instancePath+path58, 57);
-}
-else {
-if(data168 < 1000 || isNaN(data168)){
-return refuse(validate20, instancePath+path58, 16);
-}
-}
-}
-}
-var valid90 = _errs440 === errors;
-}
-else {
-var valid90 = true;
-}
-if(valid90){
-if(data.interactive !== undefined){
-let data169 = data.interactive;
-const _errs442 = errors;
-if(true){
-if(isTable(data169)){
-let missing38;
-if(((data169.columns === undefined) && (missing38 = "columns")) || ((data169.rows === undefined) && (missing38 = "rows"))){
-return refuse(validate20, instancePath+path82, lacking(missing38));
-}
-else {
-const _errs444 = errors;
-for(const key39 in data169){
-if(!((key39 === "columns") || (key39 === "rows"))){
-return refuse(validate20, instancePath+path82, 0);
-break;
-}
-}
-if(_errs444 === errors){
-if(data169.columns !== undefined){
-let data170 = data169.columns;
-const _errs445 = errors;
-if(!(isInteger(data170))){
-return refuse(validate20, instancePath+path83, 3);
-}
-if(errors === _errs445){
-if(isNumber(data170)){
-if(data170 > 1000 || isNaN(data170)){
-return refuse(validate20, instancePath+path83, 54);
-}
-else {
-if(data170 < 1 || isNaN(data170)){
-return refuse(validate20, instancePath+path83, 5);
-}
-}
-}
-}
-var valid92 = _errs445 === errors;
+var valid92 = _errs439 === errors;
 }
 else {
 var valid92 = true;
 }
 if(valid92){
-if(data169.rows !== undefined){
-let data171 = data169.rows;
-const _errs447 = errors;
-if(!(isInteger(data171))){
-return refuse(validate20, instancePath+path84, 3);
-}
-if(errors === _errs447){
-if(isNumber(data171)){
-if(data171 > 1000 || isNaN(data171)){
-return refuse(validate20, instancePath+path84, 54);
+if(data.command !== undefined){
+let data168 = data.command;
+const _errs441 = errors;
+if(true){
+if(isString(data168)){
+if(isLonger(data168, 64)){
+return refuse(validate20, instancePath+path82, 20);
 }
 else {
-if(data171 < 1 || isNaN(data171)){
-return refuse(validate20, instancePath+path84, 5);
+if(data168.length < 1){
+return refuse(validate20, instancePath+path82, 21);
 }
 }
 }
+else {
+return refuse(validate20, instancePath+path82, 1);
+}
+}
+var valid92 = _errs441 === errors;
+}
+else {
+var valid92 = true;
+}
+if(valid92){
+if(data.argv !== undefined){
+let data169 = data.argv;
+const _errs443 = errors;
+if(true){
+if(isArray(data169)){
+if(data169.length > 256){
+return refuse(validate20, instancePath+path69, 51);
+}
+else {
+if(data169.length < 1){
+return refuse(validate20, instancePath+path69, 41);
+}
+else {
+var valid93 = true;
+const len24 = data169.length;
+for(let i24=0; i24<len24; i24++){
+let data170 = data169[i24];
+const _errs445 = errors;
+if(true){
+if(isString(data170)){
+if(isLonger(data170, 65536)){
+return refuse(validate20, instancePath+path70 + i24, 27);
+}
+}
+else {
+return refuse(validate20, instancePath+path70 + i24, 1);
+}
+}
+var valid93 = _errs445 === errors;
+if(!valid93){
+break;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path69, 14);
+}
+}
+var valid92 = _errs443 === errors;
+}
+else {
+var valid92 = true;
+}
+if(valid92){
+if(data.tty !== undefined){
+const _errs447 = errors;
+if(typeof data.tty !== "boolean"){
+return refuse(validate20, instancePath+path83, 28);
 }
 var valid92 = _errs447 === errors;
 }
 else {
 var valid92 = true;
 }
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path82, 18);
-}
-}
-var valid90 = _errs442 === errors;
-}
-else {
-var valid90 = true;
-}
-if(valid90){
-if(data.window !== undefined){
-let data172 = data.window;
+if(valid92){
+if(data.timeoutMs !== undefined){
+let data172 = data.timeoutMs;
 const _errs449 = errors;
 if(!(isInteger(data172))){
-return refuse(validate20, instancePath+path85, 3);
+return refuse(validate20, instancePath+path60, 3);
 }
 if(errors === _errs449){
 if(isNumber(data172)){
-if(data172 > 9007199254740991 || isNaN(data172)){
-return refuse(validate20, instancePath+path85, 4);
+if(data172 > 86400000 || isNaN(data172)){
+return refuse(validate20, instancePath+path60, 57);
 }
 else {
-if(data172 < 1 || isNaN(data172)){
+if(data172 < 1000 || isNaN(data172)){
+return refuse(validate20, instancePath+path60, 16);
+}
+}
+}
+}
+var valid92 = _errs449 === errors;
+}
+else {
+var valid92 = true;
+}
+if(valid92){
+if(data.interactive !== undefined){
+let data173 = data.interactive;
+const _errs451 = errors;
+if(true){
+if(isTable(data173)){
+let missing39;
+if(((data173.columns === undefined) && (missing39 = "columns")) || ((data173.rows === undefined) && (missing39 = "rows"))){
+return refuse(validate20, instancePath+path84, lacking(missing39));
+}
+else {
+const _errs453 = errors;
+for(const key40 in data173){
+if(!((key40 === "columns") || (key40 === "rows"))){
+return refuse(validate20, instancePath+path84, 0);
+break;
+}
+}
+if(_errs453 === errors){
+if(data173.columns !== undefined){
+let data174 = data173.columns;
+const _errs454 = errors;
+if(!(isInteger(data174))){
+return refuse(validate20, instancePath+path85, 3);
+}
+if(errors === _errs454){
+if(isNumber(data174)){
+if(data174 > 1000 || isNaN(data174)){
+return refuse(validate20, instancePath+path85, 54);
+}
+else {
+if(data174 < 1 || isNaN(data174)){
 return refuse(validate20, instancePath+path85, 5);
 }
 }
 }
 }
-var valid90 = _errs449 === errors;
+var valid94 = _errs454 === errors;
 }
 else {
-var valid90 = true;
+var valid94 = true;
+}
+if(valid94){
+if(data173.rows !== undefined){
+let data175 = data173.rows;
+const _errs456 = errors;
+if(!(isInteger(data175))){
+return refuse(validate20, instancePath+path86, 3);
+}
+if(errors === _errs456){
+if(isNumber(data175)){
+if(data175 > 1000 || isNaN(data175)){
+return refuse(validate20, instancePath+path86, 54);
+}
+else {
+if(data175 < 1 || isNaN(data175)){
+return refuse(validate20, instancePath+path86, 5);
+}
+}
+}
+}
+var valid94 = _errs456 === errors;
+}
+else {
+var valid94 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path84, 18);
+}
+}
+var valid92 = _errs451 === errors;
+}
+else {
+var valid92 = true;
+}
+if(valid92){
+if(data.window !== undefined){
+let data176 = data.window;
+const _errs458 = errors;
+if(!(isInteger(data176))){
+return refuse(validate20, instancePath+path87, 3);
+}
+if(errors === _errs458){
+if(isNumber(data176)){
+if(data176 > 9007199254740991 || isNaN(data176)){
+return refuse(validate20, instancePath+path87, 4);
+}
+else {
+if(data176 < 1 || isNaN(data176)){
+return refuse(validate20, instancePath+path87, 5);
+}
+}
+}
+}
+var valid92 = _errs458 === errors;
+}
+else {
+var valid92 = true;
 }
 }
 }
@@ -4493,98 +4585,98 @@ props0 = true;
 }
 }
 else if(tag0 === "outputRead"){
-const _errs451 = errors;
+const _errs460 = errors;
 if(true){
 if(isTable(data)){
-let missing39;
-if(((((data.type === undefined) && (missing39 = "type")) || ((data.command === undefined) && (missing39 = "command"))) || ((data.stream === undefined) && (missing39 = "stream"))) || ((data.bytes === undefined) && (missing39 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing39));
+let missing40;
+if(((((data.type === undefined) && (missing40 = "type")) || ((data.command === undefined) && (missing40 = "command"))) || ((data.stream === undefined) && (missing40 = "stream"))) || ((data.bytes === undefined) && (missing40 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing40));
 }
 else {
-const _errs453 = errors;
-for(const key40 in data){
-if(!((((key40 === "type") || (key40 === "command")) || (key40 === "stream")) || (key40 === "bytes"))){
+const _errs462 = errors;
+for(const key41 in data){
+if(!((((key41 === "type") || (key41 === "command")) || (key41 === "stream")) || (key41 === "bytes"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs453 === errors){
+if(_errs462 === errors){
 if(data.type !== undefined){
-let data173 = data.type;
-const _errs454 = errors;
-if(!isString(data173)){
+let data177 = data.type;
+const _errs463 = errors;
+if(!isString(data177)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("outputRead" !== data173){
+if("outputRead" !== data177){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid94 = _errs454 === errors;
+var valid96 = _errs463 === errors;
 }
 else {
-var valid94 = true;
+var valid96 = true;
 }
-if(valid94){
+if(valid96){
 if(data.command !== undefined){
-let data174 = data.command;
-const _errs456 = errors;
+let data178 = data.command;
+const _errs465 = errors;
 if(true){
-if(isString(data174)){
-if(isLonger(data174, 64)){
-return refuse(validate20, instancePath+path80, 20);
+if(isString(data178)){
+if(isLonger(data178, 64)){
+return refuse(validate20, instancePath+path82, 20);
 }
 else {
-if(data174.length < 1){
-return refuse(validate20, instancePath+path80, 21);
+if(data178.length < 1){
+return refuse(validate20, instancePath+path82, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path80, 1);
+return refuse(validate20, instancePath+path82, 1);
 }
 }
-var valid94 = _errs456 === errors;
+var valid96 = _errs465 === errors;
 }
 else {
-var valid94 = true;
+var valid96 = true;
 }
-if(valid94){
+if(valid96){
 if(data.stream !== undefined){
-let data175 = data.stream;
-const _errs458 = errors;
-if(!isString(data175)){
-return refuse(validate20, instancePath+path86, 1);
+let data179 = data.stream;
+const _errs467 = errors;
+if(!isString(data179)){
+return refuse(validate20, instancePath+path88, 1);
 }
-if(!(((data175 === "stdout") || (data175 === "stderr")) || (data175 === "terminal"))){
-return refuse(validate20, instancePath+path86, 49);
+if(!(((data179 === "stdout") || (data179 === "stderr")) || (data179 === "terminal"))){
+return refuse(validate20, instancePath+path88, 49);
 }
-var valid94 = _errs458 === errors;
+var valid96 = _errs467 === errors;
 }
 else {
-var valid94 = true;
+var valid96 = true;
 }
-if(valid94){
+if(valid96){
 if(data.bytes !== undefined){
-let data176 = data.bytes;
-const _errs460 = errors;
-if(!(isInteger(data176))){
-return refuse(validate20, instancePath+path87, 3);
+let data180 = data.bytes;
+const _errs469 = errors;
+if(!(isInteger(data180))){
+return refuse(validate20, instancePath+path89, 3);
 }
-if(errors === _errs460){
-if(isNumber(data176)){
-if(data176 > 9007199254740991 || isNaN(data176)){
-return refuse(validate20, instancePath+path87, 4);
-}
-else {
-if(data176 < 0 || isNaN(data176)){
-return refuse(validate20, instancePath+path87, 7);
-}
-}
-}
-}
-var valid94 = _errs460 === errors;
+if(errors === _errs469){
+if(isNumber(data180)){
+if(data180 > 9007199254740991 || isNaN(data180)){
+return refuse(validate20, instancePath+path89, 4);
 }
 else {
-var valid94 = true;
+if(data180 < 0 || isNaN(data180)){
+return refuse(validate20, instancePath+path89, 7);
+}
+}
+}
+}
+var valid96 = _errs469 === errors;
+}
+else {
+var valid96 = true;
 }
 }
 }
@@ -4601,124 +4693,124 @@ props0 = true;
 }
 }
 else if(tag0 === "type"){
-const _errs462 = errors;
+const _errs471 = errors;
 if(true){
 if(isTable(data)){
-let missing40;
-if(((((data.type === undefined) && (missing40 = "type")) || ((data.command === undefined) && (missing40 = "command"))) || ((data.at === undefined) && (missing40 = "at"))) || ((data.bytes === undefined) && (missing40 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing40));
+let missing41;
+if(((((data.type === undefined) && (missing41 = "type")) || ((data.command === undefined) && (missing41 = "command"))) || ((data.at === undefined) && (missing41 = "at"))) || ((data.bytes === undefined) && (missing41 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing41));
 }
 else {
-const _errs464 = errors;
-for(const key41 in data){
-if(!(((((key41 === "type") || (key41 === "command")) || (key41 === "at")) || (key41 === "bytes")) || (key41 === "last"))){
+const _errs473 = errors;
+for(const key42 in data){
+if(!(((((key42 === "type") || (key42 === "command")) || (key42 === "at")) || (key42 === "bytes")) || (key42 === "last"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs464 === errors){
+if(_errs473 === errors){
 if(data.type !== undefined){
-let data177 = data.type;
-const _errs465 = errors;
-if(!isString(data177)){
+let data181 = data.type;
+const _errs474 = errors;
+if(!isString(data181)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("type" !== data177){
+if("type" !== data181){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid96 = _errs465 === errors;
+var valid98 = _errs474 === errors;
 }
 else {
-var valid96 = true;
+var valid98 = true;
 }
-if(valid96){
+if(valid98){
 if(data.command !== undefined){
-let data178 = data.command;
-const _errs467 = errors;
+let data182 = data.command;
+const _errs476 = errors;
 if(true){
-if(isString(data178)){
-if(isLonger(data178, 64)){
-return refuse(validate20, instancePath+path80, 20);
+if(isString(data182)){
+if(isLonger(data182, 64)){
+return refuse(validate20, instancePath+path82, 20);
 }
 else {
-if(data178.length < 1){
-return refuse(validate20, instancePath+path80, 21);
+if(data182.length < 1){
+return refuse(validate20, instancePath+path82, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path80, 1);
+return refuse(validate20, instancePath+path82, 1);
 }
 }
-var valid96 = _errs467 === errors;
+var valid98 = _errs476 === errors;
 }
 else {
-var valid96 = true;
+var valid98 = true;
 }
-if(valid96){
+if(valid98){
 if(data.at !== undefined){
-let data179 = data.at;
-const _errs469 = errors;
-if(!(isInteger(data179))){
-return refuse(validate20, instancePath+path88, 3);
+let data183 = data.at;
+const _errs478 = errors;
+if(!(isInteger(data183))){
+return refuse(validate20, instancePath+path90, 3);
 }
-if(errors === _errs469){
-if(isNumber(data179)){
-if(data179 > 9007199254740991 || isNaN(data179)){
-return refuse(validate20, instancePath+path88, 4);
-}
-else {
-if(data179 < 0 || isNaN(data179)){
-return refuse(validate20, instancePath+path88, 7);
-}
-}
-}
-}
-var valid96 = _errs469 === errors;
+if(errors === _errs478){
+if(isNumber(data183)){
+if(data183 > 9007199254740991 || isNaN(data183)){
+return refuse(validate20, instancePath+path90, 4);
 }
 else {
-var valid96 = true;
+if(data183 < 0 || isNaN(data183)){
+return refuse(validate20, instancePath+path90, 7);
 }
-if(valid96){
+}
+}
+}
+var valid98 = _errs478 === errors;
+}
+else {
+var valid98 = true;
+}
+if(valid98){
 if(data.bytes !== undefined){
-let data180 = data.bytes;
-const _errs471 = errors;
+let data184 = data.bytes;
+const _errs480 = errors;
 if(true){
-if(errors === _errs471){
-if(isString(data180)){
-if(!pattern14.test(data180)){
-return refuse(validate20, instancePath+path87, 26);
+if(errors === _errs480){
+if(isString(data184)){
+if(!pattern14.test(data184)){
+return refuse(validate20, instancePath+path89, 26);
 }
 else {
-if(isLonger(data180, 21848)){
-return refuse(validate20, instancePath+path87, 58);
+if(isLonger(data184, 21848)){
+return refuse(validate20, instancePath+path89, 58);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path87, 1);
+return refuse(validate20, instancePath+path89, 1);
 }
 }
 }
-var valid96 = _errs471 === errors;
+var valid98 = _errs480 === errors;
 }
 else {
-var valid96 = true;
+var valid98 = true;
 }
-if(valid96){
+if(valid98){
 if(data.last !== undefined){
-let data181 = data.last;
-const _errs473 = errors;
-if(typeof data181 !== "boolean"){
-return refuse(validate20, instancePath+path89, 28);
+let data185 = data.last;
+const _errs482 = errors;
+if(typeof data185 !== "boolean"){
+return refuse(validate20, instancePath+path91, 28);
 }
-if(true !== data181){
-return refuse(validate20, instancePath+path89, 2);
+if(true !== data185){
+return refuse(validate20, instancePath+path91, 2);
 }
-var valid96 = _errs473 === errors;
+var valid98 = _errs482 === errors;
 }
 else {
-var valid96 = true;
+var valid98 = true;
 }
 }
 }
@@ -4736,138 +4828,138 @@ props0 = true;
 }
 }
 else if(tag0 === "resize"){
-const _errs475 = errors;
+const _errs484 = errors;
 if(true){
 if(isTable(data)){
-let missing41;
-if((((data.type === undefined) && (missing41 = "type")) || ((data.command === undefined) && (missing41 = "command"))) || ((data.size === undefined) && (missing41 = "size"))){
-return refuse(validate20, instancePath, lacking(missing41));
+let missing42;
+if((((data.type === undefined) && (missing42 = "type")) || ((data.command === undefined) && (missing42 = "command"))) || ((data.size === undefined) && (missing42 = "size"))){
+return refuse(validate20, instancePath, lacking(missing42));
 }
 else {
-const _errs477 = errors;
-for(const key42 in data){
-if(!(((key42 === "type") || (key42 === "command")) || (key42 === "size"))){
+const _errs486 = errors;
+for(const key43 in data){
+if(!(((key43 === "type") || (key43 === "command")) || (key43 === "size"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs477 === errors){
+if(_errs486 === errors){
 if(data.type !== undefined){
-let data182 = data.type;
-const _errs478 = errors;
-if(!isString(data182)){
+let data186 = data.type;
+const _errs487 = errors;
+if(!isString(data186)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("resize" !== data182){
+if("resize" !== data186){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid98 = _errs478 === errors;
+var valid100 = _errs487 === errors;
 }
 else {
-var valid98 = true;
+var valid100 = true;
 }
-if(valid98){
+if(valid100){
 if(data.command !== undefined){
-let data183 = data.command;
-const _errs480 = errors;
+let data187 = data.command;
+const _errs489 = errors;
 if(true){
-if(isString(data183)){
-if(isLonger(data183, 64)){
-return refuse(validate20, instancePath+path80, 20);
+if(isString(data187)){
+if(isLonger(data187, 64)){
+return refuse(validate20, instancePath+path82, 20);
 }
 else {
-if(data183.length < 1){
-return refuse(validate20, instancePath+path80, 21);
+if(data187.length < 1){
+return refuse(validate20, instancePath+path82, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path80, 1);
+return refuse(validate20, instancePath+path82, 1);
 }
 }
-var valid98 = _errs480 === errors;
+var valid100 = _errs489 === errors;
 }
 else {
-var valid98 = true;
+var valid100 = true;
 }
-if(valid98){
+if(valid100){
 if(data.size !== undefined){
-let data184 = data.size;
-const _errs482 = errors;
+let data188 = data.size;
+const _errs491 = errors;
 if(true){
-if(isTable(data184)){
-let missing42;
-if(((data184.columns === undefined) && (missing42 = "columns")) || ((data184.rows === undefined) && (missing42 = "rows"))){
-return refuse(validate20, instancePath+path90, lacking(missing42));
+if(isTable(data188)){
+let missing43;
+if(((data188.columns === undefined) && (missing43 = "columns")) || ((data188.rows === undefined) && (missing43 = "rows"))){
+return refuse(validate20, instancePath+path92, lacking(missing43));
 }
 else {
-const _errs484 = errors;
-for(const key43 in data184){
-if(!((key43 === "columns") || (key43 === "rows"))){
-return refuse(validate20, instancePath+path90, 0);
+const _errs493 = errors;
+for(const key44 in data188){
+if(!((key44 === "columns") || (key44 === "rows"))){
+return refuse(validate20, instancePath+path92, 0);
 break;
 }
 }
-if(_errs484 === errors){
-if(data184.columns !== undefined){
-let data185 = data184.columns;
-const _errs485 = errors;
-if(!(isInteger(data185))){
-return refuse(validate20, instancePath+path91, 3);
+if(_errs493 === errors){
+if(data188.columns !== undefined){
+let data189 = data188.columns;
+const _errs494 = errors;
+if(!(isInteger(data189))){
+return refuse(validate20, instancePath+path93, 3);
 }
-if(errors === _errs485){
-if(isNumber(data185)){
-if(data185 > 1000 || isNaN(data185)){
-return refuse(validate20, instancePath+path91, 54);
-}
-else {
-if(data185 < 1 || isNaN(data185)){
-return refuse(validate20, instancePath+path91, 5);
-}
-}
-}
-}
-var valid99 = _errs485 === errors;
+if(errors === _errs494){
+if(isNumber(data189)){
+if(data189 > 1000 || isNaN(data189)){
+return refuse(validate20, instancePath+path93, 54);
 }
 else {
-var valid99 = true;
+if(data189 < 1 || isNaN(data189)){
+return refuse(validate20, instancePath+path93, 5);
 }
-if(valid99){
-if(data184.rows !== undefined){
-let data186 = data184.rows;
-const _errs487 = errors;
-if(!(isInteger(data186))){
-return refuse(validate20, instancePath+path92, 3);
 }
-if(errors === _errs487){
-if(isNumber(data186)){
-if(data186 > 1000 || isNaN(data186)){
-return refuse(validate20, instancePath+path92, 54);
+}
+}
+var valid101 = _errs494 === errors;
 }
 else {
-if(data186 < 1 || isNaN(data186)){
-return refuse(validate20, instancePath+path92, 5);
+var valid101 = true;
 }
+if(valid101){
+if(data188.rows !== undefined){
+let data190 = data188.rows;
+const _errs496 = errors;
+if(!(isInteger(data190))){
+return refuse(validate20, instancePath+path94, 3);
 }
-}
-}
-var valid99 = _errs487 === errors;
-}
-else {
-var valid99 = true;
-}
-}
-}
-}
-}
-else {
-return refuse(validate20, instancePath+path90, 18);
-}
-}
-var valid98 = _errs482 === errors;
+if(errors === _errs496){
+if(isNumber(data190)){
+if(data190 > 1000 || isNaN(data190)){
+return refuse(validate20, instancePath+path94, 54);
 }
 else {
-var valid98 = true;
+if(data190 < 1 || isNaN(data190)){
+return refuse(validate20, instancePath+path94, 5);
+}
+}
+}
+}
+var valid101 = _errs496 === errors;
+}
+else {
+var valid101 = true;
+}
+}
+}
+}
+}
+else {
+return refuse(validate20, instancePath+path92, 18);
+}
+}
+var valid100 = _errs491 === errors;
+}
+else {
+var valid100 = true;
 }
 }
 }
@@ -4883,59 +4975,59 @@ props0 = true;
 }
 }
 else if(tag0 === "hangUp"){
-const _errs489 = errors;
+const _errs498 = errors;
 if(true){
 if(isTable(data)){
-let missing43;
-if(((data.type === undefined) && (missing43 = "type")) || ((data.command === undefined) && (missing43 = "command"))){
-return refuse(validate20, instancePath, lacking(missing43));
+let missing44;
+if(((data.type === undefined) && (missing44 = "type")) || ((data.command === undefined) && (missing44 = "command"))){
+return refuse(validate20, instancePath, lacking(missing44));
 }
 else {
-const _errs491 = errors;
-for(const key44 in data){
-if(!((key44 === "type") || (key44 === "command"))){
+const _errs500 = errors;
+for(const key45 in data){
+if(!((key45 === "type") || (key45 === "command"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs491 === errors){
+if(_errs500 === errors){
 if(data.type !== undefined){
-let data187 = data.type;
-const _errs492 = errors;
-if(!isString(data187)){
+let data191 = data.type;
+const _errs501 = errors;
+if(!isString(data191)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("hangUp" !== data187){
+if("hangUp" !== data191){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid101 = _errs492 === errors;
+var valid103 = _errs501 === errors;
 }
 else {
-var valid101 = true;
+var valid103 = true;
 }
-if(valid101){
+if(valid103){
 if(data.command !== undefined){
-let data188 = data.command;
-const _errs494 = errors;
+let data192 = data.command;
+const _errs503 = errors;
 if(true){
-if(isString(data188)){
-if(isLonger(data188, 64)){
-return refuse(validate20, instancePath+path80, 20);
+if(isString(data192)){
+if(isLonger(data192, 64)){
+return refuse(validate20, instancePath+path82, 20);
 }
 else {
-if(data188.length < 1){
-return refuse(validate20, instancePath+path80, 21);
+if(data192.length < 1){
+return refuse(validate20, instancePath+path82, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path80, 1);
+return refuse(validate20, instancePath+path82, 1);
 }
 }
-var valid101 = _errs494 === errors;
+var valid103 = _errs503 === errors;
 }
 else {
-var valid101 = true;
+var valid103 = true;
 }
 }
 }
@@ -4950,47 +5042,47 @@ props0 = true;
 }
 }
 else if(tag0 === "exchange"){
-const _errs496 = errors;
+const _errs505 = errors;
 if(true){
 if(isTable(data)){
-let missing44;
-if((((((data.type === undefined) && (missing44 = "type")) || ((data.id === undefined) && (missing44 = "id"))) || ((data.worker === undefined) && (missing44 = "worker"))) || ((data.body === undefined) && (missing44 = "body"))) || ((data.start === undefined) && (missing44 = "start"))){
-return refuse(validate20, instancePath, lacking(missing44));
+let missing45;
+if((((((data.type === undefined) && (missing45 = "type")) || ((data.id === undefined) && (missing45 = "id"))) || ((data.worker === undefined) && (missing45 = "worker"))) || ((data.body === undefined) && (missing45 = "body"))) || ((data.start === undefined) && (missing45 = "start"))){
+return refuse(validate20, instancePath, lacking(missing45));
 }
 else {
-const _errs498 = errors;
-for(const key45 in data){
-if(!(((((key45 === "type") || (key45 === "id")) || (key45 === "worker")) || (key45 === "body")) || (key45 === "start"))){
+const _errs507 = errors;
+for(const key46 in data){
+if(!(((((key46 === "type") || (key46 === "id")) || (key46 === "worker")) || (key46 === "body")) || (key46 === "start"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs498 === errors){
+if(_errs507 === errors){
 if(data.type !== undefined){
-let data189 = data.type;
-const _errs499 = errors;
-if(!isString(data189)){
+let data193 = data.type;
+const _errs508 = errors;
+if(!isString(data193)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("exchange" !== data189){
+if("exchange" !== data193){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid103 = _errs499 === errors;
+var valid105 = _errs508 === errors;
 }
 else {
-var valid103 = true;
+var valid105 = true;
 }
-if(valid103){
+if(valid105){
 if(data.id !== undefined){
-let data190 = data.id;
-const _errs501 = errors;
+let data194 = data.id;
+const _errs510 = errors;
 if(true){
-if(isString(data190)){
-if(isLonger(data190, 64)){
+if(isString(data194)){
+if(isLonger(data194, 64)){
 return refuse(validate20, instancePath+path17, 20);
 }
 else {
-if(data190.length < 1){
+if(data194.length < 1){
 return refuse(validate20, instancePath+path17, 21);
 }
 }
@@ -4999,51 +5091,51 @@ else {
 return refuse(validate20, instancePath+path17, 1);
 }
 }
-var valid103 = _errs501 === errors;
+var valid105 = _errs510 === errors;
 }
 else {
-var valid103 = true;
+var valid105 = true;
 }
-if(valid103){
+if(valid105){
 if(data.worker !== undefined){
-let data191 = data.worker;
-const _errs503 = errors;
+let data195 = data.worker;
+const _errs512 = errors;
 if(true){
-if(isString(data191)){
-if(!pattern30.test(data191)){
-return refuse(validate20, instancePath+path93, 59);
+if(isString(data195)){
+if(!pattern32.test(data195)){
+return refuse(validate20, instancePath+path95, 59);
 }
 }
 else {
-return refuse(validate20, instancePath+path93, 1);
+return refuse(validate20, instancePath+path95, 1);
 }
 }
-var valid103 = _errs503 === errors;
+var valid105 = _errs512 === errors;
 }
 else {
-var valid103 = true;
+var valid105 = true;
 }
-if(valid103){
+if(valid105){
 if(data.body !== undefined){
-const _errs505 = errors;
+const _errs514 = errors;
 if(typeof data.body !== "string"){
 return refuse(validate20, instancePath+"/body", 1);
 }
-var valid103 = _errs505 === errors;
+var valid105 = _errs514 === errors;
 }
 else {
-var valid103 = true;
+var valid105 = true;
 }
-if(valid103){
+if(valid105){
 if(data.start !== undefined){
-const _errs507 = errors;
+const _errs516 = errors;
 if(typeof data.start !== "boolean"){
-return refuse(validate20, instancePath+path49, 28);
+return refuse(validate20, instancePath+path51, 28);
 }
-var valid103 = _errs507 === errors;
+var valid105 = _errs516 === errors;
 }
 else {
-var valid103 = true;
+var valid105 = true;
 }
 }
 }
@@ -5061,28 +5153,28 @@ props0 = true;
 }
 }
 else if(tag0 === "gather"){
-const _errs509 = errors;
+const _errs518 = errors;
 if(true){
 if(isTable(data)){
-let missing45;
-if((data.type === undefined) && (missing45 = "type")){
-return refuse(validate20, instancePath, lacking(missing45));
+let missing46;
+if((data.type === undefined) && (missing46 = "type")){
+return refuse(validate20, instancePath, lacking(missing46));
 }
 else {
-const _errs511 = errors;
-for(const key46 in data){
-if(!(key46 === "type")){
+const _errs520 = errors;
+for(const key47 in data){
+if(!(key47 === "type")){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs511 === errors){
+if(_errs520 === errors){
 if(data.type !== undefined){
-let data194 = data.type;
-if(!isString(data194)){
+let data198 = data.type;
+if(!isString(data198)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("gather" !== data194){
+if("gather" !== data198){
 return refuse(validate20, instancePath+path0, 2);
 }
 }
@@ -5098,98 +5190,98 @@ props0 = true;
 }
 }
 else if(tag0 === "outputHeld"){
-const _errs514 = errors;
+const _errs523 = errors;
 if(true){
 if(isTable(data)){
-let missing46;
-if(((((data.type === undefined) && (missing46 = "type")) || ((data.of === undefined) && (missing46 = "of"))) || ((data.stream === undefined) && (missing46 = "stream"))) || ((data.bytes === undefined) && (missing46 = "bytes"))){
-return refuse(validate20, instancePath, lacking(missing46));
+let missing47;
+if(((((data.type === undefined) && (missing47 = "type")) || ((data.of === undefined) && (missing47 = "of"))) || ((data.stream === undefined) && (missing47 = "stream"))) || ((data.bytes === undefined) && (missing47 = "bytes"))){
+return refuse(validate20, instancePath, lacking(missing47));
 }
 else {
-const _errs516 = errors;
-for(const key47 in data){
-if(!((((key47 === "type") || (key47 === "of")) || (key47 === "stream")) || (key47 === "bytes"))){
+const _errs525 = errors;
+for(const key48 in data){
+if(!((((key48 === "type") || (key48 === "of")) || (key48 === "stream")) || (key48 === "bytes"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs516 === errors){
+if(_errs525 === errors){
 if(data.type !== undefined){
-let data195 = data.type;
-const _errs517 = errors;
-if(!isString(data195)){
+let data199 = data.type;
+const _errs526 = errors;
+if(!isString(data199)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("outputHeld" !== data195){
+if("outputHeld" !== data199){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid107 = _errs517 === errors;
+var valid109 = _errs526 === errors;
 }
 else {
-var valid107 = true;
+var valid109 = true;
 }
-if(valid107){
+if(valid109){
 if(data.of !== undefined){
-let data196 = data.of;
-const _errs519 = errors;
+let data200 = data.of;
+const _errs528 = errors;
 if(true){
-if(isString(data196)){
-if(isLonger(data196, 400)){
-return refuse(validate20, instancePath+path94, 60);
+if(isString(data200)){
+if(isLonger(data200, 400)){
+return refuse(validate20, instancePath+path96, 60);
 }
 else {
-if(data196.length < 1){
-return refuse(validate20, instancePath+path94, 21);
+if(data200.length < 1){
+return refuse(validate20, instancePath+path96, 21);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path94, 1);
+return refuse(validate20, instancePath+path96, 1);
 }
 }
-var valid107 = _errs519 === errors;
+var valid109 = _errs528 === errors;
 }
 else {
-var valid107 = true;
+var valid109 = true;
 }
-if(valid107){
+if(valid109){
 if(data.stream !== undefined){
-let data197 = data.stream;
-const _errs521 = errors;
-if(!isString(data197)){
-return refuse(validate20, instancePath+path86, 1);
+let data201 = data.stream;
+const _errs530 = errors;
+if(!isString(data201)){
+return refuse(validate20, instancePath+path88, 1);
 }
-if(!(((data197 === "stdout") || (data197 === "stderr")) || (data197 === "terminal"))){
-return refuse(validate20, instancePath+path86, 49);
+if(!(((data201 === "stdout") || (data201 === "stderr")) || (data201 === "terminal"))){
+return refuse(validate20, instancePath+path88, 49);
 }
-var valid107 = _errs521 === errors;
+var valid109 = _errs530 === errors;
 }
 else {
-var valid107 = true;
+var valid109 = true;
 }
-if(valid107){
+if(valid109){
 if(data.bytes !== undefined){
-let data198 = data.bytes;
-const _errs523 = errors;
-if(!(isInteger(data198))){
-return refuse(validate20, instancePath+path87, 3);
+let data202 = data.bytes;
+const _errs532 = errors;
+if(!(isInteger(data202))){
+return refuse(validate20, instancePath+path89, 3);
 }
-if(errors === _errs523){
-if(isNumber(data198)){
-if(data198 > 9007199254740991 || isNaN(data198)){
-return refuse(validate20, instancePath+path87, 4);
-}
-else {
-if(data198 < 0 || isNaN(data198)){
-return refuse(validate20, instancePath+path87, 7);
-}
-}
-}
-}
-var valid107 = _errs523 === errors;
+if(errors === _errs532){
+if(isNumber(data202)){
+if(data202 > 9007199254740991 || isNaN(data202)){
+return refuse(validate20, instancePath+path89, 4);
 }
 else {
-var valid107 = true;
+if(data202 < 0 || isNaN(data202)){
+return refuse(validate20, instancePath+path89, 7);
+}
+}
+}
+}
+var valid109 = _errs532 === errors;
+}
+else {
+var valid109 = true;
 }
 }
 }
@@ -5206,54 +5298,54 @@ props0 = true;
 }
 }
 else if(tag0 === "certificate"){
-const _errs525 = errors;
+const _errs534 = errors;
 if(true){
 if(isTable(data)){
-let missing47;
-if(((data.type === undefined) && (missing47 = "type")) || ((data.certificate === undefined) && (missing47 = "certificate"))){
-return refuse(validate20, instancePath, lacking(missing47));
+let missing48;
+if(((data.type === undefined) && (missing48 = "type")) || ((data.certificate === undefined) && (missing48 = "certificate"))){
+return refuse(validate20, instancePath, lacking(missing48));
 }
 else {
-const _errs527 = errors;
-for(const key48 in data){
-if(!((key48 === "type") || (key48 === "certificate"))){
+const _errs536 = errors;
+for(const key49 in data){
+if(!((key49 === "type") || (key49 === "certificate"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs527 === errors){
+if(_errs536 === errors){
 if(data.type !== undefined){
-let data199 = data.type;
-const _errs528 = errors;
-if(!isString(data199)){
+let data203 = data.type;
+const _errs537 = errors;
+if(!isString(data203)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("certificate" !== data199){
+if("certificate" !== data203){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid109 = _errs528 === errors;
+var valid111 = _errs537 === errors;
 }
 else {
-var valid109 = true;
+var valid111 = true;
 }
-if(valid109){
+if(valid111){
 if(data.certificate !== undefined){
-let data200 = data.certificate;
-const _errs530 = errors;
+let data204 = data.certificate;
+const _errs539 = errors;
 if(true){
-if(isString(data200)){
-if(isLonger(data200, 8192)){
-return refuse(validate20, instancePath+path95, 61);
+if(isString(data204)){
+if(isLonger(data204, 8192)){
+return refuse(validate20, instancePath+path97, 61);
 }
 }
 else {
-return refuse(validate20, instancePath+path95, 1);
+return refuse(validate20, instancePath+path97, 1);
 }
 }
-var valid109 = _errs530 === errors;
+var valid111 = _errs539 === errors;
 }
 else {
-var valid109 = true;
+var valid111 = true;
 }
 }
 }
@@ -5268,92 +5360,92 @@ props0 = true;
 }
 }
 else if(tag0 === "packs"){
-const _errs532 = errors;
+const _errs541 = errors;
 if(true){
 if(isTable(data)){
-let missing48;
-if(((((data.type === undefined) && (missing48 = "type")) || ((data.admitted === undefined) && (missing48 = "admitted"))) || ((data.signature === undefined) && (missing48 = "signature"))) || ((data.certificate === undefined) && (missing48 = "certificate"))){
-return refuse(validate20, instancePath, lacking(missing48));
+let missing49;
+if(((((data.type === undefined) && (missing49 = "type")) || ((data.admitted === undefined) && (missing49 = "admitted"))) || ((data.signature === undefined) && (missing49 = "signature"))) || ((data.certificate === undefined) && (missing49 = "certificate"))){
+return refuse(validate20, instancePath, lacking(missing49));
 }
 else {
-const _errs534 = errors;
-for(const key49 in data){
-if(!((((key49 === "type") || (key49 === "admitted")) || (key49 === "signature")) || (key49 === "certificate"))){
+const _errs543 = errors;
+for(const key50 in data){
+if(!((((key50 === "type") || (key50 === "admitted")) || (key50 === "signature")) || (key50 === "certificate"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs534 === errors){
+if(_errs543 === errors){
 if(data.type !== undefined){
-let data201 = data.type;
-const _errs535 = errors;
-if(!isString(data201)){
+let data205 = data.type;
+const _errs544 = errors;
+if(!isString(data205)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("packs" !== data201){
+if("packs" !== data205){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid111 = _errs535 === errors;
+var valid113 = _errs544 === errors;
 }
 else {
-var valid111 = true;
+var valid113 = true;
 }
-if(valid111){
+if(valid113){
 if(data.admitted !== undefined){
-let data202 = data.admitted;
-const _errs537 = errors;
+let data206 = data.admitted;
+const _errs546 = errors;
 if(true){
-if(isString(data202)){
-if(isLonger(data202, 32768)){
-return refuse(validate20, instancePath+path96, 19);
+if(isString(data206)){
+if(isLonger(data206, 32768)){
+return refuse(validate20, instancePath+path98, 19);
 }
 }
 else {
-return refuse(validate20, instancePath+path96, 1);
+return refuse(validate20, instancePath+path98, 1);
 }
 }
-var valid111 = _errs537 === errors;
+var valid113 = _errs546 === errors;
 }
 else {
-var valid111 = true;
+var valid113 = true;
 }
-if(valid111){
+if(valid113){
 if(data.signature !== undefined){
-let data203 = data.signature;
-const _errs539 = errors;
+let data207 = data.signature;
+const _errs548 = errors;
 if(true){
-if(isString(data203)){
-if(isLonger(data203, 256)){
-return refuse(validate20, instancePath+path97, 50);
+if(isString(data207)){
+if(isLonger(data207, 256)){
+return refuse(validate20, instancePath+path99, 50);
+}
+}
+else {
+return refuse(validate20, instancePath+path99, 1);
+}
+}
+var valid113 = _errs548 === errors;
+}
+else {
+var valid113 = true;
+}
+if(valid113){
+if(data.certificate !== undefined){
+let data208 = data.certificate;
+const _errs550 = errors;
+if(true){
+if(isString(data208)){
+if(isLonger(data208, 8192)){
+return refuse(validate20, instancePath+path97, 61);
 }
 }
 else {
 return refuse(validate20, instancePath+path97, 1);
 }
 }
-var valid111 = _errs539 === errors;
+var valid113 = _errs550 === errors;
 }
 else {
-var valid111 = true;
-}
-if(valid111){
-if(data.certificate !== undefined){
-let data204 = data.certificate;
-const _errs541 = errors;
-if(true){
-if(isString(data204)){
-if(isLonger(data204, 8192)){
-return refuse(validate20, instancePath+path95, 61);
-}
-}
-else {
-return refuse(validate20, instancePath+path95, 1);
-}
-}
-var valid111 = _errs541 === errors;
-}
-else {
-var valid111 = true;
+var valid113 = true;
 }
 }
 }
@@ -5370,68 +5462,68 @@ props0 = true;
 }
 }
 else if(tag0 === "addresses"){
-const _errs543 = errors;
+const _errs552 = errors;
 if(true){
 if(isTable(data)){
-let missing49;
-if((((data.type === undefined) && (missing49 = "type")) || ((data.addresses === undefined) && (missing49 = "addresses"))) || ((data.standbys === undefined) && (missing49 = "standbys"))){
-return refuse(validate20, instancePath, lacking(missing49));
+let missing50;
+if((((data.type === undefined) && (missing50 = "type")) || ((data.addresses === undefined) && (missing50 = "addresses"))) || ((data.standbys === undefined) && (missing50 = "standbys"))){
+return refuse(validate20, instancePath, lacking(missing50));
 }
 else {
-const _errs545 = errors;
-for(const key50 in data){
-if(!(((key50 === "type") || (key50 === "addresses")) || (key50 === "standbys"))){
+const _errs554 = errors;
+for(const key51 in data){
+if(!(((key51 === "type") || (key51 === "addresses")) || (key51 === "standbys"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs545 === errors){
+if(_errs554 === errors){
 if(data.type !== undefined){
-let data205 = data.type;
-const _errs546 = errors;
-if(!isString(data205)){
+let data209 = data.type;
+const _errs555 = errors;
+if(!isString(data209)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("addresses" !== data205){
+if("addresses" !== data209){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid113 = _errs546 === errors;
+var valid115 = _errs555 === errors;
 }
 else {
-var valid113 = true;
+var valid115 = true;
 }
-if(valid113){
+if(valid115){
 if(data.addresses !== undefined){
-let data206 = data.addresses;
-const _errs548 = errors;
+let data210 = data.addresses;
+const _errs557 = errors;
 if(true){
-if(isArray(data206)){
-if(data206.length > 8){
+if(isArray(data210)){
+if(data210.length > 8){
 return refuse(validate20, instancePath+path9, 11);
 }
 else {
-var valid114 = true;
-const len24 = data206.length;
-for(let i24=0; i24<len24; i24++){
-let data207 = data206[i24];
-const _errs550 = errors;
+var valid116 = true;
+const len25 = data210.length;
+for(let i25=0; i25<len25; i25++){
+let data211 = data210[i25];
+const _errs559 = errors;
 if(true){
-if(isString(data207)){
-if(!pattern9.test(data207)){
-return refuse(validate20, instancePath+path10 + i24, 12);
+if(isString(data211)){
+if(!pattern9.test(data211)){
+return refuse(validate20, instancePath+path10 + i25, 12);
 }
 else {
-if(isLonger(data207, 300)){
-return refuse(validate20, instancePath+path10 + i24, 13);
+if(isLonger(data211, 300)){
+return refuse(validate20, instancePath+path10 + i25, 13);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path10 + i24, 1);
+return refuse(validate20, instancePath+path10 + i25, 1);
 }
 }
-var valid114 = _errs550 === errors;
-if(!valid114){
+var valid116 = _errs559 === errors;
+if(!valid116){
 break;
 }
 }
@@ -5441,43 +5533,43 @@ else {
 return refuse(validate20, instancePath+path9, 14);
 }
 }
-var valid113 = _errs548 === errors;
-}
-else {
-var valid113 = true;
-}
-if(valid113){
-if(data.standbys !== undefined){
-let data208 = data.standbys;
-const _errs552 = errors;
-if(true){
-if(isArray(data208)){
-if(data208.length > 8){
-return refuse(validate20, instancePath+path11, 11);
+var valid115 = _errs557 === errors;
 }
 else {
 var valid115 = true;
-const len25 = data208.length;
-for(let i25=0; i25<len25; i25++){
-let data209 = data208[i25];
-const _errs554 = errors;
+}
+if(valid115){
+if(data.standbys !== undefined){
+let data212 = data.standbys;
+const _errs561 = errors;
 if(true){
-if(isString(data209)){
-if(!pattern9.test(data209)){
-return refuse(validate20, instancePath+path12 + i25, 12);
+if(isArray(data212)){
+if(data212.length > 8){
+return refuse(validate20, instancePath+path11, 11);
 }
 else {
-if(isLonger(data209, 300)){
-return refuse(validate20, instancePath+path12 + i25, 13);
+var valid117 = true;
+const len26 = data212.length;
+for(let i26=0; i26<len26; i26++){
+let data213 = data212[i26];
+const _errs563 = errors;
+if(true){
+if(isString(data213)){
+if(!pattern9.test(data213)){
+return refuse(validate20, instancePath+path12 + i26, 12);
+}
+else {
+if(isLonger(data213, 300)){
+return refuse(validate20, instancePath+path12 + i26, 13);
 }
 }
 }
 else {
-return refuse(validate20, instancePath+path12 + i25, 1);
+return refuse(validate20, instancePath+path12 + i26, 1);
 }
 }
-var valid115 = _errs554 === errors;
-if(!valid115){
+var valid117 = _errs563 === errors;
+if(!valid117){
 break;
 }
 }
@@ -5487,10 +5579,10 @@ else {
 return refuse(validate20, instancePath+path11, 14);
 }
 }
-var valid113 = _errs552 === errors;
+var valid115 = _errs561 === errors;
 }
 else {
-var valid113 = true;
+var valid115 = true;
 }
 }
 }
@@ -5506,28 +5598,28 @@ props0 = true;
 }
 }
 else if(tag0 === "restart"){
-const _errs556 = errors;
+const _errs565 = errors;
 if(true){
 if(isTable(data)){
-let missing50;
-if((data.type === undefined) && (missing50 = "type")){
-return refuse(validate20, instancePath, lacking(missing50));
+let missing51;
+if((data.type === undefined) && (missing51 = "type")){
+return refuse(validate20, instancePath, lacking(missing51));
 }
 else {
-const _errs558 = errors;
-for(const key51 in data){
-if(!(key51 === "type")){
+const _errs567 = errors;
+for(const key52 in data){
+if(!(key52 === "type")){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs558 === errors){
+if(_errs567 === errors){
 if(data.type !== undefined){
-let data210 = data.type;
-if(!isString(data210)){
+let data214 = data.type;
+if(!isString(data214)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("restart" !== data210){
+if("restart" !== data214){
 return refuse(validate20, instancePath+path0, 2);
 }
 }
@@ -5543,59 +5635,59 @@ props0 = true;
 }
 }
 else if(tag0 === "goAway"){
-const _errs561 = errors;
+const _errs570 = errors;
 if(true){
 if(isTable(data)){
-let missing51;
-if(((data.type === undefined) && (missing51 = "type")) || ((data.spreadMs === undefined) && (missing51 = "spreadMs"))){
-return refuse(validate20, instancePath, lacking(missing51));
+let missing52;
+if(((data.type === undefined) && (missing52 = "type")) || ((data.spreadMs === undefined) && (missing52 = "spreadMs"))){
+return refuse(validate20, instancePath, lacking(missing52));
 }
 else {
-const _errs563 = errors;
-for(const key52 in data){
-if(!((key52 === "type") || (key52 === "spreadMs"))){
+const _errs572 = errors;
+for(const key53 in data){
+if(!((key53 === "type") || (key53 === "spreadMs"))){
 return refuse(validate20, instancePath, 0);
 break;
 }
 }
-if(_errs563 === errors){
+if(_errs572 === errors){
 if(data.type !== undefined){
-let data211 = data.type;
-const _errs564 = errors;
-if(!isString(data211)){
+let data215 = data.type;
+const _errs573 = errors;
+if(!isString(data215)){
 return refuse(validate20, instancePath+path0, 1);
 }
-if("goAway" !== data211){
+if("goAway" !== data215){
 return refuse(validate20, instancePath+path0, 2);
 }
-var valid119 = _errs564 === errors;
+var valid121 = _errs573 === errors;
 }
 else {
-var valid119 = true;
+var valid121 = true;
 }
-if(valid119){
+if(valid121){
 if(data.spreadMs !== undefined){
-let data212 = data.spreadMs;
-const _errs566 = errors;
-if(!(isInteger(data212))){
+let data216 = data.spreadMs;
+const _errs575 = errors;
+if(!(isInteger(data216))){
 return refuse(validate20, instancePath+path14, 3);
 }
-if(errors === _errs566){
-if(isNumber(data212)){
-if(data212 > 600000 || isNaN(data212)){
+if(errors === _errs575){
+if(isNumber(data216)){
+if(data216 > 600000 || isNaN(data216)){
 return refuse(validate20, instancePath+path14, 15);
 }
 else {
-if(data212 < 0 || isNaN(data212)){
+if(data216 < 0 || isNaN(data216)){
 return refuse(validate20, instancePath+path14, 7);
 }
 }
 }
 }
-var valid119 = _errs566 === errors;
+var valid121 = _errs575 === errors;
 }
 else {
-var valid119 = true;
+var valid121 = true;
 }
 }
 }
@@ -5627,8 +5719,8 @@ return errors === 0;
 
 export const catalog = validate21;
 const schema32 = {"properties":{"resources":{"items":{"properties":{"kind":0,"key":0,"params":0,"remove":0,"parallel":0,"onlyIf":0,"guardWrites":0,"pack":0,"source":0}}}}};
-const pattern35 = new RegExp("^[0-9a-z-]{4,40}$", "u");
-const pattern36 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
+const pattern37 = new RegExp("^[0-9a-z-]{4,40}$", "u");
+const pattern38 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}$", "u");
 const schema33 = {};
 const wrapper0 = {validate: validate22};
 
@@ -5776,10 +5868,10 @@ if(data.schema !== undefined){
 let data0 = data.schema;
 const _errs2 = errors;
 if(!isString(data0)){
-return refuse(validate21, instancePath+path98, 1);
+return refuse(validate21, instancePath+path100, 1);
 }
 if("rolecall/catalog/1" !== data0){
-return refuse(validate21, instancePath+path98, 2);
+return refuse(validate21, instancePath+path100, 2);
 }
 var valid0 = _errs2 === errors;
 }
@@ -5812,7 +5904,7 @@ const _errs6 = errors;
 if(true){
 if(isArray(data2)){
 if(data2.length > 8){
-return refuse(validate21, instancePath+path99, 11);
+return refuse(validate21, instancePath+path101, 11);
 }
 else {
 var valid1 = true;
@@ -5823,11 +5915,11 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern11.test(data3)){
-return refuse(validate21, instancePath+path100 + i0, 22);
+return refuse(validate21, instancePath+path102 + i0, 22);
 }
 }
 else {
-return refuse(validate21, instancePath+path100 + i0, 1);
+return refuse(validate21, instancePath+path102 + i0, 1);
 }
 }
 var valid1 = _errs8 === errors;
@@ -5838,7 +5930,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path99, 14);
+return refuse(validate21, instancePath+path101, 14);
 }
 }
 var valid0 = _errs6 === errors;
@@ -5855,13 +5947,13 @@ let valid2 = false;
 const _errs12 = errors;
 if(true){
 if(isString(data4)){
-if(!pattern35.test(data4)){
-vErrors = noted(vErrors, instancePath+path101, 65);
+if(!pattern37.test(data4)){
+vErrors = noted(vErrors, instancePath+path103, 65);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path101, 1);
+vErrors = noted(vErrors, instancePath+path103, 1);
 errors++;
 }
 }
@@ -5869,13 +5961,13 @@ var _valid0 = _errs12 === errors;
 valid2 = valid2 || _valid0;
 const _errs14 = errors;
 if(data4 !== null){
-vErrors = noted(vErrors, instancePath+path101, 9);
+vErrors = noted(vErrors, instancePath+path103, 9);
 errors++;
 }
 var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path101, 10);
+vErrors = noted(vErrors, instancePath+path103, 10);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -5903,7 +5995,7 @@ const _errs16 = errors;
 if(true){
 if(isArray(data5)){
 if(data5.length > 20000){
-return refuse(validate21, instancePath+path102, 66);
+return refuse(validate21, instancePath+path104, 66);
 }
 else {
 var valid3 = true;
@@ -5915,13 +6007,13 @@ if(true){
 if(isTable(data6)){
 let missing1;
 if(((((data6.kind === undefined) && (missing1 = "kind")) || ((data6.key === undefined) && (missing1 = "key"))) || ((data6.params === undefined) && (missing1 = "params"))) || ((data6.source === undefined) && (missing1 = "source"))){
-return refuse(validate21, instancePath+path103 + i1, lacking(missing1));
+return refuse(validate21, instancePath+path105 + i1, lacking(missing1));
 }
 else {
 const _errs20 = errors;
 for(const key1 in data6){
 if(!(func1.call(schema32.properties.resources.items.properties, key1))){
-return refuse(validate21, instancePath+path103 + i1, 0);
+return refuse(validate21, instancePath+path105 + i1, 0);
 break;
 }
 }
@@ -5931,12 +6023,12 @@ let data7 = data6.kind;
 const _errs21 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern36.test(data7)){
-return refuse(validate21, instancePath+path103 + i1+path104, 67);
+if(!pattern38.test(data7)){
+return refuse(validate21, instancePath+path105 + i1+path106, 67);
 }
 }
 else {
-return refuse(validate21, instancePath+path103 + i1+path104, 1);
+return refuse(validate21, instancePath+path105 + i1+path106, 1);
 }
 }
 var valid4 = _errs21 === errors;
@@ -5951,16 +6043,16 @@ const _errs23 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 4096)){
-return refuse(validate21, instancePath+path103 + i1+path105, 33);
+return refuse(validate21, instancePath+path105 + i1+path107, 34);
 }
 else {
 if(data8.length < 1){
-return refuse(validate21, instancePath+path103 + i1+path105, 21);
+return refuse(validate21, instancePath+path105 + i1+path107, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path103 + i1+path105, 1);
+return refuse(validate21, instancePath+path105 + i1+path107, 1);
 }
 }
 var valid4 = _errs23 === errors;
@@ -5979,18 +6071,18 @@ const _errs27 = errors;
 if(true){
 if(isString(key2)){
 if(isLonger(key2, 4096)){
-vErrors = noted(vErrors, instancePath+path103 + i1+path106, 33);
+vErrors = noted(vErrors, instancePath+path105 + i1+path108, 34);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path103 + i1+path106, 1);
+vErrors = noted(vErrors, instancePath+path105 + i1+path108, 1);
 errors++;
 }
 }
 var valid5 = _errs27 === errors;
 if(!valid5){
-vErrors = noted(vErrors, instancePath+path103 + i1+path106, 64);
+vErrors = noted(vErrors, instancePath+path105 + i1+path108, 64);
 errors++;
 validate21.errors = vErrors;
 return false;
@@ -6000,7 +6092,7 @@ break;
 if(valid5){
 for(const key3 in data9){
 const _errs30 = errors;
-if(!(validate22(data9[key3], {instancePath:instancePath+path103 + i1+"/params/" + key3.replace(/[~/]/g, escaped)}))){
+if(!(validate22(data9[key3], {instancePath:instancePath+path105 + i1+"/params/" + key3.replace(/[~/]/g, escaped)}))){
 vErrors = vErrors === null ? validate22.errors : vErrors.concat(validate22.errors);
 errors = vErrors.length;
 }
@@ -6012,7 +6104,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path103 + i1+path106, 18);
+return refuse(validate21, instancePath+path105 + i1+path108, 18);
 }
 }
 var valid4 = _errs25 === errors;
@@ -6025,10 +6117,10 @@ if(data6.remove !== undefined){
 let data11 = data6.remove;
 const _errs31 = errors;
 if(!isString(data11)){
-return refuse(validate21, instancePath+path103 + i1+path107, 1);
+return refuse(validate21, instancePath+path105 + i1+path109, 1);
 }
 if(!(((data11 === "always") || (data11 === "keep")) || (data11 === "made"))){
-return refuse(validate21, instancePath+path103 + i1+path107, 49);
+return refuse(validate21, instancePath+path105 + i1+path109, 49);
 }
 var valid4 = _errs31 === errors;
 }
@@ -6040,10 +6132,10 @@ if(data6.parallel !== undefined){
 let data12 = data6.parallel;
 const _errs33 = errors;
 if(!isString(data12)){
-return refuse(validate21, instancePath+path103 + i1+path108, 1);
+return refuse(validate21, instancePath+path105 + i1+path110, 1);
 }
 if(!((data12 === "first") || (data12 === "next"))){
-return refuse(validate21, instancePath+path103 + i1+path108, 49);
+return refuse(validate21, instancePath+path105 + i1+path110, 49);
 }
 var valid4 = _errs33 === errors;
 }
@@ -6057,11 +6149,11 @@ const _errs35 = errors;
 if(true){
 if(isArray(data13)){
 if(data13.length > 64){
-return refuse(validate21, instancePath+path103 + i1+path109, 40);
+return refuse(validate21, instancePath+path105 + i1+path111, 40);
 }
 else {
 if(data13.length < 1){
-return refuse(validate21, instancePath+path103 + i1+path109, 41);
+return refuse(validate21, instancePath+path105 + i1+path111, 41);
 }
 else {
 var valid7 = true;
@@ -6072,16 +6164,16 @@ const _errs37 = errors;
 if(true){
 if(isString(data14)){
 if(isLonger(data14, 65536)){
-return refuse(validate21, instancePath+path103 + i1+path110 + i2, 27);
+return refuse(validate21, instancePath+path105 + i1+path112 + i2, 27);
 }
 else {
 if(data14.length < 1){
-return refuse(validate21, instancePath+path103 + i1+path110 + i2, 21);
+return refuse(validate21, instancePath+path105 + i1+path112 + i2, 21);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path103 + i1+path110 + i2, 1);
+return refuse(validate21, instancePath+path105 + i1+path112 + i2, 1);
 }
 }
 var valid7 = _errs37 === errors;
@@ -6093,7 +6185,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path103 + i1+path109, 14);
+return refuse(validate21, instancePath+path105 + i1+path111, 14);
 }
 }
 var valid4 = _errs35 === errors;
@@ -6106,10 +6198,10 @@ if(data6.guardWrites !== undefined){
 let data15 = data6.guardWrites;
 const _errs39 = errors;
 if(typeof data15 !== "boolean"){
-return refuse(validate21, instancePath+path103 + i1+path111, 28);
+return refuse(validate21, instancePath+path105 + i1+path113, 28);
 }
 if(true !== data15){
-return refuse(validate21, instancePath+path103 + i1+path111, 2);
+return refuse(validate21, instancePath+path105 + i1+path113, 2);
 }
 var valid4 = _errs39 === errors;
 }
@@ -6123,11 +6215,11 @@ const _errs41 = errors;
 if(true){
 if(isString(data16)){
 if(!pattern5.test(data16)){
-return refuse(validate21, instancePath+path103 + i1+path112, 8);
+return refuse(validate21, instancePath+path105 + i1+path114, 8);
 }
 }
 else {
-return refuse(validate21, instancePath+path103 + i1+path112, 1);
+return refuse(validate21, instancePath+path105 + i1+path114, 1);
 }
 }
 var valid4 = _errs41 === errors;
@@ -6143,13 +6235,13 @@ if(true){
 if(isTable(data17)){
 let missing2;
 if((((data17.file === undefined) && (missing2 = "file")) || ((data17.line === undefined) && (missing2 = "line"))) || ((data17.column === undefined) && (missing2 = "column"))){
-return refuse(validate21, instancePath+path103 + i1+path113, lacking(missing2));
+return refuse(validate21, instancePath+path105 + i1+path115, lacking(missing2));
 }
 else {
 const _errs45 = errors;
 for(const key4 in data17){
 if(!(((key4 === "file") || (key4 === "line")) || (key4 === "column"))){
-return refuse(validate21, instancePath+path103 + i1+path113, 0);
+return refuse(validate21, instancePath+path105 + i1+path115, 0);
 break;
 }
 }
@@ -6160,11 +6252,11 @@ const _errs46 = errors;
 if(true){
 if(isString(data18)){
 if(isLonger(data18, 4096)){
-return refuse(validate21, instancePath+path103 + i1+path114, 33);
+return refuse(validate21, instancePath+path105 + i1+path116, 34);
 }
 }
 else {
-return refuse(validate21, instancePath+path103 + i1+path114, 1);
+return refuse(validate21, instancePath+path105 + i1+path116, 1);
 }
 }
 var valid8 = _errs46 === errors;
@@ -6177,16 +6269,16 @@ if(data17.line !== undefined){
 let data19 = data17.line;
 const _errs48 = errors;
 if(!(isInteger(data19))){
-return refuse(validate21, instancePath+path103 + i1+path115, 3);
+return refuse(validate21, instancePath+path105 + i1+path117, 3);
 }
 if(errors === _errs48){
 if(isNumber(data19)){
 if(data19 > 9007199254740991 || isNaN(data19)){
-return refuse(validate21, instancePath+path103 + i1+path115, 4);
+return refuse(validate21, instancePath+path105 + i1+path117, 4);
 }
 else {
 if(data19 < 1 || isNaN(data19)){
-return refuse(validate21, instancePath+path103 + i1+path115, 5);
+return refuse(validate21, instancePath+path105 + i1+path117, 5);
 }
 }
 }
@@ -6201,16 +6293,16 @@ if(data17.column !== undefined){
 let data20 = data17.column;
 const _errs50 = errors;
 if(!(isInteger(data20))){
-return refuse(validate21, instancePath+path103 + i1+path116, 3);
+return refuse(validate21, instancePath+path105 + i1+path118, 3);
 }
 if(errors === _errs50){
 if(isNumber(data20)){
 if(data20 > 9007199254740991 || isNaN(data20)){
-return refuse(validate21, instancePath+path103 + i1+path116, 4);
+return refuse(validate21, instancePath+path105 + i1+path118, 4);
 }
 else {
 if(data20 < 1 || isNaN(data20)){
-return refuse(validate21, instancePath+path103 + i1+path116, 5);
+return refuse(validate21, instancePath+path105 + i1+path118, 5);
 }
 }
 }
@@ -6226,7 +6318,7 @@ var valid8 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path103 + i1+path113, 18);
+return refuse(validate21, instancePath+path105 + i1+path115, 18);
 }
 }
 var valid4 = _errs43 === errors;
@@ -6246,7 +6338,7 @@ var valid4 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path103 + i1, 18);
+return refuse(validate21, instancePath+path105 + i1, 18);
 }
 }
 var valid3 = _errs18 === errors;
@@ -6257,7 +6349,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path102, 14);
+return refuse(validate21, instancePath+path104, 14);
 }
 }
 var valid0 = _errs16 === errors;
@@ -6272,7 +6364,7 @@ const _errs52 = errors;
 if(true){
 if(isArray(data21)){
 if(data21.length > 20000){
-return refuse(validate21, instancePath+path117, 66);
+return refuse(validate21, instancePath+path119, 66);
 }
 else {
 var valid9 = true;
@@ -6284,13 +6376,13 @@ if(true){
 if(isTable(data22)){
 let missing3;
 if(((data22.id === undefined) && (missing3 = "id")) || ((data22.instance === undefined) && (missing3 = "instance"))){
-return refuse(validate21, instancePath+path118 + i3, lacking(missing3));
+return refuse(validate21, instancePath+path120 + i3, lacking(missing3));
 }
 else {
 const _errs56 = errors;
 for(const key5 in data22){
 if(!((key5 === "id") || (key5 === "instance"))){
-return refuse(validate21, instancePath+path118 + i3, 0);
+return refuse(validate21, instancePath+path120 + i3, 0);
 break;
 }
 }
@@ -6301,16 +6393,16 @@ const _errs57 = errors;
 if(true){
 if(isString(data23)){
 if(isLonger(data23, 4200)){
-return refuse(validate21, instancePath+path118 + i3+path17, 68);
+return refuse(validate21, instancePath+path120 + i3+path17, 68);
 }
 else {
 if(data23.length < 6 && [...data23].length < 3){
-return refuse(validate21, instancePath+path118 + i3+path17, 69);
+return refuse(validate21, instancePath+path120 + i3+path17, 69);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path118 + i3+path17, 1);
+return refuse(validate21, instancePath+path120 + i3+path17, 1);
 }
 }
 var valid10 = _errs57 === errors;
@@ -6325,11 +6417,11 @@ const _errs59 = errors;
 if(true){
 if(isString(data24)){
 if(!pattern11.test(data24)){
-return refuse(validate21, instancePath+path118 + i3+path18, 22);
+return refuse(validate21, instancePath+path120 + i3+path18, 22);
 }
 }
 else {
-return refuse(validate21, instancePath+path118 + i3+path18, 1);
+return refuse(validate21, instancePath+path120 + i3+path18, 1);
 }
 }
 var valid10 = _errs59 === errors;
@@ -6342,7 +6434,7 @@ var valid10 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path118 + i3, 18);
+return refuse(validate21, instancePath+path120 + i3, 18);
 }
 }
 var valid9 = _errs54 === errors;
@@ -6353,7 +6445,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path117, 14);
+return refuse(validate21, instancePath+path119, 14);
 }
 }
 var valid0 = _errs52 === errors;
@@ -6368,11 +6460,11 @@ const _errs61 = errors;
 if(true){
 if(isString(data25)){
 if(!pattern5.test(data25)){
-return refuse(validate21, instancePath+path119, 8);
+return refuse(validate21, instancePath+path121, 8);
 }
 }
 else {
-return refuse(validate21, instancePath+path119, 1);
+return refuse(validate21, instancePath+path121, 1);
 }
 }
 var valid0 = _errs61 === errors;
@@ -6387,7 +6479,7 @@ const _errs63 = errors;
 if(true){
 if(isArray(data26)){
 if(data26.length > 1000){
-return refuse(validate21, instancePath+path120, 29);
+return refuse(validate21, instancePath+path122, 30);
 }
 else {
 var valid11 = true;
@@ -6399,13 +6491,13 @@ if(true){
 if(isTable(data27)){
 let missing4;
 if(((data27.name === undefined) && (missing4 = "name")) || ((data27.version === undefined) && (missing4 = "version"))){
-return refuse(validate21, instancePath+path121 + i4, lacking(missing4));
+return refuse(validate21, instancePath+path123 + i4, lacking(missing4));
 }
 else {
 const _errs67 = errors;
 for(const key6 in data27){
 if(!((key6 === "name") || (key6 === "version"))){
-return refuse(validate21, instancePath+path121 + i4, 0);
+return refuse(validate21, instancePath+path123 + i4, 0);
 break;
 }
 }
@@ -6416,16 +6508,16 @@ const _errs68 = errors;
 if(true){
 if(isString(data28)){
 if(!pattern13.test(data28)){
-return refuse(validate21, instancePath+path121 + i4+path22, 24);
+return refuse(validate21, instancePath+path123 + i4+path22, 24);
 }
 else {
 if(isLonger(data28, 200)){
-return refuse(validate21, instancePath+path121 + i4+path22, 25);
+return refuse(validate21, instancePath+path123 + i4+path22, 25);
 }
 }
 }
 else {
-return refuse(validate21, instancePath+path121 + i4+path22, 1);
+return refuse(validate21, instancePath+path123 + i4+path22, 1);
 }
 }
 var valid12 = _errs68 === errors;
@@ -6438,16 +6530,16 @@ if(data27.version !== undefined){
 let data29 = data27.version;
 const _errs70 = errors;
 if(!(isInteger(data29))){
-return refuse(validate21, instancePath+path121 + i4+path23, 3);
+return refuse(validate21, instancePath+path123 + i4+path23, 3);
 }
 if(errors === _errs70){
 if(isNumber(data29)){
 if(data29 > 9007199254740991 || isNaN(data29)){
-return refuse(validate21, instancePath+path121 + i4+path23, 4);
+return refuse(validate21, instancePath+path123 + i4+path23, 4);
 }
 else {
 if(data29 < 1 || isNaN(data29)){
-return refuse(validate21, instancePath+path121 + i4+path23, 5);
+return refuse(validate21, instancePath+path123 + i4+path23, 5);
 }
 }
 }
@@ -6462,7 +6554,7 @@ var valid12 = true;
 }
 }
 else {
-return refuse(validate21, instancePath+path121 + i4, 18);
+return refuse(validate21, instancePath+path123 + i4, 18);
 }
 }
 var valid11 = _errs65 === errors;
@@ -6473,7 +6565,7 @@ break;
 }
 }
 else {
-return refuse(validate21, instancePath+path120, 14);
+return refuse(validate21, instancePath+path122, 14);
 }
 }
 var valid0 = _errs63 === errors;
@@ -6501,7 +6593,7 @@ return errors === 0;
 
 export const params_absent = validate24;
 const schema34 = {};
-const pattern41 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
+const pattern43 = new RegExp("^\\/([^/\\0]+(\\/[^/\\0]+)*)?$", "u");
 
 function validate24(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6527,17 +6619,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern41.test(data0)){
-return refuse(validate24, instancePath+path62, 70);
+if(!pattern43.test(data0)){
+return refuse(validate24, instancePath+path64, 70);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate24, instancePath+path62, 33);
+return refuse(validate24, instancePath+path64, 34);
 }
 }
 }
 else {
-return refuse(validate24, instancePath+path62, 1);
+return refuse(validate24, instancePath+path64, 1);
 }
 }
 }
@@ -6561,7 +6653,7 @@ return errors === 0;
 
 export const params_alternatives = validate25;
 const schema35 = {};
-const pattern42 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
+const pattern44 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._+-]*$", "u");
 
 function validate25(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6584,7 +6676,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern42.test(data0)){
+if(!pattern44.test(data0)){
 return refuse(validate25, instancePath+path22, 71);
 }
 else {
@@ -6605,17 +6697,17 @@ if(data.path !== undefined){
 let data1 = data.path;
 if(true){
 if(isString(data1)){
-if(!pattern41.test(data1)){
-return refuse(validate25, instancePath+path62, 70);
+if(!pattern43.test(data1)){
+return refuse(validate25, instancePath+path64, 70);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate25, instancePath+path62, 33);
+return refuse(validate25, instancePath+path64, 34);
 }
 }
 }
 else {
-return refuse(validate25, instancePath+path62, 1);
+return refuse(validate25, instancePath+path64, 1);
 }
 }
 }
@@ -6635,10 +6727,10 @@ return errors === 0;
 
 export const params_aptRepository = validate26;
 const schema36 = {"properties":{"name":0,"uris":0,"suites":0,"components":0,"types":0,"architectures":0,"key":0,"keyFile":0,"trusted":0}};
-const pattern44 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
-const pattern45 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
-const pattern46 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
-const pattern49 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
+const pattern46 = new RegExp("^[a-z0-9][a-z0-9_-]{0,63}$", "u");
+const pattern47 = new RegExp("^(https?:\\/\\/[^\\s/@]+(\\/\\S*)?|file:\\/\\S*)$", "u");
+const pattern48 = new RegExp("^[A-Za-z0-9._/+~:-]+$", "u");
+const pattern51 = new RegExp("^\\s*-----BEGIN PGP PUBLIC KEY BLOCK-----\\r?\\n[\\s\\S]+-----END PGP PUBLIC KEY BLOCK-----\\s*$", "u");
 
 function validate26(data, {instancePath=""}={}){
 let vErrors = null;
@@ -6670,7 +6762,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern44.test(data0)){
+if(!pattern46.test(data0)){
 return refuse(validate26, instancePath+path22, 73);
 }
 }
@@ -6687,11 +6779,11 @@ let data1 = data.uris;
 if(true){
 if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate26, instancePath+path122, 74);
+return refuse(validate26, instancePath+path124, 74);
 }
 else {
 if(data1.length < 1){
-return refuse(validate26, instancePath+path122, 41);
+return refuse(validate26, instancePath+path124, 41);
 }
 else {
 const len0 = data1.length;
@@ -6699,62 +6791,17 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern45.test(data2)){
-return refuse(validate26, instancePath+path123 + i0, 75);
+if(!pattern47.test(data2)){
+return refuse(validate26, instancePath+path125 + i0, 75);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate26, instancePath+path123 + i0, 39);
+return refuse(validate26, instancePath+path125 + i0, 39);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path123 + i0, 1);
-}
-}
-if(!true){
-break;
-}
-}
-}
-}
-}
-else {
-return refuse(validate26, instancePath+path122, 14);
-}
-}
-}
-else {
-}
-if(true){
-if(data.suites !== undefined){
-let data3 = data.suites;
-if(true){
-if(isArray(data3)){
-if(data3.length > 20){
-return refuse(validate26, instancePath+path124, 74);
-}
-else {
-if(data3.length < 1){
-return refuse(validate26, instancePath+path124, 41);
-}
-else {
-const len1 = data3.length;
-for(let i1=0; i1<len1; i1++){
-let data4 = data3[i1];
-if(true){
-if(isString(data4)){
-if(!pattern46.test(data4)){
-return refuse(validate26, instancePath+path125 + i1, 76);
-}
-else {
-if(isLonger(data4, 200)){
-return refuse(validate26, instancePath+path125 + i1, 25);
-}
-}
-}
-else {
-return refuse(validate26, instancePath+path125 + i1, 1);
+return refuse(validate26, instancePath+path125 + i0, 1);
 }
 }
 if(!true){
@@ -6772,29 +6819,34 @@ return refuse(validate26, instancePath+path124, 14);
 else {
 }
 if(true){
-let data5 = data.components;
+if(data.suites !== undefined){
+let data3 = data.suites;
 if(true){
-if(isArray(data5)){
-if(data5.length > 50){
-return refuse(validate26, instancePath+path126, 77);
+if(isArray(data3)){
+if(data3.length > 20){
+return refuse(validate26, instancePath+path126, 74);
 }
 else {
-const len2 = data5.length;
-for(let i2=0; i2<len2; i2++){
-let data6 = data5[i2];
+if(data3.length < 1){
+return refuse(validate26, instancePath+path126, 41);
+}
+else {
+const len1 = data3.length;
+for(let i1=0; i1<len1; i1++){
+let data4 = data3[i1];
 if(true){
-if(isString(data6)){
-if(!pattern46.test(data6)){
-return refuse(validate26, instancePath+path127 + i2, 76);
+if(isString(data4)){
+if(!pattern48.test(data4)){
+return refuse(validate26, instancePath+path127 + i1, 76);
 }
 else {
-if(isLonger(data6, 200)){
-return refuse(validate26, instancePath+path127 + i2, 25);
+if(isLonger(data4, 200)){
+return refuse(validate26, instancePath+path127 + i1, 25);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path127 + i2, 1);
+return refuse(validate26, instancePath+path127 + i1, 1);
 }
 }
 if(!true){
@@ -6803,26 +6855,39 @@ break;
 }
 }
 }
+}
 else {
 return refuse(validate26, instancePath+path126, 14);
 }
 }
-if(true){
-let data7 = data.types;
-if(true){
-if(isArray(data7)){
-if(data7.length < 1){
-return refuse(validate26, instancePath+path128, 41);
 }
 else {
-const len3 = data7.length;
-for(let i3=0; i3<len3; i3++){
-let data8 = data7[i3];
-if(!isString(data8)){
-return refuse(validate26, instancePath+path129 + i3, 1);
 }
-if(!((data8 === "deb") || (data8 === "deb-src"))){
-return refuse(validate26, instancePath+path129 + i3, 49);
+if(true){
+let data5 = data.components;
+if(true){
+if(isArray(data5)){
+if(data5.length > 50){
+return refuse(validate26, instancePath+path128, 77);
+}
+else {
+const len2 = data5.length;
+for(let i2=0; i2<len2; i2++){
+let data6 = data5[i2];
+if(true){
+if(isString(data6)){
+if(!pattern48.test(data6)){
+return refuse(validate26, instancePath+path129 + i2, 76);
+}
+else {
+if(isLonger(data6, 200)){
+return refuse(validate26, instancePath+path129 + i2, 25);
+}
+}
+}
+else {
+return refuse(validate26, instancePath+path129 + i2, 1);
+}
 }
 if(!true){
 break;
@@ -6835,30 +6900,21 @@ return refuse(validate26, instancePath+path128, 14);
 }
 }
 if(true){
-let data9 = data.architectures;
+let data7 = data.types;
 if(true){
-if(isArray(data9)){
-if(data9.length > 20){
-return refuse(validate26, instancePath+path130, 74);
+if(isArray(data7)){
+if(data7.length < 1){
+return refuse(validate26, instancePath+path130, 41);
 }
 else {
-const len4 = data9.length;
-for(let i4=0; i4<len4; i4++){
-let data10 = data9[i4];
-if(true){
-if(isString(data10)){
-if(!pattern46.test(data10)){
-return refuse(validate26, instancePath+path131 + i4, 76);
+const len3 = data7.length;
+for(let i3=0; i3<len3; i3++){
+let data8 = data7[i3];
+if(!isString(data8)){
+return refuse(validate26, instancePath+path131 + i3, 1);
 }
-else {
-if(isLonger(data10, 200)){
-return refuse(validate26, instancePath+path131 + i4, 25);
-}
-}
-}
-else {
-return refuse(validate26, instancePath+path131 + i4, 1);
-}
+if(!((data8 === "deb") || (data8 === "deb-src"))){
+return refuse(validate26, instancePath+path131 + i3, 49);
 }
 if(!true){
 break;
@@ -6871,21 +6927,57 @@ return refuse(validate26, instancePath+path130, 14);
 }
 }
 if(true){
+let data9 = data.architectures;
+if(true){
+if(isArray(data9)){
+if(data9.length > 20){
+return refuse(validate26, instancePath+path132, 74);
+}
+else {
+const len4 = data9.length;
+for(let i4=0; i4<len4; i4++){
+let data10 = data9[i4];
+if(true){
+if(isString(data10)){
+if(!pattern48.test(data10)){
+return refuse(validate26, instancePath+path133 + i4, 76);
+}
+else {
+if(isLonger(data10, 200)){
+return refuse(validate26, instancePath+path133 + i4, 25);
+}
+}
+}
+else {
+return refuse(validate26, instancePath+path133 + i4, 1);
+}
+}
+if(!true){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate26, instancePath+path132, 14);
+}
+}
+if(true){
 if(data.key !== undefined){
 let data11 = data.key;
 if(true){
 if(isString(data11)){
-if(!pattern49.test(data11)){
-return refuse(validate26, instancePath+path105, 78);
+if(!pattern51.test(data11)){
+return refuse(validate26, instancePath+path107, 78);
 }
 else {
 if(isLonger(data11, 200000)){
-return refuse(validate26, instancePath+path105, 79);
+return refuse(validate26, instancePath+path107, 79);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path105, 1);
+return refuse(validate26, instancePath+path107, 1);
 }
 }
 }
@@ -6896,17 +6988,17 @@ if(data.keyFile !== undefined){
 let data12 = data.keyFile;
 if(true){
 if(isString(data12)){
-if(!pattern41.test(data12)){
-return refuse(validate26, instancePath+path132, 70);
+if(!pattern43.test(data12)){
+return refuse(validate26, instancePath+path134, 70);
 }
 else {
 if(isLonger(data12, 4096)){
-return refuse(validate26, instancePath+path132, 33);
+return refuse(validate26, instancePath+path134, 34);
 }
 }
 }
 else {
-return refuse(validate26, instancePath+path132, 1);
+return refuse(validate26, instancePath+path134, 1);
 }
 }
 }
@@ -6916,10 +7008,10 @@ if(true){
 if(data.trusted !== undefined){
 let data13 = data.trusted;
 if(typeof data13 !== "boolean"){
-return refuse(validate26, instancePath+path133, 28);
+return refuse(validate26, instancePath+path135, 28);
 }
 if(true !== data13){
-return refuse(validate26, instancePath+path133, 2);
+return refuse(validate26, instancePath+path135, 2);
 }
 }
 else {
@@ -6945,10 +7037,10 @@ return errors === 0;
 
 export const params_artifact = validate27;
 const schema37 = {"properties":{"path":0,"version":0,"sha256":0,"url":0,"headers":0,"format":0,"as":0,"mode":0,"strip":0,"link":0,"keep":0,"previous":0,"owner":0,"group":0,"setuid":0,"maxBytes":0,"maxEntries":0,"timeoutMs":0}};
-const pattern52 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
-const pattern54 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
-const pattern55 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
-const pattern58 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
+const pattern54 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9._+~-]*$", "u");
+const pattern56 = new RegExp("^https?:\\/\\/[^\\s/@]+\\/\\S*$", "u");
+const pattern57 = new RegExp("^[A-Za-z0-9-]{1,100}$", "u");
+const pattern60 = new RegExp("^([A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?|\\d{1,10})$", "u");
 
 function validate27(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7009,17 +7101,17 @@ let data0 = data.path;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern41.test(data0)){
-return refuse(validate27, instancePath+path62, 70);
+if(!pattern43.test(data0)){
+return refuse(validate27, instancePath+path64, 70);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate27, instancePath+path62, 33);
+return refuse(validate27, instancePath+path64, 34);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+path62, 1);
+return refuse(validate27, instancePath+path64, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -7033,7 +7125,7 @@ let data1 = data.version;
 const _errs4 = errors;
 if(true){
 if(isString(data1)){
-if(!pattern52.test(data1)){
+if(!pattern54.test(data1)){
 return refuse(validate27, instancePath+path23, 80);
 }
 else {
@@ -7058,11 +7150,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(!pattern5.test(data2)){
-return refuse(validate27, instancePath+path134, 8);
+return refuse(validate27, instancePath+path136, 8);
 }
 }
 else {
-return refuse(validate27, instancePath+path134, 1);
+return refuse(validate27, instancePath+path136, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -7076,17 +7168,17 @@ let data3 = data.url;
 const _errs8 = errors;
 if(true){
 if(isString(data3)){
-if(!pattern54.test(data3)){
-return refuse(validate27, instancePath+path59, 81);
+if(!pattern56.test(data3)){
+return refuse(validate27, instancePath+path61, 81);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate27, instancePath+path59, 33);
+return refuse(validate27, instancePath+path61, 34);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+path59, 1);
+return refuse(validate27, instancePath+path61, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -7103,19 +7195,19 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern55.test(key1)){
-vErrors = noted(vErrors, instancePath+path60, 82);
+if(!pattern57.test(key1)){
+vErrors = noted(vErrors, instancePath+path62, 82);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path60, 1);
+vErrors = noted(vErrors, instancePath+path62, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path60, 64);
+vErrors = noted(vErrors, instancePath+path62, 64);
 errors++;
 validate27.errors = vErrors;
 return false;
@@ -7129,11 +7221,11 @@ const _errs15 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 8192)){
-return refuse(validate27, instancePath+path135 + key2.replace(/[~/]/g, escaped), 61);
+return refuse(validate27, instancePath+path137 + key2.replace(/[~/]/g, escaped), 61);
 }
 }
 else {
-return refuse(validate27, instancePath+path135 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate27, instancePath+path137 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs15 === errors;
@@ -7144,7 +7236,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+path60, 18);
+return refuse(validate27, instancePath+path62, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -7153,10 +7245,10 @@ if(data.format !== undefined){
 let data6 = data.format;
 const _errs17 = errors;
 if(!isString(data6)){
-return refuse(validate27, instancePath+path136, 1);
+return refuse(validate27, instancePath+path138, 1);
 }
 if(!(((((((data6 === "tar") || (data6 === "tar.gz")) || (data6 === "tar.xz")) || (data6 === "tar.zst")) || (data6 === "zip")) || (data6 === "deb")) || (data6 === "file"))){
-return refuse(validate27, instancePath+path136, 49);
+return refuse(validate27, instancePath+path138, 49);
 }
 var valid0 = _errs17 === errors;
 }
@@ -7169,17 +7261,17 @@ let data7 = data.as;
 const _errs19 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern52.test(data7)){
-return refuse(validate27, instancePath+path63, 80);
+if(!pattern54.test(data7)){
+return refuse(validate27, instancePath+path65, 80);
 }
 else {
 if(isLonger(data7, 200)){
-return refuse(validate27, instancePath+path63, 25);
+return refuse(validate27, instancePath+path65, 25);
 }
 }
 }
 else {
-return refuse(validate27, instancePath+path63, 1);
+return refuse(validate27, instancePath+path65, 1);
 }
 }
 var valid0 = _errs19 === errors;
@@ -7191,16 +7283,16 @@ if(valid0){
 let data8 = data.mode;
 const _errs21 = errors;
 if(!(isInteger(data8))){
-return refuse(validate27, instancePath+path137, 3);
+return refuse(validate27, instancePath+path139, 3);
 }
 if(errors === _errs21){
 if(isNumber(data8)){
 if(data8 > 4095 || isNaN(data8)){
-return refuse(validate27, instancePath+path137, 83);
+return refuse(validate27, instancePath+path139, 83);
 }
 else {
 if(data8 < 0 || isNaN(data8)){
-return refuse(validate27, instancePath+path137, 7);
+return refuse(validate27, instancePath+path139, 7);
 }
 }
 }
@@ -7210,16 +7302,16 @@ if(valid0){
 let data9 = data.strip;
 const _errs23 = errors;
 if(!(isInteger(data9))){
-return refuse(validate27, instancePath+path138, 3);
+return refuse(validate27, instancePath+path140, 3);
 }
 if(errors === _errs23){
 if(isNumber(data9)){
 if(data9 > 10 || isNaN(data9)){
-return refuse(validate27, instancePath+path138, 84);
+return refuse(validate27, instancePath+path140, 84);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate27, instancePath+path138, 7);
+return refuse(validate27, instancePath+path140, 7);
 }
 }
 }
@@ -7235,16 +7327,16 @@ if(valid0){
 let data11 = data.keep;
 const _errs27 = errors;
 if(!(isInteger(data11))){
-return refuse(validate27, instancePath+path139, 3);
+return refuse(validate27, instancePath+path141, 3);
 }
 if(errors === _errs27){
 if(isNumber(data11)){
 if(data11 > 100 || isNaN(data11)){
-return refuse(validate27, instancePath+path139, 85);
+return refuse(validate27, instancePath+path141, 85);
 }
 else {
 if(data11 < 1 || isNaN(data11)){
-return refuse(validate27, instancePath+path139, 5);
+return refuse(validate27, instancePath+path141, 5);
 }
 }
 }
@@ -7256,7 +7348,7 @@ const _errs29 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate27, instancePath+path140, 86);
+return refuse(validate27, instancePath+path142, 86);
 }
 else {
 var valid3 = true;
@@ -7267,11 +7359,11 @@ const _errs31 = errors;
 if(true){
 if(isString(data13)){
 if(!pattern5.test(data13)){
-return refuse(validate27, instancePath+path141 + i0, 8);
+return refuse(validate27, instancePath+path143 + i0, 8);
 }
 }
 else {
-return refuse(validate27, instancePath+path141 + i0, 1);
+return refuse(validate27, instancePath+path143 + i0, 1);
 }
 }
 var valid3 = _errs31 === errors;
@@ -7282,7 +7374,7 @@ break;
 }
 }
 else {
-return refuse(validate27, instancePath+path140, 14);
+return refuse(validate27, instancePath+path142, 14);
 }
 }
 var valid0 = _errs29 === errors;
@@ -7291,12 +7383,12 @@ let data14 = data.owner;
 const _errs33 = errors;
 if(true){
 if(isString(data14)){
-if(!pattern58.test(data14)){
-return refuse(validate27, instancePath+path142, 87);
+if(!pattern60.test(data14)){
+return refuse(validate27, instancePath+path144, 87);
 }
 }
 else {
-return refuse(validate27, instancePath+path142, 1);
+return refuse(validate27, instancePath+path144, 1);
 }
 }
 var valid0 = _errs33 === errors;
@@ -7305,12 +7397,12 @@ let data15 = data.group;
 const _errs35 = errors;
 if(true){
 if(isString(data15)){
-if(!pattern58.test(data15)){
-return refuse(validate27, instancePath+path69, 87);
+if(!pattern60.test(data15)){
+return refuse(validate27, instancePath+path71, 87);
 }
 }
 else {
-return refuse(validate27, instancePath+path69, 1);
+return refuse(validate27, instancePath+path71, 1);
 }
 }
 var valid0 = _errs35 === errors;
@@ -7324,16 +7416,16 @@ if(valid0){
 let data17 = data.maxBytes;
 const _errs39 = errors;
 if(!(isInteger(data17))){
-return refuse(validate27, instancePath+path143, 3);
+return refuse(validate27, instancePath+path145, 3);
 }
 if(errors === _errs39){
 if(isNumber(data17)){
 if(data17 > 1099511627776 || isNaN(data17)){
-return refuse(validate27, instancePath+path143, 88);
+return refuse(validate27, instancePath+path145, 88);
 }
 else {
 if(data17 < 1 || isNaN(data17)){
-return refuse(validate27, instancePath+path143, 5);
+return refuse(validate27, instancePath+path145, 5);
 }
 }
 }
@@ -7343,16 +7435,16 @@ if(valid0){
 let data18 = data.maxEntries;
 const _errs41 = errors;
 if(!(isInteger(data18))){
-return refuse(validate27, instancePath+path144, 3);
+return refuse(validate27, instancePath+path146, 3);
 }
 if(errors === _errs41){
 if(isNumber(data18)){
 if(data18 > 1000000 || isNaN(data18)){
-return refuse(validate27, instancePath+path144, 89);
+return refuse(validate27, instancePath+path146, 89);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
-return refuse(validate27, instancePath+path144, 5);
+return refuse(validate27, instancePath+path146, 5);
 }
 }
 }
@@ -7362,16 +7454,16 @@ if(valid0){
 let data19 = data.timeoutMs;
 const _errs43 = errors;
 if(!(isInteger(data19))){
-return refuse(validate27, instancePath+path58, 3);
+return refuse(validate27, instancePath+path60, 3);
 }
 if(errors === _errs43){
 if(isNumber(data19)){
 if(data19 > 86400000 || isNaN(data19)){
-return refuse(validate27, instancePath+path58, 57);
+return refuse(validate27, instancePath+path60, 57);
 }
 else {
 if(data19 < 1000 || isNaN(data19)){
-return refuse(validate27, instancePath+path58, 16);
+return refuse(validate27, instancePath+path60, 16);
 }
 }
 }
@@ -7407,7 +7499,7 @@ return errors === 0;
 
 export const params_assert = validate28;
 const schema38 = {"properties":{"name":0,"command":0,"path":0,"fact":0,"equals":0,"atLeast":0,"atMost":0,"contains":0,"warning":0,"hint":0}};
-const pattern61 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
+const pattern63 = new RegExp("^[a-zA-Z]\\w*(\\.\\w+)*$", "u");
 
 function validate28(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7457,11 +7549,11 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate28, instancePath+path80, 51);
+return refuse(validate28, instancePath+path82, 51);
 }
 else {
 if(data1.length < 1){
-return refuse(validate28, instancePath+path80, 41);
+return refuse(validate28, instancePath+path82, 41);
 }
 else {
 var valid1 = true;
@@ -7472,11 +7564,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate28, instancePath+path145 + i0, 27);
+return refuse(validate28, instancePath+path147 + i0, 27);
 }
 }
 else {
-return refuse(validate28, instancePath+path145 + i0, 1);
+return refuse(validate28, instancePath+path147 + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -7488,7 +7580,7 @@ break;
 }
 }
 else {
-return refuse(validate28, instancePath+path80, 14);
+return refuse(validate28, instancePath+path82, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -7502,17 +7594,17 @@ let data3 = data.path;
 const _errs8 = errors;
 if(true){
 if(isString(data3)){
-if(!pattern41.test(data3)){
-return refuse(validate28, instancePath+path62, 70);
+if(!pattern43.test(data3)){
+return refuse(validate28, instancePath+path64, 70);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate28, instancePath+path62, 33);
+return refuse(validate28, instancePath+path64, 34);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path62, 1);
+return refuse(validate28, instancePath+path64, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -7526,17 +7618,17 @@ let data4 = data.fact;
 const _errs10 = errors;
 if(true){
 if(isString(data4)){
-if(!pattern61.test(data4)){
-return refuse(validate28, instancePath+path146, 90);
+if(!pattern63.test(data4)){
+return refuse(validate28, instancePath+path148, 90);
 }
 else {
 if(isLonger(data4, 256)){
-return refuse(validate28, instancePath+path146, 50);
+return refuse(validate28, instancePath+path148, 50);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path146, 1);
+return refuse(validate28, instancePath+path148, 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -7554,12 +7646,12 @@ const _errs14 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 4096)){
-vErrors = noted(vErrors, instancePath+path147, 33);
+vErrors = noted(vErrors, instancePath+path149, 34);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path147, 1);
+vErrors = noted(vErrors, instancePath+path149, 1);
 errors++;
 }
 }
@@ -7567,20 +7659,20 @@ var _valid0 = _errs14 === errors;
 valid2 = valid2 || _valid0;
 const _errs16 = errors;
 if(!(isNumber(data5))){
-vErrors = noted(vErrors, instancePath+path147, 17);
+vErrors = noted(vErrors, instancePath+path149, 17);
 errors++;
 }
 var _valid0 = _errs16 === errors;
 valid2 = valid2 || _valid0;
 const _errs18 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path147, 28);
+vErrors = noted(vErrors, instancePath+path149, 28);
 errors++;
 }
 var _valid0 = _errs18 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path147, 10);
+vErrors = noted(vErrors, instancePath+path149, 10);
 errors++;
 validate28.errors = vErrors;
 return false;
@@ -7606,7 +7698,7 @@ if(data.atLeast !== undefined){
 let data6 = data.atLeast;
 const _errs20 = errors;
 if(!(isNumber(data6))){
-return refuse(validate28, instancePath+path148, 17);
+return refuse(validate28, instancePath+path150, 17);
 }
 var valid0 = _errs20 === errors;
 }
@@ -7632,16 +7724,16 @@ const _errs24 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 4096)){
-return refuse(validate28, instancePath+path149, 33);
+return refuse(validate28, instancePath+path151, 34);
 }
 else {
 if(data8.length < 1){
-return refuse(validate28, instancePath+path149, 21);
+return refuse(validate28, instancePath+path151, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path149, 1);
+return refuse(validate28, instancePath+path151, 1);
 }
 }
 var valid0 = _errs24 === errors;
@@ -7656,16 +7748,16 @@ const _errs26 = errors;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 500)){
-return refuse(validate28, instancePath+path150, 32);
+return refuse(validate28, instancePath+path152, 33);
 }
 else {
 if(data9.length < 1){
-return refuse(validate28, instancePath+path150, 21);
+return refuse(validate28, instancePath+path152, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path150, 1);
+return refuse(validate28, instancePath+path152, 1);
 }
 }
 var valid0 = _errs26 === errors;
@@ -7680,16 +7772,16 @@ const _errs28 = errors;
 if(true){
 if(isString(data10)){
 if(isLonger(data10, 1024)){
-return refuse(validate28, instancePath+path151, 39);
+return refuse(validate28, instancePath+path153, 39);
 }
 else {
 if(data10.length < 1){
-return refuse(validate28, instancePath+path151, 21);
+return refuse(validate28, instancePath+path153, 21);
 }
 }
 }
 else {
-return refuse(validate28, instancePath+path151, 1);
+return refuse(validate28, instancePath+path153, 1);
 }
 }
 var valid0 = _errs28 === errors;
@@ -7719,9 +7811,9 @@ return errors === 0;
 
 export const params_authorizedKey = validate29;
 const schema39 = {};
-const pattern62 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
-const pattern63 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
-const pattern64 = new RegExp("^[^\\n\\r]*\\S$", "u");
+const pattern64 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]{0,31}\\$?$", "u");
+const pattern65 = new RegExp("^\\s*(ssh-(?:ed25519|rsa|dss)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\\.com)[ \\t]+(AAAA[A-Za-z0-9+/]+={0,2})(?:[ \\t]+([^\\n\\r]*\\S))?\\s*$", "u");
+const pattern66 = new RegExp("^[^\\n\\r]*\\S$", "u");
 
 function validate29(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7744,12 +7836,12 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern62.test(data0)){
-return refuse(validate29, instancePath+path152, 91);
+if(!pattern64.test(data0)){
+return refuse(validate29, instancePath+path154, 91);
 }
 }
 else {
-return refuse(validate29, instancePath+path152, 1);
+return refuse(validate29, instancePath+path154, 1);
 }
 }
 }
@@ -7760,17 +7852,17 @@ if(data.key !== undefined){
 let data1 = data.key;
 if(true){
 if(isString(data1)){
-if(!pattern63.test(data1)){
-return refuse(validate29, instancePath+path105, 92);
+if(!pattern65.test(data1)){
+return refuse(validate29, instancePath+path107, 92);
 }
 else {
 if(isLonger(data1, 20000)){
-return refuse(validate29, instancePath+path105, 93);
+return refuse(validate29, instancePath+path107, 93);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path105, 1);
+return refuse(validate29, instancePath+path107, 1);
 }
 }
 }
@@ -7781,17 +7873,17 @@ if(data.options !== undefined){
 let data2 = data.options;
 if(true){
 if(isString(data2)){
-if(!pattern64.test(data2)){
-return refuse(validate29, instancePath+path153, 94);
+if(!pattern66.test(data2)){
+return refuse(validate29, instancePath+path155, 94);
 }
 else {
 if(isLonger(data2, 5000)){
-return refuse(validate29, instancePath+path153, 95);
+return refuse(validate29, instancePath+path155, 95);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path153, 1);
+return refuse(validate29, instancePath+path155, 1);
 }
 }
 }
@@ -7807,7 +7899,7 @@ data3.except = [];
 }
 for(const key1 in data3){
 if(!(key1 === "except")){
-return refuse(validate29, instancePath+path35, 0);
+return refuse(validate29, instancePath+path37, 0);
 break;
 }
 }
@@ -7816,7 +7908,7 @@ let data4 = data3.except;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate29, instancePath+path154, 86);
+return refuse(validate29, instancePath+path156, 86);
 }
 else {
 const len0 = data4.length;
@@ -7824,17 +7916,17 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(true){
 if(isString(data5)){
-if(!pattern63.test(data5)){
-return refuse(validate29, instancePath+path155 + i0, 92);
+if(!pattern65.test(data5)){
+return refuse(validate29, instancePath+path157 + i0, 92);
 }
 else {
 if(isLonger(data5, 20000)){
-return refuse(validate29, instancePath+path155 + i0, 93);
+return refuse(validate29, instancePath+path157 + i0, 93);
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path155 + i0, 1);
+return refuse(validate29, instancePath+path157 + i0, 1);
 }
 }
 if(!true){
@@ -7844,13 +7936,13 @@ break;
 }
 }
 else {
-return refuse(validate29, instancePath+path154, 14);
+return refuse(validate29, instancePath+path156, 14);
 }
 }
 }
 }
 else {
-return refuse(validate29, instancePath+path35, 18);
+return refuse(validate29, instancePath+path37, 18);
 }
 }
 }
@@ -7872,7 +7964,7 @@ return errors === 0;
 
 export const params_certificate = validate30;
 const schema40 = {"properties":{"path":0,"keyPath":0,"pair":0,"authority":0,"from":0,"trusted":0,"names":0,"usages":0,"keyType":0,"days":0,"renewDays":0,"ports":0,"owner":0,"group":0,"mode":0,"keyMode":0}};
-const pattern68 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
+const pattern70 = new RegExp("^(\\*\\.)?[A-Za-z0-9_:]([A-Za-z0-9._:-]*[A-Za-z0-9])?$", "u");
 
 function validate30(data, {instancePath=""}={}){
 let vErrors = null;
@@ -7919,17 +8011,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern41.test(data0)){
-return refuse(validate30, instancePath+path62, 70);
+if(!pattern43.test(data0)){
+return refuse(validate30, instancePath+path64, 70);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate30, instancePath+path62, 33);
+return refuse(validate30, instancePath+path64, 34);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path62, 1);
+return refuse(validate30, instancePath+path64, 1);
 }
 }
 }
@@ -7940,17 +8032,17 @@ if(data.keyPath !== undefined){
 let data1 = data.keyPath;
 if(true){
 if(isString(data1)){
-if(!pattern41.test(data1)){
-return refuse(validate30, instancePath+path156, 70);
+if(!pattern43.test(data1)){
+return refuse(validate30, instancePath+path158, 70);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate30, instancePath+path156, 33);
+return refuse(validate30, instancePath+path158, 34);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path156, 1);
+return refuse(validate30, instancePath+path158, 1);
 }
 }
 }
@@ -7963,12 +8055,12 @@ if(true){
 if(isTable(data2)){
 let missing1;
 if(((data2.certificate === undefined) && (missing1 = "certificate")) || ((data2.key === undefined) && (missing1 = "key"))){
-return refuse(validate30, instancePath+path157, lacking(missing1));
+return refuse(validate30, instancePath+path159, lacking(missing1));
 }
 else {
 for(const key1 in data2){
 if(!((key1 === "certificate") || (key1 === "key"))){
-return refuse(validate30, instancePath+path157, 0);
+return refuse(validate30, instancePath+path159, 0);
 break;
 }
 }
@@ -7978,16 +8070,16 @@ let data3 = data2.certificate;
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 100000)){
-return refuse(validate30, instancePath+path158, 96);
+return refuse(validate30, instancePath+path160, 96);
 }
 else {
 if(data3.length < 1){
-return refuse(validate30, instancePath+path158, 21);
+return refuse(validate30, instancePath+path160, 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path158, 1);
+return refuse(validate30, instancePath+path160, 1);
 }
 }
 }
@@ -7999,16 +8091,16 @@ let data4 = data2.key;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 100000)){
-return refuse(validate30, instancePath+path159, 96);
+return refuse(validate30, instancePath+path161, 96);
 }
 else {
 if(data4.length < 1){
-return refuse(validate30, instancePath+path159, 21);
+return refuse(validate30, instancePath+path161, 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path159, 1);
+return refuse(validate30, instancePath+path161, 1);
 }
 }
 }
@@ -8019,7 +8111,7 @@ else {
 }
 }
 else {
-return refuse(validate30, instancePath+path157, 18);
+return refuse(validate30, instancePath+path159, 18);
 }
 }
 }
@@ -8032,12 +8124,12 @@ if(true){
 if(isTable(data5)){
 let missing2;
 if(((data5.certificate === undefined) && (missing2 = "certificate")) || ((data5.key === undefined) && (missing2 = "key"))){
-return refuse(validate30, instancePath+path160, lacking(missing2));
+return refuse(validate30, instancePath+path162, lacking(missing2));
 }
 else {
 for(const key2 in data5){
 if(!((key2 === "certificate") || (key2 === "key"))){
-return refuse(validate30, instancePath+path160, 0);
+return refuse(validate30, instancePath+path162, 0);
 break;
 }
 }
@@ -8047,16 +8139,16 @@ let data6 = data5.certificate;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 100000)){
-return refuse(validate30, instancePath+path161, 96);
+return refuse(validate30, instancePath+path163, 96);
 }
 else {
 if(data6.length < 1){
-return refuse(validate30, instancePath+path161, 21);
+return refuse(validate30, instancePath+path163, 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path161, 1);
+return refuse(validate30, instancePath+path163, 1);
 }
 }
 }
@@ -8068,16 +8160,16 @@ let data7 = data5.key;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 100000)){
-return refuse(validate30, instancePath+path162, 96);
+return refuse(validate30, instancePath+path164, 96);
 }
 else {
 if(data7.length < 1){
-return refuse(validate30, instancePath+path162, 21);
+return refuse(validate30, instancePath+path164, 21);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path162, 1);
+return refuse(validate30, instancePath+path164, 1);
 }
 }
 }
@@ -8088,7 +8180,7 @@ else {
 }
 }
 else {
-return refuse(validate30, instancePath+path160, 18);
+return refuse(validate30, instancePath+path162, 18);
 }
 }
 }
@@ -8098,10 +8190,10 @@ if(true){
 if(data.from !== undefined){
 let data8 = data.from;
 if(!isString(data8)){
-return refuse(validate30, instancePath+path163, 1);
+return refuse(validate30, instancePath+path165, 1);
 }
 if("controller" !== data8){
-return refuse(validate30, instancePath+path163, 2);
+return refuse(validate30, instancePath+path165, 2);
 }
 }
 else {
@@ -8112,11 +8204,11 @@ let data9 = data.trusted;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 100000)){
-return refuse(validate30, instancePath+path133, 96);
+return refuse(validate30, instancePath+path135, 96);
 }
 }
 else {
-return refuse(validate30, instancePath+path133, 1);
+return refuse(validate30, instancePath+path135, 1);
 }
 }
 }
@@ -8127,7 +8219,7 @@ let data10 = data.names;
 if(true){
 if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate30, instancePath+path164, 86);
+return refuse(validate30, instancePath+path166, 86);
 }
 else {
 const len0 = data10.length;
@@ -8135,45 +8227,18 @@ for(let i0=0; i0<len0; i0++){
 let data11 = data10[i0];
 if(true){
 if(isString(data11)){
-if(!pattern68.test(data11)){
-return refuse(validate30, instancePath+path165 + i0, 97);
+if(!pattern70.test(data11)){
+return refuse(validate30, instancePath+path167 + i0, 97);
 }
 else {
 if(isLonger(data11, 253)){
-return refuse(validate30, instancePath+path165 + i0, 53);
+return refuse(validate30, instancePath+path167 + i0, 53);
 }
 }
 }
 else {
-return refuse(validate30, instancePath+path165 + i0, 1);
+return refuse(validate30, instancePath+path167 + i0, 1);
 }
-}
-if(!true){
-break;
-}
-}
-}
-}
-else {
-return refuse(validate30, instancePath+path164, 14);
-}
-}
-if(true){
-let data12 = data.usages;
-if(true){
-if(isArray(data12)){
-if(data12.length < 1){
-return refuse(validate30, instancePath+path166, 41);
-}
-else {
-const len1 = data12.length;
-for(let i1=0; i1<len1; i1++){
-let data13 = data12[i1];
-if(!isString(data13)){
-return refuse(validate30, instancePath+path167 + i1, 1);
-}
-if(!((data13 === "server") || (data13 === "client"))){
-return refuse(validate30, instancePath+path167 + i1, 49);
 }
 if(!true){
 break;
@@ -8186,26 +8251,53 @@ return refuse(validate30, instancePath+path166, 14);
 }
 }
 if(true){
+let data12 = data.usages;
+if(true){
+if(isArray(data12)){
+if(data12.length < 1){
+return refuse(validate30, instancePath+path168, 41);
+}
+else {
+const len1 = data12.length;
+for(let i1=0; i1<len1; i1++){
+let data13 = data12[i1];
+if(!isString(data13)){
+return refuse(validate30, instancePath+path169 + i1, 1);
+}
+if(!((data13 === "server") || (data13 === "client"))){
+return refuse(validate30, instancePath+path169 + i1, 49);
+}
+if(!true){
+break;
+}
+}
+}
+}
+else {
+return refuse(validate30, instancePath+path168, 14);
+}
+}
+if(true){
 let data14 = data.keyType;
 if(!isString(data14)){
-return refuse(validate30, instancePath+path168, 1);
+return refuse(validate30, instancePath+path170, 1);
 }
 if(!(((data14 === "ec") || (data14 === "rsa")) || (data14 === "ed25519"))){
-return refuse(validate30, instancePath+path168, 49);
+return refuse(validate30, instancePath+path170, 49);
 }
 if(true){
 let data15 = data.days;
 if(!(isInteger(data15))){
-return refuse(validate30, instancePath+path169, 3);
+return refuse(validate30, instancePath+path171, 3);
 }
 if(true){
 if(isNumber(data15)){
 if(data15 > 3650 || isNaN(data15)){
-return refuse(validate30, instancePath+path169, 98);
+return refuse(validate30, instancePath+path171, 98);
 }
 else {
 if(data15 < 1 || isNaN(data15)){
-return refuse(validate30, instancePath+path169, 5);
+return refuse(validate30, instancePath+path171, 5);
 }
 }
 }
@@ -8214,16 +8306,16 @@ if(true){
 if(data.renewDays !== undefined){
 let data16 = data.renewDays;
 if(!(isInteger(data16))){
-return refuse(validate30, instancePath+path170, 3);
+return refuse(validate30, instancePath+path172, 3);
 }
 if(true){
 if(isNumber(data16)){
 if(data16 > 3649 || isNaN(data16)){
-return refuse(validate30, instancePath+path170, 99);
+return refuse(validate30, instancePath+path172, 99);
 }
 else {
 if(data16 < 1 || isNaN(data16)){
-return refuse(validate30, instancePath+path170, 5);
+return refuse(validate30, instancePath+path172, 5);
 }
 }
 }
@@ -8237,27 +8329,27 @@ let data17 = data.ports;
 if(true){
 if(isArray(data17)){
 if(data17.length > 16){
-return refuse(validate30, instancePath+path71, 36);
+return refuse(validate30, instancePath+path73, 37);
 }
 else {
 if(data17.length < 1){
-return refuse(validate30, instancePath+path71, 41);
+return refuse(validate30, instancePath+path73, 41);
 }
 else {
 const len2 = data17.length;
 for(let i2=0; i2<len2; i2++){
 let data18 = data17[i2];
 if(!(isInteger(data18))){
-return refuse(validate30, instancePath+path72 + i2, 3);
+return refuse(validate30, instancePath+path74 + i2, 3);
 }
 if(true){
 if(isNumber(data18)){
 if(data18 > 65535 || isNaN(data18)){
-return refuse(validate30, instancePath+path72 + i2, 43);
+return refuse(validate30, instancePath+path74 + i2, 43);
 }
 else {
 if(data18 < 1 || isNaN(data18)){
-return refuse(validate30, instancePath+path72 + i2, 5);
+return refuse(validate30, instancePath+path74 + i2, 5);
 }
 }
 }
@@ -8270,7 +8362,7 @@ break;
 }
 }
 else {
-return refuse(validate30, instancePath+path71, 14);
+return refuse(validate30, instancePath+path73, 14);
 }
 }
 }
@@ -8280,39 +8372,39 @@ if(true){
 let data19 = data.owner;
 if(true){
 if(isString(data19)){
-if(!pattern58.test(data19)){
-return refuse(validate30, instancePath+path142, 87);
+if(!pattern60.test(data19)){
+return refuse(validate30, instancePath+path144, 87);
 }
 }
 else {
-return refuse(validate30, instancePath+path142, 1);
+return refuse(validate30, instancePath+path144, 1);
 }
 }
 if(true){
 let data20 = data.group;
 if(true){
 if(isString(data20)){
-if(!pattern58.test(data20)){
-return refuse(validate30, instancePath+path69, 87);
+if(!pattern60.test(data20)){
+return refuse(validate30, instancePath+path71, 87);
 }
 }
 else {
-return refuse(validate30, instancePath+path69, 1);
+return refuse(validate30, instancePath+path71, 1);
 }
 }
 if(true){
 let data21 = data.mode;
 if(!(isInteger(data21))){
-return refuse(validate30, instancePath+path137, 3);
+return refuse(validate30, instancePath+path139, 3);
 }
 if(true){
 if(isNumber(data21)){
 if(data21 > 4095 || isNaN(data21)){
-return refuse(validate30, instancePath+path137, 83);
+return refuse(validate30, instancePath+path139, 83);
 }
 else {
 if(data21 < 0 || isNaN(data21)){
-return refuse(validate30, instancePath+path137, 7);
+return refuse(validate30, instancePath+path139, 7);
 }
 }
 }
@@ -8320,16 +8412,16 @@ return refuse(validate30, instancePath+path137, 7);
 if(true){
 let data22 = data.keyMode;
 if(!(isInteger(data22))){
-return refuse(validate30, instancePath+path171, 3);
+return refuse(validate30, instancePath+path173, 3);
 }
 if(true){
 if(isNumber(data22)){
 if(data22 > 4095 || isNaN(data22)){
-return refuse(validate30, instancePath+path171, 83);
+return refuse(validate30, instancePath+path173, 83);
 }
 else {
 if(data22 < 0 || isNaN(data22)){
-return refuse(validate30, instancePath+path171, 7);
+return refuse(validate30, instancePath+path173, 7);
 }
 }
 }
@@ -8362,9 +8454,9 @@ return errors === 0;
 
 export const params_command = validate31;
 const schema41 = {"properties":{"name":0,"argv":0,"unless":0,"runOn":0,"creates":0,"timeoutMs":0,"user":0,"directory":0,"environment":0,"tty":0,"changesNothing":0,"mayStop":0,"onInterrupted":0}};
-const pattern71 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
-const pattern75 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
-const pattern76 = new RegExp("^(\\*|[^\\s/]+\\.service|(tcp|udp)\\/[\\d*]+|container\\/\\S+)$", "u");
+const pattern73 = new RegExp("^([a-z][a-z0-9-]{0,62}\\.)?[a-z][a-zA-Z0-9]{0,40}:.+$", "u");
+const pattern77 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "u");
+const pattern78 = new RegExp("^(\\*|[^\\s/]+\\.service|(tcp|udp)\\/[\\d*]+|container\\/\\S+)$", "u");
 
 function validate31(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8423,11 +8515,11 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate31, instancePath+path67, 51);
+return refuse(validate31, instancePath+path69, 51);
 }
 else {
 if(data1.length < 1){
-return refuse(validate31, instancePath+path67, 41);
+return refuse(validate31, instancePath+path69, 41);
 }
 else {
 var valid1 = true;
@@ -8438,11 +8530,11 @@ const _errs6 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate31, instancePath+path68 + i0, 27);
+return refuse(validate31, instancePath+path70 + i0, 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path68 + i0, 1);
+return refuse(validate31, instancePath+path70 + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -8454,7 +8546,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path67, 14);
+return refuse(validate31, instancePath+path69, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -8469,11 +8561,11 @@ const _errs8 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate31, instancePath+path172, 51);
+return refuse(validate31, instancePath+path174, 51);
 }
 else {
 if(data3.length < 1){
-return refuse(validate31, instancePath+path172, 41);
+return refuse(validate31, instancePath+path174, 41);
 }
 else {
 var valid2 = true;
@@ -8484,11 +8576,11 @@ const _errs10 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate31, instancePath+path173 + i1, 27);
+return refuse(validate31, instancePath+path175 + i1, 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path173 + i1, 1);
+return refuse(validate31, instancePath+path175 + i1, 1);
 }
 }
 var valid2 = _errs10 === errors;
@@ -8500,7 +8592,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path172, 14);
+return refuse(validate31, instancePath+path174, 14);
 }
 }
 var valid0 = _errs8 === errors;
@@ -8521,17 +8613,17 @@ let data6 = data5[i2];
 const _errs14 = errors;
 if(true){
 if(isString(data6)){
-if(!pattern71.test(data6)){
-return refuse(validate31, instancePath+path174 + i2, 100);
+if(!pattern73.test(data6)){
+return refuse(validate31, instancePath+path176 + i2, 100);
 }
 else {
 if(isLonger(data6, 4200)){
-return refuse(validate31, instancePath+path174 + i2, 68);
+return refuse(validate31, instancePath+path176 + i2, 68);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path174 + i2, 1);
+return refuse(validate31, instancePath+path176 + i2, 1);
 }
 }
 var valid3 = _errs14 === errors;
@@ -8555,17 +8647,17 @@ let data7 = data.creates;
 const _errs16 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern41.test(data7)){
-return refuse(validate31, instancePath+path175, 70);
+if(!pattern43.test(data7)){
+return refuse(validate31, instancePath+path177, 70);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate31, instancePath+path175, 33);
+return refuse(validate31, instancePath+path177, 34);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path175, 1);
+return refuse(validate31, instancePath+path177, 1);
 }
 }
 var valid0 = _errs16 === errors;
@@ -8577,16 +8669,16 @@ if(valid0){
 let data8 = data.timeoutMs;
 const _errs18 = errors;
 if(!(isInteger(data8))){
-return refuse(validate31, instancePath+path58, 3);
+return refuse(validate31, instancePath+path60, 3);
 }
 if(errors === _errs18){
 if(isNumber(data8)){
 if(data8 > 604800000 || isNaN(data8)){
-return refuse(validate31, instancePath+path58, 101);
+return refuse(validate31, instancePath+path60, 101);
 }
 else {
 if(data8 < 1000 || isNaN(data8)){
-return refuse(validate31, instancePath+path58, 16);
+return refuse(validate31, instancePath+path60, 16);
 }
 }
 }
@@ -8598,12 +8690,12 @@ let data9 = data.user;
 const _errs20 = errors;
 if(true){
 if(isString(data9)){
-if(!pattern58.test(data9)){
-return refuse(validate31, instancePath+path152, 87);
+if(!pattern60.test(data9)){
+return refuse(validate31, instancePath+path154, 87);
 }
 }
 else {
-return refuse(validate31, instancePath+path152, 1);
+return refuse(validate31, instancePath+path154, 1);
 }
 }
 var valid0 = _errs20 === errors;
@@ -8617,17 +8709,17 @@ let data10 = data.directory;
 const _errs22 = errors;
 if(true){
 if(isString(data10)){
-if(!pattern41.test(data10)){
-return refuse(validate31, instancePath+path176, 70);
+if(!pattern43.test(data10)){
+return refuse(validate31, instancePath+path178, 70);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate31, instancePath+path176, 33);
+return refuse(validate31, instancePath+path178, 34);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path176, 1);
+return refuse(validate31, instancePath+path178, 1);
 }
 }
 var valid0 = _errs22 === errors;
@@ -8645,19 +8737,19 @@ for(const key1 in data11){
 const _errs26 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern75.test(key1)){
-vErrors = noted(vErrors, instancePath+path177, 102);
+if(!pattern77.test(key1)){
+vErrors = noted(vErrors, instancePath+path179, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path177, 1);
+vErrors = noted(vErrors, instancePath+path179, 1);
 errors++;
 }
 }
 var valid4 = _errs26 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path177, 64);
+vErrors = noted(vErrors, instancePath+path179, 64);
 errors++;
 validate31.errors = vErrors;
 return false;
@@ -8671,11 +8763,11 @@ const _errs29 = errors;
 if(true){
 if(isString(data12)){
 if(isLonger(data12, 65536)){
-return refuse(validate31, instancePath+path178 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate31, instancePath+path180 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate31, instancePath+path178 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate31, instancePath+path180 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid5 = _errs29 === errors;
@@ -8686,7 +8778,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path177, 18);
+return refuse(validate31, instancePath+path179, 18);
 }
 }
 var valid0 = _errs24 === errors;
@@ -8697,7 +8789,7 @@ var valid0 = true;
 if(valid0){
 const _errs31 = errors;
 if(typeof data.tty !== "boolean"){
-return refuse(validate31, instancePath+path81, 28);
+return refuse(validate31, instancePath+path83, 28);
 }
 var valid0 = _errs31 === errors;
 if(valid0){
@@ -8718,7 +8810,7 @@ const _errs35 = errors;
 if(true){
 if(isArray(data15)){
 if(data15.length > 256){
-return refuse(validate31, instancePath+path179, 51);
+return refuse(validate31, instancePath+path181, 51);
 }
 else {
 var valid6 = true;
@@ -8728,17 +8820,17 @@ let data16 = data15[i3];
 const _errs37 = errors;
 if(true){
 if(isString(data16)){
-if(!pattern76.test(data16)){
-return refuse(validate31, instancePath+path180 + i3, 103);
+if(!pattern78.test(data16)){
+return refuse(validate31, instancePath+path182 + i3, 103);
 }
 else {
 if(isLonger(data16, 300)){
-return refuse(validate31, instancePath+path180 + i3, 13);
+return refuse(validate31, instancePath+path182 + i3, 13);
 }
 }
 }
 else {
-return refuse(validate31, instancePath+path180 + i3, 1);
+return refuse(validate31, instancePath+path182 + i3, 1);
 }
 }
 var valid6 = _errs37 === errors;
@@ -8749,7 +8841,7 @@ break;
 }
 }
 else {
-return refuse(validate31, instancePath+path179, 14);
+return refuse(validate31, instancePath+path181, 14);
 }
 }
 var valid0 = _errs35 === errors;
@@ -8761,10 +8853,10 @@ if(valid0){
 let data17 = data.onInterrupted;
 const _errs39 = errors;
 if(!isString(data17)){
-return refuse(validate31, instancePath+path181, 1);
+return refuse(validate31, instancePath+path183, 1);
 }
 if(!((data17 === "rerun") || (data17 === "fail"))){
-return refuse(validate31, instancePath+path181, 49);
+return refuse(validate31, instancePath+path183, 49);
 }
 var valid0 = _errs39 === errors;
 }
@@ -8792,7 +8884,7 @@ return errors === 0;
 
 export const params_compose = validate32;
 const schema42 = {};
-const pattern77 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
+const pattern79 = new RegExp("^[a-z0-9][a-z0-9_-]{0,62}$", "u");
 
 function validate32(data, {instancePath=""}={}){
 let vErrors = null;
@@ -8823,7 +8915,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern77.test(data0)){
+if(!pattern79.test(data0)){
 return refuse(validate32, instancePath+path22, 104);
 }
 }
@@ -8866,17 +8958,17 @@ let data2 = data.directory;
 const _errs6 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern41.test(data2)){
-return refuse(validate32, instancePath+path176, 70);
+if(!pattern43.test(data2)){
+return refuse(validate32, instancePath+path178, 70);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate32, instancePath+path176, 33);
+return refuse(validate32, instancePath+path178, 34);
 }
 }
 }
 else {
-return refuse(validate32, instancePath+path176, 1);
+return refuse(validate32, instancePath+path178, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -8893,19 +8985,19 @@ for(const key1 in data3){
 const _errs10 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern75.test(key1)){
-vErrors = noted(vErrors, instancePath+path177, 102);
+if(!pattern77.test(key1)){
+vErrors = noted(vErrors, instancePath+path179, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path177, 1);
+vErrors = noted(vErrors, instancePath+path179, 1);
 errors++;
 }
 }
 var valid1 = _errs10 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path177, 64);
+vErrors = noted(vErrors, instancePath+path179, 64);
 errors++;
 validate32.errors = vErrors;
 return false;
@@ -8919,11 +9011,11 @@ const _errs13 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate32, instancePath+path178 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate32, instancePath+path180 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate32, instancePath+path178 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate32, instancePath+path180 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs13 === errors;
@@ -8934,7 +9026,7 @@ break;
 }
 }
 else {
-return refuse(validate32, instancePath+path177, 18);
+return refuse(validate32, instancePath+path179, 18);
 }
 }
 var valid0 = _errs8 === errors;
@@ -8942,16 +9034,16 @@ if(valid0){
 let data5 = data.timeoutMs;
 const _errs15 = errors;
 if(!(isInteger(data5))){
-return refuse(validate32, instancePath+path58, 3);
+return refuse(validate32, instancePath+path60, 3);
 }
 if(errors === _errs15){
 if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate32, instancePath+path58, 57);
+return refuse(validate32, instancePath+path60, 57);
 }
 else {
 if(data5 < 1000 || isNaN(data5)){
-return refuse(validate32, instancePath+path58, 16);
+return refuse(validate32, instancePath+path60, 16);
 }
 }
 }
@@ -8974,13 +9066,13 @@ return errors === 0;
 
 export const params_container = validate33;
 const schema43 = {"properties":{"name":0,"image":0,"archive":0,"engine":0,"command":0,"environment":0,"ports":0,"volumes":0,"network":0,"user":0,"readOnly":0,"options":0,"after":0,"stopSeconds":0}};
-const pattern81 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
-const pattern84 = new RegExp("^[^\\n\\r\\0]*$", "u");
-const pattern88 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
-const pattern90 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
-const pattern92 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
-const pattern94 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
-const pattern97 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
+const pattern83 = new RegExp("^[a-z0-9][a-z0-9.-]*(:[0-9]+)?\\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$", "u");
+const pattern86 = new RegExp("^[^\\n\\r\\0]*$", "u");
+const pattern90 = new RegExp("^([0-9a-f.:[\\]]+:)?[0-9]{1,5}:[0-9]{1,5}(\\/(tcp|udp))?$", "u");
+const pattern92 = new RegExp("^\\/[^:]*:\\/[^:]*(:[a-zA-Z,]+)?$", "u");
+const pattern94 = new RegExp("^[a-z0-9][a-z0-9_.:-]*$", "u");
+const pattern96 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$", "u");
+const pattern99 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+$", "u");
 
 function validate33(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9032,7 +9124,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern77.test(data0)){
+if(!pattern79.test(data0)){
 return refuse(validate33, instancePath+path22, 104);
 }
 }
@@ -9051,17 +9143,17 @@ let data1 = data.image;
 const _errs4 = errors;
 if(true){
 if(isString(data1)){
-if(!pattern81.test(data1)){
-return refuse(validate33, instancePath+path182, 105);
+if(!pattern83.test(data1)){
+return refuse(validate33, instancePath+path184, 105);
 }
 else {
 if(isLonger(data1, 1024)){
-return refuse(validate33, instancePath+path182, 39);
+return refuse(validate33, instancePath+path184, 39);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path182, 1);
+return refuse(validate33, instancePath+path184, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -9077,13 +9169,13 @@ if(true){
 if(isTable(data2)){
 let missing1;
 if((data2.sha256 === undefined) && (missing1 = "sha256")){
-return refuse(validate33, instancePath+path183, lacking(missing1));
+return refuse(validate33, instancePath+path185, lacking(missing1));
 }
 else {
 const _errs8 = errors;
 for(const key1 in data2){
 if(!((key1 === "sha256") || (key1 === "id"))){
-return refuse(validate33, instancePath+path183, 0);
+return refuse(validate33, instancePath+path185, 0);
 break;
 }
 }
@@ -9094,11 +9186,11 @@ const _errs9 = errors;
 if(true){
 if(isString(data3)){
 if(!pattern5.test(data3)){
-return refuse(validate33, instancePath+path184, 8);
+return refuse(validate33, instancePath+path186, 8);
 }
 }
 else {
-return refuse(validate33, instancePath+path184, 1);
+return refuse(validate33, instancePath+path186, 1);
 }
 }
 var valid1 = _errs9 === errors;
@@ -9113,11 +9205,11 @@ const _errs11 = errors;
 if(true){
 if(isString(data4)){
 if(!pattern5.test(data4)){
-return refuse(validate33, instancePath+path185, 8);
+return refuse(validate33, instancePath+path187, 8);
 }
 }
 else {
-return refuse(validate33, instancePath+path185, 1);
+return refuse(validate33, instancePath+path187, 1);
 }
 }
 var valid1 = _errs11 === errors;
@@ -9130,7 +9222,7 @@ var valid1 = true;
 }
 }
 else {
-return refuse(validate33, instancePath+path183, 18);
+return refuse(validate33, instancePath+path185, 18);
 }
 }
 var valid0 = _errs6 === errors;
@@ -9142,10 +9234,10 @@ if(valid0){
 let data5 = data.engine;
 const _errs13 = errors;
 if(!isString(data5)){
-return refuse(validate33, instancePath+path186, 1);
+return refuse(validate33, instancePath+path188, 1);
 }
 if(!((data5 === "podman") || (data5 === "docker"))){
-return refuse(validate33, instancePath+path186, 49);
+return refuse(validate33, instancePath+path188, 49);
 }
 var valid0 = _errs13 === errors;
 if(valid0){
@@ -9154,7 +9246,7 @@ const _errs15 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate33, instancePath+path80, 51);
+return refuse(validate33, instancePath+path82, 51);
 }
 else {
 var valid2 = true;
@@ -9164,17 +9256,17 @@ let data7 = data6[i0];
 const _errs17 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern84.test(data7)){
-return refuse(validate33, instancePath+path145 + i0, 106);
+if(!pattern86.test(data7)){
+return refuse(validate33, instancePath+path147 + i0, 106);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate33, instancePath+path145 + i0, 33);
+return refuse(validate33, instancePath+path147 + i0, 34);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path145 + i0, 1);
+return refuse(validate33, instancePath+path147 + i0, 1);
 }
 }
 var valid2 = _errs17 === errors;
@@ -9185,7 +9277,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path80, 14);
+return refuse(validate33, instancePath+path82, 14);
 }
 }
 var valid0 = _errs15 === errors;
@@ -9198,19 +9290,19 @@ for(const key2 in data8){
 const _errs21 = errors;
 if(true){
 if(isString(key2)){
-if(!pattern75.test(key2)){
-vErrors = noted(vErrors, instancePath+path177, 102);
+if(!pattern77.test(key2)){
+vErrors = noted(vErrors, instancePath+path179, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path177, 1);
+vErrors = noted(vErrors, instancePath+path179, 1);
 errors++;
 }
 }
 var valid3 = _errs21 === errors;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path177, 64);
+vErrors = noted(vErrors, instancePath+path179, 64);
 errors++;
 validate33.errors = vErrors;
 return false;
@@ -9223,17 +9315,17 @@ let data9 = data8[key3];
 const _errs24 = errors;
 if(true){
 if(isString(data9)){
-if(!pattern84.test(data9)){
-return refuse(validate33, instancePath+path178 + key3.replace(/[~/]/g, escaped), 106);
+if(!pattern86.test(data9)){
+return refuse(validate33, instancePath+path180 + key3.replace(/[~/]/g, escaped), 106);
 }
 else {
 if(isLonger(data9, 32768)){
-return refuse(validate33, instancePath+path178 + key3.replace(/[~/]/g, escaped), 19);
+return refuse(validate33, instancePath+path180 + key3.replace(/[~/]/g, escaped), 19);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path178 + key3.replace(/[~/]/g, escaped), 1);
+return refuse(validate33, instancePath+path180 + key3.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid4 = _errs24 === errors;
@@ -9244,7 +9336,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path177, 18);
+return refuse(validate33, instancePath+path179, 18);
 }
 }
 var valid0 = _errs19 === errors;
@@ -9254,7 +9346,7 @@ const _errs26 = errors;
 if(true){
 if(isArray(data10)){
 if(data10.length > 100){
-return refuse(validate33, instancePath+path71, 86);
+return refuse(validate33, instancePath+path73, 86);
 }
 else {
 var valid5 = true;
@@ -9264,16 +9356,16 @@ let data11 = data10[i1];
 const _errs28 = errors;
 const _errs30 = errors;
 if(isString(data11)){
-if(!pattern84.test(data11)){
-return refuse(validate33, instancePath+path72 + i1, 106);
+if(!pattern86.test(data11)){
+return refuse(validate33, instancePath+path74 + i1, 106);
 }
 }
 var valid6 = _errs30 === errors;
 if(valid6){
 const _errs31 = errors;
 if(isString(data11)){
-if(!pattern88.test(data11)){
-return refuse(validate33, instancePath+path72 + i1, 107);
+if(!pattern90.test(data11)){
+return refuse(validate33, instancePath+path74 + i1, 107);
 }
 }
 var valid6 = _errs31 === errors;
@@ -9281,11 +9373,11 @@ var valid6 = _errs31 === errors;
 if(errors === _errs28){
 if(isString(data11)){
 if(isLonger(data11, 4096)){
-return refuse(validate33, instancePath+path72 + i1, 33);
+return refuse(validate33, instancePath+path74 + i1, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path72 + i1, 1);
+return refuse(validate33, instancePath+path74 + i1, 1);
 }
 }
 var valid5 = _errs28 === errors;
@@ -9296,7 +9388,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path71, 14);
+return refuse(validate33, instancePath+path73, 14);
 }
 }
 var valid0 = _errs26 === errors;
@@ -9306,7 +9398,7 @@ const _errs32 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 100){
-return refuse(validate33, instancePath+path187, 86);
+return refuse(validate33, instancePath+path189, 86);
 }
 else {
 var valid7 = true;
@@ -9316,16 +9408,16 @@ let data13 = data12[i2];
 const _errs34 = errors;
 const _errs36 = errors;
 if(isString(data13)){
-if(!pattern84.test(data13)){
-return refuse(validate33, instancePath+path188 + i2, 106);
+if(!pattern86.test(data13)){
+return refuse(validate33, instancePath+path190 + i2, 106);
 }
 }
 var valid8 = _errs36 === errors;
 if(valid8){
 const _errs37 = errors;
 if(isString(data13)){
-if(!pattern90.test(data13)){
-return refuse(validate33, instancePath+path188 + i2, 108);
+if(!pattern92.test(data13)){
+return refuse(validate33, instancePath+path190 + i2, 108);
 }
 }
 var valid8 = _errs37 === errors;
@@ -9333,11 +9425,11 @@ var valid8 = _errs37 === errors;
 if(errors === _errs34){
 if(isString(data13)){
 if(isLonger(data13, 4096)){
-return refuse(validate33, instancePath+path188 + i2, 33);
+return refuse(validate33, instancePath+path190 + i2, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path188 + i2, 1);
+return refuse(validate33, instancePath+path190 + i2, 1);
 }
 }
 var valid7 = _errs34 === errors;
@@ -9348,7 +9440,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path187, 14);
+return refuse(validate33, instancePath+path189, 14);
 }
 }
 var valid0 = _errs32 === errors;
@@ -9358,16 +9450,16 @@ let data14 = data.network;
 const _errs38 = errors;
 const _errs40 = errors;
 if(isString(data14)){
-if(!pattern84.test(data14)){
-return refuse(validate33, instancePath+path189, 106);
+if(!pattern86.test(data14)){
+return refuse(validate33, instancePath+path191, 106);
 }
 }
 var valid9 = _errs40 === errors;
 if(valid9){
 const _errs41 = errors;
 if(isString(data14)){
-if(!pattern92.test(data14)){
-return refuse(validate33, instancePath+path189, 109);
+if(!pattern94.test(data14)){
+return refuse(validate33, instancePath+path191, 109);
 }
 }
 var valid9 = _errs41 === errors;
@@ -9375,11 +9467,11 @@ var valid9 = _errs41 === errors;
 if(errors === _errs38){
 if(isString(data14)){
 if(isLonger(data14, 4096)){
-return refuse(validate33, instancePath+path189, 33);
+return refuse(validate33, instancePath+path191, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path189, 1);
+return refuse(validate33, instancePath+path191, 1);
 }
 }
 var valid0 = _errs38 === errors;
@@ -9393,16 +9485,16 @@ let data15 = data.user;
 const _errs42 = errors;
 const _errs44 = errors;
 if(isString(data15)){
-if(!pattern84.test(data15)){
-return refuse(validate33, instancePath+path152, 106);
+if(!pattern86.test(data15)){
+return refuse(validate33, instancePath+path154, 106);
 }
 }
 var valid10 = _errs44 === errors;
 if(valid10){
 const _errs45 = errors;
 if(isString(data15)){
-if(!pattern94.test(data15)){
-return refuse(validate33, instancePath+path152, 110);
+if(!pattern96.test(data15)){
+return refuse(validate33, instancePath+path154, 110);
 }
 }
 var valid10 = _errs45 === errors;
@@ -9410,11 +9502,11 @@ var valid10 = _errs45 === errors;
 if(errors === _errs42){
 if(isString(data15)){
 if(isLonger(data15, 4096)){
-return refuse(validate33, instancePath+path152, 33);
+return refuse(validate33, instancePath+path154, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path152, 1);
+return refuse(validate33, instancePath+path154, 1);
 }
 }
 var valid0 = _errs42 === errors;
@@ -9434,7 +9526,7 @@ const _errs48 = errors;
 if(true){
 if(isArray(data17)){
 if(data17.length > 100){
-return refuse(validate33, instancePath+path153, 86);
+return refuse(validate33, instancePath+path155, 86);
 }
 else {
 var valid11 = true;
@@ -9444,17 +9536,17 @@ let data18 = data17[i3];
 const _errs50 = errors;
 if(true){
 if(isString(data18)){
-if(!pattern84.test(data18)){
-return refuse(validate33, instancePath+path190 + i3, 106);
+if(!pattern86.test(data18)){
+return refuse(validate33, instancePath+path192 + i3, 106);
 }
 else {
 if(isLonger(data18, 4096)){
-return refuse(validate33, instancePath+path190 + i3, 33);
+return refuse(validate33, instancePath+path192 + i3, 34);
 }
 }
 }
 else {
-return refuse(validate33, instancePath+path190 + i3, 1);
+return refuse(validate33, instancePath+path192 + i3, 1);
 }
 }
 var valid11 = _errs50 === errors;
@@ -9465,7 +9557,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path153, 14);
+return refuse(validate33, instancePath+path155, 14);
 }
 }
 var valid0 = _errs48 === errors;
@@ -9475,7 +9567,7 @@ const _errs52 = errors;
 if(true){
 if(isArray(data19)){
 if(data19.length > 50){
-return refuse(validate33, instancePath+path191, 77);
+return refuse(validate33, instancePath+path193, 77);
 }
 else {
 var valid12 = true;
@@ -9485,16 +9577,16 @@ let data20 = data19[i4];
 const _errs54 = errors;
 const _errs56 = errors;
 if(isString(data20)){
-if(!pattern84.test(data20)){
-return refuse(validate33, instancePath+path192 + i4, 106);
+if(!pattern86.test(data20)){
+return refuse(validate33, instancePath+path194 + i4, 106);
 }
 }
 var valid13 = _errs56 === errors;
 if(valid13){
 const _errs57 = errors;
 if(isString(data20)){
-if(!pattern97.test(data20)){
-return refuse(validate33, instancePath+path192 + i4, 111);
+if(!pattern99.test(data20)){
+return refuse(validate33, instancePath+path194 + i4, 111);
 }
 }
 var valid13 = _errs57 === errors;
@@ -9502,11 +9594,11 @@ var valid13 = _errs57 === errors;
 if(errors === _errs54){
 if(isString(data20)){
 if(isLonger(data20, 4096)){
-return refuse(validate33, instancePath+path192 + i4, 33);
+return refuse(validate33, instancePath+path194 + i4, 34);
 }
 }
 else {
-return refuse(validate33, instancePath+path192 + i4, 1);
+return refuse(validate33, instancePath+path194 + i4, 1);
 }
 }
 var valid12 = _errs54 === errors;
@@ -9517,7 +9609,7 @@ break;
 }
 }
 else {
-return refuse(validate33, instancePath+path191, 14);
+return refuse(validate33, instancePath+path193, 14);
 }
 }
 var valid0 = _errs52 === errors;
@@ -9525,16 +9617,16 @@ if(valid0){
 let data21 = data.stopSeconds;
 const _errs58 = errors;
 if(!(isInteger(data21))){
-return refuse(validate33, instancePath+path193, 3);
+return refuse(validate33, instancePath+path195, 3);
 }
 if(errors === _errs58){
 if(isNumber(data21)){
 if(data21 > 86400 || isNaN(data21)){
-return refuse(validate33, instancePath+path193, 112);
+return refuse(validate33, instancePath+path195, 112);
 }
 else {
 if(data21 < 1 || isNaN(data21)){
-return refuse(validate33, instancePath+path193, 5);
+return refuse(validate33, instancePath+path195, 5);
 }
 }
 }
@@ -9566,8 +9658,8 @@ return errors === 0;
 
 export const params_cron = validate34;
 const schema44 = {};
-const pattern98 = new RegExp("^[A-Za-z0-9_-]+$", "u");
-const pattern100 = new RegExp("^[^\\n\\r]*$", "u");
+const pattern100 = new RegExp("^[A-Za-z0-9_-]+$", "u");
+const pattern102 = new RegExp("^[^\\n\\r]*$", "u");
 
 function validate34(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9595,7 +9687,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern98.test(data0)){
+if(!pattern100.test(data0)){
 return refuse(validate34, instancePath+path22, 113);
 }
 else {
@@ -9620,11 +9712,11 @@ const _errs4 = errors;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 200)){
-return refuse(validate34, instancePath+path194, 25);
+return refuse(validate34, instancePath+path196, 25);
 }
 }
 else {
-return refuse(validate34, instancePath+path194, 1);
+return refuse(validate34, instancePath+path196, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -9637,12 +9729,12 @@ let data2 = data.user;
 const _errs6 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern62.test(data2)){
-return refuse(validate34, instancePath+path152, 91);
+if(!pattern64.test(data2)){
+return refuse(validate34, instancePath+path154, 91);
 }
 }
 else {
-return refuse(validate34, instancePath+path152, 1);
+return refuse(validate34, instancePath+path154, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -9652,22 +9744,22 @@ let data3 = data.command;
 const _errs8 = errors;
 if(true){
 if(isString(data3)){
-if(!pattern100.test(data3)){
-return refuse(validate34, instancePath+path80, 114);
+if(!pattern102.test(data3)){
+return refuse(validate34, instancePath+path82, 114);
 }
 else {
 if(isLonger(data3, 5000)){
-return refuse(validate34, instancePath+path80, 95);
+return refuse(validate34, instancePath+path82, 95);
 }
 else {
 if(data3.length < 1){
-return refuse(validate34, instancePath+path80, 21);
+return refuse(validate34, instancePath+path82, 21);
 }
 }
 }
 }
 else {
-return refuse(validate34, instancePath+path80, 1);
+return refuse(validate34, instancePath+path82, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -9685,19 +9777,19 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern75.test(key1)){
-vErrors = noted(vErrors, instancePath+path177, 102);
+if(!pattern77.test(key1)){
+vErrors = noted(vErrors, instancePath+path179, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path177, 1);
+vErrors = noted(vErrors, instancePath+path179, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path177, 64);
+vErrors = noted(vErrors, instancePath+path179, 64);
 errors++;
 validate34.errors = vErrors;
 return false;
@@ -9710,17 +9802,17 @@ let data5 = data4[key2];
 const _errs15 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern100.test(data5)){
-return refuse(validate34, instancePath+path178 + key2.replace(/[~/]/g, escaped), 114);
+if(!pattern102.test(data5)){
+return refuse(validate34, instancePath+path180 + key2.replace(/[~/]/g, escaped), 114);
 }
 else {
 if(isLonger(data5, 1000)){
-return refuse(validate34, instancePath+path178 + key2.replace(/[~/]/g, escaped), 115);
+return refuse(validate34, instancePath+path180 + key2.replace(/[~/]/g, escaped), 115);
 }
 }
 }
 else {
-return refuse(validate34, instancePath+path178 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate34, instancePath+path180 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs15 === errors;
@@ -9731,7 +9823,7 @@ break;
 }
 }
 else {
-return refuse(validate34, instancePath+path177, 18);
+return refuse(validate34, instancePath+path179, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -9778,17 +9870,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern41.test(data0)){
-return refuse(validate35, instancePath+path62, 70);
+if(!pattern43.test(data0)){
+return refuse(validate35, instancePath+path64, 70);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate35, instancePath+path62, 33);
+return refuse(validate35, instancePath+path64, 34);
 }
 }
 }
 else {
-return refuse(validate35, instancePath+path62, 1);
+return refuse(validate35, instancePath+path64, 1);
 }
 }
 }
@@ -9799,12 +9891,12 @@ if(data.owner !== undefined){
 let data1 = data.owner;
 if(true){
 if(isString(data1)){
-if(!pattern58.test(data1)){
-return refuse(validate35, instancePath+path142, 87);
+if(!pattern60.test(data1)){
+return refuse(validate35, instancePath+path144, 87);
 }
 }
 else {
-return refuse(validate35, instancePath+path142, 1);
+return refuse(validate35, instancePath+path144, 1);
 }
 }
 }
@@ -9815,12 +9907,12 @@ if(data.group !== undefined){
 let data2 = data.group;
 if(true){
 if(isString(data2)){
-if(!pattern58.test(data2)){
-return refuse(validate35, instancePath+path69, 87);
+if(!pattern60.test(data2)){
+return refuse(validate35, instancePath+path71, 87);
 }
 }
 else {
-return refuse(validate35, instancePath+path69, 1);
+return refuse(validate35, instancePath+path71, 1);
 }
 }
 }
@@ -9830,16 +9922,16 @@ if(true){
 if(data.mode !== undefined){
 let data3 = data.mode;
 if(!(isInteger(data3))){
-return refuse(validate35, instancePath+path137, 3);
+return refuse(validate35, instancePath+path139, 3);
 }
 if(true){
 if(isNumber(data3)){
 if(data3 > 4095 || isNaN(data3)){
-return refuse(validate35, instancePath+path137, 83);
+return refuse(validate35, instancePath+path139, 83);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate35, instancePath+path137, 7);
+return refuse(validate35, instancePath+path139, 7);
 }
 }
 }
@@ -9872,7 +9964,7 @@ return errors === 0;
 
 export const params_dnfModule = validate36;
 const schema46 = {};
-const pattern106 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
+const pattern108 = new RegExp("^[A-Za-z0-9][\\w.+-]{0,63}$", "u");
 
 function validate36(data, {instancePath=""}={}){
 let vErrors = null;
@@ -9897,7 +9989,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern106.test(data0)){
+if(!pattern108.test(data0)){
 return refuse(validate36, instancePath+path22, 116);
 }
 }
@@ -9919,13 +10011,13 @@ let valid1 = false;
 const _errs6 = errors;
 if(true){
 if(isString(data1)){
-if(!pattern106.test(data1)){
-vErrors = noted(vErrors, instancePath+path86, 116);
+if(!pattern108.test(data1)){
+vErrors = noted(vErrors, instancePath+path88, 116);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path86, 1);
+vErrors = noted(vErrors, instancePath+path88, 1);
 errors++;
 }
 }
@@ -9933,17 +10025,17 @@ var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 const _errs8 = errors;
 if(typeof data1 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path86, 28);
+vErrors = noted(vErrors, instancePath+path88, 28);
 errors++;
 }
 if(false !== data1){
-vErrors = noted(vErrors, instancePath+path86, 2);
+vErrors = noted(vErrors, instancePath+path88, 2);
 errors++;
 }
 var _valid0 = _errs8 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path86, 10);
+vErrors = noted(vErrors, instancePath+path88, 10);
 errors++;
 validate36.errors = vErrors;
 return false;
@@ -9978,8 +10070,8 @@ return errors === 0;
 
 export const params_dnfRepository = validate37;
 const schema47 = {"properties":{"name":0,"urls":0,"metalink":0,"mirrorlist":0,"key":0,"keyFile":0,"trusted":0,"signedMetadata":0,"priority":0,"moduleHotfixes":0}};
-const pattern108 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
-const pattern109 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
+const pattern110 = new RegExp("^[A-Za-z0-9][\\w.-]{0,63}$", "u");
+const pattern111 = new RegExp("^(https?:\\/\\/[^\\s/@,]+(\\/[^\\s,]*)?|file:\\/\\/\\/[^\\s,]*)$", "u");
 
 function validate37(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10011,7 +10103,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern108.test(data0)){
+if(!pattern110.test(data0)){
 return refuse(validate37, instancePath+path22, 117);
 }
 }
@@ -10028,11 +10120,11 @@ let data1 = data.urls;
 if(true){
 if(isArray(data1)){
 if(data1.length > 20){
-return refuse(validate37, instancePath+path195, 74);
+return refuse(validate37, instancePath+path197, 74);
 }
 else {
 if(data1.length < 1){
-return refuse(validate37, instancePath+path195, 41);
+return refuse(validate37, instancePath+path197, 41);
 }
 else {
 const len0 = data1.length;
@@ -10040,17 +10132,17 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern109.test(data2)){
-return refuse(validate37, instancePath+path196 + i0, 118);
+if(!pattern111.test(data2)){
+return refuse(validate37, instancePath+path198 + i0, 118);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate37, instancePath+path196 + i0, 39);
+return refuse(validate37, instancePath+path198 + i0, 39);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path196 + i0, 1);
+return refuse(validate37, instancePath+path198 + i0, 1);
 }
 }
 if(!true){
@@ -10061,7 +10153,7 @@ break;
 }
 }
 else {
-return refuse(validate37, instancePath+path195, 14);
+return refuse(validate37, instancePath+path197, 14);
 }
 }
 }
@@ -10072,17 +10164,17 @@ if(data.metalink !== undefined){
 let data3 = data.metalink;
 if(true){
 if(isString(data3)){
-if(!pattern109.test(data3)){
-return refuse(validate37, instancePath+path197, 118);
+if(!pattern111.test(data3)){
+return refuse(validate37, instancePath+path199, 118);
 }
 else {
 if(isLonger(data3, 1024)){
-return refuse(validate37, instancePath+path197, 39);
+return refuse(validate37, instancePath+path199, 39);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path197, 1);
+return refuse(validate37, instancePath+path199, 1);
 }
 }
 }
@@ -10093,17 +10185,17 @@ if(data.mirrorlist !== undefined){
 let data4 = data.mirrorlist;
 if(true){
 if(isString(data4)){
-if(!pattern109.test(data4)){
-return refuse(validate37, instancePath+path198, 118);
+if(!pattern111.test(data4)){
+return refuse(validate37, instancePath+path200, 118);
 }
 else {
 if(isLonger(data4, 1024)){
-return refuse(validate37, instancePath+path198, 39);
+return refuse(validate37, instancePath+path200, 39);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path198, 1);
+return refuse(validate37, instancePath+path200, 1);
 }
 }
 }
@@ -10114,17 +10206,17 @@ if(data.key !== undefined){
 let data5 = data.key;
 if(true){
 if(isString(data5)){
-if(!pattern49.test(data5)){
-return refuse(validate37, instancePath+path105, 78);
+if(!pattern51.test(data5)){
+return refuse(validate37, instancePath+path107, 78);
 }
 else {
 if(isLonger(data5, 200000)){
-return refuse(validate37, instancePath+path105, 79);
+return refuse(validate37, instancePath+path107, 79);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path105, 1);
+return refuse(validate37, instancePath+path107, 1);
 }
 }
 }
@@ -10135,17 +10227,17 @@ if(data.keyFile !== undefined){
 let data6 = data.keyFile;
 if(true){
 if(isString(data6)){
-if(!pattern41.test(data6)){
-return refuse(validate37, instancePath+path132, 70);
+if(!pattern43.test(data6)){
+return refuse(validate37, instancePath+path134, 70);
 }
 else {
 if(isLonger(data6, 4096)){
-return refuse(validate37, instancePath+path132, 33);
+return refuse(validate37, instancePath+path134, 34);
 }
 }
 }
 else {
-return refuse(validate37, instancePath+path132, 1);
+return refuse(validate37, instancePath+path134, 1);
 }
 }
 }
@@ -10155,10 +10247,10 @@ if(true){
 if(data.trusted !== undefined){
 let data7 = data.trusted;
 if(typeof data7 !== "boolean"){
-return refuse(validate37, instancePath+path133, 28);
+return refuse(validate37, instancePath+path135, 28);
 }
 if(true !== data7){
-return refuse(validate37, instancePath+path133, 2);
+return refuse(validate37, instancePath+path135, 2);
 }
 }
 else {
@@ -10170,16 +10262,16 @@ return refuse(validate37, instancePath+"/signedMetadata", 28);
 if(true){
 let data9 = data.priority;
 if(!(isInteger(data9))){
-return refuse(validate37, instancePath+path199, 3);
+return refuse(validate37, instancePath+path201, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 99 || isNaN(data9)){
-return refuse(validate37, instancePath+path199, 119);
+return refuse(validate37, instancePath+path201, 119);
 }
 else {
 if(data9 < 1 || isNaN(data9)){
-return refuse(validate37, instancePath+path199, 5);
+return refuse(validate37, instancePath+path201, 5);
 }
 }
 }
@@ -10210,9 +10302,9 @@ return errors === 0;
 
 export const params_dnsRecord = validate38;
 const schema48 = {};
-const pattern114 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
-const pattern115 = new RegExp("^[^\\p{Cc}]*$", "u");
-const pattern116 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
+const pattern116 = new RegExp("^(\\*\\.)?[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?)+$", "u");
+const pattern117 = new RegExp("^[^\\p{Cc}]*$", "u");
+const pattern118 = new RegExp("^[A-Za-z0-9:][A-Za-z0-9:.-]*$", "u");
 
 function validate38(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10244,7 +10336,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern114.test(data0)){
+if(!pattern116.test(data0)){
 return refuse(validate38, instancePath+path22, 120);
 }
 else {
@@ -10274,11 +10366,11 @@ let data2 = data.values;
 if(true){
 if(isArray(data2)){
 if(data2.length > 100){
-return refuse(validate38, instancePath+path200, 86);
+return refuse(validate38, instancePath+path202, 86);
 }
 else {
 if(data2.length < 1){
-return refuse(validate38, instancePath+path200, 41);
+return refuse(validate38, instancePath+path202, 41);
 }
 else {
 const len0 = data2.length;
@@ -10286,22 +10378,22 @@ for(let i0=0; i0<len0; i0++){
 let data3 = data2[i0];
 if(true){
 if(isString(data3)){
-if(!pattern115.test(data3)){
-return refuse(validate38, instancePath+path201 + i0, 121);
+if(!pattern117.test(data3)){
+return refuse(validate38, instancePath+path203 + i0, 121);
 }
 else {
 if(isLonger(data3, 4000)){
-return refuse(validate38, instancePath+path201 + i0, 122);
+return refuse(validate38, instancePath+path203 + i0, 122);
 }
 else {
 if(data3.length < 1){
-return refuse(validate38, instancePath+path201 + i0, 21);
+return refuse(validate38, instancePath+path203 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path201 + i0, 1);
+return refuse(validate38, instancePath+path203 + i0, 1);
 }
 }
 if(!true){
@@ -10312,7 +10404,7 @@ break;
 }
 }
 else {
-return refuse(validate38, instancePath+path200, 14);
+return refuse(validate38, instancePath+path202, 14);
 }
 }
 }
@@ -10321,16 +10413,16 @@ else {
 if(true){
 let data4 = data.ttl;
 if(!(isInteger(data4))){
-return refuse(validate38, instancePath+path202, 3);
+return refuse(validate38, instancePath+path204, 3);
 }
 if(true){
 if(isNumber(data4)){
 if(data4 > 2147483647 || isNaN(data4)){
-return refuse(validate38, instancePath+path202, 123);
+return refuse(validate38, instancePath+path204, 123);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate38, instancePath+path202, 7);
+return refuse(validate38, instancePath+path204, 7);
 }
 }
 }
@@ -10340,17 +10432,17 @@ if(data.server !== undefined){
 let data5 = data.server;
 if(true){
 if(isString(data5)){
-if(!pattern116.test(data5)){
-return refuse(validate38, instancePath+path203, 124);
+if(!pattern118.test(data5)){
+return refuse(validate38, instancePath+path205, 124);
 }
 else {
 if(isLonger(data5, 253)){
-return refuse(validate38, instancePath+path203, 53);
+return refuse(validate38, instancePath+path205, 53);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path203, 1);
+return refuse(validate38, instancePath+path205, 1);
 }
 }
 }
@@ -10359,16 +10451,16 @@ else {
 if(true){
 let data6 = data.port;
 if(!(isInteger(data6))){
-return refuse(validate38, instancePath+path57, 3);
+return refuse(validate38, instancePath+path59, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate38, instancePath+path57, 43);
+return refuse(validate38, instancePath+path59, 43);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate38, instancePath+path57, 5);
+return refuse(validate38, instancePath+path59, 5);
 }
 }
 }
@@ -10378,17 +10470,17 @@ if(data.keyFile !== undefined){
 let data7 = data.keyFile;
 if(true){
 if(isString(data7)){
-if(!pattern41.test(data7)){
-return refuse(validate38, instancePath+path132, 70);
+if(!pattern43.test(data7)){
+return refuse(validate38, instancePath+path134, 70);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate38, instancePath+path132, 33);
+return refuse(validate38, instancePath+path134, 34);
 }
 }
 }
 else {
-return refuse(validate38, instancePath+path132, 1);
+return refuse(validate38, instancePath+path134, 1);
 }
 }
 }
@@ -10413,7 +10505,7 @@ return errors === 0;
 
 export const params_exclusive = validate39;
 const schema49 = {};
-const pattern119 = new RegExp("^[^/](.*[^/])?$", "u");
+const pattern121 = new RegExp("^[^/](.*[^/])?$", "u");
 
 function validate39(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10439,17 +10531,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern41.test(data0)){
-return refuse(validate39, instancePath+path62, 70);
+if(!pattern43.test(data0)){
+return refuse(validate39, instancePath+path64, 70);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate39, instancePath+path62, 33);
+return refuse(validate39, instancePath+path64, 34);
 }
 }
 }
 else {
-return refuse(validate39, instancePath+path62, 1);
+return refuse(validate39, instancePath+path64, 1);
 }
 }
 }
@@ -10460,7 +10552,7 @@ let data1 = data.except;
 if(true){
 if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate39, instancePath+path204, 29);
+return refuse(validate39, instancePath+path206, 30);
 }
 else {
 const len0 = data1.length;
@@ -10468,22 +10560,22 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern119.test(data2)){
-return refuse(validate39, instancePath+path205 + i0, 125);
+if(!pattern121.test(data2)){
+return refuse(validate39, instancePath+path207 + i0, 125);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate39, instancePath+path205 + i0, 33);
+return refuse(validate39, instancePath+path207 + i0, 34);
 }
 else {
 if(data2.length < 1){
-return refuse(validate39, instancePath+path205 + i0, 21);
+return refuse(validate39, instancePath+path207 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate39, instancePath+path205 + i0, 1);
+return refuse(validate39, instancePath+path207 + i0, 1);
 }
 }
 if(!true){
@@ -10493,7 +10585,7 @@ break;
 }
 }
 else {
-return refuse(validate39, instancePath+path204, 14);
+return refuse(validate39, instancePath+path206, 14);
 }
 }
 }
@@ -10510,9 +10602,9 @@ return errors === 0;
 
 export const params_file = validate40;
 const schema50 = {"properties":{"path":0,"content":0,"encoding":0,"seed":0,"keys":0,"absentKeys":0,"format":0,"lines":0,"blocks":0,"marks":0,"comment":0,"owner":0,"group":0,"mode":0,"keepOwnership":0,"replacesLink":0,"validate":0}};
-const pattern121 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
-const pattern124 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
-const pattern125 = new RegExp("^[^\\s\\w]+$", "u");
+const pattern123 = new RegExp("^[^\\s#]\\S*( \\S+)*$", "u");
+const pattern126 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._:/-]*( [A-Za-z0-9._:/-]+)*$", "u");
+const pattern127 = new RegExp("^[^\\s\\w]+$", "u");
 
 function validate40(data, {instancePath=""}={}){
 let vErrors = null;
@@ -10540,17 +10632,17 @@ let data0 = data.path;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern41.test(data0)){
-return refuse(validate40, instancePath+path62, 70);
+if(!pattern43.test(data0)){
+return refuse(validate40, instancePath+path64, 70);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate40, instancePath+path62, 33);
+return refuse(validate40, instancePath+path64, 34);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path62, 1);
+return refuse(validate40, instancePath+path64, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -10581,10 +10673,10 @@ if(valid0){
 let data2 = data.encoding;
 const _errs6 = errors;
 if(!isString(data2)){
-return refuse(validate40, instancePath+path206, 1);
+return refuse(validate40, instancePath+path208, 1);
 }
 if(!((data2 === "utf8") || (data2 === "base64"))){
-return refuse(validate40, instancePath+path206, 49);
+return refuse(validate40, instancePath+path208, 49);
 }
 var valid0 = _errs6 === errors;
 if(valid0){
@@ -10594,11 +10686,11 @@ const _errs8 = errors;
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 8000000)){
-return refuse(validate40, instancePath+path207, 126);
+return refuse(validate40, instancePath+path209, 126);
 }
 }
 else {
-return refuse(validate40, instancePath+path207, 1);
+return refuse(validate40, instancePath+path209, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -10616,31 +10708,31 @@ for(const key1 in data4){
 const _errs12 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern121.test(key1)){
-vErrors = noted(vErrors, instancePath+path208, 127);
+if(!pattern123.test(key1)){
+vErrors = noted(vErrors, instancePath+path210, 127);
 errors++;
 }
 else {
 if(isLonger(key1, 256)){
-vErrors = noted(vErrors, instancePath+path208, 50);
+vErrors = noted(vErrors, instancePath+path210, 50);
 errors++;
 }
 else {
 if(key1.length < 1){
-vErrors = noted(vErrors, instancePath+path208, 21);
+vErrors = noted(vErrors, instancePath+path210, 21);
 errors++;
 }
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path208, 1);
+vErrors = noted(vErrors, instancePath+path210, 1);
 errors++;
 }
 }
 var valid1 = _errs12 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path208, 64);
+vErrors = noted(vErrors, instancePath+path210, 64);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -10655,28 +10747,28 @@ const _errs16 = errors;
 let valid3 = false;
 const _errs17 = errors;
 if(!isString(data5)){
-vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 var _valid0 = _errs17 === errors;
 valid3 = valid3 || _valid0;
 const _errs19 = errors;
 if(!(isNumber(data5))){
-vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 17);
+vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 17);
 errors++;
 }
 var _valid0 = _errs19 === errors;
 valid3 = valid3 || _valid0;
 const _errs21 = errors;
 if(typeof data5 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 28);
+vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 28);
 errors++;
 }
 var _valid0 = _errs21 === errors;
 valid3 = valid3 || _valid0;
 const _errs23 = errors;
 if(data5 !== null){
-vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 9);
+vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 9);
 errors++;
 }
 var _valid0 = _errs23 === errors;
@@ -10684,7 +10776,7 @@ valid3 = valid3 || _valid0;
 const _errs25 = errors;
 if(true){
 if(!(isArray(data5))){
-vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 14);
+vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 14);
 errors++;
 }
 }
@@ -10696,26 +10788,26 @@ if(isTable(data5)){
 for(const key3 in data5){
 const _errs29 = errors;
 if(!isString(key3)){
-vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 var valid4 = _errs29 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 64);
+vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 64);
 errors++;
 break;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 18);
+vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 18);
 errors++;
 }
 }
 var _valid0 = _errs27 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path209 + key2.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path211 + key2.replace(/[~/]/g, escaped), 10);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -10739,7 +10831,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path208, 18);
+return refuse(validate40, instancePath+path210, 18);
 }
 }
 var valid0 = _errs10 === errors;
@@ -10754,7 +10846,7 @@ const _errs32 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate40, instancePath+path210, 29);
+return refuse(validate40, instancePath+path212, 30);
 }
 else {
 var valid5 = true;
@@ -10764,22 +10856,22 @@ let data7 = data6[i0];
 const _errs34 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern121.test(data7)){
-return refuse(validate40, instancePath+path211 + i0, 127);
+if(!pattern123.test(data7)){
+return refuse(validate40, instancePath+path213 + i0, 127);
 }
 else {
 if(isLonger(data7, 256)){
-return refuse(validate40, instancePath+path211 + i0, 50);
+return refuse(validate40, instancePath+path213 + i0, 50);
 }
 else {
 if(data7.length < 1){
-return refuse(validate40, instancePath+path211 + i0, 21);
+return refuse(validate40, instancePath+path213 + i0, 21);
 }
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path211 + i0, 1);
+return refuse(validate40, instancePath+path213 + i0, 1);
 }
 }
 var valid5 = _errs34 === errors;
@@ -10790,7 +10882,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path210, 14);
+return refuse(validate40, instancePath+path212, 14);
 }
 }
 var valid0 = _errs32 === errors;
@@ -10803,10 +10895,10 @@ if(data.format !== undefined){
 let data8 = data.format;
 const _errs36 = errors;
 if(!isString(data8)){
-return refuse(validate40, instancePath+path136, 1);
+return refuse(validate40, instancePath+path138, 1);
 }
 if(!((((((data8 === "redis") || (data8 === "equals")) || (data8 === "space")) || (data8 === "ini")) || (data8 === "yaml")) || (data8 === "json"))){
-return refuse(validate40, instancePath+path136, 49);
+return refuse(validate40, instancePath+path138, 49);
 }
 var valid0 = _errs36 === errors;
 }
@@ -10820,7 +10912,7 @@ const _errs38 = errors;
 if(true){
 if(isArray(data9)){
 if(data9.length > 1000){
-return refuse(validate40, instancePath+path76, 29);
+return refuse(validate40, instancePath+path78, 30);
 }
 else {
 var valid6 = true;
@@ -10833,7 +10925,7 @@ if(isTable(data10)){
 const _errs42 = errors;
 for(const key4 in data10){
 if(!((((((key4 === "line") || (key4 === "match")) || (key4 === "absent")) || (key4 === "after")) || (key4 === "before")) || (key4 === "last"))){
-return refuse(validate40, instancePath+path212 + i1, 0);
+return refuse(validate40, instancePath+path214 + i1, 0);
 break;
 }
 }
@@ -10843,17 +10935,17 @@ let data11 = data10.line;
 const _errs43 = errors;
 if(true){
 if(isString(data11)){
-if(!pattern100.test(data11)){
-return refuse(validate40, instancePath+path212 + i1+path213, 114);
+if(!pattern102.test(data11)){
+return refuse(validate40, instancePath+path214 + i1+path215, 114);
 }
 else {
 if(isLonger(data11, 10000)){
-return refuse(validate40, instancePath+path212 + i1+path213, 128);
+return refuse(validate40, instancePath+path214 + i1+path215, 128);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path212 + i1+path213, 1);
+return refuse(validate40, instancePath+path214 + i1+path215, 1);
 }
 }
 var valid7 = _errs43 === errors;
@@ -10868,16 +10960,16 @@ const _errs45 = errors;
 if(true){
 if(isString(data12)){
 if(isLonger(data12, 1000)){
-return refuse(validate40, instancePath+path212 + i1+path214, 115);
+return refuse(validate40, instancePath+path214 + i1+path216, 115);
 }
 else {
 if(data12.length < 1){
-return refuse(validate40, instancePath+path212 + i1+path214, 21);
+return refuse(validate40, instancePath+path214 + i1+path216, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path212 + i1+path214, 1);
+return refuse(validate40, instancePath+path214 + i1+path216, 1);
 }
 }
 var valid7 = _errs45 === errors;
@@ -10889,7 +10981,7 @@ if(valid7){
 if(data10.absent !== undefined){
 const _errs47 = errors;
 if(typeof data10.absent !== "boolean"){
-return refuse(validate40, instancePath+path212 + i1+path30, 28);
+return refuse(validate40, instancePath+path214 + i1+path32, 28);
 }
 var valid7 = _errs47 === errors;
 }
@@ -10903,16 +10995,16 @@ const _errs49 = errors;
 if(true){
 if(isString(data14)){
 if(isLonger(data14, 1000)){
-return refuse(validate40, instancePath+path212 + i1+path191, 115);
+return refuse(validate40, instancePath+path214 + i1+path193, 115);
 }
 else {
 if(data14.length < 1){
-return refuse(validate40, instancePath+path212 + i1+path191, 21);
+return refuse(validate40, instancePath+path214 + i1+path193, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path212 + i1+path191, 1);
+return refuse(validate40, instancePath+path214 + i1+path193, 1);
 }
 }
 var valid7 = _errs49 === errors;
@@ -10927,16 +11019,16 @@ const _errs51 = errors;
 if(true){
 if(isString(data15)){
 if(isLonger(data15, 1000)){
-return refuse(validate40, instancePath+path212 + i1+path215, 115);
+return refuse(validate40, instancePath+path214 + i1+path217, 115);
 }
 else {
 if(data15.length < 1){
-return refuse(validate40, instancePath+path212 + i1+path215, 21);
+return refuse(validate40, instancePath+path214 + i1+path217, 21);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path212 + i1+path215, 1);
+return refuse(validate40, instancePath+path214 + i1+path217, 1);
 }
 }
 var valid7 = _errs51 === errors;
@@ -10948,7 +11040,7 @@ if(valid7){
 if(data10.last !== undefined){
 const _errs53 = errors;
 if(typeof data10.last !== "boolean"){
-return refuse(validate40, instancePath+path212 + i1+path89, 28);
+return refuse(validate40, instancePath+path214 + i1+path91, 28);
 }
 var valid7 = _errs53 === errors;
 }
@@ -10963,7 +11055,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate40, instancePath+path212 + i1, 18);
+return refuse(validate40, instancePath+path214 + i1, 18);
 }
 }
 var valid6 = _errs40 === errors;
@@ -10974,7 +11066,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path76, 14);
+return refuse(validate40, instancePath+path78, 14);
 }
 }
 var valid0 = _errs38 === errors;
@@ -10992,25 +11084,25 @@ for(const key5 in data17){
 const _errs57 = errors;
 if(true){
 if(isString(key5)){
-if(!pattern124.test(key5)){
-vErrors = noted(vErrors, instancePath+path216, 129);
+if(!pattern126.test(key5)){
+vErrors = noted(vErrors, instancePath+path218, 129);
 errors++;
 }
 else {
 if(isLonger(key5, 100)){
-vErrors = noted(vErrors, instancePath+path216, 72);
+vErrors = noted(vErrors, instancePath+path218, 72);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path216, 1);
+vErrors = noted(vErrors, instancePath+path218, 1);
 errors++;
 }
 }
 var valid8 = _errs57 === errors;
 if(!valid8){
-vErrors = noted(vErrors, instancePath+path216, 64);
+vErrors = noted(vErrors, instancePath+path218, 64);
 errors++;
 validate40.errors = vErrors;
 return false;
@@ -11024,11 +11116,11 @@ const _errs60 = errors;
 if(true){
 if(isString(data18)){
 if(isLonger(data18, 1000000)){
-return refuse(validate40, instancePath+path217 + key6.replace(/[~/]/g, escaped), 130);
+return refuse(validate40, instancePath+path219 + key6.replace(/[~/]/g, escaped), 130);
 }
 }
 else {
-return refuse(validate40, instancePath+path217 + key6.replace(/[~/]/g, escaped), 1);
+return refuse(validate40, instancePath+path219 + key6.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid9 = _errs60 === errors;
@@ -11039,7 +11131,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path216, 18);
+return refuse(validate40, instancePath+path218, 18);
 }
 }
 var valid0 = _errs55 === errors;
@@ -11052,10 +11144,10 @@ if(data.marks !== undefined){
 let data19 = data.marks;
 const _errs62 = errors;
 if(!isString(data19)){
-return refuse(validate40, instancePath+path218, 1);
+return refuse(validate40, instancePath+path220, 1);
 }
 if(!((data19 === "rolecall") || (data19 === "plain"))){
-return refuse(validate40, instancePath+path218, 49);
+return refuse(validate40, instancePath+path220, 49);
 }
 var valid0 = _errs62 === errors;
 }
@@ -11068,17 +11160,17 @@ let data20 = data.comment;
 const _errs64 = errors;
 if(true){
 if(isString(data20)){
-if(!pattern125.test(data20)){
-return refuse(validate40, instancePath+path219, 131);
+if(!pattern127.test(data20)){
+return refuse(validate40, instancePath+path221, 131);
 }
 else {
 if(isLonger(data20, 10)){
-return refuse(validate40, instancePath+path219, 132);
+return refuse(validate40, instancePath+path221, 132);
 }
 }
 }
 else {
-return refuse(validate40, instancePath+path219, 1);
+return refuse(validate40, instancePath+path221, 1);
 }
 }
 var valid0 = _errs64 === errors;
@@ -11092,12 +11184,12 @@ let data21 = data.owner;
 const _errs66 = errors;
 if(true){
 if(isString(data21)){
-if(!pattern58.test(data21)){
-return refuse(validate40, instancePath+path142, 87);
+if(!pattern60.test(data21)){
+return refuse(validate40, instancePath+path144, 87);
 }
 }
 else {
-return refuse(validate40, instancePath+path142, 1);
+return refuse(validate40, instancePath+path144, 1);
 }
 }
 var valid0 = _errs66 === errors;
@@ -11111,12 +11203,12 @@ let data22 = data.group;
 const _errs68 = errors;
 if(true){
 if(isString(data22)){
-if(!pattern58.test(data22)){
-return refuse(validate40, instancePath+path69, 87);
+if(!pattern60.test(data22)){
+return refuse(validate40, instancePath+path71, 87);
 }
 }
 else {
-return refuse(validate40, instancePath+path69, 1);
+return refuse(validate40, instancePath+path71, 1);
 }
 }
 var valid0 = _errs68 === errors;
@@ -11129,16 +11221,16 @@ if(data.mode !== undefined){
 let data23 = data.mode;
 const _errs70 = errors;
 if(!(isInteger(data23))){
-return refuse(validate40, instancePath+path137, 3);
+return refuse(validate40, instancePath+path139, 3);
 }
 if(errors === _errs70){
 if(isNumber(data23)){
 if(data23 > 4095 || isNaN(data23)){
-return refuse(validate40, instancePath+path137, 83);
+return refuse(validate40, instancePath+path139, 83);
 }
 else {
 if(data23 < 0 || isNaN(data23)){
-return refuse(validate40, instancePath+path137, 7);
+return refuse(validate40, instancePath+path139, 7);
 }
 }
 }
@@ -11177,11 +11269,11 @@ const _errs76 = errors;
 if(true){
 if(isArray(data26)){
 if(data26.length > 256){
-return refuse(validate40, instancePath+path220, 51);
+return refuse(validate40, instancePath+path222, 51);
 }
 else {
 if(data26.length < 1){
-return refuse(validate40, instancePath+path220, 41);
+return refuse(validate40, instancePath+path222, 41);
 }
 else {
 var valid10 = true;
@@ -11192,11 +11284,11 @@ const _errs78 = errors;
 if(true){
 if(isString(data27)){
 if(isLonger(data27, 65536)){
-return refuse(validate40, instancePath+path221 + i2, 27);
+return refuse(validate40, instancePath+path223 + i2, 27);
 }
 }
 else {
-return refuse(validate40, instancePath+path221 + i2, 1);
+return refuse(validate40, instancePath+path223 + i2, 1);
 }
 }
 var valid10 = _errs78 === errors;
@@ -11208,7 +11300,7 @@ break;
 }
 }
 else {
-return refuse(validate40, instancePath+path220, 14);
+return refuse(validate40, instancePath+path222, 14);
 }
 }
 var valid0 = _errs76 === errors;
@@ -11245,7 +11337,7 @@ return errors === 0;
 
 export const params_filesystem = validate41;
 const schema51 = {};
-const pattern129 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
+const pattern131 = new RegExp("^[A-Za-z0-9_.-]{1,12}$", "u");
 
 function validate41(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11268,17 +11360,17 @@ if(data.device !== undefined){
 let data0 = data.device;
 if(true){
 if(isString(data0)){
-if(!pattern41.test(data0)){
-return refuse(validate41, instancePath+path222, 70);
+if(!pattern43.test(data0)){
+return refuse(validate41, instancePath+path224, 70);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate41, instancePath+path222, 33);
+return refuse(validate41, instancePath+path224, 34);
 }
 }
 }
 else {
-return refuse(validate41, instancePath+path222, 1);
+return refuse(validate41, instancePath+path224, 1);
 }
 }
 }
@@ -11301,12 +11393,12 @@ if(data.label !== undefined){
 let data2 = data.label;
 if(true){
 if(isString(data2)){
-if(!pattern129.test(data2)){
-return refuse(validate41, instancePath+path223, 133);
+if(!pattern131.test(data2)){
+return refuse(validate41, instancePath+path225, 133);
 }
 }
 else {
-return refuse(validate41, instancePath+path223, 1);
+return refuse(validate41, instancePath+path225, 1);
 }
 }
 }
@@ -11318,11 +11410,11 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate41, instancePath+path153, 51);
+return refuse(validate41, instancePath+path155, 51);
 }
 else {
 if(data3.length < 1){
-return refuse(validate41, instancePath+path153, 41);
+return refuse(validate41, instancePath+path155, 41);
 }
 else {
 const len0 = data3.length;
@@ -11331,11 +11423,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate41, instancePath+path190 + i0, 27);
+return refuse(validate41, instancePath+path192 + i0, 27);
 }
 }
 else {
-return refuse(validate41, instancePath+path190 + i0, 1);
+return refuse(validate41, instancePath+path192 + i0, 1);
 }
 }
 if(!true){
@@ -11346,7 +11438,7 @@ break;
 }
 }
 else {
-return refuse(validate41, instancePath+path153, 14);
+return refuse(validate41, instancePath+path155, 14);
 }
 }
 }
@@ -11377,10 +11469,10 @@ return errors === 0;
 
 export const params_firewall = validate42;
 const schema52 = {};
-const pattern130 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
-const pattern131 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
-const pattern132 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
-const pattern133 = new RegExp("^[\\w .,:()/-]+$", "u");
+const pattern132 = new RegExp("^[a-z][a-z0-9_]{0,30}$", "u");
+const pattern133 = new RegExp("^\\d{1,5}-\\d{1,5}$", "u");
+const pattern134 = new RegExp("^(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)(\\/\\d{1,3})?$", "u");
+const pattern135 = new RegExp("^[\\w .,:()/-]+$", "u");
 
 function validate42(data, {instancePath=""}={}){
 let vErrors = null;
@@ -11423,7 +11515,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern130.test(data0)){
+if(!pattern132.test(data0)){
 return refuse(validate42, instancePath+path22, 134);
 }
 }
@@ -11442,7 +11534,7 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate42, instancePath+path224, 29);
+return refuse(validate42, instancePath+path226, 30);
 }
 else {
 var valid1 = true;
@@ -11461,7 +11553,7 @@ data2.action = "accept";
 const _errs8 = errors;
 for(const key1 in data2){
 if(!(((((key1 === "protocol") || (key1 === "ports")) || (key1 === "peers")) || (key1 === "action")) || (key1 === "comment"))){
-return refuse(validate42, instancePath+path225 + i0, 0);
+return refuse(validate42, instancePath+path227 + i0, 0);
 break;
 }
 }
@@ -11469,10 +11561,10 @@ if(_errs8 === errors){
 let data3 = data2.protocol;
 const _errs9 = errors;
 if(!isString(data3)){
-return refuse(validate42, instancePath+path225 + i0+path226, 1);
+return refuse(validate42, instancePath+path227 + i0+path228, 1);
 }
 if(!(((data3 === "tcp") || (data3 === "udp")) || (data3 === "any"))){
-return refuse(validate42, instancePath+path225 + i0+path226, 49);
+return refuse(validate42, instancePath+path227 + i0+path228, 49);
 }
 var valid2 = _errs9 === errors;
 if(valid2){
@@ -11482,11 +11574,11 @@ const _errs11 = errors;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate42, instancePath+path225 + i0+path71, 86);
+return refuse(validate42, instancePath+path227 + i0+path73, 86);
 }
 else {
 if(data4.length < 1){
-return refuse(validate42, instancePath+path225 + i0+path71, 41);
+return refuse(validate42, instancePath+path227 + i0+path73, 41);
 }
 else {
 var valid3 = true;
@@ -11498,18 +11590,18 @@ const _errs14 = errors;
 let valid4 = false;
 const _errs15 = errors;
 if(!(isInteger(data5))){
-vErrors = noted(vErrors, instancePath+path225 + i0+path72 + i1, 3);
+vErrors = noted(vErrors, instancePath+path227 + i0+path74 + i1, 3);
 errors++;
 }
 if(errors === _errs15){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+path225 + i0+path72 + i1, 43);
+vErrors = noted(vErrors, instancePath+path227 + i0+path74 + i1, 43);
 errors++;
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-vErrors = noted(vErrors, instancePath+path225 + i0+path72 + i1, 5);
+vErrors = noted(vErrors, instancePath+path227 + i0+path74 + i1, 5);
 errors++;
 }
 }
@@ -11520,20 +11612,20 @@ valid4 = valid4 || _valid0;
 const _errs17 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern131.test(data5)){
-vErrors = noted(vErrors, instancePath+path225 + i0+path72 + i1, 135);
+if(!pattern133.test(data5)){
+vErrors = noted(vErrors, instancePath+path227 + i0+path74 + i1, 135);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path225 + i0+path72 + i1, 1);
+vErrors = noted(vErrors, instancePath+path227 + i0+path74 + i1, 1);
 errors++;
 }
 }
 var _valid0 = _errs17 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path225 + i0+path72 + i1, 10);
+vErrors = noted(vErrors, instancePath+path227 + i0+path74 + i1, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -11558,7 +11650,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path225 + i0+path71, 14);
+return refuse(validate42, instancePath+path227 + i0+path73, 14);
 }
 }
 var valid2 = _errs11 === errors;
@@ -11573,11 +11665,11 @@ const _errs19 = errors;
 if(true){
 if(isArray(data6)){
 if(data6.length > 1000){
-return refuse(validate42, instancePath+path225 + i0+path227, 29);
+return refuse(validate42, instancePath+path227 + i0+path229, 30);
 }
 else {
 if(data6.length < 1){
-return refuse(validate42, instancePath+path225 + i0+path227, 41);
+return refuse(validate42, instancePath+path227 + i0+path229, 41);
 }
 else {
 var valid5 = true;
@@ -11587,12 +11679,12 @@ let data7 = data6[i2];
 const _errs21 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern132.test(data7)){
-return refuse(validate42, instancePath+path225 + i0+path228 + i2, 136);
+if(!pattern134.test(data7)){
+return refuse(validate42, instancePath+path227 + i0+path230 + i2, 136);
 }
 }
 else {
-return refuse(validate42, instancePath+path225 + i0+path228 + i2, 1);
+return refuse(validate42, instancePath+path227 + i0+path230 + i2, 1);
 }
 }
 var valid5 = _errs21 === errors;
@@ -11604,7 +11696,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path225 + i0+path227, 14);
+return refuse(validate42, instancePath+path227 + i0+path229, 14);
 }
 }
 var valid2 = _errs19 === errors;
@@ -11616,10 +11708,10 @@ if(valid2){
 let data8 = data2.action;
 const _errs23 = errors;
 if(!isString(data8)){
-return refuse(validate42, instancePath+path225 + i0+path229, 1);
+return refuse(validate42, instancePath+path227 + i0+path231, 1);
 }
 if(!(((data8 === "accept") || (data8 === "drop")) || (data8 === "reject"))){
-return refuse(validate42, instancePath+path225 + i0+path229, 49);
+return refuse(validate42, instancePath+path227 + i0+path231, 49);
 }
 var valid2 = _errs23 === errors;
 if(valid2){
@@ -11628,17 +11720,17 @@ let data9 = data2.comment;
 const _errs25 = errors;
 if(true){
 if(isString(data9)){
-if(!pattern133.test(data9)){
-return refuse(validate42, instancePath+path225 + i0+path219, 137);
+if(!pattern135.test(data9)){
+return refuse(validate42, instancePath+path227 + i0+path221, 137);
 }
 else {
 if(isLonger(data9, 100)){
-return refuse(validate42, instancePath+path225 + i0+path219, 72);
+return refuse(validate42, instancePath+path227 + i0+path221, 72);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+path225 + i0+path219, 1);
+return refuse(validate42, instancePath+path227 + i0+path221, 1);
 }
 }
 var valid2 = _errs25 === errors;
@@ -11653,7 +11745,7 @@ var valid2 = true;
 }
 }
 else {
-return refuse(validate42, instancePath+path225 + i0, 18);
+return refuse(validate42, instancePath+path227 + i0, 18);
 }
 }
 var valid1 = _errs6 === errors;
@@ -11664,7 +11756,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path224, 14);
+return refuse(validate42, instancePath+path226, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -11674,7 +11766,7 @@ const _errs27 = errors;
 if(true){
 if(isArray(data10)){
 if(data10.length > 1000){
-return refuse(validate42, instancePath+path230, 29);
+return refuse(validate42, instancePath+path232, 30);
 }
 else {
 var valid6 = true;
@@ -11693,7 +11785,7 @@ data11.action = "accept";
 const _errs31 = errors;
 for(const key2 in data11){
 if(!((((((key2 === "protocol") || (key2 === "ports")) || (key2 === "peers")) || (key2 === "action")) || (key2 === "comment")) || (key2 === "user"))){
-return refuse(validate42, instancePath+path231 + i3, 0);
+return refuse(validate42, instancePath+path233 + i3, 0);
 break;
 }
 }
@@ -11701,10 +11793,10 @@ if(_errs31 === errors){
 let data12 = data11.protocol;
 const _errs32 = errors;
 if(!isString(data12)){
-return refuse(validate42, instancePath+path231 + i3+path226, 1);
+return refuse(validate42, instancePath+path233 + i3+path228, 1);
 }
 if(!(((data12 === "tcp") || (data12 === "udp")) || (data12 === "any"))){
-return refuse(validate42, instancePath+path231 + i3+path226, 49);
+return refuse(validate42, instancePath+path233 + i3+path228, 49);
 }
 var valid7 = _errs32 === errors;
 if(valid7){
@@ -11714,11 +11806,11 @@ const _errs34 = errors;
 if(true){
 if(isArray(data13)){
 if(data13.length > 100){
-return refuse(validate42, instancePath+path231 + i3+path71, 86);
+return refuse(validate42, instancePath+path233 + i3+path73, 86);
 }
 else {
 if(data13.length < 1){
-return refuse(validate42, instancePath+path231 + i3+path71, 41);
+return refuse(validate42, instancePath+path233 + i3+path73, 41);
 }
 else {
 var valid8 = true;
@@ -11730,18 +11822,18 @@ const _errs37 = errors;
 let valid9 = false;
 const _errs38 = errors;
 if(!(isInteger(data14))){
-vErrors = noted(vErrors, instancePath+path231 + i3+path72 + i4, 3);
+vErrors = noted(vErrors, instancePath+path233 + i3+path74 + i4, 3);
 errors++;
 }
 if(errors === _errs38){
 if(isNumber(data14)){
 if(data14 > 65535 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+path231 + i3+path72 + i4, 43);
+vErrors = noted(vErrors, instancePath+path233 + i3+path74 + i4, 43);
 errors++;
 }
 else {
 if(data14 < 1 || isNaN(data14)){
-vErrors = noted(vErrors, instancePath+path231 + i3+path72 + i4, 5);
+vErrors = noted(vErrors, instancePath+path233 + i3+path74 + i4, 5);
 errors++;
 }
 }
@@ -11752,20 +11844,20 @@ valid9 = valid9 || _valid1;
 const _errs40 = errors;
 if(true){
 if(isString(data14)){
-if(!pattern131.test(data14)){
-vErrors = noted(vErrors, instancePath+path231 + i3+path72 + i4, 135);
+if(!pattern133.test(data14)){
+vErrors = noted(vErrors, instancePath+path233 + i3+path74 + i4, 135);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path231 + i3+path72 + i4, 1);
+vErrors = noted(vErrors, instancePath+path233 + i3+path74 + i4, 1);
 errors++;
 }
 }
 var _valid1 = _errs40 === errors;
 valid9 = valid9 || _valid1;
 if(!valid9){
-vErrors = noted(vErrors, instancePath+path231 + i3+path72 + i4, 10);
+vErrors = noted(vErrors, instancePath+path233 + i3+path74 + i4, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -11790,7 +11882,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path231 + i3+path71, 14);
+return refuse(validate42, instancePath+path233 + i3+path73, 14);
 }
 }
 var valid7 = _errs34 === errors;
@@ -11805,11 +11897,11 @@ const _errs42 = errors;
 if(true){
 if(isArray(data15)){
 if(data15.length > 1000){
-return refuse(validate42, instancePath+path231 + i3+path227, 29);
+return refuse(validate42, instancePath+path233 + i3+path229, 30);
 }
 else {
 if(data15.length < 1){
-return refuse(validate42, instancePath+path231 + i3+path227, 41);
+return refuse(validate42, instancePath+path233 + i3+path229, 41);
 }
 else {
 var valid10 = true;
@@ -11822,13 +11914,13 @@ let valid11 = false;
 const _errs46 = errors;
 if(true){
 if(isString(data16)){
-if(!pattern132.test(data16)){
-vErrors = noted(vErrors, instancePath+path231 + i3+path228 + i5, 136);
+if(!pattern134.test(data16)){
+vErrors = noted(vErrors, instancePath+path233 + i3+path230 + i5, 136);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path231 + i3+path228 + i5, 1);
+vErrors = noted(vErrors, instancePath+path233 + i3+path230 + i5, 1);
 errors++;
 }
 }
@@ -11836,17 +11928,17 @@ var _valid2 = _errs46 === errors;
 valid11 = valid11 || _valid2;
 const _errs48 = errors;
 if(!isString(data16)){
-vErrors = noted(vErrors, instancePath+path231 + i3+path228 + i5, 1);
+vErrors = noted(vErrors, instancePath+path233 + i3+path230 + i5, 1);
 errors++;
 }
 if("self" !== data16){
-vErrors = noted(vErrors, instancePath+path231 + i3+path228 + i5, 2);
+vErrors = noted(vErrors, instancePath+path233 + i3+path230 + i5, 2);
 errors++;
 }
 var _valid2 = _errs48 === errors;
 valid11 = valid11 || _valid2;
 if(!valid11){
-vErrors = noted(vErrors, instancePath+path231 + i3+path228 + i5, 10);
+vErrors = noted(vErrors, instancePath+path233 + i3+path230 + i5, 10);
 errors++;
 validate42.errors = vErrors;
 return false;
@@ -11871,7 +11963,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path231 + i3+path227, 14);
+return refuse(validate42, instancePath+path233 + i3+path229, 14);
 }
 }
 var valid7 = _errs42 === errors;
@@ -11883,10 +11975,10 @@ if(valid7){
 let data17 = data11.action;
 const _errs50 = errors;
 if(!isString(data17)){
-return refuse(validate42, instancePath+path231 + i3+path229, 1);
+return refuse(validate42, instancePath+path233 + i3+path231, 1);
 }
 if(!(((data17 === "accept") || (data17 === "drop")) || (data17 === "reject"))){
-return refuse(validate42, instancePath+path231 + i3+path229, 49);
+return refuse(validate42, instancePath+path233 + i3+path231, 49);
 }
 var valid7 = _errs50 === errors;
 if(valid7){
@@ -11895,17 +11987,17 @@ let data18 = data11.comment;
 const _errs52 = errors;
 if(true){
 if(isString(data18)){
-if(!pattern133.test(data18)){
-return refuse(validate42, instancePath+path231 + i3+path219, 137);
+if(!pattern135.test(data18)){
+return refuse(validate42, instancePath+path233 + i3+path221, 137);
 }
 else {
 if(isLonger(data18, 100)){
-return refuse(validate42, instancePath+path231 + i3+path219, 72);
+return refuse(validate42, instancePath+path233 + i3+path221, 72);
 }
 }
 }
 else {
-return refuse(validate42, instancePath+path231 + i3+path219, 1);
+return refuse(validate42, instancePath+path233 + i3+path221, 1);
 }
 }
 var valid7 = _errs52 === errors;
@@ -11919,12 +12011,12 @@ let data19 = data11.user;
 const _errs54 = errors;
 if(true){
 if(isString(data19)){
-if(!pattern58.test(data19)){
-return refuse(validate42, instancePath+path231 + i3+path152, 87);
+if(!pattern60.test(data19)){
+return refuse(validate42, instancePath+path233 + i3+path154, 87);
 }
 }
 else {
-return refuse(validate42, instancePath+path231 + i3+path152, 1);
+return refuse(validate42, instancePath+path233 + i3+path154, 1);
 }
 }
 var valid7 = _errs54 === errors;
@@ -11940,7 +12032,7 @@ var valid7 = true;
 }
 }
 else {
-return refuse(validate42, instancePath+path231 + i3, 18);
+return refuse(validate42, instancePath+path233 + i3, 18);
 }
 }
 var valid6 = _errs29 === errors;
@@ -11951,7 +12043,7 @@ break;
 }
 }
 else {
-return refuse(validate42, instancePath+path230, 14);
+return refuse(validate42, instancePath+path232, 14);
 }
 }
 var valid0 = _errs27 === errors;
@@ -11959,10 +12051,10 @@ if(valid0){
 let data20 = data.ingressPolicy;
 const _errs56 = errors;
 if(!isString(data20)){
-return refuse(validate42, instancePath+path232, 1);
+return refuse(validate42, instancePath+path234, 1);
 }
 if(!((data20 === "accept") || (data20 === "drop"))){
-return refuse(validate42, instancePath+path232, 49);
+return refuse(validate42, instancePath+path234, 49);
 }
 var valid0 = _errs56 === errors;
 if(valid0){
@@ -11970,10 +12062,10 @@ if(data.publishedPorts !== undefined){
 let data21 = data.publishedPorts;
 const _errs58 = errors;
 if(!isString(data21)){
-return refuse(validate42, instancePath+path233, 1);
+return refuse(validate42, instancePath+path235, 1);
 }
 if(!((data21 === "filter") || (data21 === "open"))){
-return refuse(validate42, instancePath+path233, 49);
+return refuse(validate42, instancePath+path235, 49);
 }
 var valid0 = _errs58 === errors;
 }
@@ -11984,10 +12076,10 @@ if(valid0){
 let data22 = data.egressPolicy;
 const _errs60 = errors;
 if(!isString(data22)){
-return refuse(validate42, instancePath+path234, 1);
+return refuse(validate42, instancePath+path236, 1);
 }
 if(!((data22 === "accept") || (data22 === "drop"))){
-return refuse(validate42, instancePath+path234, 49);
+return refuse(validate42, instancePath+path236, 49);
 }
 var valid0 = _errs60 === errors;
 if(valid0){
@@ -12000,16 +12092,16 @@ if(valid0){
 let data24 = data.undoAfterMs;
 const _errs64 = errors;
 if(!(isInteger(data24))){
-return refuse(validate42, instancePath+path235, 3);
+return refuse(validate42, instancePath+path237, 3);
 }
 if(errors === _errs64){
 if(isNumber(data24)){
 if(data24 > 600000 || isNaN(data24)){
-return refuse(validate42, instancePath+path235, 15);
+return refuse(validate42, instancePath+path237, 15);
 }
 else {
 if(data24 < 10000 || isNaN(data24)){
-return refuse(validate42, instancePath+path235, 138);
+return refuse(validate42, instancePath+path237, 138);
 }
 }
 }
@@ -12035,8 +12127,8 @@ return errors === 0;
 
 export const params_git = validate43;
 const schema53 = {};
-const pattern139 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
-const pattern140 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
+const pattern141 = new RegExp("^[^-\\s][^\\n\\r\\0]*$", "u");
+const pattern142 = new RegExp("^[\\w][\\w.+/@-]*$", "u");
 
 function validate43(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12061,17 +12153,17 @@ let data0 = data.path;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern41.test(data0)){
-return refuse(validate43, instancePath+path62, 70);
+if(!pattern43.test(data0)){
+return refuse(validate43, instancePath+path64, 70);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate43, instancePath+path62, 33);
+return refuse(validate43, instancePath+path64, 34);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path62, 1);
+return refuse(validate43, instancePath+path64, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -12085,17 +12177,17 @@ let data1 = data.repository;
 const _errs4 = errors;
 if(true){
 if(isString(data1)){
-if(!pattern139.test(data1)){
-return refuse(validate43, instancePath+path236, 139);
+if(!pattern141.test(data1)){
+return refuse(validate43, instancePath+path238, 139);
 }
 else {
 if(isLonger(data1, 2048)){
-return refuse(validate43, instancePath+path236, 47);
+return refuse(validate43, instancePath+path238, 47);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path236, 1);
+return refuse(validate43, instancePath+path238, 1);
 }
 }
 var valid0 = _errs4 === errors;
@@ -12109,17 +12201,17 @@ let data2 = data.ref;
 const _errs6 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern140.test(data2)){
-return refuse(validate43, instancePath+path237, 140);
+if(!pattern142.test(data2)){
+return refuse(validate43, instancePath+path239, 140);
 }
 else {
 if(isLonger(data2, 255)){
-return refuse(validate43, instancePath+path237, 42);
+return refuse(validate43, instancePath+path239, 42);
 }
 }
 }
 else {
-return refuse(validate43, instancePath+path237, 1);
+return refuse(validate43, instancePath+path239, 1);
 }
 }
 var valid0 = _errs6 === errors;
@@ -12143,16 +12235,16 @@ if(data.depth !== undefined){
 let data4 = data.depth;
 const _errs10 = errors;
 if(!(isInteger(data4))){
-return refuse(validate43, instancePath+path238, 3);
+return refuse(validate43, instancePath+path240, 3);
 }
 if(errors === _errs10){
 if(isNumber(data4)){
 if(data4 > 9007199254740991 || isNaN(data4)){
-return refuse(validate43, instancePath+path238, 4);
+return refuse(validate43, instancePath+path240, 4);
 }
 else {
 if(data4 < 1 || isNaN(data4)){
-return refuse(validate43, instancePath+path238, 5);
+return refuse(validate43, instancePath+path240, 5);
 }
 }
 }
@@ -12168,12 +12260,12 @@ let data5 = data.user;
 const _errs12 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern58.test(data5)){
-return refuse(validate43, instancePath+path152, 87);
+if(!pattern60.test(data5)){
+return refuse(validate43, instancePath+path154, 87);
 }
 }
 else {
-return refuse(validate43, instancePath+path152, 1);
+return refuse(validate43, instancePath+path154, 1);
 }
 }
 var valid0 = _errs12 === errors;
@@ -12191,19 +12283,19 @@ for(const key1 in data6){
 const _errs16 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern75.test(key1)){
-vErrors = noted(vErrors, instancePath+path177, 102);
+if(!pattern77.test(key1)){
+vErrors = noted(vErrors, instancePath+path179, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path177, 1);
+vErrors = noted(vErrors, instancePath+path179, 1);
 errors++;
 }
 }
 var valid1 = _errs16 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path177, 64);
+vErrors = noted(vErrors, instancePath+path179, 64);
 errors++;
 validate43.errors = vErrors;
 return false;
@@ -12217,11 +12309,11 @@ const _errs19 = errors;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate43, instancePath+path178 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate43, instancePath+path180 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate43, instancePath+path178 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate43, instancePath+path180 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs19 === errors;
@@ -12232,7 +12324,7 @@ break;
 }
 }
 else {
-return refuse(validate43, instancePath+path177, 18);
+return refuse(validate43, instancePath+path179, 18);
 }
 }
 var valid0 = _errs14 === errors;
@@ -12259,7 +12351,7 @@ return errors === 0;
 
 export const params_group = validate44;
 const schema54 = {};
-const pattern143 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
+const pattern145 = new RegExp("^[A-Za-z_][A-Za-z0-9_.-]*\\$?$", "u");
 
 function validate44(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12285,7 +12377,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern143.test(data0)){
+if(!pattern145.test(data0)){
 return refuse(validate44, instancePath+path22, 141);
 }
 else {
@@ -12305,16 +12397,16 @@ if(true){
 if(data.gid !== undefined){
 let data1 = data.gid;
 if(!(isInteger(data1))){
-return refuse(validate44, instancePath+path239, 3);
+return refuse(validate44, instancePath+path241, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate44, instancePath+path239, 143);
+return refuse(validate44, instancePath+path241, 143);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate44, instancePath+path239, 7);
+return refuse(validate44, instancePath+path241, 7);
 }
 }
 }
@@ -12324,7 +12416,7 @@ else {
 }
 if(true){
 if(typeof data.system !== "boolean"){
-return refuse(validate44, instancePath+path240, 28);
+return refuse(validate44, instancePath+path242, 28);
 }
 }
 }
@@ -12375,17 +12467,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern41.test(data0)){
-return refuse(validate45, instancePath+path62, 70);
+if(!pattern43.test(data0)){
+return refuse(validate45, instancePath+path64, 70);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate45, instancePath+path62, 33);
+return refuse(validate45, instancePath+path64, 34);
 }
 }
 }
 else {
-return refuse(validate45, instancePath+path62, 1);
+return refuse(validate45, instancePath+path64, 1);
 }
 }
 }
@@ -12413,11 +12505,11 @@ let data2 = data.apply;
 if(true){
 if(isArray(data2)){
 if(data2.length > 256){
-return refuse(validate45, instancePath+path241, 51);
+return refuse(validate45, instancePath+path243, 51);
 }
 else {
 if(data2.length < 1){
-return refuse(validate45, instancePath+path241, 41);
+return refuse(validate45, instancePath+path243, 41);
 }
 else {
 const len0 = data2.length;
@@ -12426,11 +12518,11 @@ let data3 = data2[i0];
 if(true){
 if(isString(data3)){
 if(isLonger(data3, 65536)){
-return refuse(validate45, instancePath+path242 + i0, 27);
+return refuse(validate45, instancePath+path244 + i0, 27);
 }
 }
 else {
-return refuse(validate45, instancePath+path242 + i0, 1);
+return refuse(validate45, instancePath+path244 + i0, 1);
 }
 }
 if(!true){
@@ -12441,7 +12533,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+path241, 14);
+return refuse(validate45, instancePath+path243, 14);
 }
 }
 }
@@ -12451,39 +12543,39 @@ if(true){
 let data4 = data.owner;
 if(true){
 if(isString(data4)){
-if(!pattern58.test(data4)){
-return refuse(validate45, instancePath+path142, 87);
+if(!pattern60.test(data4)){
+return refuse(validate45, instancePath+path144, 87);
 }
 }
 else {
-return refuse(validate45, instancePath+path142, 1);
+return refuse(validate45, instancePath+path144, 1);
 }
 }
 if(true){
 let data5 = data.group;
 if(true){
 if(isString(data5)){
-if(!pattern58.test(data5)){
-return refuse(validate45, instancePath+path69, 87);
+if(!pattern60.test(data5)){
+return refuse(validate45, instancePath+path71, 87);
 }
 }
 else {
-return refuse(validate45, instancePath+path69, 1);
+return refuse(validate45, instancePath+path71, 1);
 }
 }
 if(true){
 let data6 = data.mode;
 if(!(isInteger(data6))){
-return refuse(validate45, instancePath+path137, 3);
+return refuse(validate45, instancePath+path139, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 4095 || isNaN(data6)){
-return refuse(validate45, instancePath+path137, 83);
+return refuse(validate45, instancePath+path139, 83);
 }
 else {
 if(data6 < 0 || isNaN(data6)){
-return refuse(validate45, instancePath+path137, 7);
+return refuse(validate45, instancePath+path139, 7);
 }
 }
 }
@@ -12494,11 +12586,11 @@ let data7 = data.validate;
 if(true){
 if(isArray(data7)){
 if(data7.length > 256){
-return refuse(validate45, instancePath+path220, 51);
+return refuse(validate45, instancePath+path222, 51);
 }
 else {
 if(data7.length < 1){
-return refuse(validate45, instancePath+path220, 41);
+return refuse(validate45, instancePath+path222, 41);
 }
 else {
 const len1 = data7.length;
@@ -12507,11 +12599,11 @@ let data8 = data7[i1];
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 65536)){
-return refuse(validate45, instancePath+path221 + i1, 27);
+return refuse(validate45, instancePath+path223 + i1, 27);
 }
 }
 else {
-return refuse(validate45, instancePath+path221 + i1, 1);
+return refuse(validate45, instancePath+path223 + i1, 1);
 }
 }
 if(!true){
@@ -12522,7 +12614,7 @@ break;
 }
 }
 else {
-return refuse(validate45, instancePath+path220, 14);
+return refuse(validate45, instancePath+path222, 14);
 }
 }
 }
@@ -12531,16 +12623,16 @@ else {
 if(true){
 let data9 = data.undoAfterMs;
 if(!(isInteger(data9))){
-return refuse(validate45, instancePath+path235, 3);
+return refuse(validate45, instancePath+path237, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 600000 || isNaN(data9)){
-return refuse(validate45, instancePath+path235, 15);
+return refuse(validate45, instancePath+path237, 15);
 }
 else {
 if(data9 < 10000 || isNaN(data9)){
-return refuse(validate45, instancePath+path235, 138);
+return refuse(validate45, instancePath+path237, 138);
 }
 }
 }
@@ -12565,7 +12657,7 @@ return errors === 0;
 
 export const params_hostname = validate46;
 const schema56 = {};
-const pattern147 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
+const pattern149 = new RegExp("^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*$", "u");
 
 function validate46(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12588,7 +12680,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern147.test(data0)){
+if(!pattern149.test(data0)){
 return refuse(validate46, instancePath+path22, 144);
 }
 else {
@@ -12615,9 +12707,9 @@ return errors === 0;
 
 export const params_hostsEntry = validate47;
 const schema57 = {};
-const pattern148 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
-const pattern149 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
-const pattern150 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
+const pattern150 = new RegExp("^[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*$", "u");
+const pattern151 = new RegExp("^(?:(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])\\.){3}(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9][0-9]|[0-9])$", "u");
+const pattern152 = new RegExp("^(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))$", "u");
 
 function validate47(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12645,7 +12737,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern148.test(data0)){
+if(!pattern150.test(data0)){
 return refuse(validate47, instancePath+path22, 145);
 }
 else {
@@ -12676,13 +12768,13 @@ const _errs8 = errors;
 if(true){
 if(errors === _errs8){
 if(isString(data1)){
-if(!pattern149.test(data1)){
-vErrors = noted(vErrors, instancePath+path243, 146);
+if(!pattern151.test(data1)){
+vErrors = noted(vErrors, instancePath+path245, 146);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path243, 1);
+vErrors = noted(vErrors, instancePath+path245, 1);
 errors++;
 }
 }
@@ -12693,13 +12785,13 @@ const _errs10 = errors;
 if(true){
 if(errors === _errs10){
 if(isString(data1)){
-if(!pattern150.test(data1)){
-vErrors = noted(vErrors, instancePath+path243, 147);
+if(!pattern152.test(data1)){
+vErrors = noted(vErrors, instancePath+path245, 147);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path243, 1);
+vErrors = noted(vErrors, instancePath+path245, 1);
 errors++;
 }
 }
@@ -12707,7 +12799,7 @@ errors++;
 var _valid1 = _errs10 === errors;
 valid2 = valid2 || _valid1;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path243, 10);
+vErrors = noted(vErrors, instancePath+path245, 10);
 errors++;
 }
 else {
@@ -12727,12 +12819,12 @@ const _errs12 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 16){
-vErrors = noted(vErrors, instancePath+path243, 36);
+vErrors = noted(vErrors, instancePath+path245, 37);
 errors++;
 }
 else {
 if(data1.length < 1){
-vErrors = noted(vErrors, instancePath+path243, 41);
+vErrors = noted(vErrors, instancePath+path245, 41);
 errors++;
 }
 else {
@@ -12747,13 +12839,13 @@ const _errs16 = errors;
 if(true){
 if(errors === _errs16){
 if(isString(data2)){
-if(!pattern149.test(data2)){
-vErrors = noted(vErrors, instancePath+path244 + i0, 146);
+if(!pattern151.test(data2)){
+vErrors = noted(vErrors, instancePath+path246 + i0, 146);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path244 + i0, 1);
+vErrors = noted(vErrors, instancePath+path246 + i0, 1);
 errors++;
 }
 }
@@ -12764,13 +12856,13 @@ const _errs18 = errors;
 if(true){
 if(errors === _errs18){
 if(isString(data2)){
-if(!pattern150.test(data2)){
-vErrors = noted(vErrors, instancePath+path244 + i0, 147);
+if(!pattern152.test(data2)){
+vErrors = noted(vErrors, instancePath+path246 + i0, 147);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path244 + i0, 1);
+vErrors = noted(vErrors, instancePath+path246 + i0, 1);
 errors++;
 }
 }
@@ -12778,7 +12870,7 @@ errors++;
 var _valid2 = _errs18 === errors;
 valid4 = valid4 || _valid2;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path244 + i0, 10);
+vErrors = noted(vErrors, instancePath+path246 + i0, 10);
 errors++;
 }
 else {
@@ -12801,14 +12893,14 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path243, 14);
+vErrors = noted(vErrors, instancePath+path245, 14);
 errors++;
 }
 }
 var _valid0 = _errs12 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path243, 10);
+vErrors = noted(vErrors, instancePath+path245, 10);
 errors++;
 validate47.errors = vErrors;
 return false;
@@ -12835,7 +12927,7 @@ const _errs20 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 50){
-return refuse(validate47, instancePath+path245, 77);
+return refuse(validate47, instancePath+path247, 77);
 }
 else {
 var valid5 = true;
@@ -12845,17 +12937,17 @@ let data4 = data3[i1];
 const _errs22 = errors;
 if(true){
 if(isString(data4)){
-if(!pattern148.test(data4)){
-return refuse(validate47, instancePath+path246 + i1, 145);
+if(!pattern150.test(data4)){
+return refuse(validate47, instancePath+path248 + i1, 145);
 }
 else {
 if(isLonger(data4, 253)){
-return refuse(validate47, instancePath+path246 + i1, 53);
+return refuse(validate47, instancePath+path248 + i1, 53);
 }
 }
 }
 else {
-return refuse(validate47, instancePath+path246 + i1, 1);
+return refuse(validate47, instancePath+path248 + i1, 1);
 }
 }
 var valid5 = _errs22 === errors;
@@ -12866,7 +12958,7 @@ break;
 }
 }
 else {
-return refuse(validate47, instancePath+path245, 14);
+return refuse(validate47, instancePath+path247, 14);
 }
 }
 var valid0 = _errs20 === errors;
@@ -12906,10 +12998,10 @@ if(true){
 if(data.enabled !== undefined){
 let data0 = data.enabled;
 if(!isString(data0)){
-return refuse(validate48, instancePath+path247, 1);
+return refuse(validate48, instancePath+path249, 1);
 }
 if(!(((data0 === "always") || (data0 === "madvise")) || (data0 === "never"))){
-return refuse(validate48, instancePath+path247, 49);
+return refuse(validate48, instancePath+path249, 49);
 }
 }
 else {
@@ -12918,10 +13010,10 @@ if(true){
 if(data.defrag !== undefined){
 let data1 = data.defrag;
 if(!isString(data1)){
-return refuse(validate48, instancePath+path248, 1);
+return refuse(validate48, instancePath+path250, 1);
 }
 if(!(((((data1 === "always") || (data1 === "defer")) || (data1 === "defer+madvise")) || (data1 === "madvise")) || (data1 === "never"))){
-return refuse(validate48, instancePath+path248, 49);
+return refuse(validate48, instancePath+path250, 49);
 }
 }
 else {
@@ -12940,8 +13032,8 @@ return errors === 0;
 
 export const params_kernelModule = validate49;
 const schema59 = {};
-const pattern154 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
-const pattern156 = new RegExp("^[^\\s\"#\\\\]+$", "u");
+const pattern156 = new RegExp("^[A-Za-z0-9_-]{1,64}$", "u");
+const pattern158 = new RegExp("^[^\\s\"#\\\\]+$", "u");
 
 function validate49(data, {instancePath=""}={}){
 let vErrors = null;
@@ -12969,7 +13061,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern154.test(data0)){
+if(!pattern156.test(data0)){
 return refuse(validate49, instancePath+path22, 148);
 }
 }
@@ -12991,19 +13083,19 @@ for(const key1 in data1){
 const _errs6 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern154.test(key1)){
-vErrors = noted(vErrors, instancePath+path153, 148);
+if(!pattern156.test(key1)){
+vErrors = noted(vErrors, instancePath+path155, 148);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path153, 1);
+vErrors = noted(vErrors, instancePath+path155, 1);
 errors++;
 }
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path153, 64);
+vErrors = noted(vErrors, instancePath+path155, 64);
 errors++;
 validate49.errors = vErrors;
 return false;
@@ -13016,17 +13108,17 @@ let data2 = data1[key2];
 const _errs9 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern156.test(data2)){
-return refuse(validate49, instancePath+path190 + key2.replace(/[~/]/g, escaped), 149);
+if(!pattern158.test(data2)){
+return refuse(validate49, instancePath+path192 + key2.replace(/[~/]/g, escaped), 149);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate49, instancePath+path190 + key2.replace(/[~/]/g, escaped), 39);
+return refuse(validate49, instancePath+path192 + key2.replace(/[~/]/g, escaped), 39);
 }
 }
 }
 else {
-return refuse(validate49, instancePath+path190 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate49, instancePath+path192 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs9 === errors;
@@ -13037,7 +13129,7 @@ break;
 }
 }
 else {
-return refuse(validate49, instancePath+path153, 18);
+return refuse(validate49, instancePath+path155, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13067,7 +13159,7 @@ return errors === 0;
 
 export const params_limits = validate50;
 const schema60 = {};
-const pattern157 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
+const pattern159 = new RegExp("^([@%]?[A-Za-z_][A-Za-z0-9_.-]*\\$?|[@%]?\\d+(:\\d*)?|[@%]?:\\d+|\\*|%)$", "u");
 
 function validate50(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13092,17 +13184,17 @@ let data0 = data.domain;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern157.test(data0)){
-return refuse(validate50, instancePath+path249, 150);
+if(!pattern159.test(data0)){
+return refuse(validate50, instancePath+path251, 150);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate50, instancePath+path249, 72);
+return refuse(validate50, instancePath+path251, 72);
 }
 }
 }
 else {
-return refuse(validate50, instancePath+path249, 1);
+return refuse(validate50, instancePath+path251, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -13119,16 +13211,16 @@ if(isTable(data1)){
 for(const key1 in data1){
 const _errs6 = errors;
 if(!isString(key1)){
-vErrors = noted(vErrors, instancePath+path250, 1);
+vErrors = noted(vErrors, instancePath+path252, 1);
 errors++;
 }
 if(!(((((((((((((((((((key1 === "core") || (key1 === "data")) || (key1 === "fsize")) || (key1 === "memlock")) || (key1 === "nofile")) || (key1 === "rss")) || (key1 === "stack")) || (key1 === "cpu")) || (key1 === "nproc")) || (key1 === "as")) || (key1 === "maxlogins")) || (key1 === "maxsyslogins")) || (key1 === "nonewprivs")) || (key1 === "priority")) || (key1 === "locks")) || (key1 === "sigpending")) || (key1 === "msgqueue")) || (key1 === "nice")) || (key1 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+path250, 49);
+vErrors = noted(vErrors, instancePath+path252, 49);
 errors++;
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path250, 64);
+vErrors = noted(vErrors, instancePath+path252, 64);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13143,18 +13235,18 @@ const _errs10 = errors;
 let valid3 = false;
 const _errs11 = errors;
 if(!(isInteger(data2))){
-vErrors = noted(vErrors, instancePath+path251 + key2.replace(/[~/]/g, escaped), 3);
+vErrors = noted(vErrors, instancePath+path253 + key2.replace(/[~/]/g, escaped), 3);
 errors++;
 }
 if(errors === _errs11){
 if(isNumber(data2)){
 if(data2 > 9007199254740991 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+path251 + key2.replace(/[~/]/g, escaped), 4);
+vErrors = noted(vErrors, instancePath+path253 + key2.replace(/[~/]/g, escaped), 4);
 errors++;
 }
 else {
 if(data2 < -20 || isNaN(data2)){
-vErrors = noted(vErrors, instancePath+path251 + key2.replace(/[~/]/g, escaped), 151);
+vErrors = noted(vErrors, instancePath+path253 + key2.replace(/[~/]/g, escaped), 151);
 errors++;
 }
 }
@@ -13164,17 +13256,17 @@ var _valid0 = _errs11 === errors;
 valid3 = valid3 || _valid0;
 const _errs13 = errors;
 if(!isString(data2)){
-vErrors = noted(vErrors, instancePath+path251 + key2.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path253 + key2.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 if("unlimited" !== data2){
-vErrors = noted(vErrors, instancePath+path251 + key2.replace(/[~/]/g, escaped), 2);
+vErrors = noted(vErrors, instancePath+path253 + key2.replace(/[~/]/g, escaped), 2);
 errors++;
 }
 var _valid0 = _errs13 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-vErrors = noted(vErrors, instancePath+path251 + key2.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path253 + key2.replace(/[~/]/g, escaped), 10);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13198,7 +13290,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+path250, 18);
+return refuse(validate50, instancePath+path252, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13215,16 +13307,16 @@ if(isTable(data3)){
 for(const key3 in data3){
 const _errs17 = errors;
 if(!isString(key3)){
-vErrors = noted(vErrors, instancePath+path252, 1);
+vErrors = noted(vErrors, instancePath+path254, 1);
 errors++;
 }
 if(!(((((((((((((((((((key3 === "core") || (key3 === "data")) || (key3 === "fsize")) || (key3 === "memlock")) || (key3 === "nofile")) || (key3 === "rss")) || (key3 === "stack")) || (key3 === "cpu")) || (key3 === "nproc")) || (key3 === "as")) || (key3 === "maxlogins")) || (key3 === "maxsyslogins")) || (key3 === "nonewprivs")) || (key3 === "priority")) || (key3 === "locks")) || (key3 === "sigpending")) || (key3 === "msgqueue")) || (key3 === "nice")) || (key3 === "rtprio"))){
-vErrors = noted(vErrors, instancePath+path252, 49);
+vErrors = noted(vErrors, instancePath+path254, 49);
 errors++;
 }
 var valid4 = _errs17 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path252, 64);
+vErrors = noted(vErrors, instancePath+path254, 64);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13239,18 +13331,18 @@ const _errs21 = errors;
 let valid6 = false;
 const _errs22 = errors;
 if(!(isInteger(data4))){
-vErrors = noted(vErrors, instancePath+path253 + key4.replace(/[~/]/g, escaped), 3);
+vErrors = noted(vErrors, instancePath+path255 + key4.replace(/[~/]/g, escaped), 3);
 errors++;
 }
 if(errors === _errs22){
 if(isNumber(data4)){
 if(data4 > 9007199254740991 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+path253 + key4.replace(/[~/]/g, escaped), 4);
+vErrors = noted(vErrors, instancePath+path255 + key4.replace(/[~/]/g, escaped), 4);
 errors++;
 }
 else {
 if(data4 < -20 || isNaN(data4)){
-vErrors = noted(vErrors, instancePath+path253 + key4.replace(/[~/]/g, escaped), 151);
+vErrors = noted(vErrors, instancePath+path255 + key4.replace(/[~/]/g, escaped), 151);
 errors++;
 }
 }
@@ -13260,17 +13352,17 @@ var _valid1 = _errs22 === errors;
 valid6 = valid6 || _valid1;
 const _errs24 = errors;
 if(!isString(data4)){
-vErrors = noted(vErrors, instancePath+path253 + key4.replace(/[~/]/g, escaped), 1);
+vErrors = noted(vErrors, instancePath+path255 + key4.replace(/[~/]/g, escaped), 1);
 errors++;
 }
 if("unlimited" !== data4){
-vErrors = noted(vErrors, instancePath+path253 + key4.replace(/[~/]/g, escaped), 2);
+vErrors = noted(vErrors, instancePath+path255 + key4.replace(/[~/]/g, escaped), 2);
 errors++;
 }
 var _valid1 = _errs24 === errors;
 valid6 = valid6 || _valid1;
 if(!valid6){
-vErrors = noted(vErrors, instancePath+path253 + key4.replace(/[~/]/g, escaped), 10);
+vErrors = noted(vErrors, instancePath+path255 + key4.replace(/[~/]/g, escaped), 10);
 errors++;
 validate50.errors = vErrors;
 return false;
@@ -13294,7 +13386,7 @@ break;
 }
 }
 else {
-return refuse(validate50, instancePath+path252, 18);
+return refuse(validate50, instancePath+path254, 18);
 }
 }
 var valid0 = _errs15 === errors;
@@ -13339,17 +13431,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern41.test(data0)){
-return refuse(validate51, instancePath+path62, 70);
+if(!pattern43.test(data0)){
+return refuse(validate51, instancePath+path64, 70);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate51, instancePath+path62, 33);
+return refuse(validate51, instancePath+path64, 34);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+path62, 1);
+return refuse(validate51, instancePath+path64, 1);
 }
 }
 }
@@ -13361,16 +13453,16 @@ let data1 = data.target;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 4095)){
-return refuse(validate51, instancePath+path254, 152);
+return refuse(validate51, instancePath+path256, 152);
 }
 else {
 if(data1.length < 1){
-return refuse(validate51, instancePath+path254, 21);
+return refuse(validate51, instancePath+path256, 21);
 }
 }
 }
 else {
-return refuse(validate51, instancePath+path254, 1);
+return refuse(validate51, instancePath+path256, 1);
 }
 }
 }
@@ -13452,24 +13544,24 @@ const _errs6 = errors;
 if(true){
 if(isString(key1)){
 if(isLonger(key1, 256)){
-vErrors = noted(vErrors, instancePath+path255, 50);
+vErrors = noted(vErrors, instancePath+path257, 50);
 errors++;
 }
 else {
 if(key1.length < 1){
-vErrors = noted(vErrors, instancePath+path255, 21);
+vErrors = noted(vErrors, instancePath+path257, 21);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path255, 1);
+vErrors = noted(vErrors, instancePath+path257, 1);
 errors++;
 }
 }
 var valid1 = _errs6 === errors;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path255, 64);
+vErrors = noted(vErrors, instancePath+path257, 64);
 errors++;
 validate52.errors = vErrors;
 return false;
@@ -13483,11 +13575,11 @@ const _errs9 = errors;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate52, instancePath+path256 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate52, instancePath+path258 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path256 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate52, instancePath+path258 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid2 = _errs9 === errors;
@@ -13498,7 +13590,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path255, 18);
+return refuse(validate52, instancePath+path257, 18);
 }
 }
 var valid0 = _errs4 === errors;
@@ -13513,11 +13605,11 @@ const _errs11 = errors;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate52, instancePath+path80, 51);
+return refuse(validate52, instancePath+path82, 51);
 }
 else {
 if(data3.length < 1){
-return refuse(validate52, instancePath+path80, 41);
+return refuse(validate52, instancePath+path82, 41);
 }
 else {
 var valid3 = true;
@@ -13528,11 +13620,11 @@ const _errs13 = errors;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate52, instancePath+path145 + i0, 27);
+return refuse(validate52, instancePath+path147 + i0, 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path145 + i0, 1);
+return refuse(validate52, instancePath+path147 + i0, 1);
 }
 }
 var valid3 = _errs13 === errors;
@@ -13544,7 +13636,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path80, 14);
+return refuse(validate52, instancePath+path82, 14);
 }
 }
 var valid0 = _errs11 === errors;
@@ -13559,16 +13651,16 @@ const _errs15 = errors;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 250)){
-return refuse(validate52, instancePath+path257, 30);
+return refuse(validate52, instancePath+path259, 31);
 }
 else {
 if(data5.length < 1){
-return refuse(validate52, instancePath+path257, 21);
+return refuse(validate52, instancePath+path259, 21);
 }
 }
 }
 else {
-return refuse(validate52, instancePath+path257, 1);
+return refuse(validate52, instancePath+path259, 1);
 }
 }
 var valid0 = _errs15 === errors;
@@ -13582,12 +13674,12 @@ let data6 = data.user;
 const _errs17 = errors;
 if(true){
 if(isString(data6)){
-if(!pattern58.test(data6)){
-return refuse(validate52, instancePath+path152, 87);
+if(!pattern60.test(data6)){
+return refuse(validate52, instancePath+path154, 87);
 }
 }
 else {
-return refuse(validate52, instancePath+path152, 1);
+return refuse(validate52, instancePath+path154, 1);
 }
 }
 var valid0 = _errs17 === errors;
@@ -13605,19 +13697,19 @@ for(const key3 in data7){
 const _errs21 = errors;
 if(true){
 if(isString(key3)){
-if(!pattern75.test(key3)){
-vErrors = noted(vErrors, instancePath+path177, 102);
+if(!pattern77.test(key3)){
+vErrors = noted(vErrors, instancePath+path179, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path177, 1);
+vErrors = noted(vErrors, instancePath+path179, 1);
 errors++;
 }
 }
 var valid4 = _errs21 === errors;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path177, 64);
+vErrors = noted(vErrors, instancePath+path179, 64);
 errors++;
 validate52.errors = vErrors;
 return false;
@@ -13631,11 +13723,11 @@ const _errs24 = errors;
 if(true){
 if(isString(data8)){
 if(isLonger(data8, 65536)){
-return refuse(validate52, instancePath+path178 + key4.replace(/[~/]/g, escaped), 27);
+return refuse(validate52, instancePath+path180 + key4.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate52, instancePath+path178 + key4.replace(/[~/]/g, escaped), 1);
+return refuse(validate52, instancePath+path180 + key4.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid5 = _errs24 === errors;
@@ -13646,7 +13738,7 @@ break;
 }
 }
 else {
-return refuse(validate52, instancePath+path177, 18);
+return refuse(validate52, instancePath+path179, 18);
 }
 }
 var valid0 = _errs19 === errors;
@@ -13672,8 +13764,8 @@ return errors === 0;
 
 export const params_locale = validate53;
 const schema63 = {};
-const pattern161 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
-const pattern162 = new RegExp("^[A-Za-z0-9-]+$", "u");
+const pattern163 = new RegExp("^([a-z]{2,3}_[A-Z]{2}(\\.[A-Za-z0-9-]+)?(@[a-z]+)?|C\\.UTF-8)$", "u");
+const pattern164 = new RegExp("^[A-Za-z0-9-]+$", "u");
 
 function validate53(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13702,7 +13794,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern161.test(data0)){
+if(!pattern163.test(data0)){
 return refuse(validate53, instancePath+path22, 153);
 }
 else {
@@ -13722,17 +13814,17 @@ if(true){
 let data1 = data.charset;
 if(true){
 if(isString(data1)){
-if(!pattern162.test(data1)){
-return refuse(validate53, instancePath+path258, 155);
+if(!pattern164.test(data1)){
+return refuse(validate53, instancePath+path260, 155);
 }
 else {
 if(isLonger(data1, 30)){
-return refuse(validate53, instancePath+path258, 156);
+return refuse(validate53, instancePath+path260, 156);
 }
 }
 }
 else {
-return refuse(validate53, instancePath+path258, 1);
+return refuse(validate53, instancePath+path260, 1);
 }
 }
 if(true){
@@ -13754,8 +13846,8 @@ return errors === 0;
 
 export const params_logRotate = validate54;
 const schema64 = {"properties":{"name":0,"paths":0,"every":0,"keep":0,"size":0,"compress":0,"copyTruncate":0,"create":0,"runAs":0,"afterwards":0}};
-const pattern164 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
-const pattern165 = new RegExp("^\\d{1,12}[kMG]?$", "u");
+const pattern166 = new RegExp("^\\/[^\\s\"{}\\\\]+$", "u");
+const pattern167 = new RegExp("^\\d{1,12}[kMG]?$", "u");
 
 function validate54(data, {instancePath=""}={}){
 let vErrors = null;
@@ -13790,7 +13882,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern98.test(data0)){
+if(!pattern100.test(data0)){
 return refuse(validate54, instancePath+path22, 113);
 }
 else {
@@ -13812,11 +13904,11 @@ let data1 = data.paths;
 if(true){
 if(isArray(data1)){
 if(data1.length > 100){
-return refuse(validate54, instancePath+path259, 86);
+return refuse(validate54, instancePath+path261, 86);
 }
 else {
 if(data1.length < 1){
-return refuse(validate54, instancePath+path259, 41);
+return refuse(validate54, instancePath+path261, 41);
 }
 else {
 const len0 = data1.length;
@@ -13824,12 +13916,12 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern164.test(data2)){
-return refuse(validate54, instancePath+path260 + i0, 157);
+if(!pattern166.test(data2)){
+return refuse(validate54, instancePath+path262 + i0, 157);
 }
 }
 else {
-return refuse(validate54, instancePath+path260 + i0, 1);
+return refuse(validate54, instancePath+path262 + i0, 1);
 }
 }
 if(!true){
@@ -13840,7 +13932,7 @@ break;
 }
 }
 else {
-return refuse(validate54, instancePath+path259, 14);
+return refuse(validate54, instancePath+path261, 14);
 }
 }
 }
@@ -13849,24 +13941,24 @@ else {
 if(true){
 let data3 = data.every;
 if(!isString(data3)){
-return refuse(validate54, instancePath+path261, 1);
+return refuse(validate54, instancePath+path263, 1);
 }
 if(!(((((data3 === "hourly") || (data3 === "daily")) || (data3 === "weekly")) || (data3 === "monthly")) || (data3 === "yearly"))){
-return refuse(validate54, instancePath+path261, 49);
+return refuse(validate54, instancePath+path263, 49);
 }
 if(true){
 let data4 = data.keep;
 if(!(isInteger(data4))){
-return refuse(validate54, instancePath+path139, 3);
+return refuse(validate54, instancePath+path141, 3);
 }
 if(true){
 if(isNumber(data4)){
 if(data4 > 10000 || isNaN(data4)){
-return refuse(validate54, instancePath+path139, 158);
+return refuse(validate54, instancePath+path141, 158);
 }
 else {
 if(data4 < 0 || isNaN(data4)){
-return refuse(validate54, instancePath+path139, 7);
+return refuse(validate54, instancePath+path141, 7);
 }
 }
 }
@@ -13876,12 +13968,12 @@ if(data.size !== undefined){
 let data5 = data.size;
 if(true){
 if(isString(data5)){
-if(!pattern165.test(data5)){
-return refuse(validate54, instancePath+path90, 159);
+if(!pattern167.test(data5)){
+return refuse(validate54, instancePath+path92, 159);
 }
 }
 else {
-return refuse(validate54, instancePath+path90, 1);
+return refuse(validate54, instancePath+path92, 1);
 }
 }
 }
@@ -13902,12 +13994,12 @@ if(true){
 if(isTable(data8)){
 let missing1;
 if((((data8.mode === undefined) && (missing1 = "mode")) || ((data8.owner === undefined) && (missing1 = "owner"))) || ((data8.group === undefined) && (missing1 = "group"))){
-return refuse(validate54, instancePath+path262, lacking(missing1));
+return refuse(validate54, instancePath+path264, lacking(missing1));
 }
 else {
 for(const key1 in data8){
 if(!(((key1 === "mode") || (key1 === "owner")) || (key1 === "group"))){
-return refuse(validate54, instancePath+path262, 0);
+return refuse(validate54, instancePath+path264, 0);
 break;
 }
 }
@@ -13915,16 +14007,16 @@ if(true){
 if(data8.mode !== undefined){
 let data9 = data8.mode;
 if(!(isInteger(data9))){
-return refuse(validate54, instancePath+path263, 3);
+return refuse(validate54, instancePath+path265, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 4095 || isNaN(data9)){
-return refuse(validate54, instancePath+path263, 83);
+return refuse(validate54, instancePath+path265, 83);
 }
 else {
 if(data9 < 0 || isNaN(data9)){
-return refuse(validate54, instancePath+path263, 7);
+return refuse(validate54, instancePath+path265, 7);
 }
 }
 }
@@ -13937,12 +14029,12 @@ if(data8.owner !== undefined){
 let data10 = data8.owner;
 if(true){
 if(isString(data10)){
-if(!pattern58.test(data10)){
-return refuse(validate54, instancePath+path264, 87);
+if(!pattern60.test(data10)){
+return refuse(validate54, instancePath+path266, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path264, 1);
+return refuse(validate54, instancePath+path266, 1);
 }
 }
 }
@@ -13953,24 +14045,24 @@ if(data8.group !== undefined){
 let data11 = data8.group;
 if(true){
 if(isString(data11)){
-if(!pattern58.test(data11)){
-return refuse(validate54, instancePath+path265, 87);
+if(!pattern60.test(data11)){
+return refuse(validate54, instancePath+path267, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path265, 1);
-}
-}
-}
-else {
-}
-}
-}
+return refuse(validate54, instancePath+path267, 1);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path262, 18);
+}
+}
+}
+}
+}
+}
+else {
+return refuse(validate54, instancePath+path264, 18);
 }
 }
 }
@@ -13983,12 +14075,12 @@ if(true){
 if(isTable(data12)){
 let missing2;
 if(((data12.user === undefined) && (missing2 = "user")) || ((data12.group === undefined) && (missing2 = "group"))){
-return refuse(validate54, instancePath+path266, lacking(missing2));
+return refuse(validate54, instancePath+path268, lacking(missing2));
 }
 else {
 for(const key2 in data12){
 if(!((key2 === "user") || (key2 === "group"))){
-return refuse(validate54, instancePath+path266, 0);
+return refuse(validate54, instancePath+path268, 0);
 break;
 }
 }
@@ -13997,12 +14089,12 @@ if(data12.user !== undefined){
 let data13 = data12.user;
 if(true){
 if(isString(data13)){
-if(!pattern58.test(data13)){
-return refuse(validate54, instancePath+path267, 87);
+if(!pattern60.test(data13)){
+return refuse(validate54, instancePath+path269, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path267, 1);
+return refuse(validate54, instancePath+path269, 1);
 }
 }
 }
@@ -14013,23 +14105,23 @@ if(data12.group !== undefined){
 let data14 = data12.group;
 if(true){
 if(isString(data14)){
-if(!pattern58.test(data14)){
-return refuse(validate54, instancePath+path268, 87);
+if(!pattern60.test(data14)){
+return refuse(validate54, instancePath+path270, 87);
 }
 }
 else {
-return refuse(validate54, instancePath+path268, 1);
-}
-}
-}
-else {
-}
-}
+return refuse(validate54, instancePath+path270, 1);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path266, 18);
+}
+}
+}
+}
+}
+else {
+return refuse(validate54, instancePath+path268, 18);
 }
 }
 }
@@ -14041,7 +14133,7 @@ let data15 = data.afterwards;
 if(true){
 if(isArray(data15)){
 if(data15.length > 50){
-return refuse(validate54, instancePath+path269, 77);
+return refuse(validate54, instancePath+path271, 77);
 }
 else {
 const len1 = data15.length;
@@ -14049,17 +14141,17 @@ for(let i1=0; i1<len1; i1++){
 let data16 = data15[i1];
 if(true){
 if(isString(data16)){
-if(!pattern100.test(data16)){
-return refuse(validate54, instancePath+path270 + i1, 114);
+if(!pattern102.test(data16)){
+return refuse(validate54, instancePath+path272 + i1, 114);
 }
 else {
 if(isLonger(data16, 5000)){
-return refuse(validate54, instancePath+path270 + i1, 95);
+return refuse(validate54, instancePath+path272 + i1, 95);
 }
 }
 }
 else {
-return refuse(validate54, instancePath+path270 + i1, 1);
+return refuse(validate54, instancePath+path272 + i1, 1);
 }
 }
 if(!true){
@@ -14069,7 +14161,7 @@ break;
 }
 }
 else {
-return refuse(validate54, instancePath+path269, 14);
+return refuse(validate54, instancePath+path271, 14);
 }
 }
 }
@@ -14097,9 +14189,9 @@ return errors === 0;
 
 export const params_mount = validate55;
 const schema65 = {};
-const pattern172 = new RegExp("^[^\\s%]+$", "u");
-const pattern173 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
-const pattern174 = new RegExp("^[^\\s,%]+$", "u");
+const pattern174 = new RegExp("^[^\\s%]+$", "u");
+const pattern175 = new RegExp("^[a-z0-9._-]{1,32}$", "u");
+const pattern176 = new RegExp("^[^\\s,%]+$", "u");
 
 function validate55(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14128,17 +14220,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern41.test(data0)){
-return refuse(validate55, instancePath+path62, 70);
+if(!pattern43.test(data0)){
+return refuse(validate55, instancePath+path64, 70);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate55, instancePath+path62, 33);
+return refuse(validate55, instancePath+path64, 34);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+path62, 1);
+return refuse(validate55, instancePath+path64, 1);
 }
 }
 }
@@ -14149,17 +14241,17 @@ if(data.source !== undefined){
 let data1 = data.source;
 if(true){
 if(isString(data1)){
-if(!pattern172.test(data1)){
-return refuse(validate55, instancePath+path113, 160);
+if(!pattern174.test(data1)){
+return refuse(validate55, instancePath+path115, 160);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate55, instancePath+path113, 33);
+return refuse(validate55, instancePath+path115, 34);
 }
 }
 }
 else {
-return refuse(validate55, instancePath+path113, 1);
+return refuse(validate55, instancePath+path115, 1);
 }
 }
 }
@@ -14170,7 +14262,7 @@ if(data.type !== undefined){
 let data2 = data.type;
 if(true){
 if(isString(data2)){
-if(!pattern173.test(data2)){
+if(!pattern175.test(data2)){
 return refuse(validate55, instancePath+path0, 161);
 }
 }
@@ -14186,7 +14278,7 @@ let data3 = data.options;
 if(true){
 if(isArray(data3)){
 if(data3.length > 64){
-return refuse(validate55, instancePath+path153, 40);
+return refuse(validate55, instancePath+path155, 40);
 }
 else {
 const len0 = data3.length;
@@ -14194,12 +14286,12 @@ for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
 if(true){
 if(isString(data4)){
-if(!pattern174.test(data4)){
-return refuse(validate55, instancePath+path190 + i0, 162);
+if(!pattern176.test(data4)){
+return refuse(validate55, instancePath+path192 + i0, 162);
 }
 }
 else {
-return refuse(validate55, instancePath+path190 + i0, 1);
+return refuse(validate55, instancePath+path192 + i0, 1);
 }
 }
 if(!true){
@@ -14209,7 +14301,7 @@ break;
 }
 }
 else {
-return refuse(validate55, instancePath+path153, 14);
+return refuse(validate55, instancePath+path155, 14);
 }
 }
 if(true){
@@ -14233,8 +14325,8 @@ return errors === 0;
 
 export const params_mysqlDatabase = validate56;
 const schema66 = {};
-const pattern175 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
-const pattern176 = new RegExp("^[a-z0-9_]{1,64}$", "u");
+const pattern177 = new RegExp("^[^\\n\\r\\t\\0]*$", "u");
+const pattern178 = new RegExp("^[a-z0-9_]{1,64}$", "u");
 
 function validate56(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14257,7 +14349,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern175.test(data0)){
+if(!pattern177.test(data0)){
 return refuse(validate56, instancePath+path22, 163);
 }
 else {
@@ -14283,12 +14375,12 @@ if(data.characterSet !== undefined){
 let data1 = data.characterSet;
 if(true){
 if(isString(data1)){
-if(!pattern176.test(data1)){
-return refuse(validate56, instancePath+path271, 164);
+if(!pattern178.test(data1)){
+return refuse(validate56, instancePath+path273, 164);
 }
 }
 else {
-return refuse(validate56, instancePath+path271, 1);
+return refuse(validate56, instancePath+path273, 1);
 }
 }
 }
@@ -14299,12 +14391,12 @@ if(data.collation !== undefined){
 let data2 = data.collation;
 if(true){
 if(isString(data2)){
-if(!pattern176.test(data2)){
-return refuse(validate56, instancePath+path272, 164);
+if(!pattern178.test(data2)){
+return refuse(validate56, instancePath+path274, 164);
 }
 }
 else {
-return refuse(validate56, instancePath+path272, 1);
+return refuse(validate56, instancePath+path274, 1);
 }
 }
 }
@@ -14317,7 +14409,7 @@ if(true){
 if(isTable(data3)){
 for(const key1 in data3){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate56, instancePath+path203, 0);
+return refuse(validate56, instancePath+path205, 0);
 break;
 }
 }
@@ -14327,16 +14419,16 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate56, instancePath+path273, 42);
+return refuse(validate56, instancePath+path275, 42);
 }
 else {
 if(data4.length < 1){
-return refuse(validate56, instancePath+path273, 21);
+return refuse(validate56, instancePath+path275, 21);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+path273, 1);
+return refuse(validate56, instancePath+path275, 1);
 }
 }
 }
@@ -14346,16 +14438,16 @@ if(true){
 if(data3.port !== undefined){
 let data5 = data3.port;
 if(!(isInteger(data5))){
-return refuse(validate56, instancePath+path274, 3);
+return refuse(validate56, instancePath+path276, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate56, instancePath+path274, 43);
+return refuse(validate56, instancePath+path276, 43);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate56, instancePath+path274, 5);
+return refuse(validate56, instancePath+path276, 5);
 }
 }
 }
@@ -14368,17 +14460,17 @@ if(data3.optionFile !== undefined){
 let data6 = data3.optionFile;
 if(true){
 if(isString(data6)){
-if(!pattern41.test(data6)){
-return refuse(validate56, instancePath+path275, 70);
+if(!pattern43.test(data6)){
+return refuse(validate56, instancePath+path277, 70);
 }
 else {
 if(isLonger(data6, 4096)){
-return refuse(validate56, instancePath+path275, 33);
+return refuse(validate56, instancePath+path277, 34);
 }
 }
 }
 else {
-return refuse(validate56, instancePath+path275, 1);
+return refuse(validate56, instancePath+path277, 1);
 }
 }
 }
@@ -14389,7 +14481,7 @@ else {
 }
 }
 else {
-return refuse(validate56, instancePath+path203, 18);
+return refuse(validate56, instancePath+path205, 18);
 }
 }
 }
@@ -14411,8 +14503,8 @@ return errors === 0;
 
 export const params_mysqlGrant = validate57;
 const schema67 = {};
-const pattern180 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
-const pattern183 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
+const pattern182 = new RegExp("^[a-z0-9%_.:/-]{1,255}$", "u");
+const pattern185 = new RegExp("^(?!USAGE$|GRANT OPTION$|ALL )[A-Z_]+( [A-Z]+){0,3}$", "u");
 
 function validate57(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14438,22 +14530,22 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern175.test(data0)){
-return refuse(validate57, instancePath+path152, 163);
+if(!pattern177.test(data0)){
+return refuse(validate57, instancePath+path154, 163);
 }
 else {
 if(isLonger(data0, 80)){
-return refuse(validate57, instancePath+path152, 165);
+return refuse(validate57, instancePath+path154, 165);
 }
 else {
 if(data0.length < 1){
-return refuse(validate57, instancePath+path152, 21);
+return refuse(validate57, instancePath+path154, 21);
 }
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path152, 1);
+return refuse(validate57, instancePath+path154, 1);
 }
 }
 }
@@ -14463,12 +14555,12 @@ if(true){
 let data1 = data.from;
 if(true){
 if(isString(data1)){
-if(!pattern180.test(data1)){
-return refuse(validate57, instancePath+path163, 166);
+if(!pattern182.test(data1)){
+return refuse(validate57, instancePath+path165, 166);
 }
 }
 else {
-return refuse(validate57, instancePath+path163, 1);
+return refuse(validate57, instancePath+path165, 1);
 }
 }
 if(true){
@@ -14476,22 +14568,22 @@ if(data.database !== undefined){
 let data2 = data.database;
 if(true){
 if(isString(data2)){
-if(!pattern175.test(data2)){
-return refuse(validate57, instancePath+path276, 163);
+if(!pattern177.test(data2)){
+return refuse(validate57, instancePath+path278, 163);
 }
 else {
 if(isLonger(data2, 64)){
-return refuse(validate57, instancePath+path276, 20);
+return refuse(validate57, instancePath+path278, 20);
 }
 else {
 if(data2.length < 1){
-return refuse(validate57, instancePath+path276, 21);
+return refuse(validate57, instancePath+path278, 21);
 }
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path276, 1);
+return refuse(validate57, instancePath+path278, 1);
 }
 }
 }
@@ -14502,22 +14594,22 @@ if(data.table !== undefined){
 let data3 = data.table;
 if(true){
 if(isString(data3)){
-if(!pattern175.test(data3)){
-return refuse(validate57, instancePath+path277, 163);
+if(!pattern177.test(data3)){
+return refuse(validate57, instancePath+path279, 163);
 }
 else {
 if(isLonger(data3, 64)){
-return refuse(validate57, instancePath+path277, 20);
+return refuse(validate57, instancePath+path279, 20);
 }
 else {
 if(data3.length < 1){
-return refuse(validate57, instancePath+path277, 21);
+return refuse(validate57, instancePath+path279, 21);
 }
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path277, 1);
+return refuse(validate57, instancePath+path279, 1);
 }
 }
 }
@@ -14529,11 +14621,11 @@ let data4 = data.privileges;
 if(true){
 if(isArray(data4)){
 if(data4.length > 100){
-return refuse(validate57, instancePath+path278, 86);
+return refuse(validate57, instancePath+path280, 86);
 }
 else {
 if(data4.length < 1){
-return refuse(validate57, instancePath+path278, 41);
+return refuse(validate57, instancePath+path280, 41);
 }
 else {
 const len0 = data4.length;
@@ -14541,12 +14633,12 @@ for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(true){
 if(isString(data5)){
-if(!pattern183.test(data5)){
-return refuse(validate57, instancePath+path279 + i0, 167);
+if(!pattern185.test(data5)){
+return refuse(validate57, instancePath+path281 + i0, 167);
 }
 }
 else {
-return refuse(validate57, instancePath+path279 + i0, 1);
+return refuse(validate57, instancePath+path281 + i0, 1);
 }
 }
 if(!true){
@@ -14557,7 +14649,7 @@ break;
 }
 }
 else {
-return refuse(validate57, instancePath+path278, 14);
+return refuse(validate57, instancePath+path280, 14);
 }
 }
 }
@@ -14570,7 +14662,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate57, instancePath+path203, 0);
+return refuse(validate57, instancePath+path205, 0);
 break;
 }
 }
@@ -14580,16 +14672,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate57, instancePath+path273, 42);
+return refuse(validate57, instancePath+path275, 42);
 }
 else {
 if(data7.length < 1){
-return refuse(validate57, instancePath+path273, 21);
+return refuse(validate57, instancePath+path275, 21);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path273, 1);
+return refuse(validate57, instancePath+path275, 1);
 }
 }
 }
@@ -14599,16 +14691,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate57, instancePath+path274, 3);
+return refuse(validate57, instancePath+path276, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate57, instancePath+path274, 43);
+return refuse(validate57, instancePath+path276, 43);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate57, instancePath+path274, 5);
+return refuse(validate57, instancePath+path276, 5);
 }
 }
 }
@@ -14621,17 +14713,17 @@ if(data6.optionFile !== undefined){
 let data9 = data6.optionFile;
 if(true){
 if(isString(data9)){
-if(!pattern41.test(data9)){
-return refuse(validate57, instancePath+path275, 70);
+if(!pattern43.test(data9)){
+return refuse(validate57, instancePath+path277, 70);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate57, instancePath+path275, 33);
+return refuse(validate57, instancePath+path277, 34);
 }
 }
 }
 else {
-return refuse(validate57, instancePath+path275, 1);
+return refuse(validate57, instancePath+path277, 1);
 }
 }
 }
@@ -14642,7 +14734,7 @@ else {
 }
 }
 else {
-return refuse(validate57, instancePath+path203, 18);
+return refuse(validate57, instancePath+path205, 18);
 }
 }
 }
@@ -14691,7 +14783,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern175.test(data0)){
+if(!pattern177.test(data0)){
 return refuse(validate58, instancePath+path22, 163);
 }
 else {
@@ -14716,12 +14808,12 @@ if(true){
 let data1 = data.from;
 if(true){
 if(isString(data1)){
-if(!pattern180.test(data1)){
-return refuse(validate58, instancePath+path163, 166);
+if(!pattern182.test(data1)){
+return refuse(validate58, instancePath+path165, 166);
 }
 }
 else {
-return refuse(validate58, instancePath+path163, 1);
+return refuse(validate58, instancePath+path165, 1);
 }
 }
 if(true){
@@ -14730,16 +14822,16 @@ let data2 = data.password;
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 256)){
-return refuse(validate58, instancePath+path66, 50);
+return refuse(validate58, instancePath+path68, 50);
 }
 else {
 if(data2.length < 1){
-return refuse(validate58, instancePath+path66, 21);
+return refuse(validate58, instancePath+path68, 21);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path66, 1);
+return refuse(validate58, instancePath+path68, 1);
 }
 }
 }
@@ -14749,10 +14841,10 @@ if(true){
 if(data.socket !== undefined){
 let data3 = data.socket;
 if(typeof data3 !== "boolean"){
-return refuse(validate58, instancePath+path280, 28);
+return refuse(validate58, instancePath+path282, 28);
 }
 if(true !== data3){
-return refuse(validate58, instancePath+path280, 2);
+return refuse(validate58, instancePath+path282, 2);
 }
 }
 else {
@@ -14764,7 +14856,7 @@ if(true){
 if(isTable(data4)){
 for(const key1 in data4){
 if(!(((key1 === "host") || (key1 === "port")) || (key1 === "optionFile"))){
-return refuse(validate58, instancePath+path203, 0);
+return refuse(validate58, instancePath+path205, 0);
 break;
 }
 }
@@ -14774,16 +14866,16 @@ let data5 = data4.host;
 if(true){
 if(isString(data5)){
 if(isLonger(data5, 255)){
-return refuse(validate58, instancePath+path273, 42);
+return refuse(validate58, instancePath+path275, 42);
 }
 else {
 if(data5.length < 1){
-return refuse(validate58, instancePath+path273, 21);
+return refuse(validate58, instancePath+path275, 21);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path273, 1);
+return refuse(validate58, instancePath+path275, 1);
 }
 }
 }
@@ -14793,16 +14885,16 @@ if(true){
 if(data4.port !== undefined){
 let data6 = data4.port;
 if(!(isInteger(data6))){
-return refuse(validate58, instancePath+path274, 3);
+return refuse(validate58, instancePath+path276, 3);
 }
 if(true){
 if(isNumber(data6)){
 if(data6 > 65535 || isNaN(data6)){
-return refuse(validate58, instancePath+path274, 43);
+return refuse(validate58, instancePath+path276, 43);
 }
 else {
 if(data6 < 1 || isNaN(data6)){
-return refuse(validate58, instancePath+path274, 5);
+return refuse(validate58, instancePath+path276, 5);
 }
 }
 }
@@ -14815,17 +14907,17 @@ if(data4.optionFile !== undefined){
 let data7 = data4.optionFile;
 if(true){
 if(isString(data7)){
-if(!pattern41.test(data7)){
-return refuse(validate58, instancePath+path275, 70);
+if(!pattern43.test(data7)){
+return refuse(validate58, instancePath+path277, 70);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate58, instancePath+path275, 33);
+return refuse(validate58, instancePath+path277, 34);
 }
 }
 }
 else {
-return refuse(validate58, instancePath+path275, 1);
+return refuse(validate58, instancePath+path277, 1);
 }
 }
 }
@@ -14836,7 +14928,7 @@ else {
 }
 }
 else {
-return refuse(validate58, instancePath+path203, 18);
+return refuse(validate58, instancePath+path205, 18);
 }
 }
 }
@@ -14859,8 +14951,8 @@ return errors === 0;
 
 export const params_package = validate59;
 const schema69 = {"properties":{"name":0,"version":0,"atLeast":0,"newest":0,"absent":0,"replaces":0,"recommends":0,"hold":0,"start":0}};
-const pattern188 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
-const pattern189 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
+const pattern190 = new RegExp("^([A-Za-z0-9][\\w+.-]*[\\w+.]|[A-Z])(:[a-z0-9_]+)?$", "u");
+const pattern191 = new RegExp("^[A-Za-z0-9._+~^:-]+$", "u");
 
 function validate59(data, {instancePath=""}={}){
 let vErrors = null;
@@ -14886,7 +14978,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern188.test(data0)){
+if(!pattern190.test(data0)){
 return refuse(validate59, instancePath+path22, 168);
 }
 else {
@@ -14907,7 +14999,7 @@ if(data.version !== undefined){
 let data1 = data.version;
 if(true){
 if(isString(data1)){
-if(!pattern189.test(data1)){
+if(!pattern191.test(data1)){
 return refuse(validate59, instancePath+path23, 169);
 }
 else {
@@ -14928,17 +15020,17 @@ if(data.atLeast !== undefined){
 let data2 = data.atLeast;
 if(true){
 if(isString(data2)){
-if(!pattern189.test(data2)){
-return refuse(validate59, instancePath+path148, 169);
+if(!pattern191.test(data2)){
+return refuse(validate59, instancePath+path150, 169);
 }
 else {
 if(isLonger(data2, 200)){
-return refuse(validate59, instancePath+path148, 25);
+return refuse(validate59, instancePath+path150, 25);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+path148, 1);
+return refuse(validate59, instancePath+path150, 1);
 }
 }
 }
@@ -14955,7 +15047,7 @@ else {
 if(true){
 if(data.absent !== undefined){
 if(typeof data.absent !== "boolean"){
-return refuse(validate59, instancePath+path30, 28);
+return refuse(validate59, instancePath+path32, 28);
 }
 }
 else {
@@ -14966,7 +15058,7 @@ let data5 = data.replaces;
 if(true){
 if(isArray(data5)){
 if(data5.length > 100){
-return refuse(validate59, instancePath+path281, 86);
+return refuse(validate59, instancePath+path283, 86);
 }
 else {
 const len0 = data5.length;
@@ -14974,17 +15066,17 @@ for(let i0=0; i0<len0; i0++){
 let data6 = data5[i0];
 if(true){
 if(isString(data6)){
-if(!pattern188.test(data6)){
-return refuse(validate59, instancePath+path282 + i0, 168);
+if(!pattern190.test(data6)){
+return refuse(validate59, instancePath+path284 + i0, 168);
 }
 else {
 if(isLonger(data6, 200)){
-return refuse(validate59, instancePath+path282 + i0, 25);
+return refuse(validate59, instancePath+path284 + i0, 25);
 }
 }
 }
 else {
-return refuse(validate59, instancePath+path282 + i0, 1);
+return refuse(validate59, instancePath+path284 + i0, 1);
 }
 }
 if(!true){
@@ -14994,7 +15086,7 @@ break;
 }
 }
 else {
-return refuse(validate59, instancePath+path281, 14);
+return refuse(validate59, instancePath+path283, 14);
 }
 }
 }
@@ -15018,7 +15110,7 @@ else {
 }
 if(true){
 if(typeof data.start !== "boolean"){
-return refuse(validate59, instancePath+path49, 28);
+return refuse(validate59, instancePath+path51, 28);
 }
 }
 }
@@ -15041,8 +15133,8 @@ return errors === 0;
 
 export const params_packageUpdates = validate60;
 const schema70 = {};
-const pattern192 = new RegExp("^[A-Za-z0-9][\\w+.-]{0,199}$", "u");
-const pattern193 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
+const pattern194 = new RegExp("^[A-Za-z0-9][\\w+.-]{0,199}$", "u");
+const pattern195 = new RegExp("^[A-Za-z0-9][\\w+.-]*$", "u");
 
 function validate60(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15064,10 +15156,10 @@ break;
 if(true){
 let data0 = data.only;
 if(!isString(data0)){
-return refuse(validate60, instancePath+path283, 1);
+return refuse(validate60, instancePath+path285, 1);
 }
 if(!((data0 === "all") || (data0 === "security"))){
-return refuse(validate60, instancePath+path283, 49);
+return refuse(validate60, instancePath+path285, 49);
 }
 if(true){
 if(data.packages !== undefined){
@@ -15075,7 +15167,7 @@ let data1 = data.packages;
 if(true){
 if(isArray(data1)){
 if(data1.length > 1000){
-return refuse(validate60, instancePath+path27, 29);
+return refuse(validate60, instancePath+path29, 30);
 }
 else {
 const len0 = data1.length;
@@ -15083,12 +15175,12 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 if(true){
 if(isString(data2)){
-if(!pattern192.test(data2)){
-return refuse(validate60, instancePath+path48 + i0, 170);
+if(!pattern194.test(data2)){
+return refuse(validate60, instancePath+path50 + i0, 170);
 }
 }
 else {
-return refuse(validate60, instancePath+path48 + i0, 1);
+return refuse(validate60, instancePath+path50 + i0, 1);
 }
 }
 if(!true){
@@ -15098,7 +15190,7 @@ break;
 }
 }
 else {
-return refuse(validate60, instancePath+path27, 14);
+return refuse(validate60, instancePath+path29, 14);
 }
 }
 }
@@ -15109,7 +15201,7 @@ let data3 = data.except;
 if(true){
 if(isArray(data3)){
 if(data3.length > 1000){
-return refuse(validate60, instancePath+path204, 29);
+return refuse(validate60, instancePath+path206, 30);
 }
 else {
 const len1 = data3.length;
@@ -15117,17 +15209,17 @@ for(let i1=0; i1<len1; i1++){
 let data4 = data3[i1];
 if(true){
 if(isString(data4)){
-if(!pattern193.test(data4)){
-return refuse(validate60, instancePath+path205 + i1, 171);
+if(!pattern195.test(data4)){
+return refuse(validate60, instancePath+path207 + i1, 171);
 }
 else {
 if(isLonger(data4, 200)){
-return refuse(validate60, instancePath+path205 + i1, 25);
+return refuse(validate60, instancePath+path207 + i1, 25);
 }
 }
 }
 else {
-return refuse(validate60, instancePath+path205 + i1, 1);
+return refuse(validate60, instancePath+path207 + i1, 1);
 }
 }
 if(!true){
@@ -15137,7 +15229,7 @@ break;
 }
 }
 else {
-return refuse(validate60, instancePath+path204, 14);
+return refuse(validate60, instancePath+path206, 14);
 }
 }
 }
@@ -15154,7 +15246,7 @@ return errors === 0;
 
 export const params_postgresDatabase = validate61;
 const schema71 = {};
-const pattern196 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
+const pattern198 = new RegExp("^[A-Z][A-Z0-9_]{1,20}$", "u");
 
 function validate61(data, {instancePath=""}={}){
 let vErrors = null;
@@ -15177,7 +15269,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern84.test(data0)){
+if(!pattern86.test(data0)){
 return refuse(validate61, instancePath+path22, 106);
 }
 else {
@@ -15203,22 +15295,22 @@ if(data.owner !== undefined){
 let data1 = data.owner;
 if(true){
 if(isString(data1)){
-if(!pattern84.test(data1)){
-return refuse(validate61, instancePath+path142, 106);
+if(!pattern86.test(data1)){
+return refuse(validate61, instancePath+path144, 106);
 }
 else {
 if(isLonger(data1, 63)){
-return refuse(validate61, instancePath+path142, 172);
+return refuse(validate61, instancePath+path144, 172);
 }
 else {
 if(data1.length < 1){
-return refuse(validate61, instancePath+path142, 21);
+return refuse(validate61, instancePath+path144, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path142, 1);
+return refuse(validate61, instancePath+path144, 1);
 }
 }
 }
@@ -15237,12 +15329,12 @@ if(data.encoding !== undefined){
 let data3 = data.encoding;
 if(true){
 if(isString(data3)){
-if(!pattern196.test(data3)){
-return refuse(validate61, instancePath+path206, 173);
+if(!pattern198.test(data3)){
+return refuse(validate61, instancePath+path208, 173);
 }
 }
 else {
-return refuse(validate61, instancePath+path206, 1);
+return refuse(validate61, instancePath+path208, 1);
 }
 }
 }
@@ -15253,22 +15345,22 @@ if(data.locale !== undefined){
 let data4 = data.locale;
 if(true){
 if(isString(data4)){
-if(!pattern84.test(data4)){
-return refuse(validate61, instancePath+path284, 106);
+if(!pattern86.test(data4)){
+return refuse(validate61, instancePath+path286, 106);
 }
 else {
 if(isLonger(data4, 63)){
-return refuse(validate61, instancePath+path284, 172);
+return refuse(validate61, instancePath+path286, 172);
 }
 else {
 if(data4.length < 1){
-return refuse(validate61, instancePath+path284, 21);
+return refuse(validate61, instancePath+path286, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path284, 1);
+return refuse(validate61, instancePath+path286, 1);
 }
 }
 }
@@ -15281,7 +15373,7 @@ if(true){
 if(isTable(data5)){
 for(const key1 in data5){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate61, instancePath+path203, 0);
+return refuse(validate61, instancePath+path205, 0);
 break;
 }
 }
@@ -15291,16 +15383,16 @@ let data6 = data5.host;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 255)){
-return refuse(validate61, instancePath+path273, 42);
+return refuse(validate61, instancePath+path275, 42);
 }
 else {
 if(data6.length < 1){
-return refuse(validate61, instancePath+path273, 21);
+return refuse(validate61, instancePath+path275, 21);
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path273, 1);
+return refuse(validate61, instancePath+path275, 1);
 }
 }
 }
@@ -15310,16 +15402,16 @@ if(true){
 if(data5.port !== undefined){
 let data7 = data5.port;
 if(!(isInteger(data7))){
-return refuse(validate61, instancePath+path274, 3);
+return refuse(validate61, instancePath+path276, 3);
 }
 if(true){
 if(isNumber(data7)){
 if(data7 > 65535 || isNaN(data7)){
-return refuse(validate61, instancePath+path274, 43);
+return refuse(validate61, instancePath+path276, 43);
 }
 else {
 if(data7 < 1 || isNaN(data7)){
-return refuse(validate61, instancePath+path274, 5);
+return refuse(validate61, instancePath+path276, 5);
 }
 }
 }
@@ -15332,22 +15424,22 @@ if(data5.user !== undefined){
 let data8 = data5.user;
 if(true){
 if(isString(data8)){
-if(!pattern84.test(data8)){
-return refuse(validate61, instancePath+path285, 106);
+if(!pattern86.test(data8)){
+return refuse(validate61, instancePath+path287, 106);
 }
 else {
 if(isLonger(data8, 63)){
-return refuse(validate61, instancePath+path285, 172);
+return refuse(validate61, instancePath+path287, 172);
 }
 else {
 if(data8.length < 1){
-return refuse(validate61, instancePath+path285, 21);
+return refuse(validate61, instancePath+path287, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path285, 1);
+return refuse(validate61, instancePath+path287, 1);
 }
 }
 }
@@ -15358,45 +15450,12 @@ if(data5.passwordFile !== undefined){
 let data9 = data5.passwordFile;
 if(true){
 if(isString(data9)){
-if(!pattern41.test(data9)){
-return refuse(validate61, instancePath+path286, 70);
-}
-else {
-if(isLonger(data9, 4096)){
-return refuse(validate61, instancePath+path286, 33);
-}
-}
-}
-else {
-return refuse(validate61, instancePath+path286, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data5.sslMode !== undefined){
-let data10 = data5.sslMode;
-if(!isString(data10)){
-return refuse(validate61, instancePath+path287, 1);
-}
-if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
-return refuse(validate61, instancePath+path287, 49);
-}
-}
-else {
-}
-if(true){
-if(data5.authority !== undefined){
-let data11 = data5.authority;
-if(true){
-if(isString(data11)){
-if(!pattern41.test(data11)){
+if(!pattern43.test(data9)){
 return refuse(validate61, instancePath+path288, 70);
 }
 else {
-if(isLonger(data11, 4096)){
-return refuse(validate61, instancePath+path288, 33);
+if(isLonger(data9, 4096)){
+return refuse(validate61, instancePath+path288, 34);
 }
 }
 }
@@ -15408,26 +15467,59 @@ return refuse(validate61, instancePath+path288, 1);
 else {
 }
 if(true){
+if(data5.sslMode !== undefined){
+let data10 = data5.sslMode;
+if(!isString(data10)){
+return refuse(validate61, instancePath+path289, 1);
+}
+if(!(((((data10 === "disable") || (data10 === "prefer")) || (data10 === "require")) || (data10 === "verify-ca")) || (data10 === "verify-full"))){
+return refuse(validate61, instancePath+path289, 49);
+}
+}
+else {
+}
+if(true){
+if(data5.authority !== undefined){
+let data11 = data5.authority;
+if(true){
+if(isString(data11)){
+if(!pattern43.test(data11)){
+return refuse(validate61, instancePath+path290, 70);
+}
+else {
+if(isLonger(data11, 4096)){
+return refuse(validate61, instancePath+path290, 34);
+}
+}
+}
+else {
+return refuse(validate61, instancePath+path290, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data5.service !== undefined){
 let data12 = data5.service;
 if(true){
 if(isString(data12)){
-if(!pattern84.test(data12)){
-return refuse(validate61, instancePath+path289, 106);
+if(!pattern86.test(data12)){
+return refuse(validate61, instancePath+path291, 106);
 }
 else {
 if(isLonger(data12, 63)){
-return refuse(validate61, instancePath+path289, 172);
+return refuse(validate61, instancePath+path291, 172);
 }
 else {
 if(data12.length < 1){
-return refuse(validate61, instancePath+path289, 21);
+return refuse(validate61, instancePath+path291, 21);
 }
 }
 }
 }
 else {
-return refuse(validate61, instancePath+path289, 1);
+return refuse(validate61, instancePath+path291, 1);
 }
 }
 }
@@ -15442,7 +15534,7 @@ else {
 }
 }
 else {
-return refuse(validate61, instancePath+path203, 18);
+return refuse(validate61, instancePath+path205, 18);
 }
 }
 }
@@ -15488,7 +15580,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern84.test(data0)){
+if(!pattern86.test(data0)){
 return refuse(validate62, instancePath+path22, 106);
 }
 else {
@@ -15514,22 +15606,22 @@ if(data.database !== undefined){
 let data1 = data.database;
 if(true){
 if(isString(data1)){
-if(!pattern84.test(data1)){
-return refuse(validate62, instancePath+path276, 106);
+if(!pattern86.test(data1)){
+return refuse(validate62, instancePath+path278, 106);
 }
 else {
 if(isLonger(data1, 63)){
-return refuse(validate62, instancePath+path276, 172);
+return refuse(validate62, instancePath+path278, 172);
 }
 else {
 if(data1.length < 1){
-return refuse(validate62, instancePath+path276, 21);
+return refuse(validate62, instancePath+path278, 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path276, 1);
+return refuse(validate62, instancePath+path278, 1);
 }
 }
 }
@@ -15540,7 +15632,7 @@ if(data.version !== undefined){
 let data2 = data.version;
 if(true){
 if(isString(data2)){
-if(!pattern84.test(data2)){
+if(!pattern86.test(data2)){
 return refuse(validate62, instancePath+path23, 106);
 }
 else {
@@ -15568,7 +15660,7 @@ if(true){
 if(isTable(data3)){
 for(const key1 in data3){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate62, instancePath+path203, 0);
+return refuse(validate62, instancePath+path205, 0);
 break;
 }
 }
@@ -15578,16 +15670,16 @@ let data4 = data3.host;
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 255)){
-return refuse(validate62, instancePath+path273, 42);
+return refuse(validate62, instancePath+path275, 42);
 }
 else {
 if(data4.length < 1){
-return refuse(validate62, instancePath+path273, 21);
+return refuse(validate62, instancePath+path275, 21);
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path273, 1);
+return refuse(validate62, instancePath+path275, 1);
 }
 }
 }
@@ -15597,16 +15689,16 @@ if(true){
 if(data3.port !== undefined){
 let data5 = data3.port;
 if(!(isInteger(data5))){
-return refuse(validate62, instancePath+path274, 3);
+return refuse(validate62, instancePath+path276, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 65535 || isNaN(data5)){
-return refuse(validate62, instancePath+path274, 43);
+return refuse(validate62, instancePath+path276, 43);
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-return refuse(validate62, instancePath+path274, 5);
+return refuse(validate62, instancePath+path276, 5);
 }
 }
 }
@@ -15619,22 +15711,22 @@ if(data3.user !== undefined){
 let data6 = data3.user;
 if(true){
 if(isString(data6)){
-if(!pattern84.test(data6)){
-return refuse(validate62, instancePath+path285, 106);
+if(!pattern86.test(data6)){
+return refuse(validate62, instancePath+path287, 106);
 }
 else {
 if(isLonger(data6, 63)){
-return refuse(validate62, instancePath+path285, 172);
+return refuse(validate62, instancePath+path287, 172);
 }
 else {
 if(data6.length < 1){
-return refuse(validate62, instancePath+path285, 21);
+return refuse(validate62, instancePath+path287, 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path285, 1);
+return refuse(validate62, instancePath+path287, 1);
 }
 }
 }
@@ -15645,45 +15737,12 @@ if(data3.passwordFile !== undefined){
 let data7 = data3.passwordFile;
 if(true){
 if(isString(data7)){
-if(!pattern41.test(data7)){
-return refuse(validate62, instancePath+path286, 70);
-}
-else {
-if(isLonger(data7, 4096)){
-return refuse(validate62, instancePath+path286, 33);
-}
-}
-}
-else {
-return refuse(validate62, instancePath+path286, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data3.sslMode !== undefined){
-let data8 = data3.sslMode;
-if(!isString(data8)){
-return refuse(validate62, instancePath+path287, 1);
-}
-if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
-return refuse(validate62, instancePath+path287, 49);
-}
-}
-else {
-}
-if(true){
-if(data3.authority !== undefined){
-let data9 = data3.authority;
-if(true){
-if(isString(data9)){
-if(!pattern41.test(data9)){
+if(!pattern43.test(data7)){
 return refuse(validate62, instancePath+path288, 70);
 }
 else {
-if(isLonger(data9, 4096)){
-return refuse(validate62, instancePath+path288, 33);
+if(isLonger(data7, 4096)){
+return refuse(validate62, instancePath+path288, 34);
 }
 }
 }
@@ -15695,26 +15754,59 @@ return refuse(validate62, instancePath+path288, 1);
 else {
 }
 if(true){
+if(data3.sslMode !== undefined){
+let data8 = data3.sslMode;
+if(!isString(data8)){
+return refuse(validate62, instancePath+path289, 1);
+}
+if(!(((((data8 === "disable") || (data8 === "prefer")) || (data8 === "require")) || (data8 === "verify-ca")) || (data8 === "verify-full"))){
+return refuse(validate62, instancePath+path289, 49);
+}
+}
+else {
+}
+if(true){
+if(data3.authority !== undefined){
+let data9 = data3.authority;
+if(true){
+if(isString(data9)){
+if(!pattern43.test(data9)){
+return refuse(validate62, instancePath+path290, 70);
+}
+else {
+if(isLonger(data9, 4096)){
+return refuse(validate62, instancePath+path290, 34);
+}
+}
+}
+else {
+return refuse(validate62, instancePath+path290, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data3.service !== undefined){
 let data10 = data3.service;
 if(true){
 if(isString(data10)){
-if(!pattern84.test(data10)){
-return refuse(validate62, instancePath+path289, 106);
+if(!pattern86.test(data10)){
+return refuse(validate62, instancePath+path291, 106);
 }
 else {
 if(isLonger(data10, 63)){
-return refuse(validate62, instancePath+path289, 172);
+return refuse(validate62, instancePath+path291, 172);
 }
 else {
 if(data10.length < 1){
-return refuse(validate62, instancePath+path289, 21);
+return refuse(validate62, instancePath+path291, 21);
 }
 }
 }
 }
 else {
-return refuse(validate62, instancePath+path289, 1);
+return refuse(validate62, instancePath+path291, 1);
 }
 }
 }
@@ -15729,7 +15821,7 @@ else {
 }
 }
 else {
-return refuse(validate62, instancePath+path203, 18);
+return refuse(validate62, instancePath+path205, 18);
 }
 }
 }
@@ -15776,22 +15868,22 @@ if(data.user !== undefined){
 let data0 = data.user;
 if(true){
 if(isString(data0)){
-if(!pattern84.test(data0)){
-return refuse(validate63, instancePath+path152, 106);
+if(!pattern86.test(data0)){
+return refuse(validate63, instancePath+path154, 106);
 }
 else {
 if(isLonger(data0, 63)){
-return refuse(validate63, instancePath+path152, 172);
+return refuse(validate63, instancePath+path154, 172);
 }
 else {
 if(data0.length < 1){
-return refuse(validate63, instancePath+path152, 21);
+return refuse(validate63, instancePath+path154, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path152, 1);
+return refuse(validate63, instancePath+path154, 1);
 }
 }
 }
@@ -15801,10 +15893,10 @@ if(true){
 if(data.privilege !== undefined){
 let data1 = data.privilege;
 if(!isString(data1)){
-return refuse(validate63, instancePath+path290, 1);
+return refuse(validate63, instancePath+path292, 1);
 }
 if(!(((((((((((data1 === "CONNECT") || (data1 === "CREATE")) || (data1 === "TEMPORARY")) || (data1 === "USAGE")) || (data1 === "SELECT")) || (data1 === "INSERT")) || (data1 === "UPDATE")) || (data1 === "DELETE")) || (data1 === "TRUNCATE")) || (data1 === "REFERENCES")) || (data1 === "TRIGGER"))){
-return refuse(validate63, instancePath+path290, 49);
+return refuse(validate63, instancePath+path292, 49);
 }
 }
 else {
@@ -15813,10 +15905,10 @@ if(true){
 if(data.on !== undefined){
 let data2 = data.on;
 if(!isString(data2)){
-return refuse(validate63, instancePath+path291, 1);
+return refuse(validate63, instancePath+path293, 1);
 }
 if(!((((data2 === "database") || (data2 === "schema")) || (data2 === "tables")) || (data2 === "sequences"))){
-return refuse(validate63, instancePath+path291, 49);
+return refuse(validate63, instancePath+path293, 49);
 }
 }
 else {
@@ -15826,22 +15918,22 @@ if(data.database !== undefined){
 let data3 = data.database;
 if(true){
 if(isString(data3)){
-if(!pattern84.test(data3)){
-return refuse(validate63, instancePath+path276, 106);
+if(!pattern86.test(data3)){
+return refuse(validate63, instancePath+path278, 106);
 }
 else {
 if(isLonger(data3, 63)){
-return refuse(validate63, instancePath+path276, 172);
+return refuse(validate63, instancePath+path278, 172);
 }
 else {
 if(data3.length < 1){
-return refuse(validate63, instancePath+path276, 21);
+return refuse(validate63, instancePath+path278, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path276, 1);
+return refuse(validate63, instancePath+path278, 1);
 }
 }
 }
@@ -15851,22 +15943,22 @@ if(true){
 let data4 = data.schema;
 if(true){
 if(isString(data4)){
-if(!pattern84.test(data4)){
-return refuse(validate63, instancePath+path98, 106);
+if(!pattern86.test(data4)){
+return refuse(validate63, instancePath+path100, 106);
 }
 else {
 if(isLonger(data4, 63)){
-return refuse(validate63, instancePath+path98, 172);
+return refuse(validate63, instancePath+path100, 172);
 }
 else {
 if(data4.length < 1){
-return refuse(validate63, instancePath+path98, 21);
+return refuse(validate63, instancePath+path100, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path98, 1);
+return refuse(validate63, instancePath+path100, 1);
 }
 }
 if(true){
@@ -15874,22 +15966,22 @@ if(data.role !== undefined){
 let data5 = data.role;
 if(true){
 if(isString(data5)){
-if(!pattern84.test(data5)){
-return refuse(validate63, instancePath+path292, 106);
+if(!pattern86.test(data5)){
+return refuse(validate63, instancePath+path294, 106);
 }
 else {
 if(isLonger(data5, 63)){
-return refuse(validate63, instancePath+path292, 172);
+return refuse(validate63, instancePath+path294, 172);
 }
 else {
 if(data5.length < 1){
-return refuse(validate63, instancePath+path292, 21);
+return refuse(validate63, instancePath+path294, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path292, 1);
+return refuse(validate63, instancePath+path294, 1);
 }
 }
 }
@@ -15902,7 +15994,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate63, instancePath+path203, 0);
+return refuse(validate63, instancePath+path205, 0);
 break;
 }
 }
@@ -15912,16 +16004,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate63, instancePath+path273, 42);
+return refuse(validate63, instancePath+path275, 42);
 }
 else {
 if(data7.length < 1){
-return refuse(validate63, instancePath+path273, 21);
+return refuse(validate63, instancePath+path275, 21);
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path273, 1);
+return refuse(validate63, instancePath+path275, 1);
 }
 }
 }
@@ -15931,16 +16023,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate63, instancePath+path274, 3);
+return refuse(validate63, instancePath+path276, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate63, instancePath+path274, 43);
+return refuse(validate63, instancePath+path276, 43);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate63, instancePath+path274, 5);
+return refuse(validate63, instancePath+path276, 5);
 }
 }
 }
@@ -15953,22 +16045,22 @@ if(data6.user !== undefined){
 let data9 = data6.user;
 if(true){
 if(isString(data9)){
-if(!pattern84.test(data9)){
-return refuse(validate63, instancePath+path285, 106);
+if(!pattern86.test(data9)){
+return refuse(validate63, instancePath+path287, 106);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate63, instancePath+path285, 172);
+return refuse(validate63, instancePath+path287, 172);
 }
 else {
 if(data9.length < 1){
-return refuse(validate63, instancePath+path285, 21);
+return refuse(validate63, instancePath+path287, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path285, 1);
+return refuse(validate63, instancePath+path287, 1);
 }
 }
 }
@@ -15979,45 +16071,12 @@ if(data6.passwordFile !== undefined){
 let data10 = data6.passwordFile;
 if(true){
 if(isString(data10)){
-if(!pattern41.test(data10)){
-return refuse(validate63, instancePath+path286, 70);
-}
-else {
-if(isLonger(data10, 4096)){
-return refuse(validate63, instancePath+path286, 33);
-}
-}
-}
-else {
-return refuse(validate63, instancePath+path286, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data6.sslMode !== undefined){
-let data11 = data6.sslMode;
-if(!isString(data11)){
-return refuse(validate63, instancePath+path287, 1);
-}
-if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate63, instancePath+path287, 49);
-}
-}
-else {
-}
-if(true){
-if(data6.authority !== undefined){
-let data12 = data6.authority;
-if(true){
-if(isString(data12)){
-if(!pattern41.test(data12)){
+if(!pattern43.test(data10)){
 return refuse(validate63, instancePath+path288, 70);
 }
 else {
-if(isLonger(data12, 4096)){
-return refuse(validate63, instancePath+path288, 33);
+if(isLonger(data10, 4096)){
+return refuse(validate63, instancePath+path288, 34);
 }
 }
 }
@@ -16029,26 +16088,59 @@ return refuse(validate63, instancePath+path288, 1);
 else {
 }
 if(true){
+if(data6.sslMode !== undefined){
+let data11 = data6.sslMode;
+if(!isString(data11)){
+return refuse(validate63, instancePath+path289, 1);
+}
+if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
+return refuse(validate63, instancePath+path289, 49);
+}
+}
+else {
+}
+if(true){
+if(data6.authority !== undefined){
+let data12 = data6.authority;
+if(true){
+if(isString(data12)){
+if(!pattern43.test(data12)){
+return refuse(validate63, instancePath+path290, 70);
+}
+else {
+if(isLonger(data12, 4096)){
+return refuse(validate63, instancePath+path290, 34);
+}
+}
+}
+else {
+return refuse(validate63, instancePath+path290, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data6.service !== undefined){
 let data13 = data6.service;
 if(true){
 if(isString(data13)){
-if(!pattern84.test(data13)){
-return refuse(validate63, instancePath+path289, 106);
+if(!pattern86.test(data13)){
+return refuse(validate63, instancePath+path291, 106);
 }
 else {
 if(isLonger(data13, 63)){
-return refuse(validate63, instancePath+path289, 172);
+return refuse(validate63, instancePath+path291, 172);
 }
 else {
 if(data13.length < 1){
-return refuse(validate63, instancePath+path289, 21);
+return refuse(validate63, instancePath+path291, 21);
 }
 }
 }
 }
 else {
-return refuse(validate63, instancePath+path289, 1);
+return refuse(validate63, instancePath+path291, 1);
 }
 }
 }
@@ -16063,7 +16155,7 @@ else {
 }
 }
 else {
-return refuse(validate63, instancePath+path203, 18);
+return refuse(validate63, instancePath+path205, 18);
 }
 }
 }
@@ -16113,7 +16205,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern84.test(data0)){
+if(!pattern86.test(data0)){
 return refuse(validate64, instancePath+path22, 106);
 }
 else {
@@ -16140,16 +16232,16 @@ let data1 = data.password;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1024)){
-return refuse(validate64, instancePath+path66, 39);
+return refuse(validate64, instancePath+path68, 39);
 }
 else {
 if(data1.length < 1){
-return refuse(validate64, instancePath+path66, 21);
+return refuse(validate64, instancePath+path68, 21);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path66, 1);
+return refuse(validate64, instancePath+path68, 1);
 }
 }
 }
@@ -16190,7 +16282,7 @@ if(true){
 if(isTable(data6)){
 for(const key1 in data6){
 if(!(((((((key1 === "host") || (key1 === "port")) || (key1 === "user")) || (key1 === "passwordFile")) || (key1 === "sslMode")) || (key1 === "authority")) || (key1 === "service"))){
-return refuse(validate64, instancePath+path203, 0);
+return refuse(validate64, instancePath+path205, 0);
 break;
 }
 }
@@ -16200,16 +16292,16 @@ let data7 = data6.host;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 255)){
-return refuse(validate64, instancePath+path273, 42);
+return refuse(validate64, instancePath+path275, 42);
 }
 else {
 if(data7.length < 1){
-return refuse(validate64, instancePath+path273, 21);
+return refuse(validate64, instancePath+path275, 21);
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path273, 1);
+return refuse(validate64, instancePath+path275, 1);
 }
 }
 }
@@ -16219,16 +16311,16 @@ if(true){
 if(data6.port !== undefined){
 let data8 = data6.port;
 if(!(isInteger(data8))){
-return refuse(validate64, instancePath+path274, 3);
+return refuse(validate64, instancePath+path276, 3);
 }
 if(true){
 if(isNumber(data8)){
 if(data8 > 65535 || isNaN(data8)){
-return refuse(validate64, instancePath+path274, 43);
+return refuse(validate64, instancePath+path276, 43);
 }
 else {
 if(data8 < 1 || isNaN(data8)){
-return refuse(validate64, instancePath+path274, 5);
+return refuse(validate64, instancePath+path276, 5);
 }
 }
 }
@@ -16241,22 +16333,22 @@ if(data6.user !== undefined){
 let data9 = data6.user;
 if(true){
 if(isString(data9)){
-if(!pattern84.test(data9)){
-return refuse(validate64, instancePath+path285, 106);
+if(!pattern86.test(data9)){
+return refuse(validate64, instancePath+path287, 106);
 }
 else {
 if(isLonger(data9, 63)){
-return refuse(validate64, instancePath+path285, 172);
+return refuse(validate64, instancePath+path287, 172);
 }
 else {
 if(data9.length < 1){
-return refuse(validate64, instancePath+path285, 21);
+return refuse(validate64, instancePath+path287, 21);
 }
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path285, 1);
+return refuse(validate64, instancePath+path287, 1);
 }
 }
 }
@@ -16267,45 +16359,12 @@ if(data6.passwordFile !== undefined){
 let data10 = data6.passwordFile;
 if(true){
 if(isString(data10)){
-if(!pattern41.test(data10)){
-return refuse(validate64, instancePath+path286, 70);
-}
-else {
-if(isLonger(data10, 4096)){
-return refuse(validate64, instancePath+path286, 33);
-}
-}
-}
-else {
-return refuse(validate64, instancePath+path286, 1);
-}
-}
-}
-else {
-}
-if(true){
-if(data6.sslMode !== undefined){
-let data11 = data6.sslMode;
-if(!isString(data11)){
-return refuse(validate64, instancePath+path287, 1);
-}
-if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
-return refuse(validate64, instancePath+path287, 49);
-}
-}
-else {
-}
-if(true){
-if(data6.authority !== undefined){
-let data12 = data6.authority;
-if(true){
-if(isString(data12)){
-if(!pattern41.test(data12)){
+if(!pattern43.test(data10)){
 return refuse(validate64, instancePath+path288, 70);
 }
 else {
-if(isLonger(data12, 4096)){
-return refuse(validate64, instancePath+path288, 33);
+if(isLonger(data10, 4096)){
+return refuse(validate64, instancePath+path288, 34);
 }
 }
 }
@@ -16317,26 +16376,59 @@ return refuse(validate64, instancePath+path288, 1);
 else {
 }
 if(true){
+if(data6.sslMode !== undefined){
+let data11 = data6.sslMode;
+if(!isString(data11)){
+return refuse(validate64, instancePath+path289, 1);
+}
+if(!(((((data11 === "disable") || (data11 === "prefer")) || (data11 === "require")) || (data11 === "verify-ca")) || (data11 === "verify-full"))){
+return refuse(validate64, instancePath+path289, 49);
+}
+}
+else {
+}
+if(true){
+if(data6.authority !== undefined){
+let data12 = data6.authority;
+if(true){
+if(isString(data12)){
+if(!pattern43.test(data12)){
+return refuse(validate64, instancePath+path290, 70);
+}
+else {
+if(isLonger(data12, 4096)){
+return refuse(validate64, instancePath+path290, 34);
+}
+}
+}
+else {
+return refuse(validate64, instancePath+path290, 1);
+}
+}
+}
+else {
+}
+if(true){
 if(data6.service !== undefined){
 let data13 = data6.service;
 if(true){
 if(isString(data13)){
-if(!pattern84.test(data13)){
-return refuse(validate64, instancePath+path289, 106);
+if(!pattern86.test(data13)){
+return refuse(validate64, instancePath+path291, 106);
 }
 else {
 if(isLonger(data13, 63)){
-return refuse(validate64, instancePath+path289, 172);
+return refuse(validate64, instancePath+path291, 172);
 }
 else {
 if(data13.length < 1){
-return refuse(validate64, instancePath+path289, 21);
+return refuse(validate64, instancePath+path291, 21);
 }
 }
 }
 }
 else {
-return refuse(validate64, instancePath+path289, 1);
+return refuse(validate64, instancePath+path291, 1);
 }
 }
 }
@@ -16351,7 +16443,7 @@ else {
 }
 }
 else {
-return refuse(validate64, instancePath+path203, 18);
+return refuse(validate64, instancePath+path205, 18);
 }
 }
 }
@@ -16406,17 +16498,17 @@ let data0 = data.path;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern41.test(data0)){
-return refuse(validate65, instancePath+path62, 70);
+if(!pattern43.test(data0)){
+return refuse(validate65, instancePath+path64, 70);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate65, instancePath+path62, 33);
+return refuse(validate65, instancePath+path64, 34);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path62, 1);
+return refuse(validate65, instancePath+path64, 1);
 }
 }
 var valid0 = _errs2 === errors;
@@ -16430,7 +16522,7 @@ const _errs4 = errors;
 if(true){
 if(isArray(data1)){
 if(data1.length > 200){
-return refuse(validate65, instancePath+path27, 23);
+return refuse(validate65, instancePath+path29, 23);
 }
 else {
 var valid1 = true;
@@ -16440,17 +16532,17 @@ let data2 = data1[i0];
 const _errs6 = errors;
 if(true){
 if(isString(data2)){
-if(!pattern139.test(data2)){
-return refuse(validate65, instancePath+path48 + i0, 139);
+if(!pattern141.test(data2)){
+return refuse(validate65, instancePath+path50 + i0, 139);
 }
 else {
 if(isLonger(data2, 1024)){
-return refuse(validate65, instancePath+path48 + i0, 39);
+return refuse(validate65, instancePath+path50 + i0, 39);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path48 + i0, 1);
+return refuse(validate65, instancePath+path50 + i0, 1);
 }
 }
 var valid1 = _errs6 === errors;
@@ -16461,7 +16553,7 @@ break;
 }
 }
 else {
-return refuse(validate65, instancePath+path27, 14);
+return refuse(validate65, instancePath+path29, 14);
 }
 }
 var valid0 = _errs4 === errors;
@@ -16471,17 +16563,17 @@ let data3 = data.requirements;
 const _errs8 = errors;
 if(true){
 if(isString(data3)){
-if(!pattern41.test(data3)){
-return refuse(validate65, instancePath+path293, 70);
+if(!pattern43.test(data3)){
+return refuse(validate65, instancePath+path295, 70);
 }
 else {
 if(isLonger(data3, 4096)){
-return refuse(validate65, instancePath+path293, 33);
+return refuse(validate65, instancePath+path295, 34);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path293, 1);
+return refuse(validate65, instancePath+path295, 1);
 }
 }
 var valid0 = _errs8 === errors;
@@ -16494,17 +16586,17 @@ let data4 = data.python;
 const _errs10 = errors;
 if(true){
 if(isString(data4)){
-if(!pattern41.test(data4)){
-return refuse(validate65, instancePath+path294, 70);
+if(!pattern43.test(data4)){
+return refuse(validate65, instancePath+path296, 70);
 }
 else {
 if(isLonger(data4, 4096)){
-return refuse(validate65, instancePath+path294, 33);
+return refuse(validate65, instancePath+path296, 34);
 }
 }
 }
 else {
-return refuse(validate65, instancePath+path294, 1);
+return refuse(validate65, instancePath+path296, 1);
 }
 }
 var valid0 = _errs10 === errors;
@@ -16514,12 +16606,12 @@ let data5 = data.user;
 const _errs12 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern58.test(data5)){
-return refuse(validate65, instancePath+path152, 87);
+if(!pattern60.test(data5)){
+return refuse(validate65, instancePath+path154, 87);
 }
 }
 else {
-return refuse(validate65, instancePath+path152, 1);
+return refuse(validate65, instancePath+path154, 1);
 }
 }
 var valid0 = _errs12 === errors;
@@ -16537,19 +16629,19 @@ for(const key1 in data6){
 const _errs16 = errors;
 if(true){
 if(isString(key1)){
-if(!pattern75.test(key1)){
-vErrors = noted(vErrors, instancePath+path177, 102);
+if(!pattern77.test(key1)){
+vErrors = noted(vErrors, instancePath+path179, 102);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path177, 1);
+vErrors = noted(vErrors, instancePath+path179, 1);
 errors++;
 }
 }
 var valid2 = _errs16 === errors;
 if(!valid2){
-vErrors = noted(vErrors, instancePath+path177, 64);
+vErrors = noted(vErrors, instancePath+path179, 64);
 errors++;
 validate65.errors = vErrors;
 return false;
@@ -16563,11 +16655,11 @@ const _errs19 = errors;
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate65, instancePath+path178 + key2.replace(/[~/]/g, escaped), 27);
+return refuse(validate65, instancePath+path180 + key2.replace(/[~/]/g, escaped), 27);
 }
 }
 else {
-return refuse(validate65, instancePath+path178 + key2.replace(/[~/]/g, escaped), 1);
+return refuse(validate65, instancePath+path180 + key2.replace(/[~/]/g, escaped), 1);
 }
 }
 var valid3 = _errs19 === errors;
@@ -16578,7 +16670,7 @@ break;
 }
 }
 else {
-return refuse(validate65, instancePath+path177, 18);
+return refuse(validate65, instancePath+path179, 18);
 }
 }
 var valid0 = _errs14 === errors;
@@ -16604,7 +16696,7 @@ return errors === 0;
 
 export const params_reboot = validate66;
 const schema76 = {};
-const pattern228 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
+const pattern230 = new RegExp("^[A-Za-z0-9][\\w .:+-]*$", "u");
 
 function validate66(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16633,7 +16725,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern228.test(data0)){
+if(!pattern230.test(data0)){
 return refuse(validate66, instancePath+path22, 174);
 }
 else {
@@ -16652,27 +16744,27 @@ else {
 if(true){
 let data1 = data.when;
 if(!isString(data1)){
-return refuse(validate66, instancePath+path295, 1);
+return refuse(validate66, instancePath+path297, 1);
 }
 if(!((data1 === "required") || (data1 === "once"))){
-return refuse(validate66, instancePath+path295, 49);
+return refuse(validate66, instancePath+path297, 49);
 }
 if(true){
 if(data.path !== undefined){
 let data2 = data.path;
 if(true){
 if(isString(data2)){
-if(!pattern41.test(data2)){
-return refuse(validate66, instancePath+path62, 70);
+if(!pattern43.test(data2)){
+return refuse(validate66, instancePath+path64, 70);
 }
 else {
 if(isLonger(data2, 4096)){
-return refuse(validate66, instancePath+path62, 33);
+return refuse(validate66, instancePath+path64, 34);
 }
 }
 }
 else {
-return refuse(validate66, instancePath+path62, 1);
+return refuse(validate66, instancePath+path64, 1);
 }
 }
 }
@@ -16684,11 +16776,11 @@ let data3 = data.command;
 if(true){
 if(isArray(data3)){
 if(data3.length > 256){
-return refuse(validate66, instancePath+path80, 51);
+return refuse(validate66, instancePath+path82, 51);
 }
 else {
 if(data3.length < 1){
-return refuse(validate66, instancePath+path80, 41);
+return refuse(validate66, instancePath+path82, 41);
 }
 else {
 const len0 = data3.length;
@@ -16697,11 +16789,11 @@ let data4 = data3[i0];
 if(true){
 if(isString(data4)){
 if(isLonger(data4, 65536)){
-return refuse(validate66, instancePath+path145 + i0, 27);
+return refuse(validate66, instancePath+path147 + i0, 27);
 }
 }
 else {
-return refuse(validate66, instancePath+path145 + i0, 1);
+return refuse(validate66, instancePath+path147 + i0, 1);
 }
 }
 if(!true){
@@ -16712,7 +16804,7 @@ break;
 }
 }
 else {
-return refuse(validate66, instancePath+path80, 14);
+return refuse(validate66, instancePath+path82, 14);
 }
 }
 }
@@ -16721,16 +16813,16 @@ else {
 if(true){
 let data5 = data.quietWithinMs;
 if(!(isInteger(data5))){
-return refuse(validate66, instancePath+path296, 3);
+return refuse(validate66, instancePath+path298, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 86400000 || isNaN(data5)){
-return refuse(validate66, instancePath+path296, 57);
+return refuse(validate66, instancePath+path298, 57);
 }
 else {
 if(data5 < 0 || isNaN(data5)){
-return refuse(validate66, instancePath+path296, 7);
+return refuse(validate66, instancePath+path298, 7);
 }
 }
 }
@@ -16752,7 +16844,7 @@ return errors === 0;
 
 export const params_selinuxBoolean = validate67;
 const schema77 = {};
-const pattern230 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
+const pattern232 = new RegExp("^[A-Za-z]\\w{0,127}$", "u");
 
 function validate67(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16778,7 +16870,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern230.test(data0)){
+if(!pattern232.test(data0)){
 return refuse(validate67, instancePath+path22, 175);
 }
 }
@@ -16791,7 +16883,7 @@ else {
 }
 if(true){
 if(typeof data.on !== "boolean"){
-return refuse(validate67, instancePath+path291, 28);
+return refuse(validate67, instancePath+path293, 28);
 }
 }
 }
@@ -16807,7 +16899,7 @@ return errors === 0;
 
 export const params_selinuxFileContext = validate68;
 const schema78 = {};
-const pattern231 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
+const pattern233 = new RegExp("^(\\/(?!\\.\\.?(\\/|$))[\\w.+@-]+)+$", "u");
 
 function validate68(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16830,17 +16922,17 @@ if(data.path !== undefined){
 let data0 = data.path;
 if(true){
 if(isString(data0)){
-if(!pattern231.test(data0)){
-return refuse(validate68, instancePath+path62, 176);
+if(!pattern233.test(data0)){
+return refuse(validate68, instancePath+path64, 176);
 }
 else {
 if(isLonger(data0, 1024)){
-return refuse(validate68, instancePath+path62, 39);
+return refuse(validate68, instancePath+path64, 39);
 }
 }
 }
 else {
-return refuse(validate68, instancePath+path62, 1);
+return refuse(validate68, instancePath+path64, 1);
 }
 }
 }
@@ -16851,7 +16943,7 @@ if(data.type !== undefined){
 let data1 = data.type;
 if(true){
 if(isString(data1)){
-if(!pattern230.test(data1)){
+if(!pattern232.test(data1)){
 return refuse(validate68, instancePath+path0, 175);
 }
 }
@@ -16876,7 +16968,7 @@ return errors === 0;
 
 export const params_selinuxPort = validate69;
 const schema79 = {};
-const pattern233 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
+const pattern235 = new RegExp("^[1-9]\\d{0,4}(-[1-9]\\d{0,4})?\\/(tcp|udp)$", "u");
 
 function validate69(data, {instancePath=""}={}){
 let vErrors = null;
@@ -16899,12 +16991,12 @@ if(data.port !== undefined){
 let data0 = data.port;
 if(true){
 if(isString(data0)){
-if(!pattern233.test(data0)){
-return refuse(validate69, instancePath+path57, 177);
+if(!pattern235.test(data0)){
+return refuse(validate69, instancePath+path59, 177);
 }
 }
 else {
-return refuse(validate69, instancePath+path57, 1);
+return refuse(validate69, instancePath+path59, 1);
 }
 }
 }
@@ -16915,7 +17007,7 @@ if(data.type !== undefined){
 let data1 = data.type;
 if(true){
 if(isString(data1)){
-if(!pattern230.test(data1)){
+if(!pattern232.test(data1)){
 return refuse(validate69, instancePath+path0, 175);
 }
 }
@@ -16964,7 +17056,7 @@ let data0 = data.name;
 const _errs2 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern97.test(data0)){
+if(!pattern99.test(data0)){
 return refuse(validate70, instancePath+path22, 111);
 }
 else {
@@ -16986,7 +17078,7 @@ if(valid0){
 if(data.enabled !== undefined){
 const _errs4 = errors;
 if(typeof data.enabled !== "boolean"){
-return refuse(validate70, instancePath+path247, 28);
+return refuse(validate70, instancePath+path249, 28);
 }
 var valid0 = _errs4 === errors;
 }
@@ -17028,17 +17120,17 @@ let data5 = data4[i0];
 const _errs12 = errors;
 if(true){
 if(isString(data5)){
-if(!pattern71.test(data5)){
-return refuse(validate70, instancePath+path297 + i0, 100);
+if(!pattern73.test(data5)){
+return refuse(validate70, instancePath+path299 + i0, 100);
 }
 else {
 if(isLonger(data5, 4200)){
-return refuse(validate70, instancePath+path297 + i0, 68);
+return refuse(validate70, instancePath+path299 + i0, 68);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path297 + i0, 1);
+return refuse(validate70, instancePath+path299 + i0, 1);
 }
 }
 var valid1 = _errs12 === errors;
@@ -17069,17 +17161,17 @@ let data7 = data6[i1];
 const _errs16 = errors;
 if(true){
 if(isString(data7)){
-if(!pattern71.test(data7)){
-return refuse(validate70, instancePath+path298 + i1, 100);
+if(!pattern73.test(data7)){
+return refuse(validate70, instancePath+path300 + i1, 100);
 }
 else {
 if(isLonger(data7, 4200)){
-return refuse(validate70, instancePath+path298 + i1, 68);
+return refuse(validate70, instancePath+path300 + i1, 68);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path298 + i1, 1);
+return refuse(validate70, instancePath+path300 + i1, 1);
 }
 }
 var valid2 = _errs16 === errors;
@@ -17104,11 +17196,11 @@ const _errs18 = errors;
 if(true){
 if(isArray(data8)){
 if(data8.length > 64){
-return refuse(validate70, instancePath+path299, 40);
+return refuse(validate70, instancePath+path301, 40);
 }
 else {
 if(data8.length < 1){
-return refuse(validate70, instancePath+path299, 41);
+return refuse(validate70, instancePath+path301, 41);
 }
 else {
 var valid3 = true;
@@ -17119,16 +17211,16 @@ const _errs20 = errors;
 if(true){
 if(isString(data9)){
 if(isLonger(data9, 4096)){
-return refuse(validate70, instancePath+path300 + i2, 33);
+return refuse(validate70, instancePath+path302 + i2, 34);
 }
 else {
 if(data9.length < 1){
-return refuse(validate70, instancePath+path300 + i2, 21);
+return refuse(validate70, instancePath+path302 + i2, 21);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path300 + i2, 1);
+return refuse(validate70, instancePath+path302 + i2, 1);
 }
 }
 var valid3 = _errs20 === errors;
@@ -17140,7 +17232,7 @@ break;
 }
 }
 else {
-return refuse(validate70, instancePath+path299, 14);
+return refuse(validate70, instancePath+path301, 14);
 }
 }
 var valid0 = _errs18 === errors;
@@ -17153,10 +17245,10 @@ if(data.restart !== undefined){
 let data10 = data.restart;
 const _errs22 = errors;
 if(!isString(data10)){
-return refuse(validate70, instancePath+path301, 1);
+return refuse(validate70, instancePath+path303, 1);
 }
 if(!((data10 === "now") || (data10 === "later"))){
-return refuse(validate70, instancePath+path301, 49);
+return refuse(validate70, instancePath+path303, 49);
 }
 var valid0 = _errs22 === errors;
 }
@@ -17171,7 +17263,7 @@ const _errs25 = errors;
 let valid4 = false;
 const _errs26 = errors;
 if(typeof data11 !== "boolean"){
-vErrors = noted(vErrors, instancePath+path302, 28);
+vErrors = noted(vErrors, instancePath+path304, 28);
 errors++;
 }
 var _valid0 = _errs26 === errors;
@@ -17181,14 +17273,14 @@ if(true){
 if(isTable(data11)){
 let missing1;
 if((data11.unlessChanged === undefined) && (missing1 = "unlessChanged")){
-vErrors = noted(vErrors, instancePath+path302, lacking(missing1));
+vErrors = noted(vErrors, instancePath+path304, lacking(missing1));
 errors++;
 }
 else {
 const _errs30 = errors;
 for(const key1 in data11){
 if(!(key1 === "unlessChanged")){
-vErrors = noted(vErrors, instancePath+path302, 0);
+vErrors = noted(vErrors, instancePath+path304, 0);
 errors++;
 break;
 }
@@ -17200,7 +17292,7 @@ const _errs31 = errors;
 if(true){
 if(isArray(data12)){
 if(data12.length > 1000){
-vErrors = noted(vErrors, instancePath+path303, 29);
+vErrors = noted(vErrors, instancePath+path305, 30);
 errors++;
 }
 else {
@@ -17212,12 +17304,12 @@ const _errs33 = errors;
 if(true){
 if(isString(data13)){
 if(isLonger(data13, 4096)){
-vErrors = noted(vErrors, instancePath+path304 + i3, 33);
+vErrors = noted(vErrors, instancePath+path306 + i3, 34);
 errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path304 + i3, 1);
+vErrors = noted(vErrors, instancePath+path306 + i3, 1);
 errors++;
 }
 }
@@ -17229,7 +17321,7 @@ break;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path303, 14);
+vErrors = noted(vErrors, instancePath+path305, 14);
 errors++;
 }
 }
@@ -17238,14 +17330,14 @@ errors++;
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path302, 18);
+vErrors = noted(vErrors, instancePath+path304, 18);
 errors++;
 }
 }
 var _valid0 = _errs28 === errors;
 valid4 = valid4 || _valid0;
 if(!valid4){
-vErrors = noted(vErrors, instancePath+path302, 10);
+vErrors = noted(vErrors, instancePath+path304, 10);
 errors++;
 validate70.errors = vErrors;
 return false;
@@ -17273,7 +17365,7 @@ const _errs35 = errors;
 if(true){
 if(isArray(data14)){
 if(data14.length > 256){
-return refuse(validate70, instancePath+path179, 51);
+return refuse(validate70, instancePath+path181, 51);
 }
 else {
 var valid7 = true;
@@ -17283,17 +17375,17 @@ let data15 = data14[i4];
 const _errs37 = errors;
 if(true){
 if(isString(data15)){
-if(!pattern76.test(data15)){
-return refuse(validate70, instancePath+path180 + i4, 103);
+if(!pattern78.test(data15)){
+return refuse(validate70, instancePath+path182 + i4, 103);
 }
 else {
 if(isLonger(data15, 300)){
-return refuse(validate70, instancePath+path180 + i4, 13);
+return refuse(validate70, instancePath+path182 + i4, 13);
 }
 }
 }
 else {
-return refuse(validate70, instancePath+path180 + i4, 1);
+return refuse(validate70, instancePath+path182 + i4, 1);
 }
 }
 var valid7 = _errs37 === errors;
@@ -17304,7 +17396,7 @@ break;
 }
 }
 else {
-return refuse(validate70, instancePath+path179, 14);
+return refuse(validate70, instancePath+path181, 14);
 }
 }
 var valid0 = _errs35 === errors;
@@ -17356,7 +17448,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern98.test(data0)){
+if(!pattern100.test(data0)){
 return refuse(validate71, instancePath+path22, 113);
 }
 else {
@@ -17431,11 +17523,11 @@ const _errs3 = errors;
 let valid1 = false;
 const _errs4 = errors;
 if(!isString(data0)){
-vErrors = noted(vErrors, instancePath+path62, 1);
+vErrors = noted(vErrors, instancePath+path64, 1);
 errors++;
 }
 if("all" !== data0){
-vErrors = noted(vErrors, instancePath+path62, 2);
+vErrors = noted(vErrors, instancePath+path64, 2);
 errors++;
 }
 var _valid0 = _errs4 === errors;
@@ -17443,26 +17535,26 @@ valid1 = valid1 || _valid0;
 const _errs6 = errors;
 if(true){
 if(isString(data0)){
-if(!pattern41.test(data0)){
-vErrors = noted(vErrors, instancePath+path62, 70);
+if(!pattern43.test(data0)){
+vErrors = noted(vErrors, instancePath+path64, 70);
 errors++;
 }
 else {
 if(isLonger(data0, 4096)){
-vErrors = noted(vErrors, instancePath+path62, 33);
+vErrors = noted(vErrors, instancePath+path64, 34);
 errors++;
 }
 }
 }
 else {
-vErrors = noted(vErrors, instancePath+path62, 1);
+vErrors = noted(vErrors, instancePath+path64, 1);
 errors++;
 }
 }
 var _valid0 = _errs6 === errors;
 valid1 = valid1 || _valid0;
 if(!valid1){
-vErrors = noted(vErrors, instancePath+path62, 10);
+vErrors = noted(vErrors, instancePath+path64, 10);
 errors++;
 validate72.errors = vErrors;
 return false;
@@ -17486,7 +17578,7 @@ var valid0 = true;
 if(valid0){
 const _errs8 = errors;
 if(typeof data.on !== "boolean"){
-return refuse(validate72, instancePath+path291, 28);
+return refuse(validate72, instancePath+path293, 28);
 }
 var valid0 = _errs8 === errors;
 if(valid0){
@@ -17494,16 +17586,16 @@ if(data.sizeMiB !== undefined){
 let data2 = data.sizeMiB;
 const _errs10 = errors;
 if(!(isInteger(data2))){
-return refuse(validate72, instancePath+path305, 3);
+return refuse(validate72, instancePath+path307, 3);
 }
 if(errors === _errs10){
 if(isNumber(data2)){
 if(data2 > 1048576 || isNaN(data2)){
-return refuse(validate72, instancePath+path305, 178);
+return refuse(validate72, instancePath+path307, 178);
 }
 else {
 if(data2 < 1 || isNaN(data2)){
-return refuse(validate72, instancePath+path305, 5);
+return refuse(validate72, instancePath+path307, 5);
 }
 }
 }
@@ -17518,16 +17610,16 @@ if(data.priority !== undefined){
 let data3 = data.priority;
 const _errs12 = errors;
 if(!(isInteger(data3))){
-return refuse(validate72, instancePath+path199, 3);
+return refuse(validate72, instancePath+path201, 3);
 }
 if(errors === _errs12){
 if(isNumber(data3)){
 if(data3 > 32767 || isNaN(data3)){
-return refuse(validate72, instancePath+path199, 179);
+return refuse(validate72, instancePath+path201, 179);
 }
 else {
 if(data3 < 0 || isNaN(data3)){
-return refuse(validate72, instancePath+path199, 7);
+return refuse(validate72, instancePath+path201, 7);
 }
 }
 }
@@ -17553,8 +17645,8 @@ return errors === 0;
 
 export const params_sysctl = validate73;
 const schema83 = {};
-const pattern241 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
-const pattern242 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
+const pattern243 = new RegExp("^[A-Za-z0-9_-]+([./][A-Za-z0-9_:.-]+)+$", "u");
+const pattern244 = new RegExp("^[^\\n\\r]*\\S[^\\n\\r]*$", "u");
 
 function validate73(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17577,7 +17669,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern241.test(data0)){
+if(!pattern243.test(data0)){
 return refuse(validate73, instancePath+path22, 180);
 }
 else {
@@ -17598,22 +17690,22 @@ if(data.value !== undefined){
 let data1 = data.value;
 if(true){
 if(isString(data1)){
-if(!pattern242.test(data1)){
-return refuse(validate73, instancePath+path306, 181);
+if(!pattern244.test(data1)){
+return refuse(validate73, instancePath+path308, 181);
 }
 else {
 if(isLonger(data1, 4096)){
-return refuse(validate73, instancePath+path306, 33);
+return refuse(validate73, instancePath+path308, 34);
 }
 else {
 if(data1.length < 1){
-return refuse(validate73, instancePath+path306, 21);
+return refuse(validate73, instancePath+path308, 21);
 }
 }
 }
 }
 else {
-return refuse(validate73, instancePath+path306, 1);
+return refuse(validate73, instancePath+path308, 1);
 }
 }
 }
@@ -17633,8 +17725,8 @@ return errors === 0;
 
 export const params_timer = validate74;
 const schema84 = {"properties":{"name":0,"argv":0,"calendar":0,"spreadMs":0,"catchUp":0,"user":0,"directory":0,"environmentFile":0,"timeoutMs":0,"mutex":0,"mutexWaitMs":0}};
-const pattern243 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
-const pattern244 = new RegExp("^[^\\n\\r%]+$", "u");
+const pattern245 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$", "u");
+const pattern246 = new RegExp("^[^\\n\\r%]+$", "u");
 
 function validate74(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17669,7 +17761,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern243.test(data0)){
+if(!pattern245.test(data0)){
 return refuse(validate74, instancePath+path22, 182);
 }
 }
@@ -17686,11 +17778,11 @@ let data1 = data.argv;
 if(true){
 if(isArray(data1)){
 if(data1.length > 256){
-return refuse(validate74, instancePath+path67, 51);
+return refuse(validate74, instancePath+path69, 51);
 }
 else {
 if(data1.length < 1){
-return refuse(validate74, instancePath+path67, 41);
+return refuse(validate74, instancePath+path69, 41);
 }
 else {
 const len0 = data1.length;
@@ -17699,11 +17791,11 @@ let data2 = data1[i0];
 if(true){
 if(isString(data2)){
 if(isLonger(data2, 65536)){
-return refuse(validate74, instancePath+path68 + i0, 27);
+return refuse(validate74, instancePath+path70 + i0, 27);
 }
 }
 else {
-return refuse(validate74, instancePath+path68 + i0, 1);
+return refuse(validate74, instancePath+path70 + i0, 1);
 }
 }
 if(!true){
@@ -17714,7 +17806,7 @@ break;
 }
 }
 else {
-return refuse(validate74, instancePath+path67, 14);
+return refuse(validate74, instancePath+path69, 14);
 }
 }
 }
@@ -17725,22 +17817,22 @@ if(data.calendar !== undefined){
 let data3 = data.calendar;
 if(true){
 if(isString(data3)){
-if(!pattern244.test(data3)){
-return refuse(validate74, instancePath+path307, 183);
+if(!pattern246.test(data3)){
+return refuse(validate74, instancePath+path309, 183);
 }
 else {
 if(isLonger(data3, 200)){
-return refuse(validate74, instancePath+path307, 25);
+return refuse(validate74, instancePath+path309, 25);
 }
 else {
 if(data3.length < 1){
-return refuse(validate74, instancePath+path307, 21);
+return refuse(validate74, instancePath+path309, 21);
 }
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path307, 1);
+return refuse(validate74, instancePath+path309, 1);
 }
 }
 }
@@ -17772,12 +17864,12 @@ if(data.user !== undefined){
 let data6 = data.user;
 if(true){
 if(isString(data6)){
-if(!pattern58.test(data6)){
-return refuse(validate74, instancePath+path152, 87);
+if(!pattern60.test(data6)){
+return refuse(validate74, instancePath+path154, 87);
 }
 }
 else {
-return refuse(validate74, instancePath+path152, 1);
+return refuse(validate74, instancePath+path154, 1);
 }
 }
 }
@@ -17788,17 +17880,17 @@ if(data.directory !== undefined){
 let data7 = data.directory;
 if(true){
 if(isString(data7)){
-if(!pattern41.test(data7)){
-return refuse(validate74, instancePath+path176, 70);
+if(!pattern43.test(data7)){
+return refuse(validate74, instancePath+path178, 70);
 }
 else {
 if(isLonger(data7, 4096)){
-return refuse(validate74, instancePath+path176, 33);
+return refuse(validate74, instancePath+path178, 34);
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path176, 1);
+return refuse(validate74, instancePath+path178, 1);
 }
 }
 }
@@ -17809,17 +17901,17 @@ if(data.environmentFile !== undefined){
 let data8 = data.environmentFile;
 if(true){
 if(isString(data8)){
-if(!pattern41.test(data8)){
-return refuse(validate74, instancePath+path308, 70);
+if(!pattern43.test(data8)){
+return refuse(validate74, instancePath+path310, 70);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate74, instancePath+path308, 33);
+return refuse(validate74, instancePath+path310, 34);
 }
 }
 }
 else {
-return refuse(validate74, instancePath+path308, 1);
+return refuse(validate74, instancePath+path310, 1);
 }
 }
 }
@@ -17828,16 +17920,16 @@ else {
 if(true){
 let data9 = data.timeoutMs;
 if(!(isInteger(data9))){
-return refuse(validate74, instancePath+path58, 3);
+return refuse(validate74, instancePath+path60, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 2678400000 || isNaN(data9)){
-return refuse(validate74, instancePath+path58, 184);
+return refuse(validate74, instancePath+path60, 184);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate74, instancePath+path58, 16);
+return refuse(validate74, instancePath+path60, 16);
 }
 }
 }
@@ -17847,12 +17939,12 @@ if(data.mutex !== undefined){
 let data10 = data.mutex;
 if(true){
 if(isString(data10)){
-if(!pattern243.test(data10)){
-return refuse(validate74, instancePath+path309, 182);
+if(!pattern245.test(data10)){
+return refuse(validate74, instancePath+path311, 182);
 }
 }
 else {
-return refuse(validate74, instancePath+path309, 1);
+return refuse(validate74, instancePath+path311, 1);
 }
 }
 }
@@ -17861,16 +17953,16 @@ else {
 if(true){
 let data11 = data.mutexWaitMs;
 if(!(isInteger(data11))){
-return refuse(validate74, instancePath+path310, 3);
+return refuse(validate74, instancePath+path312, 3);
 }
 if(true){
 if(isNumber(data11)){
 if(data11 > 2678400000 || isNaN(data11)){
-return refuse(validate74, instancePath+path310, 184);
+return refuse(validate74, instancePath+path312, 184);
 }
 else {
 if(data11 < 0 || isNaN(data11)){
-return refuse(validate74, instancePath+path310, 7);
+return refuse(validate74, instancePath+path312, 7);
 }
 }
 }
@@ -17898,7 +17990,7 @@ return errors === 0;
 
 export const params_timezone = validate75;
 const schema85 = {};
-const pattern249 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
+const pattern251 = new RegExp("^[A-Za-z0-9_+-]+(\\/[A-Za-z0-9_+-]+)*$", "u");
 
 function validate75(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17921,17 +18013,17 @@ if(data.zone !== undefined){
 let data0 = data.zone;
 if(true){
 if(isString(data0)){
-if(!pattern249.test(data0)){
-return refuse(validate75, instancePath+path311, 185);
+if(!pattern251.test(data0)){
+return refuse(validate75, instancePath+path313, 185);
 }
 else {
 if(isLonger(data0, 100)){
-return refuse(validate75, instancePath+path311, 72);
+return refuse(validate75, instancePath+path313, 72);
 }
 }
 }
 else {
-return refuse(validate75, instancePath+path311, 1);
+return refuse(validate75, instancePath+path313, 1);
 }
 }
 }
@@ -17948,8 +18040,8 @@ return errors === 0;
 
 export const params_unit = validate76;
 const schema86 = {};
-const pattern250 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
-const pattern251 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
+const pattern252 = new RegExp("^[A-Za-z0-9:_.\\\\@-]+\\.(service|socket|mount|automount|swap|target|path|timer|slice)$", "u");
+const pattern253 = new RegExp("^[A-Za-z0-9_.-]+$", "u");
 
 function validate76(data, {instancePath=""}={}){
 let vErrors = null;
@@ -17972,7 +18064,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern250.test(data0)){
+if(!pattern252.test(data0)){
 return refuse(validate76, instancePath+path22, 186);
 }
 else {
@@ -17993,17 +18085,17 @@ if(data.dropIn !== undefined){
 let data1 = data.dropIn;
 if(true){
 if(isString(data1)){
-if(!pattern251.test(data1)){
-return refuse(validate76, instancePath+path312, 187);
+if(!pattern253.test(data1)){
+return refuse(validate76, instancePath+path314, 187);
 }
 else {
 if(isLonger(data1, 200)){
-return refuse(validate76, instancePath+path312, 25);
+return refuse(validate76, instancePath+path314, 25);
 }
 }
 }
 else {
-return refuse(validate76, instancePath+path312, 1);
+return refuse(validate76, instancePath+path314, 1);
 }
 }
 }
@@ -18040,7 +18132,7 @@ return errors === 0;
 
 export const params_unmanaged = validate77;
 const schema87 = {};
-const pattern252 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
+const pattern254 = new RegExp("^(package|repository|file|unit|cron|sudo|sysctl|program|user|group|key|listener|container|mount|drift) .+$", "u");
 
 function validate77(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18063,17 +18155,17 @@ if(data.finding !== undefined){
 let data0 = data.finding;
 if(true){
 if(isString(data0)){
-if(!pattern252.test(data0)){
-return refuse(validate77, instancePath+path313, 188);
+if(!pattern254.test(data0)){
+return refuse(validate77, instancePath+path315, 188);
 }
 else {
 if(isLonger(data0, 4096)){
-return refuse(validate77, instancePath+path313, 33);
+return refuse(validate77, instancePath+path315, 34);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+path313, 1);
+return refuse(validate77, instancePath+path315, 1);
 }
 }
 }
@@ -18085,16 +18177,16 @@ let data1 = data.reason;
 if(true){
 if(isString(data1)){
 if(isLonger(data1, 1000)){
-return refuse(validate77, instancePath+path314, 115);
+return refuse(validate77, instancePath+path316, 115);
 }
 else {
 if(data1.length < 1){
-return refuse(validate77, instancePath+path314, 21);
+return refuse(validate77, instancePath+path316, 21);
 }
 }
 }
 else {
-return refuse(validate77, instancePath+path314, 1);
+return refuse(validate77, instancePath+path316, 1);
 }
 }
 }
@@ -18114,7 +18206,7 @@ return errors === 0;
 
 export const params_user = validate78;
 const schema88 = {"properties":{"name":0,"uid":0,"group":0,"groups":0,"append":0,"password":0,"locked":0,"comment":0,"home":0,"shell":0,"system":0,"createHome":0}};
-const pattern256 = new RegExp("^[^:\\n\\r]*$", "u");
+const pattern258 = new RegExp("^[^:\\n\\r]*$", "u");
 
 function validate78(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18140,7 +18232,7 @@ if(data.name !== undefined){
 let data0 = data.name;
 if(true){
 if(isString(data0)){
-if(!pattern143.test(data0)){
+if(!pattern145.test(data0)){
 return refuse(validate78, instancePath+path22, 141);
 }
 else {
@@ -18160,16 +18252,16 @@ if(true){
 if(data.uid !== undefined){
 let data1 = data.uid;
 if(!(isInteger(data1))){
-return refuse(validate78, instancePath+path315, 3);
+return refuse(validate78, instancePath+path317, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 4294967294 || isNaN(data1)){
-return refuse(validate78, instancePath+path315, 143);
+return refuse(validate78, instancePath+path317, 143);
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-return refuse(validate78, instancePath+path315, 7);
+return refuse(validate78, instancePath+path317, 7);
 }
 }
 }
@@ -18182,17 +18274,17 @@ if(data.group !== undefined){
 let data2 = data.group;
 if(true){
 if(isString(data2)){
-if(!pattern143.test(data2)){
-return refuse(validate78, instancePath+path69, 141);
+if(!pattern145.test(data2)){
+return refuse(validate78, instancePath+path71, 141);
 }
 else {
 if(isLonger(data2, 32)){
-return refuse(validate78, instancePath+path69, 142);
+return refuse(validate78, instancePath+path71, 142);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path69, 1);
+return refuse(validate78, instancePath+path71, 1);
 }
 }
 }
@@ -18204,7 +18296,7 @@ let data3 = data.groups;
 if(true){
 if(isArray(data3)){
 if(data3.length > 100){
-return refuse(validate78, instancePath+path316, 86);
+return refuse(validate78, instancePath+path318, 86);
 }
 else {
 const len0 = data3.length;
@@ -18212,17 +18304,17 @@ for(let i0=0; i0<len0; i0++){
 let data4 = data3[i0];
 if(true){
 if(isString(data4)){
-if(!pattern143.test(data4)){
-return refuse(validate78, instancePath+path317 + i0, 141);
+if(!pattern145.test(data4)){
+return refuse(validate78, instancePath+path319 + i0, 141);
 }
 else {
 if(isLonger(data4, 32)){
-return refuse(validate78, instancePath+path317 + i0, 142);
+return refuse(validate78, instancePath+path319 + i0, 142);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path317 + i0, 1);
+return refuse(validate78, instancePath+path319 + i0, 1);
 }
 }
 if(!true){
@@ -18232,7 +18324,7 @@ break;
 }
 }
 else {
-return refuse(validate78, instancePath+path316, 14);
+return refuse(validate78, instancePath+path318, 14);
 }
 }
 }
@@ -18252,11 +18344,11 @@ let data6 = data.password;
 if(true){
 if(isString(data6)){
 if(isLonger(data6, 2000)){
-return refuse(validate78, instancePath+path66, 189);
+return refuse(validate78, instancePath+path68, 189);
 }
 }
 else {
-return refuse(validate78, instancePath+path66, 1);
+return refuse(validate78, instancePath+path68, 1);
 }
 }
 }
@@ -18275,22 +18367,22 @@ if(data.comment !== undefined){
 let data8 = data.comment;
 if(true){
 if(isString(data8)){
-if(!pattern256.test(data8)){
-return refuse(validate78, instancePath+path219, 190);
+if(!pattern258.test(data8)){
+return refuse(validate78, instancePath+path221, 190);
 }
 else {
 if(isLonger(data8, 200)){
-return refuse(validate78, instancePath+path219, 25);
+return refuse(validate78, instancePath+path221, 25);
 }
 else {
 if(data8.length < 1){
-return refuse(validate78, instancePath+path219, 21);
+return refuse(validate78, instancePath+path221, 21);
 }
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path219, 1);
+return refuse(validate78, instancePath+path221, 1);
 }
 }
 }
@@ -18301,17 +18393,17 @@ if(data.home !== undefined){
 let data9 = data.home;
 if(true){
 if(isString(data9)){
-if(!pattern41.test(data9)){
-return refuse(validate78, instancePath+path318, 70);
+if(!pattern43.test(data9)){
+return refuse(validate78, instancePath+path320, 70);
 }
 else {
 if(isLonger(data9, 4096)){
-return refuse(validate78, instancePath+path318, 33);
+return refuse(validate78, instancePath+path320, 34);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path318, 1);
+return refuse(validate78, instancePath+path320, 1);
 }
 }
 }
@@ -18322,17 +18414,17 @@ if(data.shell !== undefined){
 let data10 = data.shell;
 if(true){
 if(isString(data10)){
-if(!pattern41.test(data10)){
-return refuse(validate78, instancePath+path319, 70);
+if(!pattern43.test(data10)){
+return refuse(validate78, instancePath+path321, 70);
 }
 else {
 if(isLonger(data10, 4096)){
-return refuse(validate78, instancePath+path319, 33);
+return refuse(validate78, instancePath+path321, 34);
 }
 }
 }
 else {
-return refuse(validate78, instancePath+path319, 1);
+return refuse(validate78, instancePath+path321, 1);
 }
 }
 }
@@ -18340,7 +18432,7 @@ else {
 }
 if(true){
 if(typeof data.system !== "boolean"){
-return refuse(validate78, instancePath+path240, 28);
+return refuse(validate78, instancePath+path242, 28);
 }
 if(true){
 if(data.createHome !== undefined){
@@ -18374,8 +18466,8 @@ return errors === 0;
 
 export const params_wait = validate79;
 const schema89 = {"properties":{"name":0,"port":0,"host":0,"url":0,"status":0,"command":0,"path":0,"timeoutMs":0,"everyMs":0}};
-const pattern259 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
-const pattern260 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
+const pattern261 = new RegExp("^[A-Za-z0-9:_.-]{1,253}$", "u");
+const pattern262 = new RegExp("^https?:\\/\\/[^\\s]+$", "u");
 
 function validate79(data, {instancePath=""}={}){
 let vErrors = null;
@@ -18430,16 +18522,16 @@ if(true){
 if(data.port !== undefined){
 let data1 = data.port;
 if(!(isInteger(data1))){
-return refuse(validate79, instancePath+path57, 3);
+return refuse(validate79, instancePath+path59, 3);
 }
 if(true){
 if(isNumber(data1)){
 if(data1 > 65535 || isNaN(data1)){
-return refuse(validate79, instancePath+path57, 43);
+return refuse(validate79, instancePath+path59, 43);
 }
 else {
 if(data1 < 1 || isNaN(data1)){
-return refuse(validate79, instancePath+path57, 5);
+return refuse(validate79, instancePath+path59, 5);
 }
 }
 }
@@ -18451,7 +18543,7 @@ if(true){
 let data2 = data.host;
 if(true){
 if(isString(data2)){
-if(!pattern259.test(data2)){
+if(!pattern261.test(data2)){
 return refuse(validate79, instancePath+path2, 191);
 }
 }
@@ -18464,17 +18556,17 @@ if(data.url !== undefined){
 let data3 = data.url;
 if(true){
 if(isString(data3)){
-if(!pattern260.test(data3)){
-return refuse(validate79, instancePath+path59, 192);
+if(!pattern262.test(data3)){
+return refuse(validate79, instancePath+path61, 192);
 }
 else {
 if(isLonger(data3, 2048)){
-return refuse(validate79, instancePath+path59, 47);
+return refuse(validate79, instancePath+path61, 47);
 }
 }
 }
 else {
-return refuse(validate79, instancePath+path59, 1);
+return refuse(validate79, instancePath+path61, 1);
 }
 }
 }
@@ -18485,27 +18577,27 @@ let data4 = data.status;
 if(true){
 if(isArray(data4)){
 if(data4.length > 20){
-return refuse(validate79, instancePath+path320, 74);
+return refuse(validate79, instancePath+path322, 74);
 }
 else {
 if(data4.length < 1){
-return refuse(validate79, instancePath+path320, 41);
+return refuse(validate79, instancePath+path322, 41);
 }
 else {
 const len0 = data4.length;
 for(let i0=0; i0<len0; i0++){
 let data5 = data4[i0];
 if(!(isInteger(data5))){
-return refuse(validate79, instancePath+path321 + i0, 3);
+return refuse(validate79, instancePath+path323 + i0, 3);
 }
 if(true){
 if(isNumber(data5)){
 if(data5 > 599 || isNaN(data5)){
-return refuse(validate79, instancePath+path321 + i0, 193);
+return refuse(validate79, instancePath+path323 + i0, 193);
 }
 else {
 if(data5 < 100 || isNaN(data5)){
-return refuse(validate79, instancePath+path321 + i0, 45);
+return refuse(validate79, instancePath+path323 + i0, 45);
 }
 }
 }
@@ -18518,7 +18610,7 @@ break;
 }
 }
 else {
-return refuse(validate79, instancePath+path320, 14);
+return refuse(validate79, instancePath+path322, 14);
 }
 }
 if(true){
@@ -18527,11 +18619,11 @@ let data6 = data.command;
 if(true){
 if(isArray(data6)){
 if(data6.length > 256){
-return refuse(validate79, instancePath+path80, 51);
+return refuse(validate79, instancePath+path82, 51);
 }
 else {
 if(data6.length < 1){
-return refuse(validate79, instancePath+path80, 41);
+return refuse(validate79, instancePath+path82, 41);
 }
 else {
 const len1 = data6.length;
@@ -18540,11 +18632,11 @@ let data7 = data6[i1];
 if(true){
 if(isString(data7)){
 if(isLonger(data7, 65536)){
-return refuse(validate79, instancePath+path145 + i1, 27);
+return refuse(validate79, instancePath+path147 + i1, 27);
 }
 }
 else {
-return refuse(validate79, instancePath+path145 + i1, 1);
+return refuse(validate79, instancePath+path147 + i1, 1);
 }
 }
 if(!true){
@@ -18555,7 +18647,7 @@ break;
 }
 }
 else {
-return refuse(validate79, instancePath+path80, 14);
+return refuse(validate79, instancePath+path82, 14);
 }
 }
 }
@@ -18566,17 +18658,17 @@ if(data.path !== undefined){
 let data8 = data.path;
 if(true){
 if(isString(data8)){
-if(!pattern41.test(data8)){
-return refuse(validate79, instancePath+path62, 70);
+if(!pattern43.test(data8)){
+return refuse(validate79, instancePath+path64, 70);
 }
 else {
 if(isLonger(data8, 4096)){
-return refuse(validate79, instancePath+path62, 33);
+return refuse(validate79, instancePath+path64, 34);
 }
 }
 }
 else {
-return refuse(validate79, instancePath+path62, 1);
+return refuse(validate79, instancePath+path64, 1);
 }
 }
 }
@@ -18585,16 +18677,16 @@ else {
 if(true){
 let data9 = data.timeoutMs;
 if(!(isInteger(data9))){
-return refuse(validate79, instancePath+path58, 3);
+return refuse(validate79, instancePath+path60, 3);
 }
 if(true){
 if(isNumber(data9)){
 if(data9 > 86400000 || isNaN(data9)){
-return refuse(validate79, instancePath+path58, 57);
+return refuse(validate79, instancePath+path60, 57);
 }
 else {
 if(data9 < 1000 || isNaN(data9)){
-return refuse(validate79, instancePath+path58, 16);
+return refuse(validate79, instancePath+path60, 16);
 }
 }
 }
@@ -18602,16 +18694,16 @@ return refuse(validate79, instancePath+path58, 16);
 if(true){
 let data10 = data.everyMs;
 if(!(isInteger(data10))){
-return refuse(validate79, instancePath+path322, 3);
+return refuse(validate79, instancePath+path324, 3);
 }
 if(true){
 if(isNumber(data10)){
 if(data10 > 600000 || isNaN(data10)){
-return refuse(validate79, instancePath+path322, 15);
+return refuse(validate79, instancePath+path324, 15);
 }
 else {
 if(data10 < 100 || isNaN(data10)){
-return refuse(validate79, instancePath+path322, 45);
+return refuse(validate79, instancePath+path324, 45);
 }
 }
 }
@@ -18692,6 +18784,7 @@ const texts = [
 "must match pattern \"^$|^(?:[0-9a-zA-Z+/]{4})*(?:(?:[0-9a-zA-Z+/]{2}==)|(?:[0-9a-zA-Z+/]{3}=))?$\"",
 "must NOT have more than 65536 characters",
 "must be boolean",
+"must NOT have more than 500 items",
 "must NOT have more than 1000 items",
 "must NOT have more than 250 characters",
 "must NOT have more than 2500 items",
@@ -18700,7 +18793,6 @@ const texts = [
 "must match pattern \"^[0-9a-z-]{4,40}\\/[a-z0-9.-]{1,110}@[a-z0-9-]{1,63}\\/(prepare|stage|drain|converge|undrain|job)\\/[0-9]{1,6}$\"",
 "must NOT have more than 1500 items",
 "must NOT have more than 16 items",
-"must NOT have more than 500 items",
 "must NOT have more than 1024 items",
 "must NOT have more than 1024 characters",
 "must NOT have more than 64 items",
@@ -18885,302 +18977,304 @@ const path23 = "/version";
 const path24 = "/box";
 const path25 = "/unapproved";
 const path26 = "/applied";
-const path27 = "/packages";
-const path28 = "/packages/declared";
-const path29 = "/packages/declared/";
-const path30 = "/absent";
-const path31 = "/packages/planned";
-const path32 = "/packages/planned/";
-const path33 = "/packages/exact";
-const path34 = "/packages/unknownFrom";
-const path35 = "/exclusive";
-const path36 = "/exclusive/catalogs";
-const path37 = "/exclusive/catalogs/";
-const path38 = "/exclusive/removable";
-const path39 = "/exclusive/removable/";
-const path40 = "/assignment";
-const path41 = "/preparation";
-const path42 = "/preparation/packages";
-const path43 = "/preparation/packages/";
-const path44 = "/preparation/resources";
-const path45 = "/preparation/resources/";
-const path46 = "/preparation/installs";
-const path47 = "/preparation/installs/";
-const path48 = "/packages/";
-const path49 = "/start";
-const path50 = "/checks";
-const path51 = "/checks/mayStop";
-const path52 = "/checks/mayStop/";
-const path53 = "/checks/noUndo";
-const path54 = "/asks";
-const path55 = "/asks/";
-const path56 = "/ask";
-const path57 = "/port";
-const path58 = "/timeoutMs";
-const path59 = "/url";
-const path60 = "/headers";
-const path61 = "/headers/Host";
-const path62 = "/path";
-const path63 = "/as";
-const path64 = "/words";
-const path65 = "/words/";
-const path66 = "/password";
-const path67 = "/argv";
-const path68 = "/argv/";
-const path69 = "/group";
-const path70 = "/reads";
-const path71 = "/ports";
-const path72 = "/ports/";
-const path73 = "/transport";
-const path74 = "/forMs";
-const path75 = "/unit";
-const path76 = "/lines";
-const path77 = "/withinMs";
-const path78 = "/units";
-const path79 = "/units/";
-const path80 = "/command";
-const path81 = "/tty";
-const path82 = "/interactive";
-const path83 = "/interactive/columns";
-const path84 = "/interactive/rows";
-const path85 = "/window";
-const path86 = "/stream";
-const path87 = "/bytes";
-const path88 = "/at";
-const path89 = "/last";
-const path90 = "/size";
-const path91 = "/size/columns";
-const path92 = "/size/rows";
-const path93 = "/worker";
-const path94 = "/of";
-const path95 = "/certificate";
-const path96 = "/admitted";
-const path97 = "/signature";
-const path98 = "/schema";
-const path99 = "/formerly";
-const path100 = "/formerly/";
-const path101 = "/undo";
-const path102 = "/resources";
-const path103 = "/resources/";
-const path104 = "/kind";
-const path105 = "/key";
-const path106 = "/params";
-const path107 = "/remove";
-const path108 = "/parallel";
-const path109 = "/onlyIf";
-const path110 = "/onlyIf/";
-const path111 = "/guardWrites";
-const path112 = "/pack";
-const path113 = "/source";
-const path114 = "/source/file";
-const path115 = "/source/line";
-const path116 = "/source/column";
-const path117 = "/elsewhere";
-const path118 = "/elsewhere/";
-const path119 = "/prepares";
-const path120 = "/secrets";
-const path121 = "/secrets/";
-const path122 = "/uris";
-const path123 = "/uris/";
-const path124 = "/suites";
-const path125 = "/suites/";
-const path126 = "/components";
-const path127 = "/components/";
-const path128 = "/types";
-const path129 = "/types/";
-const path130 = "/architectures";
-const path131 = "/architectures/";
-const path132 = "/keyFile";
-const path133 = "/trusted";
-const path134 = "/sha256";
-const path135 = "/headers/";
-const path136 = "/format";
-const path137 = "/mode";
-const path138 = "/strip";
-const path139 = "/keep";
-const path140 = "/previous";
-const path141 = "/previous/";
-const path142 = "/owner";
-const path143 = "/maxBytes";
-const path144 = "/maxEntries";
-const path145 = "/command/";
-const path146 = "/fact";
-const path147 = "/equals";
-const path148 = "/atLeast";
-const path149 = "/contains";
-const path150 = "/warning";
-const path151 = "/hint";
-const path152 = "/user";
-const path153 = "/options";
-const path154 = "/exclusive/except";
-const path155 = "/exclusive/except/";
-const path156 = "/keyPath";
-const path157 = "/pair";
-const path158 = "/pair/certificate";
-const path159 = "/pair/key";
-const path160 = "/authority";
-const path161 = "/authority/certificate";
-const path162 = "/authority/key";
-const path163 = "/from";
-const path164 = "/names";
-const path165 = "/names/";
-const path166 = "/usages";
-const path167 = "/usages/";
-const path168 = "/keyType";
-const path169 = "/days";
-const path170 = "/renewDays";
-const path171 = "/keyMode";
-const path172 = "/unless";
-const path173 = "/unless/";
-const path174 = "/runOn/";
-const path175 = "/creates";
-const path176 = "/directory";
-const path177 = "/environment";
-const path178 = "/environment/";
-const path179 = "/mayStop";
-const path180 = "/mayStop/";
-const path181 = "/onInterrupted";
-const path182 = "/image";
-const path183 = "/archive";
-const path184 = "/archive/sha256";
-const path185 = "/archive/id";
-const path186 = "/engine";
-const path187 = "/volumes";
-const path188 = "/volumes/";
-const path189 = "/network";
-const path190 = "/options/";
-const path191 = "/after";
-const path192 = "/after/";
-const path193 = "/stopSeconds";
-const path194 = "/schedule";
-const path195 = "/urls";
-const path196 = "/urls/";
-const path197 = "/metalink";
-const path198 = "/mirrorlist";
-const path199 = "/priority";
-const path200 = "/values";
-const path201 = "/values/";
-const path202 = "/ttl";
-const path203 = "/server";
-const path204 = "/except";
-const path205 = "/except/";
-const path206 = "/encoding";
-const path207 = "/seed";
-const path208 = "/keys";
-const path209 = "/keys/";
-const path210 = "/absentKeys";
-const path211 = "/absentKeys/";
-const path212 = "/lines/";
-const path213 = "/line";
-const path214 = "/match";
-const path215 = "/before";
-const path216 = "/blocks";
-const path217 = "/blocks/";
-const path218 = "/marks";
-const path219 = "/comment";
-const path220 = "/validate";
-const path221 = "/validate/";
-const path222 = "/device";
-const path223 = "/label";
-const path224 = "/ingress";
-const path225 = "/ingress/";
-const path226 = "/protocol";
-const path227 = "/peers";
-const path228 = "/peers/";
-const path229 = "/action";
-const path230 = "/egress";
-const path231 = "/egress/";
-const path232 = "/ingressPolicy";
-const path233 = "/publishedPorts";
-const path234 = "/egressPolicy";
-const path235 = "/undoAfterMs";
-const path236 = "/repository";
-const path237 = "/ref";
-const path238 = "/depth";
-const path239 = "/gid";
-const path240 = "/system";
-const path241 = "/apply";
-const path242 = "/apply/";
-const path243 = "/address";
-const path244 = "/address/";
-const path245 = "/aliases";
-const path246 = "/aliases/";
-const path247 = "/enabled";
-const path248 = "/defrag";
-const path249 = "/domain";
-const path250 = "/soft";
-const path251 = "/soft/";
-const path252 = "/hard";
-const path253 = "/hard/";
-const path254 = "/target";
-const path255 = "/expected";
-const path256 = "/expected/";
-const path257 = "/waitingFor";
-const path258 = "/charset";
-const path259 = "/paths";
-const path260 = "/paths/";
-const path261 = "/every";
-const path262 = "/create";
-const path263 = "/create/mode";
-const path264 = "/create/owner";
-const path265 = "/create/group";
-const path266 = "/runAs";
-const path267 = "/runAs/user";
-const path268 = "/runAs/group";
-const path269 = "/afterwards";
-const path270 = "/afterwards/";
-const path271 = "/characterSet";
-const path272 = "/collation";
-const path273 = "/server/host";
-const path274 = "/server/port";
-const path275 = "/server/optionFile";
-const path276 = "/database";
-const path277 = "/table";
-const path278 = "/privileges";
-const path279 = "/privileges/";
-const path280 = "/socket";
-const path281 = "/replaces";
-const path282 = "/replaces/";
-const path283 = "/only";
-const path284 = "/locale";
-const path285 = "/server/user";
-const path286 = "/server/passwordFile";
-const path287 = "/server/sslMode";
-const path288 = "/server/authority";
-const path289 = "/server/service";
-const path290 = "/privilege";
-const path291 = "/on";
-const path292 = "/role";
-const path293 = "/requirements";
-const path294 = "/python";
-const path295 = "/when";
-const path296 = "/quietWithinMs";
-const path297 = "/restartOn/";
-const path298 = "/reloadOn/";
-const path299 = "/reloadCommand";
-const path300 = "/reloadCommand/";
-const path301 = "/restart";
-const path302 = "/undoFailedRestart";
-const path303 = "/undoFailedRestart/unlessChanged";
-const path304 = "/undoFailedRestart/unlessChanged/";
-const path305 = "/sizeMiB";
-const path306 = "/value";
-const path307 = "/calendar";
-const path308 = "/environmentFile";
-const path309 = "/mutex";
-const path310 = "/mutexWaitMs";
-const path311 = "/zone";
-const path312 = "/dropIn";
-const path313 = "/finding";
-const path314 = "/reason";
-const path315 = "/uid";
-const path316 = "/groups";
-const path317 = "/groups/";
-const path318 = "/home";
-const path319 = "/shell";
-const path320 = "/status";
-const path321 = "/status/";
-const path322 = "/everyMs";
+const path27 = "/siblings";
+const path28 = "/siblings/";
+const path29 = "/packages";
+const path30 = "/packages/declared";
+const path31 = "/packages/declared/";
+const path32 = "/absent";
+const path33 = "/packages/planned";
+const path34 = "/packages/planned/";
+const path35 = "/packages/exact";
+const path36 = "/packages/unknownFrom";
+const path37 = "/exclusive";
+const path38 = "/exclusive/catalogs";
+const path39 = "/exclusive/catalogs/";
+const path40 = "/exclusive/removable";
+const path41 = "/exclusive/removable/";
+const path42 = "/assignment";
+const path43 = "/preparation";
+const path44 = "/preparation/packages";
+const path45 = "/preparation/packages/";
+const path46 = "/preparation/resources";
+const path47 = "/preparation/resources/";
+const path48 = "/preparation/installs";
+const path49 = "/preparation/installs/";
+const path50 = "/packages/";
+const path51 = "/start";
+const path52 = "/checks";
+const path53 = "/checks/mayStop";
+const path54 = "/checks/mayStop/";
+const path55 = "/checks/noUndo";
+const path56 = "/asks";
+const path57 = "/asks/";
+const path58 = "/ask";
+const path59 = "/port";
+const path60 = "/timeoutMs";
+const path61 = "/url";
+const path62 = "/headers";
+const path63 = "/headers/Host";
+const path64 = "/path";
+const path65 = "/as";
+const path66 = "/words";
+const path67 = "/words/";
+const path68 = "/password";
+const path69 = "/argv";
+const path70 = "/argv/";
+const path71 = "/group";
+const path72 = "/reads";
+const path73 = "/ports";
+const path74 = "/ports/";
+const path75 = "/transport";
+const path76 = "/forMs";
+const path77 = "/unit";
+const path78 = "/lines";
+const path79 = "/withinMs";
+const path80 = "/units";
+const path81 = "/units/";
+const path82 = "/command";
+const path83 = "/tty";
+const path84 = "/interactive";
+const path85 = "/interactive/columns";
+const path86 = "/interactive/rows";
+const path87 = "/window";
+const path88 = "/stream";
+const path89 = "/bytes";
+const path90 = "/at";
+const path91 = "/last";
+const path92 = "/size";
+const path93 = "/size/columns";
+const path94 = "/size/rows";
+const path95 = "/worker";
+const path96 = "/of";
+const path97 = "/certificate";
+const path98 = "/admitted";
+const path99 = "/signature";
+const path100 = "/schema";
+const path101 = "/formerly";
+const path102 = "/formerly/";
+const path103 = "/undo";
+const path104 = "/resources";
+const path105 = "/resources/";
+const path106 = "/kind";
+const path107 = "/key";
+const path108 = "/params";
+const path109 = "/remove";
+const path110 = "/parallel";
+const path111 = "/onlyIf";
+const path112 = "/onlyIf/";
+const path113 = "/guardWrites";
+const path114 = "/pack";
+const path115 = "/source";
+const path116 = "/source/file";
+const path117 = "/source/line";
+const path118 = "/source/column";
+const path119 = "/elsewhere";
+const path120 = "/elsewhere/";
+const path121 = "/prepares";
+const path122 = "/secrets";
+const path123 = "/secrets/";
+const path124 = "/uris";
+const path125 = "/uris/";
+const path126 = "/suites";
+const path127 = "/suites/";
+const path128 = "/components";
+const path129 = "/components/";
+const path130 = "/types";
+const path131 = "/types/";
+const path132 = "/architectures";
+const path133 = "/architectures/";
+const path134 = "/keyFile";
+const path135 = "/trusted";
+const path136 = "/sha256";
+const path137 = "/headers/";
+const path138 = "/format";
+const path139 = "/mode";
+const path140 = "/strip";
+const path141 = "/keep";
+const path142 = "/previous";
+const path143 = "/previous/";
+const path144 = "/owner";
+const path145 = "/maxBytes";
+const path146 = "/maxEntries";
+const path147 = "/command/";
+const path148 = "/fact";
+const path149 = "/equals";
+const path150 = "/atLeast";
+const path151 = "/contains";
+const path152 = "/warning";
+const path153 = "/hint";
+const path154 = "/user";
+const path155 = "/options";
+const path156 = "/exclusive/except";
+const path157 = "/exclusive/except/";
+const path158 = "/keyPath";
+const path159 = "/pair";
+const path160 = "/pair/certificate";
+const path161 = "/pair/key";
+const path162 = "/authority";
+const path163 = "/authority/certificate";
+const path164 = "/authority/key";
+const path165 = "/from";
+const path166 = "/names";
+const path167 = "/names/";
+const path168 = "/usages";
+const path169 = "/usages/";
+const path170 = "/keyType";
+const path171 = "/days";
+const path172 = "/renewDays";
+const path173 = "/keyMode";
+const path174 = "/unless";
+const path175 = "/unless/";
+const path176 = "/runOn/";
+const path177 = "/creates";
+const path178 = "/directory";
+const path179 = "/environment";
+const path180 = "/environment/";
+const path181 = "/mayStop";
+const path182 = "/mayStop/";
+const path183 = "/onInterrupted";
+const path184 = "/image";
+const path185 = "/archive";
+const path186 = "/archive/sha256";
+const path187 = "/archive/id";
+const path188 = "/engine";
+const path189 = "/volumes";
+const path190 = "/volumes/";
+const path191 = "/network";
+const path192 = "/options/";
+const path193 = "/after";
+const path194 = "/after/";
+const path195 = "/stopSeconds";
+const path196 = "/schedule";
+const path197 = "/urls";
+const path198 = "/urls/";
+const path199 = "/metalink";
+const path200 = "/mirrorlist";
+const path201 = "/priority";
+const path202 = "/values";
+const path203 = "/values/";
+const path204 = "/ttl";
+const path205 = "/server";
+const path206 = "/except";
+const path207 = "/except/";
+const path208 = "/encoding";
+const path209 = "/seed";
+const path210 = "/keys";
+const path211 = "/keys/";
+const path212 = "/absentKeys";
+const path213 = "/absentKeys/";
+const path214 = "/lines/";
+const path215 = "/line";
+const path216 = "/match";
+const path217 = "/before";
+const path218 = "/blocks";
+const path219 = "/blocks/";
+const path220 = "/marks";
+const path221 = "/comment";
+const path222 = "/validate";
+const path223 = "/validate/";
+const path224 = "/device";
+const path225 = "/label";
+const path226 = "/ingress";
+const path227 = "/ingress/";
+const path228 = "/protocol";
+const path229 = "/peers";
+const path230 = "/peers/";
+const path231 = "/action";
+const path232 = "/egress";
+const path233 = "/egress/";
+const path234 = "/ingressPolicy";
+const path235 = "/publishedPorts";
+const path236 = "/egressPolicy";
+const path237 = "/undoAfterMs";
+const path238 = "/repository";
+const path239 = "/ref";
+const path240 = "/depth";
+const path241 = "/gid";
+const path242 = "/system";
+const path243 = "/apply";
+const path244 = "/apply/";
+const path245 = "/address";
+const path246 = "/address/";
+const path247 = "/aliases";
+const path248 = "/aliases/";
+const path249 = "/enabled";
+const path250 = "/defrag";
+const path251 = "/domain";
+const path252 = "/soft";
+const path253 = "/soft/";
+const path254 = "/hard";
+const path255 = "/hard/";
+const path256 = "/target";
+const path257 = "/expected";
+const path258 = "/expected/";
+const path259 = "/waitingFor";
+const path260 = "/charset";
+const path261 = "/paths";
+const path262 = "/paths/";
+const path263 = "/every";
+const path264 = "/create";
+const path265 = "/create/mode";
+const path266 = "/create/owner";
+const path267 = "/create/group";
+const path268 = "/runAs";
+const path269 = "/runAs/user";
+const path270 = "/runAs/group";
+const path271 = "/afterwards";
+const path272 = "/afterwards/";
+const path273 = "/characterSet";
+const path274 = "/collation";
+const path275 = "/server/host";
+const path276 = "/server/port";
+const path277 = "/server/optionFile";
+const path278 = "/database";
+const path279 = "/table";
+const path280 = "/privileges";
+const path281 = "/privileges/";
+const path282 = "/socket";
+const path283 = "/replaces";
+const path284 = "/replaces/";
+const path285 = "/only";
+const path286 = "/locale";
+const path287 = "/server/user";
+const path288 = "/server/passwordFile";
+const path289 = "/server/sslMode";
+const path290 = "/server/authority";
+const path291 = "/server/service";
+const path292 = "/privilege";
+const path293 = "/on";
+const path294 = "/role";
+const path295 = "/requirements";
+const path296 = "/python";
+const path297 = "/when";
+const path298 = "/quietWithinMs";
+const path299 = "/restartOn/";
+const path300 = "/reloadOn/";
+const path301 = "/reloadCommand";
+const path302 = "/reloadCommand/";
+const path303 = "/restart";
+const path304 = "/undoFailedRestart";
+const path305 = "/undoFailedRestart/unlessChanged";
+const path306 = "/undoFailedRestart/unlessChanged/";
+const path307 = "/sizeMiB";
+const path308 = "/value";
+const path309 = "/calendar";
+const path310 = "/environmentFile";
+const path311 = "/mutex";
+const path312 = "/mutexWaitMs";
+const path313 = "/zone";
+const path314 = "/dropIn";
+const path315 = "/finding";
+const path316 = "/reason";
+const path317 = "/uid";
+const path318 = "/groups";
+const path319 = "/groups/";
+const path320 = "/home";
+const path321 = "/shell";
+const path322 = "/status";
+const path323 = "/status/";
+const path324 = "/everyMs";
 
 export const messageTypes = ["welcome","acknowledge","catalog","plan","apply","cancel","question","command","outputRead","type","resize","hangUp","exchange","gather","outputHeld","certificate","packs","addresses","restart","goAway"];
 export const params = { absent: params_absent, alternatives: params_alternatives, aptRepository: params_aptRepository, artifact: params_artifact, assert: params_assert, authorizedKey: params_authorizedKey, certificate: params_certificate, command: params_command, compose: params_compose, container: params_container, cron: params_cron, directory: params_directory, dnfModule: params_dnfModule, dnfRepository: params_dnfRepository, dnsRecord: params_dnsRecord, exclusive: params_exclusive, file: params_file, filesystem: params_filesystem, firewall: params_firewall, git: params_git, group: params_group, guardedFile: params_guardedFile, hostname: params_hostname, hostsEntry: params_hostsEntry, hugepages: params_hugepages, kernelModule: params_kernelModule, limits: params_limits, link: params_link, liveSettings: params_liveSettings, locale: params_locale, logRotate: params_logRotate, mount: params_mount, mysqlDatabase: params_mysqlDatabase, mysqlGrant: params_mysqlGrant, mysqlUser: params_mysqlUser, package: params_package, packageUpdates: params_packageUpdates, postgresDatabase: params_postgresDatabase, postgresExtension: params_postgresExtension, postgresGrant: params_postgresGrant, postgresUser: params_postgresUser, pythonEnv: params_pythonEnv, reboot: params_reboot, selinuxBoolean: params_selinuxBoolean, selinuxFileContext: params_selinuxFileContext, selinuxPort: params_selinuxPort, service: params_service, sudoers: params_sudoers, swap: params_swap, sysctl: params_sysctl, timer: params_timer, timezone: params_timezone, unit: params_unit, unmanaged: params_unmanaged, user: params_user, wait: params_wait };
