@@ -9,6 +9,7 @@ import type {
   UseName,
 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { isProgramDirectory } from '@rolecall/protocol/host-programs';
 import { resourceId } from '@rolecall/protocol/id-parts';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
@@ -85,8 +86,8 @@ export function withoutRevokedHosts({ database }: Services, request: RecipeReque
 
 /**
  * Marks a drill's resources for removal along with their data, unless they existed before. File systems are exempt,
- * because formatting cannot be undone. So is whatever a real role on the host declares: if that role is removed before
- * the cleanup, the agent can no longer tell whose data it is.
+ * because formatting cannot be undone. Whatever a real role on the host declares keeps its data: if that role is
+ * removed before the cleanup, the agent can no longer tell whose data it is.
  */
 export async function asThrowaway(
   { database, blobs }: Services,
@@ -96,7 +97,10 @@ export async function asThrowaway(
   const neighbours = (await appliedRowsOn(database, host)).filter(({ site }) => !isOfDrill(site));
   const theirs = await flatMapAsync(neighbours, ({ catalog }) => resourcesIn(blobs, catalog));
   const shared = new Set(theirs.map(({ kind, key }) => resourceId(kind, key)));
-  const isExempt = ({ kind, key, remove }: Declared): boolean =>
-    kind === 'filesystem' || remove === 'always' || shared.has(resourceId(kind, key));
-  return resources.map((declared) => (isExempt(declared) ? declared : { ...declared, remove: 'made' }));
+  return resources.map((declared): Declared => {
+    const { remove, ...withoutRemove } = declared;
+    if (shared.has(resourceId(declared.kind, declared.key)))
+      return remove === 'keep' || isProgramDirectory(declared) ? declared : withoutRemove;
+    return declared.kind === 'filesystem' || remove === 'always' ? declared : { ...declared, remove: 'made' };
+  });
 }
