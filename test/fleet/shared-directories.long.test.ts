@@ -22,7 +22,7 @@ const sites = mkdtempSync(join(tmpdir(), 'rolecall-sites-'));
 let fleet: Fleet;
 
 beforeAll(async () => {
-  fleet = await startFleet({ hosts: ['db', 'spare'] });
+  fleet = await startFleet({ hosts: ['db', 'spare', 'alone'] });
 }, LONG_MS);
 afterAll(async () => {
   rmSync(sites, { recursive: true });
@@ -77,12 +77,6 @@ test.each(['made', 'always'])(
     await declare('first', [remove], { remove });
     await declare(other, [remove]);
     await onSpare(`echo kept >${remove}/data`);
-    const refused = await tryToDeclare('first', []);
-    expect(refused.exitCode).not.toBe(0);
-    expect(refused.stdout + refused.stderr).toContain(`apply site "${other}" with --limit spare`);
-    expect(await fleet.cli(['apply', join(sites, `${other}.ts`), '--limit', 'spare', '-y'])).toMatchObject({
-      exitCode: 0,
-    });
     await declare('first', []);
     await declare(other, []);
     expect(await onSpare(`cat ${remove}/data`)).toBe('kept\n');
@@ -98,11 +92,60 @@ test(
     await onSpare('echo kept >three/child/data');
     const refused = await tryToDeclare('first', []);
     expect(refused.exitCode).not.toBe(0);
-    expect(refused.stdout + refused.stderr).toContain('first@spare would delete /srv/three, but second@spare declares');
+    expect(refused.stdout + refused.stderr).toContain(
+      'first@spare would delete /srv/three, but second@spare in site "second"',
+    );
     expect(await onSpare('cat three/child/data')).toBe('kept\n');
     await declare('second', []);
     await declare('first', []);
     await onSpare('test ! -e three');
+  },
+  LONG_MS,
+);
+
+function runPair(host: string, command: string, one: string, two: string, ...options: string[]) {
+  const path = join(sites, 'pair.ts');
+  writeFileSync(
+    path,
+    `import { defineRole, defineSite, directory } from '@rolecall/roles';
+const one = defineRole({ name: 'one', resources: () => [${one}] });
+const two = defineRole({ name: 'two', resources: () => [${two}] });
+export default defineSite({ name: '${host}', hosts: { ${host}: {} }, use: () => { one.on(['${host}'], {}); two.on(['${host}'], {}); } });`,
+  );
+  return fleet.cli([command, path, ...options]);
+}
+
+test(
+  'a directory that two roles drop together is planned, and protected like any other',
+  async () => {
+    const both = "directory('/srv/both', { remove: 'made' })";
+    expect(await runPair('spare', 'apply', both, both, '-y')).toMatchObject({ exitCode: 0 });
+    expect((await runPair('spare', 'plan', '', '')).stdout).toMatch(/- directory \/srv\/both/);
+    await declare('second', ['both/child']);
+    await onSpare('echo kept >both/child/data');
+    const refused = await runPair('spare', 'destroy', both, both, '-y');
+    expect(refused.exitCode).not.toBe(0);
+    expect(refused.stdout + refused.stderr).toContain('would delete /srv/both');
+    expect(await onSpare('cat both/child/data')).toBe('kept\n');
+    await declare('second', []);
+    expect(await runPair('spare', 'destroy', both, both, '-y')).toMatchObject({ exitCode: 0 });
+    await onSpare('test ! -e both');
+  },
+  LONG_MS,
+);
+
+test(
+  "a role that declares an existing directory does not inherit another role's remove setting",
+  async () => {
+    const [forced, plain] = ["directory('/srv/moved', { remove: 'always' })", "directory('/srv/moved')"];
+    const applyPair = async (one: string, two: string, ...options: string[]) =>
+      expect(await runPair('alone', 'apply', one, two, '-y', ...options)).toMatchObject({ exitCode: 0 });
+    await applyPair(forced, '');
+    await out(fleet.host('alone'), 'touch', '/srv/moved/data');
+    await applyPair(forced, plain);
+    await applyPair('', plain, '--tags', 'one');
+    await applyPair('', '');
+    expect(await out(fleet.host('alone'), 'ls', '/srv/moved')).toBe('data\n');
   },
   LONG_MS,
 );

@@ -130,7 +130,15 @@ describe('a resource that another site declares on the same host', () => {
     expect(outcomes((await execute(alike)).events)).toEqual({ 'same@d': 'ok' });
   });
 
-  test('is not removed until an apply with --limit has told the agent about it', async () => {
+  const converged = () => bed.agents.get(d)?.executed.filter((assignment) => assignment.includes('same@d/converge'));
+
+  test('is sent to the agent once, although nothing changes', async () => {
+    const alike = { bundle: await bed.controller.services.blobs.put(await contentOf('identical-file')) };
+    for (const site of [undefined, alike, alike]) await execute(site);
+    expect(converged()).toHaveLength(1);
+  });
+
+  test('is not removed by an agent that does not know about it, and --limit sends it again', async () => {
     const alike = { bundle: await bed.controller.services.blobs.put(await contentOf('identical-file')) };
     for (const site of [undefined, alike]) await execute(site);
     const removal = await bed.controller.plan({ bundle: bed.world.shrunk });
@@ -139,7 +147,7 @@ describe('a resource that another site declares on the same host', () => {
       fault: { code: 'conflict', message: expect.stringContaining('lone@d would remove file /etc/lone, which same@d') },
     });
     await execute({ ...alike, limit: 'd' });
-    expect(bed.agents.get(d)?.executed.filter((assignment) => assignment.includes('same@d/converge'))).toHaveLength(1);
+    expect(converged()).toHaveLength(2);
   });
 });
 

@@ -191,7 +191,7 @@ export class Runs implements HubListener {
     if (stale !== undefined) return log.append(finishedWith(stale));
     const strict = log.state.created?.strict === true;
     const isNoOp = !strict && !hasWork(planned) && (await isFresh(database, planned));
-    const canSkipAgents = isNoOp && !(await hasOutdatedLedgers(database, planned));
+    const canSkipAgents = isNoOp && !(await hasOutdatedLedgers(this.#services, planned));
     return canSkipAgents ? this.#applyNothing(log, planned) : this.#apply(log, planned);
   }
 

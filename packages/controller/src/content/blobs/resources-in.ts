@@ -1,8 +1,18 @@
 import { Catalog, type CatalogResource, type Sha256 } from '@rolecall/protocol';
 import type { BlobGrants } from '../../contract/hub.ts';
 
-/** Returns the resources of a stored catalog, or an empty array if the catalog has been deleted. */
-export async function resourcesIn(blobs: Pick<BlobGrants, 'get'>, hash: Sha256): Promise<readonly CatalogResource[]> {
+/**
+ * Returns the resources of a stored catalog, or an empty array if the catalog has been deleted.
+ * @param mentioning If given, a catalog that contains none of these strings counts as empty, which saves parsing it.
+ */
+export async function resourcesIn(
+  blobs: Pick<BlobGrants, 'get'>,
+  hash: Sha256,
+  mentioning?: readonly string[],
+): Promise<readonly CatalogResource[]> {
   const bytes = await blobs.get(hash);
-  return bytes === undefined ? [] : Catalog.parse(JSON.parse(Buffer.from(bytes).toString('utf8'))).resources;
+  if (bytes === undefined) return [];
+  const text = Buffer.from(bytes).toString('utf8');
+  if (mentioning?.every((string) => !text.includes(JSON.stringify(string).slice(1, -1)))) return [];
+  return Catalog.parse(JSON.parse(text)).resources;
 }

@@ -3,16 +3,21 @@ import { resourceId } from '@rolecall/protocol/id-parts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { Services } from '../../contract/services.ts';
 import { mapWithConcurrency } from '../../plan/index.ts';
+import { isOfDrill } from '../../plan/recipe/drill.ts';
 import { type Applied, appliedRowsOn } from '../../store/applied/applied.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
+import { deletedTrees, isDeletedWith } from './deleted-paths.ts';
+
+/** Catalogs that are read together are also parsed in one event-loop turn. */
+const CONCURRENCY = 64;
 
 type Stores = Pick<Services, 'database' | 'blobs'>;
 type Neighbour = Pick<Applied, 'site' | 'instance' | 'catalog'>;
 
 /**
  * Returns the instances that would remove something that is still declared. The agent misses two such cases: a path
- * inside a removed directory, and a resource of another site whose apply had nothing to change.
+ * inside a deleted directory, and a resource of another site that an earlier release never sent to it.
  */
 export async function refusedRemovals(
   stores: Stores,
@@ -27,6 +32,7 @@ export async function refusedRemovals(
       const fault = await whyNotRemove(stores, run, node);
       return fault === undefined ? [] : [{ instance: node.instance, fault }];
     },
+    CONCURRENCY,
   );
   return refusals.flat();
 }
@@ -35,32 +41,51 @@ const removalsOf = ({ planned }: InstanceState): readonly Change[] =>
   planned?.changes.filter(({ action }) => action === 'remove') ?? [];
 
 async function whyNotRemove(stores: Stores, run: RunState, node: InstanceState): Promise<Fault | undefined> {
+  const site = run.created?.site ?? '';
   const removals = removalsOf(node);
   const ids = new Set(removals.map(({ kind, key }) => resourceId(kind, key)));
-  const directories = removals.filter(({ kind }) => kind === 'directory').map(({ key }) => key);
-  for (const { site, instance, catalog } of await instancesAfter(stores, run, node.host)) {
-    const isForeign = site !== run.created?.site;
-    if (!isForeign && directories.length === 0) continue;
-    for (const { kind, key, source } of await resourcesIn(stores.blobs, catalog)) {
-      if (kind === 'absent' || kind === 'command') continue;
-      if (isForeign && ids.has(resourceId(kind, key))) {
-        return {
-          code: 'conflict',
-          message: `${node.instance} would remove ${kind} ${key}, which ${instance} in site "${site}" still declares`,
-          hint: `apply site "${site}" with --limit ${node.host} first, so that the agent knows to keep it`,
-        };
+  const trees = await treesOf(stores, node);
+  for (const other of await instancesAfter(stores, run, node.host)) {
+    const isForeign = other.site !== site;
+    const sought = isForeign ? [...trees, ...removals.map(({ key }) => key)] : trees;
+    if (sought.length === 0) continue;
+    const owner = isForeign ? `${other.instance} in site "${other.site}"` : other.instance;
+    const conflict = (path: string, problem: string, remedy: string): Fault => {
+      const toRemove = isOfDrill(other.site) ? 'first repeat that drill, which then only cleans up' : remedy;
+      const toKeep = isOfDrill(site)
+        ? `declare it in ${other.instance}`
+        : `apply ${node.instance} once with \`remove: 'keep'\` for it`;
+      return {
+        code: 'conflict',
+        message: `${node.instance} ${problem}`,
+        hint: `${toRemove}. To keep ${path}, ${toKeep}`,
+      };
+    };
+    for (const resource of await resourcesIn(stores.blobs, other.catalog, sought)) {
+      const { kind, key, source } = resource;
+      if (isForeign && kind !== 'absent' && kind !== 'command' && ids.has(resourceId(kind, key))) {
+        const remedy = `apply site "${other.site}" with --limit ${node.host} first, so that the agent knows about it`;
+        return conflict(key, `would remove ${kind} ${key}, which ${owner} still declares`, remedy);
       }
-      const parent = directories.find((directory) => key.startsWith(`${directory}/`));
-      if (parent !== undefined) {
-        return {
-          code: 'conflict',
-          message: `${node.instance} would delete ${parent}, but ${instance} declares ${kind} ${key} at ${showSource(source)}`,
-          hint: `first apply ${instance} without ${key}, or with the directory ${parent} if you want to keep it`,
-        };
-      }
+      const tree = trees.find((path) => isDeletedWith(path, resource));
+      if (tree === undefined) continue;
+      const problem = `would delete ${tree}, but ${owner} declares ${kind} ${key} at ${showSource(source)}`;
+      return conflict(tree, problem, `first apply ${other.instance} without ${kind} ${key}`);
     }
   }
   return undefined;
+}
+
+async function treesOf({ blobs }: Stores, node: InstanceState): Promise<readonly string[]> {
+  const removals = removalsOf(node);
+  // A change does not name an artifact's version.
+  const needsParams = removals.some(({ kind }) => kind === 'artifact');
+  const former = needsParams && node.applied !== null ? await resourcesIn(blobs, node.applied) : [];
+  return removals.flatMap(({ kind, key }) =>
+    deletedTrees(
+      former.find((resource) => resource.kind === kind && resource.key === key) ?? { kind, key, params: {} },
+    ),
+  );
 }
 
 /** Returns the instances that the host will have after the run, across all sites. */
