@@ -50,16 +50,20 @@ async function addStandby(leader: LiveController) {
   return standby;
 }
 
-/** Stores one of each kind of data, and returns a function that checks another controller for it. */
-async function fill(live: LiveController) {
-  const host = await enrolled(live, 'a');
-  await live.call('secrets.set', { name: 'word', value: btoa('xyzzy') });
-  await live.call('authority.change', { step: 'prepare' });
+async function addArtifact(live: LiveController) {
   await live.call('artifacts.begin', { sha256, size: artifact.length, name: 'tool', version: '1' });
   await live.ask('PATCH', `/artifacts/${sha256}`, {
     headers: { authorization: `Bearer ${live.operator}`, 'upload-offset': 0 },
     body: artifact,
   });
+}
+
+/** Stores one of each kind of data, and returns a function that checks another controller for it. */
+async function fill(live: LiveController) {
+  const host = await enrolled(live, 'a');
+  await live.call('secrets.set', { name: 'word', value: btoa('xyzzy') });
+  await live.call('authority.change', { step: 'prepare' });
+  await addArtifact(live);
   const read = (from: LiveController) =>
     Promise.all([
       from.call('authority.show', {}),
@@ -94,7 +98,7 @@ describe('a standby', () => {
     await check(second);
   });
 
-  test('does not serve a blob that was changed in the database', async () => {
+  test('does not serve a blob that was changed in the database, until it is added again', async () => {
     const first = await open();
     await fill(first);
     const second = await addStandby(first);
@@ -105,6 +109,10 @@ describe('a standby', () => {
     );
     await first.stop();
     await expect(buffer(clientOf(second).blob(sha256))).rejects.toMatchObject({ code: 'damaged' });
+    await addArtifact(second);
+    const chunks = await query(database, 'SELECT content FROM blob_chunk WHERE hash = $1 ORDER BY start', sha256);
+    expect(hash('sha256', Buffer.concat(chunks.map(({ content }) => content as Buffer)))).toBe(sha256);
+    expect(hash('sha256', await buffer(clientOf(second).blob(sha256)))).toBe(sha256);
   });
 
   test('replaces the admin token on all controllers if it starts without one', async () => {
