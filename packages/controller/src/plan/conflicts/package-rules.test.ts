@@ -76,3 +76,14 @@ test('an older agent gets no `replaces`, and its plan warns that nothing is chec
   ]);
   expect(olderAgentWarnings(9, [change(0, kind, key)])).toEqual([]);
 });
+
+test("a role may remove a shared package that only another role's plan could remove", async () => {
+  const removing = (name: string) =>
+    withTransaction(
+      { ...change(0, 'package', name), action: 'remove' },
+      { steps: [{ action: 'remove', name, from: '1', to: null }] },
+    );
+  const app = member('app', [removing('app'), removing('shared')]);
+  const base = member('base', [{ ...change(0, 'package', 'shared'), action: 'keep' }]);
+  expect(await packageRulesFor(base, [app, base], packages)).toEqual({ declared, planned: ['remove shared'] });
+});

@@ -14,7 +14,13 @@ import {
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import type { DeclaredPackage, PackageRules } from '@rolecall/protocol/package-rules';
-import { changesPackageSources, isPackageKind, stepId, transactionsOf } from '@rolecall/protocol/package-transaction';
+import {
+  changesPackageSources,
+  isPackageKind,
+  type PackageStep,
+  stepId,
+  transactionsOf,
+} from '@rolecall/protocol/package-transaction';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { Services } from '../../contract/services.ts';
@@ -136,6 +142,20 @@ const mayChangeLists = (change: Change): boolean =>
 const listsChangedBy = (own: InstanceId, onHost: readonly PlannedMember[]): InstanceId | undefined =>
   onHost.find(({ instance, planned }) => instance !== own && planned?.changes.some(mayChangeLists))?.instance;
 
+/**
+ * Returns the removals that other plans on the host list for packages that this one keeps. Whichever role drops a shared
+ * package last removes it, and by then nothing may need it.
+ */
+function sharedRemovals(own: readonly Change[], onHost: readonly PlannedMember[]): readonly PackageStep[] {
+  const kept = new Set(
+    own.filter(({ kind, action }) => isPackageKind(kind) && action === 'keep').map(({ key }) => key),
+  );
+  if (kept.size === 0) return [];
+  return stepsIn(onHost.flatMap(({ planned }) => planned?.changes ?? [])).filter(
+    ({ name, to }) => to === null && kept.has(name),
+  );
+}
+
 /** Returns the rules that hold an instance's apply to the transactions in its plan. */
 export async function packageRulesFor(
   { instance, planned }: PlannedMember,
@@ -149,9 +169,10 @@ export async function packageRulesFor(
   // A warning about held-back updates means that the plan may depend on another role's pins without having a change.
   const involvesPackages =
     unknownFrom !== undefined || [...planned.changes, ...planned.warnings].some(({ kind }) => isPackageKind(kind));
+  const steps = [...stepsIn(planned.changes), ...sharedRemovals(planned.changes, onHost)];
   return {
     declared: involvesPackages ? await packages.besides(instance, onHost) : [],
-    planned: [...new Set(stepsIn(planned.changes).map(stepId))].slice(0, MAX_PLANNED_STEPS),
+    planned: [...new Set(steps.map(stepId))].slice(0, MAX_PLANNED_STEPS),
     ...(unknownFrom !== undefined && { unknownFrom }),
   };
 }
