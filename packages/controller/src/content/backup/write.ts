@@ -35,5 +35,5 @@ export async function* streamBackup(data: string, options: SnapshotOptions): Asy
 
 const damaged = (path: string): ControllerError =>
   new ControllerError('damaged', `${path} is damaged: its content does not match its checksum`, {
-    hint: 'check the disk; if the file is an artifact, delete it and add the artifact again',
+    hint: 'check the disk; if the file is an artifact, add it again',
   });

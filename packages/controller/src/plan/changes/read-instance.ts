@@ -14,7 +14,7 @@ import { UNAPPROVED, unknownRole } from '../scope/withheld.ts';
 import { sealPlannedSecrets } from '../secrets/catalog-secrets.ts';
 import { disturbanceOf, sharedReasons } from './disturbance.ts';
 import { planWithPackages } from './plan-with-packages.ts';
-import { siblingsOf, unplannedRemovalWarnings } from './siblings.ts';
+import { siblingsOf } from './siblings.ts';
 import { stageCatalog } from './stages.ts';
 
 type Planned = RunEventOf<'planned'>;
@@ -42,7 +42,7 @@ export async function readInstance(
     const isUnapproved = services.unapproved?.covers(host) === true;
     const sealed = await sealPlannedSecrets(services, host, { catalog, secrets: target.secrets });
     const applied = await appliedCatalog(services.database, prepared.site.name, instance);
-    const siblings = siblingsOf(prepared, target, applied);
+    const siblings = siblingsOf(prepared, target);
     const wanted = {
       instance,
       catalog,
@@ -68,7 +68,6 @@ export async function readInstance(
         ...restartWarning(target, changes),
         ...sharedFileWarnings(prepared.sharedFiles, partsOfInstance(instance), changes),
         ...olderAgentWarnings(services.hub.revisionOf(host), changes),
-        ...(await unplannedRemovalWarnings(services, host, wanted, changes)),
         ...warnings,
       ]),
     };

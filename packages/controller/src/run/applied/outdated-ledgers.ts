@@ -36,8 +36,10 @@ async function affectsNeighbours({ database, blobs }: Stores, site: string, node
   const neighbours = (await appliedRowsOn(database, node.host)).filter(({ instance }) => instance !== node.instance);
   if (neighbours.some((neighbour) => neighbour.site !== site)) return true;
   if (neighbours.length === 0 || node.applied === node.becomes) return false;
-  const idsIn = async (catalog: Sha256 | null): Promise<readonly string[]> =>
-    (catalog === null ? [] : await resourcesIn(blobs, catalog)).map(({ kind, key }) => resourceId(kind, key));
-  const before = new Set(await idsIn(node.applied));
-  return (await idsIn(node.becomes)).some((id) => !before.has(id));
+  const idsIn = async (catalog: Sha256 | null): Promise<string> =>
+    (catalog === null ? [] : await resourcesIn(blobs, catalog))
+      .map(({ kind, key }) => resourceId(kind, key))
+      .sort()
+      .join('\n');
+  return (await idsIn(node.applied)) !== (await idsIn(node.becomes));
 }

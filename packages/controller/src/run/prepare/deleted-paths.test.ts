@@ -16,6 +16,7 @@ test.each([
   ['artifact /srv/x', 'directory /srv/x/current/uploads', {}, true],
   ['artifact /srv/x', 'directory /srv/x/1.0/uploads', {}, true],
   ['artifact /srv/x', 'directory /srv/x/shared', {}, false],
+  ['artifact /srv/x', 'link /srv/x/current', {}, false],
   ['git /srv/x', 'directory /srv/x', {}, false],
   ['directory /srv/x', 'file /srv/xy', {}, false],
   ['directory /srv/x', 'user shop', {}, false],

@@ -19,6 +19,6 @@ export function isDeletedWith(tree: string, { kind, key, params }: Resource): bo
   const parameter = PATH_PARAMETERS[kind];
   const path = parameter === undefined ? key : params[parameter];
   if (WITHOUT_CONTENT.has(kind) || typeof path !== 'string') return false;
-  // A `directory` around a checkout only sets its owner and mode, and must not prevent its removal.
-  return path.startsWith(`${tree}/`) || (path === tree && kind !== 'directory');
+  // At the tree's own path, a `directory` only sets the owner and mode, and a `link` replaces the tree.
+  return path.startsWith(`${tree}/`) || (path === tree && kind !== 'directory' && kind !== 'link');
 }

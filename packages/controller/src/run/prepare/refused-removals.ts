@@ -1,36 +1,44 @@
-import { type Change, type Fault, type HostName, type InstanceId, showSource } from '@rolecall/protocol';
+import { type Change, type Fault, type InstanceId, showSource } from '@rolecall/protocol';
 import { resourceId } from '@rolecall/protocol/id-parts';
+import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { Services } from '../../contract/services.ts';
 import { mapWithConcurrency } from '../../plan/index.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
-import { type Applied, appliedRowsOn } from '../../store/applied/applied.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
 import { deletedTrees, isDeletedWith } from './deleted-paths.ts';
+import { type HostInstance, hostInstances } from './host-instances.ts';
+import { whyNotRemoveJointly } from './joint-removals.ts';
 
 /** Catalogs that are read together are also parsed in one event-loop turn. */
 const CONCURRENCY = 64;
 
-type Stores = Pick<Services, 'database' | 'blobs'>;
-type Neighbour = Pick<Applied, 'site' | 'instance' | 'catalog'>;
+type Deps = Pick<Services, 'database' | 'blobs' | 'hub'>;
 
-/**
- * Returns the instances that would remove something that is still declared. The agent misses two such cases: a path
- * inside a deleted directory, and a resource of another site that an earlier release never sent to it.
- */
+/** A directory that is deleted with its contents, and the removal that does so. */
+interface Tree {
+  readonly path: string;
+  readonly removal: Change;
+}
+
+/** Returns the instances whose removals could delete something that is still wanted. */
 export async function refusedRemovals(
-  stores: Stores,
+  deps: Deps,
   run: RunState,
   nodes = run.instances.values(),
 ): Promise<readonly { readonly instance: InstanceId; readonly fault: Fault }[]> {
   // A rollback restores snapshots, and never deletes a directory's contents.
   if (run.created?.intent.is === 'undo') return [];
+  const edited = nodes.filter((node) => node.applied !== node.becomes || removalsOf(node).length > 0);
   const refusals = await mapWithConcurrency(
-    nodes.filter((node) => removalsOf(node).length > 0),
-    async (node) => {
-      const fault = await whyNotRemove(stores, run, node);
-      return fault === undefined ? [] : [{ instance: node.instance, fault }];
+    [...Map.groupBy(edited, ({ host }) => host)],
+    async ([host, onHost]) => {
+      const joint = await whyNotRemoveJointly(deps, run, host);
+      return flatMapAsync(onHost, async (node) => {
+        const fault = joint ?? (await whyNotRemove(deps, run, node));
+        return fault === undefined ? [] : [{ instance: node.instance, fault }];
+      });
     },
     CONCURRENCY,
   );
@@ -40,62 +48,54 @@ export async function refusedRemovals(
 const removalsOf = ({ planned }: InstanceState): readonly Change[] =>
   planned?.changes.filter(({ action }) => action === 'remove') ?? [];
 
-async function whyNotRemove(stores: Stores, run: RunState, node: InstanceState): Promise<Fault | undefined> {
-  const site = run.created?.site ?? '';
+/**
+ * Finds the declarations that an agent misses: a path inside a deleted directory, and a resource of another site that
+ * an earlier release never sent to it.
+ */
+async function whyNotRemove(deps: Deps, run: RunState, node: InstanceState): Promise<Fault | undefined> {
   const removals = removalsOf(node);
-  const ids = new Set(removals.map(({ kind, key }) => resourceId(kind, key)));
-  const trees = await treesOf(stores, node);
-  for (const other of await instancesAfter(stores, run, node.host)) {
+  if (removals.length === 0) return undefined;
+  const site = run.created?.site ?? '';
+  const { before, after } = await hostInstances(deps.database, run, node.host);
+  const byId = new Map(removals.map((removal) => [resourceId(removal.kind, removal.key), removal]));
+  const trees = await treesOf(deps, node, before);
+  for (const other of after) {
     const isForeign = other.site !== site;
-    const sought = isForeign ? [...trees, ...removals.map(({ key }) => key)] : trees;
+    const sought = [...trees.map(({ path }) => path), ...(isForeign ? removals.map(({ key }) => key) : [])];
     if (sought.length === 0) continue;
     const owner = isForeign ? `${other.instance} in site "${other.site}"` : other.instance;
-    const conflict = (path: string, problem: string, remedy: string): Fault => {
+    const conflict = ({ kind, key }: Change, problem: string, remedy: string): Fault => {
       const toRemove = isOfDrill(other.site) ? 'first repeat that drill, which then only cleans up' : remedy;
       const toKeep = isOfDrill(site)
         ? `declare it in ${other.instance}`
         : `apply ${node.instance} once with \`remove: 'keep'\` for it`;
-      return {
-        code: 'conflict',
-        message: `${node.instance} ${problem}`,
-        hint: `${toRemove}. To keep ${path}, ${toKeep}`,
-      };
+      const hint = `${toRemove}. To keep ${kind} ${key}, ${toKeep}`;
+      return { code: 'conflict', message: `${node.instance} ${problem}`, hint };
     };
-    for (const resource of await resourcesIn(stores.blobs, other.catalog, sought)) {
+    for (const resource of await resourcesIn(deps.blobs, other.catalog, sought)) {
       const { kind, key, source } = resource;
-      if (isForeign && kind !== 'absent' && kind !== 'command' && ids.has(resourceId(kind, key))) {
+      const same = isForeign && kind !== 'absent' && kind !== 'command' ? byId.get(resourceId(kind, key)) : undefined;
+      if (same !== undefined) {
         const remedy = `apply site "${other.site}" with --limit ${node.host} first, so that the agent knows about it`;
-        return conflict(key, `would remove ${kind} ${key}, which ${owner} still declares`, remedy);
+        return conflict(same, `would remove ${kind} ${key}, which ${owner} still declares`, remedy);
       }
-      const tree = trees.find((path) => isDeletedWith(path, resource));
+      const tree = trees.find(({ path }) => isDeletedWith(path, resource));
       if (tree === undefined) continue;
-      const problem = `would delete ${tree}, but ${owner} declares ${kind} ${key} at ${showSource(source)}`;
-      return conflict(tree, problem, `first apply ${other.instance} without ${kind} ${key}`);
+      const problem = `would delete ${tree.path}, but ${owner} declares ${kind} ${key} at ${showSource(source)}`;
+      return conflict(tree.removal, problem, `first apply ${other.instance} without ${kind} ${key}`);
     }
   }
   return undefined;
 }
 
-async function treesOf({ blobs }: Stores, node: InstanceState): Promise<readonly string[]> {
+async function treesOf({ blobs }: Deps, node: InstanceState, before: readonly HostInstance[]): Promise<Tree[]> {
   const removals = removalsOf(node);
   // A change does not name an artifact's version.
-  const needsParams = removals.some(({ kind }) => kind === 'artifact');
-  const former = needsParams && node.applied !== null ? await resourcesIn(blobs, node.applied) : [];
-  return removals.flatMap(({ kind, key }) =>
-    deletedTrees(
-      former.find((resource) => resource.kind === kind && resource.key === key) ?? { kind, key, params: {} },
-    ),
-  );
-}
-
-/** Returns the instances that the host will have after the run, across all sites. */
-async function instancesAfter({ database }: Stores, run: RunState, host: HostName): Promise<Iterable<Neighbour>> {
-  const site = run.created?.site ?? '';
-  const all = new Map<InstanceId, Neighbour>((await appliedRowsOn(database, host)).map((row) => [row.instance, row]));
-  const nodes = run.instances.onHost(host).filter(({ job }) => job === null);
-  for (const { instance, becomes } of nodes)
-    if (becomes !== null) all.set(instance, { site, instance, catalog: becomes });
-  for (const { instance, formerly, gone } of nodes)
-    for (const name of gone ? [instance, ...formerly] : formerly) all.delete(name);
-  return all.values();
+  const artifacts = removals.filter(({ kind }) => kind === 'artifact').map(({ key }) => key);
+  const own = before.filter(({ instance }) => instance === node.instance || node.formerly.includes(instance));
+  const former = artifacts.length === 0 ? [] : await flatMapAsync(own, ({ catalog }) => resourcesIn(blobs, catalog));
+  return removals.flatMap((removal) => {
+    const params = former.find(({ kind, key }) => kind === removal.kind && key === removal.key)?.params ?? {};
+    return deletedTrees({ ...removal, params }).map((path) => ({ path, removal }));
+  });
 }

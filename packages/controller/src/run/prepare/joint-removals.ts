@@ -1,0 +1,103 @@
+// Whichever role drops a shared resource last removes it, with that role's `remove` setting.
+import {
+  type CatalogResource,
+  type Fault,
+  type HostName,
+  type InstanceId,
+  REVISION_OF_SIBLINGS,
+  type RunEventOf,
+} from '@rolecall/protocol';
+import { foldNames } from '@rolecall/protocol/fold-names';
+import { isProgramDirectory } from '@rolecall/protocol/host-programs';
+import { resourceId } from '@rolecall/protocol/id-parts';
+import { type KnownKind, kinds } from '@rolecall/resources';
+import { flatMapAsync } from '../../async-arrays.ts';
+import { resourcesIn } from '../../content/blobs/resources-in.ts';
+import type { Services } from '../../contract/services.ts';
+import { mapWithConcurrency } from '../../plan/index.ts';
+import type { RunState } from '../state/state.ts';
+import { hostInstances } from './host-instances.ts';
+
+type Deps = Pick<Services, 'database' | 'blobs' | 'hub'>;
+type Declaration = CatalogResource & { readonly by: InstanceId };
+
+/** Catalogs that are read together are also parsed in one event-loop turn. */
+const CONCURRENCY = 64;
+const LEAVES_NOTHING = /^(absent|assert|command|exclusive|liveSettings|packageUpdates|reboot|unmanaged|wait)$/;
+const UPGRADE = 'controller hosts upgrade';
+
+const idOf = ({ kind, key }: Pick<CatalogResource, 'kind' | 'key'>): string => resourceId(kind, key);
+const deletesData = ({ remove }: Declaration): boolean => remove === 'always' || remove === 'made';
+
+const hasOlderAgent = ({ hub }: Deps, host: HostName): boolean =>
+  (hub.revisionOf(host) ?? REVISION_OF_SIBLINGS) < REVISION_OF_SIBLINGS;
+
+/** Returns the former declarations of each resource that several instances drop, and that none declares afterwards. */
+async function jointDrops({ database, blobs }: Deps, run: RunState, host: HostName): Promise<readonly Declaration[][]> {
+  const edited = run.instances.onHost(host).filter(({ job, applied, becomes }) => job === null && applied !== becomes);
+  if (edited.length < 2 || run.created?.intent.is === 'undo') return [];
+  const { before, after } = await hostInstances(database, run, host);
+  const former = await flatMapAsync(
+    before.filter(({ catalog }) => after.every((other) => other.catalog !== catalog)),
+    async ({ instance, catalog }) =>
+      (await resourcesIn(blobs, catalog)).map((resource) => ({ ...resource, by: instance })),
+  );
+  const shared = [...Map.groupBy(former, idOf)].filter(([, all]) => all.length > 1 && !all.some(isProgramDirectory));
+  if (shared.length === 0) return [];
+  const declared = new Set((await flatMapAsync(after, ({ catalog }) => resourcesIn(blobs, catalog))).map(idOf));
+  return shared.flatMap(([id, all]) =>
+    declared.has(id) ? [] : [all.filter(({ kind }) => !LEAVES_NOTHING.test(kind))],
+  );
+}
+
+/** Whether one plan on the host removes what another keeps. */
+function plansDisagree(run: RunState, host: HostName): boolean {
+  const changes = run.instances.onHost(host).flatMap(({ planned }) => planned?.changes ?? []);
+  const kept = new Set(changes.filter(({ action }) => action === 'keep').map(idOf));
+  return kept.size > 0 && changes.some((change) => change.action === 'remove' && kept.has(idOf(change)));
+}
+
+/** Refuses to delete shared data if the plan cannot list that, or if it depends on which role runs last. */
+export async function whyNotRemoveJointly(deps: Deps, run: RunState, host: HostName): Promise<Fault | undefined> {
+  const isOlder = hasOlderAgent(deps, host);
+  if (!isOlder && !plansDisagree(run, host)) return undefined;
+  for (const all of await jointDrops(deps, run, host)) {
+    const [forced, other] = [all.find(deletesData), all.find((declaration) => !deletesData(declaration))];
+    if (forced === undefined) continue;
+    const problem = `${forced.by} would delete ${forced.kind} ${forced.key} with its data`;
+    const inTurn = 'drop it from one role per apply';
+    if (other !== undefined)
+      return {
+        code: 'conflict',
+        message: `${problem}, but ${other.by} would keep it`,
+        hint: `${inTurn}; the last role's \`remove\` setting decides`,
+      };
+    if (isOlder)
+      return {
+        code: 'older_agent',
+        message: `${problem}, but the agent on ${host} is too old to plan that for a shared resource`,
+        hint: `${inTurn}, or run: ${UPGRADE}`,
+      };
+  }
+  return undefined;
+}
+
+const isRemovedByDefault = ({ kind, remove }: Declaration): boolean =>
+  remove !== 'keep' && kinds[kind as string as KnownKind]?.holdsData !== true;
+
+/** Warns about the other joint removals that an older agent leaves out of its plan. */
+export async function jointRemovalNotes(deps: Deps, run: RunState): Promise<readonly RunEventOf<'noted'>[]> {
+  const hosts = [...new Set(run.instances.values().map(({ host }) => host))].filter((host) =>
+    hasOlderAgent(deps, host),
+  );
+  const unlistedOn = async (host: HostName) =>
+    (await jointDrops(deps, run, host)).flatMap((all) => all.find(isRemovedByDefault) ?? []).slice(0, 1);
+  const found = await mapWithConcurrency(hosts, unlistedOn, CONCURRENCY);
+  const [example] = found.flat();
+  if (example === undefined) return [];
+  const names = foldNames(hosts.filter((_, index) => found[index]?.length)).slice(0, 200);
+  const note =
+    `warning: the agents on ${names} are too old to list the removal of resources that several roles drop together, ` +
+    `such as ${example.kind} ${example.key.slice(0, 200)}. To see them, run: ${UPGRADE}`;
+  return [{ event: 'noted', about: example.by, note }];
+}
