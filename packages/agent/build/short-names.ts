@@ -28,3 +28,6 @@ export const withShortLabels = (bundle: string): string =>
 /** The whole bundle is strict, but esbuild repeats the directive in each module's initializer. */
 export const withoutRepeatedDirectives = (bundle: string): string =>
   bundle.replaceAll(/(__(?:esm|commonJS)\(\{"[^"]+"\([\w,]*\)\{)"use strict";/g, '$1');
+
+/** esbuild gives each module its own variable for a built-in, such as `import_node_fs12`. No stack trace shows them. */
+export const withShortImports = (bundle: string): string => bundle.replaceAll(/\bimport_(?=node_\w)/g, '');
