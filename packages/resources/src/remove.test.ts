@@ -297,6 +297,21 @@ describe('recursive removal with remove: always', () => {
   });
 
   test.each([
+    ['/srv/x', true],
+    ['/srv/x/volume', true],
+    ['/srv/xy', false],
+    ['/mnt/x', false],
+  ])('with a bind mount at %s, refuses: %s', async (point, isRefused) => {
+    const host = new FakeHost({
+      files: { '/srv/x/data': 'gone', '/proc/1/mountinfo': `30 1 8:1 /volume ${point} rw - ext4 /dev/sda1 rw\n` },
+      commands: [{ argv: ['realpath', '--', '/srv'], stdout: '/srv\n' }, { argv: ['rm', '…'] }],
+    });
+    const removal = providers.directory.remove(host, { path: '/srv/x' }, { always: true });
+    expect(await removal.catch(({ code }) => code)).toBe(isRefused ? 'mounted' : undefined);
+    expect(host.commands.some(({ argv }) => argv[0] === 'rm')).toBe(!isRefused);
+  });
+
+  test.each([
     { owner: 'app', mode: '0755' },
     { owner: 'root', mode: '0775' },
     { type: 'link' as const, target: '/mnt/m/srv' },

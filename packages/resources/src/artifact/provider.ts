@@ -6,6 +6,7 @@ import { runChecked } from '../host/checked.ts';
 import { requireRootOwnedPath } from '../host/own-path.ts';
 import { readEach } from '../host/read-each.ts';
 import { insteadOf, needFolder } from '../host/regular-file.ts';
+import { refuseMountsIn } from '../host/remove-tree.ts';
 import { reasonToKeep } from './added-files.ts';
 import { changedFilesWarning } from './changed-files.ts';
 import { formatOf } from './format.ts';
@@ -167,6 +168,7 @@ function unpackingOf(params: ArtifactParams): Unpacking {
 async function removeVersion(host: Host, path: string, name: string): Promise<void> {
   const folder = `${path}/${name}`;
   await requireRootOwnedPath(host, folder);
+  await refuseMountsIn(host, folder);
   const content = (await host.list(folder)).filter((entry) => entry !== ARTIFACT_RECORD);
   const argv = ['find', folder, '-mindepth', '1', '-maxdepth', '1', '!', '-name', ARTIFACT_RECORD];
   if (content.length > 0)
