@@ -1,4 +1,6 @@
-import type { InstanceHistory } from '../../state/ledger/instance-history.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { resourceId } from '@rolecall/protocol/id-parts';
+import type { InstanceHistory, OtherDeclaration } from '../../state/ledger/instance-history.ts';
 import { type BoundResource, idOf } from '../engine/bound.ts';
 import { bindWithoutSecrets, blankedParams, type LeftoverContext } from '../leftovers/bind-without-secrets.ts';
 import { ownsParts } from '../leftovers/release-parts.ts';
@@ -12,11 +14,13 @@ import { isUndoable, restoreProvider } from './restore-provider.ts';
 /**
  * Binds the resources that restore a run's snapshots, in reverse write order. Services that ran follow. New
  * accounts go last, because a user cannot be removed while a service still runs as that user.
+ * @param isOutsideRun Selects the instances that the rollback leaves alone, and whose resources must therefore stay.
  */
 export async function bindUndo(
   stored: readonly SnapshotRecord[],
   past: InstanceHistory,
   context: LeftoverContext,
+  isOutsideRun: (instance: string) => boolean = () => false,
 ): Promise<readonly BoundResource[]> {
   const records = mergeSteps(stored);
   const isLast = (record: SnapshotRecord): boolean =>
@@ -28,7 +32,11 @@ export async function bindUndo(
   ];
   const keepingData = dataKeeper(records);
   const bounds: BoundResource[] = [];
-  for (const record of order) bounds.push(keepingData(record, await bindOne(record, bounds.length, past, context)));
+  const idIn = ({ resource: { kind, key } }: SnapshotRecord): string => resourceId(kind, key);
+  // A service that was running must still be restarted with its restored files.
+  const outside = await past.declaredByOthers(new Set(records.filter((it) => !isLast(it)).map(idIn)), isOutsideRun);
+  for (const record of order)
+    bounds.push(keepingData(record, await bindOne(record, bounds.length, past, context, outside.get(idIn(record)))));
   return bounds;
 }
 
@@ -37,6 +45,7 @@ async function bindOne(
   index: number,
   past: InstanceHistory,
   context: LeftoverContext,
+  other: OtherDeclaration | undefined,
 ): Promise<BoundResource> {
   const { resource, place, prior, there, made, steps, unsaved } = record;
   const provider = providerOf(resource, context.by);
@@ -52,6 +61,11 @@ async function bindOne(
   }
   const reason = provider.keptByUndo?.(prior);
   if (reason !== undefined) return kept(reason);
+  if (other !== undefined && !ownsParts(resource, provider)) {
+    // If it declares something else, it may still have the version that is being restored.
+    const isAlike = provider.restoresLast !== undefined || isDeepStrictEqual(other.resource.params, resource.params);
+    if (!there || isAlike) return kept(`${other.instance} also declares it`);
+  }
   const bound = bindWithoutSecrets(resource, index, provider, context);
   const others = ownsParts(resource, provider) ? await past.othersOf(idOf(bound)) : [];
   const beside = others.length === 0 && prior.released === undefined ? undefined : provider.shared?.priorBeside;

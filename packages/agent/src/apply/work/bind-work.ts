@@ -64,10 +64,9 @@ export async function bindWork(
       hasChanged(catalog.undo, catalog.instance, parts),
     );
     await parts.binding.packs?.loadAdmitted(records.map(({ resource }) => resource));
-    return {
-      resources: await withExclusiveScope(await bindUndo(await withLostExtras(records), past, blank), task, parts),
-      hide: blank.hide,
-    };
+    const inRun = instancesIn(catalog.undo, parts);
+    const restorers = await bindUndo(await withLostExtras(records), past, blank, (other) => !inRun.has(other));
+    return { resources: await withExclusiveScope(restorers, task, parts), hide: blank.hide };
   }
   const former = catalogReader(catalog.instance, parts);
   const partsPast = { past, ledger: parts.journal.state.ledger };
@@ -121,3 +120,10 @@ function hasChanged(run: RunId, instance: InstanceId, { journal }: WorkDeps): bo
     );
   });
 }
+
+const instancesIn = (run: RunId, { journal }: WorkDeps): ReadonlySet<string> =>
+  new Set(
+    journal.state.finished
+      .map(({ body }) => partsOfAssignment(body.assignment))
+      .flatMap((id) => (id.run === run ? [id.instance] : [])),
+  );

@@ -43,6 +43,11 @@ export interface Sibling {
   readonly catalog: Sha256;
 }
 
+export interface OtherDeclaration {
+  readonly instance: string;
+  readonly resource: CatalogResource;
+}
+
 const idOf = ({ kind, key }: CatalogResource): string => resourceId(kind, key);
 
 /** The ledger's history for a catalog's instance and the host's other instances. Computed lazily and cached. */
@@ -118,6 +123,19 @@ export class InstanceHistory {
   /** Returns other instances' declarations of a shared resource. */
   async othersOf(id: string): Promise<readonly CatalogResource[]> {
     return (await this.#otherEntries()).inParts.get(id) ?? [];
+  }
+
+  /** Returns how the other instances that match `isChosen` declare these resources, by ID. */
+  async declaredByOthers(
+    ids: ReadonlySet<string>,
+    isChosen: (instance: string) => boolean,
+  ): Promise<ReadonlyMap<string, OtherDeclaration>> {
+    const found = new Map<string, OtherDeclaration>();
+    for (const instance of this.#otherNames.filter(isChosen))
+      for (const catalog of this.#ledger.instances[instance]?.catalogs ?? [])
+        for (const resource of await this.#fromCatalog(catalog, (one) => (ids.has(idOf(one)) ? one : undefined)))
+          found.set(idOf(resource), { instance, resource });
+    return found;
   }
 
   /** True if only this catalog has been written for the instance. */

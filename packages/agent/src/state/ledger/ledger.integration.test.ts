@@ -29,12 +29,13 @@ afterEach(() => site.end());
 
 type CatalogOptions = Partial<Pick<Catalog, 'instance' | 'formerly' | 'undo' | 'elsewhere' | 'prepares'>> & {
   readonly stage?: string;
+  readonly run?: RunId;
   readonly siblings?: ToAgentOf<'plan'>['siblings'];
 };
 
 /** Applies a catalog in a new run, and returns the result and the resource reports. */
-async function apply(resources: readonly CatalogResource[], { stage = 'converge', ...of }: CatalogOptions = {}) {
-  const run = `r-${String(++runs).padStart(4, '0')}` as RunId;
+async function apply(resources: readonly CatalogResource[], options: CatalogOptions = {}) {
+  const { stage = 'converge', run = `r-${String(++runs).padStart(4, '0')}` as RunId, ...of } = options;
   const { instance = 'redis@db-1' as InstanceId } = of;
   const assignment = `${run}/${instance}/${stage}/1` as AssignmentId;
   const before = site.controller.reports.length;
@@ -335,6 +336,27 @@ describe('undoing a run', () => {
       ['old', 'off'],
       ['d', 'on'],
     ]);
+  });
+
+  test('keeps what a role outside that run has declared since', async () => {
+    const { run } = await apply([setting('own'), setting('shared')]);
+    await apply([setting('shared')], { instance: 'other@db-1' as InstanceId });
+    const { said } = await apply([], { undo: run });
+    expect(said).toEqual(['ok keep shared (other@db-1 also declares it)', 'changed restore own']);
+    expect([...site.memory.settings.keys()]).toEqual(['shared']);
+  });
+
+  test('restores a resource that a role outside that run declares in its earlier form', async () => {
+    await apply([setting('shared')], { instance: 'other@db-1' as InstanceId });
+    const { run } = await apply([resource('setting', 'shared', { value: 'new' })]);
+    await apply([], { undo: run });
+    expect([...site.memory.settings]).toEqual([['shared', 'on']]);
+  });
+
+  test('removes a resource that two roles got in that run', async () => {
+    const { run } = await apply([setting('shared')]);
+    await apply([setting('shared')], { instance: 'other@db-1' as InstanceId, run });
+    expect((await apply([], { undo: run })).said).toEqual(['changed restore shared']);
   });
 
   test('can itself be undone', async () => {
