@@ -8,10 +8,13 @@ import type { Style } from './style.ts';
 const LINE_WIDTH = 100;
 const MAX_BLOCKS = 20;
 
-function unplannedSteps({ planned, done }: InstanceView): readonly PackageStep[] {
+/** A package that several roles drop may be removed by another role than the one whose plan lists it. */
+function unplannedSteps({ planned, done }: InstanceView, onHost: readonly InstanceView[]): readonly PackageStep[] {
   const steps = done.flatMap(({ change }) => transactionsOf(change)).flatMap((transaction) => transaction.steps);
   if (steps.length === 0) return [];
-  const shown = new Set((planned?.changes ?? []).flatMap(transactionsOf).flatMap((it) => it.steps.map(stepId)));
+  const removals = onHost.flatMap((view) => view.planned?.changes ?? []).filter(({ action }) => action === 'remove');
+  const changes = [...(planned?.changes ?? []), ...removals];
+  const shown = new Set(changes.flatMap(transactionsOf).flatMap((it) => it.steps.map(stepId)));
   return steps.filter((step) => !shown.has(stepId(step)));
 }
 
@@ -22,8 +25,11 @@ const stepLines = (steps: readonly PackageStep[]): readonly string[] =>
 
 /** Lists the package changes that a run made although its plan showed other versions, or could not predict them. */
 export function unplannedPackageLines(run: RunView, style: Style): readonly string[] {
+  const byHost = Map.groupBy(run.instances.values(), ({ host }) => host);
+  const textOf = (view: InstanceView): string =>
+    stepLines(unplannedSteps(view, byHost.get(view.host) ?? [])).join('\n');
   const instances = [...run.instances.values()]
-    .map((view) => ({ title: titleOf(view.instance), text: stepLines(unplannedSteps(view)).join('\n') }))
+    .map((view) => ({ title: titleOf(view.instance), text: textOf(view) }))
     .filter(({ text }) => text !== '');
   const blocks = [...Map.groupBy(instances, ({ text }) => text)].map(([text, group]) => {
     const titles = foldNames(group.map(({ title }) => title));
