@@ -33,7 +33,7 @@ function applyRole(name: string, host: string, parts: string) {
   const path = join(sites, `${name}.ts`);
   writeFileSync(
     path,
-    `import { defineRole, defineSite, directory, service, unit } from '@rolecall/roles';
+    `import { defineRole, defineSite, directory, file, service, unit } from '@rolecall/roles';
 const role = defineRole({ name: '${name}', ${parts} });
 export default defineSite({ name: '${name}', hosts: { ${host}: {} }, use: () => void role.on(['${host}'], {}) });`,
   );
@@ -99,6 +99,39 @@ test(
     await declare('second', []);
     await declare('first', []);
     await onSpare('test ! -e three');
+  },
+  LONG_MS,
+);
+
+test(
+  'a directory is not deleted while something is mounted in it',
+  async () => {
+    await onSpare('mkdir real volume; ln -s real alias; touch volume/data');
+    await declare('first', ['alias/mounts'], { remove: 'made' });
+    await onSpare('mkdir real/mounts/in; mount --bind volume real/mounts/in');
+    const refused = await tryToDeclare('first', []);
+    expect(refused.exitCode).not.toBe(0);
+    expect(refused.stdout + refused.stderr).toContain('/srv/real/mounts/in is a mount point');
+    await onSpare('umount real/mounts/in');
+    await declare('first', []);
+    expect(await onSpare('ls real volume')).toBe('real:\n\nvolume:\ndata\n');
+  },
+  LONG_MS,
+);
+
+test(
+  'a rollback leaves a file and a service that another site has declared since',
+  async () => {
+    const shared = `resources: () => [
+      file('/srv/shared.conf', { content: 'x' }),
+      unit('shared.service', { content: '[Service]\\nExecStart=sleep infinity\\n' }),
+      service('shared', { running: true }),
+    ]`;
+    expect(await applyRole('early', 'spare', shared)).toMatchObject({ exitCode: 0 });
+    const { id } = JSON.parse((await fleet.cli(['runs', '--json'])).stdout).runs[0];
+    expect(await applyRole('late', 'spare', shared)).toMatchObject({ exitCode: 0 });
+    expect((await fleet.cli(['rollback', id, '-y'])).stdout).toContain('late@spare also declares it');
+    expect(await onSpare('cat shared.conf; systemctl is-active shared')).toBe('xactive\n');
   },
   LONG_MS,
 );

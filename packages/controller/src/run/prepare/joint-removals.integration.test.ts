@@ -4,6 +4,7 @@ import { commit } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
 import { openSqlite } from '../../store/sqlite/engine.ts';
 import { jointRemovalNotes } from './joint-removals.ts';
+import { keptContentNotes } from './kept-contents.ts';
 import { refusedRemovals } from './refused-removals.ts';
 
 const OLDER = REVISION_OF_SIBLINGS - 1;
@@ -18,7 +19,7 @@ beforeEach(async () => {
 afterEach(() => database.close());
 
 /** A role with its applied resources. It is removed in the run if its plan's `action` is given. */
-type Role = { readonly applied: readonly { kind: string; key: string }[]; readonly action?: string };
+type Role = { readonly applied: readonly { kind: string; key: string; action?: string }[]; readonly action?: string };
 
 async function check(revision: number, ...roles: readonly Role[]) {
   const catalogs = new Map<string, Buffer>();
@@ -26,9 +27,12 @@ async function check(revision: number, ...roles: readonly Role[]) {
   for (const [index, { applied, action }] of roles.entries()) {
     const [instance, catalog] = [`r${index}@h`, String(index).repeat(64)];
     const content = { schema: 'rolecall/catalog/1', instance, formerly: [], undo: null, secrets: [] };
-    catalogs.set(catalog, Buffer.from(JSON.stringify({ ...content, resources: applied })));
+    catalogs.set(
+      catalog,
+      Buffer.from(JSON.stringify({ ...content, resources: applied.map(({ action: _, ...resource }) => resource) })),
+    );
     await commit(database, noteApplied({ site: 's', instance, catalog, after: [], run: 'r' } as never));
-    const planned = { changes: action === 'nothing' ? [] : applied.map(({ kind, key }) => ({ kind, key, action })) };
+    const planned = { changes: action === 'nothing' ? [] : applied.map((resource) => ({ action, ...resource })) };
     const removed = { host: 'h', job: null, formerly: [], gone: true, becomes: null };
     if (action !== undefined) nodes.push({ ...removed, instance, applied: catalog, planned });
   }
@@ -42,7 +46,7 @@ async function check(revision: number, ...roles: readonly Role[]) {
     instances: { values: () => nodes, onHost: () => nodes },
   };
   const [refusal] = await refusedRemovals(deps as never, run as never);
-  const notes = await jointRemovalNotes(deps as never, run as never);
+  const notes = [...(await jointRemovalNotes(deps as never, run as never)), ...keptContentNotes(run as never)];
   return { refusal: refusal?.fault.message, notes: notes.map(({ note }) => note) };
 }
 
@@ -53,14 +57,40 @@ test('allows roles to delete their shared data together', async () => {
   expect(await check(REVISION_OF_SIBLINGS, role, role)).toEqual(ALLOWED);
 });
 
-test('refuses if one role would delete data that the other keeps', async () => {
+test.each([
+  ['always', undefined],
+  ['always', 'made'],
+  [undefined, 'keep'],
+])('refuses if a role with remove: %s removes what one with %s keeps', async (removing, keeping) => {
   const roles = [
-    { applied: [data('always')], action: 'remove' },
-    { applied: [data()], action: 'keep' },
+    { applied: [data(removing)], action: 'remove' },
+    { applied: [data(keeping)], action: 'keep' },
   ];
   expect((await check(REVISION_OF_SIBLINGS, ...roles)).refusal).toBe(
-    'r0@h would delete directory /srv/x with its data, but r1@h would keep it',
+    'r0@h and r1@h both drop directory /srv/x, but their `remove` settings differ',
   );
+});
+
+describe('a kept resource inside a deleted directory', () => {
+  const child = (remove?: string) => ({ ...data(remove), key: '/srv/x/db', action: 'keep' });
+  const parent = (...others: Role['applied']) => ({ applied: [data('always'), ...others], action: 'remove' });
+
+  test('is refused if it belongs to another role', async () => {
+    const { refusal } = await check(REVISION_OF_SIBLINGS, parent(), { applied: [child()], action: 'keep' });
+    expect(refusal).toBe('r0@h would delete /srv/x, including directory /srv/x/db, which r1@h keeps');
+  });
+
+  test("is refused if it has remove: 'keep'", async () => {
+    expect((await check(REVISION_OF_SIBLINGS, parent(child('keep')))).refusal).toContain(
+      'including directory /srv/x/db',
+    );
+  });
+
+  test('otherwise gets a warning', async () => {
+    expect(await check(REVISION_OF_SIBLINGS, parent(child()))).toEqual({
+      notes: ['warning: directory /srv/x/db is listed as kept, but is deleted with /srv/x'],
+    });
+  });
 });
 
 describe('with an older agent', () => {

@@ -50,33 +50,34 @@ async function jointDrops({ database, blobs }: Deps, run: RunState, host: HostNa
   );
 }
 
-/** Whether one plan on the host removes what another keeps. */
-function plansDisagree(run: RunState, host: HostName): boolean {
+/** Returns the IDs that one plan on the host removes and another keeps. */
+function disputedOn(run: RunState, host: HostName): ReadonlySet<string> {
   const changes = run.instances.onHost(host).flatMap(({ planned }) => planned?.changes ?? []);
   const kept = new Set(changes.filter(({ action }) => action === 'keep').map(idOf));
-  return kept.size > 0 && changes.some((change) => change.action === 'remove' && kept.has(idOf(change)));
+  return new Set(changes.filter((change) => change.action === 'remove' && kept.has(idOf(change))).map(idOf));
 }
 
-/** Refuses to delete shared data if the plan cannot list that, or if it depends on which role runs last. */
+/** Refuses a joint removal that depends on which role runs last, or that deletes data without the plan listing it. */
 export async function whyNotRemoveJointly(deps: Deps, run: RunState, host: HostName): Promise<Fault | undefined> {
-  const isOlder = hasOlderAgent(deps, host);
-  if (!isOlder && !plansDisagree(run, host)) return undefined;
+  const [isOlder, disputed] = [hasOlderAgent(deps, host), disputedOn(run, host)];
+  if (!isOlder && disputed.size === 0) return undefined;
   for (const all of await jointDrops(deps, run, host)) {
-    const [forced, other] = [all.find(deletesData), all.find((declaration) => !deletesData(declaration))];
-    if (forced === undefined) continue;
-    const problem = `${forced.by} would delete ${forced.kind} ${forced.key} with its data`;
-    const inTurn = 'drop it from one role per apply';
-    if (other !== undefined)
+    const [first] = all;
+    if (first === undefined) continue;
+    const what = `${first.kind} ${first.key}`;
+    const other = all.find(({ remove }) => remove !== first.remove);
+    const isUnlisted = isOlder && all.some(deletesData);
+    if (other !== undefined && (isUnlisted || disputed.has(idOf(first))))
       return {
         code: 'conflict',
-        message: `${problem}, but ${other.by} would keep it`,
-        hint: `${inTurn}; the last role's \`remove\` setting decides`,
+        message: `${first.by} and ${other.by} both drop ${what}, but their \`remove\` settings differ`,
+        hint: 'drop it from one role per apply, and last from the role whose setting you want',
       };
-    if (isOlder)
+    if (isUnlisted)
       return {
         code: 'older_agent',
-        message: `${problem}, but the agent on ${host} is too old to plan that for a shared resource`,
-        hint: `${inTurn}, or run: ${UPGRADE}`,
+        message: `several roles drop ${what}, and the agent on ${host} is too old to plan the deletion of its data`,
+        hint: `drop it from one role per apply, or run: ${UPGRADE}`,
       };
   }
   return undefined;
@@ -98,6 +99,6 @@ export async function jointRemovalNotes(deps: Deps, run: RunState): Promise<read
   const names = foldNames(hosts.filter((_, index) => found[index]?.length)).slice(0, 200);
   const note =
     `warning: the agents on ${names} are too old to list the removal of resources that several roles drop together, ` +
-    `such as ${example.kind} ${example.key.slice(0, 200)}. To see them, run: ${UPGRADE}`;
+    `such as ${example.kind} ${example.key.slice(0, 200)}. Removing such a package takes a second apply. Run: ${UPGRADE}`;
   return [{ event: 'noted', about: example.by, note }];
 }

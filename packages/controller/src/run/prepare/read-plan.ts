@@ -16,6 +16,7 @@ import { finishedWith, openingEvents, planOutcome } from '../state/plan-run.ts';
 import type { RunLog } from '../state/run-log.ts';
 import { runbookNotes } from '../versions/runbook-notes.ts';
 import { jointRemovalNotes } from './joint-removals.ts';
+import { keptContentNotes } from './kept-contents.ts';
 import type { PlanMade } from './make-plan.ts';
 import { partialChangeError } from './partial-change.ts';
 import { availabilityWarnings, whyNotRemoveMember } from './plan-availability.ts';
@@ -54,6 +55,7 @@ export async function readPlan(planning: PlanDeps, log: RunLog, { prepared, left
       .values()
       .flatMap((node) => uncertainTransactionNotes(node, log.state.instances.onHost(node.host))),
     ...missingServiceNotes(planned),
+    ...keptContentNotes(log.state),
     ...(await jointRemovalNotes(planning.services, log.state)),
     ...(await reviewNotes(planning.services, log.state, prepared.site)),
     ...(await unverifiedSettingNotes(planning, log.state, prepared.site)),

@@ -10,6 +10,7 @@ import type { RunState } from '../state/state.ts';
 import { deletedTrees, isDeletedWith } from './deleted-paths.ts';
 import { type HostInstance, hostInstances } from './host-instances.ts';
 import { whyNotRemoveJointly } from './joint-removals.ts';
+import { whyNotDeleteKept } from './kept-contents.ts';
 
 /** Catalogs that are read together are also parsed in one event-loop turn. */
 const CONCURRENCY = 64;
@@ -68,7 +69,7 @@ async function whyNotRemove(deps: Deps, run: RunState, node: InstanceState): Pro
       const toRemove = isOfDrill(other.site) ? 'first repeat that drill, which then only cleans up' : remedy;
       const toKeep = isOfDrill(site)
         ? `declare it in ${other.instance}`
-        : `apply ${node.instance} once with \`remove: 'keep'\` for it`;
+        : "first apply it with `remove: 'keep'` in every role that declares it";
       const hint = `${toRemove}. To keep ${kind} ${key}, ${toKeep}`;
       return { code: 'conflict', message: `${node.instance} ${problem}`, hint };
     };
@@ -82,10 +83,10 @@ async function whyNotRemove(deps: Deps, run: RunState, node: InstanceState): Pro
       const tree = trees.find(({ path }) => isDeletedWith(path, resource));
       if (tree === undefined) continue;
       const problem = `would delete ${tree.path}, but ${owner} declares ${kind} ${key} at ${showSource(source)}`;
-      return conflict(tree.removal, problem, `first apply ${other.instance} without ${kind} ${key}`);
+      return conflict(tree.removal, problem, `to delete it too, first apply ${other.instance} without ${kind} ${key}`);
     }
   }
-  return undefined;
+  return whyNotDeleteKept(deps.blobs, run, node, before);
 }
 
 async function treesOf({ blobs }: Deps, node: InstanceState, before: readonly HostInstance[]): Promise<Tree[]> {
