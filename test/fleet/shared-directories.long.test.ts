@@ -128,9 +128,9 @@ test(
       service('shared', { running: true }),
     ]`;
     expect(await applyRole('early', 'spare', shared)).toMatchObject({ exitCode: 0 });
-    const { id } = JSON.parse((await fleet.cli(['runs', '--json'])).stdout).runs[0];
+    const { run } = JSON.parse((await fleet.cli(['runs', '--json'])).stdout).runs[0];
     expect(await applyRole('late', 'spare', shared)).toMatchObject({ exitCode: 0 });
-    expect((await fleet.cli(['rollback', id, '-y'])).stdout).toContain('late@spare also declares it');
+    expect((await fleet.cli(['rollback', run, '-y'])).stdout).toContain('late@spare also declares it');
     expect(await onSpare('cat shared.conf; systemctl is-active shared')).toBe('xactive\n');
   },
   LONG_MS,
