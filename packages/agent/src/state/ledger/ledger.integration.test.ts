@@ -338,7 +338,7 @@ describe('undoing a run', () => {
     ]);
   });
 
-  test('keeps what a role outside that run has declared since', async () => {
+  test('keeps a resource that a role outside that run has declared since', async () => {
     const { run } = await apply([setting('own'), setting('shared')]);
     await apply([setting('shared')], { instance: 'other@db-1' as InstanceId });
     const { said } = await apply([], { undo: run });

@@ -61,7 +61,7 @@ test.each([
   ['always', undefined],
   ['always', 'made'],
   [undefined, 'keep'],
-])('refuses if a role with remove: %s removes what one with %s keeps', async (removing, keeping) => {
+])('refuses if remove: %s and remove: %s lead to different plans', async (removing, keeping) => {
   const roles = [
     { applied: [data(removing)], action: 'remove' },
     { applied: [data(keeping)], action: 'keep' },

@@ -32,7 +32,7 @@ const deletesData = ({ remove }: Declaration): boolean => remove === 'always' ||
 const hasOlderAgent = ({ hub }: Deps, host: HostName): boolean =>
   (hub.revisionOf(host) ?? REVISION_OF_SIBLINGS) < REVISION_OF_SIBLINGS;
 
-/** Returns the former declarations of each resource that several instances drop, and that none declares afterwards. */
+/** Returns the previous declarations of each resource that several instances drop, and that none declares afterwards. */
 async function jointDrops({ database, blobs }: Deps, run: RunState, host: HostName): Promise<readonly Declaration[][]> {
   const edited = run.instances.onHost(host).filter(({ job, applied, becomes }) => job === null && applied !== becomes);
   if (edited.length < 2 || run.created?.intent.is === 'undo') return [];
@@ -86,7 +86,7 @@ export async function whyNotRemoveJointly(deps: Deps, run: RunState, host: HostN
 const isRemovedByDefault = ({ kind, remove }: Declaration): boolean =>
   remove !== 'keep' && kinds[kind as string as KnownKind]?.holdsData !== true;
 
-/** Warns about the other joint removals that an older agent leaves out of its plan. */
+/** Warns about the other joint removals that an older agent omits from its plan. */
 export async function jointRemovalNotes(deps: Deps, run: RunState): Promise<readonly RunEventOf<'noted'>[]> {
   const hosts = [...new Set(run.instances.values().map(({ host }) => host))].filter((host) =>
     hasOlderAgent(deps, host),

@@ -33,7 +33,7 @@ function keptInside(run: RunState, node: InstanceState): readonly KeptContent[] 
   );
 }
 
-/** Refuses to delete what another role keeps, or what was declared with `remove: 'keep'`. */
+/** Refuses to delete a resource that another role keeps, or that has `remove: 'keep'`. */
 export async function whyNotDeleteKept(
   blobs: Services['blobs'],
   run: RunState,
