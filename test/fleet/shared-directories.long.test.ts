@@ -120,6 +120,19 @@ test(
 );
 
 test(
+  'a directory stays if another site declares a path in it through a symbolic link',
+  async () => {
+    await onSpare('mkdir target; ln -s target linked');
+    await declare('first', ['target/app'], { remove: 'made' });
+    await declare('second', ['linked/app/db']);
+    await onSpare('echo kept >linked/app/db/data');
+    expect((await tryToDeclare('first', [])).stdout).toContain('/srv/linked/app/db is declared');
+    expect(await onSpare('cat target/app/db/data')).toBe('kept\n');
+  },
+  LONG_MS,
+);
+
+test(
   'a rollback leaves a file and a service that another site has declared since',
   async () => {
     const shared = `resources: () => [

@@ -7,6 +7,7 @@ import { workId } from '../../state/work.ts';
 import { type BoundResource, idOf } from '../engine/bound.ts';
 import { providerOf } from '../packs/provider-of.ts';
 import { bindWithoutSecrets, type LeftoverContext } from './bind-without-secrets.ts';
+import { isTree, linkedInto } from './linked-paths.ts';
 import { ownsParts, type PartsHistory, releasedParts } from './release-parts.ts';
 import { formatKeepReason, type RemovalAction, removalActionOf } from './removal-action.ts';
 import { forcedRemovalProvider, keptProvider, NOTHING, removalProvider, UNSEEN } from './removal-providers.ts';
@@ -36,6 +37,7 @@ export async function bindLeftovers(
     bounds.push({ ...bindOne(resource, leftover, letting, provider, first + bounds.length, context), place });
   }
   await keepNeeded(bounds, context);
+  await keepLinkTargets(bounds, declared, parts);
   const removed = new Set(bounds.filter(({ instead, letGo }) => instead?.do === 'remove' || letGo).map(idOf));
   return [...bounds, ...secondPass(declared, removed, former, first + bounds.length, context)];
 }
@@ -123,6 +125,22 @@ async function keepNeeded(bounds: BoundResource[], context: LeftoverContext): Pr
       const instead = { do: 'keep', reason: formatKeepReason(needed) } as const;
       bounds[bounds.indexOf(bound)] = { ...bound, provider: keptProvider(provider), instead };
     }
+  }
+}
+
+/** Rebinds, in place, the trees whose deletion would take a path with it that is declared under another name. */
+async function keepLinkTargets(
+  bounds: BoundResource[],
+  { resources }: Declared,
+  { past }: PartsHistory,
+): Promise<void> {
+  for (const [index, bound] of bounds.entries()) {
+    const { instead, resource, host, provider } = bound;
+    if (instead?.do !== 'remove' || resource.remove === undefined || !isTree(idOf(bound))) continue;
+    const path = await linkedInto(host, resource.key, [...resources.map(idOf), ...(await past.idsOfOthers())]);
+    if (path === undefined) continue;
+    const reason = formatKeepReason(`${path} is declared, and a symbolic link puts it inside`);
+    bounds[index] = { ...bound, provider: keptProvider(provider), instead: { do: 'keep', reason } };
   }
 }
 

@@ -125,6 +125,10 @@ export class InstanceHistory {
     return (await this.#otherEntries()).inParts.get(id) ?? [];
   }
 
+  async idsOfOthers(): Promise<Iterable<string>> {
+    return (await this.#otherEntries()).byId.keys();
+  }
+
   /** Returns how the other instances that match `isChosen` declare these resources, by ID. */
   async declaredByOthers(
     ids: ReadonlySet<string>,

@@ -1,0 +1,30 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { linkedInto } from './linked-paths.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'rolecall-links-'));
+mkdirSync(`${root}/real/app`, { recursive: true });
+symlinkSync('real', `${root}/alias`);
+afterAll(() => rmSync(root, { recursive: true }));
+
+const host = {
+  async query([program = '', ...args]: readonly string[]) {
+    const { status, stdout, stderr } = spawnSync(program, args, { encoding: 'utf8' });
+    return { exitCode: status, signal: null, timedOut: false, stdout, stderr };
+  },
+};
+
+test.each([
+  ['real/app', 'directory', 'alias/app/db', 'alias/app/db'],
+  ['real/app', 'file', 'alias/app/a.conf', 'alias/app'],
+  ['alias/app', 'git', 'real/app/code', 'real/app/code'],
+  ['real/app', 'directory', 'alias/apple', undefined],
+  ['real/app', 'directory', 'real/app/db', undefined],
+  ['real/app', 'absent', 'alias/app/db', undefined],
+])('deleting %s while %s %s is declared finds %s', async (tree, kind, path, expected) => {
+  const others = Array.from({ length: 300 }, (_, index) => `directory:${root}/other/${index}`);
+  const found = await linkedInto(host as never, `${root}/${tree}`, [...others, `${kind}:${root}/${path}`]);
+  expect(found).toBe(expected && `${root}/${expected}`);
+});
