@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import type { Host } from '../contract/host.ts';
+import { parseMountinfo } from '../host/mountinfo.ts';
 import { textOf } from '../host/regular-file.ts';
-import { parseMountinfo } from '../mount/bound-from.ts';
 import { type Change, containersTo, isStray } from './changes.ts';
 import { changedVolumes, differsOnlyInLabels } from './definitions.ts';
 import { type Container, type Desired, fileSourcesOf, type Project } from './model.ts';

@@ -3,10 +3,10 @@ import { matchesGlob } from '@rolecall/protocol/glob';
 import { ResourceError } from '../contract/error.ts';
 import type { Entry, Host } from '../contract/host.ts';
 import type { Provider } from '../contract/provider.ts';
+import { parseMountinfo } from '../host/mountinfo.ts';
 import { capturePaths, MAX_KEPT_BYTES, restorePaths } from '../host/path-prior.ts';
 import { readEach } from '../host/read-each.ts';
 import { textOf } from '../host/regular-file.ts';
-import { parseMountinfo } from '../mount/bound-from.ts';
 import type { ExclusiveParams } from './resource.ts';
 
 /** The declared parameters, and two that the agent adds. */

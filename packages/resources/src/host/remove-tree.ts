@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
-import { parseMountinfo } from '../mount/bound-from.ts';
 import { runChecked, succeeded } from './checked.ts';
+import { parseMountinfo } from './mountinfo.ts';
 import { requireRootOwnedPath } from './own-path.ts';
 import { folderOf } from './paths.ts';
 import { textOf } from './regular-file.ts';
