@@ -1,4 +1,4 @@
-/** The fields of a `/proc/PID/mountinfo` line that describe what is mounted where. See proc(5). */
+/** A mount, from a line of `/proc/PID/mountinfo`. See proc(5). */
 export interface Place {
   /** Major and minor number of the device. */
   readonly device: string;

@@ -88,7 +88,8 @@ export class Artifacts {
     const isNew = before?.size !== request.size;
     if (isNew && (await listUploads(database)).length >= MAX_UPLOADS) throw tooManyUploads();
     // A repair replaces bytes that are already counted.
-    if (!isDamaged) checkQuota(await bytesTaken(database), isNew ? request.size : 0, this.#parts.limits);
+    const isRepair = isDamaged && (await artifactOf(database, request.sha256)) !== undefined;
+    if (!isRepair) checkQuota(await bytesTaken(database), isNew ? request.size : 0, this.#parts.limits);
     checkDisk(this.#parts.folder, request.size - offset, this.#parts.limits);
     await commit(database, noteUpload({ ...request, at: Date.now(), operator }));
     return { stored: false, offset };

@@ -1,6 +1,9 @@
 import { Catalog, type CatalogResource, type Sha256 } from '@rolecall/protocol';
 import type { BlobGrants } from '../../contract/hub.ts';
 
+/** Catalogs that are read together are also parsed in one event-loop turn. */
+export const CATALOG_CONCURRENCY = 64;
+
 /**
  * Returns the resources of a stored catalog, or an empty array if the catalog has been deleted.
  * @param mentioning If given, a catalog that contains none of these strings counts as empty, which saves parsing it.

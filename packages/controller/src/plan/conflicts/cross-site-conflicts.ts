@@ -2,16 +2,13 @@ import { type CatalogResource, type HostName, showSource } from '@rolecall/proto
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance, resourceId } from '@rolecall/protocol/id-parts';
 import { flatMapAsync } from '../../async-arrays.ts';
-import { resourcesIn } from '../../content/blobs/resources-in.ts';
+import { CATALOG_CONCURRENCY, resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { Services } from '../../contract/services.ts';
 import { type Applied, appliedByOthers, appliedOf } from '../../store/applied/applied.ts';
 import { cached } from '../cached.ts';
 import { mapWithConcurrency } from '../map-with-concurrency.ts';
 import type { PreparedInstance } from '../prepared.ts';
 import { clashOf } from './conflicts.ts';
-
-/** Catalogs that are read together are also parsed in one event-loop turn. */
-const CONCURRENCY = 64;
 
 type Stores = Pick<Services, 'database' | 'blobs'>;
 type ForeignInstance = Pick<Applied, 'site' | 'instance' | 'catalog'>;
@@ -44,7 +41,7 @@ export async function rejectCrossSiteConflicts(
       for (const own of await resourcesIn(stores.blobs, catalog))
         for (const other of known.get(idOf(own)) ?? []) refuseDifferent(own, instance, other);
     },
-    CONCURRENCY,
+    CATALOG_CONCURRENCY,
   );
 }
 

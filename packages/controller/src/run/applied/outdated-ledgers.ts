@@ -1,6 +1,6 @@
 import type { Sha256 } from '@rolecall/protocol';
 import { resourceId } from '@rolecall/protocol/id-parts';
-import { resourcesIn } from '../../content/blobs/resources-in.ts';
+import { CATALOG_CONCURRENCY, resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { Services } from '../../contract/services.ts';
 import { mapWithConcurrency } from '../../plan/index.ts';
 import { appliedRowsOn } from '../../store/applied/applied.ts';
@@ -9,9 +9,6 @@ import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
 
 type Stores = Pick<Services, 'database' | 'blobs'>;
-
-/** Catalogs that are read together are also parsed in one event-loop turn. */
-const CONCURRENCY = 64;
 
 /**
  * Whether an agent must get its catalog even if nothing on the host differs. That is so if its records contradict the
@@ -28,7 +25,7 @@ export async function hasOutdatedLedgers(stores: Stores, { created, instances }:
   const check = async (node: InstanceState): Promise<void> => {
     if (!isOutdated && (await affectsNeighbours(stores, site, node))) isOutdated = true;
   };
-  await mapWithConcurrency(candidates, check, CONCURRENCY);
+  await mapWithConcurrency(candidates, check, CATALOG_CONCURRENCY);
   return isOutdated;
 }
 

@@ -86,6 +86,12 @@ describe('a kept resource inside a deleted directory', () => {
     );
   });
 
+  test('is counted once there are too many to name', async () => {
+    const children = Array.from({ length: 23 }, (_, index) => ({ ...child(), key: `/srv/x/${index}` }));
+    const { notes } = await check(REVISION_OF_SIBLINGS, parent(...children));
+    expect(notes.slice(20)).toEqual([expect.stringContaining('(3 more)')]);
+  });
+
   test('otherwise gets a warning', async () => {
     expect(await check(REVISION_OF_SIBLINGS, parent(child()))).toEqual({
       notes: ['warning: directory /srv/x/db is listed as kept, but is deleted with /srv/x'],

@@ -7,22 +7,20 @@ import {
   REVISION_OF_SIBLINGS,
   type RunEventOf,
 } from '@rolecall/protocol';
-import { foldNames } from '@rolecall/protocol/fold-names';
 import { isProgramDirectory } from '@rolecall/protocol/host-programs';
 import { resourceId } from '@rolecall/protocol/id-parts';
 import { type KnownKind, kinds } from '@rolecall/resources';
 import { flatMapAsync } from '../../async-arrays.ts';
-import { resourcesIn } from '../../content/blobs/resources-in.ts';
+import { CATALOG_CONCURRENCY, resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { Services } from '../../contract/services.ts';
 import { mapWithConcurrency } from '../../plan/index.ts';
+import { shortList } from '../../plan/preflight/not-measured.ts';
 import type { RunState } from '../state/state.ts';
 import { hostInstances } from './host-instances.ts';
 
 type Deps = Pick<Services, 'database' | 'blobs' | 'hub'>;
 type Declaration = CatalogResource & { readonly by: InstanceId };
 
-/** Catalogs that are read together are also parsed in one event-loop turn. */
-const CONCURRENCY = 64;
 const LEAVES_NOTHING = /^(absent|assert|command|exclusive|liveSettings|packageUpdates|reboot|unmanaged|wait)$/;
 const UPGRADE = 'controller hosts upgrade';
 
@@ -93,10 +91,10 @@ export async function jointRemovalNotes(deps: Deps, run: RunState): Promise<read
   );
   const unlistedOn = async (host: HostName) =>
     (await jointDrops(deps, run, host)).flatMap((all) => all.find(isRemovedByDefault) ?? []).slice(0, 1);
-  const found = await mapWithConcurrency(hosts, unlistedOn, CONCURRENCY);
+  const found = await mapWithConcurrency(hosts, unlistedOn, CATALOG_CONCURRENCY);
   const [example] = found.flat();
   if (example === undefined) return [];
-  const names = foldNames(hosts.filter((_, index) => found[index]?.length)).slice(0, 200);
+  const names = shortList(hosts.filter((_, index) => found[index]?.length));
   const note =
     `warning: the agents on ${names} are too old to list the removal of resources that several roles drop together, ` +
     `such as ${example.kind} ${example.key.slice(0, 200)}. Removing such a package takes a second apply. Run: ${UPGRADE}`;

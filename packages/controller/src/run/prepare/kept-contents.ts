@@ -64,5 +64,9 @@ export function keptContentNotes(run: RunState): readonly RunEventOf<'noted'>[] 
       return [note, { event: 'noted', about: node.use, note }];
     }),
   );
-  return [...new Map(notes).values()].slice(0, MAX_NOTES);
+  const distinct = [...new Map(notes).values()];
+  const firstOmitted = distinct[MAX_NOTES];
+  if (firstOmitted === undefined) return distinct;
+  const note = `warning: other resources are also listed as kept, but are deleted with a directory (${distinct.length - MAX_NOTES} more)`;
+  return [...distinct.slice(0, MAX_NOTES), { ...firstOmitted, note }];
 }

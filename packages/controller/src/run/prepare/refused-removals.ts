@@ -1,7 +1,7 @@
 import { type Change, type Fault, type InstanceId, showSource } from '@rolecall/protocol';
 import { resourceId } from '@rolecall/protocol/id-parts';
 import { flatMapAsync } from '../../async-arrays.ts';
-import { resourcesIn } from '../../content/blobs/resources-in.ts';
+import { CATALOG_CONCURRENCY, resourcesIn } from '../../content/blobs/resources-in.ts';
 import type { Services } from '../../contract/services.ts';
 import { mapWithConcurrency } from '../../plan/index.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
@@ -11,9 +11,6 @@ import { deletedTrees, isDeletedWith } from './deleted-paths.ts';
 import { type HostInstance, hostInstances } from './host-instances.ts';
 import { whyNotRemoveJointly } from './joint-removals.ts';
 import { whyNotDeleteKept } from './kept-contents.ts';
-
-/** Catalogs that are read together are also parsed in one event-loop turn. */
-const CONCURRENCY = 64;
 
 type Deps = Pick<Services, 'database' | 'blobs' | 'hub'>;
 
@@ -41,7 +38,7 @@ export async function refusedRemovals(
         return fault === undefined ? [] : [{ instance: node.instance, fault }];
       });
     },
-    CONCURRENCY,
+    CATALOG_CONCURRENCY,
   );
   return refusals.flat();
 }
