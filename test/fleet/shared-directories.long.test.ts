@@ -153,7 +153,7 @@ function runPair(host: string, command: string, one: string, two: string, ...opt
   const path = join(sites, 'pair.ts');
   writeFileSync(
     path,
-    `import { defineRole, defineSite, directory } from '@rolecall/roles';
+    `import { defineRole, defineSite, directory, file, service, unit } from '@rolecall/roles';
 const one = defineRole({ name: 'one', resources: () => [${one}] });
 const two = defineRole({ name: 'two', resources: () => [${two}] });
 export default defineSite({ name: '${host}', hosts: { ${host}: {} }, use: () => { one.on(['${host}'], {}); two.on(['${host}'], {}); } });`,
@@ -176,6 +176,45 @@ test(
     await declare('second', []);
     expect(await runPair('spare', 'destroy', both, both, '-y')).toMatchObject({ exitCode: 0 });
     await onSpare('test ! -e both');
+  },
+  LONG_MS,
+);
+
+test(
+  'a plan warns if a shared file may not trigger its watchers',
+  async () => {
+    const shared = (content: string) => `file('/srv/watched.conf', { content: '${content}' }),`;
+    const watching = (watched: string) => `${watched}
+      unit('watcher.service', { content: '[Service]\\nExecStart=sleep infinity\\n' }),
+      service('watcher', { running: true, restartOn: [${watched}] })`;
+    const output = async (command: string, one: string, two: string, ...options: string[]) => {
+      const { stdout, stderr } = await runPair('spare', command, one, two, ...options);
+      return stdout + stderr;
+    };
+    const first = await output('apply', watching(shared('a')), shared('a'), '-y');
+    expect(first).not.toContain('may not trigger');
+    await onSpare('systemctl is-active watcher');
+    const warning = 'file /srv/watched.conf, so that may not trigger service watcher';
+    expect(await output('plan', watching(shared('b')), shared('b'))).toContain(`change ${warning}`);
+    expect(await output('plan', watching(''), '')).toContain(`drop ${warning}`);
+    expect(await output('plan', watching(shared('b')), '')).not.toContain('may not trigger');
+  },
+  LONG_MS,
+);
+
+test(
+  'a directory with a declared path in it survives if its host reconnects during the apply',
+  async () => {
+    await declare('first', ['away'], { remove: 'always' });
+    await declare('second', ['away/child']);
+    await onSpare('echo kept >away/child/data; systemctl stop rolecall-agent');
+    await until('the host is offline', async () => (await fleet.cli(['run', 'spare', '--', 'true'])).exitCode !== 0);
+    await onSpare('systemd-run --on-active=15 --timer-property=AccuracySec=1 systemctl start rolecall-agent');
+    const refused = await tryToDeclare('first', []);
+    await until('the host is back', async () => (await fleet.cli(['run', 'spare', '--', 'true'])).exitCode === 0);
+    expect(await onSpare('cat away/child/data')).toBe('kept\n');
+    expect(refused.stdout + refused.stderr).toContain('would delete /srv/away');
+    await declare('second', []);
   },
   LONG_MS,
 );

@@ -4,8 +4,10 @@ import {
   type Fault,
   type HostName,
   type InstanceId,
+  MAX_SIBLINGS,
   REVISION_OF_SIBLINGS,
   type RunEventOf,
+  type Sha256,
 } from '@rolecall/protocol';
 import { isProgramDirectory } from '@rolecall/protocol/host-programs';
 import { resourceId } from '@rolecall/protocol/id-parts';
@@ -18,27 +20,41 @@ import { shortList } from '../../plan/preflight/not-measured.ts';
 import type { RunState } from '../state/state.ts';
 import { hostInstances } from './host-instances.ts';
 
-type Deps = Pick<Services, 'database' | 'blobs' | 'hub'>;
-type Declaration = CatalogResource & { readonly by: InstanceId };
+export type Deps = Pick<Services, 'database' | 'blobs' | 'hub'>;
+export type Declaration = CatalogResource & { readonly by: InstanceId; readonly catalog: Sha256 };
 
 const LEAVES_NOTHING = /^(absent|assert|command|exclusive|liveSettings|packageUpdates|reboot|unmanaged|wait)$/;
 const UPGRADE = 'controller hosts upgrade';
 
-const idOf = ({ kind, key }: Pick<CatalogResource, 'kind' | 'key'>): string => resourceId(kind, key);
-const deletesData = ({ remove }: Declaration): boolean => remove === 'always' || remove === 'made';
+export const idOf = ({ kind, key }: Pick<CatalogResource, 'kind' | 'key'>): string => resourceId(kind, key);
+const deletesData = ({ remove }: CatalogResource): boolean => remove === 'always' || remove === 'made';
+const isRemovedByDefault = ({ kind, remove }: CatalogResource): boolean =>
+  remove !== 'keep' && kinds[kind as string as KnownKind]?.holdsData !== true;
+export const isRemoved = (dropped: CatalogResource): boolean => deletesData(dropped) || isRemovedByDefault(dropped);
 
-const hasOlderAgent = ({ hub }: Deps, host: HostName): boolean =>
+export const hasOlderAgent = ({ hub }: Deps, host: HostName): boolean =>
   (hub.revisionOf(host) ?? REVISION_OF_SIBLINGS) < REVISION_OF_SIBLINGS;
 
+/** Whether the host has more instances than `siblingsOf` can send to its agent. */
+function isCrowded(run: RunState, host: HostName): boolean {
+  const roles = run.instances.onHost(host).filter(({ job }) => job === null);
+  const names = roles.flatMap(({ instance, formerly }) => [instance, ...formerly]);
+  return names.length > MAX_SIBLINGS + 1;
+}
+
 /** Returns the previous declarations of each resource that several instances drop, and that none declares afterwards. */
-async function jointDrops({ database, blobs }: Deps, run: RunState, host: HostName): Promise<readonly Declaration[][]> {
+export async function jointDrops(
+  { database, blobs }: Deps,
+  run: RunState,
+  host: HostName,
+): Promise<readonly Declaration[][]> {
   const edited = run.instances.onHost(host).filter(({ job, applied, becomes }) => job === null && applied !== becomes);
   if (edited.length < 2 || run.created?.intent.is === 'undo') return [];
   const { before, after } = await hostInstances(database, run, host);
   const former = await flatMapAsync(
     before.filter(({ catalog }) => after.every((other) => other.catalog !== catalog)),
     async ({ instance, catalog }) =>
-      (await resourcesIn(blobs, catalog)).map((resource) => ({ ...resource, by: instance })),
+      (await resourcesIn(blobs, catalog)).map((resource) => ({ ...resource, by: instance, catalog })),
   );
   const shared = [...Map.groupBy(former, idOf)].filter(([, all]) => all.length > 1 && !all.some(isProgramDirectory));
   if (shared.length === 0) return [];
@@ -58,7 +74,8 @@ function disputedOn(run: RunState, host: HostName): ReadonlySet<string> {
 /** Refuses a joint removal that depends on which role runs last, or that deletes data without the plan listing it. */
 export async function whyNotRemoveJointly(deps: Deps, run: RunState, host: HostName): Promise<Fault | undefined> {
   const [isOlder, disputed] = [hasOlderAgent(deps, host), disputedOn(run, host)];
-  if (!isOlder && disputed.size === 0) return undefined;
+  const hasTooMany = isCrowded(run, host);
+  if (!isOlder && !hasTooMany && disputed.size === 0) return undefined;
   for (const all of await jointDrops(deps, run, host)) {
     const [first] = all;
     if (first === undefined) continue;
@@ -77,12 +94,15 @@ export async function whyNotRemoveJointly(deps: Deps, run: RunState, host: HostN
         message: `several roles drop ${what}, and the agent on ${host} is too old to plan the deletion of its data`,
         hint: `drop it from one role per apply, or run: ${UPGRADE}`,
       };
+    if (hasTooMany && all.some(isRemoved))
+      return {
+        code: 'conflict',
+        message: `several roles drop ${what}, and ${host} has too many roles to plan that (over ${MAX_SIBLINGS})`,
+        hint: 'drop it from one role per apply',
+      };
   }
   return undefined;
 }
-
-const isRemovedByDefault = ({ kind, remove }: Declaration): boolean =>
-  remove !== 'keep' && kinds[kind as string as KnownKind]?.holdsData !== true;
 
 /** Warns about the other joint removals that an older agent omits from its plan. */
 export async function jointRemovalNotes(deps: Deps, run: RunState): Promise<readonly RunEventOf<'noted'>[]> {

@@ -9,8 +9,7 @@ import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
 import { deletedTrees, isDeletedWith } from './deleted-paths.ts';
 import type { HostInstance } from './host-instances.ts';
-
-const MAX_NOTES = 20;
+import { limitNotes } from './host-notes.ts';
 
 interface KeptContent {
   readonly tree: string;
@@ -59,14 +58,11 @@ export async function whyNotDeleteKept(
 /** Warns about the remaining cases, in which a role deletes its own directory with everything in it. */
 export function keptContentNotes(run: RunState): readonly RunEventOf<'noted'>[] {
   const notes = run.instances.values().flatMap((node) =>
-    keptInside(run, node).map(({ tree, change }): [string, RunEventOf<'noted'>] => {
+    keptInside(run, node).map(({ tree, change }): RunEventOf<'noted'> => {
       const note = `warning: ${change.kind} ${change.key} is listed as kept, but is deleted with ${tree}`;
-      return [note, { event: 'noted', about: node.use, note }];
+      return { event: 'noted', about: node.use, note };
     }),
   );
-  const distinct = [...new Map(notes).values()];
-  const firstOmitted = distinct[MAX_NOTES];
-  if (firstOmitted === undefined) return distinct;
-  const note = `warning: other resources are also listed as kept, but are deleted with a directory (${distinct.length - MAX_NOTES} more)`;
-  return [...distinct.slice(0, MAX_NOTES), { ...firstOmitted, note }];
+  const distinct = [...new Map(notes.map((noted) => [noted.note, noted])).values()];
+  return limitNotes(distinct, 'other resources are also listed as kept, but are deleted with a directory');
 }

@@ -18,12 +18,14 @@ import { runbookNotes } from '../versions/runbook-notes.ts';
 import { jointRemovalNotes } from './joint-removals.ts';
 import { keptContentNotes } from './kept-contents.ts';
 import type { PlanMade } from './make-plan.ts';
+import { missedTriggerNotes } from './missed-triggers.ts';
 import { partialChangeError } from './partial-change.ts';
 import { availabilityWarnings, whyNotRemoveMember } from './plan-availability.ts';
 import { planInterruptions } from './plan-interruptions.ts';
 import { rolloutEvents } from './plan-rollouts.ts';
 import { refusedRemovals } from './refused-removals.ts';
 import { reviewNotes, settleReview } from './review.ts';
+import { uncheckedRemovalNotes } from './unchecked-removals.ts';
 import { unverifiedSettingNotes } from './unverified-settings.ts';
 import { planningOf } from './within.ts';
 
@@ -57,6 +59,8 @@ export async function readPlan(planning: PlanDeps, log: RunLog, { prepared, left
     ...missingServiceNotes(planned),
     ...keptContentNotes(log.state),
     ...(await jointRemovalNotes(planning.services, log.state)),
+    ...(await missedTriggerNotes(planning.services, log.state)),
+    ...(await uncheckedRemovalNotes(planning.services, log.state)),
     ...(await reviewNotes(planning.services, log.state, prepared.site)),
     ...(await unverifiedSettingNotes(planning, log.state, prepared.site)),
     ...restartedTogether(log.state),

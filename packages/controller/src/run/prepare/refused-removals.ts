@@ -9,15 +9,17 @@ import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
 import { deletedTrees, isDeletedWith } from './deleted-paths.ts';
 import { type HostInstance, hostInstances } from './host-instances.ts';
-import { whyNotRemoveJointly } from './joint-removals.ts';
+import { idOf, isRemoved, whyNotRemoveJointly } from './joint-removals.ts';
 import { whyNotDeleteKept } from './kept-contents.ts';
 
 type Deps = Pick<Services, 'database' | 'blobs' | 'hub'>;
 
+type Removal = Pick<Change, 'kind' | 'key'>;
+
 /** A directory that is deleted with its contents, and the removal that does so. */
 interface Tree {
   readonly path: string;
-  readonly removal: Change;
+  readonly removal: Removal;
 }
 
 /** Returns the instances whose removals could delete something that is still wanted. */
@@ -46,23 +48,39 @@ export async function refusedRemovals(
 const removalsOf = ({ planned }: InstanceState): readonly Change[] =>
   planned?.changes.filter(({ action }) => action === 'remove') ?? [];
 
+/** An offline host has no plan, but gets its catalog if it reconnects during the apply. */
+async function presumedRemovals(
+  { database, blobs }: Deps,
+  run: RunState,
+  node: InstanceState,
+): Promise<readonly Removal[]> {
+  if (node.applied === null || node.catalog === null) return [];
+  const trees = (await resourcesIn(blobs, node.applied)).filter((it) => isRemoved(it) && deletedTrees(it).length > 0);
+  if (trees.length === 0) return [];
+  const { after } = await hostInstances(database, run, node.host);
+  const keys = trees.map(({ key }) => key);
+  const declared = new Set((await flatMapAsync(after, ({ catalog }) => resourcesIn(blobs, catalog, keys))).map(idOf));
+  return trees.filter((tree) => !declared.has(idOf(tree)));
+}
+
 /**
  * Finds the declarations that an agent misses: a path inside a deleted directory, and a resource of another site that
  * an earlier release never sent to it.
  */
 async function whyNotRemove(deps: Deps, run: RunState, node: InstanceState): Promise<Fault | undefined> {
-  const removals = removalsOf(node);
+  const isOffline = node.planned?.outcome === 'unreachable';
+  const removals = isOffline ? await presumedRemovals(deps, run, node) : removalsOf(node);
   if (removals.length === 0) return undefined;
   const site = run.created?.site ?? '';
   const { before, after } = await hostInstances(deps.database, run, node.host);
   const byId = new Map(removals.map((removal) => [resourceId(removal.kind, removal.key), removal]));
-  const trees = await treesOf(deps, node, before);
+  const trees = await treesOf(deps, node, removals, before);
   for (const other of after) {
     const isForeign = other.site !== site;
     const sought = [...trees.map(({ path }) => path), ...(isForeign ? removals.map(({ key }) => key) : [])];
     if (sought.length === 0) continue;
     const owner = isForeign ? `${other.instance} in site "${other.site}"` : other.instance;
-    const conflict = ({ kind, key }: Change, problem: string, remedy: string): Fault => {
+    const conflict = ({ kind, key }: Removal, problem: string, remedy: string): Fault => {
       const toRemove = isOfDrill(other.site) ? 'first repeat that drill, which then only cleans up' : remedy;
       const toKeep = isOfDrill(site)
         ? `declare it in ${other.instance}`
@@ -86,8 +104,12 @@ async function whyNotRemove(deps: Deps, run: RunState, node: InstanceState): Pro
   return whyNotDeleteKept(deps.blobs, run, node, before);
 }
 
-async function treesOf({ blobs }: Deps, node: InstanceState, before: readonly HostInstance[]): Promise<Tree[]> {
-  const removals = removalsOf(node);
+async function treesOf(
+  { blobs }: Deps,
+  node: InstanceState,
+  removals: readonly Removal[],
+  before: readonly HostInstance[],
+): Promise<Tree[]> {
   // A change does not name an artifact's version.
   const artifacts = removals.filter(({ kind }) => kind === 'artifact').map(({ key }) => key);
   const own = before.filter(({ instance }) => instance === node.instance || node.formerly.includes(instance));
