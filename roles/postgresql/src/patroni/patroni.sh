@@ -186,14 +186,17 @@ case $task in
   create) create ;;
   has-data)
     has_data
-    # Plans see a read-only file system.
-    if [ -w "$(dirname "$(progress_file)")" ]; then
+    # Plans see a read-only file system, on which even `test -w` counts as an attempt to write.
+    if [[ $(findmnt -nro VFS-OPTIONS -T "${data%/*}" | tail -n 1) != ro* ]]; then
       record_progress || echo "warning: cannot write $(progress_file), so an old copy of the data may go unnoticed" >&2
     fi
     ;;
   identity | position | counts) "print_$task" ;;
   record-volumes) record_volumes ;;
-  may-rejoin) [ "$1" = lost ] && require_volumes ;;
+  may-rejoin)
+    [ "$1" = lost ] || die 'only a member without data may copy the primary'
+    require_volumes
+    ;;
   knows-disks) has_recorded_volumes && { ! has_data || [ "$(stat -Lc %U "$data")" = postgres ]; } ;;
   adopt-disks)
     record_volumes
