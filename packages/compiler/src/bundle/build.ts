@@ -79,7 +79,11 @@ export async function buildSite(path: string, from: string, given: GivenParamete
     const archive = encodeArchive(withParameters(code, given ?? {}));
 
     const referenced = [...found.files.values()].flatMap((file) => [file.path, ...file.inputs]);
-    const written = modules.filter((module) => basename(module) !== VIRTUAL_ENTRY);
+    // The SDK's helpers for host programs may read the environment, but a site's bundle omits them.
+    const written = Object.values(result.metafile.outputs)
+      .flatMap((file) => Object.entries(file.inputs))
+      .filter(([input, { bytesInOutput }]) => bytesInOutput > 0 && basename(input) !== VIRTUAL_ENTRY)
+      .map(([input]) => resolve(from, input));
     const inputs = [...modules, ...referenced, ...found.folders, ...library.inputs];
     return { ok: true, archive, inputs, hints: [...readsEnvironment(written, from), ...omissionsIn(found)] };
   } catch (failure) {

@@ -1,6 +1,6 @@
 import { mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { decodeArchive } from '@rolecall/compiler/archive';
 import { type Bundled, bundleSite } from '@rolecall/compiler/bundle-site';
@@ -114,6 +114,12 @@ describe('bundling a site without node_modules', () => {
     const bundled = await bundleSite(site());
     const at = { file: relative(process.cwd(), site()), line, column };
     expect(bundled).toMatchObject({ ok: false, findings: [{ message, at }] });
+  });
+
+  test('does not warn about process.env in a module that the site never uses', async () => {
+    writeFileSync(join(dirname(site()), 'helper.ts'), 'export const home = () => process.env.HOME;');
+    writeFileSync(site(), `import './helper.ts';\n${SITE}`);
+    expect(await bundleSite(site(), null)).toMatchObject({ ok: true, hints: [] });
   });
 
   test('embeds parameters in the bundle, and warns about reading process.env', async () => {
