@@ -71,14 +71,16 @@ async function dependentWatchers({ blobs }: Deps, node: InstanceState, shared: r
   const inParts = new Set(
     resources.filter(({ kind, params }) => kind === 'file' && params.content === undefined).map(idOf),
   );
-  const written = writesOf(node).map(idOf);
-  const isJoint = (id: string): boolean => shared.includes(id) && !inParts.has(id);
+  const written = new Set(writesOf(node).map(idOf));
+  const joint = new Set(shared.filter((id) => !inParts.has(id)));
   const started = new Set(writesOf(node).filter(starts).map(idOf));
   return resources.flatMap((watcher) => {
     const triggers = watchedBy(watcher)
       .filter((id) => typeof id === 'string')
-      .filter((id) => written.includes(id));
-    return started.has(idOf(watcher)) || !triggers.every(isJoint) ? [] : triggers.map((id) => ({ id, node, watcher }));
+      .filter((id) => written.has(id));
+    return started.has(idOf(watcher)) || !triggers.every((id) => joint.has(id))
+      ? []
+      : triggers.map((id) => ({ id, node, watcher }));
   });
 }
 
@@ -87,7 +89,8 @@ async function missedByWrites(deps: Deps, run: RunState, host: HostName): Promis
   const shared = [...Map.groupBy(nodes.flatMap(writesOf), idOf)].filter(([, all]) => all.length > 1);
   if (shared.length === 0) return [];
   const ids = shared.map(([id]) => id);
-  const watching = await flatMapAsync(nodes, (node) => dependentWatchers(deps, node, ids));
+  const writers = nodes.filter((node) => writesOf(node).length > 0);
+  const watching = await flatMapAsync(writers, (node) => dependentWatchers(deps, node, ids));
   return shared.flatMap(([id, all]) =>
     notesAbout(
       `change ${id.replace(':', ' ')}`,
