@@ -33,7 +33,7 @@ function applyRole(name: string, host: string, parts: string) {
   const path = join(sites, `${name}.ts`);
   writeFileSync(
     path,
-    `import { defineRole, defineSite, directory, file, service, unit } from '@rolecall/roles';
+    `import { absent, defineRole, defineSite, directory, file, service, unit, user } from '@rolecall/roles';
 const role = defineRole({ name: '${name}', ${parts} });
 export default defineSite({ name: '${name}', hosts: { ${host}: {} }, use: () => void role.on(['${host}'], {}) });`,
   );
@@ -128,6 +128,29 @@ test(
     await onSpare('echo kept >linked/app/db/data');
     expect((await tryToDeclare('first', [])).stdout).toContain('/srv/linked/app/db is declared');
     expect(await onSpare('cat target/app/db/data')).toBe('kept\n');
+  },
+  LONG_MS,
+);
+
+test(
+  'a recursive absent spares what another site declares, by any name',
+  async () => {
+    await onSpare('mkdir -p old/db; echo kept >old/db/data; ln -s old former');
+    const wipe = () => applyRole('wipe', 'spare', "resources: () => [absent('/srv/old', { recursive: true })]");
+    for (const [resource, refusal] of [
+      ["directory('/srv/old/db')", 'would delete /srv/old, but keeper@spare'],
+      ["directory('/srv/former/db')", 'would delete /srv/former/db'],
+      ["user('keeper', { system: true, home: '/srv/former/db' })", 'would delete /srv/former/db'],
+    ]) {
+      expect(await applyRole('keeper', 'spare', `resources: () => [${resource}]`)).toMatchObject({ exitCode: 0 });
+      const { exitCode, stdout, stderr } = await wipe();
+      expect(await onSpare('cat old/db/data')).toBe('kept\n');
+      expect(exitCode).not.toBe(0);
+      expect(stdout + stderr).toContain(refusal);
+    }
+    await declare('keeper', []);
+    expect(await wipe()).toMatchObject({ exitCode: 0 });
+    await onSpare('test ! -e old');
   },
   LONG_MS,
 );

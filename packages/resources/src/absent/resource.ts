@@ -25,6 +25,7 @@ export const absent = defineKind({
   holdsData: false,
   notes: [
     'A rollback restores a file or a link, and warns that it cannot restore the contents of a directory.',
+    'With `recursive`, it refuses to delete a path that another role declares.',
     'Once it is no longer declared, the path is unmanaged.',
   ],
 });

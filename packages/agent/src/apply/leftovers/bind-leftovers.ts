@@ -7,7 +7,7 @@ import { workId } from '../../state/work.ts';
 import { type BoundResource, idOf } from '../engine/bound.ts';
 import { providerOf } from '../packs/provider-of.ts';
 import { bindWithoutSecrets, type LeftoverContext } from './bind-without-secrets.ts';
-import { isTree, linkedInto } from './linked-paths.ts';
+import { directoriesOf, directoriesOfOthers, isTree, linkedInto } from './linked-paths.ts';
 import { ownsParts, type PartsHistory, releasedParts } from './release-parts.ts';
 import { formatKeepReason, type RemovalAction, removalActionOf } from './removal-action.ts';
 import { forcedRemovalProvider, keptProvider, NOTHING, removalProvider, UNSEEN } from './removal-providers.ts';
@@ -137,7 +137,8 @@ async function keepLinkTargets(
   for (const [index, bound] of bounds.entries()) {
     const { instead, resource, host, provider } = bound;
     if (instead?.do !== 'remove' || resource.remove === undefined || !isTree(idOf(bound))) continue;
-    const path = await linkedInto(host, resource.key, [...resources.map(idOf), ...(await past.idsOfOthers())]);
+    const own = resources.flatMap((declared) => directoriesOf(declared.resource));
+    const path = await linkedInto(host, resource.key, [...own, ...(await directoriesOfOthers(past))]);
     if (path === undefined) continue;
     const reason = formatKeepReason(`${path} is declared, and a symbolic link puts it inside`);
     bounds[index] = { ...bound, provider: keptProvider(provider), instead: { do: 'keep', reason } };

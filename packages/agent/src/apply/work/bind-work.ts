@@ -14,6 +14,7 @@ import { ownsParts, withReleasedParts } from '../leftovers/release-parts.ts';
 import { providerOf } from '../packs/provider-of.ts';
 import { bindUndo } from '../snapshots/bind-undo.ts';
 import { withLostExtras } from '../snapshots/file-extras.ts';
+import { withAbsentChecks } from './absent-check.ts';
 import type { WorkDeps } from './deps.ts';
 import { withExclusiveScope } from './exclusive-scope.ts';
 
@@ -70,7 +71,8 @@ export async function bindWork(
   }
   const former = catalogReader(catalog.instance, parts);
   const partsPast = { past, ledger: parts.journal.state.ledger };
-  const declared = isWhole ? await withReleasedParts(resources, partsPast, blank) : resources;
+  const checked = withAbsentChecks(resources, past);
+  const declared = isWhole ? await withReleasedParts(checked, partsPast, blank) : checked;
   const leftoverResources = await bindLeftovers(
     leftovers,
     { catalog: hash, resources: declared },

@@ -109,6 +109,21 @@ test('warns that a rollback changes a resource of another site', async () => {
   expect(await check(REVISION_OF_SIBLINGS, ...roles)).toEqual({ notes: [expect.stringContaining('in site "late"')] });
 });
 
+test.each([
+  [true, '/srv/x', 'r0@h would delete /srv/x, but r1@h in site "late" declares directory /srv/x at site.ts:1:1'],
+  [true, '/srv', 'r0@h would delete /srv, but r1@h in site "late" declares directory /srv/x at site.ts:1:1'],
+  [true, '/srv/x/cache', undefined],
+  [false, '/srv/x', undefined],
+])('an absent with recursive: %s at %s gives the refusal %s', async (recursive, key, expected) => {
+  const differences = [{ how: 'value', property: 'there', from: 'directory', to: 'nothing' }];
+  const absent = { kind: 'absent', key, params: { recursive }, source, differences };
+  const roles = [
+    { applied: [absent], action: 'update', remain: [] },
+    { applied: [data()], site: 'late' },
+  ];
+  expect((await check(REVISION_OF_SIBLINGS, ...roles)).refusal).toBe(expected);
+});
+
 describe('an offline host', () => {
   const child = { applied: [{ ...data(), key: '/srv/x/db' }] };
 

@@ -7,6 +7,7 @@ import { mapWithConcurrency } from '../../plan/index.ts';
 import { isOfDrill } from '../../plan/recipe/drill.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
+import { absentDirectoriesOf, whyNotDeleteAbsent } from './absent-directories.ts';
 import { deletedTrees, isDeletedWith } from './deleted-paths.ts';
 import { type HostInstance, hostInstances } from './host-instances.ts';
 import { idOf, isRemoved, whyNotRemoveJointly } from './joint-removals.ts';
@@ -30,13 +31,15 @@ export async function refusedRemovals(
 ): Promise<readonly { readonly instance: InstanceId; readonly fault: Fault }[]> {
   // A rollback restores snapshots, and never deletes a directory's contents.
   if (run.created?.intent.is === 'undo') return [];
-  const edited = nodes.filter((node) => node.applied !== node.becomes || removalsOf(node).length > 0);
+  const edited = nodes.filter(
+    (node) => node.applied !== node.becomes || removalsOf(node).length > 0 || absentDirectoriesOf(node).length > 0,
+  );
   const refusals = await mapWithConcurrency(
     [...Map.groupBy(edited, ({ host }) => host)],
     async ([host, onHost]) => {
       const joint = await whyNotRemoveJointly(deps, run, host);
       return flatMapAsync(onHost, async (node) => {
-        const fault = joint ?? (await whyNotRemove(deps, run, node));
+        const fault = joint ?? (await whyNotRemove(deps, run, node)) ?? (await whyNotDeleteAbsent(deps, run, node));
         return fault === undefined ? [] : [{ instance: node.instance, fault }];
       });
     },

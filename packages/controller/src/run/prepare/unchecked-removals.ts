@@ -7,6 +7,7 @@ import { CATALOG_CONCURRENCY, resourcesIn } from '../../content/blobs/resources-
 import { mapWithConcurrency } from '../../plan/index.ts';
 import { appliedRowsOn } from '../../store/applied/applied.ts';
 import type { RunState } from '../state/state.ts';
+import { isAbsentDirectory } from './absent-directories.ts';
 import { deletedTrees } from './deleted-paths.ts';
 import { type HostNote, mergeNotes } from './host-notes.ts';
 import { type Deps, hasOlderAgent, idOf } from './joint-removals.ts';
@@ -18,19 +19,19 @@ const changesOn = (run: RunState, host: HostName) =>
 
 function deletesTree(change: Change): boolean {
   if (isHostProgram(change) || isProgramDirectory(change)) return false;
-  if (change.kind === 'absent')
-    return change.differences.some((difference) => difference.how === 'value' && difference.from === 'directory');
-  return change.action === 'remove' && deletedTrees({ ...change, params: {} }).length > 0;
+  return (
+    isAbsentDirectory(change) || (change.action === 'remove' && deletedTrees({ ...change, params: {} }).length > 0)
+  );
 }
 
 function uncheckedDeletions(deps: Deps, run: RunState, host: HostName): readonly HostNote[] {
   if (!hasOlderAgent(deps, host)) return [];
   return changesOn(run, host)
     .filter(deletesTree)
-    .map(({ use, kind, key }) => ({
+    .map(({ use, key }) => ({
       host,
       about: use,
-      problem: `the agent is too old to check whether deleting ${key} empties a mount${kind === 'absent' ? '' : ' or a linked directory'}`,
+      problem: `the agent is too old to check whether deleting ${key} empties a mount or a linked directory`,
       remedy: 'Run: controller hosts upgrade',
     }));
 }
