@@ -135,12 +135,12 @@ test(
 test(
   'a recursive absent spares what another site declares, by any name',
   async () => {
-    await onSpare('mkdir -p old/db; echo kept >old/db/data; ln -s old former');
+    await onSpare('mkdir -p old/db; echo kept >old/db/data; ln -s old shortcut');
     const wipe = () => applyRole('wipe', 'spare', "resources: () => [absent('/srv/old', { recursive: true })]");
     for (const [resource, refusal] of [
       ["directory('/srv/old/db')", 'would delete /srv/old, but keeper@spare'],
-      ["directory('/srv/former/db')", 'would delete /srv/former/db'],
-      ["user('keeper', { system: true, home: '/srv/former/db' })", 'would delete /srv/former/db'],
+      ["directory('/srv/shortcut/db')", 'keeper@spare uses /srv/shortcut/db, which a symbolic link'],
+      ["user('keeper', { system: true, home: '/srv/shortcut/db' })", 'keeper@spare uses /srv/shortcut/db'],
     ]) {
       expect(await applyRole('keeper', 'spare', `resources: () => [${resource}]`)).toMatchObject({ exitCode: 0 });
       const { exitCode, stdout, stderr } = await wipe();

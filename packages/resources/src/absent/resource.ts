@@ -25,7 +25,7 @@ export const absent = defineKind({
   holdsData: false,
   notes: [
     'A rollback restores a file or a link, and warns that it cannot restore the contents of a directory.',
-    'With `recursive`, it refuses to delete a path that another role declares.',
+    'With `recursive`, it refuses to delete a directory in which another role declares a path, a home or a volume.',
     'Once it is no longer declared, the path is unmanaged.',
   ],
 });

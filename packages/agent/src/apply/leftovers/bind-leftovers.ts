@@ -7,7 +7,8 @@ import { workId } from '../../state/work.ts';
 import { type BoundResource, idOf } from '../engine/bound.ts';
 import { providerOf } from '../packs/provider-of.ts';
 import { bindWithoutSecrets, type LeftoverContext } from './bind-without-secrets.ts';
-import { directoriesOf, directoriesOfOthers, isTree, linkedInto } from './linked-paths.ts';
+import { directoriesOf, directoriesOfOthers, isTree } from './data-directories.ts';
+import { linkedInto } from './linked-paths.ts';
 import { ownsParts, type PartsHistory, releasedParts } from './release-parts.ts';
 import { formatKeepReason, type RemovalAction, removalActionOf } from './removal-action.ts';
 import { forcedRemovalProvider, keptProvider, NOTHING, removalProvider, UNSEEN } from './removal-providers.ts';
@@ -37,7 +38,7 @@ export async function bindLeftovers(
     bounds.push({ ...bindOne(resource, leftover, letting, provider, first + bounds.length, context), place });
   }
   await keepNeeded(bounds, context);
-  await keepLinkTargets(bounds, declared, parts);
+  await keepLinkTargets(bounds, declared, parts, fromCatalog);
   const removed = new Set(bounds.filter(({ instead, letGo }) => instead?.do === 'remove' || letGo).map(idOf));
   return [...bounds, ...secondPass(declared, removed, former, first + bounds.length, context)];
 }
@@ -132,13 +133,15 @@ async function keepNeeded(bounds: BoundResource[], context: LeftoverContext): Pr
 async function keepLinkTargets(
   bounds: BoundResource[],
   { resources }: Declared,
-  { past }: PartsHistory,
+  parts: PartsHistory,
+  fromCatalog: FromCatalog,
 ): Promise<void> {
   for (const [index, bound] of bounds.entries()) {
     const { instead, resource, host, provider } = bound;
-    if (instead?.do !== 'remove' || resource.remove === undefined || !isTree(idOf(bound))) continue;
+    if (instead?.do !== 'remove' || resource.remove === undefined || !isTree(resource)) continue;
     const own = resources.flatMap((declared) => directoriesOf(declared.resource));
-    const path = await linkedInto(host, resource.key, [...own, ...(await directoriesOfOthers(past))]);
+    const others = await directoriesOfOthers(parts, fromCatalog);
+    const path = await linkedInto(host, resource.key, [...own, ...others.keys()]);
     if (path === undefined) continue;
     const reason = formatKeepReason(`${path} is declared, and a symbolic link puts it inside`);
     bounds[index] = { ...bound, provider: keptProvider(provider), instead: { do: 'keep', reason } };

@@ -2,7 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { directoriesOf, linkedInto } from './linked-paths.ts';
+import { directoriesOf } from './data-directories.ts';
+import { linkedInto } from './linked-paths.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'rolecall-links-'));
 mkdirSync(`${root}/real/app`, { recursive: true });
@@ -22,6 +23,7 @@ test.each([
   ['alias/app', 'git', 'real/app/code', 'real/app/code'],
   ['real/app', 'directory', 'alias/apple', undefined],
   ['real/app', 'directory', 'real/app/db', undefined],
+  ['real/app', 'link', 'alias/app/current', 'alias/app'],
   ['real/app', 'swap', 'alias/app/swapfile', 'alias/app'],
   ['real/app', 'absent', 'alias/app/db', undefined],
 ])('deleting %s while %s %s is declared finds %s', async (tree, kind, path, expected) => {
@@ -33,7 +35,9 @@ test.each([
 
 test.each([
   ['user', { home: '/srv/app' }, ['/srv/app']],
-  ['user', {}, []],
+  ['user', {}, ['/home/app']],
+  ['container', { volumes: ['/srv/db:/data:ro', '/srv/logs:/logs'] }, ['/srv/db', '/srv/logs']],
+  ['package', {}, []],
   ['compose', { directory: '/srv/app' }, ['/srv/app']],
 ])('a %s with %j keeps its data in %j', (kind, params, expected) => {
   expect(directoriesOf({ kind, key: 'app', params } as never)).toEqual(expected);

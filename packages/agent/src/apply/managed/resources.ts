@@ -1,12 +1,12 @@
 import type { CatalogResource } from '@rolecall/protocol';
 import type { AnyProvider } from '@rolecall/resources';
+import type { FromCatalog } from '../../state/ledger/instance-history.ts';
 import type { InstanceLedger } from '../../state/ledger/ledger.ts';
-import type { CatalogStore } from '../catalog/store.ts';
 
 /** Calls `visit` for each resource that these instances manage, including resources from failed runs. */
 export async function visitManaged(
   instances: readonly InstanceLedger[],
-  store: Pick<CatalogStore, 'select'>,
+  store: { readonly select: FromCatalog },
   visit: (resource: CatalogResource) => void,
 ): Promise<void> {
   for (const { catalogs, others } of instances) {

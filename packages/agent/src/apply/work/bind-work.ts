@@ -71,7 +71,7 @@ export async function bindWork(
   }
   const former = catalogReader(catalog.instance, parts);
   const partsPast = { past, ledger: parts.journal.state.ledger };
-  const checked = withAbsentChecks(resources, past);
+  const checked = withAbsentChecks(resources, partsPast, former);
   const declared = isWhole ? await withReleasedParts(checked, partsPast, blank) : checked;
   const leftoverResources = await bindLeftovers(
     leftovers,

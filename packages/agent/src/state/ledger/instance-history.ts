@@ -125,8 +125,9 @@ export class InstanceHistory {
     return (await this.#otherEntries()).inParts.get(id) ?? [];
   }
 
-  async idsOfOthers(): Promise<Iterable<string>> {
-    return (await this.#otherEntries()).byId.keys();
+  /** Whether `instance` is this instance, under its current or a previous name. */
+  isOwn(instance: string): boolean {
+    return this.#names.includes(instance);
   }
 
   /** Returns how the other instances that match `isChosen` declare these resources, by ID. */
@@ -188,7 +189,7 @@ export class InstanceHistory {
   }
 
   get #otherNames(): readonly string[] {
-    return Object.keys(this.#ledger.instances).filter((name) => !this.#names.includes(name));
+    return Object.keys(this.#ledger.instances).filter((name) => !this.isOwn(name));
   }
 
   #ownEntries(): Promise<Entries> {

@@ -18,11 +18,14 @@ export async function whyNotDeleteAbsent(
   run: RunState,
   node: InstanceState,
 ): Promise<Fault | undefined> {
+  // An offline host has no plan, but gets its catalog if it reconnects during the apply.
+  const isOffline = node.planned?.outcome === 'unreachable';
   const paths = absentDirectoriesOf(node);
-  if (paths.length === 0 || node.catalog === null) return undefined;
-  const trees = (await resourcesIn(blobs, node.catalog, paths))
-    .filter(({ kind, key, params }) => kind === 'absent' && params.recursive === true && paths.includes(key))
-    .map(({ key }) => key);
+  if (node.catalog === null || (paths.length === 0 && !isOffline)) return undefined;
+  const trees = (await resourcesIn(blobs, node.catalog, ['recursive']))
+    .filter(({ kind, params }) => kind === 'absent' && params.recursive === true)
+    .map(({ key }) => key)
+    .filter((path) => isOffline || paths.includes(path));
   if (trees.length === 0) return undefined;
   const { after } = await hostInstances(database, run, node.host);
   for (const other of after.filter(({ instance }) => instance !== node.instance)) {

@@ -132,6 +132,12 @@ describe('an offline host', () => {
     expect(refusal).toContain('r0@h would delete /srv/x, but r1@h declares directory /srv/x/db');
   });
 
+  test('may not get a recursive absent that holds a declared path', async () => {
+    const remain = [{ kind: 'absent', key: '/srv/x', params: { recursive: true }, source }];
+    const { refusal } = await check(OLDER, { applied: [], action: 'offline', remain }, child);
+    expect(refusal).toContain('r0@h would delete /srv/x, but r1@h');
+  });
+
   test.each([
     ['is kept by default', data(), []],
     ['another role declares', data('always'), [{ applied: [data('always')] }]],
