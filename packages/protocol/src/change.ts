@@ -36,6 +36,10 @@ export const Warning = z.strictObject({
   kind: KindName,
   key: z.string().max(4096),
   sentence: z.string().max(500),
+  /** A stable code, which `controller explain` describes. Earlier releases and users' roles may omit it. */
+  code: z.string().max(64).optional(),
+  /** What to do, if that is more specific than the code's own hint. */
+  hint: z.string().max(500).optional(),
 });
 export type Warning = z.infer<typeof Warning>;
 
@@ -44,6 +48,8 @@ export const RunWarning = z.strictObject({
   kind: z.string(),
   key: z.string(),
   sentence: z.string(),
+  code: z.string().optional(),
+  hint: z.string().optional(),
   hosts: z.array(z.string()),
 });
 export type RunWarning = z.infer<typeof RunWarning>;

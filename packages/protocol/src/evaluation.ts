@@ -5,6 +5,7 @@ import { FormField } from './form-field.ts';
 import { HostName, JobName, UseName } from './ids.ts';
 import { JobDocument } from './job.ts';
 import { Json, JsonObject } from './json.ts';
+import { MAX_WARNINGS } from './limit-warnings.ts';
 import { RecipeDocument, RecipeRequest } from './recipe.ts';
 import { Member, SiteDocument } from './site-document.ts';
 import { Source } from './source.ts';
@@ -66,6 +67,7 @@ export const EvaluatorCall = z.discriminatedUnion('call', [
   onHost.extend({ call: z.literal('drain') }),
   onHost.extend({ call: z.literal('undrain') }),
   onHost.extend({ call: z.literal('resources') }),
+  onHost.extend({ call: z.literal('warnings') }),
   onHost.extend({ call: z.literal('probe') }),
   onHost.extend({ call: z.literal('clusterProbe') }),
   /** Checks whether a probe's result passes. */
@@ -104,6 +106,7 @@ export const evaluatorAnswers = {
   drain: z.array(Declared),
   undrain: z.array(Declared),
   resources: z.array(Declared),
+  warnings: z.array(z.string()).max(MAX_WARNINGS),
   probe: Ask.nullable(),
   clusterProbe: Ask.nullable(),
   judge: Judgement,

@@ -10,5 +10,5 @@ test('keeps up to 100 warnings unchanged', () => {
 
 test('a longer list ends with a warning that it was truncated', () => {
   const limited = limitWarnings(warnings(101));
-  expect(limited).toEqual([...warnings(99), expect.objectContaining({ sentence: expect.stringMatching(/not shown/) })]);
+  expect(limited).toEqual([...warnings(99), expect.objectContaining({ code: 'more_warnings' })]);
 });

@@ -1,4 +1,5 @@
 import type { Warning } from './change.ts';
+import { diagnostic, warningAbout } from './diagnostic.ts';
 
 /** The most warnings that the plan of one instance can carry. */
 export const MAX_WARNINGS = 100;
@@ -7,6 +8,6 @@ export const MAX_WARNINGS = 100;
 export function limitWarnings(warnings: readonly Warning[]): Warning[] {
   const last = warnings[MAX_WARNINGS - 1];
   if (last === undefined || warnings.length === MAX_WARNINGS) return [...warnings];
-  const sentence = `Further warnings for this role on this host are not shown (the limit is ${MAX_WARNINGS})`;
-  return [...warnings.slice(0, MAX_WARNINGS - 1), { ...last, sentence }];
+  const text = diagnostic('more_warnings', `only ${MAX_WARNINGS} warnings are shown for this role on this host`);
+  return [...warnings.slice(0, MAX_WARNINGS - 1), warningAbout(last, text)];
 }

@@ -7,7 +7,7 @@ export const MAX_FRAME_BYTES = 256 * 1024;
 export const MAX_JSON_DEPTH = 32;
 
 /** The oldest and newest protocol revisions that this release supports. */
-export const REVISION = { min: 1, max: 17 } as const;
+export const REVISION = { min: 1, max: 18 } as const;
 
 /** First revision with packs. `packs` isn't sent to older agents. */
 export const REVISION_OF_PACKS = 2;
@@ -167,3 +167,6 @@ export const MAX_EXCHANGE_BYTES = 168 * 1024;
 
 /** Shorter secrets are not redacted. A four-digit PIN would also match port numbers, and masking those would reveal it. */
 export const MIN_REDACTED_LENGTH = 6;
+
+/** First revision in which a plan's warnings have a code and a hint. */
+export const REVISION_OF_CODES = 18;

@@ -119,7 +119,7 @@ export const RecipeDocument = z.strictObject({
   finally: z.array(StepDocument).max(500),
   locks: z.array(LockRequest).max(8),
   /** Notes to show before the operator confirms. */
-  notes: z.array(z.string().max(500)).max(32),
+  notes: z.array(z.string().max(1_024)).max(32),
 });
 export type RecipeDocument = z.infer<typeof RecipeDocument>;
 

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { Acceptances } from './acceptance.ts';
 import { RunScope } from './api/grants.ts';
 import { Change, RunWarning, Warning } from './change.ts';
 import { ClusterRecord } from './evaluation.ts';
@@ -82,6 +83,8 @@ export const RunEvent = z.discriminatedUnion('event', [
     parameters: SiteParameters.optional(),
     git: GitOrigin.optional(),
     review: ReviewMode.optional(),
+    /** The warnings that the site accepts. */
+    acceptWarnings: Acceptances.optional(),
   }),
   /** Noteworthy preflight findings, from before anything was changed. */
   z.strictObject({ event: z.literal('preflight'), findings: z.array(PreflightFinding).max(10_000) }),
@@ -204,12 +207,17 @@ export const RunEvent = z.discriminatedUnion('event', [
   }),
   /** All instances have ended, and the controller is planning the rollback of these uses. */
   z.strictObject({ event: z.literal('rollingBack'), uses: z.array(UseName) }),
-  /** A note about the site as a whole, such as `its host was cut off: left as it is`. With `hosts`, it is a warning about a use. */
+  /**
+   * A remark about the site, a use or an instance, such as `confirmed by ann`. With `code` or `hosts`, it is a warning
+   * or a note.
+   */
   z.strictObject({
     event: z.literal('noted'),
     about: z.string(),
     note: z.string(),
     hosts: z.array(HostName).optional(),
+    code: z.string().max(64).optional(),
+    hint: z.string().optional(),
   }),
   /** `notified` is set if it waits for an operator, and a notification was queued. */
   z.strictObject({

@@ -1,4 +1,5 @@
 import type { RunWarning } from './change.ts';
+import { parseDiagnostic, splitDiagnostics } from './diagnostic.ts';
 import { foldNames } from './fold-names.ts';
 import { partsOfInstance } from './id-parts.ts';
 import { isOkOrChanged } from './ok-or-changed.ts';
@@ -20,12 +21,15 @@ export const failedResultOf = ({ created }: RunView, done: readonly Done[]): Don
 export function warningsOfInstance({ instance, planned, warnedOf, done }: InstanceView): Omit<RunWarning, 'hosts'>[] {
   return [
     ...(planned?.warnings ?? []),
-    ...(warnedOf === undefined ? [] : [{ kind: 'use', key: partsOfInstance(instance).use, sentence: warnedOf }]),
-    ...done.flatMap(({ change: { kind, key, action, reason } }) =>
-      action !== 'keep' && reason !== undefined ? [{ kind, key, sentence: reason }] : [],
-    ),
+    ...warningsIn({ kind: 'use', key: partsOfInstance(instance).use }, warnedOf),
+    ...done.flatMap(({ change }) => (change.action === 'keep' ? [] : warningsIn(change, change.reason))),
   ];
 }
+
+const warningsIn = ({ kind, key }: Pick<RunWarning, 'kind' | 'key'>, text: string | undefined) =>
+  (text === undefined ? [] : splitDiagnostics(text))
+    .map(parseDiagnostic)
+    .map(({ message, ...coded }) => ({ kind, key, sentence: message, ...coded }));
 
 /** Returns the warnings that were stored with a run's result. If there are none, collects them from its events. */
 export const warningsOf = ({ finished, instances, warnings = [] }: RunView): RunWarning[] =>
@@ -44,9 +48,9 @@ export function mergeWarnings(
 ): RunWarning[] {
   const merged = new Map<string, Omit<RunWarning, 'hosts'> & { readonly hosts: Set<string> }>();
   for (const { host, warnings } of reports) {
-    for (const { kind, key, sentence } of warnings) {
-      const id = JSON.stringify([kind, key, sentence]);
-      merged.set(id, { kind, key, sentence, hosts: (merged.get(id)?.hosts ?? new Set<string>()).add(host) });
+    for (const warning of warnings) {
+      const id = JSON.stringify([warning.kind, warning.key, warning.sentence, warning.code, warning.hint]);
+      merged.set(id, { ...warning, hosts: (merged.get(id)?.hosts ?? new Set<string>()).add(host) });
     }
   }
   return [...merged.values()].map((warning) => ({ ...warning, hosts: [...warning.hosts] }));

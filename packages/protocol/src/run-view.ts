@@ -53,12 +53,20 @@ export interface InstanceView {
   readonly verdict?: RunEventOf<'judged'>['verdict'];
 }
 
+/** A remark or a diagnostic that concerns no particular host. */
+export interface RunNote {
+  readonly about: string;
+  readonly note: string;
+  readonly code?: string;
+  readonly hint?: string;
+}
+
 /** The display state of a run, derived only from its events. */
 export interface RunView {
   readonly created?: RunEventOf<'created'>;
   readonly instances: ReadonlyMap<InstanceId, InstanceView>;
   readonly decided: readonly RunEventOf<'decided'>[];
-  readonly notes: readonly { readonly about: string; readonly note: string }[];
+  readonly notes: readonly RunNote[];
   /** The controller's own warnings. `warningsOf` adds the instances' warnings. */
   readonly warnings?: readonly RunWarning[];
   readonly preflight: readonly PreflightFinding[];
@@ -99,12 +107,7 @@ export function follow(run: RunView, { at, body }: StoredEvent): RunView {
     case 'decided':
       return { ...run, decided: [...run.decided, body] };
     case 'noted':
-      if (body.hosts !== undefined)
-        return {
-          ...run,
-          warnings: [...(run.warnings ?? []), { kind: 'use', key: body.about, sentence: body.note, hosts: body.hosts }],
-        };
-      return { ...run, notes: [...run.notes, { about: body.about, note: body.note }] };
+      return withNote(run, body);
     case 'preflight':
       return { ...run, preflight: body.findings };
     case 'linked':
@@ -133,6 +136,12 @@ export function follow(run: RunView, { at, body }: StoredEvent): RunView {
     default:
       return update(run, body.instance, changeOf(body, run.instances.get(body.instance)), at);
   }
+}
+
+function withNote(run: RunView, { about, note, hosts, code, hint }: RunEventOf<'noted'>): RunView {
+  const coded = { ...(code !== undefined && { code }), ...(hint !== undefined && { hint }) };
+  if (hosts === undefined) return { ...run, notes: [...run.notes, { about, note, ...coded }] };
+  return { ...run, warnings: [...(run.warnings ?? []), { kind: 'use', key: about, sentence: note, hosts, ...coded }] };
 }
 
 type InstanceEvent = Extract<RunEvent, { readonly instance: InstanceId }>;

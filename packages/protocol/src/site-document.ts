@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { Acceptances } from './acceptance.ts';
 import { ControllerBackupSettings } from './backups/controller-backup.ts';
 import { HostName, Tag, UseName, UseOrJob } from './ids.ts';
 import { Json, JsonObject } from './json.ts';
@@ -70,6 +71,7 @@ export const RolePart = z.enum([
   'drain',
   'undrain',
   'resources',
+  'warnings',
   'probe',
   'clusterProbe',
   'jobs',
@@ -188,6 +190,7 @@ export const SiteDocument = z.strictObject({
     )
     .max(1_000),
   wants: SiteRequirements.optional(),
+  acceptWarnings: Acceptances.optional(),
   controllerBackup: ControllerBackupSettings.optional(),
   rollout: RolloutSettings.optional(),
   source: Source,

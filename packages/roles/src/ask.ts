@@ -1,4 +1,5 @@
 import { Ask, type Json, type Source, secretsIn } from '@rolecall/protocol';
+import type { WarningText } from '@rolecall/protocol/diagnostic';
 import { RoleError } from './error.ts';
 import { placeOf } from './place.ts';
 import { plainObject } from './plain.ts';
@@ -39,7 +40,7 @@ export interface Warning {
 }
 
 /** Return this from a probe's `until` to pass with a warning, for example about an unreachable target. */
-export const passWithWarning = (note: string): Warning => Object.freeze({ note });
+export const passWithWarning = (note: WarningText): Warning => Object.freeze({ note });
 
 /**
  * Decides whether a result is acceptable. Returns true, false, a failure reason, progress (`inProgress`) or a warning

@@ -1,3 +1,4 @@
+import type { IfCodesRequired, WarningText } from '@rolecall/protocol/diagnostic';
 import type { z } from 'zod';
 import type { Answers } from './agree.ts';
 import type { Asked } from './ask.ts';
@@ -41,6 +42,11 @@ export interface ClusterInput {
   readonly minInProduction?: number;
   /** @deprecated Use `minInProduction`. */
   readonly leastInProduction?: number;
+}
+
+interface DecidedWarnings {
+  readonly warnings?: readonly WarningText[];
+  readonly restartWarning?: WarningText;
 }
 
 /**
@@ -133,7 +139,7 @@ export interface Definition<
       /** The hosts that the use has been applied on, even if the site no longer lists them. */
       readonly appliedOn: readonly string[];
     },
-  ) => Decision;
+  ) => Decision & IfCodesRequired<DecidedWarnings, unknown>;
   /** Returns the host names in the order in which members are changed. */
   readonly order?: (
     context: ClusterContext<z.output<Params>, NetworkedHost> &
@@ -185,6 +191,15 @@ export interface Definition<
   readonly resources: (
     context: HostContext<z.output<Params>, NetworkedHost> & Decided<Decision>,
   ) => readonly Declared[];
+  /**
+   * Returns the warnings that every plan shows for a host.
+   *
+   * @example
+   *   warnings: ({ params }) => params.tls ? [] : [diagnostic('shop.no_tls', 'logins are not encrypted', 'set `tls`')]
+   */
+  readonly warnings?: (
+    context: HostContext<z.output<Params>, NetworkedHost> & Decided<Decision>,
+  ) => readonly WarningText[];
   /** Health check for one member. */
   readonly probe?: (context: HostContext<z.output<Params>, NetworkedHost> & Decided<Decision>) => Asked<unknown> | null;
   /** Health check for the whole cluster, as seen from one member. */
@@ -250,6 +265,7 @@ export interface ErasedDefinition {
   readonly data?: Erased;
   readonly backup?: Erased;
   readonly resources: Erased;
+  readonly warnings?: Erased;
   readonly probe?: Erased;
   readonly clusterProbe?: Erased;
   readonly jobs?: Erased;

@@ -1,5 +1,6 @@
 /** Helpers for writing the provider of a custom kind. None of them depends on the schema library. */
 
+export { type DiagnosticText, diagnostic, joinDiagnostics } from '@rolecall/protocol/diagnostic';
 export type {
   Command,
   Completed,

@@ -79,7 +79,7 @@ export interface Recipe {
    * `maintenance` for a backup and `topology` otherwise.
    */
   readonly locks?: readonly Lock[];
-  /** Notes shown to the operator before confirmation. */
+  /** Sentences shown to the operator before confirmation. Use `diagnostic` for those that are warnings. */
   readonly notes?: readonly string[];
 }
 

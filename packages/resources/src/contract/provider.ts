@@ -1,3 +1,4 @@
+import type { WarningText } from '@rolecall/protocol/diagnostic';
 import type { Footprint } from './footprint.ts';
 import type { Guard, Host, PendingRestart } from './host.ts';
 import type { Prior } from './prior.ts';
@@ -40,7 +41,7 @@ export interface Provider<Params, State extends object> {
   guardOf?(params: Params): Guard | undefined;
   /**
    * Brings the differing resources to their desired state, or throws a `ResourceError`. Unless `together` is set, it may
-   * resolve to a string, which the result shows as a warning. An action that is not `provable` may resolve to
+   * resolve to a `diagnostic`, which the result shows as a warning. An action that is not `provable` may resolve to
    * `{ changed: false }` if it found nothing to do, optionally with a `warning`.
    */
   write(host: Host, changes: readonly Write<Params, State>[]): Promise<unknown>;
@@ -151,24 +152,24 @@ export interface Provider<Params, State extends object> {
    * Returns warnings for every plan to show even if nothing differs, such as a key that expires soon. They must not
    * contain secrets or numbers that vary between plans. `state` is the observed state, if any.
    */
-  warnings?(params: Params, state: State | undefined): readonly string[];
+  warnings?(params: Params, state: State | undefined): readonly WarningText[];
   /** Returns plan warnings about edited parameters whose effect `read` cannot see. `before` are the last applied ones. */
-  warningsAboutEdit?(before: Params, params: Params, state: State | undefined): readonly string[];
+  warningsAboutEdit?(before: Params, params: Params, state: State | undefined): readonly WarningText[];
   /**
    * Returns warnings about a running service, which plans and applies both show. A plan omits them if it changes an
    * earlier resource, because that may resolve them.
    */
-  findings?(state: State): readonly string[];
+  findings?(state: State): readonly WarningText[];
   /**
    * For kinds that earlier changes can trigger in ways that a plan cannot predict. Returns the warning to show if the
    * resource is unchanged so far, but an earlier one is about to change.
    */
-  warningAfterChanges?(params: Params): string | undefined;
+  warningAfterChanges?(params: Params): WarningText | undefined;
   /**
    * Describes a change's current impact for the plan, such as connections that a restart would drop or a port that
    * would be blocked. Only called if the resource differs. Must not change anything.
    */
-  affects?(host: Host, planned: PlannedWrite<Params, State>): Promise<readonly string[]>;
+  affects?(host: Host, planned: PlannedWrite<Params, State>): Promise<readonly WarningText[]>;
   /**
    * Properties to show as a text diff instead of old and new values. A table, such as a file's keys, is shown per key.
    */

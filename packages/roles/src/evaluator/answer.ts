@@ -151,6 +151,7 @@ const handlers: Handlers = {
   drain: declared,
   undrain: declared,
   resources,
+  warnings: (site, call) => run(definitionOf(site, call.use).warnings, forHost(call), 'warnings'),
   probe,
   clusterProbe: probe,
   judge,

@@ -1,5 +1,6 @@
 import type { Answer, Declared, Json, JsonObject } from '@rolecall/protocol';
 import { EvaluatorCall } from '@rolecall/protocol';
+import { type DiagnosticParts, parseDiagnostic } from '@rolecall/protocol/diagnostic';
 import { RoleError } from '../error.ts';
 import { buildSite, defineSite } from '../site.ts';
 import type { SiteContext } from '../use.ts';
@@ -22,6 +23,8 @@ export interface TestedRole {
   /** Returns the parameters of one resource. Throws, and lists the others, if the role doesn't declare it. */
   resource(kind: string, key: string, host?: string): JsonObject;
   outputs(host?: string): Json;
+  /** Returns the warnings of `decide` and of `warnings`. */
+  warnings(host?: string): readonly DiagnosticParts[];
 }
 
 /**
@@ -52,8 +55,8 @@ export function testRole(
     );
   const params = call({ call: 'params', use: first.use, params: first.params });
   const cluster = { use: first.use, params, peers, record: null, decided: {} };
-  const decides = site.definitions.get(first.role)?.decide !== undefined;
-  const decided = decides ? call({ call: 'decide', ...cluster, answers: answersOf(hosts) }) : {};
+  const definition = site.definitions.get(first.role);
+  const decided = definition?.decide ? call({ call: 'decide', ...cluster, answers: answersOf(hosts) }) : {};
   const onHost = (part: string, host = names[0]): Json => call({ call: part, ...cluster, decided, host });
   const resources = (host?: string) => onHost('resources', host) as unknown as readonly Declared[];
   return {
@@ -66,6 +69,10 @@ export function testRole(
       throw new RoleError('bad_resource', `${first.use} declares no ${kind} ${key}; it declares: ${others}`);
     },
     outputs: (host) => onHost('outputs', host),
+    warnings: (host) =>
+      [(decided as JsonObject).warnings, definition?.warnings && onHost('warnings', host)]
+        .flat()
+        .flatMap((text) => (typeof text === 'string' ? parseDiagnostic(text) : [])),
   };
 }
 

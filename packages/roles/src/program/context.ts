@@ -1,3 +1,4 @@
+import type { WarningText } from '@rolecall/protocol/diagnostic';
 import type { Duration } from './duration.ts';
 import type { Waiting } from './wait.ts';
 
@@ -54,5 +55,5 @@ export interface ProgramContext<Settings = unknown> extends Waiting {
   /** Writes a line to standard output, unchanged. */
   print(line: string): void;
   /** Writes a warning, which the result of the run shows. */
-  warn(message: string): void;
+  warn(message: WarningText): void;
 }

@@ -5,6 +5,7 @@ import type { RawData, WebSocket } from 'ws';
 import type { Log } from '../../log.ts';
 import type { Journal } from '../../state/journal/journal.ts';
 import { decodeToAgent } from '../wire/decode.ts';
+import { messageForRevision } from './for-revision.ts';
 import { Heartbeat } from './heartbeat.ts';
 import { helloOf } from './hello.ts';
 import type { OutputSender } from './output-sender.ts';
@@ -77,7 +78,7 @@ export class Session {
 
   /** Sends a message and resolves when there is room for more. Resolves to false if the connection closes first. */
   send(message: FromAgent): Promise<boolean> {
-    this.#queue.send(JSON.stringify(message));
+    this.#queue.send(JSON.stringify(messageForRevision(this.#revision ?? 0, message)));
     return this.#queue.room();
   }
 

@@ -105,7 +105,9 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
   {
     title: 'Queries and health checks',
     introduction: 'Queries read the live state of a host, for observations, health checks and completion checks.',
-    names: names('ask Asked RawAnswers RedisReply Until inProgress Progress passWithWarning Warning'),
+    names: names(
+      'ask Asked RawAnswers RedisReply Until inProgress Progress passWithWarning diagnostic joinDiagnostics DiagnosticText Warning',
+    ),
   },
   {
     title: 'Clusters',

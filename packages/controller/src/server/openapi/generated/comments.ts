@@ -1,5 +1,7 @@
 // Generated from packages/protocol by `npm run generate`.
 import type { z } from 'zod';
+import { Acceptance } from '@rolecall/protocol/acceptance';
+import { Acceptances } from '@rolecall/protocol/acceptance';
 import { AnsibleResult } from '@rolecall/protocol/api/ansible';
 import { ApiError } from '@rolecall/protocol/api/api';
 import { Approval } from '@rolecall/protocol/api/approvals';
@@ -175,6 +177,8 @@ import { Source } from '@rolecall/protocol/source';
 import { TerminalSize } from '@rolecall/protocol/terminal-size';
 
 export const SCHEMAS: Readonly<Record<string, z.ZodType>> = {
+  Acceptance,
+  Acceptances,
   AnsibleResult,
   ApiError,
   Approval,
@@ -351,6 +355,8 @@ export const SCHEMAS: Readonly<Record<string, z.ZodType>> = {
 };
 
 export const COMMENTS: Readonly<Record<string, string>> = {
+  "Acceptance": "A site's decision to live with a warning.",
+  "Acceptance/subject": "Limits it to the warnings with this subject, such as `redis` or `file /etc/motd`.",
   "AnsibleResult": "The result of one task on one host. It has no field for arguments, output or messages, which may hold secrets.",
   "AnsibleResult/delegates": "The hosts that the task was delegated to.",
   "AnsibleResult/task": "The task's name as written, without expanding its templates.",
@@ -832,6 +838,8 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "Difference/secret/withheld": "Set by the controller instead of the values, for a reader who may not read file contents.",
   "Action": "The action on a resource. `run` is for stateless actions such as commands, `keep` leaves an undeclared resource in place, and `restore` reverts to the state before a run.",
   "Warning": "A notice about a resource that needs no change, such as a key that expires soon.",
+  "Warning/code": "A stable code, which `controller explain` describes. Earlier releases and users' roles may omit it.",
+  "Warning/hint": "What to do, if that is more specific than the code's own hint.",
   "RunWarning": "A warning and the hosts that reported it. It concerns a resource or, if `kind` is `use`, a use whose probes passed.",
   "Change": "A planned or applied change to one resource of a catalog.",
   "Change/index": "The resource's zero-based index in its catalog.",
@@ -990,6 +998,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "RunEvent/created/rollout": "Overrides the site's rollout settings.",
   "RunEvent/created/overrideWindow": "The operator's reason for ignoring maintenance windows and freezes.",
   "RunEvent/created/parameters": "The site's parameters, as entered.",
+  "RunEvent/created/acceptWarnings": "The warnings that the site accepts.",
   "RunEvent/preflight": "Noteworthy preflight findings, from before anything was changed.",
   "RunEvent/decided": "The result of `decide` for one use, based on the live system and the cluster record. `founding` is true if there was no record.",
   "RunEvent/graph": "The run's nodes and their dependencies. A later `graph` event adds the jobs of uses that weren't known at planning time.",
@@ -1020,7 +1029,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "RunEvent/judged": "The result of a soak. Unless the host is healthy, `fault` has the evidence.",
   "RunEvent/promoted": "Ends a pause, and opens the manual gates of `uses`.",
   "RunEvent/rollingBack": "All instances have ended, and the controller is planning the rollback of these uses.",
-  "RunEvent/noted": "A note about the site as a whole, such as `its host was cut off: left as it is`. With `hosts`, it is a warning about a use.",
+  "RunEvent/noted": "A remark about the site, a use or an instance, such as `confirmed by ann`. With `code` or `hosts`, it is a warning or a note.",
   "RunEvent/held": "`notified` is set if it waits for an operator, and a notification was queued.",
   "RunEvent/begun": "A job was assigned to a member and holds its locks. Its done-probe runs next.",
   "RunEvent/asked": "Whether a job is already done, and the reason.",

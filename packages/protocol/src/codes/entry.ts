@@ -1,0 +1,11 @@
+/** What `controller explain` and the reference say about a code. */
+export interface CodeEntry {
+  /** What happened and why it matters, in full sentences. */
+  readonly meaning: string;
+  /** What to do. It is shown with each diagnostic that has no hint of its own, so it starts in lowercase. */
+  readonly hint: string;
+  /** Set for a note, which needs no decision. Only `--diff` shows it, and it never fails a run. */
+  readonly isNote?: true;
+}
+
+export type CodeTable = Readonly<Record<string, CodeEntry>>;

@@ -1,0 +1,20 @@
+import { BACKUP_WARNINGS } from './warnings/backups.ts';
+import { COMMAND_WARNINGS } from './warnings/commands.ts';
+import { COMMON_WARNINGS } from './warnings/common.ts';
+import { DATABASE_WARNINGS } from './warnings/databases.ts';
+import { PLAN_WARNINGS } from './warnings/plans.ts';
+import { RESOURCE_WARNINGS } from './warnings/resources.ts';
+import { SERVICE_WARNINGS } from './warnings/services.ts';
+
+/** Every warning and note by code. A released code keeps its meaning, because sites accept warnings by code. */
+export const WARNINGS = {
+  ...COMMON_WARNINGS,
+  ...PLAN_WARNINGS,
+  ...RESOURCE_WARNINGS,
+  ...BACKUP_WARNINGS,
+  ...DATABASE_WARNINGS,
+  ...SERVICE_WARNINGS,
+  ...COMMAND_WARNINGS,
+};
+
+export type WarningCode = keyof typeof WARNINGS;
