@@ -12,3 +12,11 @@ test('a longer list ends with a warning that it was truncated', () => {
   const limited = limitWarnings(warnings(101));
   expect(limited).toEqual([...warnings(99), expect.objectContaining({ code: 'more_warnings' })]);
 });
+
+const notes = (count: number) => warnings(count).map((warning) => ({ ...warning, code: 'runs_on_every_apply' }));
+
+test('drops notes before warnings, and leaves the list full', () => {
+  expect(limitWarnings([...notes(150), ...warnings(30)])).toEqual([...notes(70), ...warnings(30)]);
+  expect(limitWarnings([...notes(1), ...warnings(100)])).toEqual(warnings(100));
+  expect(limitWarnings([...notes(5), ...warnings(101)])).toEqual(limitWarnings(warnings(101)));
+});

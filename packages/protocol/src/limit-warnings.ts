@@ -1,13 +1,23 @@
 import type { Warning } from './change.ts';
+import type { CodeTable } from './codes/entry.ts';
+import { RESOURCE_WARNINGS } from './codes/warnings/resources.ts';
 import { diagnostic, warningAbout } from './diagnostic.ts';
 
 /** The most warnings that the plan of one instance can carry. */
 export const MAX_WARNINGS = 100;
 
-/** Truncates a list of warnings to the limit. The last one then reports that there are more. */
-export function limitWarnings(warnings: readonly Warning[]): Warning[] {
+/** Whether it is a note of the agent or a built-in kind. The other tables are left out to keep the agent small. */
+export const isNote = ({ code = '' }: Warning): boolean => (RESOURCE_WARNINGS as CodeTable)[code]?.isNote === true;
+
+/**
+ * Truncates a list of warnings to the limit, notes first. If warnings are lost too, the last one reports that. A
+ * truncated list is always full, which tells the controller that a note may be missing.
+ */
+export function limitWarnings(all: readonly Warning[]): Warning[] {
+  let roomForNotes = MAX_WARNINGS - all.filter((warning) => !isNote(warning)).length;
+  const warnings = all.filter((warning) => !isNote(warning) || roomForNotes-- > 0);
   const last = warnings[MAX_WARNINGS - 1];
-  if (last === undefined || warnings.length === MAX_WARNINGS) return [...warnings];
+  if (last === undefined || warnings.length === MAX_WARNINGS) return warnings;
   const text = diagnostic('more_warnings', `only ${MAX_WARNINGS} warnings are shown for this role on this host`);
   return [...warnings.slice(0, MAX_WARNINGS - 1), warningAbout(last, text)];
 }

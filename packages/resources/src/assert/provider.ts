@@ -1,3 +1,4 @@
+import { withDefaultCode } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Provider } from '../contract/provider.ts';
@@ -70,7 +71,7 @@ export const assertProvider: Provider<AssertParams, AssertState> = {
   },
   async write() {},
   action: 'run',
-  warnings: ({ warning }) => (warning === undefined ? [] : [warning]),
+  warnings: ({ warning }) => (warning === undefined ? [] : [withDefaultCode('resource_warning', warning)]),
   footprint: () => ({ paths: [] }),
   leavesNothing: true,
   async remove() {},

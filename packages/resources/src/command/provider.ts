@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic, joinDiagnostics } from '@rolecall/protocol/diagnostic';
 import type { Asker, Guard, Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
 import { commandFailed, runChecked } from '../host/checked.ts';
@@ -39,8 +40,8 @@ async function read(host: Host, params: CommandParams): Promise<Observed<Command
   return (await guardPasses(host, params)) ? { is: 'present', state: { done: true } } : { is: 'absent' };
 }
 
-/** Runs the command. Returns a warning if it printed one, or left programs running. */
-async function run(host: Host, params: CommandParams): Promise<string | undefined> {
+/** Runs the command. Returns the warnings that it printed, and one if it left programs running. */
+async function run(host: Host, params: CommandParams): Promise<readonly DiagnosticText[]> {
   const { name, argv, timeoutMs, user, directory, environment, tty } = params;
   const hint = 'Fix the error in its output, then try again. Earlier changes are kept.';
   const command = { argv, timeoutMs, user, directory, environment, tty };
@@ -48,10 +49,10 @@ async function run(host: Host, params: CommandParams): Promise<string | undefine
   // If the guard still fails, the command has failed and its run stays pending.
   if (params.runOn !== undefined && (!isGuarded(params) || (await guardPasses(host, params))))
     await host.settle(idOf(params));
-  return (
-    [backgroundNotice, printedWarnings(`${stderr}\n${stdout}`)].filter((text) => text !== undefined).join(' | ') ||
-    undefined
-  );
+  return [
+    ...(backgroundNotice === undefined ? [] : [diagnostic('background_programs_stopped', backgroundNotice)]),
+    ...printedWarnings(`${stderr}\n${stdout}`),
+  ];
 }
 
 /** A command is done if its guard passes, and always runs if it has none. With `runOn`, it only runs when triggered. */
@@ -60,16 +61,17 @@ export const commandProvider: Provider<CommandParams, CommandState> = {
   repeatable: ({ onInterrupted }) => onInterrupted === 'rerun',
   provable: (params) => params.runOn !== undefined || isGuarded(params),
   changesNothing: ({ changesNothing = false }) => changesNothing,
+  // Controllers recognize the end of this message, so it must not get a hint of its own.
   warnings: ({ changesNothing, name }, state) =>
-    changesNothing && state === undefined ? [`${name} runs on every apply`] : [],
+    changesNothing && state === undefined ? [diagnostic('runs_on_every_apply', `${name} runs on every apply`)] : [],
   listensTo: ({ runOn = [] }: CommandParams) => runOn.map((because) => ({ action: 'run', because })),
   guardOf,
   want: () => ({ done: true }),
   read: (host, resources) => readEach(resources, (params) => read(host, params)),
   async write(host, changes) {
-    let warning: string | undefined;
-    for (const { params } of changes) warning = (await run(host, params)) ?? warning;
-    return warning;
+    const warnings: DiagnosticText[] = [];
+    for (const { params } of changes) warnings.push(...(await run(host, params)));
+    return joinDiagnostics(warnings) || undefined;
   },
   /** A command's effects can't be undone. */
   async remove() {},

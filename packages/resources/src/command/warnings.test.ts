@@ -1,9 +1,12 @@
 import { printedWarnings } from './warnings.ts';
 
 test.each([
-  ['copying\nmain.c:1: warning: unused\n', undefined],
-  ['warning: no counts\ndone\nwarning: no counts\n', 'no counts'],
-  [[1, 2, 3, 4, 5].map((number) => `warning: ${number}\n`).join(''), '5 warnings: 1 | 2 | 3 | 4 | …'],
+  ['copying\nmain.c:1: warning: unused\nwarning: \n', []],
+  ['warning: no counts\ndone\n', ['no counts [code: command_warning]']],
+  [
+    'warning: slow [hint: wait] [code: shop.slow] \r\nwarning: cold\r\n',
+    ['slow [hint: wait] [code: shop.slow]', 'cold [code: command_warning]'],
+  ],
 ])('finds the warnings in %j', (output, expected) => {
-  expect(printedWarnings(output)).toBe(expected);
+  expect(printedWarnings(output)).toEqual(expected);
 });

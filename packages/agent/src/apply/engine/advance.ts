@@ -1,8 +1,9 @@
 import type { Change, Difference, Fault } from '@rolecall/protocol';
 import type { Observed } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
-import { faultOf, redact } from '../../fault.ts';
+import { faultOf } from '../../fault.ts';
 import { type BoundResource, changeOf, changeTo, findingsOf, idOf, type KnownState } from './bound.ts';
+import { withWarnings } from './warnings.ts';
 
 /** A resource's progress. Phases only move forward. */
 export type Phase =
@@ -48,17 +49,14 @@ async function write(
   if (reason !== undefined)
     return { at: 'done', outcome: 'ok', change: { ...planned, action: 'keep', differences: [], reason } };
   const result = await provider.write(host, [{ params, found }]);
-  const change = withWarning(planned, isUnchanged(result) ? result.warning : result, bound);
+  const warning = isUnchanged(result) ? result.warning : result;
+  const change = withWarnings(planned, typeof warning === 'string' ? [warning] : [], bound.hide);
   if (isRoutine(bound) || (!isVerifiable(bound) && isUnchanged(result))) return { at: 'done', outcome: 'ok', change };
   return isVerifiable(bound) ? { at: 'verifying', change } : changed(change);
 }
 
 const isUnchanged = (result: unknown): result is { readonly warning?: unknown } =>
   typeof result === 'object' && result !== null && 'changed' in result && result.changed === false;
-
-/** Adds the warning that a provider's `write` returned, if any. */
-const withWarning = (change: Change, warning: unknown, { hide }: BoundResource): Change =>
-  typeof warning === 'string' ? { ...change, reason: redact(warning, hide).slice(0, 1024) } : change;
 
 /** Reads a resource back after a write to determine its outcome. */
 export const verify = (
@@ -98,9 +96,7 @@ async function afterReading(
 
 function unchanged(bound: BoundResource, findings: readonly string[]): FinalPhase {
   if (findings.length === 0) return { at: 'done', outcome: 'ok' };
-  const text = findings.join('; ');
-  const reason = text.length > 1_024 ? `${text.slice(0, 960)}… (a plan lists all ${findings.length})` : text;
-  return { at: 'done', outcome: 'ok', change: { ...changeTo(bound, 'update', []), reason } };
+  return { at: 'done', outcome: 'ok', change: withWarnings(changeTo(bound, 'update', []), findings, bound.hide) };
 }
 
 function afterVerifying(bound: BoundResource, observed: Observed<object>, change: Change): FinalPhase {

@@ -1,5 +1,8 @@
 import type { Warning } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
+import { messageOf } from '../../error.ts';
 import type { BoundResource, KnownState } from './bound.ts';
+import { planWarnings } from './warnings.ts';
 
 /**
  * Returns plan warnings about who would be disrupted by a change. A failed check becomes a warning too, and doesn't
@@ -12,10 +15,10 @@ export async function affectedBy(
   if (provider.affects === undefined) return [];
   const state = found.is === 'present' ? found.state : undefined;
   const upcoming = { params, state, going: instead?.do === 'remove' };
-  const sentences = await provider.affects(host, upcoming).catch((error: unknown) => [unknown(error)]);
-  const { kind, key } = resource;
-  return sentences.map((sentence) => ({ kind, key, sentence: sentence.slice(0, 500) }));
+  const texts = await provider
+    .affects(host, upcoming)
+    .catch((error: unknown) => [
+      diagnostic('check_skipped', `cannot determine the impact of this change: ${messageOf(error)}`),
+    ]);
+  return planWarnings(resource, texts);
 }
-
-const unknown = (error: unknown): string =>
-  `cannot determine the impact of this change: ${error instanceof Error ? error.message : String(error)}`;

@@ -1,7 +1,6 @@
 import type { CatalogResource, Change, Difference, JsonObject } from '@rolecall/protocol';
 import type { AnyProvider, Host, Observed, RecordedStep } from '@rolecall/resources';
 import { compare } from '@rolecall/resources/compare';
-import { redact } from '../../fault.ts';
 import type { DeclarationRef } from '../../state/ledger/ledger.ts';
 
 /** A catalog resource together with everything needed to apply it. */
@@ -73,10 +72,8 @@ export function changeOf(bound: BoundResource, found: KnownState): Change | unde
 }
 
 /** Returns what the resource has found wrong with a running service. */
-export const findingsOf = ({ provider, instead, hide }: BoundResource, found: Observed<object>): readonly string[] =>
-  found.is === 'present' && instead === undefined
-    ? (provider.findings?.(found.state) ?? []).map((sentence) => redact(sentence, hide))
-    : [];
+export const findingsOf = ({ provider, instead }: BoundResource, found: Observed<object>): readonly string[] =>
+  found.is === 'present' && instead === undefined ? (provider.findings?.(found.state) ?? []) : [];
 
 /** Builds the change to report for a resource. */
 export function changeTo(

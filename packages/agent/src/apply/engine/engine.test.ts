@@ -66,7 +66,7 @@ test('writes the resources that differ and only counts the others', async () => 
 
 test.each([
   [{ changed: false }, 'ok', {}],
-  [{ changed: false, warning: 'rounded' }, 'ok', { reason: 'rounded' }],
+  [{ changed: false, warning: 'rounded' }, 'ok', { reason: 'rounded [code: resource_warning]' }],
   [undefined, 'changed', {}],
 ])('an action that returns %j is %s', async (result, outcome, change) => {
   const [found] = bindTo(new MemoryHost(), [setting('a')]);
@@ -89,8 +89,8 @@ test('a plan includes warnings even for unchanged resources', async () => {
   const { warnings, changes } = await planned(bounds, memory.host);
   expect(changes.map(({ key }) => key)).toEqual(['b']);
   expect(warnings).toEqual([
-    { kind: 'setting', key: 'a', sentence: 'it is there' },
-    { kind: 'setting', key: 'b', sentence: 'it is not there' },
+    { kind: 'setting', key: 'a', sentence: 'it is there', code: 'resource_warning' },
+    { kind: 'setting', key: 'b', sentence: 'it is not there', code: 'resource_warning' },
   ]);
   const removed = bounds.map((bound) => ({ ...bound, instead: { do: 'remove' } as const }));
   expect((await planned(removed, memory.host)).warnings).toEqual([]);

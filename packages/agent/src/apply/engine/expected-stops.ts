@@ -1,5 +1,6 @@
 import type { CatalogResource, Warning } from '@rolecall/protocol';
 import { ANY_COMPOSE_PROJECT, commandsIn, stopsInCommand } from '@rolecall/protocol/command-stops';
+import { diagnostic, warningAbout } from '@rolecall/protocol/diagnostic';
 import { unitName } from '@rolecall/resources/unit-name';
 import type { BoundResource } from './bound.ts';
 
@@ -33,6 +34,6 @@ export function stopWarnings({ resource }: BoundResource, all: readonly BoundRes
   const isOwn = (name: string): boolean =>
     all.some(({ resource: other }) => other.kind === 'service' && unitName(other.key) === unitName(name));
   const names = [...new Set([...declaredStops(resource), ...spelledStops(resource).filter((name) => !isOwn(name))])];
-  const { kind, key } = resource;
-  return names.length === 0 ? [] : [{ kind, key, sentence: `it may stop ${names.join(', ')}`.slice(0, 500) }];
+  if (names.length === 0) return [];
+  return [warningAbout(resource, diagnostic('may_stop_services', `it may stop ${names.join(', ')}`))];
 }

@@ -1,6 +1,8 @@
 import type { Warning } from '@rolecall/protocol';
+import { type DiagnosticText, diagnostic, warningAbout } from '@rolecall/protocol/diagnostic';
 import type { Footprint, Host } from '@rolecall/resources';
 import { folderOf } from '@rolecall/resources/paths';
+import { predictedFailure } from '@rolecall/resources/predicted-failure';
 import { protectedError } from '@rolecall/resources/protection';
 import { isRhel } from '../../host/family.ts';
 import type { BoundResource } from './bound.ts';
@@ -32,7 +34,7 @@ export class PathChecks {
     for (const path of footprint.paths) this.#changed.push({ subject, path });
     if (instead !== undefined) return;
     const missing = await this.#findMissing(footprint);
-    if (missing !== undefined) this.#warn(subject, missing);
+    if (missing !== undefined) this.#warnings.push(warningAbout(subject, missing));
     for (const path of [...footprint.paths, ...(footprint.trees ?? [])]) this.#settle(path);
     for (const tree of footprint.trees ?? []) this.#trees.add(tree);
   }
@@ -45,18 +47,26 @@ export class PathChecks {
       const blocked = protections?.has(path) ? path : folderOf(path);
       const protection = protections?.get(blocked);
       if (protection === undefined) continue;
-      this.#warn(subject, `an apply would fail here: ${protectedError(blocked, protection).message}`);
+      this.#warnings.push(warningAbout(subject, predictedFailure(protectedError(blocked, protection).message)));
     }
     return this.#warnings;
   }
 
-  async #findMissing({ paths, createsParents, needs }: Footprint): Promise<string | undefined> {
+  async #findMissing({ paths, createsParents, needs }: Footprint): Promise<DiagnosticText | undefined> {
     if (needs !== undefined && !(needs.onlyOnDebian && isRhel()) && (await this.#isMissing(needs.path))) {
-      return `It needs the package ${needs.packageName}, which is not installed. Declare pkg('${needs.packageName}') before it, unless an earlier role does`;
+      return diagnostic(
+        'missing_prerequisite',
+        `it needs the package ${needs.packageName}, which is not installed`,
+        `declare pkg('${needs.packageName}') before it, unless an earlier role does`,
+      );
     }
     for (const directory of createsParents ? [] : paths.map(folderOf)) {
       if (await this.#isMissing(directory))
-        return `The directory ${directory} does not exist, so an apply would fail here unless an earlier role creates it. Declare directory('${directory}') before it`;
+        return diagnostic(
+          'missing_prerequisite',
+          `the directory ${directory} does not exist`,
+          `declare directory('${directory}') before it, unless an earlier role does`,
+        );
     }
     return undefined;
   }
@@ -73,10 +83,6 @@ export class PathChecks {
 
   #settle(path: string): void {
     for (const ancestor of ancestry(path)) this.#settled.add(ancestor);
-  }
-
-  #warn(subject: Subject, sentence: string): void {
-    this.#warnings.push({ ...subject, sentence: sentence.slice(0, 500) });
   }
 }
 

@@ -1,7 +1,9 @@
 import type { Change, Fault, Warning } from '@rolecall/protocol';
-import { limitWarnings, MAX_WARNINGS } from '@rolecall/protocol/limit-warnings';
+import { diagnostic, warningAbout } from '@rolecall/protocol/diagnostic';
+import { isNote, limitWarnings, MAX_WARNINGS } from '@rolecall/protocol/limit-warnings';
 import { onlyMarksManual } from '@rolecall/protocol/package-transaction';
 import type { DeclaredFolder, Host, Observed, PendingRestart } from '@rolecall/resources';
+import { redact } from '../../fault.ts';
 import { advance, isRoutine, isVerifiable, type Phase, readOne } from './advance.ts';
 import { affectedBy } from './affected.ts';
 import { BatchReader } from './batch-reader.ts';
@@ -11,6 +13,7 @@ import { PathChecks } from './path-checks.ts';
 import { predictWriteFailures } from './predict-failures.ts';
 import { readOnlyHost } from './read-only-host.ts';
 import { listenersOf } from './restart-on-change.ts';
+import { planWarnings } from './warnings.ts';
 
 /** Receives each change as soon as it is known. Planning continues when it resolves, and stops if it rejects. */
 export type OnPlannedChange = (change: Change) => Promise<void>;
@@ -65,7 +68,7 @@ export async function planCatalog(
     if (phase.at !== 'writing' || change === undefined || onlyMarksManual(change)) continue;
     // A command without a guard is in every plan.
     mayResolveFindings ||= isVerifiable(bound);
-    if (affected.length <= MAX_WARNINGS) {
+    if (affected.filter((warning) => !isNote(warning)).length <= MAX_WARNINGS) {
       affected.push(
         ...(await predictWriteFailures(bound, phase.found, directories)),
         ...(await affectedBy(bound, phase.found)),
@@ -106,28 +109,31 @@ async function planOne(
 }
 
 function warningsOf(bound: BoundResource, found: Observed<object>, followsWrites: boolean): readonly Warning[] {
-  const { provider, params, resource, instead, before, omitted = [] } = bound;
-  const { kind, key } = resource;
+  const { provider, params, resource, instead, before, hide, omitted = [] } = bound;
   if (instead?.do === 'restore' && instead.unsaved !== undefined)
-    return [{ kind, key, sentence: `the rollback cannot restore ${instead.unsaved}`.slice(0, 500) }];
+    return [
+      warningAbout(resource, diagnostic('rollback_incomplete', `the rollback cannot restore ${instead.unsaved}`)),
+    ];
   if (instead?.do === 'remove' && found.is === 'present' && 'assumedBecause' in found.state) {
-    const sentence = `it is not deleted, because ${found.state.assumedBecause}; if it still exists, delete it yourself`;
-    return [{ kind, key, sentence: sentence.slice(0, 500) }];
+    const message = `it is not deleted, because ${found.state.assumedBecause}`;
+    return [warningAbout(resource, diagnostic('removal_skipped', message))];
   }
   if (instead !== undefined) return [];
   const state = found.is === 'present' ? found.state : undefined;
-  return [
-    ...omitted.map((name) => `\`${name}\` is no longer declared, which does not reset it`),
+  return planWarnings(resource, [
+    ...omitted.map((name) =>
+      diagnostic('setting_not_reset', `\`${name}\` is no longer declared, which does not reset it`),
+    ),
     // Both sets of parameters have markers in place of secrets.
     ...((before && provider.warningsAboutEdit?.(before, resource.params, state)) ?? []),
     ...(provider.warnings?.(params, state) ?? []),
-    ...(followsWrites ? [] : findingsOf(bound, found)),
-  ].map((sentence) => ({ kind, key, sentence: sentence.slice(0, 500) }));
+    ...(followsWrites ? [] : findingsOf(bound, found).map((text) => redact(text, hide))),
+  ]);
 }
 
 function warningsAfterChanges({ provider, params, resource, instead }: BoundResource): readonly Warning[] {
-  const sentence = instead === undefined ? provider.warningAfterChanges?.(params) : undefined;
-  return sentence === undefined ? [] : [{ kind: resource.kind, key: resource.key, sentence }];
+  const text = instead === undefined ? provider.warningAfterChanges?.(params) : undefined;
+  return planWarnings(resource, text === undefined ? [] : [text]);
 }
 
 const listens = (bound: BoundResource): boolean => (bound.provider.listensTo?.(bound.params) ?? []).length > 0;

@@ -67,7 +67,7 @@ describe('a missing directory', () => {
     ['user', { name: 'app' }],
   ])('is reported after a %s that does not create it', async (...earlier) => {
     expect(await warnings(host, [earlier, certificate])).toEqual([
-      expect.stringContaining('/srv/tls/a.crt: The directory /srv/tls does not exist'),
+      expect.stringContaining('/srv/tls/a.crt: the directory /srv/tls does not exist'),
     ]);
   });
 
@@ -94,7 +94,7 @@ test('a plan warns about an immutable file, an append-only directory and a missi
     ['cron', { name: 'job', schedule: '@daily', command: 'true' }],
   ];
   expect(await warnings(host, site)).toEqual([
-    expect.stringContaining("Declare pkg('cron')"),
+    'job: it needs the package cron, which is not installed',
     expect.stringMatching(/\/etc\/a is immutable.*chattr -i \/etc\/a$/),
     expect.stringMatching(/\/srv is append-only.*chattr -a \/srv$/),
   ]);

@@ -1,5 +1,8 @@
 import type { Warning } from '@rolecall/protocol';
+import { warningAbout } from '@rolecall/protocol/diagnostic';
 import type { DeclaredFolder } from '@rolecall/resources';
+import { predictedFailure } from '@rolecall/resources/predicted-failure';
+import { messageOf } from '../../error.ts';
 import { redact } from '../../fault.ts';
 import type { BoundResource, KnownState } from './bound.ts';
 
@@ -20,8 +23,6 @@ export async function predictWriteFailures(
     await provider.foresee(host, { params, found }, folders);
     return [];
   } catch (error) {
-    const { kind, key } = resource;
-    const reason = error instanceof Error ? error.message : String(error);
-    return [{ kind, key, sentence: redact(`an apply would fail here: ${reason}`, hide).slice(0, 500) }];
+    return [warningAbout(resource, predictedFailure(redact(messageOf(error), hide)))];
   }
 }

@@ -1,4 +1,5 @@
 import type { Catalog, CatalogResource, Change, JsonObject, Warning } from '@rolecall/protocol';
+import { diagnostic, warningAbout } from '@rolecall/protocol/diagnostic';
 import { shellLine } from '@rolecall/protocol/shell-quote';
 import type { AnyProvider, Guard, Observed } from '@rolecall/resources';
 import { validateKindParams } from '../../connection/wire/decode.ts';
@@ -74,8 +75,8 @@ export function withoutNewPrograms(
       return reason === undefined ? change : { ...change, unknown: true, reason };
     },
     unreported: (changed) =>
-      [...reasons].flatMap(([resource, sentence]) =>
-        changed.has(resource) ? [] : [{ kind: resource.kind, key: resource.key, sentence }],
+      [...reasons].flatMap(([resource, reason]) =>
+        changed.has(resource) ? [] : [warningAbout(resource, diagnostic('unknown_until_approval', reason))],
       ),
   };
 }

@@ -1,4 +1,5 @@
 import type { CatalogResource, Warning } from '@rolecall/protocol';
+import { type DiagnosticText, diagnostic, warningAbout } from '@rolecall/protocol/diagnostic';
 import type { Guard, GuardResult, Host } from '@rolecall/resources';
 import { isObstructed } from '@rolecall/resources/run-guard';
 import { redact } from '../../fault.ts';
@@ -7,15 +8,12 @@ import { OLD_KERNEL } from '../../host/guard/sandbox.ts';
 import type { KnownKinds } from '../packs/provider-of.ts';
 import { argvKey, guardsOf } from './programs.ts';
 
-const MAX_WARNING_LENGTH = 500;
-const ADVICE = 'Make it write only to /tmp, or set `guardWrites: true`';
-
 /** Decides which guards of one catalog may write, and collects the warnings about them. */
 export class GuardWriteAccess {
   readonly #kinds: KnownKinds;
   readonly #readApplied: () => Promise<ReadonlySet<string>>;
   readonly #writable: ReadonlySet<string>;
-  readonly #warnings = new Map<string, string>();
+  readonly #warnings = new Map<string, DiagnosticText>();
   #applied: Promise<ReadonlySet<string>> | undefined;
 
   constructor(
@@ -45,9 +43,14 @@ export class GuardWriteAccess {
       const keys = this.#keysOf(resource);
       const messages =
         resource.guardWrites && keys.length > 0
-          ? ['Its guard is allowed to write to the host, even during a plan (`guardWrites`)']
+          ? [
+              diagnostic(
+                'guard_may_write',
+                'its guard is allowed to write to the host, even during a plan (`guardWrites`)',
+              ),
+            ]
           : keys.flatMap((key) => this.#warnings.get(key) ?? []);
-      return messages.map((sentence) => ({ kind: resource.kind, key: resource.key, sentence }));
+      return messages.map((text) => warningAbout(resource, text));
     });
   }
 
@@ -61,25 +64,29 @@ export class GuardWriteAccess {
     }
     const result = await host.guard(guard);
     if (result.untraced !== undefined) {
-      const sentence = `Its guard could not be checked for denied writes (${result.untraced}). If it must write, its result is wrong: set \`guardWrites: true\``;
-      this.#warnings.set(argvKey(guard), redact(sentence, hide).slice(0, MAX_WARNING_LENGTH));
+      const message = `its guard could not be checked for denied writes (${redact(result.untraced, hide)})`;
+      const hint = 'if the guard must write, its result is wrong: set `guardWrites: true`';
+      this.#warnings.set(argvKey(guard), diagnostic('check_skipped', message, hint));
     }
     if (result.obstacle === undefined) return result;
     const key = argvKey(guard);
     if (result.obstacle.startsWith(OLD_KERNEL)) {
-      this.#warnings.set(key, `Its guard ran with write access, because ${OLD_KERNEL}`);
+      this.#warnings.set(
+        key,
+        diagnostic('guard_not_isolated', `its guard ran with write access, because ${OLD_KERNEL}`),
+      );
       return host.query(guard.argv, guard.as);
     }
-    const warn = (sentence: string): void => {
-      this.#warnings.set(key, redact(`${sentence} (${result.obstacle}). ${ADVICE}`, hide).slice(0, MAX_WARNING_LENGTH));
+    const warn = (message: string): void => {
+      this.#warnings.set(key, diagnostic('guard_tried_to_write', redact(`${message} (${result.obstacle})`, hide)));
     };
     if (!isObstructed(guard, result)) {
-      warn('Its guard succeeded, but could not write');
+      warn('its guard succeeded, but could not write');
       return result;
     }
     this.#applied ??= this.#readApplied();
     if (!(await this.#applied).has(key)) return result;
-    warn('Its guard fails on a read-only file system, and ran with write access because it is already applied');
+    warn('its guard fails on a read-only file system, and ran with write access because it is already applied');
     return host.query(guard.argv, guard.as);
   }
 }

@@ -1,17 +1,17 @@
 import type { Warning } from '@rolecall/protocol';
+import { diagnostic, warningAbout } from '@rolecall/protocol/diagnostic';
 import type { PackagePreview } from '@rolecall/resources/package-preview';
 import { messageOf } from '../../error.ts';
 import type { BoundResource } from '../engine/bound.ts';
 
-const warning = ({ resource: { kind, key } }: BoundResource, sentence: string): Warning => ({ kind, key, sentence });
 const namesOf = (packages: readonly BoundResource[]): string[] => packages.map(({ resource }) => resource.key);
 
 async function rollbackWarnings(packages: readonly BoundResource[], preview: PackagePreview): Promise<Warning[]> {
   const restored = packages.filter(({ instead }) => instead?.do === 'restore');
   const warnings: Warning[] = [];
   for (const bound of restored) {
-    const sentence = await preview.unreverted(bound.resource.key, namesOf(restored));
-    if (sentence !== undefined) warnings.push(warning(bound, sentence));
+    const text = await preview.unreverted(bound.resource.key, namesOf(restored));
+    if (text !== undefined) warnings.push(warningAbout(bound.resource, text));
   }
   return warnings;
 }
@@ -19,7 +19,7 @@ async function rollbackWarnings(packages: readonly BoundResource[], preview: Pac
 async function unfinishedWarnings(changing: readonly BoundResource[], preview: PackagePreview): Promise<Warning[]> {
   const [first] = changing;
   if (first === undefined) return [];
-  return (await preview.unfinished(namesOf(changing))).map((sentence) => warning(first, sentence));
+  return (await preview.unfinished(namesOf(changing))).map((text) => warningAbout(first.resource, text));
 }
 
 /**
@@ -39,6 +39,11 @@ export async function hostWarnings(
   return checks.flatMap((check) =>
     check.status === 'fulfilled'
       ? check.value
-      : [warning(first, `Cannot check the host's other packages: ${messageOf(check.reason)}`)],
+      : [
+          warningAbout(
+            first.resource,
+            diagnostic('check_skipped', `cannot check the host's other packages: ${messageOf(check.reason)}`),
+          ),
+        ],
   );
 }

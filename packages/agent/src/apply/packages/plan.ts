@@ -1,4 +1,5 @@
 import type { Change, Warning } from '@rolecall/protocol';
+import { diagnostic, warningAbout } from '@rolecall/protocol/diagnostic';
 import { isPackageKind, withTransaction } from '@rolecall/protocol/package-transaction';
 import {
   type PackageParams,
@@ -6,6 +7,7 @@ import {
   type PackageUpdatesParams,
   type Previews,
 } from '@rolecall/resources/package-preview';
+import { predictedFailure } from '@rolecall/resources/predicted-failure';
 import { messageOf } from '../../error.ts';
 import { isRoutine } from '../engine/advance.ts';
 import { batchAt } from '../engine/batch.ts';
@@ -18,7 +20,6 @@ import { mayChangeSources } from './sources.ts';
 
 /** The controller waits three minutes for each part of a plan, so start no further simulation after this long. */
 const SIMULATION_BUDGET_MS = 90_000;
-const MAX_SENTENCE = 500;
 
 /** Returns the index at which each resource's batch starts, as the apply will form them. */
 function batchStarts(resources: readonly BoundResource[]): readonly number[] {
@@ -73,11 +74,12 @@ class TransactionPlanner {
     for (const { index, resource, params, instead } of this.#resources.slice(this.#sourcesChangeAt)) {
       const followsLists =
         resource.kind === 'packageUpdates' || (resource.kind === 'package' && params.newest === true);
-      if (followsLists && instead === undefined && !this.#changed.has(index))
-        this.#warn(resource, `The apply may find updates that this plan cannot show: ${this.#preview.unknown}`);
+      if (followsLists && instead === undefined && !this.#changed.has(index)) {
+        const message = `the apply may find updates that this plan cannot show: ${this.#preview.unknown}`;
+        this.warnings.push(warningAbout(resource, diagnostic('updates_not_previewed', message)));
+      }
     }
-    for (const warning of await hostWarnings(this.#resources, this.#changed, this.#preview))
-      this.#warn(warning, warning.sentence);
+    this.warnings.push(...(await hostWarnings(this.#resources, this.#changed, this.#preview)));
   }
 
   #sourcesChange({ index, resource: { kind, key } }: BoundResource): void {
@@ -97,7 +99,7 @@ class TransactionPlanner {
     const previews = await this.#previewsOf(changes.flatMap(({ index }) => this.#resources[index] ?? []));
     for (const change of changes) {
       const preview = previews.get(change.key);
-      if (preview?.failure !== undefined) this.#warn(change, `an apply would fail here: ${preview.failure}`);
+      if (preview?.failure !== undefined) this.warnings.push(warningAbout(change, predictedFailure(preview.failure)));
       await this.#onChange(preview === undefined ? change : withTransaction(change, preview));
     }
   }
@@ -126,10 +128,6 @@ class TransactionPlanner {
       return this.#preview.ofRestore(params as PackageParams, { state: provider.want(params) });
     const packages = batch.map((bound) => bound.params as PackageParams);
     return instead?.do === 'remove' ? this.#preview.ofRemoval(packages) : this.#preview.ofWrite(packages);
-  }
-
-  #warn({ kind, key }: Pick<Change, 'kind' | 'key'>, sentence: string): void {
-    this.warnings.push({ kind, key, sentence: sentence.slice(0, MAX_SENTENCE) });
   }
 }
 

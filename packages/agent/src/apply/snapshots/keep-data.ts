@@ -1,3 +1,4 @@
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '@rolecall/resources';
 import type { BoundResource } from '../engine/bound.ts';
 import { formatKeepReason } from '../leftovers/removal-action.ts';
@@ -14,7 +15,7 @@ const isNewDirectory = ({ resource, prior }: SnapshotRecord): boolean =>
 
 /**
  * Makes a rollback keep the new directories that hold data, and the new accounts that may own it. That is decided just
- * before the write, when the rollback has already removed its own files. A plan can therefore only warn about it.
+ * before the write, when the rollback has already removed its own files. A plan can therefore only mention it.
  */
 export function dataKeeper(
   records: readonly SnapshotRecord[],
@@ -30,7 +31,9 @@ export function dataKeeper(
     const whyKeep = (host: Host) => whyDirectory(host, resource.key);
     const affects = async (host: Host) => {
       const others = (await entriesOf(host, resource.key)).filter((name) => !created.has(`${resource.key}/${name}`));
-      return others.length === 0 ? [] : [`it will be kept if it still contains ${listOf(others)}`];
+      return others.length === 0
+        ? []
+        : [diagnostic('directory_may_stay', `it will be kept if it still contains ${listOf(others)}`)];
     };
     return { ...bound, provider: { ...provider, affects }, instead: { ...instead, whyKeep } };
   };

@@ -1,3 +1,4 @@
+import type { DiagnosticText } from '@rolecall/protocol/diagnostic';
 import type { AnyProvider, Host, Observed, Prior } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
 import { pendingRestarts } from '@rolecall/resources/pending-restarts';
@@ -52,7 +53,7 @@ async function affectedByRestore(
   host: Host,
   params: unknown,
   back: Prior,
-): Promise<readonly string[]> {
+): Promise<readonly DiagnosticText[]> {
   if (provider.affects === undefined) return [];
   const [observed] = await provider.read(host, [params]);
   const state = observed?.is === 'present' ? observed.state : undefined;

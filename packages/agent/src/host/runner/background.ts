@@ -21,8 +21,5 @@ export async function backgroundNoticeFor(processes: Processes): Promise<string 
   const running = processes.list().flatMap(describe);
   if (running.length === 0) return undefined;
   const more = running.length > MAX_NAMED ? ` and ${running.length - MAX_NAMED} more` : '';
-  return (
-    `Programs left running in the background were stopped when the command exited: ${running.slice(0, MAX_NAMED).join(', ')}${more}. ` +
-    'To keep a program running, declare it with `unit` and `service`.'
-  );
+  return `programs left running in the background were stopped when the command exited: ${running.slice(0, MAX_NAMED).join(', ')}${more}`;
 }

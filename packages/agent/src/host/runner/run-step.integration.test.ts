@@ -112,8 +112,9 @@ describe('runStep', () => {
   it('reports the background programs that it stops', async () => {
     const { backgroundNotice } = await run(['sh', '-c', 'nohup sleep 30 >/dev/null 2>&1 & echo $!']);
     expect(backgroundNotice).toContain(`(pid ${printed('stdout').trim()})`);
-    expect(backgroundNotice).toContain('`unit`');
-    expect(printed('stderr')).toBe(`[rolecall: ${backgroundNotice}]\n`);
+    expect(printed('stderr')).toBe(
+      `[rolecall: ${backgroundNotice}. To keep a program running, declare it with \`unit\` and \`service\`.]\n`,
+    );
   });
 
   it('reports them after another exit code too, but not in the output', async () => {

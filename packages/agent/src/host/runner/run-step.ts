@@ -44,8 +44,10 @@ export async function runStep(dir: string): Promise<void> {
   const hasExited = ended.exitCode !== null && !limit.isDue() && request.interactive === undefined;
   const backgroundNotice = hasExited ? await backgroundNoticeFor(processes) : undefined;
   // After a failure, the notice would take the place of the program's own last line in error messages.
-  if (backgroundNotice !== undefined && ended.exitCode === 0)
-    spools.show(request.tty ? 'terminal' : 'stderr', Buffer.from(`[rolecall: ${backgroundNotice}]\n`));
+  if (backgroundNotice !== undefined && ended.exitCode === 0) {
+    const line = `[rolecall: ${backgroundNotice}. To keep a program running, declare it with \`unit\` and \`service\`.]\n`;
+    spools.show(request.tty ? 'terminal' : 'stderr', Buffer.from(line));
+  }
   await endLeftOvers(processes);
   writeResult({ ...ended, timedOut: limit.wasReached(), backgroundNotice, ...spools.end() }, request.spool, dir);
 }

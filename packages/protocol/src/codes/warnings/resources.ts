@@ -1,4 +1,171 @@
 import type { CodeTable } from '../entry.ts';
+import { AGENT_WARNINGS } from './agent.ts';
+import { NETWORK_WARNINGS } from './network.ts';
 
 /** Warnings from the agent and the built-in kinds. */
-export const RESOURCE_WARNINGS = {} as const satisfies CodeTable;
+export const RESOURCE_WARNINGS = {
+  ...AGENT_WARNINGS,
+  ...NETWORK_WARNINGS,
+  account_expired: {
+    meaning: 'The account has an expiry date that was set on the host and has passed, so nobody can log in to it.',
+    hint: 'clear the date with `chage -E -1`, or declare the user as locked',
+  },
+  account_shadowed: {
+    meaning:
+      'MySQL uses the most specific account that matches a client. Another account with the same name matches some of the same clients.',
+    hint: 'declare the other account, or drop it if no client needs it',
+  },
+  artifact_changed: {
+    meaning:
+      'The unpacked files differ from the archive or the declaration. Rolecall does not change them back, because that may be intended.',
+    hint: 'to unpack it again, move the directory of that version away',
+  },
+  artifact_version_kept: {
+    meaning: 'An old version is beyond `keep`, but Rolecall does not delete it, because it may hold data.',
+    hint: 'move your data out of that version, and delete it yourself',
+  },
+  change_not_durable: {
+    meaning: 'A reboot, a package upgrade or cloud-init will undo this change, until the next apply repeats it.',
+    hint: 'use a path that persists, such as one in /etc',
+  },
+  checkout_edited: {
+    meaning:
+      'Tracked files in a git checkout were edited on the host. Rolecall never discards them, and refuses to change the revision.',
+    hint: 'commit and push the edits, or discard them on the host',
+  },
+  duplicate_repository: {
+    meaning: 'Another sources file lists the same repository. It stays in effect even if you remove this resource.',
+    hint: 'remove the entry from that file',
+  },
+  files_keep_old_owner: {
+    meaning: 'A new group ID or home directory does not change or move existing files.',
+    hint: 'change or move the files yourself',
+  },
+  filesystem_not_grown: {
+    meaning: 'The device is larger than its file system, which can only grow while it is mounted read-write.',
+    hint: 'mount it, and apply again',
+    isNote: true,
+  },
+  inherited_access: {
+    meaning:
+      'The parent directory has the setgid bit or a default ACL. The new entry gets other access rights than one that another program creates there.',
+    hint: 'set `group` and `mode` to what you need',
+  },
+  irreversible_change: {
+    meaning: 'A rollback cannot undo this change.',
+    hint: 'check the value before you apply',
+  },
+  job_failed_last_run: {
+    meaning: "The last run of a timer's job failed.",
+    hint: "read the job's log, and fix the cause",
+  },
+  job_never_runs: {
+    meaning: 'A cron job or a timer is in place, but does not run, or stops running at the next boot.',
+    hint: 'fix the cause, or remove the job',
+  },
+  kept_until_reboot: {
+    meaning: 'A setting is no longer declared, but the running kernel keeps it until the next boot.',
+    hint: 'reboot the host if it must end now',
+    isNote: true,
+  },
+  key_expires: {
+    meaning:
+      'The signing key of a repository has expired, or expires within 30 days. No packages can be installed from it after that.',
+    hint: 'replace the key',
+  },
+  keys_not_exclusive: {
+    meaning: 'sshd also accepts keys from a source that `exclusive` cannot check, so undeclared keys may still work.',
+    hint: "remove that source from sshd's configuration, or check its keys yourself",
+  },
+  logins_ended: {
+    meaning: 'Removing the user or its shell ends logins that work now.',
+    hint: 'check that nobody depends on this account',
+  },
+  major_upgrade_possible: {
+    meaning: 'The stream of a dnf module decides which major version its packages are upgraded to.',
+    hint: 'check that the installed version matches the stream',
+  },
+  may_reboot: {
+    meaning: 'The host reboots if an earlier change requires it, which a plan cannot predict.',
+    hint: 'apply when the host can be down',
+  },
+  no_effect_in_container: {
+    meaning: 'The kernel belongs to the machine that runs the container, so Rolecall only saves the setting.',
+    hint: 'set it on the machine that runs the container',
+  },
+  old_key_left: {
+    meaning: 'A key that the site no longer declares stays on the host.',
+    hint: 'remove the old key',
+  },
+  package_lists_missing: {
+    meaning: 'The host has no package lists, or lacks those of a repository, so available updates may be missing.',
+    hint: 'refresh the package lists',
+  },
+  package_not_replaced: {
+    meaning:
+      'The package provides something that hosts usually need, such as a time daemon, and the site declares no successor.',
+    hint: 'declare one of those packages if the host needs it',
+  },
+  packages_half_installed: {
+    meaning:
+      'An installation failed or was interrupted. apt regards such packages as up to date, although they may not work.',
+    hint: 'run `dpkg --audit` on the host, and repair the packages that it lists',
+  },
+  packages_not_required: {
+    meaning: 'A Python environment has packages that its requirements no longer name. They stay installed.',
+    hint: 'remove them with `pip uninstall`',
+    isNote: true,
+  },
+  reboot_reason: {
+    meaning: 'The plan reboots the host, because an update needs it.',
+    hint: 'apply when the host can be down',
+    isNote: true,
+  },
+  relabels_files: {
+    meaning:
+      'Changing an SELinux file context relabels the files that already exist, which can change what may read them.',
+    hint: 'check that the services that use them accept the new label',
+  },
+  sections_ignored: {
+    meaning: 'The file has several `[sections]`, but its declared format cannot tell them apart.',
+    hint: "use `format: 'ini'` or `lines`",
+  },
+  sessions_stay_open: {
+    meaning: 'Locking an account prevents new logins, but does not end its sessions or programs.',
+    hint: 'end them yourself',
+  },
+  setting_overrides_file: {
+    meaning:
+      'Another file sets a different value. Rolecall adds a later file, so that the declared value wins at boot.',
+    hint: 'remove the setting from the other file',
+    isNote: true,
+  },
+  swap_moved_to_memory: {
+    meaning: 'Turning swap off moves its contents into memory, which takes time and can slow the host down.',
+    hint: 'apply when the host has enough free memory',
+  },
+  tables_not_changed: {
+    meaning: 'A new owner, character set or collation applies to the database, but not to its existing tables.',
+    hint: 'change the tables with ALTER TABLE',
+  },
+  undeclared_file_removed: {
+    meaning: '`exclusive` removes the files in a directory that no role declares. A rollback can restore them.',
+    hint: 'to keep the file, declare it or add it to `except`',
+  },
+  undeclared_key_removed: {
+    meaning: '`exclusive` removes the SSH keys that the site does not declare. Whoever uses them can no longer log in.',
+    hint: 'to keep the key, declare it',
+  },
+  updates_held_back: {
+    meaning: 'Updates are available, but a hold, a declaration or a dependency prevents them.',
+    hint: 'remove the cause if you want these updates',
+  },
+  waits_for_reboot: {
+    meaning: 'The declared setting is saved, but the running kernel cannot take it until the next boot.',
+    hint: 'reboot the host when it can be down',
+  },
+  waits_for_restart: {
+    meaning: 'A running program still uses its old configuration.',
+    hint: 'restart it when it can be interrupted',
+  },
+} as const satisfies CodeTable;
