@@ -34,7 +34,7 @@ function dump(file: string) {
   );
 }
 
-test.each(['ae68695', '959e3e63', 'efc4cbca'])(
+test.each(['ae68695', '959e3e63', 'efc4cbca', '090b9792'])(
   'the data and the agent of %s work on SQLite, on PostgreSQL, and after moving back',
   async (commit) => {
     const tree = await checkOut(commit);
@@ -91,32 +91,36 @@ test.each(['ae68695', '959e3e63', 'efc4cbca'])(
   2_400_000,
 );
 
-test('a backup, a saved plan and an export of efc4cbca still work', async () => {
-  const tree = await checkOut('efc4cbca');
-  await using cleanup = new AsyncDisposableStack();
-  const lab = cleanup.use(await startLab({ hosts: ['old-1'] }));
-  const scratch = mkdtempSync(join(tmpdir(), 'rolecall-released-'));
-  cleanup.defer(() => rmSync(scratch, { recursive: true }));
-  const file = (name: string) => join(scratch, name);
-  const oldProgram = join(tree, 'packages/controller/bin/controller.js');
-  const controller = await startControllerProcess(lab.gateway, mkdtempSync(file('data-')), undefined, oldProgram);
-  cleanup.defer(controller.remove);
-  await enrol(controller, lab.host('old-1'));
-  const site = join(tree, 'old-site.ts');
-  writeFileSync(site, SITE);
-  writeFileSync(file('phrase'), 'a long example passphrase');
-  await succeed(controller, ['plan', site, '--out', file('saved.plan')]);
-  await succeed(controller, ['artifacts', 'export', site, '--out', file('export')]);
-  await succeed(controller, ['data', 'backup', file('backup'), '--passphrase-file', file('phrase')]);
-  await controller.stop();
-  rmSync(controller.data, { recursive: true });
+test.each(['efc4cbca', '090b9792'])(
+  'a backup, a saved plan and an export of %s still work',
+  async (commit) => {
+    const tree = await checkOut(commit);
+    await using cleanup = new AsyncDisposableStack();
+    const lab = cleanup.use(await startLab({ hosts: ['old-1'] }));
+    const scratch = mkdtempSync(join(tmpdir(), 'rolecall-released-'));
+    cleanup.defer(() => rmSync(scratch, { recursive: true }));
+    const file = (name: string) => join(scratch, name);
+    const oldProgram = join(tree, 'packages/controller/bin/controller.js');
+    const controller = await startControllerProcess(lab.gateway, mkdtempSync(file('data-')), undefined, oldProgram);
+    cleanup.defer(controller.remove);
+    await enrol(controller, lab.host('old-1'));
+    const site = join(tree, 'old-site.ts');
+    writeFileSync(site, SITE);
+    writeFileSync(file('phrase'), 'a long example passphrase');
+    await succeed(controller, ['plan', site, '--out', file('saved.plan')]);
+    await succeed(controller, ['artifacts', 'export', site, '--out', file('export')]);
+    await succeed(controller, ['data', 'backup', file('backup'), '--passphrase-file', file('phrase')]);
+    await controller.stop();
+    rmSync(controller.data, { recursive: true });
 
-  const cli = (...args: string[]) =>
-    runOrThrow([process.execPath, BIN, '--data', controller.data, ...args], { timeoutMs: 300_000 });
-  await cli('data', 'restore', file('backup'), '--passphrase-file', file('phrase'));
-  await controller.start([], BIN);
-  await until('the agent runs a command', () => cli('run', 'old-1', '--', 'true').then(() => true));
-  await cli('artifacts', 'import', file('export'));
-  await cli('apply', file('saved.plan'), '--yes');
-  expect(await out(lab.host('old-1'), 'cat', '/etc/word')).toMatch(/^.{32,}$/);
-}, 2_400_000);
+    const cli = (...args: string[]) =>
+      runOrThrow([process.execPath, BIN, '--data', controller.data, ...args], { timeoutMs: 300_000 });
+    await cli('data', 'restore', file('backup'), '--passphrase-file', file('phrase'));
+    await controller.start([], BIN);
+    await until('the agent runs a command', () => cli('run', 'old-1', '--', 'true').then(() => true));
+    await cli('artifacts', 'import', file('export'));
+    await cli('apply', file('saved.plan'), '--yes');
+    expect(await out(lab.host('old-1'), 'cat', '/etc/word')).toMatch(/^.{32,}$/);
+  },
+  2_400_000,
+);

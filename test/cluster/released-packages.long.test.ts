@@ -32,6 +32,7 @@ beforeAll(async () => {
 }, TIMEOUT_MS);
 
 test.each([
+  ['0.3.0', '090b9792'],
   ['0.2.0', 'efc4cbca'],
   ['0.1.0', '959e3e63'],
 ])(

@@ -8,11 +8,13 @@ import { checkOut } from '../released/checkout.ts';
 
 const TIMEOUT_MS = 1_800_000;
 
-// The ledger's role did not exist in 0.2.0.
-test.each(process.env.DATA_ROWS?.split(',') ?? ROW_NAMES.filter((name) => name !== 'ledger'))(
-  '%s, as 0.2.0 installed it, gains its guard and backup checks without a restart',
-  async (name) => {
-    const [row, tree] = [await loadRow(name), await checkOut('efc4cbca')];
+// The ledger's site imports its role from this source tree.
+const names = process.env.DATA_ROWS?.split(',') ?? ROW_NAMES.filter((name) => name !== 'ledger');
+
+test.each(['efc4cbca', '090b9792'].flatMap((commit) => names.map((name) => [name, commit] as const)))(
+  '%s, as %s installed it, is upgraded without a restart, and has its guard and backup checks',
+  async (name, commit) => {
+    const [row, tree] = [await loadRow(name), await checkOut(commit)];
     await using fleet = await startFleet({ hosts: ['h1'], cachedPackages: row.cachedPackages ?? [] });
     const server = new TestedServer(`${name}-upgrade`, row, fleet);
     await row.prepare?.(fleet);

@@ -12,10 +12,12 @@ import { startGitServer } from '../workflow/git-server.ts';
 
 const SITE = readFileSync(join(import.meta.dirname, '../fleet/sites/releases.ts'), 'utf8');
 
-test.each(['SQLite', 'PostgreSQL'])(
-  'a store of efc4cbca on %s gets the right versions, and the upgrade deploys nothing',
-  async (engine) => {
-    const tree = await checkOut('efc4cbca');
+test.each(
+  ['efc4cbca', '090b9792'].flatMap((release) => ['SQLite', 'PostgreSQL'].map((engine) => [release, engine] as const)),
+)(
+  'a store of %s on %s gets the right versions, and the upgrade deploys nothing',
+  async (release, engine) => {
+    const tree = await checkOut(release);
     await using cleanup = new AsyncDisposableStack();
     const lab = cleanup.use(await startLab({ hosts: ['web-1', 'web-2'] }));
     const git = cleanup.adopt(await startGitServer(), (server) => server.close());

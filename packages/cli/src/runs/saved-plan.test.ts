@@ -44,3 +44,20 @@ test('reads a plan that commit efc4cbca saved', () => {
   };
   expect(parsePlan('friday.plan', JSON.stringify(saved))).toEqual(saved);
 });
+
+test('reads a plan that commit 090b9792 saved', () => {
+  const saved = {
+    schema: 'rolecall/saved-plan/1',
+    run: '20270103-114534-8nlio',
+    site: 'fleet',
+    intent: {
+      is: 'converge',
+    },
+    bundle: 'f142ace170301d702a29c51939bd70eea7deff83aab0e2a70fd1d52cc2e9bc04',
+    limit: null,
+    resumes: null,
+    simulate: false,
+    digest: '2c789ce567beb2ad5731360d49b42e9d4a5b6f6fa372dc3fe004b73295e88ef4',
+  };
+  expect(parsePlan('friday.plan', JSON.stringify(saved))).toEqual(saved);
+});

@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { RunEvent } from '@rolecall/protocol';
+import { warningsOf, warningText } from '@rolecall/protocol/run-result';
+import { emptyRun, follow } from '@rolecall/protocol/run-view';
 import { versionHistory } from '../api/runs/deployed-versions.ts';
 import { Blobs } from '../content/blobs/blobs.ts';
 import { driftOf } from '../run/drift/drift.ts';
@@ -17,8 +19,11 @@ import { Audit } from './audit-log/audit.ts';
 import type { Database } from './core/database.ts';
 import { factsOf } from './facts/facts.ts';
 import { listHosts } from './hosts/hosts.ts';
+import { schedules } from './records.ts';
 import { createdOf, eventsOf, listRuns } from './runs/runs.ts';
 import { openSqlite } from './sqlite/engine.ts';
+
+const MAX_RUNS = 99;
 
 /** Opens a store that an earlier release wrote, and checks that every table still has its rows. */
 async function withStore(
@@ -43,7 +48,7 @@ async function withStore(
       const count = (await database.get<{ n: number }>(`SELECT count(*) AS n FROM "${table}"`))?.n ?? 0;
       expect({ table, isWhole: count >= rows.length }).toEqual({ table, isWhole: true });
     }
-    for (const { run } of await listRuns(database, 9))
+    for (const { run } of await listRuns(database, MAX_RUNS))
       for (const { body } of await eventsOf(database, run)) expect(RunEvent.safeParse(body).error).toBeUndefined();
     await check(database, directory);
   } finally {
@@ -103,24 +108,50 @@ test('opens a format 2 store without losing data, and each host keeps its applie
     expect(await new Audit(database).verify()).toMatchObject({ rows: 2, broken: null });
   }));
 
-// Written by commit efc4cbca: version 1 on two hosts, version 2 with `--limit a`, and version 3, which was rolled back.
-test('opens a format 3 store without losing data, and each host keeps its version from before the rollback', () =>
-  withStore('format-3', async (database, directory) => {
-    const blobs = new Blobs(database, join(directory, 'blobs'));
-    const versions = (await appliedStates(database, 'fleet')).map(async ({ instance, catalog }) => {
-      const { resources } = JSON.parse(Buffer.from((await blobs.get(catalog)) ?? []).toString());
-      return [instance, resources[1].params.content];
-    });
-    expect(Object.fromEntries(await Promise.all(versions))).toEqual({ 'motd@a': '2', 'motd@b': '1' });
-    expect(await versionHistory(database, { site: 'fleet', limit: 9 }, undefined)).toMatchObject({
-      desired: 1,
-      versions: [
-        { version: 3, state: 'rolled-back', hosts: { names: [] }, previousHosts: { names: ['a', 'b'] } },
-        { version: 2, state: 'partial', hosts: { names: ['a'] } },
-        { version: 1, state: 'partial', hosts: { names: ['b'] } },
-      ],
-    });
-    expect((await currentSecrets(database)).map(({ name }) => name)).toEqual(['word']);
-    expect(await operatorNamed(database, 'ops')).toMatchObject({ access: 'operate', revoked: null });
-    expect(await new Audit(database).verify()).toMatchObject({ broken: null });
+// Written by commits efc4cbca and 090b9792: version 1 on two hosts, version 2 with `--limit a`, and version 3, which was rolled back.
+test.each([3, 4])(
+  'opens a format %i store without losing data, and each host keeps its version from before the rollback',
+  (format) =>
+    withStore(`format-${format}`, async (database, directory) => {
+      const blobs = new Blobs(database, join(directory, 'blobs'));
+      const versions = (await appliedStates(database, 'fleet')).map(async ({ instance, catalog }) => {
+        const { resources } = JSON.parse(Buffer.from((await blobs.get(catalog)) ?? []).toString());
+        return [instance, resources[1].params.content];
+      });
+      expect(Object.fromEntries(await Promise.all(versions))).toEqual({ 'motd@a': '2', 'motd@b': '1' });
+      expect(await versionHistory(database, { site: 'fleet', limit: 9 }, undefined)).toMatchObject({
+        desired: 1,
+        versions: [
+          { version: 3, state: 'rolled-back', hosts: { names: [] }, previousHosts: { names: ['a', 'b'] } },
+          { version: 2, state: 'partial', hosts: { names: ['a'] } },
+          { version: 1, state: 'partial', hosts: { names: ['b'] } },
+        ],
+      });
+      expect((await currentSecrets(database)).map(({ name }) => name)).toEqual(['word']);
+      expect(await operatorNamed(database, 'ops')).toMatchObject({ access: 'operate', revoked: null });
+      expect(await new Audit(database).verify()).toMatchObject({ broken: null });
+    }),
+);
+
+// After the rollback, that store has a backup that succeeded, one that failed, and a schedule.
+test('a format 4 store keeps the warnings and notes of its runs, and its schedule', () =>
+  withStore('format-4', async (database) => {
+    const applies = (await listRuns(database, MAX_RUNS)).filter(({ mode }) => mode === 'apply').reverse();
+    const events = await Promise.all(applies.map(({ run }) => eventsOf(database, run)));
+    const warnings = events.map((ofRun) => warningsOf(ofRun.reduce(follow, emptyRun())).map(warningText));
+    expect(warnings[0]).toEqual([
+      'assert there is a root directory: this host has little memory (a,b)',
+      'command greet: the greeting is short (a,b)',
+    ]);
+    const dumpNotes = ['the dump stays on the host', 'warning: the dump is not verified'];
+    expect(events.map((ofRun) => ofRun.flatMap(({ body }) => (body.event === 'noted' ? body.note : [])))).toEqual([
+      [],
+      ['the other hosts keep their message'],
+      [expect.stringMatching(/^warning: this plan omits parameters that version 1 set/)],
+      [],
+      dumpNotes,
+      dumpNotes,
+    ]);
+    expect(applies.at(-1)).toMatchObject({ kind: 'backup', outcome: 'failed' });
+    expect(await schedules.list(database)).toMatchObject([{ task: { is: 'backup', given: { program: 'sync' } } }]);
   }));

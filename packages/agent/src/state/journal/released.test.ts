@@ -39,19 +39,22 @@ test('reads and continues a journal written by release 0.1.0', async () => {
   }
 });
 
-// Written by commit efc4cbca: three applies and a rollback.
-test('reads and continues a format 3 journal', async () => {
+// Written by commits efc4cbca and 090b9792: three applies and a rollback. Format 4 also has warnings and two recipes.
+test.each([
+  [3, 13],
+  [4, 20],
+])('reads and continues a format %i journal', async (format, lastSeq) => {
   const directory = mkdtempSync(join(tmpdir(), 'journal-released-'));
   try {
-    copyFileSync(join(import.meta.dirname, 'fixtures/format-3.journal'), join(directory, '00000001.journal'));
+    copyFileSync(join(import.meta.dirname, `fixtures/format-${format}.journal`), join(directory, '00000001.journal'));
     const journal = Journal.open(directory, { reserveBytes: 4096 });
     expect(journal.state).toMatchObject({
-      lastSeq: 13,
-      acknowledged: 13,
+      lastSeq,
+      acknowledged: lastSeq,
       active: [],
       ledger: { made: { 'file:/etc/word': true, 'file:/etc/version': true } },
     });
-    expect(journal.report({ report: 'command', command: 'next', exitCode: 0, signal: null })).toBe(14);
+    expect(journal.report({ report: 'command', command: 'next', exitCode: 0, signal: null })).toBe(lastSeq + 1);
     await journal.close();
   } finally {
     rmSync(directory, { recursive: true });
