@@ -78,6 +78,20 @@ export interface SiteInput<Parameters extends z.ZodObject = NoParameters> extend
   readonly rollout?: RolloutInput;
   /** The destination and schedule of backups for every role that declares `backup`. Use a function to refer to secrets or hosts. */
   readonly backups?: SiteBackupsInput | ((context: SiteContext<z.output<Parameters>>) => SiteBackupsInput | undefined);
+  /**
+   * Warnings that you have decided to live with. Only `--diff` shows them, and `--fail-on-warning` ignores them. A
+   * refusal cannot be accepted.
+   *
+   * @example
+   *   acceptWarnings: [{ code: 'restarts_everywhere', subject: 'worker', reason: 'The queue holds its jobs meanwhile' }]
+   */
+  readonly acceptWarnings?: readonly {
+    /** The code in brackets after the warning. */
+    readonly code: string;
+    readonly reason: string;
+    /** Accepts only the warnings with this subject, such as `redis` or `file /etc/motd`. */
+    readonly subject?: string;
+  }[];
   /** Applies roles to hosts with `role.on(…)`. On one host, independent uses run in the order of these calls. */
   readonly use: (context: SiteContext<z.output<Parameters>>) => void;
 }
@@ -235,6 +249,7 @@ function documentOf(site: Site, collected: Collected, backups: SiteBackupsInput 
     moved: { uses: { ...site.input.moved?.uses }, hosts: { ...site.input.moved?.hosts } },
     secrets: [...collected.secrets.values()],
     ...wantsOf(site.input),
+    ...(site.input.acceptWarnings && { acceptWarnings: site.input.acceptWarnings }),
     ...controllerBackupOf(backups, site.source),
     ...rolloutOf(site.input.rollout, site.source),
     source: site.source,

@@ -3,7 +3,7 @@ export { type Cluster, type DownMember, HealthChecker } from './availability/hea
 export { stillListed, whyNotStop } from './availability/others-down.ts';
 export { storeUndo } from './catalog/catalog.ts';
 export { identityPaths } from './catalog/identity.ts';
-export { dangersIn, disturbanceOf } from './changes/disturbance.ts';
+export { disturbanceOf } from './changes/disturbance.ts';
 export { readInstance } from './changes/read-instance.ts';
 export { stageCatalog } from './changes/stages.ts';
 export { refuseOthers } from './conflicts/other-sites.ts';

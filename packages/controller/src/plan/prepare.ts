@@ -15,6 +15,7 @@ import type { DeclaredPackage } from '@rolecall/protocol/package-rules';
 import { type Packs, packsOf } from '../agents/packs/site-packs.ts';
 import { findHost } from '../store/hosts/hosts.ts';
 import { nextTurn } from '../time-slicing.ts';
+import { acceptanceFindings } from './acceptances.ts';
 import { storeCatalogTogether } from './catalog/catalog.ts';
 import { factSchemaNotes } from './catalog/fact-schemas.ts';
 import { inheritedFrom, refuseCopied, refuseLost, withRestored } from './catalog/identity.ts';
@@ -25,13 +26,11 @@ import { Claims } from './conflicts/conflicts.ts';
 import { handOverResources } from './conflicts/handover.ts';
 import { packagesIn } from './conflicts/package-rules.ts';
 import { frozenOn, rejectFrozenChanges } from './decisions/frozen.ts';
-import { roleWarnings } from './decisions/role-warnings.ts';
 import type { PlanDeps } from './deps.ts';
 import type { Evaluator } from './evaluator/evaluator.ts';
 import { buildGraph } from './graph/build-graph.ts';
 import { formsCluster } from './graph/forms-cluster.ts';
 import type { Graph } from './graph/graph.ts';
-import { lostClusterNotes } from './history/lost-cluster.ts';
 import { moveFindings, presentName } from './history/moved-names.ts';
 import { formerInstances, type PreviousInstances } from './history/previous-instances.ts';
 import { prepareJobs, refuseUnknownJobs } from './jobs/jobs.ts';
@@ -41,13 +40,11 @@ import { prepareUse } from './prepare-use.ts';
 import type { Prepared, PreparedInstance, PreparedUse, UseContext } from './prepared.ts';
 import { asThrowaway, realSiteName } from './recipe/drill.ts';
 import { refuseOutdatedSite } from './recipe/outdated-site.ts';
-import { unfinishedRestoreNotes } from './recipe/unfinished-restores.ts';
-import { retentionNotes } from './retention-notes.ts';
 import { scopeLocks } from './scope-locks.ts';
 import { makeSecrets } from './secrets/make-secrets.ts';
 import { unlistedHostNotes } from './selection/enrolled-hosts.ts';
 import { indexOfHost } from './selection/host-index.ts';
-import { limitNotes } from './selection/limit-notes.ts';
+import { excludedHostNotes } from './selection/limit-notes.ts';
 import { factsAccessorFor, labelsFor } from './selection/members.ts';
 import { type Part, tagFilterFor, unselectedSecrets } from './selection/tag-filter.ts';
 import { unreachableReason } from './selection/unreachable-reason.ts';
@@ -160,13 +157,12 @@ export async function prepare(deps: PlanDeps, request: PrepareRequest): Promise<
   const all = await handOverResources(services, site.name, claims, [...instances, ...gone]);
   const chosen = [...uses.values()].filter(({ use }) => isChosen(use));
   const siteNotes = [former.notes, declaredOnly(site, graph), unlistedHostNotes(services, site)].flat();
-  const roleNotes = [...roleWarnings(decisions), ...shellLineNotes(claims), ...factSchemaNotes(claims)];
-  const backupNotes = [
-    ...(await lostClusterNotes(services.database, site, chosen)),
-    ...(await retentionNotes(services.database, site.name, chosen)),
-    ...(await unfinishedRestoreNotes(services.database, site.name, chosen)),
+  const notes = [
+    ...siteNotes,
+    ...shellLineNotes(claims),
+    ...factSchemaNotes(claims),
+    ...excludedHostNotes(chosen, limited),
   ];
-  const notes = [...siteNotes, ...backupNotes, ...roleNotes, ...limitNotes(chosen, limited)];
   const shared = { unselectedPackages: unselected.packages ?? new Map(), sharedFiles: claims.sharedFiles };
   return { site, graph, evaluator, uses, decisions, notes, ...shared, instances: scopeLocks(site, all) };
 }
@@ -208,7 +204,7 @@ export async function checkSite({ services }: PlanDeps, evaluator: Evaluator): P
   return {
     site,
     graph,
-    findings: [...graph.findings, ...moveFindings(site)],
+    findings: [...graph.findings, ...moveFindings(site), ...acceptanceFindings(site)],
   };
 }
 

@@ -25,7 +25,6 @@ import { HostPresence } from './host-presence.ts';
 import { beginApply } from './prepare/begin-apply.ts';
 import { grantControllerBackup } from './prepare/controller-backup.ts';
 import { prepareRun } from './prepare/prepare-run.ts';
-import { refusedRemovals } from './prepare/refused-removals.ts';
 import { createApply, planFor } from './prepare/start.ts';
 import { startPlan } from './prepare/start-plan.ts';
 import { authorizeApply, type Limits, planningOf } from './prepare/within.ts';
@@ -187,7 +186,7 @@ export class Runs implements HubListener {
   async #begin(log: RunLog, planned: RunState): Promise<void> {
     const { database } = this.#services;
     await this.#services.reconnected;
-    const stale = (await whyStale(database, planned)) ?? (await refusedRemovals(this.#services, planned))[0]?.fault;
+    const stale = await whyStale(database, planned);
     if (stale !== undefined) return log.append(finishedWith(stale));
     const strict = log.state.created?.strict === true;
     const isNoOp = !strict && !hasWork(planned) && (await isFresh(database, planned));

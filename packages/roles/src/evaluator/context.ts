@@ -1,4 +1,5 @@
-import type { Member, RoleContext } from '@rolecall/protocol';
+import type { Facts, JsonObject, Member, RoleContext } from '@rolecall/protocol';
+import { isUnmeasured } from '@rolecall/protocol/unmeasured-mounts';
 import { areWithheld, WITHHELD, WITHHELD_ADDRESS, withheldMessage } from '@rolecall/protocol/withheld';
 import { splitParams } from '../backups/cluster-backups.ts';
 import type { ErasedDefinition } from '../definition.ts';
@@ -14,9 +15,30 @@ export function definitionOf(site: BuiltSite, name: string): ErasedDefinition {
   return definition;
 }
 
+/** Makes the size of a ZFS or network mount throw. Agents report it as 0, from which a role would compute nonsense. */
+function withoutUnmeasuredSizes(peer: Member): Member {
+  const { mounts } = (peer.facts ?? {}) as Partial<Facts>;
+  if (!Array.isArray(mounts) || !mounts.some(isUnmeasured)) return peer;
+  const guard = ({ size: _, ...mount }: (typeof mounts)[number]) =>
+    Object.defineProperty(mount, 'size', {
+      get: () => {
+        const problem = `the size of ${mount.path} on ${peer.name} is unknown, because ${mount.type} mounts are not measured`;
+        throw new RoleError('unknown_fact', `${problem}. Skip such mounts, or pass the size as a parameter`);
+      },
+    });
+  const facts = { ...(peer.facts as JsonObject), mounts: mounts.map((it) => (isUnmeasured(it) ? guard(it) : it)) };
+  // `addressIn` is not enumerable.
+  return Object.freeze(
+    Object.defineProperties({} as Member, {
+      ...Object.getOwnPropertyDescriptors(peer),
+      facts: { value: facts, enumerable: true },
+    }),
+  );
+}
+
 /** Makes withheld properties throw, so that a role cannot mistake them for empty ones and write a wrong configuration. */
 function guarded(peer: Member): Member {
-  if (!areWithheld(peer.facts)) return peer;
+  if (!areWithheld(peer.facts)) return withoutUnmeasuredSizes(peer);
   const member = { ...peer };
   for (const property of ['facts', 'addressIn', ...(peer.address === WITHHELD_ADDRESS ? ['address', 'labels'] : [])]) {
     Object.defineProperty(member, property, {

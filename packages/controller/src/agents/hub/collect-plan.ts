@@ -1,4 +1,5 @@
 import type { Change, FileEffect, FromAgentOf, PackageEffect } from '@rolecall/protocol';
+import { type DiagnosticText, warningAbout } from '@rolecall/protocol/diagnostic';
 import type { Planned } from '../../contract/hub.ts';
 
 /** Equal to the maximum number of resources in a catalog. */
@@ -31,7 +32,10 @@ export function collectPlan(): (part: Part) => 'more' | 'unfit' | { readonly don
     if (changes.length > MAX_CHANGES || files.length > MAX_EFFECTS || packages.length > MAX_EFFECTS) return 'unfit';
     if (!part.last) return 'more';
     const faultField = part.fault === undefined ? {} : { fault: part.fault };
-    const { warnings = [] } = part;
+    // An older agent passes on the text of a custom kind's warning without reading its code.
+    const warnings = (part.warnings ?? []).map((it) =>
+      it.code === undefined ? warningAbout(it, it.sentence as DiagnosticText) : it,
+    );
     return {
       done: {
         changes,

@@ -1,3 +1,4 @@
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import type { Prepared } from '../../plan/index.ts';
@@ -24,5 +25,5 @@ function skippedChecks({ site, graph, instances }: Validated): readonly string[]
       return `${uses} on ${foldNames([...new Set(group.map(({ host }) => host))])}: ${reason}`;
     }),
     ...site.uses.flatMap(({ use }) => (graph.hosts.get(use)?.length ? [] : [`${use}: it has no hosts`])),
-  ].map((subject) => `skipped the resources and templates of ${subject}`);
+  ].map((subject) => diagnostic('not_validated', `skipped the resources and templates of ${subject}`));
 }

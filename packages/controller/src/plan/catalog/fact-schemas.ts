@@ -1,4 +1,6 @@
 import type { Declared, RunEventOf, UseName } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
+import { warned } from '../notes.ts';
 
 const SCHEMA_FILE = /^\/etc\/rolecall\/facts\.d\/\.([^/]+)\.schema\.json$/;
 /** The keywords that agents validate, apart from keywords with nested schemas. */
@@ -39,8 +41,9 @@ export function factSchemaNotes(
     if (name === undefined || typeof content !== 'string' || seen.has(`${name} ${content}`)) continue;
     seen.add(`${name} ${content}`);
     const ignored = ignoredIn(content).join(', ');
-    const note = `warning: hosts do not validate these constraints of the fact ${name}: ${ignored}. Move them from its schema into its program`;
-    if (ignored !== '') notes.set(name, { event: 'noted', about: use, note });
+    const message = `hosts do not validate these constraints of the fact ${name}: ${ignored}`;
+    if (ignored !== '')
+      notes.set(name, warned(use, diagnostic('check_skipped', message, 'move them from its schema into its program')));
   }
   return [...notes.values()];
 }

@@ -10,6 +10,7 @@ import {
   REVISION_OF_UNSTATED,
 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 
 type Params = Declared['params'];
 
@@ -103,7 +104,7 @@ export function forAgent<R extends Declared>(revision: number | undefined, decla
 function withoutEffectChecks<R extends Declared>(resource: R): R {
   if (resource.kind === 'liveSettings') {
     const name = `the settings of ${resource.key}`.slice(0, 200);
-    const warning = 'they could not be checked, because that needs a current agent (controller hosts upgrade)';
+    const warning = diagnostic('agent_too_old', 'they could not be checked, because that needs a current agent');
     return { ...resource, kind: 'assert', key: name, params: { name, path: '/', warning, hint: warning } };
   }
   if (resource.kind !== 'service' && resource.kind !== 'command') return resource;

@@ -1,7 +1,7 @@
 import { type Declared, type RunEventOf, showSource, type UseName } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { ARGV_OPTIONS, shellLineWarning } from '@rolecall/protocol/shell-line';
-
-const MAX_NOTES = 20;
+import { limitNotes, warned } from '../notes.ts';
 
 /** Warns about shell lines in evaluated resources. The compiler sees only literal arrays. */
 export function shellLineNotes(
@@ -12,10 +12,10 @@ export function shellLineNotes(
     const { kind, params, onlyIf, source } = resource;
     for (const argv of [onlyIf, ...(ARGV_OPTIONS[kind] ?? []).map((option) => params[option])]) {
       const warning = Array.isArray(argv) ? shellLineWarning(argv as string[]) : undefined;
-      if (warning === undefined || bySource.size >= MAX_NOTES) continue;
+      if (warning === undefined) continue;
       const at = showSource(source);
-      bySource.set(at, { event: 'noted', about: use, note: `warning: ${at}: ${warning}` });
+      bySource.set(at, warned(use, diagnostic('shell_line', `${at}: ${warning}`)));
     }
   }
-  return [...bySource.values()];
+  return limitNotes([...bySource.values()]);
 }

@@ -1,4 +1,4 @@
-import type { Change, RunEventOf } from '@rolecall/protocol';
+import type { Change } from '@rolecall/protocol';
 import { type Disturbance, kinds } from '@rolecall/resources';
 
 /** Returns how a change disrupts running services, according to its kind. */
@@ -6,16 +6,6 @@ export const disturbanceOf = (change: Change): Disturbance | undefined =>
   (kinds as Readonly<Record<string, { readonly disturbs?: (change: Change) => Disturbance | undefined } | undefined>>)[
     change.kind
   ]?.disturbs?.(change);
-
-/** Returns plan notes for changes that may disconnect a host from the controller. */
-export const dangersIn = ({ instance, changes }: RunEventOf<'planned'>): readonly RunEventOf<'noted'>[] =>
-  changes
-    .filter((change) => disturbanceOf(change) === 'may cut off')
-    .map(({ kind, key }) => ({
-      event: 'noted',
-      about: instance,
-      note: `${kind} ${key} may disconnect the host; if so, the host reverts the change automatically`,
-    }));
 
 /** Returns a service's pending actions, from both planned and earlier changes, as `restart: KIND:KEY`. */
 const pendingActionsIn = ({ differences }: Change): readonly unknown[] =>

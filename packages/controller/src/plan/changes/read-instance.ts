@@ -1,5 +1,6 @@
 import type { Change, Fault, RunEventOf, Warning } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { warningAbout, withDefaultCode } from '@rolecall/protocol/diagnostic';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { limitWarnings } from '@rolecall/protocol/limit-warnings';
 import type { Services } from '../../contract/services.ts';
@@ -18,9 +19,6 @@ import { siblingsOf } from './siblings.ts';
 import { stageCatalog } from './stages.ts';
 
 type Planned = RunEventOf<'planned'>;
-
-/** Maximum length of a warning in the `planned` event. */
-const MAX_SENTENCE = 500;
 
 /**
  * Has the agent compare an instance's catalog with its host. A failure becomes the instance's outcome and does not
@@ -84,7 +82,7 @@ function restartWarning({ context }: PreparedInstance, changes: readonly Change[
   const sentence = context?.decided.restartWarning;
   const stop = changes.find((change) => disturbanceOf(change) === 'stops');
   if (typeof sentence !== 'string' || sentence === '' || stop === undefined) return [];
-  return [{ kind: stop.kind, key: stop.key, sentence: sentence.slice(0, MAX_SENTENCE) }];
+  return [warningAbout(stop, withDefaultCode('role_warning', sentence))];
 }
 
 const emptyResult = ({ instance }: PreparedInstance, outcome: Planned['outcome'], fault: Fault | null): Planned => ({

@@ -11,6 +11,7 @@ import {
   type Sha256,
   type Warning,
 } from '@rolecall/protocol';
+import { diagnostic, warningAbout } from '@rolecall/protocol/diagnostic';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import type { DeclaredPackage, PackageRules } from '@rolecall/protocol/package-rules';
@@ -192,10 +193,12 @@ export function uncertainTransactionNotes(
 /** An older agent runs apt without simulating it first. */
 export function olderAgentWarnings(revision: number | undefined, changes: readonly Change[]): readonly Warning[] {
   if (revision === undefined || revision >= REVISION_OF_TRANSACTIONS) return [];
-  const sentence =
-    'This agent is too old to check package transactions, so apt may change or remove other packages, which a rollback does not restore. Run: controller hosts upgrade';
+  const text = diagnostic(
+    'agent_too_old',
+    'this agent is too old to check package transactions, so apt may change or remove other packages, which a rollback does not restore',
+  );
   return changes
     .filter(({ kind, action }) => isPackageKind(kind) && action !== 'keep' && action !== 'remove')
     .slice(0, 1)
-    .map(({ kind, key }) => ({ kind, key, sentence }));
+    .map((change) => warningAbout(change, text));
 }

@@ -6,18 +6,17 @@ import { desiredOf, findVersion } from '../../store/versions/site-versions.ts';
 import { versionsPresent } from '../../store/versions/versions-present.ts';
 import type { PlanDeps } from '../deps.ts';
 import type { Evaluator } from '../evaluator/evaluator.ts';
-import type { Prepared } from '../prepared.ts';
 import { recordOfJob } from './jobs.ts';
 
 type Origin = Partial<Pick<RunEventOf<'created'>, 'run' | 'returnsTo' | 'cause'>>;
 
 /** `warning` completes a sentence about the job. */
-type KeptJob = JobDocument & { readonly warning?: string };
+export type KeptJob = JobDocument & { readonly warning?: string };
 
 function keepingKey(job: JobDocument, record: JobRecord | undefined): KeptJob {
   const key = record?.state === 'succeeded' ? record.key : record?.earlierKeys[0];
   if (key == null || key === job.key) return job;
-  const warning = `last succeeded with the key ${key}, and does not run again with ${job.key}. Check that this version works with its effects`;
+  const warning = `last succeeded with the key ${key}, and does not run again with ${job.key}`;
   return { ...job, key, done: null, warning };
 }
 
@@ -56,7 +55,7 @@ async function adjustJob(
     return (await ranInRolledBackVersion(database, record, origin)) ? keepingKey(job, record) : job;
   }
   if (record === undefined) {
-    const warning = `has no record, as after a destroy, so it is due with the key ${job.key}. Check that this suits any data that later versions have left`;
+    const warning = `has no record, as after a destroy, so it is due with the key ${job.key} on whatever data later versions have left`;
     return { ...job, warning };
   }
   // The version's apply may have failed before it got to the job.
@@ -87,12 +86,3 @@ export function withKeptJobs(deps: PlanDeps, origin: Origin): PlanDeps {
   });
   return { ...deps, evaluatorOf: (bundle) => keep(deps.evaluatorOf(bundle)) };
 }
-
-export const keptJobNotes = ({ uses }: Prepared): readonly RunEventOf<'noted'>[] =>
-  [...(uses?.values() ?? [])].flatMap(({ use, jobs }) =>
-    jobs.flatMap(({ job, warning }: KeptJob) =>
-      warning === undefined
-        ? []
-        : { event: 'noted' as const, about: use, note: `warning: the job ${use}.${job} ${warning}` },
-    ),
-  );

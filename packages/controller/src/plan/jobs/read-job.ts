@@ -1,4 +1,5 @@
 import type { Change, JobNode, RunEventOf } from '@rolecall/protocol';
+import { type DiagnosticText, diagnostic, warningAbout } from '@rolecall/protocol/diagnostic';
 import { faultOf } from '../../fault.ts';
 import type { JobRecord } from '../../store/applied/jobs.ts';
 import { restoredTerm } from '../../store/runs/leases.ts';
@@ -26,28 +27,33 @@ export async function readJob(
   const record = await recordOfJob(deps.services.database, prepared.site, job.use, job.name);
   // The term after a restore is the time of that restore.
   const restoredAt = found.step === undefined ? await restoredTerm(deps.services.database) : 0;
-  const sentences = [
-    ...(refusal === undefined ? [] : [refusal.message]),
+  const texts = [
+    ...(refusal === undefined ? [] : [diagnostic('job_will_fail', refusal.message, refusal.hint)]),
     ...repeatWarning(job, record),
     ...restoreWarning(job, record, restoredAt),
   ];
   const about = { kind: job.form as Change['kind'], key: job.name };
-  return { ...result, warnings: sentences.map((sentence) => ({ ...about, sentence: sentence.slice(0, 500) })) };
+  return { ...result, warnings: texts.map((text) => warningAbout(about, text)) };
 }
 
-function repeatWarning({ key, asks }: JobNode, record: JobRecord | undefined): readonly string[] {
+function repeatWarning({ key, asks }: JobNode, record: JobRecord | undefined): readonly DiagnosticText[] {
   if (asks || key === null || record?.earlierKeys.includes(key) !== true) return [];
-  return [
-    `it has succeeded with the key ${key} before, and runs again because another key succeeded since. ` +
-      'If it must not, keep the newer key or add a `done` query',
-  ];
+  const message = `it has succeeded with the key ${key} before, and runs again because another key succeeded since`;
+  return [diagnostic('job_may_repeat', message, 'if it must not, keep the newer key or add a `done` query')];
 }
 
-function restoreWarning({ key, asks }: JobNode, record: JobRecord | undefined, restoredAt: number): readonly string[] {
+function restoreWarning(
+  { key, asks }: JobNode,
+  record: JobRecord | undefined,
+  restoredAt: number,
+): readonly DiagnosticText[] {
   if (asks || key === null || (record?.at ?? 0) >= restoredAt || Date.now() - restoredAt > RESTORE_WARNING_MS)
     return [];
   return [
-    'the controller was restored from a backup, and does not know whether it has run since. If it must not run twice, add a `done` query',
+    diagnostic(
+      'job_may_repeat',
+      'the controller was restored from a backup, and does not know whether it has run since',
+    ),
   ];
 }
 

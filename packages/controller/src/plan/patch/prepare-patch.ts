@@ -13,6 +13,7 @@ import {
   type UseName,
 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
 import { exposuresIn, findVulnerabilities } from '../../query/vulnerabilities.ts';
@@ -20,6 +21,7 @@ import { storeCatalog } from '../catalog/catalog.ts';
 import type { PlanDeps } from '../deps.ts';
 import { emptyGraph } from '../graph/graph.ts';
 import { mapWithConcurrency } from '../map-with-concurrency.ts';
+import { warned } from '../notes.ts';
 import type { Carried, Prepared, PreparedInstance } from '../prepared.ts';
 import { type CveFix, cveFixOf, cveWarnings } from './cve-fix.ts';
 import { allApplied, evaluateInstancesOn } from './host-instances.ts';
@@ -76,11 +78,19 @@ export async function preparePatch(deps: PlanDeps, { patch, limit, isAway }: Pat
   );
   // A run requires a site and an evaluator. This site is a placeholder and is never sent to a host.
   const evaluator = deps.evaluatorOf(bundle);
-  const site = { ...(await evaluator.ask({ call: 'site' })), name: SITE, hosts: {}, uses: [], roles: [], secrets: [] };
+  const site = {
+    ...(await evaluator.ask({ call: 'site' })),
+    name: SITE,
+    hosts: {},
+    uses: [],
+    roles: [],
+    secrets: [],
+    acceptWarnings: undefined,
+  };
   const notes = found.carried
     .flatMap(patchHoldsOf)
-    .map(({ host, reason }) => ({ event: 'noted' as const, about: host, note: `warning: ${reason}` }));
-  const cveNotes = (report ? cveWarnings(report) : []).map((note) => ({ event: 'noted' as const, about: USE, note }));
+    .map(({ host, reason }) => warned(host, diagnostic('update_held', reason)));
+  const cveNotes = (report ? cveWarnings(report) : []).map((text) => warned(USE, text));
   return { site, graph: emptyGraph, evaluator, decisions: [], notes: [...notes, ...cveNotes], instances };
 }
 

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { CommandEvent, HostName, Input, KindName, RunEventOf } from '@rolecall/protocol';
+import { diagnostic, warningAbout } from '@rolecall/protocol/diagnostic';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { limitWarnings } from '@rolecall/protocol/limit-warnings';
 import type { Services } from '../../contract/services.ts';
@@ -42,7 +43,6 @@ export const refreshFailures = async (
 
 /** Starts the warning by which the apply of a patch recognises the hosts with old lists. */
 export const NOT_REFRESHED = 'the package lists could not be fetched';
-const MAX_SENTENCE_LENGTH = 500;
 
 type Planned = RunEventOf<'planned'>;
 
@@ -63,8 +63,8 @@ export async function refreshLists(
   return (planned) => {
     const reason = results?.get(partsOfInstance(planned.instance).host);
     if (reason === null) return planned;
-    const sentence = `${NOT_REFRESHED}: ${reason ?? 'the host did not respond'}`.slice(0, MAX_SENTENCE_LENGTH);
-    const warning = { kind: 'packageUpdates' as KindName, key: intent.only, sentence };
+    const text = diagnostic('package_lists_stale', `${NOT_REFRESHED}: ${reason ?? 'the host did not respond'}`);
+    const warning = warningAbout({ kind: 'packageUpdates' as KindName, key: intent.only }, text);
     return { ...planned, warnings: limitWarnings([warning, ...planned.warnings]) };
   };
 }

@@ -3,11 +3,13 @@ import { artifactTitle } from '@rolecall/protocol/artifact-title';
 import { BACKUP_ID } from '@rolecall/protocol/backups/record';
 import { BACKUPS_PARAM, type BackupSettings } from '@rolecall/protocol/backups/settings';
 import { sizeText } from '@rolecall/protocol/byte-size';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Services } from '../../contract/services.ts';
 import { artifactOf, artifactsOfVersion, isIncompleteBackup, listArtifacts } from '../../store/content/artifacts.ts';
 import { diskBackups } from '../../stored-backups/disk-backups.ts';
 import { listingName, listings, type Subject } from '../../stored-backups/records.ts';
 import { dateText, type Row, repositoryRows } from '../../stored-backups/repository-rows.ts';
+import { noted } from '../notes.ts';
 import { laterJobWarnings } from './later-jobs.ts';
 
 /** After a loss, the newest backup may be one of an empty cluster. */
@@ -17,9 +19,8 @@ function holdWarnings({ scope }: Services, rows: readonly Row[], chosen: Row | u
     .filter(({ members }) => members.every((host) => scope?.sees(host) ?? true))
     .sort((a, b) => b.started - a.started);
   if (earlier === undefined) return [];
-  return [
-    `warning: this backup may lack data. The earlier one of ${dateText(earlier.started)} is held, because ${earlier.held?.slice(0, 200)}. To use that one, pass --from ${earlier.id}`,
-  ];
+  const message = `this backup may lack data. The earlier one of ${dateText(earlier.started)} is held, because ${earlier.held?.slice(0, 200)}`;
+  return [diagnostic('backup_may_lack_data', message, `to use that one, pass --from ${earlier.id}`)];
 }
 
 async function repositoryNotes(
@@ -59,7 +60,7 @@ async function artifactNotes(
   return [
     `uses the backup ${artifactTitle(backup)}, stored on ${dateText(backup.added)} (${size}${files.length > 1 ? ` in ${files.length} files` : ''})`,
     ...((await isIncompleteBackup(database, backup.sha256))
-      ? ['warning: the run that made this backup did not succeed, so it may be incomplete']
+      ? [diagnostic('backup_may_lack_data', 'the run that made this backup did not succeed, so it may be incomplete')]
       : []),
     ...holdWarnings(services, rows, row),
     ...(isRestore ? await laterJobWarnings(services, subject.site, row?.started ?? backup.added) : []),
@@ -79,9 +80,8 @@ export async function backupNotes(
   { recipe, use, given: { from, time = '' } }: RecipeRequest,
   { site, hosts, params }: Pick<Subject, 'site' | 'hosts'> & { readonly params: JsonObject },
 ): Promise<readonly RunEventOf<'noted'>[]> {
-  const noted = (note: string): RunEventOf<'noted'> => ({ event: 'noted', about: use, note });
   if (from === undefined && recipe === 'restore')
-    return (await laterJobWarnings(services, site, parseTime(time))).map(noted);
+    return (await laterJobWarnings(services, site, parseTime(time))).map((text) => noted(use, text));
   if (from === undefined || (recipe !== 'restore' && recipe !== 'drill')) return [];
   const settings = (params[BACKUPS_PARAM] || undefined) as BackupSettings | undefined;
   const notes = await (BACKUP_ID.test(from) ? repositoryNotes : artifactNotes)(
@@ -90,5 +90,5 @@ export async function backupNotes(
     from,
     recipe === 'restore',
   );
-  return notes.map(noted);
+  return notes.map((text) => noted(use, text));
 }

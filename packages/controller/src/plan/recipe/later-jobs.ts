@@ -1,4 +1,5 @@
 import { RecipeName } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Services } from '../../contract/services.ts';
 import { jobRecords } from '../../store/applied/jobs.ts';
 import { dateText } from '../../stored-backups/repository-rows.ts';
@@ -26,7 +27,7 @@ export async function laterJobWarnings(
   const names = jobs.map(({ use, job, at }) => `${use}.${job}${taken === undefined ? ` (${dateText(at)})` : ''}`);
   const when = taken === undefined ? 'may be newer than' : 'are newer than';
   const more = names.length > MAX_LISTED ? ` and ${names.length - MAX_LISTED} more` : '';
-  return [
-    `warning: these jobs ${when} the restored data, and still count as done unless they have a \`done\` query: ${names.slice(0, MAX_LISTED).join(', ')}${more}. After the restore, repeat any whose changes are missing, for example: controller jobs retry ${latest.use}.${latest.job}`,
-  ];
+  const message = `these jobs ${when} the restored data, and still count as done unless they have a \`done\` query: ${names.slice(0, MAX_LISTED).join(', ')}${more}`;
+  const hint = `after the restore, repeat any whose changes are missing, for example: controller jobs retry ${latest.use}.${latest.job}`;
+  return [diagnostic('jobs_newer_than_backup', message, hint)];
 }

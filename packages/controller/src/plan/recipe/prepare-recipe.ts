@@ -2,7 +2,6 @@ import {
   type Fault,
   type HostName,
   partsOfInstance,
-  type RecipeDocument,
   type RecipeRequest,
   type RunEventOf,
   type Sha256,
@@ -14,11 +13,11 @@ import { appliedOf } from '../../store/applied/applied.ts';
 import { departedMembers } from '../../store/applied/departed-members.ts';
 import { findHost } from '../../store/hosts/hosts.ts';
 import { Claims } from '../conflicts/conflicts.ts';
-import { roleWarnings } from '../decisions/role-warnings.ts';
 import type { PlanDeps } from '../deps.ts';
 import { buildGraph } from '../graph/build-graph.ts';
 import type { Graph } from '../graph/graph.ts';
 import { neededFor } from '../graph/references.ts';
+import { noted } from '../notes.ts';
 import { lastGiven } from '../outputs.ts';
 import { loadSite } from '../prepare.ts';
 import { prepareUse } from '../prepare-use.ts';
@@ -92,8 +91,7 @@ export async function prepareRecipe(deps: PlanDeps, input: RecipeInput): Promise
     instances: scopeLocks(own, instances),
     notes: [
       ...(await backupNotes(services, request, { site: site.name, hosts: applied, params: context.params })),
-      ...roleWarnings(decisions.filter(({ use }) => use === request.use)),
-      ...roleNotes(request, document),
+      ...document.notes.map((note) => noted(request.use, note)),
       ...notes,
       ...siteUpdateNotes(request, named, concerned),
     ],
@@ -161,9 +159,6 @@ function unresolvedError({ use, recipe }: RecipeRequest, prepared: PreparedUse |
   const { code = 'not_known', message = 'no information is available', hint } = why;
   return new ControllerError(code, `cannot plan ${recipe} for ${use}: ${message}`, { hint });
 }
-
-const roleNotes = ({ use }: RecipeRequest, { notes }: RecipeDocument): Prepared['notes'] =>
-  notes.map((note) => ({ event: 'noted', about: use, note }));
 
 /** Reminds the operator to update the site if it does not list the final members yet. */
 function siteUpdateNotes(

@@ -1,5 +1,5 @@
 import type { HostName } from '@rolecall/protocol';
-import { limitNotes } from './limit-notes.ts';
+import { excludedHostNotes } from './limit-notes.ts';
 
 const hosts = ['a', 'b'] as HostName[];
 const USES = [
@@ -13,12 +13,12 @@ test.each([
   [['c'], []],
   [['b'], [{ event: 'noted', about: 'app', note: 'only a migrates' }]],
 ])('a limit to %j has the notes %j', (limit, notes) => {
-  expect(limitNotes(USES, limit && new Set(limit as HostName[]))).toEqual(notes);
+  expect(excludedHostNotes(USES, limit && new Set(limit as HostName[]))).toEqual(notes);
 });
 
 test('warns about a job whose host is outside the limit', () => {
   const jobs = [...hosts, null].map((on) => ({ job: `on-${on}`, on }));
-  expect(limitNotes([{ use: 'db', role: {}, hosts, jobs }], new Set(hosts.slice(1)))).toMatchObject([
+  expect(excludedHostNotes([{ use: 'db', role: {}, hosts, jobs }], new Set(hosts.slice(1)))).toMatchObject([
     { about: 'db', note: expect.stringContaining('the job on-a is skipped') },
   ]);
 });

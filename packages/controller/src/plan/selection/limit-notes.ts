@@ -1,4 +1,6 @@
 import type { HostName, RunEventOf } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
+import { noted } from '../notes.ts';
 
 interface Use {
   readonly use: string;
@@ -8,7 +10,7 @@ interface Use {
 }
 
 /** Returns the `limitWarning` and the skipped jobs of each use for which `limited` has some hosts, but not all. */
-export function limitNotes(
+export function excludedHostNotes(
   uses: readonly Use[],
   limited: ReadonlySet<HostName> | undefined,
 ): readonly RunEventOf<'noted'>[] {
@@ -17,7 +19,9 @@ export function limitNotes(
     if (excluded.length === 0 || excluded.length === hosts.length) return [];
     const skipped = jobs
       .filter(({ on }) => on !== null && excluded.includes(on))
-      .map(({ job, on }) => `warning: the job ${job} is skipped, because it runs on ${on}, which this run excludes`);
-    return [limitWarning ?? [], skipped].flat().map((note) => ({ event: 'noted' as const, about: use, note }));
+      .map(({ job, on }) =>
+        diagnostic('job_skipped', `the job ${job} is skipped, because it runs on ${on}, which this run excludes`),
+      );
+    return [limitWarning ?? [], skipped].flat().map((note) => noted(use, note));
   });
 }

@@ -3,6 +3,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import type { Caller } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
+import { currentVersionOf } from '../../plan/history/current-version.ts';
 import { mapWithConcurrency } from '../../plan/index.ts';
 import { isCurrent, recordDrift } from '../../store/applied/drift-results.ts';
 import { commit, commitBatched, type StoreWrite } from '../../store/core/commit.ts';
@@ -42,11 +43,13 @@ export async function createDriftCheck(
     database,
     targets.flatMap(({ applied, writes }) => [applied?.sourceRun, ...writes.map(({ run }) => run)]),
   );
+  const acceptWarnings = (await currentVersionOf(database, site))?.acceptWarnings;
   const run = newRunId();
   const created: RunEventOf<'created'> = {
     ...{ event: 'created', run, mode: 'plan', intent: { is: 'check' }, site, bundle: NO_BUNDLE, operator },
     ...{ term: 0, limit: null, plan: null, resumes: null, strict: false, simulate: false },
     ...(git && { git }),
+    ...(acceptWarnings && { acceptWarnings }),
     ...(reach && { within: [...reach.where] }),
   };
   await commit(database, createRun(created));

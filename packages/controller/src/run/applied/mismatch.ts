@@ -1,5 +1,4 @@
-import type { Fault, RunEventOf } from '@rolecall/protocol';
-import { flatMapAsync } from '../../async-arrays.ts';
+import type { Fault } from '@rolecall/protocol';
 import { appliedState } from '../../store/applied/applied-state.ts';
 import type { Database } from '../../store/core/database.ts';
 import { MISMATCH } from '../drift/targets.ts';
@@ -22,10 +21,3 @@ export async function mismatchFault(
     : [`The rollback of ${instance} may be unreliable`, `apply the desired version with --limit ${host}`];
   return { code: 'state_mismatch', message: `${consequence}: ${MISMATCH}`, hint };
 }
-
-/** Returns a note for each affected instance in a plan. */
-export const mismatchNotes = async (database: Database, plan: RunState): Promise<readonly RunEventOf<'noted'>[]> =>
-  flatMapAsync(plan.instances.values(), async (node) => {
-    const fault = await mismatchFault(database, plan, node);
-    return fault === undefined ? [] : [{ event: 'noted' as const, about: node.instance, note: fault.message }];
-  });

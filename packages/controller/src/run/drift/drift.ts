@@ -1,7 +1,9 @@
 import type { HostName, SiteDrift } from '@rolecall/protocol';
 import { withSummary } from '@rolecall/protocol/drift-summary';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { describeRunWarning } from '@rolecall/protocol/run-diagnostics';
 import { mergeWarnings } from '@rolecall/protocol/run-result';
+import { currentVersionOf } from '../../plan/history/current-version.ts';
 import { mapWithConcurrency } from '../../plan/map-with-concurrency.ts';
 import { driftResult } from '../../store/applied/drift-results.ts';
 import type { Database } from '../../store/core/database.ts';
@@ -35,7 +37,9 @@ export async function siteDrift(database: Database, site: string, host?: HostNam
   );
   // An apply verifies an instance too. The oldest time is reported, so a check of a few hosts does not vouch for the rest.
   const verified = rows.map(({ result, target }) => result?.checked ?? target.applied?.at ?? Number.POSITIVE_INFINITY);
-  const warnings = mergeWarnings(rows.map(({ host, result }) => ({ host, warnings: result?.warnings ?? [] })));
+  const found = mergeWarnings(rows.map(({ host, result }) => ({ host, warnings: result?.warnings ?? [] })));
+  const acceptances = found.length === 0 ? [] : (await currentVersionOf(database, site))?.acceptWarnings;
+  const warnings = found.filter((warning) => describeRunWarning(warning, acceptances).accepted === undefined);
   return withSummary({
     site,
     ...(warnings.length > 0 && { warnings }),

@@ -7,11 +7,13 @@ import {
   type SiteDocument,
   type UseName,
 } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { instanceId, partsOfInstance } from '@rolecall/protocol/id-parts';
 import { z } from 'zod';
 import { askHost } from '../../agents/hub/ask-host.ts';
 import type { Services } from '../../contract/services.ts';
 import { identityPaths } from '../../plan/index.ts';
+import { warned } from '../../plan/notes.ts';
 import type { PreparedStep } from '../../plan/prepared.ts';
 import { identitiesOf, recordIdentityFile } from '../../store/applied/identities.ts';
 import { commit } from '../../store/core/commit.ts';
@@ -53,8 +55,8 @@ export async function backUpIdentity(
         : file === undefined
           ? `${host} did not respond`
           : await backUp(services, site.name, instance, path, file);
-    const note = `identity file ${path} was not backed up: ${why}`;
-    if (why !== undefined) notes.push({ event: 'noted', about: instance, note });
+    const text = diagnostic('identity_not_backed_up', `identity file ${path} was not backed up: ${why}`);
+    if (why !== undefined) notes.push(warned(instance, text));
   }
   return notes;
 }

@@ -6,6 +6,7 @@ import {
   type RolloutSettings,
   type UseName,
 } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { isHostProgram } from '@rolecall/protocol/host-programs';
 import { partsOfAssignment, partsOfInstance } from '@rolecall/protocol/id-parts';
 import { isPackageKind, transactionsOf } from '@rolecall/protocol/package-transaction';
@@ -16,7 +17,7 @@ import { whyBehindMigration } from '../rollout/reversibility.ts';
 import { settingsOf } from '../rollout/settings.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunLog } from '../state/run-log.ts';
-import { warningAbout } from './side-effects.ts';
+import { warningOn } from './side-effects.ts';
 
 interface EffectRulesDeps {
   readonly services: Services;
@@ -24,8 +25,10 @@ interface EffectRulesDeps {
   readonly prepared: Pick<Prepared, 'site' | 'instances'>;
 }
 
-const OLDER_AGENT =
-  'was not checked for side effects, and a failed restart is not undone. Both need a current agent (controller hosts upgrade)';
+const OLDER_AGENT = diagnostic(
+  'agent_too_old',
+  'was not checked for side effects, and a failed restart is not undone. Both need a current agent',
+);
 
 const allowedStops = ({ mayStop = [], skipChecks = [] }: RolloutSettings): string[] => [
   ...mayStop,
@@ -70,7 +73,7 @@ export class EffectRules {
     const node = log.state.instances.get(instance);
     if (node === undefined || (stage !== 'converge' && stage !== 'stage')) return undefined;
     if ((services.hub.revisionOf(node.host) ?? Infinity) < REVISION_OF_SIDE_EFFECTS) {
-      if (node.planned?.outcome !== 'ok') await log.append(warningAbout(node, OLDER_AGENT));
+      if (node.planned?.outcome !== 'ok') await log.append(warningOn(node, OLDER_AGENT));
       return undefined;
     }
     const mayStop = [...new Set(this.#settingsFor(node).flatMap(allowedStops))];

@@ -1,4 +1,5 @@
 import type { EvaluatorAnswer, Stage } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { instanceId } from '@rolecall/protocol/id-parts';
 import type { AppliedClusters } from '../../plan/availability/applied-clusters.ts';
 import { type PreparedInstance, probeOf, stageCatalog } from '../../plan/index.ts';
@@ -60,7 +61,10 @@ export class InstanceWork {
     const answer = await probeOf(planning, prepared, own, which);
     const onlyWarns = node !== undefined && awaited.length === 0 && probeNeed(log.state, node) === 'advisory';
     if (answer.holds || !onlyWarns) return answer;
-    return { holds: true, why: `the health check failed right after the change: ${answer.why}` };
+    return {
+      holds: true,
+      why: diagnostic('unhealthy_after_change', `the health check failed right after the change: ${answer.why}`),
+    };
   }
 
   /**

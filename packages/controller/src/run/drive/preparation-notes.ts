@@ -1,5 +1,7 @@
 import { MAX_DOWNLOADS, type RunEventOf } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { changesPackageSources, isPackageKind } from '@rolecall/protocol/package-transaction';
+import { warned } from '../../plan/notes.ts';
 import { downloadsOf, hasDownloads } from '../state/downloads.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { hasBegunChange } from '../state/instance-status.ts';
@@ -23,35 +25,25 @@ function whyNotDownloaded({ preparation, planned, staged }: InstanceState): stri
 /** Returns a warning for an instance that is about to be drained without all of its downloads. */
 export function drainNotes(node: InstanceState): RunEventOf<'noted'>[] {
   const why = hasDownloads(node) ? whyNotDownloaded(node) : undefined;
-  return why
-    ? [
-        {
-          event: 'noted',
-          about: node.use,
-          hosts: [node.host],
-          note: `may have to download while it is drained: ${shortened(why)}`,
-        },
-      ]
-    : [];
+  if (why === undefined) return [];
+  const text = diagnostic('downloads_while_drained', `may have to download while it is drained: ${shortened(why)}`);
+  return [warned(node.use, text, [node.host])];
 }
 
-function unusedWorkOf(node: InstanceState): string | undefined {
-  if (node.preparation === undefined || hasBegunChange(node)) return undefined;
-  const { installed, fault } = node.preparation;
-  if (installed.length > 0)
-    return `installed ${shortened(installed.join(', '))}. Apply again to set them up, or roll back`;
-  return fault === null ? 'downloaded its packages, artifacts or images' : undefined;
-}
+const unusedPackagesOf = (node: InstanceState): string =>
+  hasBegunChange(node) ? '' : shortened(node.preparation?.installed.join(', ') ?? '');
 
-/** Returns warnings about prepared instances whose turn never came. */
+/** Returns warnings about instances that installed packages early, and whose turn never came. */
 export function unusedPreparationNotes({ instances }: RunState): RunEventOf<'noted'>[] {
-  const unused = instances.values().filter(unusedWorkOf);
+  const unused = instances.values().filter(unusedPackagesOf);
   return [...Map.groupBy(unused, ({ use }) => use)].flatMap(([use, members]) =>
-    [...Map.groupBy(members, unusedWorkOf)].map(([work, alike]) => ({
-      event: 'noted' as const,
-      about: use,
-      hosts: alike.map(({ host }) => host),
-      note: `was prepared, but not applied: ${work}`,
-    })),
+    [...Map.groupBy(members, unusedPackagesOf)].map(([packages, alike]) => {
+      const text = diagnostic('prepared_not_applied', `was prepared, but not applied: installed ${packages}`);
+      return warned(
+        use,
+        text,
+        alike.map(({ host }) => host),
+      );
+    }),
   );
 }

@@ -1,5 +1,6 @@
 import { setTimeout as pauseFor } from 'node:timers/promises';
 import type { EvaluatorAnswer, InstanceId, RunEventOf } from '@rolecall/protocol';
+import { type DiagnosticText, joinDiagnostics, withDefaultCode } from '@rolecall/protocol/diagnostic';
 import { probePause } from './probe-pace.ts';
 
 export type ProbeName = 'probe' | 'clusterProbe' | 'sideEffects';
@@ -80,12 +81,12 @@ export async function waitUntilHealthy(
     let reportedAt = Number.NEGATIVE_INFINITY;
     for (let failures = 1; !abort.aborted; failures++) {
       const probedAt = performance.now();
-      const notes = new Map<string, string>();
+      const notes = new Map<string, DiagnosticText>();
       const failing = await firstThatFails(members, which, notes);
       updateElapsed();
       if (abort.aborted) return undefined;
       if (failing === undefined) {
-        await tell({ event: 'probed', instance, probe: which, holds: true, why: [...notes.values()].join('; ') });
+        await tell({ event: 'probed', instance, probe: which, holds: true, why: joinDiagnostics([...notes.values()]) });
         return undefined;
       }
       const { why } = failing;
@@ -120,14 +121,14 @@ export async function waitUntilHealthy(
   async function firstThatFails(
     members: readonly InstanceId[],
     which: ProbeName,
-    notes: Map<string, string>,
+    notes: Map<string, DiagnosticText>,
   ): Promise<FailingMember | undefined> {
     for (const member of members) {
       const { holds, why, done } = await probe(member, which);
       const message = member === instance ? why : `${member}: ${why}`;
       if (!holds) return { member, why: message, done };
       // Report identical warnings from several members only once.
-      if (why !== '' && !notes.has(why)) notes.set(why, message);
+      if (why !== '' && !notes.has(why)) notes.set(why, withDefaultCode('role_warning', message));
     }
     return undefined;
   }

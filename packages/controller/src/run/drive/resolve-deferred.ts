@@ -7,9 +7,7 @@ import {
   type PreparedInstance,
   readInstance,
 } from '../../plan/index.ts';
-import { planInterruptions } from '../prepare/plan-interruptions.ts';
-import { rolloutEvents } from '../prepare/plan-rollouts.ts';
-import { refusedRemovals } from '../prepare/refused-removals.ts';
+import { checkPlan } from '../prepare/checks/checks.ts';
 import type { Move } from '../schedule/move.ts';
 import { founderChanges } from '../state/founder-changes.ts';
 import { graphOf } from '../state/plan-run.ts';
@@ -72,20 +70,13 @@ async function resolve(
   const events = [...decided, ...jobGraph, ...known.map(asKnown), ...planned, ...failed, ...unknown];
   const state = events.reduce<RunState>((run, body) => reduce(run, { body }), log.state);
   const resolved = planned.flatMap(({ instance }) => state.instances.get(instance) ?? []);
-  const interruptions = await planInterruptions(planning, state, prepared, resolved);
-  const refusals = [...(await refusedRemovals(planning.services, state, resolved)), ...interruptions.refused];
-  const refused = [...new Map(refusals.map((refusal) => [refusal.instance, refusal])).values()].map(
-    (refusal): RunEvent => ({ event: 'ended', outcome: 'failed', ...refusal }),
-  );
-  await log.appendAll(
-    [
-      ...events,
-      ...interruptions.events,
-      ...refused,
-      ...(await rolloutEvents(planning.services, state, prepared, uses)),
-    ],
-    ...founderChanges(prepared.site.name, decided),
-  );
+  const checked = await checkPlan(planning, prepared, state, resolved);
+  const firstFaults = new Map(checked.refusals.toReversed().map(({ instance, fault }) => [instance, fault]));
+  const refused = resolved.flatMap(({ instance }): RunEvent[] => {
+    const fault = firstFaults.get(instance) ?? firstFaults.get(undefined);
+    return fault === undefined ? [] : [{ event: 'ended', instance, outcome: 'failed', fault }];
+  });
+  await log.appendAll([...events, ...checked.events, ...refused], ...founderChanges(prepared.site.name, decided));
   return [...known, ...jobs];
 }
 

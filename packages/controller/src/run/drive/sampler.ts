@@ -1,4 +1,5 @@
 import type { Ask, Baseline, HealthReport, HostName, PrometheusCheck, Rollout } from '@rolecall/protocol';
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { unitName } from '@rolecall/resources/unit-name';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { resourcesIn } from '../../content/blobs/resources-in.ts';
@@ -89,15 +90,20 @@ export class Sampler {
    * Returns warnings for a Prometheus query that may have passed only because a metric or label is misspelt. That is not a
    * failure, because an error counter often has no series until the first error.
    */
-  async missingSeries({ host }: InstanceState, { prometheus, skipChecks }: Rollout): Promise<readonly string[]> {
+  async missingSeries(
+    { host }: InstanceState,
+    { prometheus, skipChecks }: Rollout,
+  ): Promise<readonly DiagnosticText[]> {
     if (prometheus === null || skipChecks.includes('prometheus')) return [];
     return flatMapAsync(selectorsIn(prometheus.query), async (selector) => {
       const reading = await this.#query(host, { ...prometheus, query: `count(${selector})` });
       const shown = selector.slice(0, 200);
       if ('unknown' in reading)
-        return [`could not check that Prometheus has ${shown}: ${reading.unknown.slice(0, 250)}`];
+        return [
+          diagnostic('check_skipped', `could not check that Prometheus has ${shown}: ${reading.unknown.slice(0, 250)}`),
+        ];
       return reading.value === null
-        ? [`the Prometheus check passed, but no series matches ${shown}. Check its name and labels`]
+        ? [diagnostic('no_series', `the Prometheus check passed, but no series matches ${shown}`)]
         : [];
     });
   }

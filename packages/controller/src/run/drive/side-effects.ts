@@ -1,5 +1,7 @@
 import type { EvaluatorAnswer, Fault, HealthReport, ReportOf, RunEventOf, Stopped } from '@rolecall/protocol';
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Services } from '../../contract/services.ts';
+import { warned } from '../../plan/notes.ts';
 import { UNANNOUNCED } from '../../store/runs/run-results.ts';
 import { readHealth } from '../rollout/health.ts';
 import type { InstanceState } from '../state/instance-state.ts';
@@ -25,12 +27,8 @@ function listOf(stopped: readonly Stopped[], omitted = 0): string {
   return `${listed.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }
 
-export const warningAbout = ({ use, host }: InstanceState, note: string): RunEventOf<'noted'> => ({
-  event: 'noted',
-  about: use,
-  hosts: [host],
-  note,
-});
+export const warningOn = ({ use, host }: InstanceState, text: DiagnosticText): RunEventOf<'noted'> =>
+  warned(use, text, [host]);
 
 /** Returns the warnings for a host's report. They name what stopped even if the instance fails for another reason. */
 export function sideEffectNotes(
@@ -40,9 +38,11 @@ export function sideEffectNotes(
   if (node === undefined || sideEffects === undefined) return [];
   const stopped = sideEffects.stopped.filter((entry) => !mayReturn(entry));
   return [
-    ...(stopped.length === 0 ? [] : [describeStops(listOf(stopped, sideEffects.omitted))]),
-    ...sideEffects.unchecked.map((what) => `could not check whether it stopped ${what}`),
-  ].map((note) => warningAbout(node, note));
+    ...(stopped.length === 0
+      ? []
+      : [diagnostic('unannounced_stop', describeStops(listOf(stopped, sideEffects.omitted)))]),
+    ...sideEffects.unchecked.map((what) => diagnostic('check_skipped', `could not check whether it stopped ${what}`)),
+  ].map((text) => warningOn(node, text));
 }
 
 /** Passes once the services and ports that an instance stopped are back. */
@@ -66,7 +66,10 @@ export async function probeSideEffects(
   if (down.length === 0)
     return {
       holds: true,
-      why: omitted === 0 ? '' : `${omitted} more ports or services had stopped, and were not checked again`,
+      why:
+        omitted === 0
+          ? ''
+          : diagnostic('check_skipped', `${omitted} more ports or services had stopped, and were not checked again`),
     };
   const doubt = 'unknown' in health ? ` (not checked again: ${health.unknown})` : '';
   return { holds: false, why: WAITING + listOf(down, omitted) + doubt };
@@ -84,5 +87,8 @@ export async function failForSideEffects(log: RunLog, node: InstanceState, lastR
     message: `${instance} was changed, but ${why}`.slice(0, 4_096),
     hint: 'Remove the cause and start it again, which a rollback does not do. If the change is meant to stop it, list it in `rollout.mayStop`.',
   };
-  await log.appendAll([warningAbout(node, why), { event: 'judged', instance, verdict: 'unhealthy', fault }]);
+  await log.appendAll([
+    warningOn(node, diagnostic('unannounced_stop', why)),
+    { event: 'judged', instance, verdict: 'unhealthy', fault },
+  ]);
 }

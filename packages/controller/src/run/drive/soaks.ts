@@ -1,4 +1,5 @@
 import type { Fault, HostName, InstanceId, Rollout, RunEventOf } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { faultOf } from '../../fault.ts';
 import { bootOf } from '../../store/hosts/hosts.ts';
 import { CONFIRM_MS, CONFIRMATIONS, decide, type Sample, unhealthyFault, unknownFault } from '../rollout/verdict.ts';
@@ -7,13 +8,17 @@ import type { InstanceState } from '../state/instance-state.ts';
 import { isWorking } from '../state/instance-status.ts';
 import { diagnose } from './diagnose.ts';
 import { Sampler, type SamplerOptions } from './sampler.ts';
-import { warningAbout } from './side-effects.ts';
+import { warningOn } from './side-effects.ts';
 
 const SAMPLE_MS = 5_000;
 /** In a large batch, each host is sampled less often: about 20 hosts per second in all. */
 const MS_PER_HOST = 50;
 
-const RESUMED = 'the controller restarted during the soak, and did not run the probe while it was down';
+const RESUMED = diagnostic(
+  'check_skipped',
+  'the controller restarted during the soak, and did not run the probe while it was down',
+  'check that the service was healthy during that time',
+);
 
 type Notes = readonly RunEventOf<'noted'>[];
 
@@ -132,7 +137,7 @@ export class Soaks {
         instance,
         'healthy',
         null,
-        warnings.map((text) => warningAbout(node, text)),
+        warnings.map((text) => warningOn(node, text)),
       );
     }
     if (decision.verdict === 'unknown')

@@ -1,9 +1,11 @@
 import type { Fault, HostName, InstanceId, SiteDocument, UseName } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { flatMapAsync } from '../../async-arrays.ts';
 import { faultOf } from '../../fault.ts';
 import { listReasons } from '../../plan/downtime-refusal.ts';
 import type { Evaluator } from '../../plan/evaluator/evaluator.ts';
 import { decideAgain, mapWithConcurrency, type PlanDeps, type PreparedInstance, probeOf } from '../../plan/index.ts';
+import { warned } from '../../plan/notes.ts';
 import type { UseContext } from '../../plan/prepared.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isClusterMember, wasTouched } from '../state/instance-status.ts';
@@ -79,11 +81,9 @@ async function canVerify(
   const offline = peers?.find(({ name }) => !planning.services.hub.isLinked(name));
   if (offline === undefined) return true;
   const state = planning.services.hub.isOutOfScope?.(offline.name) ? "outside the operator's scope" : 'not reachable';
-  await log.append({
-    event: 'noted',
-    about: use,
-    note: `its health was not checked, because ${offline.name} is ${state}`,
-  });
+  await log.append(
+    warned(use, diagnostic('check_skipped', `its health was not checked, because ${offline.name} is ${state}`)),
+  );
   return false;
 }
 

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Fault, HostName, RunEventOf } from '@rolecall/protocol';
 import { succeeded } from '@rolecall/protocol/run-result';
+import { warned } from '../../plan/notes.ts';
 import { cveWarnings } from '../../plan/patch/cve-fix.ts';
 import { faultOfShortfalls, remainingExposure, staleLists, unfinishedPackages } from '../../plan/patch/shortfalls.ts';
 import { findVulnerabilities } from '../../query/vulnerabilities.ts';
@@ -59,6 +60,8 @@ async function warnOfNewExposure(
   if (about === undefined) return;
   const hosts = patched.map(({ host }) => host);
   const known = new Set(prepared.notes.map(({ note }) => note));
-  for (const note of cveWarnings(await findVulnerabilities(services.database, hosts, cve)))
-    if (!known.has(note)) await log.append({ event: 'noted', about, note });
+  const notes = cveWarnings(await findVulnerabilities(services.database, hosts, cve)).map((text) =>
+    warned(about, text),
+  );
+  for (const added of notes.filter(({ note }) => !known.has(note))) await log.append(added);
 }

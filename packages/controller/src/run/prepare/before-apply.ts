@@ -1,7 +1,9 @@
 import type { Input, PreflightFinding, RecipeRequest, SiteDocument } from '@rolecall/protocol';
 import type { ControllerError } from '@rolecall/protocol/controller-error';
+import { formatDiagnostic } from '@rolecall/protocol/diagnostic';
 import { filterAsync } from '../../async-arrays.ts';
 import type { Part, PlanDeps, Prepared } from '../../plan/index.ts';
+import { warned } from '../../plan/notes.ts';
 import {
   addsRepository,
   inlineFixesHint,
@@ -60,7 +62,12 @@ export async function checkJoiningHosts(
   const findings = await findingsFor(planning, prepared, request);
   const refusal = refusalOf(findings, skips, inlineFixesHint);
   if (refusal !== undefined) throw refusal;
-  return findings.map((finding) => ({ event: 'noted', about: finding.host ?? request.use, note: sentenceOf(finding) }));
+  return findings.map((finding) =>
+    warned(
+      finding.host ?? request.use,
+      formatDiagnostic({ code: finding.code, message: sentenceOf(finding), hint: finding.todo }),
+    ),
+  );
 }
 
 /**

@@ -7,7 +7,6 @@ import { livePreflight } from './before-apply.ts';
 import { awayEvents, beginningChanges } from './beginning-changes.ts';
 import { changedOnHosts, changedSincePlan } from './changed-since-plan.ts';
 import { type CompletedPlan, completePlan } from './complete-plan.ts';
-import { whyNotRemoveMember } from './plan-availability.ts';
 
 /** Copies the plan into its apply's log and returns true. If the plan is rejected, fails the run and returns false. */
 export async function beginApply(
@@ -42,7 +41,6 @@ async function whyRefused(
   return (
     changedSincePlan(planned, prepared) ??
     (strict ? await changedOnHosts(planning, planned, prepared) : undefined) ??
-    (await livePreflight(planning, log, prepared))?.toFault() ??
-    (await whyNotRemoveMember(planning, planned, prepared))
+    (await livePreflight(planning, log, prepared))?.toFault()
   );
 }

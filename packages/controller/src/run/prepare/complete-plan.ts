@@ -1,6 +1,5 @@
 import type { Fault, RunEvent, RunEventOf, UseName } from '@rolecall/protocol';
 import {
-  dangersIn,
   mapWithConcurrency,
   type PlanDeps,
   type Prepared,
@@ -10,10 +9,7 @@ import {
 import { appliedOf, unprovenOf } from '../../store/applied/applied.ts';
 import { openingEvents } from '../state/plan-run.ts';
 import { emptyState, type RunState, reduce } from '../state/state.ts';
-import { partialChangeError } from './partial-change.ts';
-import { planInterruptions } from './plan-interruptions.ts';
-import { rolloutEvents } from './plan-rollouts.ts';
-import { refusedRemovals } from './refused-removals.ts';
+import { checkPlan, recheckPlan } from './checks/checks.ts';
 
 /** An unapproved plan whose unknown parts have been filled in. */
 export interface CompletedPlan {
@@ -29,11 +25,12 @@ export const hasUnknown = (planned: RunEventOf<'planned'> | null | undefined): b
   planned?.changes.some(({ unknown }) => unknown) === true;
 
 /**
- * Fills in the unknown parts of an unapproved plan when it is applied. Rollout order, drains and health checks all
+ * Checks a plan again when it is applied, after filling in any parts that were unknown without approval. Rollout order, drains and health checks all
  * depend on the real changes, so the apply cannot rely on the plan's assumptions.
  */
 export async function completePlan(planning: PlanDeps, plan: RunState, prepared: Prepared): Promise<CompletedPlan> {
-  if (plan.created?.unapproved !== true) return { state: plan };
+  if (plan.created?.unapproved !== true)
+    return { state: plan, fault: (await recheckPlan(planning, prepared, plan))?.fault };
   const [{ database }, site] = [planning.services, prepared.site.name];
   const wasOpen = (use: UseName): boolean =>
     plan.instances.ofUse(use).some(({ catalog, job }) => job === null && catalog === null);
@@ -50,19 +47,13 @@ export async function completePlan(planning: PlanDeps, plan: RunState, prepared:
   if (open !== undefined) return { state: plan, fault: stillUnapproved(open) };
   const events = [
     ...openingEvents(prepared, left, await appliedOf(database, site), await unprovenOf(database, site)),
-    ...planned.flatMap((event) => [event, ...dangersIn(event)]),
+    ...planned,
   ];
   const state = events.reduce<RunState>((run, body) => reduce(run, { body }), { ...emptyState, created: plan.created });
   const failed = planned.find(({ outcome }) => outcome === 'failed');
   const fault = failed?.fault && { ...failed.fault, message: `${failed.instance}: ${failed.fault.message}` };
-  const rollouts = await rolloutEvents(planning.services, state, prepared);
-  const interruptions = await planInterruptions(planning, state, prepared);
-  const [refused] = [...interruptions.refused, ...(await refusedRemovals(planning.services, state))];
-  return {
-    events: [...events, ...interruptions.events, ...rollouts],
-    state,
-    fault: fault ?? refused?.fault ?? (await partialChangeError(planning, state)),
-  };
+  const { events: reported, refusals } = await checkPlan(planning, prepared, state);
+  return { events: [...events, ...reported], state, fault: fault ?? refusals[0]?.fault };
 }
 
 const stillUnapproved = ({ instance }: RunEventOf<'planned'>): Fault => ({

@@ -3,11 +3,13 @@ import type { ControllerBackupSettings } from '@rolecall/protocol/backups/contro
 import { CONTROLLER_BACKUP_CHANGE, repositoryLocation, SET_RECOVERY_KEY } from '@rolecall/protocol/backups/settings';
 import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { sealingFor } from '../../content/backup/sealed.ts';
 import { siteOfBackupKey, sitesWithUnprotectedKeys, unprotectedKeys } from '../../content/recovery/unprotected-keys.ts';
 import type { Caller } from '../../contract/handler.ts';
 import type { Services } from '../../contract/services.ts';
 import { isAllUses, type PlanDeps, type Prepared } from '../../plan/index.ts';
+import { noted, warned } from '../../plan/notes.ts';
 import { recordAuditEntry } from '../../store/access/audit.ts';
 import { writeOnlySince } from '../../store/access/secrets.ts';
 import { controllerBackupGrants, controllerBackupStatus, controllerBackups } from '../../store/controller-backups.ts';
@@ -40,16 +42,14 @@ async function mayChange({ database, standalone }: Services, limits: Limits): Pr
 const describe = ({ repository, recoveryKey }: ControllerBackupSettings): string =>
   `to ${repositoryLocation(repository)}, encrypted to ${recoveryKey}`;
 
-const note = (about: string, text: string): Prepared['notes'] => [{ event: 'noted', about, note: text }];
-
 async function keyWarning(database: Database, { name, secrets }: SiteDocument): Promise<Prepared['notes']> {
   if (!secrets.some((secret) => siteOfBackupKey(secret.name) === name)) return [];
   const active = (await controllerBackups.list(database)).filter(({ approved }) => approved && !approved.paused);
   for (const record of active)
     if ((await controllerBackupStatus.get(database, record.name))?.attempt?.error === undefined) return [];
   const advice = active.length === 0 ? SET_RECOVERY_KEY : 'its own backups fail (see controller doctor)';
-  const warning = `warning: ${unprotectedKeys(name)}: ${advice}`;
-  return (await sitesWithUnprotectedKeys(database)).has(name) ? note('backups', warning) : [];
+  const warning = diagnostic('backup_key_unprotected', unprotectedKeys(name), advice);
+  return (await sitesWithUnprotectedKeys(database)).has(name) ? [warned('backups', warning)] : [];
 }
 
 /** Returns a plan's notes about the controller's own backups. @throws ControllerError `bad_site` */
@@ -68,12 +68,21 @@ export async function controllerBackupNotes(
     throw new ControllerError('bad_site', '`recoveryKey` is not a valid age key', { at: site.source, hint, cause });
   });
   if (await mayChange(services, limits))
-    return note(CONTROLLER_BACKUP_CHANGE, wanted ? `will send all secrets and keys ${describe(wanted)}` : 'will stop');
+    return [
+      noted(CONTROLLER_BACKUP_CHANGE, wanted ? `will send all secrets and keys ${describe(wanted)}` : 'will stop'),
+    ];
   const who = (await writeOnlySince(database)) === undefined ? 'an unrestricted admin' : "the controller's own token";
   const warning = standalone
-    ? '`recoveryKey` has no effect without a running controller. Use `controller data backup`'
-    : `the controller's own backups will not ${wanted ? `go ${describe(wanted)},` : 'stop'} until ${who} plans and applies this site`;
-  return note('backups', `warning: ${warning}`);
+    ? diagnostic(
+        'controller_backup_unchanged',
+        '`recoveryKey` has no effect without a running controller',
+        'use `controller data backup`',
+      )
+    : diagnostic(
+        'controller_backup_unchanged',
+        `the controller's own backups will not ${wanted ? `go ${describe(wanted)},` : 'stop'} until ${who} plans and applies this site`,
+      );
+  return [warned('backups', warning)];
 }
 
 /** Records that the apply of this plan may change the controller's backups, if the caller made the plan and may do so. */

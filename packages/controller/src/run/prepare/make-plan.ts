@@ -8,7 +8,6 @@ import {
   refuseUnmet,
   siteOfRecipe,
 } from '../../plan/index.ts';
-import { keptJobNotes } from '../../plan/jobs/kept-jobs.ts';
 import { withLimitsOf } from '../../plan/scope/confined.ts';
 import type { Reach } from '../../query/reach.ts';
 import { appliedOf } from '../../store/applied/applied.ts';
@@ -68,10 +67,10 @@ export async function makePlan(planning: PlanDeps, input: Input<'runs.start'>, r
   await checkLimit(planning, request.limit, reach, prepared.site);
   await refuseEmptyLimit(planning, request, prepared);
   await refuseOthers(planning.services, prepared.site, prepared.instances);
-  const { site, instances, notes } = prepared;
+  const { site, instances } = prepared;
   const left =
     resumed.length === 0
       ? instances
       : unfinishedInstances(resumed, site.name, instances, await appliedOf(database, site.name));
-  return { request, prepared: { ...prepared, notes: [...notes, ...keptJobNotes(prepared)] }, left };
+  return { request, prepared, left };
 }

@@ -12,10 +12,10 @@ async function warningsOf(version: number, more: Partial<Input<'runs.start'>> = 
 
 beforeEach(() => site.enroll('b'));
 
-test('a plan warns only if a role uses the size of an unmeasured mount', async () => {
+test('a plan fails only if a role reads the size of an unmeasured mount', async () => {
   await site.changeFacts('a', { mounts: [{ path: '/tank', device: 'tank', type: 'zfs', options: '', size: 0 }] });
   expect(await warningsOf(1)).toEqual([]);
-  expect(await warningsOf(9)).toEqual([expect.stringContaining('reads as 0 (on a: /tank)')]);
+  await expect(warningsOf(9)).rejects.toThrow('the size of /tank on a is unknown, because zfs mounts are not measured');
 });
 
 test('a plan warns if its site was last applied from another repository', async () => {

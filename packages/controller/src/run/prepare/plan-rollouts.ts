@@ -12,6 +12,7 @@ import type {
 import { flatMapAsync } from '../../async-arrays.ts';
 import type { Services } from '../../contract/services.ts';
 import type { Prepared } from '../../plan/index.ts';
+import { noted } from '../../plan/notes.ts';
 import { labelsFor } from '../../plan/selection/members.ts';
 import { unprovenOf } from '../../store/applied/applied.ts';
 import { findHost } from '../../store/hosts/hosts.ts';
@@ -47,7 +48,7 @@ export async function rolloutEvents(
   services: Services,
   run: RunState,
   prepared: Prepared,
-  uses: Iterable<UseName> = new Set(run.instances.values().map(({ use }) => use)),
+  uses: readonly UseName[],
 ): Promise<readonly RunEvent[]> {
   const plan = await plannerFor(services, run, prepared);
   const context = { run, now: Date.now(), revisionOf: (host: HostName) => services.hub.revisionOf(host) };
@@ -57,7 +58,7 @@ export async function rolloutEvents(
     isApply ? await unprovenChanges(services.database, prepared.site.name) : [],
     ({ use }) => use,
   );
-  return flatMapAsync([...uses], async (use): Promise<readonly RunEvent[]> => {
+  return flatMapAsync(uses, async (use): Promise<readonly RunEvent[]> => {
     const members = run.instances.ofUse(use);
     const planned = await plan(use, members);
     const { canary, batch, by, manualGate } = settingsOf(prepared.site, use, run.created?.rollout);
@@ -80,7 +81,7 @@ export async function rolloutEvents(
       ...(rollout === undefined
         ? []
         : [{ ...rollout, ...(judgesAgain.length > 0 && { judgesAgain }), event: 'rollout' as const }]),
-      ...notes.map((note) => ({ event: 'noted' as const, about: use, note })),
+      ...notes.map((note) => noted(use, note)),
     ];
   });
 }

@@ -1,7 +1,9 @@
 import { hash } from 'node:crypto';
 import type { Catalog, Fault, RunEventOf, Sha256, SiteDocument } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Services } from '../../contract/services.ts';
+import { warned } from '../../plan/notes.ts';
 import { partsOfBundle } from '../../plan/selection/enrolled-hosts.ts';
 import { commit } from '../../store/core/commit.ts';
 import { reviews } from '../../store/records.ts';
@@ -137,9 +139,12 @@ async function uncomparedNotes(
   );
   if (!created || uncompared.length === 0) return [];
   if ((await partsOfBundle(store, reviewed)).code === (await partsOfBundle(store, created.bundle)).code) return [];
-  const note =
-    'warning: this may differ from the reviewed code, because the site was built from other files or in another directory. Check its dependencies, and the files that git ignores';
-  return uncompared.map(({ use }) => ({ event: 'noted', about: use, note }));
+  const text = diagnostic(
+    'check_skipped',
+    'this may differ from the reviewed code, because the site was built from other files or in another directory',
+    'check its dependencies, and the files that git ignores',
+  );
+  return uncompared.map(({ use }) => warned(use, text));
 }
 
 /** Names the plan that this one has matched, because a later submission replaces the plan that people read. */

@@ -1,12 +1,11 @@
 import type { HostName, Input, RunId } from '@rolecall/protocol';
+import { withDefaultCode } from '@rolecall/protocol/diagnostic';
 import { type PlanDeps, withoutApproval } from '../../plan/index.ts';
+import { warned } from '../../plan/notes.ts';
 import type { RunLog } from '../state/run-log.ts';
 import { controllerBackupNotes } from './controller-backup.ts';
 import { gitOriginOf } from './git-origin.ts';
-import { mountSizeNotes } from './mount-size-notes.ts';
-import { omittedParameterNotes } from './parameter-notes.ts';
 import { readPlan } from './read-plan.ts';
-import { otherRepositoryNotes } from './repository-notes.ts';
 import { createPlan, hostsOf } from './start.ts';
 import { type Limits, makePlanWithin, planningOf } from './within.ts';
 
@@ -42,14 +41,9 @@ export async function startPlan(
   unapproved ||= needsApproval?.(prepared.instances.flatMap(hostsOf)) === true;
   const notes = [
     ...prepared.notes,
-    ...(limits.unattended?.warnings ?? []).map((warning) => ({
-      event: 'noted' as const,
-      about: prepared.site.name,
-      note: `warning: ${warning}`,
-    })),
-    ...(await otherRepositoryNotes(database, request, prepared.site.name)),
-    ...(await mountSizeNotes(prepared)),
-    ...(await omittedParameterNotes(database, request, prepared.site.name, limits)),
+    ...(limits.unattended?.warnings ?? []).map((text) =>
+      warned(prepared.site.name, withDefaultCode('role_warning', text)),
+    ),
     ...(await controllerBackupNotes(deps.services, request, prepared.site, limits)),
   ];
   const git = await gitOriginOf(database, prepared, request);
@@ -63,6 +57,7 @@ export async function startPlan(
       codeFrom: limits.codeFrom,
       returnsTo: limits.returnsTo,
       cause: limits.unattended?.cause,
+      acceptWarnings: prepared.site.acceptWarnings,
     },
     prepared.site.name,
     operator,

@@ -69,7 +69,7 @@ export async function createPlan(
   database: Database,
   request: Request & { readonly unapproved?: boolean } & Pick<
       RunEventOf<'created'>,
-      'codeFrom' | 'returnsTo' | 'cause'
+      'codeFrom' | 'returnsTo' | 'cause' | 'acceptWarnings'
     >,
   site: string,
   operator: string,
@@ -107,6 +107,7 @@ export async function createPlan(
     ...(request.cause && { cause: request.cause }),
     ...(request.git && { git: request.git }),
     ...(request.review && { review: request.review }),
+    ...(request.acceptWarnings && { acceptWarnings: request.acceptWarnings }),
   };
   await commit(database, createRun(created), planAuditEntry(created));
   return run;

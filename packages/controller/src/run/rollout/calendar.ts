@@ -1,5 +1,6 @@
 import type { Calendar, Freeze, MaintenanceWindow, RolloutSettings } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { meaningOfZone, windowTimes, zoneText } from '@rolecall/protocol/period-text';
 
 const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'] as const;
@@ -79,5 +80,5 @@ export const zoneWarnings = ({
   [...windows, ...freezes].flatMap(({ name, timeZone }) => {
     const meaning = meaningOfZone(timeZone);
     if (meaning === undefined) return [];
-    return [`the time zone ${timeZone} of "${name}" means ${meaning}. Use a name such as Europe/London or UTC`];
+    return [diagnostic('misleading_time_zone', `the time zone ${timeZone} of "${name}" means ${meaning}`)];
   });

@@ -1,4 +1,5 @@
 import { type HostName, REVISION_OF_HEALTH, type Rollout } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { durationText } from '@rolecall/protocol/duration';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { disturbanceOf } from '../../plan/changes/disturbance.ts';
@@ -72,10 +73,8 @@ function olderAgentNotes({ batches, soakMs }: Rollout, { revisionOf }: NoteConte
     .flatMap(({ hosts }) => hosts)
     .filter((host) => (revisionOf(host) ?? Infinity) < REVISION_OF_HEALTH);
   if (old.length === 0) return [];
-  return [
-    `warning: the agent on ${foldNames(old)} is too old to report health, so the rollout will fail there. ` +
-      'Run `controller hosts upgrade`, or apply with --soak 0',
-  ];
+  const message = `the agent on ${foldNames(old)} is too old to report health, so the rollout will fail there`;
+  return [diagnostic('agent_too_old', message, 'run `controller hosts upgrade`, or apply with --soak 0')];
 }
 
 export function calendarNotes(
@@ -86,10 +85,10 @@ export function calendarNotes(
   const reasons = new Set(calendars.flatMap((calendar) => whyClosed(calendar, now) ?? []));
   const waits = [...reasons].map((reason) =>
     run.created?.overrideWindow === undefined
-      ? `warning: the apply will wait, because ${reason}. To apply anyway, use --override-window with a reason`
-      : `warning: overriding the calendar, although ${reason}`,
+      ? diagnostic('waits_for_window', `the apply will wait, because ${reason}`)
+      : `overriding the calendar, although ${reason}`,
   );
-  return [...waits, ...new Set(calendars.flatMap(zoneWarnings).map((warning) => `warning: ${warning}`))];
+  return [...waits, ...new Set(calendars.flatMap(zoneWarnings))];
 }
 
 /** Warns if a role that has no batches and is not a cluster restarts a service on every one of its `total` hosts. */
@@ -103,8 +102,5 @@ export function allAtOnceWarning(members: readonly InstanceState[], total: numbe
   const everywhere = [...Map.groupBy(stops, (key) => key)].filter(([, hosts]) => hosts.length >= total);
   if (everywhere.length === 0) return [];
   const services = listReasons(everywhere.map(([key]) => key));
-  return [
-    `warning: ${services} will be restarted or stopped on all ${total} hosts at once. ` +
-      'To change one host first, use --canary 1 or set `rollout` in the site',
-  ];
+  return [diagnostic('restarts_everywhere', `${services} will be restarted or stopped on all ${total} hosts at once`)];
 }

@@ -1,4 +1,5 @@
 import type { HostName, Rollout, RunId, UseName } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { flatMapAsync } from '../../async-arrays.ts';
@@ -43,7 +44,7 @@ export function unprovenWarnings(
     return consequence && `got a change in run ${run} and did not pass the checks after it. ${consequence}`;
   };
   return [...Map.groupBy(changes, textOf)].flatMap(([text, alike]) =>
-    text === undefined ? [] : `warning: ${foldNames(alike.map(({ host }) => host))} ${text}`,
+    text === undefined ? [] : diagnostic('unproven_change', `${foldNames(alike.map(({ host }) => host))} ${text}`),
   );
 }
 

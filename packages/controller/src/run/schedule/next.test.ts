@@ -230,8 +230,10 @@ describe('members with togetherOn', () => {
       outcome: 'skipped',
       fault: { code: 'not_together' },
     });
-    expect(restartedTogether(start)).toMatchObject([{ about: 'm', note: expect.stringContaining(SHARED) }]);
-    expect(restartedTogether(members(true, [undefined]))).toEqual([]);
+    expect(restartedTogether(start, ['m' as never])).toMatchObject([
+      { about: 'm', note: expect.stringContaining(SHARED) },
+    ]);
+    expect(restartedTogether(members(true, [undefined]), ['m' as never])).toEqual([]);
   });
 });
 

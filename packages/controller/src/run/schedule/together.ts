@@ -22,8 +22,8 @@ export const mayBeDown = (member: InstanceState, tally: Tally | undefined): numb
   areTogether(member, tally) ? ALL_AT_ONCE : member.maxUnavailable;
 
 /** Returns a plan note for each use whose members restart together instead of one at a time. */
-export const restartedTogether = ({ instances }: RunState): readonly RunEventOf<'noted'>[] =>
-  [...instances.byUse.keys()].flatMap((use) => {
+export const restartedTogether = ({ instances }: RunState, uses: readonly UseName[]): readonly RunEventOf<'noted'>[] =>
+  uses.flatMap((use) => {
     const reasons = new Set(instances.ofUse(use).flatMap(sharedRestartReasons));
     return reasons.size === 0 ? [] : [noted(use, [...reasons])];
   });

@@ -8,13 +8,13 @@ import type { InstanceState } from './instance-state.ts';
 import { isClusterMember } from './instance-status.ts';
 import { emptyState, type RunState, reduce } from './state.ts';
 
-/** Returns the events that open a plan, before any host is read: decisions, graph and notes. */
+/** Returns the events that open a plan, before any host is read: its decisions and its graph. */
 export const openingEvents = (
   prepared: Prepared,
   left: readonly PreparedInstance[],
   applied: ReadonlyMap<InstanceId, Sha256>,
   unproven?: ReadonlySet<InstanceId>,
-): readonly RunEvent[] => [...prepared.decisions, graphOf(left, applied, unproven), ...prepared.notes];
+): readonly RunEvent[] => [...prepared.decisions, graphOf(left, applied, unproven)];
 
 /** Returns the `graph` event for these instances and jobs. */
 export const graphOf = (

@@ -1,4 +1,5 @@
 import { Facts, type Json } from '@rolecall/protocol';
+import { isUnmeasured } from '@rolecall/protocol/unmeasured-mounts';
 import { z } from 'zod';
 import { isUnknown } from './values-at.ts';
 
@@ -10,9 +11,6 @@ interface Schema {
 }
 
 const FACTS = z.toJSONSchema(Facts) as Schema;
-
-/** Agents report a size of 0 for these: asking a network file system can hang, and ZFS datasets share a pool. */
-const UNMEASURED = /^(nfs|cifs|smb|9p|afs|ceph|gluster|lustre|ncp|fuse(\.|$)|zfs$)/;
 
 /**
  * Returns one group of a facts document, adding the `unknown` markers that an agent cannot include itself. Roles rely
@@ -32,9 +30,6 @@ const MARKERS: Readonly<Record<string, (entry: Json) => Json>> = {
   disks: (disk) =>
     Object.hasOwn(disk as object, 'ids') ? disk : { ...(disk as object), serial: TOO_OLD, ids: TOO_OLD },
 };
-
-export const isUnmeasured = ({ type, size }: { readonly type: string; readonly size: number }): boolean =>
-  size === 0 && UNMEASURED.test(type);
 
 function withUnknownSize(mount: Json): Json {
   const { type, size } = mount as { readonly type: string; readonly size: number };

@@ -1,6 +1,7 @@
 import type { RunEventOf, RunId, RunWarning } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { titleOf } from '@rolecall/protocol/id-parts';
+import { describeRunWarning, needsAttention } from '@rolecall/protocol/run-diagnostics';
 import { kindOf, type RunKind } from '@rolecall/protocol/run-kind';
 import { hasFailed, succeeded, warningsOf, warningText } from '@rolecall/protocol/run-result';
 import { emptyRun, follow } from '@rolecall/protocol/run-view';
@@ -71,7 +72,7 @@ async function collectWarnings(reader: Reader, run: RunId): Promise<RunWarning[]
         eb('body', 'like', '%"warnings":[{%'),
         eb('body', 'like', '%"event":"noted"%'),
         eb('body', 'like', '%"holds":true%').and('body', 'not like', '%"why":""%'),
-        eb('body', 'like', '%"action":"run"%').and('body', 'like', '%"reason":%'),
+        eb('body', 'like', '%"event":"reported"%').and('body', 'like', '%"reason":%'),
       ]),
     )
     .orderBy('seq')
@@ -97,6 +98,7 @@ export async function queueNotice(
   const why =
     failed.length > 0 ? `${foldNames(failed.map(([instance]) => titleOf(instance)))} did not succeed` : fault?.message;
   const lines = warnings
+    .filter((warning) => needsAttention(describeRunWarning(warning, created.acceptWarnings)))
     .toSorted((a, b) => Number(b.sentence.includes(UNANNOUNCED)) - Number(a.sentence.includes(UNANNOUNCED)))
     .slice(0, MAX_WARNINGS_IN_NOTICE)
     .map((warning) => withOriginsOnly(warningText(warning)).slice(0, MAX_LINE_LENGTH));

@@ -1,7 +1,9 @@
 import type { CatalogResource, RunEventOf } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { resourcesIn } from '../../../content/blobs/resources-in.ts';
 import type { BlobGrants } from '../../../contract/hub.ts';
 import { mapWithConcurrency } from '../../../plan/map-with-concurrency.ts';
+import { warned } from '../../../plan/notes.ts';
 import type { InstanceState } from '../../state/instance-state.ts';
 
 /** Returns the services whose restart or reload was deferred. `changed` has the IDs of the resources that a run changed. */
@@ -21,14 +23,10 @@ export async function deferredRestartWarnings(
   const notes = await mapWithConcurrency(members, async ({ use, host, catalog, planned }) => {
     if (catalog === null) return [];
     const changed = new Set(planned?.changes.map(({ kind, key }) => `${kind}:${key}`));
-    return deferredServices(await resourcesIn(blobs, catalog), changed).map((service) => ({
-      event: 'noted' as const,
-      about: use,
-      hosts: [host],
-      note:
-        `this rollback does not restart ${service}, because the run deferred its restart. ` +
-        'If it has been restarted since, restart it again to load the restored configuration',
-    }));
+    return deferredServices(await resourcesIn(blobs, catalog), changed).map((service) => {
+      const message = `this rollback does not restart ${service}, because the run deferred its restart`;
+      return warned(use, diagnostic('rollback_skips_restart', message), [host]);
+    });
   });
   return notes.flat();
 }

@@ -1,8 +1,10 @@
 import type { RunEventOf } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
 import { filterAsync, flatMapAsync } from '../../../async-arrays.ts';
 import { listReasons } from '../../../plan/downtime-refusal.ts';
+import { type Note, noted, warned } from '../../../plan/notes.ts';
 import { jobRecord } from '../../../store/applied/jobs.ts';
 import type { Database } from '../../../store/core/database.ts';
 import { writersBefore } from '../../../store/instances/partial-writes.ts';
@@ -15,7 +17,6 @@ import type { RunState } from '../../state/state.ts';
 import type { EarlierSite } from './earlier-sites.ts';
 import { returnHint } from './undoable.ts';
 
-type Note = RunEventOf<'noted'>;
 type Created = RunEventOf<'created'>;
 
 /** Warns if a rollback goes back past a job of another run. The jobs of the undone run itself are listed anyway. */
@@ -32,13 +33,10 @@ export async function migrationWarnings(
     const hosts = foldNames(
       members.flatMap(({ instance, host }) => (partsOfInstance(instance).use === use ? host : [])),
     );
-    return (await filterAsync(migrationsBefore(undone, use), hasRunSince)).map(({ instance }) => ({
-      event: 'noted' as const,
-      about: use,
-      note:
-        `warning: the job ${titleOf(instance)} has run since ${hosts} had the version of run ${appliedBy}, and is ` +
-        'not undone. Check that this version works with its effects',
-    }));
+    return (await filterAsync(migrationsBefore(undone, use), hasRunSince)).map(({ instance }) => {
+      const message = `the job ${titleOf(instance)} has run since ${hosts} had the version of run ${appliedBy}, and is not undone`;
+      return warned(use, diagnostic('job_of_other_version', message));
+    });
   });
 }
 
@@ -53,10 +51,10 @@ export async function failedChangeWarnings(
     [...Map.groupBy(ofUse, ({ instance }) => writers.get(instance))].flatMap(([writer, affected]): readonly Note[] => {
       if (writer === undefined) return [];
       const hosts = foldNames(affected.map(({ host }) => host));
-      const note =
-        `warning: this returns ${hosts} to the change of run ${writer}, which did not succeed there. ` +
-        `To undo that too, run: controller rollback ${writer}`;
-      return [{ event: 'noted', about: use, note }];
+      const message = `this returns ${hosts} to the change of run ${writer}, which did not succeed there`;
+      return [
+        warned(use, diagnostic('unproven_change', message, `to undo that too, run: controller rollback ${writer}`)),
+      ];
     }),
   );
 }
@@ -76,10 +74,9 @@ export async function versionWarnings(
   return [...Map.groupBy(current, ({ version }) => version)].flatMap(([version, rows]) => {
     const staying = rows.map(({ instance }) => instance).filter((instance) => !names.has(instance));
     if (version === undone.desiredBefore.version || (version === undone.version && staying.length === 0)) return [];
-    const note =
-      staying.length === 0
-        ? `warning: this also rolls back version ${version}, which changed nothing on the hosts`
-        : `warning: version ${version} stays on ${listReasons(staying)}. To roll back the whole site, ${returnHint(site)}`;
-    return [{ event: 'noted' as const, about: site, note }];
+    if (staying.length === 0)
+      return [noted(site, `this also rolls back version ${version}, which changed nothing on the hosts`)];
+    const message = `version ${version} stays on ${listReasons(staying)}`;
+    return [warned(site, diagnostic('partial_rollback', message, `to roll back the whole site, ${returnHint(site)}`))];
   });
 }

@@ -1,45 +1,54 @@
 import type { Fault, HostName, InstanceId, InterruptedCluster, RunEvent, Sha256 } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { titleOf } from '@rolecall/protocol/id-parts';
-import { resourcesIn } from '../../content/blobs/resources-in.ts';
-import { faultOf } from '../../fault.ts';
-import { AppliedClusters, type ClusterName, clusterKey } from '../../plan/availability/applied-clusters.ts';
-import type { DownMember } from '../../plan/availability/health-checker.ts';
-import { type HostMember, HostMembers } from '../../plan/availability/host-members.ts';
-import { stopOfMember } from '../../plan/availability/stop-of-member.ts';
-import { type CausedStop, likelyChanges, stopsIn, stopsOfAction } from '../../plan/availability/stops.ts';
-import { cached } from '../../plan/cached.ts';
-import { DOWNTIME_HINT, listReasons, MAX_NAMED } from '../../plan/downtime-refusal.ts';
-import { barrierId } from '../../plan/graph/graph.ts';
-import { mapWithConcurrency, type PlanDeps, type Prepared, type PreparedInstance } from '../../plan/index.ts';
-import { workOn } from '../../plan/jobs/completion-check.ts';
-import { indexOfHost } from '../../plan/selection/host-index.ts';
-import { RoundIndex } from '../schedule/round-index.ts';
-import { mustGoTogether } from '../schedule/together.ts';
-import type { InstanceState } from '../state/instance-state.ts';
-import { isClusterMember } from '../state/instance-status.ts';
-import { allowsDowntime, patchIn } from '../state/intent.ts';
-import { hasWork } from '../state/plan-run.ts';
-import type { RunState } from '../state/state.ts';
-import { downMembersWarning } from './plan-availability.ts';
+import { resourcesIn } from '../../../content/blobs/resources-in.ts';
+import { faultOf } from '../../../fault.ts';
+import { AppliedClusters, type ClusterName, clusterKey } from '../../../plan/availability/applied-clusters.ts';
+import type { DownMember } from '../../../plan/availability/health-checker.ts';
+import { type HostMember, HostMembers } from '../../../plan/availability/host-members.ts';
+import { stopOfMember } from '../../../plan/availability/stop-of-member.ts';
+import { type CausedStop, likelyChanges, stopsIn, stopsOfAction } from '../../../plan/availability/stops.ts';
+import { cached } from '../../../plan/cached.ts';
+import { DOWNTIME_HINT, listReasons, MAX_NAMED } from '../../../plan/downtime-refusal.ts';
+import { barrierId } from '../../../plan/graph/graph.ts';
+import { mapWithConcurrency, type PlanDeps, type Prepared, type PreparedInstance } from '../../../plan/index.ts';
+import { workOn } from '../../../plan/jobs/completion-check.ts';
+import { noted } from '../../../plan/notes.ts';
+import { indexOfHost } from '../../../plan/selection/host-index.ts';
+import { RoundIndex } from '../../schedule/round-index.ts';
+import { mustGoTogether } from '../../schedule/together.ts';
+import type { InstanceState } from '../../state/instance-state.ts';
+import { isClusterMember } from '../../state/instance-status.ts';
+import { allowsDowntime, patchIn } from '../../state/intent.ts';
+import { hasWork } from '../../state/plan-run.ts';
+import type { RunState } from '../../state/state.ts';
+import type { Check, CheckedPlan, Refusal } from './check.ts';
+import { downMembersWarning } from './members-down.ts';
 
-export interface PlannedInterruptions {
+interface Interruptions {
   readonly events: readonly RunEvent[];
   /** Instances that would take a cluster down, and cannot follow its rules. */
-  readonly refused: readonly { readonly instance: InstanceId; readonly fault: Fault }[];
+  readonly refusals: readonly Refusal[];
 }
 
-/** Finds the clusters that each of `nodes` interrupts, by rebooting its host or stopping another role's service. */
-export async function planInterruptions(
-  planning: PlanDeps,
-  run: RunState,
-  prepared: Prepared,
-  nodes = run.instances.values(),
-): Promise<PlannedInterruptions> {
+/** Surveying a cluster probes its members, so both parts of the check share one result. */
+const results = new WeakMap<CheckedPlan, Promise<Interruptions>>();
+
+async function interruptionsIn(plan: CheckedPlan): Promise<Interruptions> {
+  const { planning, prepared, run, nodes } = plan;
   const isIdle = !hasWork(run) && nodes.every(({ planned }) => planned?.outcome === 'ok');
   // A patch already drains and checks everything on each host.
-  if (isIdle || patchIn(run) !== undefined) return { events: [], refused: [] };
-  return new InterruptionPlanner(planning, run, prepared).plan(nodes);
+  if (isIdle || patchIn(run) !== undefined) return { events: [], refusals: [] };
+  const result = results.get(plan) ?? new InterruptionPlanner(planning, run, prepared).plan(nodes);
+  results.set(plan, result);
+  return result;
 }
+
+/** Finds the clusters that each node interrupts, by rebooting its host or stopping another role's service. */
+export const interruptsCluster: Check = {
+  report: async (plan) => (await interruptionsIn(plan)).events,
+  refuse: async (plan) => (await interruptionsIn(plan)).refusals,
+};
 
 type Survey =
   | { readonly is: 'single' | 'new' }
@@ -78,14 +87,14 @@ class InterruptionPlanner {
     this.#jobs = new Map(prepared.instances.filter(({ job }) => job !== null).map((job) => [job.instance, job]));
   }
 
-  async plan(nodes: readonly InstanceState[]): Promise<PlannedInterruptions> {
+  async plan(nodes: readonly InstanceState[]): Promise<Interruptions> {
     const byHost = await mapWithConcurrency([...Map.groupBy(nodes, ({ host }) => host)], async ([host, onHost]) => {
       const members = await this.#members.on(host);
       return members.length === 0 ? [] : Promise.all(onHost.map((node) => this.#eventsOf(node, members)));
     });
     const notes = [...this.#notes.keys()].sort().flatMap((text) => this.#notes.get(text) ?? []);
-    const refused = [...this.#refused].map(([instance, fault]) => ({ instance, fault }));
-    return { events: [...byHost.flat(2), ...notes], refused };
+    const refusals = [...this.#refused].map(([instance, fault]) => ({ instance, fault }));
+    return { events: [...byHost.flat(2), ...notes], refusals };
   }
 
   async #eventsOf(node: InstanceState, members: readonly HostMember[]): Promise<readonly RunEvent[]> {
@@ -149,7 +158,11 @@ class InterruptionPlanner {
       if (stop.of !== 'package' && this.#prepared.uses?.get(use)?.decision?.founding !== true)
         this.#note(
           node.use,
-          `warning: ${effect} all at once. If it is already serving, first apply it with --tags ${use}`,
+          diagnostic(
+            'interrupts_cluster',
+            `${effect} all at once`,
+            `if it is already serving, first apply it with --tags ${use}`,
+          ),
         );
     } else if (this.#changesAllAtOnce(node)) {
       this.#refuse(node, {
@@ -168,10 +181,10 @@ class InterruptionPlanner {
   }
 
   #reportJob(job: InstanceState, member: HostMember, effect: string, down: readonly DownMember[]): void {
-    const advice = 'Use a reboot or service resource, or controller patch';
+    const hint = 'use a reboot or service resource, or controller patch';
     this.#note(
       titleOf(job.instance),
-      `warning: ${effect}, and a job or step neither checks nor drains them. ${advice}`,
+      diagnostic('interrupts_cluster', `${effect}, and a job or step neither checks nor drains them`, hint),
     );
     const isRepair = down.some(({ instance, state }) => instance === member.instance && state === 'unhealthy');
     // Runbooks have no --allow-downtime, and must work during an outage.
@@ -184,7 +197,7 @@ class InterruptionPlanner {
     const message = `${by.kind} "${by.key}" can return before its host reboots, so the run cannot wait for ${use} to recover`;
     const hint = 'use a reboot resource, apply to one host at a time with --limit, or pass --allow-downtime';
     if (this.#sizeOf(node) > maxUnavailable) this.#refuse(node, { code: 'too_many_down', message, hint });
-    else this.#note(node.use, `warning: ${message}`);
+    else this.#note(node.use, diagnostic('interrupts_cluster', message, 'use a reboot resource'));
   }
 
   #sizeOf({ use }: InstanceState): number {
@@ -210,12 +223,12 @@ class InterruptionPlanner {
   }
 
   #refuse({ instance, use }: InstanceState, fault: Fault): void {
-    if (allowsDowntime(this.#run)) this.#note(use, `warning: ${fault.message}`);
+    if (allowsDowntime(this.#run)) this.#note(use, diagnostic('downtime_allowed', fault.message));
     else this.#refused.set(instance, { ...fault, message: `${use}: ${fault.message}` });
   }
 
   #note(about: string, note: string): void {
-    this.#notes.set(`${about} ${note}`, { event: 'noted', about, note });
+    this.#notes.set(`${about} ${note}`, noted(about, note));
   }
 
   async #resourcesOf(catalog: Sha256 | null) {

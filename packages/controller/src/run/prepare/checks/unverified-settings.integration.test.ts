@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import { bundleSite } from '@rolecall/compiler/bundle-site';
-import { bedForEach } from '../../testing/bed.ts';
-import { Versions } from '../../testing/versions.ts';
+import { bedForEach } from '../../../testing/bed.ts';
+import { Versions } from '../../../testing/versions.ts';
 
 const bed = bedForEach();
 const versions = new Versions(bed);
 
 /** Applies the settings, and returns the notes of the plan. */
 async function apply(parameters: Record<string, string>): Promise<readonly string[]> {
-  const bundled = await bundleSite(join(import.meta.dirname, '../../testing/sites/unverified.ts'), parameters);
+  const bundled = await bundleSite(join(import.meta.dirname, '../../../testing/sites/unverified.ts'), parameters);
   if (!bundled.ok) throw new Error(JSON.stringify(bundled.findings));
   const bundle = await bed.controller.services.blobs.put(await bundled.content());
   const plan = await versions.plan({ bundle, parameters });

@@ -1,6 +1,9 @@
-import type { Change, InstanceId, RunEventOf } from '@rolecall/protocol';
+import type { Change, HostName, InstanceId, RunEventOf } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { limitNotes, warned } from '../../../plan/notes.ts';
+import type { Check } from './check.ts';
 
 type Planned = Pick<RunEventOf<'planned'>, 'instance' | 'outcome' | 'changes'>;
 
@@ -9,7 +12,6 @@ const WITHOUT_UNITS =
   /^(absent|assert|authorizedKey|certificate|cron|directory|group|hostname|hostsEntry|limits|locale|logRotate|service|sudoers|sysctl|timezone|user|(apt|dnf)Repository|(mysql|postgres|selinux)\w+)$/;
 /** Paths from which systemd or its generators load units. */
 const UNIT_SOURCE = /\/(systemd|init\.d)(\/|$)|^\/etc\/(fs|crypt)tab$|\.(service|socket|timer)$/;
-const MAX_NOTES = 20;
 
 /** Strips the instance, the type and any drop-in from a unit's name. */
 const stemOf = (name: string): string => name.replace(/[@./].*/, '');
@@ -43,18 +45,22 @@ function missingOn(plans: readonly Planned[]): readonly { instance: InstanceId; 
     .map(({ instance, change }) => ({ instance, key: change.key }));
 }
 
-/** Warns about services that are misspelt or not installed. `plans` must be in the order in which they run on each host. */
-export function missingServiceNotes(plans: readonly Planned[]): readonly RunEventOf<'noted'>[] {
-  if (!plans.some(({ changes }) => changes.some(lacksUnit))) return [];
-  const byHost = Map.groupBy(plans, ({ instance }) => partsOfInstance(instance).host);
-  const missing = [...byHost.values()]
-    .flatMap(missingOn)
-    .map(({ instance, key }) => ({ ...partsOfInstance(instance), key }));
-  return [...Map.groupBy(missing, ({ key }) => key)].slice(0, MAX_NOTES).map(([key, group]) => ({
-    event: 'noted',
-    about: group[0]?.use ?? key,
-    note:
-      `warning: the service ${key} does not exist on ${foldNames([...new Set(group.map(({ host }) => host))]).slice(0, 200)}, ` +
-      'and nothing before it installs it. Check its name, or declare its pkg() or unit() first',
-  }));
-}
+/** Warns about services that are misspelt or not installed. */
+export const missingServices: Check = {
+  report({ run, nodes, uses }) {
+    const hosts = new Set(nodes.flatMap(({ host, planned }) => (planned?.changes.some(lacksUnit) ? host : [])));
+    // An instance that has ended has installed its units already.
+    const pendingOn = (host: HostName) =>
+      run.instances.onHost(host).flatMap(({ phase, planned }) => (phase === 'ended' ? [] : (planned ?? [])));
+    const missing = [...hosts]
+      .flatMap((host) => missingOn(pendingOn(host)))
+      .map(({ instance, key }) => ({ ...partsOfInstance(instance), key }))
+      .filter(({ use }) => uses.includes(use));
+    const notes = [...Map.groupBy(missing, ({ key }) => key)].map(([key, group]) => {
+      const names = foldNames([...new Set(group.map(({ host }) => host))]).slice(0, 200);
+      const message = `the service ${key} does not exist on ${names}, and nothing before it installs it`;
+      return warned(group[0]?.use ?? key, diagnostic('service_missing', message));
+    });
+    return limitNotes(notes);
+  },
+};

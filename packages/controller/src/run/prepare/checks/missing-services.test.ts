@@ -1,8 +1,14 @@
-import { missingServiceNotes } from './missing-services.ts';
+import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { missingServices } from './missing-services.ts';
 
 const create = (kind: string, key: string, ...differences: object[]) => ({ kind, key, action: 'create', differences });
 const plan = (instance: string, ...changes: object[]) => ({ instance, outcome: 'changed', changes });
-const notes = (...plans: object[]) => missingServiceNotes(plans as never).map(({ note }) => note);
+function notes(...plans: { instance: string }[]) {
+  const nodes = plans.map((planned) => ({ ...partsOfInstance(planned.instance as never), planned }));
+  const run = { instances: { onHost: (name: string) => nodes.filter(({ host }) => host === name) } };
+  const events = missingServices.report?.({ run, nodes, uses: nodes.map(({ use }) => use) } as never);
+  return (events as unknown as { note: string }[]).map(({ note }) => note);
+}
 const service = create('service', 'app@one');
 
 test('warns once about a service that only a later change, or one on another host, could install', () => {
@@ -26,6 +32,6 @@ test.each([
 });
 
 test('does not warn after a role that could not be planned, or about a mask', () => {
-  expect(notes({ ...plan('base@a'), outcome: 'skipped' }, plan('web@a', service))).toEqual([]);
+  expect(notes({ ...plan('base@a'), outcome: 'skipped' } as never, plan('web@a', service))).toEqual([]);
   expect(notes(plan('web@a', create('service', 'x', { how: 'value', property: 'masked', to: true })))).toEqual([]);
 });

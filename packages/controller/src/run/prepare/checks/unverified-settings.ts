@@ -1,13 +1,15 @@
-import type { Json, JsonObject, RunEventOf, SiteDocument } from '@rolecall/protocol';
+import type { Json, JsonObject, SiteDocument } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { secretsIn } from '@rolecall/protocol/secret-marker';
-import { flatMapAsync } from '../../async-arrays.ts';
-import type { PlanDeps } from '../../plan/index.ts';
-import { shortList } from '../../plan/preflight/not-measured.ts';
-import { secretsOfCatalog } from '../../plan/secrets/catalog-secrets.ts';
-import { type AppliedState, appliedStates } from '../../store/applied/applied-state.ts';
-import type { RunState } from '../state/state.ts';
+import { flatMapAsync } from '../../../async-arrays.ts';
+import type { PlanDeps } from '../../../plan/index.ts';
+import { type Note, warned } from '../../../plan/notes.ts';
+import { shortList } from '../../../plan/preflight/not-measured.ts';
+import { secretsOfCatalog } from '../../../plan/secrets/catalog-secrets.ts';
+import { type AppliedState, appliedStates } from '../../../store/applied/applied-state.ts';
+import type { Check, CheckedPlan } from './check.ts';
 
 /** Returns a setting as canonical JSON. `setting` is a key of `settings`, or a path in the parameters. */
 function settingIn(site: SiteDocument | undefined, use: string, setting: Json): string {
@@ -38,15 +40,17 @@ async function hasNewSecret(
 }
 
 /** Names the changed `settings` that a role cannot read back. Its `decide` lists them in `unverifiedSettings`. */
-export async function unverifiedSettingNotes(
-  { services, evaluatorOf }: PlanDeps,
-  plan: RunState,
-  site: SiteDocument,
-): Promise<readonly RunEventOf<'noted'>[]> {
-  if (plan.created?.intent.is !== 'converge') return [];
+async function report({
+  planning: { services, evaluatorOf },
+  prepared: { site },
+  run: plan,
+  created,
+  uses,
+}: CheckedPlan): Promise<readonly Note[]> {
+  if (created.intent.is !== 'converge') return [];
   return flatMapAsync(
-    plan.decided,
-    async ({ use, decided: { unverifiedSettings } }): Promise<RunEventOf<'noted'>[]> => {
+    plan.decided.filter(({ use }) => uses.includes(use)),
+    async ({ use, decided: { unverifiedSettings } }) => {
       if (!Array.isArray(unverifiedSettings)) return [];
       const applied = new Map(
         (await appliedStates(services.database, site.name)).map((state) => [state.instance, state]),
@@ -64,8 +68,12 @@ export async function unverifiedSettingNotes(
           return isChanged ? [Array.isArray(setting) ? setting.join('.') : String(setting)] : [];
         });
       });
-      const note = `these settings cannot be read back from the service, so check their effect after the apply: ${shortList([...new Set(changed)])}`;
-      return changed.length === 0 ? [] : [{ event: 'noted', about: use, note }];
+      const message = `these settings cannot be read back from the service: ${shortList([...new Set(changed)])}`;
+      return changed.length === 0
+        ? []
+        : [warned(use, diagnostic('check_skipped', message, 'check their effect after the apply'))];
     },
   );
 }
+
+export const unverifiedSettings: Check = { report };
