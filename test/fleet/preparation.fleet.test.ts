@@ -65,8 +65,8 @@ longTest(
   'installs in one transaction without starting anything, warns after a failure, and can roll it back',
   async () => {
     const output = await failureOf(fleet, ...apply('packages=daemon+tool+eager'));
-    expect(output).toMatch(/use daemon: was prepared, but not applied: installed daemon\./);
-    expect(output).toMatch(/use eager: was prepared, but not applied: downloaded/);
+    expect(output).toMatch(/daemon: was prepared, but not applied: installed daemon /);
+    expect(output).not.toMatch(/eager: was prepared/);
     expect(await installed()).toEqual(Array(2).fill('daemon=1 lib=1 tool=1'));
     expect(await sh('a', 'grep ^Install /var/log/apt/history.log | tail -1')).toMatch(/(?=.*daemon)(?=.*tool)/);
     expect(await onBoth('systemctl show -P ActiveState daemon')).toEqual(['inactive', 'inactive']);

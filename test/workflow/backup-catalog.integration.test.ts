@@ -83,7 +83,7 @@ test('--from latest is refused if a previous repository has a newer, unlisted ba
 test('a passed drill is listed, and stored in the repository', async () => {
   const output = await controller('drill', 'ledger', '--from', 'latest', '--on', 'prod-1', '--yes');
   expect(output).toMatch(/uses the backup .*-timer, taken on .* UTC \(2/);
-  expect(output).toContain(`To use that one, pass --from ${held.id}`);
+  expect(output).toContain(`to use that one, pass --from ${held.id}`);
   expect(await controller('backups', 'ledger')).toMatch(/-timer +2 h +2.* complete +repository +\d+ s ago/);
   const { at } = JSON.parse(readFileSync(join(path, `shop/ledger/drills/${complete.id}.json`), 'utf8'));
   expect((await list()).backups.map(({ drilled }) => drilled)).toEqual([null, at, null]);

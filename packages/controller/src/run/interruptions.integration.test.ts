@@ -194,8 +194,7 @@ test('takes down as many members at once as the cluster allows', async () => {
 
 test('does not hold back a first apply', async () => {
   const events = await apply({ how: 'reboot' });
-  const noUnit =
-    'warning: the service db does not exist on a,b,c, and nothing before it installs it. Check its name, or declare its pkg() or unit() first';
+  const noUnit = 'warning: the service db does not exist on a,b,c, and nothing before it installs it';
   expect([outcomeOf(events), notesIn(events), all(events, 'interrupts')]).toEqual(['changed', noUnit, []]);
 });
 
