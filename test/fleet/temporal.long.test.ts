@@ -22,8 +22,7 @@ test('one process runs all services', async () => {
 }, 900_000);
 
 test('three processes keep the existing workflows and survive the loss of one', async () => {
-  const { stdout } = await temporal.cli('ha', 'plan');
-  expect(stdout).toContain('the mode changes from single to ha');
+  const { stdout } = await temporal.cli('ha', 'plan', '--diff');
   expect(stdout).toContain('history will run on app-1, app-2, app-3 instead of app-1');
   await temporal.cli('ha', 'apply', '-y');
   for (const host of HOSTS) expect(await status(host, 'order-1')).toBe(RUNNING);

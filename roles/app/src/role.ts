@@ -5,6 +5,7 @@ import {
   assert,
   type Declared,
   defineRole,
+  diagnostic,
   type HostContext,
   type Job,
   job,
@@ -33,15 +34,6 @@ function stage(context: HostContext<Params> & Deployment): readonly Declared[] {
   const hint = 'The host did not respond during planning. Apply again.';
   return [assert(`${context.use} was inspected during planning`, { command: ['false'], hint })];
 }
-
-const heldReleases = ({ host, decided }: HostContext<Params> & Deployment): readonly Declared[] =>
-  (decided.held?.[host.name] ?? []).map((path) =>
-    assert(`${path} is kept`, {
-      path: '/',
-      warning: `Files were written in ${path} after it started, so it is never pruned. Move them out of the release.`,
-      hint: 'This check passes on every host.',
-    }),
-  );
 
 function jobs(deployment: Deployment): readonly Job[] {
   const {
@@ -79,12 +71,11 @@ export const app = defineRole({
   storesData: false,
   stage,
   jobs,
-  resources: (context) => [
-    ...stage(context),
-    ...heldReleases(context),
-    ...allowLinkedData(context),
-    ...serverResources(context),
-  ],
+  resources: (context) => [...stage(context), ...allowLinkedData(context), ...serverResources(context)],
+  warnings: ({ host, decided }) =>
+    (decided.held?.[host.name] ?? []).map((path) =>
+      diagnostic('release_not_pruned', `files were written in ${path} after it started, so it is never pruned`),
+    ),
   probe,
   outputs: ({ params: { port }, host: { address } }) => ({ address, port: port ?? 0 }),
 });

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/roles';
 import { DIRECTORY, listsExcluding, loginMethodsOf, type Person } from './logins.ts';
 import type { Ssh } from './params.ts';
 
@@ -33,21 +34,21 @@ export function accessWarnings(
   kept: readonly Person[],
   shut: readonly Person[],
   later: string,
-): readonly string[] {
+): readonly DiagnosticText[] {
   const why = (people: readonly Person[]): string => people.slice(0, 5).map(loginDenialReason).join('; ');
+  const about = (people: readonly Person[], warning: (names: string) => DiagnosticText) =>
+    people.length === 0 ? [] : [warning(joinNames(people.map(accountLabel)))];
   return [
-    ...(lost.length === 0
-      ? []
-      : [
-          `${joinNames(lost.map(accountLabel))} will lose SSH access: ${why(lost)}. After this change, ${later} can log in`,
-        ]),
-    ...(kept.length === 0
-      ? []
-      : [
-          `password login stays enabled for ${joinNames(kept.map(accountLabel))}, who cannot log in any other way. ` +
-            'Set `ssh: { passwords: false }` to disable it',
-        ]),
-    ...(shut.length === 0 ? [] : [`${joinNames(shut.map(accountLabel))} cannot log in: ${why(shut)}`]),
+    ...about(lost, (names) =>
+      diagnostic(
+        'ssh_access_lost',
+        `${names} will lose SSH access: ${why(lost)}. After this change, ${later} can log in`,
+      ),
+    ),
+    ...about(kept, (names) =>
+      diagnostic('ssh_passwords_kept', `password login stays enabled for ${names}, who cannot log in any other way`),
+    ),
+    ...about(shut, (names) => diagnostic('admin_cannot_log_in', `${names} cannot log in: ${why(shut)}`)),
   ];
 }
 
@@ -55,7 +56,10 @@ export function accessWarnings(
  * Warns about restrictions that do not stop some of the accounts that can log in. sshd combines all `AllowUsers` lines,
  * and a `Match` block overrides the role's settings.
  */
-export function bypassWarnings(admitted: readonly Person[], { users = [], passwords, root }: Ssh): readonly string[] {
+export function bypassWarnings(
+  admitted: readonly Person[],
+  { users = [], passwords, root }: Ssh,
+): readonly DiagnosticText[] {
   const usesPassword = (person: Person): boolean => loginMethodsOf(person, person.after).includes('password');
   const bypasses: Record<string, (person: Person) => boolean> = {
     users: (person) => listsExcluding(person, { allowusers: users }).length > 0,
@@ -65,9 +69,11 @@ export function bypassWarnings(admitted: readonly Person[], { users = [], passwo
   return Object.entries(bypasses).flatMap(([parameter, isExempt]) => {
     const names = admitted.filter(isExempt).map(accountLabel);
     if (names.length === 0) return [];
-    return `ssh.${parameter} is not in effect for ${joinNames(names)}. Remove the AllowUsers line or Match block in /etc/ssh that admits them`;
+    return diagnostic('ssh_restriction_bypassed', `ssh.${parameter} is not in effect for ${joinNames(names)}`);
   });
 }
 
-export const NO_FORWARDING =
-  'SSH port forwarding will be disabled. Jump hosts need it: set `ssh: { forwarding: true }` to keep it';
+export const NO_FORWARDING = diagnostic(
+  'ssh_forwarding_disabled',
+  'SSH port forwarding will be disabled. Jump hosts need it',
+);

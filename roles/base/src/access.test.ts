@@ -67,7 +67,7 @@ describe('SSH access', () => {
 
   test('names who loses access and who keeps it', () => {
     expect(access({ more: [BOB, EVE] }).says).toEqual([
-      'bob will lose SSH access: bob uses a password and has no SSH key. After this change, ann and eve can log in',
+      'bob will lose SSH access: bob uses a password and has no SSH key. After this change, ann and eve can log in [code: ssh_access_lost]',
     ]);
     expect(access({ more: [EVE] }).says).toEqual([]);
     expect(access({ now: ['passwordauthentication no'], more: [EVE] }).says).toEqual([]);
@@ -77,7 +77,7 @@ describe('SSH access', () => {
     const { passwords: _, root: __, ...withDefaults } = SSH;
     const root = 'user root yes 0 /bin/bash root';
     const said = (names: string) =>
-      `password login stays enabled for ${names}, who cannot log in any other way. Set \`ssh: { passwords: false }\` to disable it`;
+      `password login stays enabled for ${names}, who cannot log in any other way [code: ssh_passwords_kept]`;
     const kept = access({ more: [BOB, EVE, root] }, [], withDefaults);
     expect([kept.byPassword, kept.says]).toEqual([['bob', 'root'], [said('bob and root')]]);
     expect(sshdConf(withDefaults, kept)).toMatch(
@@ -106,7 +106,7 @@ describe('SSH access', () => {
       expect.stringContaining('stays enabled for members of sss'),
     ]);
     expect(access({ more: [sss] }).says).toEqual([
-      'members of sss will lose SSH access: members of sss log in with a password. After this change, ann can log in',
+      'members of sss will lose SSH access: members of sss log in with a password. After this change, ann can log in [code: ssh_access_lost]',
     ]);
     const both = ['now', 'after'].map((when) => `${when} authenticationmethods publickey,password`);
     const eve = ['user eve yes 1 /bin/bash eve', 'now pubkeyauthentication yes', 'now passwordauthentication yes'];
@@ -148,7 +148,7 @@ describe('SSH access', () => {
     ]);
     const both = ['after pubkeyauthentication yes', 'after authenticationmethods publickey,password'];
     expect(access({ more: [EVE, ...both] }).says).toEqual([
-      "eve will lose SSH access: sshd accepts none of eve's keys. After this change, ann can log in",
+      "eve will lose SSH access: sshd accepts none of eve's keys. After this change, ann can log in [code: ssh_access_lost]",
     ]);
   });
 

@@ -1,4 +1,4 @@
-import { RoleError } from '@rolecall/roles';
+import { type DiagnosticText, RoleError } from '@rolecall/roles';
 import {
   accessWarnings,
   accountLabel,
@@ -33,7 +33,7 @@ export interface Access {
   /** Admins whose accounts already exist. */
   readonly accounts: readonly string[];
   /** Warnings to show before the apply. */
-  readonly says: readonly string[];
+  readonly says: readonly DiagnosticText[];
 }
 
 type AccessParams = Pick<Params, 'admins' | 'ssh'>;

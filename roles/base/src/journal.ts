@@ -1,4 +1,4 @@
-import { assert, type Declared, directory, file, service } from '@rolecall/roles';
+import { type Declared, type DiagnosticText, diagnostic, directory, file, service } from '@rolecall/roles';
 import { JOURNAL, type Params } from './params.ts';
 
 const DAY_SECONDS = 86_400;
@@ -33,14 +33,13 @@ export function journalSettings(given: Params['journal'], existing: ExistingJour
   };
 }
 
-const keptLimitWarnings = (given: Params['journal'], existing: ExistingJournal): readonly Declared[] =>
+export const keptLimitNotes = (given: Params['journal'], existing: ExistingJournal): readonly DiagnosticText[] =>
   LIMITS.filter((limit) => given?.[limit] === undefined && (defaultOf(limit, existing) ?? 0) > JOURNAL[limit]).map(
     (limit) =>
-      assert(`journal.${limit} is kept`, {
-        path: '/',
-        warning: `journal.${limit} keeps its earlier value, because the default could delete logs. Set it explicitly.`,
-        hint: 'This check passes on every host.',
-      }),
+      diagnostic(
+        'earlier_limit_kept',
+        `journal.${limit} keeps its earlier value, because the default could delete logs`,
+      ),
   );
 
 export function journal({ journal: given }: Pick<Params, 'journal'>, existing: ExistingJournal): readonly Declared[] {
@@ -48,10 +47,5 @@ export function journal({ journal: given }: Pick<Params, 'journal'>, existing: E
   if (lines.length === 0) return [];
   const content = ['# Written by Rolecall.', '[Journal]', ...lines, ''].join('\n');
   const conf = file('/etc/systemd/journald.conf.d/60-rolecall.conf', { content });
-  return [
-    ...keptLimitWarnings(given, existing),
-    directory('/etc/systemd/journald.conf.d'),
-    conf,
-    service('systemd-journald', { restartOn: [conf] }),
-  ];
+  return [directory('/etc/systemd/journald.conf.d'), conf, service('systemd-journald', { restartOn: [conf] })];
 }

@@ -1,13 +1,19 @@
 import { readFileSync } from 'node:fs';
 import type { Host } from '@rolecall/roles';
-import { dnfUpgrades } from './rhel.ts';
+import { dnfUpgrades, dnfWarnings } from './rhel.ts';
 
 const upgradesOn = (id: string, automatic: 'security' | undefined, upgrades = true): string =>
-  JSON.stringify(dnfUpgrades({ upgrades: { automatic, except: [] } }, { upgrades }, { facts: { os: { id } } } as Host));
+  JSON.stringify(
+    [dnfUpgrades, dnfWarnings].flatMap((declare): readonly unknown[] =>
+      declare({ upgrades: { automatic, except: [] } }, { upgrades }, { facts: { os: { id } } } as Host),
+    ),
+  );
 
 test('CentOS Stream gets no timer that would never install anything', () => {
   expect(upgradesOn('rocky', undefined)).toContain('--security');
-  expect(upgradesOn('centos', undefined)).toContain('publishes no advisories');
+  expect(upgradesOn('centos', undefined)).toMatch(
+    /^\["CentOS Stream publishes no advisories.*no_automatic_updates\]"\]$/,
+  );
   expect(() => upgradesOn('centos', 'security')).toThrow('publishes no advisories');
 });
 

@@ -1,4 +1,14 @@
-import { assert, type Declared, type Host, programText, RoleError, service, timer } from '@rolecall/roles';
+import {
+  assert,
+  type Declared,
+  type DiagnosticText,
+  diagnostic,
+  type Host,
+  programText,
+  RoleError,
+  service,
+  timer,
+} from '@rolecall/roles';
 import type { Params } from './params.ts';
 
 const HAS_DROP_INS = programText(new URL('./has-drop-ins.sh', import.meta.url));
@@ -22,24 +32,35 @@ function globOf(pattern: string): string {
   return `${body.replaceAll('.*', '*').replaceAll('.', '?')}${end ? '' : '*'}`;
 }
 
-const warn = (warning: string): Declared => assert('automatic updates', { path: '/', warning, hint: warning });
-
-const LEFT_TO_DNF_AUTOMATIC =
-  'Updates are left to dnf-automatic, which may only download them, and which ignores upgrades.except. Set upgrades.automatic to replace it';
 const NO_ADVISORIES =
-  'CentOS Stream publishes no advisories, so its security updates cannot be installed automatically. Use dnf-automatic or "controller patch"';
+  'CentOS Stream publishes no advisories, so its security updates cannot be installed automatically';
+const OTHER_UPDATERS = 'dnf-automatic or "controller patch"';
+
+const isCentOs = ({ facts: { os } }: Pick<Host, 'facts'>): boolean =>
+  os !== undefined && 'id' in os && os.id === 'centos';
+
+/** Warns if the site omits `automatic`, and `dnfUpgrades` cannot install security updates on this host. */
+export function dnfWarnings(
+  { upgrades: { automatic } }: Pick<Params, 'upgrades'>,
+  on: { readonly upgrades: boolean },
+  host: Pick<Host, 'facts'>,
+): readonly DiagnosticText[] {
+  if (automatic !== undefined) return [];
+  if (on.upgrades)
+    return isCentOs(host) ? [diagnostic('no_automatic_updates', NO_ADVISORIES, `use ${OTHER_UPDATERS}`)] : [];
+  const message = 'updates are left to dnf-automatic, which may only download them, and which ignores upgrades.except';
+  return [diagnostic('no_automatic_updates', message)];
+}
 
 /** Installs security updates daily. A host with an enabled dnf-automatic keeps that, unless the site sets `automatic`. */
 export function dnfUpgrades(
   { upgrades: { automatic, except } }: Pick<Params, 'upgrades'>,
   on: { readonly upgrades: boolean },
-  { facts: { os } }: Pick<Host, 'facts'>,
+  host: Pick<Host, 'facts'>,
 ): readonly Declared[] {
-  if (automatic === undefined && !on.upgrades) return [warn(LEFT_TO_DNF_AUTOMATIC)];
-  if (automatic !== 'none' && os !== undefined && 'id' in os && os.id === 'centos') {
-    if (automatic === undefined) return [warn(NO_ADVISORIES)];
-    throw new RoleError('bad_params', `${NO_ADVISORIES}, and omit upgrades.automatic`);
-  }
+  if (automatic === undefined && (!on.upgrades || isCentOs(host))) return [];
+  if (automatic !== 'none' && isCentOs(host))
+    throw new RoleError('bad_params', `${NO_ADVISORIES}. Use ${OTHER_UPDATERS}, and omit upgrades.automatic`);
   const others = automatic === undefined ? [] : ['dnf-automatic.timer', 'dnf-automatic-install.timer'];
   const stopped = others.map((name) => service(name, { enabled: false, running: false }));
   if (automatic === 'none') return stopped;

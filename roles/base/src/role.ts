@@ -17,11 +17,11 @@ import {
 import { people } from './admin-accounts.ts';
 import { type Decision, decide, FILES, type OnHost, UNTOUCHED } from './decide.ts';
 import { look } from './inspect.ts';
-import { journal } from './journal.ts';
+import { journal, keptLimitNotes } from './journal.ts';
 import { kernel } from './kernel.ts';
 import { type Params, params } from './params.ts';
 import { readBack } from './read-back.ts';
-import { dnfUpgrades, requireSshdDropIns } from './rhel.ts';
+import { dnfUpgrades, dnfWarnings, requireSshdDropIns } from './rhel.ts';
 import { refuseLockout, sshd } from './ssh.ts';
 import { upgrades } from './upgrades.ts';
 
@@ -102,6 +102,14 @@ export const base = defineRole({
       ...journal(params, on.journal),
       ...(distributionOf(host).family === 'rhel' ? dnfUpgrades(params, on, host) : upgrades(params, on)),
       readBack(params, on, distributionOf(host)),
+    ];
+  },
+  warnings: ({ params, host, decided }) => {
+    const on = decisionFor(decided, host.name) ?? UNTOUCHED;
+    return [
+      ...on.says,
+      ...keptLimitNotes(params.journal, on.journal),
+      ...(distributionOf(host).family === 'rhel' ? dnfWarnings(params, on, host) : []),
     ];
   },
   probe: ({ params, host, decided }) => {

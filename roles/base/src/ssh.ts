@@ -16,8 +16,6 @@ const NONE_KEPT: PreservedAccess = { allowUsers: [], allowGroups: [], byPassword
 
 /** Named to sort first, because sshd uses the first value it reads and cloud-init also writes to this directory. */
 export const SSHD_CONF = '/etc/ssh/sshd_config.d/00-rolecall.conf';
-/** Maximum length of a warning in an `assert` resource. */
-const MAX_WARNING = 500;
 const yesNo = (value: boolean): string => (value ? 'yes' : 'no');
 const listDirective = (list: string, names: readonly string[]): readonly string[] =>
   names.length === 0 ? [] : [`${list} ${names.join(' ')}`];
@@ -88,17 +86,9 @@ export function sshd(
 ): readonly Declared[] {
   const sshdTask = (...args: readonly string[]): string[] => ['sh', '-c', SSHD, 'sshd', ...args];
   const needsKey = access === undefined && !ssh.passwords && admins.every(({ keys }) => keys.length === 0);
-  const warnings = (access?.says ?? []).map((warning, at) =>
-    assert(`SSH access${at === 0 ? '' : ` (${at + 1})`}`, {
-      path: '/etc/ssh',
-      warning: warning.slice(0, MAX_WARNING),
-      hint: 'Install openssh-server.',
-    }),
-  );
   return [
     pkg('openssh-server'),
     ...(needsKey ? [requireLoginKey()] : []),
-    ...warnings,
     guardedFile(SSHD_CONF, {
       content: family === 'rhel' ? withChallengeResponse(sshdConf(ssh, access)) : sshdConf(ssh, access),
       validate: sshdTask('accepts', '{}'),

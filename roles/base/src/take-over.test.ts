@@ -19,15 +19,17 @@ interface Declared {
   readonly key: string;
   readonly params: { readonly content?: string; readonly [name: string]: unknown };
 }
-function on(probeLines: readonly string[], params: object = {}, logins = LOGINS): readonly Declared[] {
+function onHost(name: 'resources' | 'warnings', probeLines: readonly string[], params: object = {}, logins = LOGINS) {
   const known = call({ call: 'params', use: 'base', params: { admins: [ann], ...params } as never }) as never;
   const peers = [{ name: 'a', address: '10.0.0.1', labels: {}, facts: {} }];
   const use = { use: 'base', params: known, peers, record: null };
   const value = { exitCode: 0, stdout: [...probeLines, '--', ...logins, ''].join('\n'), stderr: '' };
   const answers = { found: { a: { is: 'value' as const, value } } };
   const decided = call({ call: 'decide', ...use, decided: {}, answers } as never) as never;
-  return call({ call: 'resources', ...use, decided, host: 'a' } as never) as never;
+  return call({ call: name, ...use, decided, host: 'a' } as never) as never;
 }
+const on = (probeLines: readonly string[], params?: object, logins?: string[]): readonly Declared[] =>
+  onHost('resources', probeLines, params, logins);
 const of = (all: readonly Declared[], kind: string) => all.filter((resource) => resource.kind === kind);
 const FREE = ['files 524288', 'live kernel.unprivileged_bpf_disabled 2', 'live kernel.kptr_restrict 0'];
 
@@ -60,13 +62,27 @@ describe('the base role on a manually configured host', () => {
     expect(kinds(used).filter((id) => id.startsWith('timezone'))).toEqual([]);
   });
 
+  test('warns about an account that loses SSH access', () => {
+    const logins = [
+      ...LOGINS,
+      'user bob yes 0 /bin/bash bob',
+      'now passwordauthentication yes',
+      'after passwordauthentication no',
+    ];
+    expect(onHost('warnings', FREE, { ssh: { passwords: false } }, logins)).toContainEqual(
+      expect.stringMatching(/^bob will lose .*ssh_access_lost/),
+    );
+  });
+
   test('an omitted journal limit deletes no logs', () => {
     const conf = (all: readonly Declared[]) =>
       of(all, 'file').find(({ key }) => key.includes('journald'))?.params.content;
     const earlier = 'own-journal MaxRetentionSec 7776000s';
     const omitted = on([...FREE, 'journal held', earlier]);
     expect(conf(omitted)).toContain('MaxRetentionSec=7776000s');
-    expect(of(omitted, 'assert').map(({ key }) => key)).toContain('journal.keep is kept');
+    expect(onHost('warnings', [...FREE, 'journal held', earlier])).toEqual([
+      expect.stringMatching(/^journal.keep .*earlier_limit_kept/),
+    ]);
     expect(conf(on([...FREE, earlier]))).toContain('MaxRetentionSec=259200s');
     expect(conf(on([...FREE, 'journal held'], { journal: { size: '8GiB' } }))).not.toContain('MaxRetentionSec');
   });

@@ -44,7 +44,7 @@ write_manifest() {
     grep -v '^count ' "$work/described"
     echo "count $counts"
   else
-    echo 'warning: the snapshot could not be counted, so a restore will not compare its keys.' >&2
+    echo 'warning: the snapshot could not be counted, so a restore will not compare its keys. [code: backup_not_counted]' >&2
     cat "$work/described"
     echo 'note counts approximate'
   fi >"$work/manifest"
@@ -143,7 +143,7 @@ compare() {
   work=$(mktemp -d)
   trap 'rm -rf "$work"' EXIT
   if ! tar -xf "$1" -C "$work" manifest 2>/dev/null || grep -qx 'note counts approximate' "$work/manifest"; then
-    echo 'warning: this backup has no counts to compare. Only its checksum was verified.' >&2
+    echo 'warning: this backup has no counts to compare. Only its checksum was verified. [code: counts_not_compared]' >&2
     return 0
   fi
   revision=$(tail -n 1 "$restored")
@@ -151,7 +151,7 @@ compare() {
   "$member" count "$revision" >"$work/counts" || status=$?
   case $status in
     0) "$data_program" verify "$work/manifest" --counts "$work/counts" ;;
-    3) echo 'warning: the keys were not compared, because the API server has already compacted the restored revision.' >&2 ;;
+    3) echo 'warning: the keys were not compared, because the API server has already compacted the restored revision. [code: counts_not_compared]' >&2 ;;
     *) die 'Could not count the restored keys. Run the restore again.' ;;
   esac
 }

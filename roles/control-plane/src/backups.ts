@@ -4,6 +4,7 @@ import {
   ask,
   type BackupSource,
   type Declared,
+  diagnostic,
   directory,
   file,
   type Host,
@@ -146,7 +147,7 @@ export function backup(context: Context): Recipe {
     ],
     notes: [
       "this backup contains the cluster's keys and secrets, so anyone who has it has full access to the cluster",
-      ...(decided.withoutManifests ? ['warning: backups record no counts until the site is applied again'] : []),
+      ...(decided.withoutManifests ? [diagnostic('backup_scripts_outdated', 'this backup records no counts')] : []),
     ],
   };
 }

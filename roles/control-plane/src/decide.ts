@@ -1,4 +1,12 @@
-import { type Answers, type ClusterRecord, type Host, type RawAnswers, refuse, valuesByHost } from '@rolecall/roles';
+import {
+  type Answers,
+  type ClusterRecord,
+  type DiagnosticText,
+  type Host,
+  type RawAnswers,
+  refuse,
+  valuesByHost,
+} from '@rolecall/roles';
 import { type InitialSettings, readApplied } from './later-changes.ts';
 import { DATA } from './paths.ts';
 
@@ -63,7 +71,7 @@ export function readFound({ stdout }: RawAnswers['command']): Found {
 }
 
 export interface Decision {
-  readonly warnings?: readonly string[];
+  readonly warnings?: readonly DiagnosticText[];
   /** The host that bootstraps the cluster or already has it. The other hosts join. */
   readonly founder: string;
   /** True if no host has a control plane yet. */

@@ -83,6 +83,6 @@ test('warns that workers need the images first, but only in an upgrade from an a
   const images = { sha256: 'a'.repeat(64) };
   const from = (version: string, more = {}) =>
     imageWarnings([{ version }], params.parse({ release: { version: '1.34.4', ...images }, ...more }));
-  expect(from('1.34.3', { images })).toEqual([expect.stringContaining('first apply only the new `images`')]);
+  expect(from('1.34.3', { images })).toEqual([expect.stringContaining('[code: workers_need_new_images]')]);
   expect([...from('1.34.4', { images }), ...from('1.34.3')]).toEqual([]);
 });

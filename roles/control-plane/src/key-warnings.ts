@@ -1,13 +1,17 @@
-import { type Answers, valuesByHost } from '@rolecall/roles';
+import { type Answers, type DiagnosticText, diagnostic, valuesByHost } from '@rolecall/roles';
 import type { Found } from './decide.ts';
 
-const NOT_BACKED_UP =
-  "backups do not contain the API server's EncryptionConfiguration, and restored objects cannot be read without it. Keep a copy of that file and its keys";
-const NOT_RENEWED =
-  'a CA in /etc/kubernetes/pki has less than a year left, and nothing renews it. Find it with kubeadm certs check-expiration, and rotate it';
+const NOT_BACKED_UP = diagnostic(
+  'backup_lacks_key',
+  "backups do not contain the API server's EncryptionConfiguration, and restored objects cannot be read without it",
+);
+const NOT_RENEWED = diagnostic(
+  'kubernetes_ca_expires',
+  'a CA in /etc/kubernetes/pki has less than a year left, and nothing renews it',
+);
 
 /** Warns about keys that the cluster depends on, and that the role neither backs up nor renews. */
-export function keyWarnings(found: Answers<Found>, takesBackups: boolean): readonly string[] {
+export function keyWarnings(found: Answers<Found>, takesBackups: boolean): readonly DiagnosticText[] {
   const hosts = valuesByHost(found).map(([, state]) => state);
   return [
     ...(takesBackups && hosts.some(({ isEncrypted }) => isEncrypted) ? [NOT_BACKED_UP] : []),

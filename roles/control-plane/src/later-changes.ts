@@ -1,4 +1,4 @@
-import { z } from '@rolecall/roles';
+import { type DiagnosticText, diagnostic, z } from '@rolecall/roles';
 import type { Params } from './params.ts';
 
 /** Parameters that kubeadm reads only when it creates the cluster. */
@@ -49,10 +49,13 @@ function uncomparedChanges(applied: InitialSettings | undefined, { names, proxy 
 export function laterChangeWarnings(
   planes: readonly { readonly applied?: InitialSettings }[],
   params: InitialSettings,
-): readonly string[] {
-  return [...new Set(planes.flatMap(({ applied }) => uncomparedChanges(applied, params)))].map(
-    (change) =>
-      `${change} has no effect until you follow the steps under "Later changes" in the README of control-plane. Plans will not repeat this after the apply`,
+): readonly DiagnosticText[] {
+  return [...new Set(planes.flatMap(({ applied }) => uncomparedChanges(applied, params)))].map((change) =>
+    diagnostic(
+      'setting_not_in_effect',
+      `${change} has no effect on an existing cluster, and plans will not repeat this after the apply`,
+      'follow the steps under "Later changes" in the README of control-plane',
+    ),
   );
 }
 
@@ -60,9 +63,12 @@ export function laterChangeWarnings(
 export const imageWarnings = (
   planes: readonly { readonly version?: string }[],
   { images, release }: Params,
-): readonly string[] =>
+): readonly DiagnosticText[] =>
   images !== undefined && planes.some(({ version = release.version }) => version !== release.version)
     ? [
-        'workers without a registry stop following changes to services until they have the new kube-proxy. If you have not done so, first apply only the new `images`',
+        diagnostic(
+          'workers_need_new_images',
+          'workers without a registry stop following changes to services until they have the new kube-proxy',
+        ),
       ]
     : [];

@@ -1,9 +1,9 @@
 import {
   brought,
   drainIfPossible,
-  emptyDirWarning,
   images,
   inService,
+  nodeWarnings,
   prepared,
   readinessProbe,
   refuseTaken,
@@ -212,9 +212,9 @@ export const controlPlane = defineRole({
       ...certificates(),
       ...inService(),
       settingsInEffect(host, params),
-      ...emptyDirWarning(params),
     ];
   },
+  warnings: nodeWarnings,
   probe: ({ params }) => readinessProbe(task(isDrill(params) ? 'serves' : 'ready'), 40_000),
   // Never take down an etcd member while another is down.
   clusterProbe: ({ params }) => (params.etcd === undefined ? checkCommand(ETCD, 'whole') : null),

@@ -1,4 +1,4 @@
-import { type Answers, type Host, refuse, valuesByHost } from '@rolecall/roles';
+import { type Answers, type DiagnosticText, diagnostic, type Host, refuse, valuesByHost } from '@rolecall/roles';
 import type { Params } from './params.ts';
 import {
   BRIDGE,
@@ -32,7 +32,7 @@ export interface Engine {
   readonly wasEdited: boolean;
   /** Whether containers survive a restart with the new settings. */
   readonly hasLiveRestore: boolean;
-  readonly warnings: readonly string[];
+  readonly warnings: readonly DiagnosticText[];
   /** Set if `--data-root` is a variable or a relative path, which the start guard cannot resolve. */
   readonly hidesDataRoot?: true;
 }
@@ -47,10 +47,14 @@ export const METRICS_PORT = 9323;
 /** Containers survive a restart of the engine, and their logs cannot fill the disk. */
 const DEFAULTS = { 'live-restore': true, 'log-driver': 'local' };
 
-const STOPS_CONTAINERS =
-  'restarting Docker stops every container, and those without a restart policy stay down. To avoid that, set `live-restore`';
-const ROLLBACK_STOPS_CONTAINERS =
-  'rolling back this run would restart Docker without `live-restore`, which stops every container. Revert only the other settings instead';
+const STOPS_CONTAINERS = diagnostic(
+  'restart_stops_containers',
+  'restarting Docker stops every container, and those without a restart policy stay down',
+);
+const ROLLBACK_STOPS_CONTAINERS = diagnostic(
+  'rollback_stops_containers',
+  'rolling back this run would restart Docker without `live-restore`, which stops every container',
+);
 
 /** Returns the rest of the line of inspect.sh that starts with a word. */
 type Facts = (word: string) => string | undefined;
@@ -89,20 +93,24 @@ function delayWarnings(
   changed: readonly string[],
   removed: readonly string[],
   hasLiveRestore: boolean,
-): readonly string[] {
-  const about = (keys: readonly string[], text: string) => (keys.length === 0 ? [] : [`${keys.join(', ')}: ${text}`]);
+): readonly DiagnosticText[] {
+  const about = (keys: readonly string[], text: string, hint: string) =>
+    keys.length === 0 ? [] : [diagnostic('setting_not_in_effect', `${keys.join(', ')}: ${text}`, hint)];
   return [
     ...about(
       changed.filter((key) => CONTAINER_DEFAULTS.test(key)),
-      'existing containers may keep the old value until they are recreated',
+      'existing containers may keep the old value',
+      'recreate them after the apply',
     ),
     ...about(
       changed.filter((key) => hasLiveRestore && BRIDGE.test(key)),
       'the default bridge changes only when Docker restarts while no container is running',
+      'after the apply, stop all containers and restart Docker',
     ),
     ...about(
       removed.filter((key) => key === 'bip'),
-      'docker0 keeps its address until you set another',
+      'docker0 keeps its address',
+      'set `bip` to the address that it should have',
     ),
   ];
 }

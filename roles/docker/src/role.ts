@@ -6,7 +6,9 @@ import {
   compose,
   type DataSet,
   type Declared,
+  type DiagnosticText,
   defineRole,
+  diagnostic,
   directory,
   distributionOf,
   file,
@@ -74,22 +76,22 @@ const projectResources = ({ projects }: Params): readonly Declared[] =>
     }),
   ]);
 
-const unguardedWarning = (): Declared =>
-  assert('the start guard of docker', {
-    path: '/',
-    warning:
-      'Docker has no start guard, because its --data-root is not an absolute path. Write the path out in its unit.',
-    hint: 'This check passes on every host.',
-  });
+const NO_START_GUARD = diagnostic(
+  'no_start_guard',
+  'Docker has no start guard, because its --data-root is not an absolute path',
+);
 
-function bindMountWarnings(answers: Answers<readonly string[]>): readonly string[] {
-  const warnings = [...new Set(valuesByHost(answers).flatMap(([, volumes]) => volumes))].map(
-    (volume) => `containers write to ${volume}, and would start empty without that volume. Add it to \`dataPaths\``,
+function bindMountWarnings(answers: Answers<readonly string[]>): readonly DiagnosticText[] {
+  const warnings = [...new Set(valuesByHost(answers).flatMap(([, volumes]) => volumes))].map((volume) =>
+    diagnostic('bind_mount_not_guarded', `containers write to ${volume}, and would start empty without that volume`),
   );
   const unchecked = Object.keys(answers ?? {}).filter((host) => answers[host]?.is === 'unknown');
   if (unchecked.length === 0) return warnings;
   const others = unchecked.length > 1 ? ` and ${unchecked.length - 1} more` : '';
-  return [...warnings, `could not check for unguarded bind mounts on ${unchecked[0]}${others}. Plan again`];
+  return [
+    ...warnings,
+    diagnostic('check_skipped', `could not check for unguarded bind mounts on ${unchecked[0]}${others}`),
+  ];
 }
 
 /** The guard skips a directory that does not exist, and would later adopt it if a container created it. */
@@ -118,7 +120,6 @@ function resources(context: Context): readonly Declared[] {
     return [assert('the existing Docker was inspected during planning', { command: ['false'], hint })];
   }
   return [
-    ...(engine.hidesDataRoot && !context.params.ephemeral ? [unguardedWarning()] : []),
     ...[...new Set(context.params.dataPaths)].map(requireDataPath),
     ...engineResources(context.host, engine),
     ...composeResources(context, engine),
@@ -158,6 +159,8 @@ export const docker = defineRole({
   },
   data,
   resources,
+  warnings: ({ host, params: { ephemeral }, decided }) =>
+    decided.engines[host.name]?.hidesDataRoot && !ephemeral ? [NO_START_GUARD] : [],
   probe: () => ask.unit('docker.service'),
   outputs: ({ params: { metrics }, host: { address } }) => ({
     address,

@@ -2,6 +2,7 @@ import {
   act,
   ask,
   type BackupSource,
+  diagnostic,
   type Host,
   type LocalCopies,
   type Members,
@@ -66,7 +67,7 @@ export function backup(context: Context & Members): Recipe {
       }),
       ...(decided.withoutManifests ? [] : [keepManifest]),
     ],
-    notes: decided.withoutManifests ? ['warning: backups record no counts until the site is applied again'] : [],
+    notes: decided.withoutManifests ? [diagnostic('backup_scripts_outdated', 'this backup records no counts')] : [],
   };
 }
 

@@ -7,6 +7,7 @@ import {
   command,
   type Declared,
   defineRole,
+  diagnostic,
   directory,
   file,
   type Host,
@@ -83,11 +84,16 @@ function certificates(host: Host, { authority, ports }: Params): readonly Declar
   ];
 }
 
+const TAKE_OVER_WARNING = diagnostic(
+  'clients_locked_out',
+  'the existing etcd keeps all its keys. Old revisions are compacted after `history`, and clients will need a certificate',
+  'give each client a certificate',
+);
+
 /** Checks an unmanaged etcd again, as root, before anything is changed. */
 const assertAdoptable = (): Declared =>
   assert('the existing etcd can be adopted', {
     command: ['sh', '-c', MAY_TAKE_OVER_PROGRAM, 'sh', DATA],
-    warning: 'all keys are kept. Old revisions are compacted after `history`, and clients will need a certificate',
     hint: 'Fix the cause, or stop it with systemctl disable --now etcd and move its data elsewhere.',
   });
 
@@ -253,6 +259,7 @@ export const etcd = defineRole({
     ...resources(context),
   ],
   // A quorum read. Unlike `endpoint health`, it succeeds under an alarm, so a larger quota can still be rolled out.
+  warnings: ({ host, decided }) => (decided.takesOver && decided.founder === host.name ? [TAKE_OVER_WARNING] : []),
   probe: ({ params }) => ask.command(etcdctl(params, 'get', 'health'), AS_CLIENT),
   clusterProbe: ({ params, peers, decided }) =>
     ask.command(etcdctl(params, 'endpoint', 'status', '--cluster', '-w', 'json'), {

@@ -261,7 +261,7 @@ describe('a healthy cluster', () => {
     [
       'may be out of space, which a larger quota fixes',
       [{ ...first, errors: ['memberID:1 alarm:NOSPACE '] }, ...others],
-      { note: expect.stringMatching(/is rejecting writes.*etcd-defragment/) },
+      { note: expect.stringMatching(/is rejecting writes.*\[code: etcd_quota_full\]/) },
     ],
     ['has one leader', [{ ...first, leader: '1' }, ...others], 'the members do not agree on a leader'],
     ['requires a leader', three.map((entry) => ({ ...entry, leader: '0' })), 'the members do not agree on a leader'],

@@ -2,6 +2,7 @@ import {
   type Answers,
   bootstrapNode,
   type ClusterRecord,
+  diagnostic,
   type Host,
   inProgress,
   type Progress,
@@ -214,8 +215,7 @@ export function majority(answering: readonly Status[], voters: number): boolean 
  */
 export const MAX_REVISION_LAG = 5_000;
 
-const NO_SPACE =
-  'etcd is rejecting writes because its quota is full: raise `quota` or delete keys, then run systemctl start etcd-defragment on one member';
+const NO_SPACE = diagnostic('etcd_quota_full', 'etcd is rejecting writes because its quota is full');
 
 /**
  * Checks cluster health as seen by one member: all members respond, there are at most `most`, and they have one leader,

@@ -1,14 +1,38 @@
-import { act, ask, assert, type Declared, passWithWarning } from '@rolecall/roles';
+import {
+  act,
+  ask,
+  assert,
+  type Declared,
+  type DiagnosticText,
+  diagnostic,
+  type Host,
+  passWithWarning,
+} from '@rolecall/roles';
 import { task } from './config.ts';
+import { pinningWarnings } from './containerd.ts';
 import type { NodeParams } from './params.ts';
 
-const EMPTY_DIR_WARNING =
-  "a drain deletes the data in the pods' emptyDir volumes. Set emptyDirs: 'refuse' to prevent that, or emptyDirs: 'delete' to accept it";
+const DELETES_EMPTY_DIRS = diagnostic(
+  'drain_deletes_empty_dirs',
+  "a drain deletes the data in the pods' emptyDir volumes",
+);
 
-/** Warns in every plan until the site decides what a drain does with emptyDir volumes. */
+/** Returns the warnings about a node, for the `warnings` of its role. */
+export const nodeWarnings = ({
+  host,
+  params,
+}: {
+  readonly host: Host;
+  readonly params: NodeParams;
+}): readonly DiagnosticText[] => [
+  ...(params.emptyDirs === undefined ? [DELETES_EMPTY_DIRS] : []),
+  ...pinningWarnings(host, params),
+];
+
+/** @deprecated Use `nodeWarnings`. */
 export const emptyDirWarning = ({ emptyDirs }: NodeParams): readonly Declared[] =>
   emptyDirs === undefined
-    ? [assert('emptyDirs', { path: '/', warning: EMPTY_DIR_WARNING, hint: EMPTY_DIR_WARNING })]
+    ? [assert('emptyDirs', { path: '/', warning: DELETES_EMPTY_DIRS, hint: 'Set `emptyDirs`.' })]
     : [];
 
 /** Puts a drained node back into service. */
@@ -21,6 +45,6 @@ export const readinessProbe = (argv: readonly string[], timeoutMs: number) =>
     timeoutMs,
     until: ({ exitCode, stdout, stderr }) => {
       if (exitCode !== 0) return stderr.trim().split('\n').at(-1) || false;
-      return stdout.trim() === '' || passWithWarning(stdout.trim());
+      return stdout.trim() === '' || passWithWarning(stdout.trim() as DiagnosticText);
     },
   });

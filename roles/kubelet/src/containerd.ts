@@ -1,4 +1,15 @@
-import { artifact, assert, type Declared, directory, file, type Host, pkg, service, unit } from '@rolecall/roles';
+import {
+  artifact,
+  type Declared,
+  type DiagnosticText,
+  diagnostic,
+  directory,
+  file,
+  type Host,
+  pkg,
+  service,
+  unit,
+} from '@rolecall/roles';
 import { containerdConfig, mirrorConfig } from './config.ts';
 import type { Network, NodeParams } from './params.ts';
 import { CONTAINERD_RELEASE } from './paths.ts';
@@ -10,9 +21,6 @@ ExecStart=
 ExecStart=${CONTAINERD_RELEASE}/current/containerd
 `;
 
-const UNPINNED_WARNING =
-  "Debian 12's containerd cannot pin images, so kubelet may delete those from `images` when the disk is 85% full. Set containerd.release to a newer version";
-
 /** Each package follows its dependencies, because they are removed in reverse order. Docker's package includes runc. */
 export const containerdPackages = ({ containerd }: NodeParams): readonly Declared[] =>
   (containerd.package === 'containerd.io'
@@ -21,10 +29,16 @@ export const containerdPackages = ({ containerd }: NodeParams): readonly Declare
   ).map((name) => pkg(name));
 
 /** Warns if the node has image archives, and a containerd that predates pinning. Debian 12 has 1.6.20. */
-export function pinningWarning({ facts: { os } }: Host, { containerd }: NodeParams): readonly Declared[] {
+export function pinningWarnings(
+  { facts: { os } }: Host,
+  { containerd, images }: NodeParams,
+): readonly DiagnosticText[] {
   const isDebian12 = os !== undefined && 'id' in os && os.id === 'debian' && os.version === '12';
-  if (!isDebian12 || containerd.release !== undefined || containerd.package === 'containerd.io') return [];
-  return [assert('pinned images', { path: '/', warning: UNPINNED_WARNING, hint: UNPINNED_WARNING })];
+  if (images === undefined || !isDebian12 || containerd.release !== undefined || containerd.package === 'containerd.io')
+    return [];
+  const message =
+    "Debian 12's containerd cannot pin images, so kubelet may delete those from `images` when the disk is 85% full";
+  return [diagnostic('images_not_pinned', message)];
 }
 
 /** With an archive, the package still provides the unit, runc and ctr. */

@@ -1,5 +1,5 @@
 /** Exported for the control plane role, whose hosts are also nodes. */
-export { emptyDirWarning, readinessProbe, undrain } from './availability.ts';
+export { emptyDirWarning, nodeWarnings, readinessProbe, undrain } from './availability.ts';
 export { task } from './config.ts';
 export { type Becoming, brought, images, inService, prepared, running } from './node.ts';
 export { archive, type Join, type NodeParams, network, nodeFields } from './params.ts';

@@ -228,7 +228,7 @@ case ${1:-} in
   ready)
     read_readiness
     if lacks_plugin && no_node_is_ready; then
-      echo "The cluster has no network plugin yet. Its nodes are not ready until you install one."
+      echo "The cluster has no network plugin yet, so its nodes are not ready [code: no_network_plugin]"
     else
       require_ready
     fi

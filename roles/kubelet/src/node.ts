@@ -22,7 +22,7 @@ import {
   withSelinux,
 } from '@rolecall/roles';
 import { KUBELET_UNIT, kubeletCommand, kubeletSettings, nodeSettings, task } from './config.ts';
-import { containerd, containerdPackages, pinningWarning } from './containerd.ts';
+import { containerd, containerdPackages } from './containerd.ts';
 import { labelsAndTaints } from './labels.ts';
 import { unreadValuesWarning } from './live-settings.ts';
 import { endpointAddresses, hostNetwork, routes } from './network.ts';
@@ -162,7 +162,7 @@ export const brought = ({ host, params, cluster, part }: Becoming): readonly Dec
   file(POD_TRAFFIC, { content: POD_TRAFFIC_PROGRAM, mode: 0o755 }),
   file(TEST_POD, { content: TEST_POD_PROGRAM, mode: 0o755 }),
   file(NODE, { content: NODE_PROGRAM, mode: 0o755 }),
-  ...(params.images === undefined ? [] : [...pinningWarning(host, params), ...images('nodes', params.images)]),
+  ...(params.images === undefined ? [] : images('nodes', params.images)),
 ];
 
 const kernel = (): readonly Declared[] => [

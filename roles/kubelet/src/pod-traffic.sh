@@ -70,7 +70,7 @@ test_traffic() {
   rm -f "$tested"
   target=$(await_target)
   if [ -z "$target" ]; then
-    [ -z "$(firewall)" ] || echo "warning: A firewall on $name filters forwarded packets. Pod traffic was not tested, because no other node responds."
+    [ -z "$(firewall)" ] || echo "warning: A firewall on $name filters forwarded packets. Pod traffic was not tested, because no other node responds. [code: check_skipped]"
   elif is_blocked "$1" "$target"; then
     die "Pods on $name cannot reach $target, although the host can. In the host's firewall, allow forwarding from and to $pods. With ufw: ufw route allow from $pods; ufw route allow to $pods"
   else
@@ -78,7 +78,7 @@ test_traffic() {
   fi
   # This only warns, because a control plane may run no pod that needs the API.
   if [ "$part" = control-plane ] && is_blocked "$1" "$address:6443" && connects "$address:6443"; then
-    echo "warning: Pods on $name, such as CoreDNS, cannot reach its API server. In its firewall, allow port 6443 from $pods."
+    echo "warning: Pods on $name, such as CoreDNS, cannot reach its API server. [hint: in its firewall, allow port 6443 from $pods] [code: pods_cannot_reach_api]"
   fi
 }
 

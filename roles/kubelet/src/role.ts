@@ -1,5 +1,5 @@
 import { defineRole, type Host } from '@rolecall/roles';
-import { emptyDirWarning, readinessProbe, undrain } from './availability.ts';
+import { nodeWarnings, readinessProbe, undrain } from './availability.ts';
 import { task } from './config.ts';
 import { type Becoming, brought, inService, join, prepared, running, upgrade } from './node.ts';
 import { type Params, params } from './params.ts';
@@ -41,9 +41,9 @@ export const kubelet = defineRole({
       upgrade(host, params),
       ...running(params, params.join, host),
       ...inService(),
-      ...emptyDirWarning(params),
     ];
   },
+  warnings: nodeWarnings,
   recipes: { decommission },
   cannot: {
     replace: 'a node has no state to transfer: decommission it, and add the new host to the site',

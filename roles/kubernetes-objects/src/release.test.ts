@@ -138,7 +138,7 @@ describe('kubernetes.release', () => {
     const items = [claim('uploads'), claim('kept', 'keep'), other];
     const host = hostWith({ argv: ['kubectl', '…'], stdout: JSON.stringify({ items }) });
     expect(await provider.affects?.(host, { params, state: {}, going: true })).toEqual([
-      'the PersistentVolumeClaim uploads and its data will also be deleted',
+      'the PersistentVolumeClaim uploads and its data will also be deleted [code: deletes_volume_claim]',
     ]);
     expect(await provider.affects?.(host, { params, state: {}, going: false })).toEqual([]);
   });

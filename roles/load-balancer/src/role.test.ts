@@ -210,10 +210,10 @@ describe('the health check', () => {
 
   test('warns about a back end that is down or cannot be drained', () => {
     expect(isUpWith('web,10.0.0.3:8080,DOWN,L4CON,L4CON,')).toEqual({
-      note: 'back ends that are not responding: 10.0.0.3:8080 of web',
+      note: 'back ends that are not responding: 10.0.0.3:8080 of web [code: backend_down]',
     });
     expect(isUpWith('web,10.0.0.3:8080,UP,L4OK,L4TOUT,')).toEqual({
-      note: 'back ends that cannot be drained because port 9707 is not responding: 10.0.0.3:8080 of web',
+      note: 'back ends that cannot be drained because port 9707 is not responding: 10.0.0.3:8080 of web [code: backend_not_drainable]',
     });
   });
 

@@ -1,4 +1,11 @@
-import { passWithWarning, type RawAnswers, type Warning } from '@rolecall/roles';
+import {
+  type DiagnosticText,
+  diagnostic,
+  joinDiagnostics,
+  passWithWarning,
+  type RawAnswers,
+  type Warning,
+} from '@rolecall/roles';
 import { serversOf } from './config.ts';
 import type { Params } from './params.ts';
 import { ANSWER_PORT } from './places.ts';
@@ -35,10 +42,14 @@ const isSettled = ({ status, check_status, agent_status }: Row): boolean =>
 const isDown = ({ status }: Row): boolean => status.startsWith('DOWN');
 const failsAgentCheck = (row: Row): boolean => !isDown(row) && !['', 'CHECKED'].includes(row.agent_status);
 
-function formatList(heading: string, names: readonly string[]): readonly string[] {
+function listWarning(
+  code: 'backend_down' | 'backend_not_drainable',
+  heading: string,
+  names: readonly string[],
+): readonly DiagnosticText[] {
   if (names.length === 0) return [];
   const more = names.length > MAX_LISTED ? ` and ${names.length - MAX_LISTED} more` : '';
-  return [`${heading}: ${names.slice(0, MAX_LISTED).join(', ')}${more}`];
+  return [diagnostic(code, `${heading}: ${names.slice(0, MAX_LISTED).join(', ')}${more}`)];
 }
 
 /** Checks that HAProxy is running the new configuration. */
@@ -73,12 +84,13 @@ export function haveAnswered(
   if (dead !== undefined) return `the front end ${dead} has no live back end, although it had one before this run`;
   const titlesWhere = (predicate: (row: Row) => boolean) =>
     known.filter(({ row }) => predicate(row)).map(({ title }) => title);
-  const notes = [
-    ...formatList('back ends that are not responding', titlesWhere(isDown)),
-    ...formatList(
+  const warnings = [
+    ...listWarning('backend_down', 'back ends that are not responding', titlesWhere(isDown)),
+    ...listWarning(
+      'backend_not_drainable',
       `back ends that cannot be drained because port ${ANSWER_PORT} is not responding`,
       titlesWhere(failsAgentCheck),
     ),
   ];
-  return notes.length === 0 ? true : passWithWarning(notes.join('; '));
+  return warnings.length === 0 || passWithWarning(joinDiagnostics(warnings));
 }

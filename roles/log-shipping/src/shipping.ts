@@ -1,4 +1,15 @@
-import { ask, defineRole, directory, file, hostPort, passWithWarning, programText, timer, unit } from '@rolecall/roles';
+import {
+  ask,
+  defineRole,
+  diagnostic,
+  directory,
+  file,
+  hostPort,
+  passWithWarning,
+  programText,
+  timer,
+  unit,
+} from '@rolecall/roles';
 import { detectSystemRsyslog, instance, spoolOf } from './instance.ts';
 import { configuration, NAME } from './shipping-config.ts';
 import { params } from './shipping-params.ts';
@@ -47,7 +58,10 @@ export const logShipping = defineRole({
         return unreachable === undefined
           ? true
           : passWithWarning(
-              `the collector ${hostPort(unreachable.address, unreachable.port)} is not responding: messages are queued on this host`,
+              diagnostic(
+                'log_collector_down',
+                `the collector ${hostPort(unreachable.address, unreachable.port)} is not responding: messages are queued on this host`,
+              ),
             );
       },
     }),

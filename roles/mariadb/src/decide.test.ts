@@ -70,7 +70,7 @@ describe('settings of a server with data', () => {
   test('warns about tables that are hidden already, and about accounts that will stop matching', () => {
     expect(change({ lower_case_table_names: 1, skip_name_resolve: true }, ...LOWER_CASE, 'capitals a.B')).toEqual([
       expect.stringContaining('hides a.B'),
-      expect.stringContaining('Add 127.0.0.1'),
+      expect.stringContaining('add 127.0.0.1'),
     ]);
   });
 

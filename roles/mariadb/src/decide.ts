@@ -1,4 +1,4 @@
-import { type Answered, type Host, refuse } from '@rolecall/roles';
+import { type Answered, type DiagnosticText, diagnostic, type Host, refuse } from '@rolecall/roles';
 import { profileRules } from './apparmor.ts';
 import { declaredValue, isOn } from './option-values.ts';
 import type { Params } from './params.ts';
@@ -25,7 +25,7 @@ export interface Decision {
   readonly writesManifests: boolean;
   /** Additions to the server's AppArmor profile. Decisions that 0.2.0 recorded have none. */
   readonly profileRules?: readonly string[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly DiagnosticText[];
 }
 
 export interface Server {
@@ -44,18 +44,21 @@ export const hasRemoteClients = ({ databases, users }: Params): boolean =>
   );
 
 /** The server also binds to an address that the host lacks, such as a floating one. */
-function addressWarnings({ settings }: Params, host: Host): readonly string[] {
+function addressWarnings({ settings }: Params, host: Host): readonly DiagnosticText[] {
   const declared = `${declaredValue(settings, 'bind_address') ?? ''}`.split(',');
   return declared
     .filter((address) => /^(?!127\.|0\.)[\d.]+$/.test(address))
     .flatMap((address) => {
       const { net } = host.facts;
       if (net === undefined || 'unknown' in net)
-        return `could not check whether ${host.name} has the bind_address ${address}`;
+        return diagnostic('check_skipped', `could not check whether ${host.name} has the bind_address ${address}`);
       const own = net.interfaces.flatMap(({ addresses }) => addresses.map((cidr) => cidr.split('/')[0]));
       return own.includes(address)
         ? []
-        : `${host.name} does not have the bind_address ${address}, so clients cannot connect to it`;
+        : diagnostic(
+            'bind_address_missing',
+            `${host.name} does not have the bind_address ${address}, so clients cannot connect to it`,
+          );
     });
 }
 

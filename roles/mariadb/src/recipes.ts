@@ -1,6 +1,7 @@
 import {
   act,
   bootstrapNode,
+  diagnostic,
   type Members,
   type Recipe,
   type RecipeContext,
@@ -44,7 +45,7 @@ export function backup(context: Context): Recipe {
       step.run('backup', 'take a backup, and copy it to the controller', { on: server.host, run, keeps: name }),
       ...(writesManifests ? [keepManifest] : []),
     ],
-    notes: writesManifests ? [] : ['warning: backups record no counts until the site is applied again'],
+    notes: writesManifests ? [] : [diagnostic('backup_scripts_outdated', 'this backup records no counts')],
     finally: [
       step.run('tidy', 'delete the temporary archive', {
         on: server.host,

@@ -1,4 +1,4 @@
-import { refuse } from '@rolecall/roles';
+import { type DiagnosticText, diagnostic, refuse } from '@rolecall/roles';
 import { declaredValue, isOn, numberOf } from './option-values.ts';
 import type { Settings } from './params.ts';
 
@@ -34,7 +34,7 @@ function refuseLayoutChanges(settings: Settings, server: Existing): void {
     refuse(`${where} was created with innodb_page_size = ${before}. Keep that, or load a dump into a new server`);
 }
 
-function checkTableNames(settings: Settings, server: Existing): readonly string[] {
+function checkTableNames(settings: Settings, server: Existing): readonly DiagnosticText[] {
   const { where, fact } = server;
   const [wasOn, willBeOn] = changeOf(settings, server, LOWER_CASE, '0').map(isOn);
   if (wasOn && !willBeOn && declaredValue(settings, LOWER_CASE) === undefined && fact('has-databases'))
@@ -45,19 +45,23 @@ function checkTableNames(settings: Settings, server: Existing): readonly string[
   if (!willBeOn || names === undefined) return [];
   if (!wasOn)
     refuse(`${LOWER_CASE} would hide ${names} from ${where}. Give all databases and tables lowercase names first`);
-  return [`${LOWER_CASE} hides ${names} from ${where}. Set it to 0, and give them lowercase names`];
+  return [diagnostic('mariadb_tables_hidden', `${LOWER_CASE} hides ${names} from ${where}`)];
 }
 
-function checkNameResolution(settings: Settings, server: Existing): readonly string[] {
+function checkNameResolution(settings: Settings, server: Existing): readonly DiagnosticText[] {
   const [wasOn, willBeOn] = changeOf(settings, server, 'skip_name_resolve', '0').map(isOn);
   if (wasOn || !willBeOn) return [];
   return [
-    `With skip_name_resolve, ${server.where} ignores accounts for host names, and accepts those for localhost only on its socket. Add 127.0.0.1 to \`clients\` for local TCP connections`,
+    diagnostic(
+      'clients_locked_out',
+      `with skip_name_resolve, ${server.where} ignores accounts for host names, and accepts those for localhost only on its socket`,
+      'add 127.0.0.1 to `clients` for local TCP connections',
+    ),
   ];
 }
 
 /** Refuses settings that would cut the server off from its data, and returns warnings about other risky ones. */
-export function checkSettingChanges(settings: Settings, server: Existing): readonly string[] {
+export function checkSettingChanges(settings: Settings, server: Existing): readonly DiagnosticText[] {
   // The options of a stopped server say nothing about its files: they may have been moved, or the options may be wrong.
   if (server.fact('running')) refuseLayoutChanges(settings, server);
   return [...checkTableNames(settings, server), ...checkNameResolution(settings, server)];

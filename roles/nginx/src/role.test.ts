@@ -38,14 +38,14 @@ test("a site's raw directives replace the defaults, and a location's replace the
 test('warns about top-level directives that do not reach a site', () => {
   const raw = 'client_max_body_size 1g; proxy_set_header X-Real-IP $remote_addr; charset utf-8;';
   expect(hiddenDirectiveWarnings('nginx', params.parse({ sites: { shop }, raw }))).toEqual([
-    expect.stringMatching(/^client_max_body_size .* `maxBody`$/),
-    expect.stringMatching(/^proxy_set_header x-real-ip .* `raw`$/),
+    expect.stringMatching(/^client_max_body_size .* `maxBody`\] \[code: setting_not_in_effect\]$/),
+    expect.stringMatching(/^proxy_set_header x-real-ip .* `raw`\] \[code: setting_not_in_effect\]$/),
   ]);
 });
 
 test('warns that a rollback cannot restore a site that was disabled by hand', () => {
   expect(hostWarnings(params.parse({ sites: { shop } }), 'web', ['disabled=old.test', 'disabled=shop.test'])).toEqual([
-    expect.stringMatching(/shop\.test .* `replaces`/),
+    expect.stringMatching(/shop\.test .* \[code: rollback_takes_site_offline\]/),
   ]);
 });
 

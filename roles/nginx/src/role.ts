@@ -8,6 +8,7 @@ import {
   assert,
   certificate,
   type Declared,
+  type DiagnosticText,
   defineRole,
   directory,
   distributionOf,
@@ -40,7 +41,7 @@ const EXPORTER_PORT = 9113;
 interface Decision {
   /** The output of inspect.sh, for each host that could be inspected. */
   readonly found: Readonly<Record<string, Findings>>;
-  readonly warnings: readonly string[];
+  readonly warnings: readonly DiagnosticText[];
 }
 type Context = HostContext<Params> & { readonly decided: Decision };
 

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/roles';
 import { locationsOf, proxyDefaults, TLS_DEFAULTS } from './config.ts';
 import { directivesIn, setsHeader, settingOf, unlessSetIn } from './directives.ts';
 import { type Findings, ipv4OnlyPorts, valuesOf } from './listeners.ts';
@@ -13,38 +14,50 @@ function overrides(use: string, site: Site, directive: string): boolean {
 }
 
 /** Warns about directives of the `http` block that the role's own, more specific ones hide. */
-export const hiddenDirectiveWarnings = (use: string, { raw, sites }: Params): readonly string[] =>
+export const hiddenDirectiveWarnings = (use: string, { raw, sites }: Params): readonly DiagnosticText[] =>
   Object.entries(sites).flatMap(([name, site]) =>
     unlessSetIn(site.raw, directivesIn(raw))
       .filter((directive) => overrides(use, site, directive))
       .map(settingOf)
-      .map(
-        (setting) =>
-          `${setting} in nginx's \`raw\` has no effect on the site ${name}. Use the site's \`${PARAMETERS[setting] ?? 'raw'}\``,
+      .map((setting) =>
+        diagnostic(
+          'setting_not_in_effect',
+          `${setting} in nginx's \`raw\` has no effect on the site ${name}`,
+          `use the site's \`${PARAMETERS[setting] ?? 'raw'}\``,
+        ),
       ),
   );
 
-function ipv6Warnings(params: Params, host: string, findings: Findings): readonly string[] {
+function ipv6Warnings(params: Params, host: string, findings: Findings): readonly DiagnosticText[] {
   if (params.ipv6 !== undefined || !findings.includes('ipv6')) return [];
-  return ipv4OnlyPorts(params, findings).map(
-    (port) =>
-      `nginx on ${host} does not listen on IPv6 port ${port}, because hand-made sites there have only IPv4. Add \`listen [::]:${port}\` to them, or set \`ipv6\``,
+  return ipv4OnlyPorts(params, findings).map((port) =>
+    diagnostic(
+      'ipv6_not_served',
+      `nginx on ${host} does not listen on IPv6 port ${port}, because hand-made sites there have only IPv4`,
+      `add \`listen [::]:${port}\` to them, or set \`ipv6\``,
+    ),
   );
 }
 
-function takeOverWarnings({ sites }: Params, host: string, findings: Findings): readonly string[] {
+function takeOverWarnings({ sites }: Params, host: string, findings: Findings): readonly DiagnosticText[] {
   const names = Object.values(sites).flatMap((site) => site.names);
   const disabled = valuesOf(findings, 'disabled').find((name) => names.includes(name));
   if (disabled === undefined) return [];
   return [
-    `The hand-made site for ${disabled} on ${host} is disabled, so a rollback would take that name offline. To avoid that, enable it again and list its file in \`replaces\``,
+    diagnostic(
+      'rollback_takes_site_offline',
+      `the hand-made site for ${disabled} on ${host} is disabled, so a rollback would take that name offline`,
+    ),
   ];
 }
 
-function defaultSiteWarnings({ sites }: Params, host: string, findings: Findings): readonly string[] {
+function defaultSiteWarnings({ sites }: Params, host: string, findings: Findings): readonly DiagnosticText[] {
   if (!findings.includes('own-default') || Object.values(sites).some((site) => site.default)) return [];
   return [
-    `The welcome page of nginx on ${host} is not enabled again, so the first site on each port answers for unknown names`,
+    diagnostic(
+      'no_default_site',
+      `the welcome page of nginx on ${host} is not enabled again, so the first site on each port answers for unknown names`,
+    ),
   ];
 }
 
@@ -52,7 +65,7 @@ const protocolsOf = ({ raw }: Site): string | undefined =>
   directivesIn(raw).find((directive) => settingOf(directive) === 'ssl_protocols');
 
 /** nginx negotiates the TLS version before it knows which site the client wants. */
-function protocolWarnings({ sites }: Params, host: string, findings: Findings): readonly string[] {
+function protocolWarnings({ sites }: Params, host: string, findings: Findings): readonly DiagnosticText[] {
   const secure = Object.entries(sites).filter(([, site]) => site.tls !== undefined);
   return secure.flatMap(([name, site]) => {
     if (protocolsOf(site) === undefined) return [];
@@ -61,12 +74,15 @@ function protocolWarnings({ sites }: Params, host: string, findings: Findings): 
     const defaultSite = onPort.find((other) => other.default) ?? (hasHandMade ? undefined : onPort[0]);
     if (defaultSite !== undefined && protocolsOf(defaultSite) === protocolsOf(site)) return [];
     return [
-      `ssl_protocols of the site ${name} may have no effect on ${host}, because nginx takes it from the default site of port ${site.tlsPort}. Set it there instead`,
+      diagnostic(
+        'tls_versions_not_in_effect',
+        `ssl_protocols of the site ${name} may have no effect on ${host}, because nginx takes it from the default site of port ${site.tlsPort}`,
+      ),
     ];
   });
 }
 
-export const hostWarnings = (params: Params, host: string, findings: Findings): readonly string[] =>
+export const hostWarnings = (params: Params, host: string, findings: Findings): readonly DiagnosticText[] =>
   [ipv6Warnings, takeOverWarnings, defaultSiteWarnings, protocolWarnings].flatMap((check) =>
     check(params, host, findings),
   );

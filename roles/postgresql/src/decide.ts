@@ -1,4 +1,4 @@
-import { type Answered, distributionOf, refuse } from '@rolecall/roles';
+import { type Answered, type DiagnosticText, diagnostic, distributionOf, refuse } from '@rolecall/roles';
 import { type Cluster, existingCluster, type Found, linesOf, type Situation, unconfiguredCluster } from './clusters.ts';
 import { OPT_OUT, refuseConflicts, switchWarnings } from './repository/decide.ts';
 import { defaultVersionOn, RHEL_DATA, refuseUnsupportedOnRhel } from './rhel.ts';
@@ -21,7 +21,7 @@ export interface Decision extends Cluster {
   readonly isHalfRestored: boolean;
   /** The cluster that has the data, if the site asks for a later major version. */
   readonly upgradeFrom: Cluster | null;
-  readonly warnings: readonly string[];
+  readonly warnings: readonly DiagnosticText[];
 }
 
 const MIN_VERSION = 13;
@@ -124,7 +124,12 @@ export function decide(situation: Situation, answer: Answered<Found> | undefined
     warnings: [
       ...switchWarnings(situation, found.flat()),
       ...(cluster.version <= 14 && target === undefined
-        ? [`Upstream no longer maintains PostgreSQL ${cluster.version}, which ${use} runs`]
+        ? [
+            diagnostic(
+              'version_unmaintained',
+              `upstream no longer maintains PostgreSQL ${cluster.version}, which ${use} runs`,
+            ),
+          ]
         : []),
     ],
   };

@@ -11,8 +11,8 @@ if [ "$free" -le "$((${needed:?} * 11 / 10))" ]; then
   exit 1
 fi
 if [ "$(stat -Lc %d "$1")" != "$(stat -Lc %d "$parent")" ]; then
-  echo "$2 is on another disk than $1. Set \`data\` to choose the new directory."
+  echo "$2 is on another disk than $1. [hint: set \`data\` to choose the new directory] [code: data_changes_disk]"
 fi
 if [ -L "$1/pg_wal" ] || mountpoint -q "$1/pg_wal"; then
-  echo "The new cluster keeps its WAL in $2/pg_wal, not in $(realpath "$1/pg_wal"). Move and link it after the upgrade."
+  echo "The new cluster keeps its WAL in $2/pg_wal, not in $(realpath "$1/pg_wal"). [hint: move and link it after the upgrade] [code: data_changes_disk]"
 fi

@@ -82,7 +82,7 @@ pack() {
   local manifest
   mark_end_of_copy "$1"
   manifest=$(print_manifest "$(list_backups | tail -n 1)")
-  [ -n "$manifest" ] || warn 'The backup has no recorded counts. Apply the site, so that later ones do.'
+  [ -n "$manifest" ] || warn backup_scripts_outdated 'The backup has no recorded counts.'
   install -m 600 -T /dev/stdin "$2.manifest" <<<"${manifest:-note uncounted $(date +%s%N)}"
   # WAL that arrives during the copy is not needed, so tar may find that a directory has changed.
   (umask 077 && as_postgres tar -c -C "$1" {backup,archive,rolecall}/"$use" >"$2") || [ $? = 1 ]

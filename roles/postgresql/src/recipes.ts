@@ -3,6 +3,7 @@ import {
   act,
   ask,
   bootstrapNode,
+  type DiagnosticText,
   type Host,
   type Members,
   passWithWarning,
@@ -255,7 +256,7 @@ export function upgrade(
     ask: ask.command(['bash', '-c', HAS_ROOM, 'has-room', old.decided.data, decided.data], {
       ...{ reads: 'everything', timeoutMs: 30_000 },
       until: ({ exitCode, stdout, stderr }) =>
-        exitCode === 0 ? stdout === '' || passWithWarning(stdout.trim()) : stderr.trim(),
+        exitCode === 0 ? stdout === '' || passWithWarning(stdout.trim() as DiagnosticText) : stderr.trim(),
     }),
   });
   return {

@@ -95,7 +95,10 @@ describe('prometheus role', () => {
     ['tried 4', { holds: true, why: '' }],
     ['tried 3', { holds: false, why: '3 of 4 targets have been scraped' }],
     ['', { holds: false, why: '0 of 4 targets have been scraped' }],
-    ['down redis 10.0.0.2:9121\ntried 4', { holds: true, why: 'could not scrape redis 10.0.0.2:9121' }],
+    [
+      'down redis 10.0.0.2:9121\ntried 4',
+      { holds: true, why: 'could not scrape redis 10.0.0.2:9121 [code: scrape_target_down]' },
+    ],
     ['former', { holds: false, why: 'it has not reloaded its configuration yet' }],
   ])('checks from %j whether all 4 targets were scraped', (stdout, judged) => {
     const answer = { is: 'value' as const, value: { exitCode: 0, stdout: `${stdout}\n`, stderr: '' } };

@@ -1,4 +1,4 @@
-import { passWithWarning, type RawAnswers, type Warning } from '@rolecall/roles';
+import { diagnostic, passWithWarning, type RawAnswers, type Warning } from '@rolecall/roles';
 import { MAX_LISTED } from './host/limits.ts';
 
 /**
@@ -16,5 +16,5 @@ export function checkTargetsScraped(
   const down = Array.from(stdout.matchAll(/^down (.+)$/gm), ([, target = '']) => target);
   if (down.length === 0) return true;
   const more = down.length === MAX_LISTED ? ' and possibly more' : '';
-  return passWithWarning(`could not scrape ${down.sort().join(', ')}${more}`);
+  return passWithWarning(diagnostic('scrape_target_down', `could not scrape ${down.sort().join(', ')}${more}`));
 }

@@ -1,4 +1,4 @@
-import { RoleError, valuesByHost } from '@rolecall/roles';
+import { type DiagnosticText, diagnostic, RoleError, valuesByHost } from '@rolecall/roles';
 import type { Observed } from './observed.ts';
 
 /** Memory limit if neither the site nor an existing server sets one. */
@@ -38,9 +38,9 @@ export function memoryLimit(answers: Observed, desired: number | undefined): num
   return desired === undefined && before.length > 0 ? fallback : undefined;
 }
 
-/** Warns if `memoryLimit` keeps a limit that a fresh installation would not have. */
-export function keptLimitWarnings(kept = DEFAULT_LIMIT): readonly string[] {
+/** Returns a note if `memoryLimit` keeps a limit that a fresh installation would not have. */
+export function keptLimitNotes(kept = DEFAULT_LIMIT): readonly DiagnosticText[] {
   if (kept === DEFAULT_LIMIT) return [];
   const limit = kept === 0 ? 'unlimited' : formatMib(kept);
-  return [`maxMemory is not set, so the servers keep their current value (${limit}). Set it in the site`];
+  return [diagnostic('earlier_limit_kept', `maxMemory is not set, so the servers keep their current value (${limit})`)];
 }

@@ -1,4 +1,4 @@
-import { assert, type Declared, refuse, valuesByHost } from '@rolecall/roles';
+import { assert, type Declared, type DiagnosticText, diagnostic, refuse, valuesByHost } from '@rolecall/roles';
 import { ENGINES, renamer } from './engines.ts';
 import { declaredDatabases, declaredModules, loadedModules, type ModuleParams } from './module-names.ts';
 import type { Observed } from './observed.ts';
@@ -10,11 +10,12 @@ export interface MismatchDecision {
    * by `decide`, so that a backup remains possible.
    */
   readonly mismatch?: string;
-  readonly warnings?: readonly string[];
+  readonly warnings?: readonly DiagnosticText[];
 }
 
 interface Finding {
-  readonly message: string;
+  readonly problem: string;
+  readonly advice: string;
   readonly blocks: boolean;
 }
 
@@ -30,10 +31,9 @@ function unlistedModules(params: ModuleParams, answers: Observed): readonly Find
   return runningMembers(answers).flatMap(({ host, status, found }) => {
     const loaded = loadedModules(params, status);
     if (loaded.length <= found.modules.length || found.included.length > 0) return [];
-    const message =
-      `${ENGINES[params.engine].title} on ${host} has loaded modules (${loaded.join(', ')}) that are not all in ${rename(CONFIG)}, so a restart would drop them. ` +
-      `Run ${rename('redis-member')} ask server config rewrite there, and list all modules in settings.loadmodule. If no key needs them, restart it instead.`;
-    return [{ message, blocks: true }];
+    const problem = `${ENGINES[params.engine].title} on ${host} has loaded modules (${loaded.join(', ')}) that are not all in ${rename(CONFIG)}, so a restart would drop them.`;
+    const advice = `Run ${rename('redis-member')} ask server config rewrite there, and list all modules in settings.loadmodule. If no key needs them, restart it instead.`;
+    return [{ problem, advice, blocks: true }];
   });
 }
 
@@ -48,7 +48,7 @@ function differentModules(params: ModuleParams, answers: Observed): readonly Fin
   const advice = isResolved
     ? 'Members get the modules in settings.loadmodule when they restart.'
     : `List all modules in settings.loadmodule, and load none outside ${renamer(params.engine)(CONFIG)}.`;
-  return [{ message: `${problem} ${advice}`, blocks: !isResolved }];
+  return [{ problem, advice, blocks: !isResolved }];
 }
 
 /** A replica writes the keys of a database that it lacks to another one. */
@@ -62,8 +62,8 @@ function fewerDatabases(params: ModuleParams, answers: Observed, primary: string
     if (count === undefined || count >= needed) return [];
     const problem = `${host} has ${count} databases and the primary ${primary} has ${needed}, so ${host} mixes up the keys of the higher ones.`;
     return declaredDatabases(params) === undefined
-      ? [{ message: `${problem} Set settings.databases to ${needed}.`, blocks: highestUsed >= count }]
-      : [{ message: `${problem} It needs a restart, and no include may override settings.databases.`, blocks: false }];
+      ? [{ problem, advice: `Set settings.databases to ${needed}.`, blocks: highestUsed >= count }]
+      : [{ problem, advice: 'It needs a restart, and no include may override settings.databases.', blocks: false }];
   });
 }
 
@@ -74,10 +74,12 @@ export function decideMismatch(params: ModuleParams, answers: Observed, primary:
     ...differentModules(params, answers),
     ...fewerDatabases(params, answers, primary),
   ];
-  const mismatch = findings.find(({ blocks }) => blocks)?.message;
+  const blocking = findings.find(({ blocks }) => blocks);
+  const warnings = findings
+    .map(({ problem, advice }) => diagnostic('redis_members_differ', problem, advice));
   return {
-    ...(mismatch !== undefined && { mismatch }),
-    ...(findings.length > 0 && { warnings: findings.map(({ message }) => message) }),
+    ...(blocking !== undefined && { mismatch: `${blocking.problem} ${blocking.advice}` }),
+    ...(warnings.length > 0 && { warnings }),
   };
 }
 

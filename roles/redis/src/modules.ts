@@ -1,4 +1,13 @@
-import { assert, command, type Declared, type Host, refuse, valuesByHost } from '@rolecall/roles';
+import {
+  assert,
+  command,
+  type Declared,
+  type DiagnosticText,
+  diagnostic,
+  type Host,
+  refuse,
+  valuesByHost,
+} from '@rolecall/roles';
 import { redisSeed } from './config.ts';
 import { databasesOn, refuseFewerDatabases } from './databases.ts';
 import { ENGINES, renamer } from './engines.ts';
@@ -29,7 +38,7 @@ export interface ModuleDecision {
   readonly moduleFiles?: Readonly<Record<string, readonly string[]>>;
   /** Joining hosts that may load only the primary's modules. */
   readonly copyingModules?: readonly string[];
-  readonly warnings?: readonly string[];
+  readonly warnings?: readonly DiagnosticText[];
 }
 
 type Hosts = readonly (readonly [string, Installation])[];
@@ -87,11 +96,14 @@ const requiredFiles = (found: Installation, modules: readonly string[]): readonl
     .filter((path) => mustExist(found, path));
 
 /** Another role of the site may install a declared module, so a missing file is not an error yet. */
-const missingFileWarnings = (hosts: Hosts): readonly string[] =>
+const missingFileWarnings = (hosts: Hosts): readonly DiagnosticText[] =>
   hosts.flatMap(([host, found]) => {
     const paths = (found.missing ?? []).filter((path) => mustExist(found, path));
     if (paths.length === 0) return [];
-    return `${host} lacks ${paths.join(' and ')} from settings.loadmodule. Unless another role installs it first, the apply fails on ${host}, and a primary without replicas refuses writes.`;
+    return diagnostic(
+      'redis_module_missing',
+      `${host} lacks ${paths.join(' and ')} from settings.loadmodule. Unless another role installs it first, the apply fails on ${host}, and a primary without replicas refuses writes.`,
+    );
   });
 
 /** A new member copies only the `loadmodule` lines, so its modules would behave differently after a failover. */
@@ -99,12 +111,15 @@ function uncopiedWarnings(
   { settings }: ModuleParams,
   joining: Hosts,
   [source, found]: Hosts[number],
-): readonly string[] {
+): readonly DiagnosticText[] {
   const declared = Object.keys(settings).map((name) => name.toLowerCase());
   return joining.flatMap(([host, { moduleSettings: own = [] }]) => {
     const names = (found.moduleSettings ?? []).filter((name) => !declared.includes(name) && !own.includes(name));
     if (names.length === 0) return [];
-    return `${host} will not get these module settings of ${source}: ${names.join(', ')}. Add them to \`settings\``;
+    return diagnostic(
+      'redis_settings_not_shared',
+      `${host} will not get these module settings of ${source}: ${names.join(', ')}`,
+    );
   });
 }
 

@@ -1,4 +1,4 @@
-import { assert, type Declared, valuesByHost } from '@rolecall/roles';
+import { assert, type Declared, type DiagnosticText, diagnostic, valuesByHost } from '@rolecall/roles';
 import { ENGINES, type Engine } from './engines.ts';
 import type { Observed } from './observed.ts';
 import { DEBIAN } from './packaging.ts';
@@ -14,7 +14,7 @@ export interface UpgradeDecision {
     readonly packages: readonly string[];
     readonly reason: string;
   }[];
-  readonly warnings?: readonly string[];
+  readonly warnings?: readonly DiagnosticText[];
 }
 
 /** Returns true unless both the host's files and its running server, if any, are known to have no keys. */
@@ -23,18 +23,20 @@ export const mayHaveData = ({ server, found }: Observed, host: string): boolean 
 
 function pendingUpgrades(engine: Engine, { installation }: Observed) {
   return valuesByHost(installation).flatMap(([host, { installed, version, candidate, isRpm }]) => {
-    if (installed && candidate === 'unknown')
-      return [{ host, reason: `Could not check whether dnf offers another major version on ${host}.` }];
+    if (installed && candidate === 'unknown') {
+      const reason = `Could not check whether dnf offers another major version on ${host}.`;
+      return [{ host, reason, warning: diagnostic('check_skipped', reason) }];
+    }
     const [from, to] = [parseVersion(version), parseVersion(candidate)];
     if (!installed || from === undefined || to === undefined || to.major <= from.major) return [];
     const [tool, command, where] = isRpm
       ? ['dnf', 'dnf', 'with dnf versionlock']
       : ['apt', 'apt-get', 'in /etc/apt/preferences.d'];
-    const reason =
+    const problem =
       `${tool} would upgrade ${ENGINES[engine].title} on ${host} from ${from.series} to ${to.series}, which cannot be undone. ` +
-      `controller patch holds it back, but ${command} upgrade and packageUpdates do not. ` +
-      `Pin version ${from.major} ${where}, or take a backup and then upgrade as "Run Redis" in the manual describes.`;
-    return [{ host, reason }];
+      `controller patch holds it back, but ${command} upgrade and packageUpdates do not.`;
+    const advice = `Pin version ${from.major} ${where}, or take a backup and then upgrade as "Run Redis" in the manual describes.`;
+    return [{ host, reason: `${problem} ${advice}`, warning: diagnostic('major_upgrade_offered', problem, advice) }];
   });
 }
 
@@ -47,14 +49,15 @@ export function decideUpgrades(engine: Engine, answers: Observed, rpmHosts: read
     .filter((host) => !found.has(host))
     .map((host) => ({ host, reason: `Could not check whether apt offers another major version on ${host}.` }));
   const packages = ['server', 'sentinel', 'tools'].map((part) => `${engine}-${part}`);
-  const patchHolds = [...pending, ...unread].map((hold) => ({
-    ...hold,
-    packages: rpmHosts.includes(hold.host) ? [engine] : packages,
+  const patchHolds = [...pending, ...unread].map(({ host, reason }) => ({
+    host,
+    reason,
+    packages: rpmHosts.includes(host) ? [engine] : packages,
   }));
   return {
     ...(withData.length > 0 && { mayHaveData: withData }),
     ...(patchHolds.length > 0 && { patchHolds }),
-    ...(pending.length > 0 && { warnings: pending.map(({ reason }) => reason) }),
+    ...(pending.length > 0 && { warnings: pending.map(({ warning }) => warning) }),
   };
 }
 

@@ -77,7 +77,7 @@ describe('members with different versions', () => {
 
   test('names a maintained series to replace Redis 8.0', () => {
     expect(decide({ version: '6:8.0.4-1rl1~trixie1' }).warnings).toEqual([
-      'Redis 8.0 on db-1 no longer gets security fixes. Upgrade to Redis 8.2 or later.',
+      'Redis 8.0 on db-1 no longer gets security fixes [hint: upgrade to Redis 8.2 or later] [code: version_unmaintained]',
     ]);
   });
 });

@@ -1,4 +1,4 @@
-import { assert, type Declared, refuse, valuesByHost } from '@rolecall/roles';
+import { assert, type Declared, type DiagnosticText, diagnostic, refuse, valuesByHost } from '@rolecall/roles';
 import { ENGINES, type Engine, otherEngine } from './engines.ts';
 import type { Observed, View } from './observed.ts';
 import { DEBIAN } from './packaging.ts';
@@ -6,7 +6,7 @@ import { DEBIAN } from './packaging.ts';
 export interface VersionDecision {
   /** The primary's release series, such as `8.2`. Set only while a host is joining. */
   readonly primarySeries?: string;
-  readonly warnings?: readonly string[];
+  readonly warnings?: readonly DiagnosticText[];
 }
 
 interface Version {
@@ -90,13 +90,19 @@ export function decideVersions(engine: Engine, { installation }: Observed, prima
   const isMixed = new Set(hosts.map(({ series }) => series)).size > 1;
   const listed = hosts.map(({ host, series }) => `${series} on ${host}`).join(', ');
   const warnings = [
-    ...outdated.map(
-      ({ host, series }) =>
-        `${title} ${series} on ${host} no longer gets security fixes. Upgrade to ${title} ${recommended} or later.`,
+    ...outdated.map(({ host, series }) =>
+      diagnostic(
+        'version_unmaintained',
+        `${title} ${series} on ${host} no longer gets security fixes`,
+        `upgrade to ${title} ${recommended} or later`,
+      ),
     ),
     ...(isMixed
       ? [
-          `The members have different versions of ${title} (${listed}). Once a newer one is primary, an older one may be unable to sync. Upgrade the older ones.`,
+          diagnostic(
+            'redis_versions_differ',
+            `the members have different versions of ${title} (${listed}). Once a newer one is primary, an older one may be unable to sync`,
+          ),
         ]
       : []),
   ];

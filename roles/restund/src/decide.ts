@@ -1,4 +1,13 @@
-import { type Answers, type Host, type RawAnswers, RoleError, refuseUnknownHosts, valuesByHost } from '@rolecall/roles';
+import {
+  type Answers,
+  type DiagnosticText,
+  diagnostic,
+  type Host,
+  type RawAnswers,
+  RoleError,
+  refuseUnknownHosts,
+  valuesByHost,
+} from '@rolecall/roles';
 import type { Params } from './params.ts';
 import { USUAL_UID } from './places.ts';
 import { outdatedPorts, type Ports } from './running.ts';
@@ -14,7 +23,7 @@ export interface Decision {
   /** UIDs by host, for hosts that do not use the default. */
   readonly uids: Readonly<Record<string, number>>;
   readonly outdated: Ports;
-  readonly warnings: readonly string[];
+  readonly warnings: readonly DiagnosticText[];
 }
 
 export const readUid = ({ exitCode, stdout }: RawAnswers['command']): number | undefined =>
@@ -42,18 +51,26 @@ const PARAMETER_FOR_SETTING = {
   'max-port': 'relay.last',
 };
 
-const portWarnings = ({ settings }: Params): readonly string[] =>
+const portWarnings = ({ settings }: Params): readonly DiagnosticText[] =>
   Object.entries(PARAMETER_FOR_SETTING)
     .filter(([name]) => name in settings)
-    .map(
-      ([name, parameter]) =>
-        `The firewall and drains do not follow settings.${name}, so calls may fail. Use \`${parameter}\` instead`,
+    .map(([name, parameter]) =>
+      diagnostic(
+        'setting_overrides_parameter',
+        `the firewall and drains do not follow settings.${name}, so calls may fail`,
+        `use \`${parameter}\` instead`,
+      ),
     );
 
-const overrideWarnings = ({ server, settings }: Params): readonly string[] =>
+const overrideWarnings = ({ server, settings }: Params): readonly DiagnosticText[] =>
   Object.entries(server === 'restund' ? { realm: 'realm', zrest_secret: 'secret' } : {})
     .filter(([name]) => name in settings)
-    .map(([name, parameter]) => `settings.${name} overrides \`${parameter}\`, which may lock clients out. Remove it`);
+    .map(([name, parameter]) =>
+      diagnostic(
+        'setting_overrides_parameter',
+        `settings.${name} overrides \`${parameter}\`, which may lock clients out`,
+      ),
+    );
 
 export function decide({
   params,

@@ -72,7 +72,7 @@ drain() {
   local before='' now
   trap 'accept; exit 1' HUP INT TERM
   if [ -n "$(ss --no-header --udp --all --numeric --extended "sport = :$port" | sed "/ uid:$uid /d")" ]; then
-    echo "warning: the relay does not run as uid $uid, so its calls cannot be counted, and the restart ends them"
+    echo "warning: the relay does not run as uid $uid, so its calls cannot be counted, and the restart ends them [code: restart_ends_calls]"
   fi
   refuse
   while

@@ -1,4 +1,4 @@
-import { RoleError } from '@rolecall/roles';
+import { type DiagnosticText, diagnostic, RoleError } from '@rolecall/roles';
 import { serviceSetPaths } from './paths.ts';
 import type { Placement } from './placement.ts';
 import type { Mode } from './set.ts';
@@ -18,19 +18,18 @@ const sorted = ({ placement }: Applied) =>
 
 const list = (hosts: readonly string[]): string => hosts.toSorted().join(', ');
 
-/** Describes how a placement change affects the services, as warnings for the plan. */
-export function consequences(before: readonly Applied[], next: Applied): readonly string[] {
+/** Reports the services that move, and warns about those that are left with one host. */
+export function placementChanges(before: readonly Applied[], next: Applied): readonly DiagnosticText[] {
   const former = before.find((applied) => !same(applied, next));
   if (former === undefined) return [];
-  const moves = Object.entries(next.placement).flatMap(([service, hosts]) => {
+  return Object.entries(next.placement).flatMap(([service, hosts]) => {
     const previous = former.placement[service] ?? [];
     if (list(previous) === list(hosts)) return [];
-    const downtimeNote =
-      hosts.length === 1 && previous.length > 1 ? ', and will be unavailable whenever that host is down' : '';
-    return [`${service} will run on ${list(hosts)} instead of ${list(previous) || 'no host'}${downtimeNote}`];
+    const move = `${service} will run on ${list(hosts)} instead of ${list(previous) || 'no host'}`;
+    return hosts.length === 1 && previous.length > 1
+      ? diagnostic('service_loses_redundancy', `${move}, and will be unavailable whenever that host is down`)
+      : diagnostic('service_moves', move);
   });
-  const mode = former.mode === next.mode ? [] : [`the mode changes from ${former.mode} to ${next.mode}`];
-  return [...mode, ...moves];
 }
 
 /** For each host, the services that have data in their directory. A host without an entry may have any data. */
@@ -42,13 +41,12 @@ export const emptyStarts = (
   reinstalled: readonly string[],
   data: Data,
   { placement }: Applied,
-): readonly string[] =>
+): readonly DiagnosticText[] =>
   stateful.flatMap((service) =>
     reinstalled
       .filter((host) => placement[service]?.includes(host) && data[host]?.includes(service) === false)
-      .map(
-        (host) =>
-          `${host} appears to be reinstalled, and ${service} will start empty there. If it had a data disk, mount that first`,
+      .map((host) =>
+        diagnostic('service_starts_empty', `${host} appears to be reinstalled, and ${service} will start empty there`),
       ),
   );
 
@@ -57,13 +55,17 @@ export const unverifiedCopies = (
   stateful: readonly string[],
   { before, appliedOn, data }: Current,
   next: Applied,
-): readonly string[] =>
+): readonly DiagnosticText[] =>
   stateful.flatMap((service) => {
     const previous = previousHosts(service, before, appliedOn);
     const copies = (next.placement[service] ?? []).filter((host) => data[host]?.includes(service));
     if (previous.length === 0 || copies.length === 0 || copies.some((host) => previous.includes(host))) return [];
     return [
-      `${service} will start with the files that are already on ${list(copies)}. Check that they are a complete and current copy of its data on ${list(previous)}`,
+      diagnostic(
+        'service_data_unverified',
+        `${service} will start with the files that are already on ${list(copies)}`,
+        `check that they are a complete and current copy of its data on ${list(previous)}`,
+      ),
     ];
   });
 

@@ -1,5 +1,5 @@
 import { ask, defineSite, z } from '@rolecall/roles';
-import { evaluate } from '@rolecall/roles/testing';
+import { evaluate, testRole } from '@rolecall/roles/testing';
 import { defineServiceSet, type SetParams } from './define.ts';
 
 const defineApp = (front = {}, overrides = {}) =>
@@ -98,8 +98,13 @@ describe('readiness in Kubernetes', () => {
 
   test('warns about a probe that no readinessProbe replaces', () => {
     const probe = () => ask.tcp(80);
-    expect(find(inCluster({}, { probe }), /^probe of app/)?.params.warning).toContain('does not run in pods');
-    expect(find(inCluster({ readinessProbe: { httpGet } }, { probe }), /^probe of app/)).toBeUndefined();
+    const given = { mode: 'kubernetes', image: 'app:1', settings: { level: 'info' } };
+    const warningsOf = (front: object) =>
+      testRole((hosts, { secret }) =>
+        defineApp(front, { probe }).on(hosts, { ...given, keys: { store: secret('app/store') } } as never),
+      ).warnings();
+    expect(warningsOf({})).toMatchObject([{ code: 'no_readiness_probe' }]);
+    expect(warningsOf({ readinessProbe: { httpGet } })).toEqual([]);
   });
 });
 

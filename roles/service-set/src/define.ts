@@ -10,10 +10,18 @@ import {
   valuesByHost,
   type z,
 } from '@rolecall/roles';
-import { type Applied, consequences, type Data, emptyStarts, orderOf, refuseLoss, unverifiedCopies } from './change.ts';
+import {
+  type Applied,
+  type Data,
+  emptyStarts,
+  orderOf,
+  placementChanges,
+  refuseLoss,
+  unverifiedCopies,
+} from './change.ts';
 import { dataCommand, statefulServicesOf } from './data.ts';
 import { dataOf, guardPath } from './guard.ts';
-import { objectsOf } from './in-cluster.ts';
+import { objectsOf, probeWarnings } from './in-cluster.ts';
 import { type Decision, type Member, probeOf, processOn, resourcesOn } from './on-hosts.ts';
 import { type ClusterParams, clusterParams, type HostParams, hostParams } from './params.ts';
 import { serviceSetPaths } from './paths.ts';
@@ -57,6 +65,7 @@ const roleInCluster = (set: AnySet): object =>
     kinds: [object],
     params: clusterParams(set),
     resources: ({ use, params }) => objectsOf({ set, use, params: params as ClusterParams }),
+    warnings: () => probeWarnings(set),
   });
 
 /**
@@ -103,11 +112,11 @@ export function defineServiceSet<
       refuseLoss({ name: set.name, keeping: statefulServices }, { before, appliedOn, data }, next);
       const reinstalled = appliedOn.filter((host) => answers.applied[host]?.is === 'absent');
       const warnings = [
-        ...consequences(before, next),
+        ...placementChanges(before, next),
         ...emptyStarts(statefulServices, reinstalled, data, next),
         ...unverifiedCopies(statefulServices, { before, appliedOn, data }, next),
       ];
-      return { placement, consequences: warnings, order: orderOf(hosts, before, next) };
+      return { placement, warnings, order: orderOf(hosts, before, next) };
     },
     order: ({ decided, instances }) => decided.order.filter((host) => instances.includes(host)),
     ...(statefulServices.length > 0 && {

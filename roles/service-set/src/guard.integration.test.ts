@@ -32,7 +32,7 @@ function installedGuard(): string {
     params: call({ call: 'params', use: 'app', params: given }) as Record<string, never>,
     peers: [{ name: 'a', address: '10.0.0.1', labels: {}, facts: {} }],
     record: null,
-    decided: { placement: { front: ['a'], index: ['a'], store: ['a'] }, consequences: [] },
+    decided: { placement: { front: ['a'], index: ['a'], store: ['a'] }, warnings: [] },
     host: 'a',
   }) as unknown as readonly { readonly key: string; readonly params: { readonly content: string } }[];
   return resources.find(({ key }) => key === '/usr/local/sbin/rolecall-guard-app')?.params.content ?? 'exit 2';

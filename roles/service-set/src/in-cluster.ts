@@ -1,9 +1,8 @@
 import { kubeObject, type Manifest, named } from '@rolecall/kubernetes-objects';
-import { type Declared, RoleError } from '@rolecall/roles';
+import { type Declared, type DiagnosticText, diagnostic, RoleError } from '@rolecall/roles';
 import type { ClusterParams } from './params.ts';
 import { runningOf } from './running.ts';
 import type { AnySet, Service } from './set.ts';
-import { planWarning } from './warning.ts';
 
 /** UID of `nobody` in all distributions. */
 const NOBODY = 65_534;
@@ -127,11 +126,15 @@ function validate({ set, params }: Cast): void {
 }
 
 /** Warns if the set's only health check is `probe`, which needs an agent and so cannot run in a pod. */
-function probeWarnings({ name, probe, services }: AnySet): readonly Declared[] {
+export function probeWarnings({ name, probe, services }: AnySet): readonly DiagnosticText[] {
   if (probe === undefined || Object.values(services).some(({ readinessProbe }) => readinessProbe !== undefined))
     return [];
-  const warning = `the \`probe\` of ${name} does not run in pods, so the apply may end before they can serve: set \`readinessProbe\` on its services`;
-  return [planWarning(`probe of ${name}`, warning)];
+  return [
+    diagnostic(
+      'no_readiness_probe',
+      `the \`probe\` of ${name} does not run in pods, so the apply may end before they can serve`,
+    ),
+  ];
 }
 
 /** Returns all Kubernetes objects of the set, with one Deployment per service. */
@@ -143,8 +146,5 @@ export function objectsOf(context: Cast): readonly Declared[] {
     return [config, ...headlessService(context, service), deploymentOf(context, service, config.metadata.name)];
   });
   const namespaceManifest: Manifest = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } };
-  return [
-    ...probeWarnings(context.set),
-    ...[namespaceManifest, ...objects].map((manifest) => kubeObject(manifest, { kubeconfig })),
-  ];
+  return [namespaceManifest, ...objects].map((manifest) => kubeObject(manifest, { kubeconfig }));
 }

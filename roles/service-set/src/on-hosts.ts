@@ -3,6 +3,7 @@ import {
   artifact,
   ask,
   type Declared,
+  type DiagnosticText,
   directory,
   execWords,
   file,
@@ -19,13 +20,11 @@ import { serviceSetPaths } from './paths.ts';
 import { type Placement, servicesOn } from './placement.ts';
 import { runningOf } from './running.ts';
 import type { AnySet, Running } from './set.ts';
-import { planWarning } from './warning.ts';
 
 /** The result of `decide` for a service set. */
 export interface Decision {
   readonly placement: Placement;
-  /** Warnings to show in the plan. */
-  readonly consequences: readonly string[];
+  readonly warnings: readonly DiagnosticText[];
   readonly order: readonly string[];
 }
 
@@ -101,7 +100,6 @@ export function resourcesOn(set: AnySet, member: Member): readonly Declared[] {
   const args = set.words({ ...running, configFile } as never);
   const daemon = unit(`${name}.service`, { content: unitText(set, running.services, args) });
   return [
-    ...decided.consequences.map((warning, index) => planWarning(`placement of ${name} (${index + 1})`, warning)),
     user(name, { system: true }),
     ...volumeResources(set, running.services),
     directory(paths.settings),

@@ -1,4 +1,4 @@
-import { type Applied, consequences, type Data, orderOf, refuseLoss, unverifiedCopies } from './change.ts';
+import { type Applied, type Data, orderOf, placementChanges, refuseLoss, unverifiedCopies } from './change.ts';
 import { type Placement, placementOf } from './placement.ts';
 
 const services = ['front', 'store'];
@@ -49,13 +49,15 @@ const scaled: Applied = { mode: 'scaled', placement: { front: ['a'], store: ['b'
 
 describe('a placement change', () => {
   test('produces warnings only if something changed', () => {
-    expect(consequences([all('ha', 'a', 'b', 'c')], scaled)).toEqual([
-      'the mode changes from ha to scaled',
-      'front will run on a instead of a, b, c, and will be unavailable whenever that host is down',
-      'store will run on b instead of a, b, c, and will be unavailable whenever that host is down',
+    expect(placementChanges([all('ha', 'a', 'b', 'c')], scaled)).toEqual([
+      'front will run on a instead of a, b, c, and will be unavailable whenever that host is down [code: service_loses_redundancy]',
+      'store will run on b instead of a, b, c, and will be unavailable whenever that host is down [code: service_loses_redundancy]',
     ]);
-    expect(consequences([scaled], scaled)).toEqual([]);
-    expect(consequences([], scaled)).toEqual([]);
+    expect(placementChanges([scaled], all('ha', 'a', 'b'))).toContain(
+      'front will run on a, b instead of a [code: service_moves]',
+    );
+    expect(placementChanges([scaled], scaled)).toEqual([]);
+    expect(placementChanges([], scaled)).toEqual([]);
   });
 
   test('updates new hosts first and hosts that lose a service last', () => {
@@ -101,6 +103,8 @@ test('warns if a service moves to files that may be an old copy of its data', ()
   const warnings = (before: readonly Applied[], appliedOn = ['a']) =>
     unverifiedCopies(['store'], { before, appliedOn, data: { a: ['store'], b: ['store'] } }, scaled);
   for (const before of [[all('single', 'a')], []])
-    expect(warnings(before)).toEqual([expect.stringMatching(/already on b\. .* its data on a$/)]);
+    expect(warnings(before)).toEqual([
+      expect.stringMatching(/already on b .* its data on a\] \[code: service_data_unverified\]$/),
+    ]);
   expect([warnings([scaled]), warnings([all('ha', 'a', 'b', 'c')]), warnings([], [])].flat()).toEqual([]);
 });

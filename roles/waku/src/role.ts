@@ -5,6 +5,7 @@ import {
   command,
   type Declared,
   defineRole,
+  diagnostic,
   directory,
   file,
   filesystem,
@@ -137,7 +138,9 @@ export const waku = defineRole({
             if (exitCode !== 0) return stderr.trim() || 'it has no peers';
             // The first node has no peers yet.
             if (stdout.trim() !== 'alone' || record?.formed !== true) return true;
-            return passWithWarning('the node has no peers, because no other node is responding');
+            return passWithWarning(
+              diagnostic('waku_no_peers', 'the node has no peers, because no other node is responding'),
+            );
           },
         }),
   jobs: ({ params, peers }) => [

@@ -1,4 +1,11 @@
-import { type Answers, type NetworkedHost, refuse, valuesByHost } from '@rolecall/roles';
+import {
+  type Answers,
+  type DiagnosticText,
+  diagnostic,
+  type NetworkedHost,
+  refuse,
+  valuesByHost,
+} from '@rolecall/roles';
 import type { Params } from './params.ts';
 
 /** The lines that the task `inspect` printed, each split into words. */
@@ -17,7 +24,7 @@ export interface Decision {
   readonly members: readonly Member[];
   /** Decisions that 0.2.0 recorded do not have this. */
   readonly hostsWithApparmor?: readonly string[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly DiagnosticText[];
 }
 
 const numberOf = (address: string): number => address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
@@ -82,7 +89,7 @@ export function decide(params: Params, hosts: readonly NetworkedHost[], answers:
   checkAddresses(params, members);
   const warnings = members.flatMap(({ name, publicKey }) =>
     publicKey === null
-      ? `The public key of ${name} is not known yet, so its peers cannot reach it. Apply again once it has one`
+      ? diagnostic('wireguard_key_unknown', `the public key of ${name} is not known yet, so its peers cannot reach it`)
       : [],
   );
   const hostsWithApparmor = [...found].flatMap(([name, lines]) =>

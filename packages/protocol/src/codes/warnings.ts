@@ -2,9 +2,11 @@ import { BACKUP_WARNINGS } from './warnings/backups.ts';
 import { COMMAND_WARNINGS } from './warnings/commands.ts';
 import { COMMON_WARNINGS } from './warnings/common.ts';
 import { DATABASE_WARNINGS } from './warnings/databases.ts';
+import { KUBERNETES_WARNINGS } from './warnings/kubernetes.ts';
 import { PLAN_WARNINGS } from './warnings/plans.ts';
 import { RESOURCE_WARNINGS } from './warnings/resources.ts';
 import { SERVICE_WARNINGS } from './warnings/services.ts';
+import { STORE_WARNINGS } from './warnings/stores.ts';
 
 /** Every warning and note by code. A released code keeps its meaning, because sites accept warnings by code. */
 export const WARNINGS = {
@@ -13,7 +15,9 @@ export const WARNINGS = {
   ...RESOURCE_WARNINGS,
   ...BACKUP_WARNINGS,
   ...DATABASE_WARNINGS,
+  ...STORE_WARNINGS,
   ...SERVICE_WARNINGS,
+  ...KUBERNETES_WARNINGS,
   ...COMMAND_WARNINGS,
 };
 

@@ -14,7 +14,7 @@ compare_copy() {
   done <<<"$lines"
   while read -r name found saved; do
     [ $((saved - found)) -le "${allowed["$name"]}" ] || die "The backup is incomplete: $name is $found instead of $saved. Take another one."
-    echo "warning: $name: $found, but the backup has $saved." >&2
+    echo "warning: $name: $found, but the backup has $saved. [code: restored_less_data]" >&2
   done < <(shortfalls "$1" "$2")
 }
 

@@ -114,7 +114,7 @@ check_places() {
   volume=$(note "$1/$MANIFEST" volume)
   if ! mountpoint -q "${volume:-/}"; then
     "$guard" intact 2>/dev/null || refuse "The data was on $volume, which is not mounted. Mount it, or $alternative"
-    echo "warning: the backup was taken from a volume at $volume, and this host has none there. It is restored to $data." >&2
+    echo "warning: the backup was taken from a volume at $volume, and this host has none there. It is restored to $data. [code: data_changes_disk]" >&2
   fi
   while read -r entry; do
     [ -n "$entry" ] || continue

@@ -1,4 +1,12 @@
-import { type Answers, bootstrapNode, type ClusterContext, refuse, valuesByHost } from '@rolecall/roles';
+import {
+  type Answers,
+  bootstrapNode,
+  type ClusterContext,
+  type DiagnosticText,
+  diagnostic,
+  refuse,
+  valuesByHost,
+} from '@rolecall/roles';
 import { refuseConflicts, switchWarnings } from '../repository/decide.ts';
 import type { Params } from './params.ts';
 
@@ -15,7 +23,7 @@ export interface Decision {
   readonly linked?: readonly string[];
   /** The existing members, while another host has yet to copy the data. */
   readonly admitting?: readonly string[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly DiagnosticText[];
 }
 
 export const directoryOf = ({ use, params }: Pick<ClusterContext<Params>, 'use' | 'params'>): string =>
@@ -51,9 +59,11 @@ export function decide(context: ClusterContext<Params>, answers: Answers<readonl
         context,
         found.flatMap(([, lines]) => lines),
       ),
-      ...hostsWith('other-volume').map(
-        (host) =>
+      ...hostsWith('other-volume').map((host) =>
+        diagnostic(
+          'volume_partly_guarded',
           `${host} has WAL or a tablespace on a separate volume. The start guard notices if that volume is missing, but not if it is reverted to a snapshot`,
+        ),
       ),
     ],
   };

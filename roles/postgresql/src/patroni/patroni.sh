@@ -188,7 +188,7 @@ case $task in
     has_data
     # Plans see a read-only file system, on which even `test -w` counts as an attempt to write.
     if [[ $(findmnt -nro VFS-OPTIONS -T "${data%/*}" | tail -n 1) != ro* ]]; then
-      record_progress || echo "warning: cannot write $(progress_file), so an old copy of the data may go unnoticed" >&2
+      record_progress || warn check_skipped "cannot write $(progress_file), so an old copy of the data may go unnoticed"
     fi
     ;;
   identity | position | counts) "print_$task" ;;

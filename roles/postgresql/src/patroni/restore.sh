@@ -20,7 +20,7 @@ check_restore() {
 archive_everything() {
   local way_out='To restore without them, add --with unarchived=discard.'
   if [ "$2" = discard ]; then
-    { commit_marker >/dev/null && backrest check; } || warn 'The latest changes could not be archived.'
+    { commit_marker >/dev/null && backrest check; } || warn wal_not_archived 'The latest changes could not be archived.'
     return
   fi
   is_primary 2>/dev/null || die "$use has no primary that could archive its latest changes. Start a member. $way_out"

@@ -31,8 +31,9 @@ export async function isOwner(context: Context): Promise<boolean> {
 }
 
 export const notOwnerMessage = ({ settings: { location } }: Context): string =>
-  `${location} does not belong to this cluster, so its WAL is not archived and will fill the disk: mount the repository, adopt it, or set another \`name\` in \`backups\``;
+  `${location} does not belong to this cluster, so its WAL is not archived and will fill the disk`;
+export const NOT_OWNER_HINT = 'mount the repository, adopt it, or set another `name` in `backups`';
 
 export async function requireOwner(context: Context): Promise<void> {
-  if (!(await isOwner(context))) throw new ProgramError(notOwnerMessage(context));
+  if (!(await isOwner(context))) throw new ProgramError(`${notOwnerMessage(context)}: ${NOT_OWNER_HINT}`);
 }

@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { backupVariable, repositoryLocation } from '@rolecall/roles/backup-repository';
-import { defineProgram, messageOf, ProgramError } from '@rolecall/roles/program';
-import { type Context, isOwner, notOwnerMessage, requireConfigured, requireOwner } from './access.ts';
+import { defineProgram, diagnostic, messageOf, ProgramError } from '@rolecall/roles/program';
+import { type Context, isOwner, NOT_OWNER_HINT, notOwnerMessage, requireConfigured, requireOwner } from './access.ts';
 import { nextType } from './chain.ts';
 import { expire } from './expire.ts';
 import { findMissingFile } from './missing-files.ts';
@@ -41,7 +41,7 @@ async function push(context: Context): Promise<void> {
 /** A cluster may restore the backups of another one, but must then leave them alone. */
 async function ifOwner(context: Context): Promise<void> {
   if (await isOwner(context)) await runLong(context, context.args);
-  else context.warn(notOwnerMessage(context));
+  else context.warn(diagnostic('wal_not_archived', notOwnerMessage(context), NOT_OWNER_HINT));
 }
 
 async function chooseType(context: Context): Promise<'full' | 'incr'> {
@@ -50,7 +50,13 @@ async function chooseType(context: Context): Promise<'full' | 'incr'> {
   if (last === undefined || nextType(backups, context.settings.keep) === 'full') return 'full';
   const problem = await findMissingFile(context, last.label).then((path) => path && `${path} is missing`, messageOf);
   if (problem === undefined) return 'incr';
-  context.warn(`taking a full backup, because the previous one may be damaged: ${problem}`);
+  context.warn(
+    diagnostic(
+      'backup_damaged',
+      `taking a full backup, because the previous one may be damaged: ${problem}`,
+      'test the new backup with a drill',
+    ),
+  );
   return 'full';
 }
 

@@ -1,4 +1,4 @@
-import { refuse } from '@rolecall/roles';
+import { type DiagnosticText, diagnostic, refuse } from '@rolecall/roles';
 import type { Params } from '../params.ts';
 import type { Use } from './program.ts';
 
@@ -21,11 +21,14 @@ export function refuseConflicts({
 }
 
 /** Warns if the apply switches away from the `backups` parameter. `lines` are from inspect.sh. */
-export function switchWarnings({ use, backups }: Use, lines: readonly string[]): readonly string[] {
+export function switchWarnings({ use, backups }: Use, lines: readonly string[]): readonly DiagnosticText[] {
   const prefix = `/etc/pgbackrest/rolecall-${use}.conf:repo1-path=`;
   const path = lines.find((line) => line.startsWith(prefix))?.slice(prefix.length);
   if (backups === undefined || path === undefined) return [];
   return [
-    `${use} switches to the site's repository. Its earlier backups stay in ${path} until you delete them. Restoring one needs the previous \`backups\` parameter, including its secrets`,
+    diagnostic(
+      'earlier_backups_left',
+      `${use} switches to the site's repository. Its earlier backups stay in ${path} until you delete them`,
+    ),
   ];
 }

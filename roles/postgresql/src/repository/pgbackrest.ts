@@ -1,4 +1,4 @@
-import { ProgramError } from '@rolecall/roles/program';
+import { type DiagnosticText, diagnostic, ProgramError } from '@rolecall/roles/program';
 import type { Context } from './access.ts';
 import type { NativeBackup } from './chain.ts';
 
@@ -9,7 +9,7 @@ export async function runLong({ run, warn }: Context, argv: readonly string[]): 
   const reason = `${stdout}${stderr}`.trim().replace(/^.*?ERROR: /s, 'pgBackRest failed: ');
   if (exitCode !== 0)
     throw new ProgramError(reason.slice(0, 2_000) || `${argv.join(' ')} exited with code ${exitCode}`);
-  for (const [, message = ''] of stderr.matchAll(/^warning: (.*)$/gm)) warn(message);
+  for (const [, message = ''] of stderr.matchAll(/^warning: (.*)$/gm)) warn(message as DiagnosticText);
   return stdout;
 }
 
@@ -48,7 +48,13 @@ async function findDamage(context: Context): Promise<string | undefined> {
 export async function verify(context: Context): Promise<void> {
   const { stdout: help } = await context.run(['pgbackrest', 'help', 'verify'], { check: false });
   if (!help.includes('--verbose'))
-    return context.warn('only the restored backup was checked for damage: install pgBackRest 2.39 or later');
+    return context.warn(
+      diagnostic(
+        'check_skipped',
+        'only the restored backup was checked for damage',
+        'install pgBackRest 2.39 or later',
+      ),
+    );
   // A backup that expires in the meantime looks like damage, so look twice.
   const damage = (await findDamage(context)) && (await findDamage(context));
   const advice = `So that later backups do not build on it, run on the primary: ${context.settings.program} start-chain`;

@@ -1,4 +1,14 @@
-import { act, ask, type Members, type Recipe, refuse, type Step, type StoredBackup, step } from '@rolecall/roles';
+import {
+  act,
+  ask,
+  diagnostic,
+  type Members,
+  type Recipe,
+  refuse,
+  type Step,
+  type StoredBackup,
+  step,
+} from '@rolecall/roles';
 import { repositoryLocation } from '@rolecall/roles/backup-repository';
 import { OPT_OUT } from './decide.ts';
 import type { Use } from './program.ts';
@@ -51,5 +61,8 @@ export const restoreNotes = ({ stored }: Stored): readonly string[] =>
   stored === undefined
     ? []
     : [
-        'warning: --from discards the archived changes after this backup. To keep them, omit --from. After this restore, only --with time can reach them',
+        diagnostic(
+          'restore_discards_changes',
+          '--from discards the archived changes after this backup. After this restore, only --with time can reach them',
+        ),
       ];

@@ -21,7 +21,7 @@ annotate() {
   if pgbackrest help annotate >/dev/null 2>&1; then
     backrest --repo=1 --set="$1" --annotation="$2=$(base64 -w 0 "$3")" annotate
   elif [[ $3 == /var/lib/rolecall-pgbackrest/* ]]; then
-    warn "Only this host has $3. Install pgBackRest 2.41 or later to store it with the backup."
+    warn backup_not_counted "Only this host has $3." 'install pgBackRest 2.41 or later to store it with the backup'
   fi
 }
 
@@ -70,7 +70,7 @@ take_backup() {
     flock -w 604800 9
   fi
   unlogged=$(list_unlogged_tables)
-  [ -z "$unlogged" ] || warn "The backup omits the rows of unlogged tables: $unlogged. To include them, use ALTER TABLE ... SET LOGGED."
+  [ -z "$unlogged" ] || warn backup_omits_data "The backup omits the rows of unlogged tables: $unlogged." 'to include them, use ALTER TABLE ... SET LOGGED'
   scratch=$(mktemp -d)
   trap 'rm -rf "$scratch"' EXIT
   notes=$(print_notes)

@@ -91,7 +91,7 @@ check_archive() {
   if [ -z "$1" ] && [ "$result $2" = 'gap keep' ]; then
     die "The latest changes are missing: the archive has a gap after the segment $last. To accept the loss, repeat the restore with --with unarchived=discard."
   elif [ -z "$1" ] && [ "$result" = gap ] && is_site_repository; then
-    warn "The archive has a gap after the segment $last, so later changes are not restored."
+    warn restore_incomplete "The archive has a gap after the segment $last, so later changes are not restored."
   fi
   is_time "$1" || return 0
   newest_cluster=$(read_section backup.info db | sed -n 's/^db-id=//p')
@@ -101,7 +101,7 @@ check_archive() {
     committed_at=$(tar -xOf "$copy" "rolecall/$use/last-commit" 2>/dev/null); then
     archived_at=$committed_at
   elif [ "$(date -d "$1" +%s)" -lt "$(date -d "$archived_at" +%s)" ]; then
-    warn 'It is unknown whether the WAL has a transaction after that time. If the recovery fails, repeat it with an earlier time.'
+    warn check_skipped 'It is unknown whether the WAL has a transaction after that time.' 'if the recovery fails, repeat it with an earlier time'
   fi
   [ "$(date -d "$1" +%s)" -lt "$(date -d "$archived_at" +%s)" ] ||
     die "The WAL after the backup $chosen_label ends at $(date -u -d "$archived_at" +%FT%TZ). Choose an earlier time, or restore that backup alone with --with backup=$chosen_label."
@@ -157,7 +157,7 @@ check_links() {
       die "$path is a link or a mount point, and a restore would not put the data back there. Move it into $data first."
     fi
   done
-  [ ! -L "$data/base/pgsql_tmp" ] || warn "The restored data will not have the link $data/base/pgsql_tmp. Create it again."
+  [ ! -L "$data/base/pgsql_tmp" ] || warn data_changes_disk "The restored data will not have the link $data/base/pgsql_tmp." 'create it again'
   tablespaces=$(linked_in_backup 'pg_tblspc/[0-9]+')
   [ -n "$tablespaces" ] || return 0
   while read -r path; do

@@ -7,7 +7,8 @@ shopt -s inherit_errexit
 # Exact counts read at most this much of each database, smallest tables first. The planner's estimates cover the rest.
 EXACT_COUNT_BYTES=1073741824
 
-warn() { echo "warning: $1" >&2; }
+# usage: warn CODE MESSAGE [HINT]
+warn() { echo "warning: $2${3:+ [hint: $3]} [code: $1]" >&2; }
 as_postgres() { if [ "$(id -u)" = 0 ]; then runuser -u postgres -- "$@"; else "$@"; fi; }
 
 # usage: sql_in DATABASE QUERY
@@ -121,7 +122,7 @@ count_database() {
 print_counts() {
   local database
   list_databases | while IFS= read -r database; do
-    count_database "$database" || warn "The database $database could not be counted."
+    count_database "$database" || warn backup_not_counted "The database $database could not be counted."
   done
 }
 
@@ -130,7 +131,7 @@ list_unlogged_tables() {
   local database
   list_databases | while IFS= read -r database; do
     sql_in "$database" "$PLAIN_SESSION SELECT current_database() || '.' || oid::regclass FROM pg_class WHERE relkind = 'r' AND relpersistence = 'u'" ||
-      warn "The database $database could not be checked for unlogged tables."
+      warn check_skipped "The database $database could not be checked for unlogged tables."
   done | awk 'NR <= 5 { printf "%s%s", (NR > 1 ? ", " : ""), $0 } END { if (NR > 5) printf " and %d more", NR - 5 }'
 }
 

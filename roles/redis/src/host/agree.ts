@@ -1,4 +1,4 @@
-import { ProgramError } from '@rolecall/roles/program';
+import { diagnostic, ProgramError } from '@rolecall/roles/program';
 import { MASTER } from '../paths.ts';
 import { chainedReplicas, settledPrimary, unchainReplicas } from './chained.ts';
 import type { View } from './client/sentinel.ts';
@@ -68,7 +68,8 @@ async function correctSentinel(member: Member, address: string): Promise<void> {
   const correct = async (): Promise<void> => {
     // After a reset, one missed reply must not count as "offline", or the next sentinel would be reset too early.
     const view = await optional(retry(() => sentinel.view(), { timeout: wasReset ? '30s' : 0 }));
-    if (view === undefined) return warn(`the sentinel on ${address} could not be queried: apply again once it is back`);
+    if (view === undefined)
+      return warn(diagnostic('redis_sentinel_down', `the sentinel on ${address} could not be queried`));
     if (countsOf(view) === expected) return;
     await whenUnchainIsDue(() => unchainReplicas(member));
     if (view.quorum !== quorum) await optional(sentinel.set('quorum', quorum));

@@ -120,7 +120,7 @@ fi
 backup=${1:-$backup_dir/$engine-$(timestamp).rdb}
 if [ ! -x "$data_program" ]; then
   # An apply updates this script on all members before it installs that program on each.
-  echo "warning: $data_program is missing, so this backup has no manifest and no old one is deleted: apply the site" >&2
+  echo "warning: $data_program is missing, so this backup has no manifest and no old one is deleted [code: backup_scripts_outdated]" >&2
   publish
 elif [ -n "${1:-}" ]; then
   write_cluster_manifest "$backup.manifest"
@@ -135,7 +135,7 @@ else
   if [ -x "$copies_program" ]; then
     "$copies_program" rotate || exit 1
   else
-    echo "warning: $copies_program is missing, so no old backup is deleted: apply the site" >&2
+    echo "warning: $copies_program is missing, so no old backup is deleted [code: backup_scripts_outdated]" >&2
   fi
 fi
 echo "$keys keys"

@@ -126,7 +126,7 @@ verify() {
     problem="$product has evicted $evicted keys, so the restored data is incomplete: raise maxMemory, apply the site once without this role, and then restore again"
     # New keys may hide the loss in the total. Later, evictions are normal for a cache that its clients have filled.
     [ "$2" != new ] && [ "$(count_keys_in_info "$info")" -ge $((expected - allowed)) ] || die "$problem"
-    echo "warning: the restore was complete, but $product has since evicted $evicted keys to make room for new ones" >&2
+    echo "warning: the restore was complete, but $product has since evicted $evicted keys to make room for new ones [code: restored_less_data]" >&2
     return
   elif [ "$2" = new ]; then
     allowed=$((allowed + $(total_of rdb_changes_since_last_save)))

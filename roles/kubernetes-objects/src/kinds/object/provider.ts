@@ -1,5 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type Host, type Observed, type Provider, readTogether } from '@rolecall/roles/provider';
+import {
+  type DiagnosticText,
+  diagnostic,
+  type Host,
+  type Observed,
+  type Provider,
+  readTogether,
+} from '@rolecall/roles/provider';
 import { applyAll } from './apply.ts';
 import { deleteOwn } from './delete.ts';
 import { ALSO, desiredStateOf, type ObjectState, OWNER, REFUSED, SHORT, UNFINISHED } from './found.ts';
@@ -49,12 +56,12 @@ async function remove(host: Host, all: readonly Params[], always: boolean): Prom
   }
 }
 
-function rerunWarnings(params: Params): readonly string[] {
+function rerunWarnings(params: Params): readonly DiagnosticText[] {
   const { apiVersion, kind, spec } = manifestOf(params);
   const ttl = (spec as JsonObject | undefined)?.ttlSecondsAfterFinished;
   if (apiVersion !== 'batch/v1' || kind !== 'Job' || typeof ttl !== 'number') return [];
   return [
-    'once the cluster has deleted this Job, the next apply runs it again; remove ttlSecondsAfterFinished to run it only once',
+    diagnostic('kubernetes_job_runs_again', 'once the cluster has deleted this Job, the next apply runs it again'),
   ];
 }
 
@@ -77,7 +84,9 @@ export const provider: Provider<Params, ObjectState> = {
   gone: (state) => state[OWNER] === true,
   foresee: (host, { params }) => foresee(host, params),
   warnings: (params, state) => [
-    ...(state?.[SHORT] === true ? ['not all of its pods are available'] : unreadableWarnings(state)),
+    ...(state?.[SHORT] === true
+      ? [diagnostic('pods_unavailable', 'not all of its pods are available')]
+      : unreadableWarnings(state)),
     ...rerunWarnings(params),
   ],
   capture,

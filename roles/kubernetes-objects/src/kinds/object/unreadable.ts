@@ -1,4 +1,4 @@
-import type { Observed } from '@rolecall/roles/provider';
+import { type DiagnosticText, diagnostic, type Observed } from '@rolecall/roles/provider';
 import type { Json } from './manifest.ts';
 
 type State = Readonly<Record<string, Json>>;
@@ -23,8 +23,14 @@ export const withoutKubeconfig = (kubeconfig: string): Observed<State> => ({
   assumedBecause: `${kubeconfig} is missing`,
 });
 
-export function unreadableWarnings(state: State | undefined): readonly string[] {
+export function unreadableWarnings(state: State | undefined): readonly DiagnosticText[] {
   const reason = state?.[UNREADABLE];
   if (typeof reason !== 'string') return [];
-  return [`its current state is unknown because ${reason}; the apply fails unless it installs the program first`];
+  return [
+    diagnostic(
+      'check_skipped',
+      `its current state is unknown because ${reason}`,
+      'the apply fails unless it installs the program first',
+    ),
+  ];
 }

@@ -20,7 +20,7 @@ test.each<[string, NonNullable<Given['commands']>, readonly string[]]>([
   [
     'edited',
     [{ argv: [...KUBECTL, 'get', '…'], stdout: quota('2', 'shop') }],
-    ['ResourceQuota/shop/a was changed outside Helm, including spec.hard.cpu'],
+    ['ResourceQuota/shop/a was changed outside Helm, including spec.hard.cpu [code: changed_outside_helm]'],
   ],
   [
     'a Secret with an unset value',
@@ -31,11 +31,15 @@ test.each<[string, NonNullable<Given['commands']>, readonly string[]]>([
     ],
     [],
   ],
-  ['deleted', [{ argv: [...KUBECTL, 'get', '…'] }], ['ResourceQuota a was deleted outside Helm']],
+  [
+    'deleted',
+    [{ argv: [...KUBECTL, 'get', '…'] }],
+    ['ResourceQuota a was deleted outside Helm [code: changed_outside_helm]'],
+  ],
   [
     'unreadable',
     [{ argv: ['kubectl', '…'], exitCode: 127 }],
-    ['its objects could not be checked for changes: kubectl is not installed'],
+    ['its objects could not be checked for changes: kubectl is not installed [code: check_skipped]'],
   ],
 ])('a plan checks an object of a release that is %s', async (_, overrides, expected) => {
   const listed = [{ name: 'web', namespace: 'shop', status: 'deployed', chart: 'web-1.0.0' }];

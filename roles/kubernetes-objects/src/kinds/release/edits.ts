@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type Host, succeeded } from '@rolecall/roles/provider';
+import { type DiagnosticText, diagnostic, type Host, succeeded } from '@rolecall/roles/provider';
 import { dryRun } from '../object/dry-run.ts';
 import { fieldsOf } from '../object/fields.ts';
 import { BATCH_SIZE, liveObjects } from '../object/inspect.ts';
@@ -18,8 +18,8 @@ const TO_JSON = ['patch', '--local', '--type=merge', '--patch={}', '--filename=-
  * Returns warnings about objects of a release that were changed or deleted outside Helm, or could not be checked. They
  * never quote values, which may be secrets.
  */
-export async function editWarnings(host: Host, ref: ReleaseRef): Promise<readonly string[]> {
-  const warnings: string[] = [];
+export async function editWarnings(host: Host, ref: ReleaseRef): Promise<readonly DiagnosticText[]> {
+  const warnings: DiagnosticText[] = [];
   try {
     const objects = await renderedObjects(host, ref);
     for (let start = 0; start < objects.length; start += BATCH_SIZE) {
@@ -29,9 +29,11 @@ export async function editWarnings(host: Host, ref: ReleaseRef): Promise<readonl
   } catch (error) {
     // A JSON parser quotes its input.
     const reason = error instanceof Error && !(error instanceof SyntaxError) ? error.message : 'unreadable output';
-    warnings.unshift(`its objects could not be checked for changes: ${reason}`);
+    warnings.unshift(diagnostic('check_skipped', `its objects could not be checked for changes: ${reason}`));
   }
-  return warnings.length > MAX_WARNINGS ? [...warnings.slice(0, MAX_WARNINGS), 'more objects are affected'] : warnings;
+  return warnings.length > MAX_WARNINGS
+    ? [...warnings.slice(0, MAX_WARNINGS), diagnostic('more_warnings', 'more objects are affected')]
+    : warnings;
 }
 
 async function renderedObjects(host: Host, ref: ReleaseRef): Promise<readonly KubeObject[]> {
@@ -53,17 +55,19 @@ function inNamespace(object: KubeObject, namespace: string | undefined): KubeObj
   return { ...object, metadata: namespace === undefined ? metadata : { ...metadata, namespace } } as KubeObject;
 }
 
-async function compare(cluster: Cluster, objects: readonly KubeObject[], namespace: string): Promise<string[]> {
+async function compare(cluster: Cluster, objects: readonly KubeObject[], namespace: string): Promise<DiagnosticText[]> {
   const manifests = objects.map((object) => inNamespace(object, object.metadata.namespace || namespace));
   const live = await liveObjects(cluster, manifests);
-  const warnings: string[] = [];
+  const warnings: DiagnosticText[] = [];
   const pairs: { readonly manifest: KubeObject; readonly now: KubeObject }[] = [];
   for (const manifest of manifests) {
     // Reversed, so that a cluster-wide object matches despite the namespace added above.
     const now = live.find((object) => isSame(object, manifest));
     if (now !== undefined) pairs.push({ manifest: inNamespace(manifest, now.metadata.namespace), now });
     else if (!fieldsOf(manifest).has('spec.ttlSecondsAfterFinished'))
-      warnings.push(`${manifest.kind} ${manifest.metadata.name} was deleted outside Helm`);
+      warnings.push(
+        diagnostic('changed_outside_helm', `${manifest.kind} ${manifest.metadata.name} was deleted outside Helm`),
+      );
   }
   const results = await dryRun(
     cluster,
@@ -72,9 +76,17 @@ async function compare(cluster: Cluster, objects: readonly KubeObject[], namespa
   for (const [index, { manifest, now }] of pairs.entries()) {
     const result = results[index];
     const fields = result !== undefined && 'after' in result ? editedFields(manifest, now, result.after) : undefined;
-    if (fields === undefined) warnings.push(`${nameOf(now)} could not be checked: the server rejected its dry run`);
+    if (fields === undefined)
+      warnings.push(
+        diagnostic('check_skipped', `${nameOf(now)} could not be checked: the server rejected its dry run`),
+      );
     else if (fields.length > 0)
-      warnings.push(`${nameOf(now)} was changed outside Helm, including ${fields.slice(0, MAX_FIELDS).join(', ')}`);
+      warnings.push(
+        diagnostic(
+          'changed_outside_helm',
+          `${nameOf(now)} was changed outside Helm, including ${fields.slice(0, MAX_FIELDS).join(', ')}`,
+        ),
+      );
   }
   return warnings;
 }

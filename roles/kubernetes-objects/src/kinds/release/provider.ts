@@ -1,5 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
+  type DiagnosticText,
+  diagnostic,
   type Host,
   type Observed,
   type ParamsOf,
@@ -163,10 +165,12 @@ export const provider: Provider<Params, ReleaseState> = {
     for (const { params } of changes) await install(host, params);
   },
   remove: uninstall,
-  warnings: (_, state) => [...unreadableWarnings(state), ...((state?.[EDITS] ?? []) as readonly string[])],
+  warnings: (_, state) => [...unreadableWarnings(state), ...((state?.[EDITS] ?? []) as readonly DiagnosticText[])],
   async affects(host, { params, going }) {
     const claims = going ? await claimsOf(host, params) : [];
-    return claims.map((claim) => `the PersistentVolumeClaim ${claim} and its data will also be deleted`);
+    return claims.map((claim) =>
+      diagnostic('deletes_volume_claim', `the PersistentVolumeClaim ${claim} and its data will also be deleted`),
+    );
   },
   capture,
   async restore(host, params, { state = {} }) {

@@ -1,3 +1,4 @@
+import { diagnostic } from '@rolecall/roles/program';
 import { optional, succeeds } from '../errors.ts';
 import type { Member } from '../member.ts';
 import type { Survey } from '../survey.ts';
@@ -44,7 +45,12 @@ export class DownAfter {
     const restoring = [...this.#originals].map(async ([sentinel, original]) => {
       if (await succeeds(this.#member.waitFor(() => this.#set(sentinel, original), { timeout: RESTORE_TIMEOUT_MS })))
         return;
-      warn(`the sentinel on ${sentinel} is not responding, and takes 30 s to detect a failure until the next apply`);
+      warn(
+        diagnostic(
+          'redis_sentinel_down',
+          `the sentinel on ${sentinel} is not responding, and takes 30 s to detect a failure until the next apply`,
+        ),
+      );
     });
     await Promise.all(restoring);
   }

@@ -1,4 +1,4 @@
-import { messageOf, ProgramError } from '@rolecall/roles/program';
+import { diagnostic, messageOf, ProgramError } from '@rolecall/roles/program';
 import { SERVER_LOG } from '../../paths.ts';
 import { redirect } from '../chained.ts';
 import { NotYet, optional } from '../errors.ts';
@@ -13,7 +13,12 @@ import { WritePause } from './write-pause.ts';
 export async function saveConfiguration(member: Member, address?: string): Promise<void> {
   const { retry, warn } = member.context;
   await retry(() => member.server(address).saveConfiguration(), { timeout: '30s' }).catch((error) =>
-    warn(`the server on ${address ?? member.settings.address} did not save its configuration: ${messageOf(error)}`),
+    warn(
+      diagnostic(
+        'redis_config_not_saved',
+        `the server on ${address ?? member.settings.address} did not save its configuration: ${messageOf(error)}`,
+      ),
+    ),
   );
 }
 

@@ -1,4 +1,4 @@
-import { ProgramError } from '@rolecall/roles/program';
+import { diagnostic, ProgramError } from '@rolecall/roles/program';
 import { SENTINEL_LOG } from '../../paths.ts';
 import { NotYet, optional, succeeds } from '../errors.ts';
 import type { Member } from '../member.ts';
@@ -46,7 +46,14 @@ async function prefer(member: Member, target: string): Promise<void> {
 async function restorePriority(member: Member, target: string, priority: number): Promise<void> {
   const restore = () => member.server(target).configure({ [PRIORITY]: priority });
   if (await succeeds(member.waitFor(restore, { timeout: '30s' }))) await saveConfiguration(member, target);
-  else member.context.warn(`${target} is not responding: set its ${PRIORITY} back to ${priority}`);
+  else
+    member.context.warn(
+      diagnostic(
+        'redis_priority_not_restored',
+        `${target} is not responding, so its ${PRIORITY} was not restored`,
+        `set its ${PRIORITY} back to ${priority}`,
+      ),
+    );
 }
 
 /** Makes the member at `target` the primary. */
