@@ -28,8 +28,8 @@ test('a plan counts the connections that a restart or a closed port affects, and
   const warnings = async (...args: readonly string[]): Promise<readonly string[]> =>
     (await fleet.cli([...args])).stdout.split('\n').filter((line) => line.startsWith('warning: '));
   expect((await warnings('plan', SITE)).toSorted()).toEqual([
-    'warning: firewall host: closes port 80: perl listens there, with 3 connections from 1 host (af-1)',
-    'warning: service web: restarting it closes 3 connections from 1 host (af-1)',
+    'warning: firewall host: closes port 80: perl listens there, with 3 connections from 1 host (af-1) [firewall_blocks_traffic]',
+    'warning: service web: restarting it closes 3 connections from 1 host (af-1) [connections_closed]',
   ]);
   const done = await fleet.cli(['apply', SITE, '-y'], { timeoutMs: 300_000 });
   expect([done.exitCode, done.stderr]).toEqual([0, expect.anything()]);

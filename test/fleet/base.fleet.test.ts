@@ -138,13 +138,13 @@ describe('time-sync and base on two hosts', () => {
     await until('ann has a session', async () => (await server.exec(['pgrep', '-u', 'ann', 'sleep'])).exitCode === 0);
 
     using replaced = site(["name: 'ann'", "name: 'bob'"]);
-    expect(await apply(replaced)).toMatch(/user ann: Locking does not end open sessions.*(session \w+|pid \d+).*srv-2/);
+    expect(await apply(replaced)).toMatch(/user ann: locking does not end open sessions.*(session \w+|pid \d+).*srv-2/);
     expect((await login(own, 'true')).exitCode).not.toBe(0);
     await out(server, 'pkill', '-u', 'ann', 'sleep');
     await session;
 
     using exclusive = site(["name: 'ann',", "name: 'ann', exclusiveKeys: true,"]);
-    expect(await apply(exclusive)).toMatch(/Removes the undeclared key .*ann@home/);
+    expect(await apply(exclusive)).toMatch(/removes the undeclared key .*ann@home/);
     expect([(await login(['-i', '/root/desk'], 'true')).exitCode, (await login(own, 'true')).exitCode]).toEqual([
       0, 255,
     ]);

@@ -161,7 +161,7 @@ describe('the plan names the allowed ports that are blocked by', () => {
     await sh("nft 'add table inet other; add chain inet other in { type filter hook input priority 5; }'");
     await sh('nft add rule inet other in tcp dport 7001 reject');
     expect(await pair.warnings(FILTERED)).toEqual([
-      'port 7001 is allowed here, but the nftables table inet other blocks it. Allow it there too',
+      'port 7001 is allowed here, but the nftables table inet other blocks it',
     ]);
     await pair.expectIngress({ ...FILTERED_PORTS, 7001: 'refused' });
     await sh('nft delete table inet other');
@@ -169,9 +169,7 @@ describe('the plan names the allowed ports that are blocked by', () => {
 
   test('ufw, which also drops what podman forwards', async () => {
     await sh('ufw allow 7002/tcp; ufw --force enable');
-    expect(await pair.warnings(FILTERED)).toEqual([
-      'ports 7001, 8090 are allowed here, but ufw blocks them. Allow them there too',
-    ]);
+    expect(await pair.warnings(FILTERED)).toEqual(['ports 7001, 8090 are allowed here, but ufw blocks them']);
     await pair.expectIngress({ ...FILTERED_PORTS, 7001: 'dropped', 8090: 'dropped' });
   });
 

@@ -159,11 +159,7 @@ hasNoMismatches('removes each parameter, or warns that it waits for a reboot', (
   applyAndCheck(
     'remove parameters',
     [...WITHOUT_PARAMETERS, ...STILL_CHANGED, ...UNCHANGING],
-    [
-      /option max_loop takes effect at the next boot/,
-      /defrag until the next boot/,
-      /option discard may not be in effect/,
-    ],
+    [/option max_loop takes effect at the next boot/, /option discard may not be in effect/],
   ),
 );
 

@@ -88,10 +88,12 @@ test(
       'chattr -a /tmp/append-only',
     ];
     const planned = (await fleet.cli(['plan', sitePath()])).stdout;
-    for (const cause of [...causes, 'The directory /none does not exist']) expect(planned).toContain(cause);
+    for (const cause of [...causes, 'the directory /none does not exist']) expect(planned).toContain(cause);
     const applied = (await fleet.cli(['apply', sitePath(), '--yes'])).stdout;
     for (const cause of causes) expect(applied).toMatch(new RegExp(`^failed .*${cause}`, 'm'));
-    expect(applied).toMatch(/^warning: command start: .*background.*sleep \(pid \d+\).*`unit`/m);
+    expect(applied).toMatch(
+      /^warning: command start: .*background.*sleep \(pid \d+\).*\[background_programs_stopped\]$/m,
+    );
     expect(await out(host, 'ls', '/etc/logrotate.d')).not.toContain('mine');
   },
   STEP_TIMEOUT_MS,

@@ -14,7 +14,7 @@ const THREE = [CONTROL_PLANE, 'control-2', 'control-3'] as const;
 const SPARE = 'control-4';
 const WORKER = 'worker-1';
 
-const WARNING = 'its last run failed: see journalctl -u kubernetes-certificates';
+const WARNING = 'run on the host: journalctl -u kubernetes-certificates';
 
 let kubernetes: KubernetesFleet;
 let fleet: Fleet;

@@ -78,7 +78,7 @@ test('patch holds back and names an update that needs a newer version of a pinne
   const { exitCode, output } = await cli('patch', '--yes', '--reboot', 'never');
   expect(output).toContain('upgrade: web-lib 1.0 → 1.1');
   expect(output).toContain(
-    'Held back (needs a change to a pinned or excluded package: store-db): store-tools 1.0 → 2.0',
+    'held back (needs a change to a pinned or excluded package: store-db): store-tools 1.0 → 2.0',
   );
   expect(exitCode).toBe(0);
   expect(await installed('store-db', 'store-tools', 'web-lib')).toEqual([

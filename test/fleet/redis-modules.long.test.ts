@@ -84,7 +84,7 @@ test('patching holds back a major upgrade', async () => {
   const { stdout, stderr } = await fleet.cli(patch, SLOW);
   await out(fleet.host('db-2'), 'mv', '/root/pin', PIN);
   expect(`${stdout}${stderr}`).toContain('apt would upgrade Redis on db-2 from 7.0 to 8.8');
-  expect(`${stdout}${stderr}`).toMatch(/Held back \(pinned or excluded.*redis-server/);
+  expect(`${stdout}${stderr}`).toMatch(/held back \(pinned or excluded.*redis-server/);
 });
 
 test('the plan refuses to take a module or databases from the members', async () => {

@@ -41,7 +41,7 @@ longTest("the firewall opens ports in firewalld without disturbing others' rules
   expect(await openPorts()).toEqual([]);
   const rules = firewall(`{ ports: [7001], peers: ['${fleet.lab.gateway}', 'fd00::/8'] }, { protocol: 'udp' },
     { protocol: 'any', peers: ['192.0.2.0/24'] }, { ports: ['8000-8010'] }`);
-  expect(await apply(rules)).toContain('will be opened in firewalld');
+  expect(await outputOf(fleet, 'apply', site.with(rules), '-y', '--diff')).toContain('will be opened in firewalld');
   expect(await sh('firewall-cmd --list-ports')).toBe('7999/tcp');
   expect(await openPorts()).toEqual([7001]);
   await sh('firewall-cmd --reload');

@@ -113,7 +113,7 @@ test('patch installs only security fixes if asked, and otherwise all but the pin
   await until('the fix is reported', () => matches('updates.security >= 1'));
   await outputOf(fleet, 'patch', 'el-1', '--security', '-y');
   expect(await installed('tiny-ssl', 'tiny-extra')).toBe('tiny-extra-1 tiny-ssl-2');
-  expect(await outputOf(fleet, 'patch', 'el-1', '-y')).toMatch(/Held back .*tiny-app 2-1.el9 → 3-1.el9/);
+  expect(await outputOf(fleet, 'patch', 'el-1', '-y')).toMatch(/held back .*tiny-app 2-1.el9 → 3-1.el9/);
   expect(await installed('tiny-*')).toBe('tiny-Lib_x-1.0a tiny-app-2 tiny-extra-2 tiny-renamed-2 tiny-ssl-2');
   expect(await installed('kmod-tiny')).toBe('kmod-tiny-2 kmod-tiny-3 kmod-tiny-4');
 }, 1_800_000);
@@ -169,9 +169,9 @@ test('excluded updates are reported, and excluding the kernel keeps its parts to
   await installByHand('tiny-excluded-1', 'kernel-tiny-1', 'kernel-tiny-core-1');
   await out(host, 'sh', '-c', 'echo exclude=tiny-excluded >>/etc/dnf/dnf.conf');
   const plan = await outputOf(fleet, 'plan', siteWith("sdk.packageUpdates('all', { except: ['kernel-tiny'] })"));
-  expect(plan).toMatch(/Held back \(excluded in dnf.*tiny-excluded/);
-  expect(plan).toMatch(/Held back \(pinned.*kernel-tiny-core/);
-  expect(plan).not.toMatch(/Held back.*tiny-stream/);
+  expect(plan).toMatch(/held back \(excluded in dnf.*tiny-excluded/);
+  expect(plan).toMatch(/held back \(pinned.*kernel-tiny-core/);
+  expect(plan).not.toMatch(/held back.*tiny-stream/);
 });
 
 test("security updates are unknown if only an add-on has advisories, but not glibc's repository", async () => {

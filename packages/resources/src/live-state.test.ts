@@ -80,7 +80,7 @@ test("the plan for a user's removal names the logins that end", async () => {
     commands: [{ argv: ['loginctl', '…'] }],
   });
   const removal = { params: kinds.user.params.parse({ name: 'root' }), state: { there: true } as never, going: true };
-  expect(await providers.user.affects?.(host, removal)).toEqual(['ends logins by password']);
+  expect(await providers.user.affects?.(host, removal)).toEqual(['ends logins by password [code: logins_ended]']);
 });
 
 describe("a job that is too long for Debian's cron", () => {

@@ -32,7 +32,7 @@ describe('cron', () => {
     ['masked', [unit('cron.service', 'masked')], ['masked: false']],
     ['replaced', [unit('cron.service', 'masked'), unit('cron.target', 'loaded', 'active')], []],
     ['cronie', [...missing, unit('cronie.service', 'loaded', 'failed')], ['cronie.service is not running']],
-    ['unknown', missing, ['Could not check whether a cron daemon is running']],
+    ['unknown', missing, ['could not check whether a cron daemon is running']],
   ])('checks a daemon that is %s, for new and existing jobs', async (_, units, expected) => {
     const commands = [systemd(...units)];
     expect(await warningsFor({ files, commands }, 'cron', job)).toEqual(containing(expected));

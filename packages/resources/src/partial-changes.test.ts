@@ -64,7 +64,9 @@ test('removing a package that replaces others warns unless one of them is declar
     Object.assign(host, { packageScope: { declared } });
     return providers.package.affects?.(host, planned('package', { name: 'chrony', replaces }, 'removed'));
   };
-  expect(await warnings(['ntp'])).toEqual([expect.stringMatching(/^nothing is installed in its place.*: ntp$/)]);
+  expect(await warnings(['ntp'])).toEqual([
+    expect.stringMatching(/^nothing is installed in its place.*: ntp \[code: package_not_replaced\]$/),
+  ]);
   expect(await warnings(['ntp'], { name: 'ntp', state: 'leaving' })).toHaveLength(1);
   expect(await warnings(['ntp'], { name: 'ntp', state: 'present' })).toEqual([]);
   expect(await warnings([])).toEqual([]);
@@ -72,7 +74,9 @@ test('removing a package that replaces others warns unless one of them is declar
 
 test('user warns about files in the previous home', async () => {
   const [declared, state] = [{ name: 'ann', home: '/srv/b' }, { home: '/srv/a' }];
-  expect(await affects('user', declared, FULL, state)).toEqual(['the files in /srv/a are not moved to /srv/b']);
+  expect(await affects('user', declared, FULL, state)).toEqual([
+    'the files in /srv/a are not moved to /srv/b [code: existing_files_unchanged]',
+  ]);
   expect(await affects('user', declared, EMPTY, state)).toEqual([]);
 });
 
@@ -128,7 +132,9 @@ test('mysqlDatabase warns about a new collation only if it has tables', async ()
     commands: [{ argv: ['/usr/bin/mariadb', '…'], stdout }],
   });
   const [declared, state] = [{ name: 'a', collation: 'utf8mb4_bin' }, { collation: 'latin1_bin' }];
-  expect(await affects('mysqlDatabase', declared, given('1\n'), state)).toEqual([expect.stringContaining('ALTER')]);
+  expect(await affects('mysqlDatabase', declared, given('1\n'), state)).toEqual([
+    expect.stringContaining('[code: tables_not_changed]'),
+  ]);
   expect(await affects('mysqlDatabase', declared, given(''), state)).toEqual([]);
 });
 
@@ -136,7 +142,9 @@ test('pythonEnv names the packages that pip did not need', () => {
   const output = 'Requirement already satisfied: Flask-Login>=0.6 in ./lib (0.6.3)\nSuccessfully installed shop-1.0\n';
   const required = ['pip==23.0', 'flask_login==0.6.3', 'shop==1.0'];
   expect(unrequiredWarning(required, output)).toBeUndefined();
-  expect(unrequiredWarning([...required, 'flask==3.0'], output)).toMatch(/uninstall: flask$/);
+  expect(unrequiredWarning([...required, 'flask==3.0'], output)).toMatch(
+    /installed: flask \[code: packages_not_required\]$/,
+  );
 });
 
 test.each([[[]], [['flask']]])('pythonEnv names an unrequired package if %j is required', async (packages) => {
@@ -146,7 +154,9 @@ test.each([[[]], [['flask']]])('pythonEnv names an unrequired package if %j is r
     commands: [{ argv: ['/usr/bin/python3', '…'], stdout: '3.11' }, { argv: ['…'] }],
   });
   const { params } = planned('pythonEnv', { path: '/env', packages, environment: { PIP_QUIET: '1' } });
-  expect(await providers.pythonEnv.write(host, [{ params, found: { is: 'absent' } }])).toMatch(/uninstall: six$/);
+  expect(await providers.pythonEnv.write(host, [{ params, found: { is: 'absent' } }])).toMatch(
+    /installed: six \[code: packages_not_required\]$/,
+  );
   expect(host.commands.map(({ environment }) => environment?.PIP_QUIET)).toEqual(packages.map(() => '0'));
 });
 

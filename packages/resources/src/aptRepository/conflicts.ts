@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import { lastLines, succeeded } from '../host/checked.ts';
@@ -29,9 +30,9 @@ async function othersWith(host: Host, uris: readonly string[], own?: string): Pr
 /** Warns about `.list` files for the same repository, as vendors' scripts install them. */
 export async function duplicateWarnings(
   host: Host,
-  { uris, suites }: { readonly uris: readonly string[]; readonly suites: readonly string[] },
+  { uris, suites }: { readonly uris: readonly DiagnosticText[]; readonly suites: readonly string[] },
 ): Promise<readonly string[]> {
-  const warnings: string[] = [];
+  const warnings: DiagnosticText[] = [];
   for (const path of await othersWith(host, uris)) {
     const entries = [...((await textOf(host, path)) ?? '').matchAll(/^\s*deb\s+(?:\[.*?\]\s*)?(\S+)\s+(\S+)/gm)];
     if (
@@ -39,7 +40,7 @@ export async function duplicateWarnings(
         ([, uri = '', suite = '']) => uris.map(normalizeUri).includes(normalizeUri(uri)) && suites.includes(suite),
       )
     )
-      warnings.push(`${path} also lists this repository, and stays in effect until you remove that entry`);
+      warnings.push(diagnostic('duplicate_repository', `${path} also lists this repository`));
   }
   return warnings;
 }

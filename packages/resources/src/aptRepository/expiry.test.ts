@@ -60,13 +60,15 @@ test('warns about a key that has expired or expires soon', () => {
       keyEnds === undefined ? undefined : ({ keyEnds } as never),
     );
   expect(warningsFor(KEYS.never)).toEqual([]);
-  expect(warningsFor(KEYS.short)).toEqual(['its key expired on 2020-12-31']);
+  expect(warningsFor(KEYS.short)).toEqual(['its key expired on 2020-12-31 [code: key_expires]']);
   jest.useFakeTimers({ now: Date.parse('2028-10-15') });
   expect(warningsFor(KEYS.signsBySubkey)).toEqual([]);
   jest.setSystemTime(Date.parse('2028-11-01'));
-  expect(warningsFor(KEYS.signsBySubkey)).toEqual(['its key expires on 2028-11-20']);
+  expect(warningsFor(KEYS.signsBySubkey)).toEqual(['its key expires on 2028-11-20 [code: key_expires]']);
   // For a key that is managed elsewhere, the expiry comes from the observed state.
-  expect(warningsFor(undefined, Date.parse('2028-11-02'))).toEqual(['its key expires on 2028-11-02']);
+  expect(warningsFor(undefined, Date.parse('2028-11-02'))).toEqual([
+    'its key expires on 2028-11-02 [code: key_expires]',
+  ]);
   expect(warningsFor(undefined)).toEqual([]);
   jest.useRealTimers();
 });

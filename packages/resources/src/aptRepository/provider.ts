@@ -197,7 +197,7 @@ export const aptRepositoryProvider: Provider<AptRepositoryParams, AptRepositoryS
   simulates: true,
   textProperties: ['sources'],
   warnings: ({ key }, state) =>
-    expiryWarnings({ 'its key': key === undefined ? state?.keyEnds : keyFacts(key)?.expiresAt }),
+    expiryWarnings('key_expires', { 'its key': key === undefined ? state?.keyEnds : keyFacts(key)?.expiresAt }),
   want,
   read: (host, resources) => readEach(resources, (params) => read(host, params)),
   affects: (host, { params }) => duplicateWarnings(host, params),

@@ -62,6 +62,6 @@ test('warns that new options do not reach a version without a recorded layout', 
 test('the warning about another owner does not suggest deleting it', async () => {
   const params = paramsOf({ version: '1', sha256: OLD, owner: 'app' });
   expect(provider.warnings?.(params, await apply(hostWithUpload(), params))).toEqual([
-    expect.stringContaining('not as declared. To unpack it again, move /opt/app/1 away'),
+    expect.stringContaining('not as declared [hint: to unpack it again, move /opt/app/1 away]'),
   ]);
 });

@@ -1,4 +1,5 @@
 import { gunzipSync } from 'node:zlib';
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { matchesGlob } from '@rolecall/protocol/glob';
 import type { Host } from '../contract/host.ts';
 import { succeeded } from '../host/checked.ts';
@@ -45,7 +46,7 @@ export async function changedFilesWarning(
   host: Host,
   { path, version, managed = [] }: Params,
   record: ArtifactRecord,
-): Promise<string | undefined> {
+): Promise<DiagnosticText | undefined> {
   const folder = `${path}/${version}`;
   const isManaged = (name: string): boolean =>
     managed.some((pattern) => [folder, `${path}/current`].some((root) => matchesGlob(pattern, `${root}/${name}`)));
@@ -53,11 +54,17 @@ export async function changedFilesWarning(
     const changed = (await changedEntries(host, folder, record)).filter((name) => !isManaged(name));
     const more = changed.length > MAX_NAMED ? ' and others' : '';
     if (changed.length > 0)
-      return `files were changed or deleted after unpacking: ${changed.slice(0, MAX_NAMED).join(', ')}${more}. ${unpackHint(folder)}`;
+      return diagnostic(
+        'artifact_changed',
+        `files were changed or deleted after unpacking: ${changed.slice(0, MAX_NAMED).join(', ')}${more}`,
+        unpackHint(folder),
+      );
     if (record.rest !== undefined || record.entries.length < MAX_RECORDED) return undefined;
     const reason = await reasonToKeep(host, path, { name: version, record });
-    return reason && `it may differ from its archive, because ${reason}. ${unpackHint(folder)}`;
+    return reason === undefined
+      ? undefined
+      : diagnostic('artifact_changed', `it may differ from its archive, because ${reason}`, unpackHint(folder));
   } catch (error) {
-    return `could not check ${folder} for changed files: ${reasonOf(error)}`;
+    return diagnostic('check_skipped', `could not check ${folder} for changed files: ${reasonOf(error)}`);
   }
 }

@@ -83,10 +83,10 @@ test.each<[string, (path: string) => void]>([
   expect(await warning()).toBeUndefined();
 
   change(`${root}/${version}/-last one`);
-  expect(await warning()).toContain('changed or deleted after unpacking: -last one.');
+  expect(await warning()).toContain('changed or deleted after unpacking: -last one [hint: ');
   expect(await warning(`${root}/current/-last one`)).toBeUndefined();
   const { rest: _, ...truncated } = record;
   expect(await changedFilesWarning(host, { path: root, version }, truncated)).toMatch(
-    /may differ from its archive.* move \S+ away$/,
+    /may differ from its archive.* move \S+ away\] \[code: artifact_changed\]$/,
   );
 });

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import { commandFailed, succeeded } from '../host/checked.ts';
@@ -11,7 +12,7 @@ export const desiredLayout = (params: ArtifactParams): string =>
   layoutOf({ ...params, format: formatOf(params) ?? 'tar', as: { name: nameOf(params), mode: params.mode } });
 
 /** Never suggests deleting the directory, which may hold data. */
-export const unpackHint = (folder: string): string => `To unpack it again, move ${folder} away`;
+export const unpackHint = (folder: string): string => `to unpack it again, move ${folder} away`;
 
 /** `stat` reports names, so a numeric ID cannot be compared. */
 const differs = (declared: string, actual: string): boolean => !/^\d+$/.test(declared) && declared !== actual;
@@ -24,15 +25,19 @@ export async function ownershipWarning(
   host: Host,
   params: ArtifactParams,
   folder: string,
-): Promise<string | undefined> {
+): Promise<DiagnosticText | undefined> {
   const isFile = formatOf(params) === 'file';
   const path = isFile ? `${folder}/${nameOf(params)}` : folder;
   const entry = await host.stat(path);
   const advice = unpackHint(folder);
-  if (entry === undefined) return `${path} does not exist. ${advice}`;
+  if (entry === undefined) return diagnostic('artifact_changed', `${path} does not exist`, advice);
   const isOtherMode = isFile && (entry.mode & 0o755) !== (params.mode & 0o755);
   if (!differs(params.owner, entry.owner) && !differs(params.group, entry.group) && !isOtherMode) return undefined;
-  return `${path} has the owner ${entry.owner}:${entry.group} and mode 0${entry.mode.toString(8)}, not as declared. ${advice}`;
+  return diagnostic(
+    'artifact_changed',
+    `${path} has the owner ${entry.owner}:${entry.group} and mode 0${entry.mode.toString(8)}, not as declared`,
+    advice,
+  );
 }
 
 /**

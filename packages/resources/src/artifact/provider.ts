@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host, Unpacking } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
@@ -32,15 +33,15 @@ export interface ArtifactState {
   /** Set if the record has no layout. */
   readonly isLayoutAssumed?: boolean;
   /** A warning about changed files. Never compared. */
-  readonly changed?: string;
+  readonly changed?: DiagnosticText;
   /** Never compared. */
-  readonly warning?: string;
+  readonly warning?: DiagnosticText;
   /** The version that the link points to. */
   readonly current?: string;
   /** Old versions beyond the `keep` limit. */
   readonly surplus: readonly string[];
   /** Warnings about old versions that stay because they may hold data. Never compared. */
-  readonly held?: readonly string[];
+  readonly held?: readonly DiagnosticText[];
 }
 
 const DIRECTORY = { owner: 'root', group: 'root', mode: 0o755 };
@@ -95,14 +96,18 @@ async function surplusOf(
   current: string | undefined,
 ): Promise<Required<Pick<ArtifactState, 'surplus' | 'held'>>> {
   const surplus: string[] = [];
-  const held: string[] = [];
+  const held: DiagnosticText[] = [];
   for (const old of versions.filter(({ name }) => name !== version).slice(keep - 1)) {
     if (!link && old.name === current) continue;
     const reason = await reasonToKeep(host, path, old);
     if (reason === undefined) surplus.push(old.name);
     else
       held.push(
-        `Version ${old.name} is not pruned, because ${reason}. Save what you need, and delete ${path}/${old.name}`,
+        diagnostic(
+          'artifact_version_kept',
+          `version ${old.name} is not pruned, because ${reason}`,
+          `save what you need, and delete ${path}/${old.name}`,
+        ),
       );
   }
   return { surplus, held };
@@ -282,7 +287,13 @@ export const artifactProvider: Provider<ArtifactParams, ArtifactState> = {
   warnings: (_params, state) => [state?.warning ?? [], state?.changed ?? [], state?.held ?? []].flat(),
   warningsAboutEdit: (before, params, state) =>
     state?.isLayoutAssumed && desiredLayout(before) !== desiredLayout(params)
-      ? [`the new options have no effect on a version that Rolecall 0.1 unpacked. ${unpackHint(folderOf(params))}`]
+      ? [
+          diagnostic(
+            'setting_not_in_effect',
+            `the new options have no effect on a version that Rolecall 0.1 unpacked`,
+            unpackHint(folderOf(params)),
+          ),
+        ]
       : [],
   neededBy: (host, removed, withData) =>
     Promise.all(removed.map((params, i) => (withData?.[i] ? undefined : reasonToKeepAny(host, params)))),

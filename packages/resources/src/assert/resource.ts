@@ -25,7 +25,9 @@ const params = z
       .min(1)
       .max(500)
       .optional()
-      .describe('A notice about this host that every plan shows, even if the requirement is met.'),
+      .describe(
+        'A warning about this host that every plan shows, even if the requirement is met. A plain sentence gets the code `resource_warning`.',
+      ),
     hint: z.string().min(1).max(1024).describe('How to meet the requirement. Shown when the assertion fails.'),
   })
   .refine(

@@ -1,4 +1,5 @@
 import type { JsonObject } from '@rolecall/protocol';
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
@@ -28,12 +29,12 @@ export interface AuthorizedKeyState {
   /** The lines that `exclusive` removes, and the paths of unmanaged files that have such lines. */
   readonly otherKeys?: readonly string[];
   /** Never compared. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly DiagnosticText[];
 }
 
 /** The ways in which sshd's configuration defeats a declaration. */
 interface SshdCheck {
-  readonly warnings: readonly string[];
+  readonly warnings: readonly DiagnosticText[];
   /** Unmanaged files from which sshd accepts keys that `exclusive` forbids. */
   readonly conflicts: readonly string[];
 }
@@ -74,7 +75,7 @@ async function otherKeysOf(host: Host, params: AuthorizedKeyParams): Promise<Rec
 }
 
 async function checkSshd(host: Host, params: AuthorizedKeyParams): Promise<SshdCheck> {
-  const warnings: string[] = [];
+  const warnings: DiagnosticText[] = [];
   const conflicts: string[] = [];
   try {
     const account = await accountOf(host, params.user);
@@ -82,16 +83,27 @@ async function checkSshd(host: Host, params: AuthorizedKeyParams): Promise<SshdC
     if (account === undefined || sources === undefined) return { warnings, conflicts };
     const own = pathOf(account);
     if (!sources.files.includes(own))
-      warnings.push(`sshd ignores ${own}, because its AuthorizedKeysFile is ${sources.files.join(' ') || 'none'}`);
+      warnings.push(
+        diagnostic(
+          'setting_not_in_effect',
+          `sshd ignores ${own}, because its AuthorizedKeysFile is ${sources.files.join(' ') || 'none'}`,
+        ),
+      );
     if (params.exclusive === undefined) return { warnings, conflicts };
-    if (sources.hasCommand) warnings.push("`exclusive` does not cover the keys from sshd's AuthorizedKeysCommand");
+    if (sources.hasCommand)
+      warnings.push(
+        diagnostic('keys_not_exclusive', "`exclusive` does not cover the keys from sshd's AuthorizedKeysCommand"),
+      );
     for (const path of sources.files.filter((file) => file !== own && file !== `${own}2`)) {
-      if (/[*?[]/.test(path)) warnings.push(`\`exclusive\` does not cover the AuthorizedKeysFile pattern ${path}`);
+      if (/[*?[]/.test(path))
+        warnings.push(
+          diagnostic('keys_not_exclusive', `\`exclusive\` does not cover the AuthorizedKeysFile pattern ${path}`),
+        );
       else if (otherKeyLines((await textOf(host, account, path)) ?? '', allowedBy(params)).length > 0)
         conflicts.push(path);
     }
   } catch (error) {
-    warnings.push(`sshd's AuthorizedKeysFile could not be checked: ${reasonOf(error)}`);
+    warnings.push(diagnostic('check_skipped', `sshd's AuthorizedKeysFile could not be checked: ${reasonOf(error)}`));
   }
   return { warnings, conflicts };
 }
@@ -210,7 +222,9 @@ export const authorizedKeyProvider: Provider<AuthorizedKeyParams, AuthorizedKeyS
   async affects(host, { params, going }) {
     if (going) return [];
     const lines = Object.values(await otherKeysOf(host, params)).flat();
-    const removals = lines.map((line) => `Removes the undeclared key ${line.replace(/AAAA\S+(\S{12})/, '…$1')}`);
+    const removals = lines.map((line) =>
+      diagnostic('undeclared_key_removed', `removes the undeclared key ${line.replace(/AAAA\S+(\S{12})/, '…$1')}`),
+    );
     return [...(await checkSshd(host, params)).warnings, ...removals];
   },
   async foresee(host, { params }) {

@@ -93,12 +93,12 @@ test('warns about an expiring supplied certificate but not a generated one', () 
   const warningsFor = (overrides: object) => certificateProvider.warnings?.(params(overrides), undefined);
   const day = inDays(20).toISOString().slice(0, 10);
   expect(warningsFor({ pair: { certificate: expiringIn(20), key: 'x' } })).toEqual([
-    `the given certificate expires on ${day}`,
+    `the given certificate expires on ${day} [code: certificate_expires]`,
   ]);
   expect(warningsFor({ pair: { certificate: expiringIn(40), key: 'x' } })).toEqual([]);
   expect(warningsFor({ pair: { certificate: 'no certificate', key: 'x' } })).toEqual([]);
   expect(warningsFor({ authority: { certificate: expiringIn(20), key: 'x' } })).toEqual([
-    `its authority expires on ${day}`,
+    `its authority expires on ${day} [code: certificate_expires]`,
   ]);
   expect(warningsFor({})).toEqual([]);
 });

@@ -1,4 +1,5 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, X509Certificate } from 'node:crypto';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { compare } from '../contract/compare.ts';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
@@ -271,14 +272,22 @@ async function restore(host: Host, { keyPath }: CertificateParams, { paths = {},
 export const certificateProvider: Provider<CertificateParams, CertificateState> = {
   want,
   warnings: (params, state) => [
-    ...expiryWarnings({
+    ...expiryWarnings('certificate_expires', {
       'the given certificate': expiryOf(params.pair && (() => certificateOf(params.pair?.certificate ?? ''))),
       'its authority': expiryOf(() => authorityIn(params)),
     }),
-    ...(state?.ports ?? []),
+    ...(state?.ports ?? []).map((message) => diagnostic('certificate_not_served', message)),
   ],
   warningsAboutEdit: (before, { keyPath }) =>
-    before.keyPath === keyPath ? [] : [`the previous key stays in ${before.keyPath}. Remove it with absent()`],
+    before.keyPath === keyPath
+      ? []
+      : [
+          diagnostic(
+            'old_key_left',
+            `the previous key stays in ${before.keyPath}`,
+            `declare absent('${before.keyPath}')`,
+          ),
+        ],
   read: (host, desired) => readEach(desired, (params) => read(host, params)),
   async write(host, changes) {
     for (const change of changes) await write(host, change);

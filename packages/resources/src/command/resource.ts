@@ -62,7 +62,7 @@ export const command = defineKind({
     'Without `unless`, `creates` or `runOn`, it runs on every apply, and every plan says so.',
     'The guard must pass after the command has run, or the step fails.',
     '`unless` sees a read-only file system with a private /tmp. If it must write, set `guardWrites: true`.',
-    'Lines of its output that start with `warning: ` are shown as warnings in the result.',
+    'Lines of its output that start with `warning: ` are shown as warnings in the result. Their code is `command_warning`, unless the line ends with another, such as `[code: shop.cache_cold]`.',
     'It runs in a transient systemd unit, so it continues when the agent stops or is replaced.',
     'Programs that it leaves in the background, even with `nohup` or `setsid`, are stopped when it exits. The result warns about them. Use `unit` and `service` for a program that must keep running.',
   ],

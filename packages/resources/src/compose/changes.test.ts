@@ -69,7 +69,7 @@ test('warns about a directory that is no longer mounted, but not about the file 
   ];
   const project = projectOf(withDb({ secrets: [{ source: 'password' }] }), { ...RUNNING, hash: 'old', mounts });
   expect(lostMounts(project, changesOf(project))).toEqual([
-    'shop-db-1 will no longer have the data of /opt/shop/data in /data',
+    'shop-db-1 will no longer have the data of /opt/shop/data in /data [code: volume_detached]',
   ]);
 });
 
@@ -92,6 +92,6 @@ test('warns about a mounted file that was replaced on the host', async () => {
     files: { '/proc/7/mountinfo': '2 1 8:1 /opt/a//deleted /a rw\n3 1 8:1 /opt/b /b rw\n' },
   });
   expect(await replacedFiles(host, projectOf(withDb(), { ...RUNNING, pid: 7, mounts }), [])).toEqual([
-    expect.stringContaining('old content of /a.'),
+    expect.stringContaining('old content of /a [hint: run: docker restart shop-db-1]'),
   ]);
 });

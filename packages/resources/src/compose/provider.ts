@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { type DiagnosticText, diagnostic, joinDiagnostics } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
@@ -21,7 +22,7 @@ export interface ComposeState {
   /** False for a project that was started by hand. A rollback needs a recorded revision. */
   readonly recorded: boolean;
   /** Never compared. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly DiagnosticText[];
 }
 
 const UP_TO_DATE = 'up to date';
@@ -60,14 +61,14 @@ export const composeProvider: Provider<ComposeParams, ComposeState> = {
   want: () => ({ containers: UP_TO_DATE, recorded: true }),
   read: (host, resources) => readEach(resources, (params) => read(host, params)),
   async write(host, changes) {
-    const warnings: string[] = [];
+    const warnings: DiagnosticText[] = [];
     for (const { params } of changes) {
       await refuseOtherDirectory(host, params);
       const desired = await resolveProject(host, params);
       await up(host, params, desired, randomBytes(6).toString('hex'));
       warnings.push(...uncheckedImages(desired));
     }
-    return warnings.join('; ') || undefined;
+    return joinDiagnostics(warnings) || undefined;
   },
   async download(host, params) {
     await pullImages(host, await resolveProject(host, params));
@@ -80,13 +81,19 @@ export const composeProvider: Provider<ComposeParams, ComposeState> = {
     await refuseUnsafeChanges(host, project);
   },
   async affects(host, { params, state, going, back }) {
-    if (going && (await hasDocker(host))) return containersOf(host, params.name).then(detachedVolumes, () => []);
-    if (state !== undefined || going || back !== undefined) return [];
-    if (!(await hasDocker(host))) return ['the containers are unknown until Docker is installed'];
-    return projectOf(host, params).then(
-      async (project) => [...changesOf(project).map(describe), ...(await warningsAbout(host, project, []))],
-      (error: unknown) => [`the containers are unknown: ${reasonOf(error)}`],
-    );
+    if (back !== undefined || (state !== undefined && !going) || !(await hasDocker(host))) return [];
+    // The differences list the containers only if the project exists both before and after.
+    const note = (change: string) => diagnostic('compose_container_change', change);
+    try {
+      if (going) {
+        const containers = await containersOf(host, params.name);
+        return [...containers.map(({ name }) => note(`remove ${name}`)), ...detachedVolumes(containers)];
+      }
+      const project = await projectOf(host, params);
+      return [...changesOf(project).map(describe).map(note), ...(await warningsAbout(host, project, []))];
+    } catch (error) {
+      return [diagnostic('check_skipped', `the containers are unknown: ${reasonOf(error)}`)];
+    }
   },
   warnings: (_, state) => state?.warnings ?? [],
   footprint: () => ({ paths: [] }),

@@ -29,7 +29,7 @@ export const compose = defineKind({
   holdsData: false,
   notes: [
     'Needs Docker with Compose 2 or later (`docker compose`). Registries are accessed with the logins of root.',
-    'The plan lists the containers that will be created, recreated, started, restarted or removed, with the reason. A recreated container keeps its volumes and loses its other files. The plan warns if it would no longer mount one.',
+    'The plan lists the containers that will be created, recreated, started, restarted or removed, with the reason. For a project that is created or removed as a whole, `--diff` lists them. A recreated container keeps its volumes and loses its other files. The plan warns if it would no longer mount one.',
     'Compose starts the changed services in the order of `depends_on`, and reruns the completed tasks that they depend on. A service restarts with a recreated dependency only if it has `restart: true` there.',
     'A changed network is recreated with its containers. That is refused if other containers use it, or if the project did not create it.',
     'A volume is never deleted, so another `driver` or other `driver_opts` are refused. So is another `directory`, until the mounted paths exist there.',

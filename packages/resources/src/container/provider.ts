@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider, Write } from '../contract/provider.ts';
@@ -186,12 +187,14 @@ async function remove(host: Host, params: ContainerParams): Promise<void> {
 }
 
 /** `run --rm` deletes the volumes that the image declares, unless something else is mounted there. */
-async function anonymousVolumeWarnings(host: Host, { engine, name }: ContainerParams): Promise<readonly string[]> {
+async function anonymousVolumeWarnings(
+  host: Host,
+  { engine, name }: ContainerParams,
+): Promise<readonly DiagnosticText[]> {
   const format = '--format={{range .Mounts}}{{println .Name .Destination}}{{end}}';
   const { stdout } = await host.query([engine, 'container', 'inspect', format, name]);
-  return [...stdout.matchAll(/^[0-9a-f]{64} (.+)$/gm)].map(
-    ([, path]) =>
-      `${name} loses the data in ${path} when it stops. To keep it, copy it to the host and add it to \`volumes\``,
+  return [...stdout.matchAll(/^[0-9a-f]{64} (.+)$/gm)].map(([, path]) =>
+    diagnostic('anonymous_volume_deleted', `${name} loses the data in ${path} when it stops`),
   );
 }
 

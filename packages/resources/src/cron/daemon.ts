@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import { showUnits } from '../host/systemctl.ts';
 
@@ -7,7 +8,7 @@ const UNITS = ['cron.service', 'cron.target', 'cronie.service', 'crond.service']
 const isUp = (activeState = ''): boolean => ['active', 'activating', 'reloading'].includes(activeState);
 
 /** Returns a warning if the cron daemon is not running, or will not be after a reboot. */
-export async function findDaemonProblem(host: Host): Promise<string | undefined> {
+export async function findDaemonProblem(host: Host): Promise<DiagnosticText | undefined> {
   // One at a time, because systemd searches all of its directories for a unit that does not exist.
   for (const name of UNITS) {
     const unit = (await showUnits(host, [name], ['LoadState', 'ActiveState', 'UnitFileState'])).get(name);
@@ -17,12 +18,18 @@ export async function findDaemonProblem(host: Host): Promise<string | undefined>
     const isMasked = unit.get('LoadState') === 'masked';
     // The daemon may have been masked in favour of another one.
     if (isMasked && (await isAnotherUp(host))) return undefined;
-    const fix = `Declare service('${name}', { enabled: true, running: true${isMasked ? ', masked: false' : ''} })`;
-    if (!isUp(unit.get('ActiveState'))) return `${name} is not running, so this job does not run. ${fix}`;
+    const fix = `declare service('${name}', { enabled: true, running: true${isMasked ? ', masked: false' : ''} })`;
+    if (!isUp(unit.get('ActiveState')))
+      return diagnostic('job_never_runs', `${name} is not running, so this job does not run`, fix);
     const startsAtBoot = !isMasked && !['disabled', 'enabled-runtime'].includes(unit.get('UnitFileState') ?? '');
-    return startsAtBoot ? undefined : `${name} is not enabled, so this job stops running at the next boot. ${fix}`;
+    return startsAtBoot
+      ? undefined
+      : diagnostic('job_never_runs', `${name} is not enabled, so this job stops running at the next boot`, fix);
   }
-  return `Could not check whether a cron daemon is running: none of ${UNITS.join(', ')} exists`;
+  return diagnostic(
+    'check_skipped',
+    `could not check whether a cron daemon is running: none of ${UNITS.join(', ')} exists`,
+  );
 }
 
 async function isAnotherUp(host: Host): Promise<boolean> {

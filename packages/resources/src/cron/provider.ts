@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import { readAccounts } from '../host/accounts.ts';
@@ -23,11 +24,15 @@ const DEBIAN_CRON = '/usr/sbin/cron';
 const MAX_LINE_BYTES = 998;
 
 /** Returns a message if cron would ignore the file because the command or a variable is too long. */
-async function findOverlong(host: Host, params: CronParams): Promise<string | undefined> {
+async function findOverlong(host: Host, params: CronParams): Promise<DiagnosticText | undefined> {
   const isOverlong = (text: string): boolean => Buffer.byteLength(text) > MAX_LINE_BYTES;
   const what = isOverlong(commandOf(params)) ? 'its command' : variablesOf(params).find(isOverlong)?.split('=')[0];
   if (what === undefined || (await host.stat(DEBIAN_CRON)) === undefined) return undefined;
-  return `cron ignores ${params.name}, because ${what} is longer than ${MAX_LINE_BYTES} bytes. Move it into a script`;
+  return diagnostic(
+    'job_never_runs',
+    `cron ignores ${params.name}, because ${what} is longer than ${MAX_LINE_BYTES} bytes`,
+    'move it into a script',
+  );
 }
 
 const userExists = async (host: Host, user: string): Promise<boolean> =>
@@ -45,14 +50,24 @@ const CRONTAB = '/usr/bin/crontab';
 
 const pathOf = ({ name }: CronParams): string => `/etc/cron.d/${name}`;
 
-async function findProblems(host: Host, params: CronParams): Promise<readonly string[]> {
+async function findProblems(host: Host, params: CronParams): Promise<readonly DiagnosticText[]> {
   if ((await host.stat(CRONTAB)) === undefined)
     return [
-      `cron is not installed, so this job never runs. Declare pkg('${(await isRhel(host)) ? 'cronie' : 'cron'}')`,
+      diagnostic(
+        'job_never_runs',
+        'cron is not installed, so this job never runs',
+        `declare pkg('${(await isRhel(host)) ? 'cronie' : 'cron'}')`,
+      ),
     ];
   // The user of a new job may be created by the same apply.
   if (!(await userExists(host, params.user)) && (await host.stat(pathOf(params))) !== undefined)
-    return [`cron ignores this job while user ${params.user} does not exist. Declare user('${params.user}') before it`];
+    return [
+      diagnostic(
+        'job_never_runs',
+        `cron ignores this job while user ${params.user} does not exist`,
+        `declare user('${params.user}') before it`,
+      ),
+    ];
   const problem = (await findOverlong(host, params)) ?? (await findDaemonProblem(host));
   return problem === undefined ? [] : [problem];
 }

@@ -1,3 +1,4 @@
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider, Write } from '../contract/provider.ts';
@@ -53,8 +54,11 @@ export const dnfModuleProvider: Provider<DnfModuleParams, DnfModuleState> = {
     }
   },
   affects: async (host, { params }) =>
-    (await installedRpms(host, [params.name])).map(
-      ({ name, version }) => `${name} ${version} is installed, and its next upgrade may be to another major version`,
+    (await installedRpms(host, [params.name])).map(({ name, version }) =>
+      diagnostic(
+        'major_upgrade_possible',
+        `${name} ${version} is installed, and its next upgrade may be to another major version`,
+      ),
     ),
   async remove(host, params) {
     await dropFile(host, pathOf(params));

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
@@ -92,8 +93,11 @@ async function write(host: Host, params: Params): Promise<void> {
   }
 }
 
-const KEY_STAYS =
-  'if rpm has imported the old key, it keeps trusting it. Find it with rpm -qi gpg-pubkey, and remove it with rpm -e';
+const KEY_STAYS = diagnostic(
+  'old_key_left',
+  'if rpm has imported the old key, it keeps trusting it',
+  'find it with `rpm -qi gpg-pubkey`, and remove it with `rpm -e`',
+);
 
 /** Manages dnf repositories, each in a file of its own. */
 export const dnfRepositoryProvider: Provider<Params, DnfRepositoryState> = {

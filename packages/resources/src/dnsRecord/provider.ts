@@ -1,7 +1,9 @@
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
 import type { Observed, Provider, Write } from '../contract/provider.ts';
+import { predictedFailure } from '../host/predicted-failure.ts';
 import { readEach } from '../host/read-each.ts';
 import type { QueryFailure } from './dig.ts';
 import { lookUp } from './lookup.ts';
@@ -143,12 +145,17 @@ export const dnsRecordProvider: Provider<DnsRecordParams, DnsRecordState> = {
   foresee: async (_, change) => refuseIneffective(change),
   async affects(host, { params, going }) {
     const error = going ? await removalError(host, params) : undefined;
-    return error === undefined ? [] : [`an apply would fail here: ${error.message}`];
+    return error === undefined ? [] : [predictedFailure(error.message)];
   },
   warningsAboutEdit: (before, { server, port }) =>
     before.server === server && before.port === port
       ? []
-      : [`the record stays on the previous server, ${before.server} port ${before.port}`],
+      : [
+          diagnostic(
+            'old_record_left',
+            `the record stays on the previous server, ${before.server} port ${before.port}`,
+          ),
+        ],
   gone: ({ own }) => !own,
   remove,
   capture,

@@ -1,4 +1,5 @@
 import { canonical } from '@rolecall/protocol/canonical';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { matchesGlob } from '@rolecall/protocol/glob';
 import { ResourceError } from '../contract/error.ts';
 import type { Entry, Host } from '../contract/host.ts';
@@ -133,7 +134,8 @@ export const exclusiveProvider: Provider<Params, State> = {
       state: { unmanaged: listOf(await removals(host, params)) },
     })),
   // A plan hides text differences without --diff.
-  warnings: (_, state) => (state === undefined ? [] : pathsIn(state).map((path) => `Removes ${path}`)),
+  warnings: (_, state) =>
+    state === undefined ? [] : pathsIn(state).map((path) => diagnostic('undeclared_file_removed', `removes ${path}`)),
   footprint: () => ({ paths: [] }),
   async write(host, changes) {
     // A file that has appeared since the read is not in the snapshot, so it must stay.

@@ -46,7 +46,7 @@ test('warns if the file system cannot grow because it is not mounted, or has ano
   expect(await apply(host, 'filesystem', params)).toEqual({ is: 'settled', differing: [] });
   expect(await warningsOf(host, 'filesystem', params)).toEqual([
     expect.stringContaining('has the label "old", not "new"'),
-    expect.stringContaining('after it is mounted'),
+    expect.stringContaining('[code: filesystem_not_grown]'),
   ]);
 });
 

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
@@ -38,18 +39,20 @@ async function growthOf(host: Host, params: FilesystemParams): Promise<Partial<F
   return mountPoint === undefined ? { waitsForMount: true } : { unusedMiB: unused };
 }
 
-function warnings({ device, label }: FilesystemParams, state: FilesystemState | undefined): readonly string[] {
+function warnings({ device, label }: FilesystemParams, state: FilesystemState | undefined): readonly DiagnosticText[] {
   if (state === undefined) return [];
   const actual = state.label === null ? 'no label' : `the label "${state.label}"`;
   return [
     ...(label === undefined || label === state.label
       ? []
       : [
-          `${device} has ${actual}, not "${label}". Labels are set only at creation, because mounts may refer to them.`,
+          diagnostic(
+            'setting_not_in_effect',
+            `${device} has ${actual}, not "${label}"`,
+            'labels are set only at creation: change it on the host, or declare the current one',
+          ),
         ]),
-    ...(state.waitsForMount
-      ? [`${device} has unused space. It grows in the first apply after it is mounted read-write.`]
-      : []),
+    ...(state.waitsForMount ? [diagnostic('filesystem_not_grown', `${device} has unused space`)] : []),
   ];
 }
 
@@ -100,8 +103,6 @@ export const filesystemProvider: Provider<FilesystemParams, FilesystemState> = {
     for (const { params, found } of changes) await (found.is === 'present' ? grow(host, params) : make(host, params));
   },
   warnings,
-  affects: async (_host, { state, going, back }) =>
-    going || back !== undefined || !state?.unusedMiB ? [] : ['a rollback does not shrink the file system again'],
   async remove(host, params) {
     const found = await probe(host, params);
     if (found.is === 'held' && found.type === params.type) throw holdsDataError(params.device);

@@ -33,7 +33,7 @@ export const filesystem = defineKind({
   holdsData: true,
   notes: [
     'A device is blank if blkid and wipefs both find nothing, checked again just before creation. Anything else is refused and left alone, even a partition table or an empty file system of another type.',
-    "It is never created again, never shrunk, and never removed: `remove: 'always'` fails with an error.",
+    "It is never created again, never shrunk (not even by a rollback), and never removed: `remove: 'always'` fails with an error.",
     '`grow` works while the file system is mounted read-write, and ignores up to 32 MiB of unused space. It does not enlarge a partition or a logical volume.',
     'It needs the package with its mkfs: e2fsprogs, xfsprogs or btrfs-progs.',
   ],

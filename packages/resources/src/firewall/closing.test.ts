@@ -28,7 +28,7 @@ const web = network([listener(22, 'sshd'), listener(80, 'nginx', { '10.0.0.7': 9
 describe('closedBy', () => {
   test('reports a listener on a closed port, with its connections', () => {
     expect(closedBy(web, '', rules({ ingress: [{ ports: [22] }] }))).toEqual([
-      'closes port 80: nginx listens there, with 12 connections from 2 hosts',
+      'closes port 80: nginx listens there, with 12 connections from 2 hosts [code: firewall_blocks_traffic]',
     ]);
   });
 
@@ -46,14 +46,14 @@ describe('closedBy', () => {
       ingress: [{ ports: [22] }, { ports: ['80-90'], peers: ['10.0.0.8/32', 'fd00::/8'] }, { protocol: 'udp' }],
     });
     expect(closedBy(web, '', next)).toEqual([
-      'closes port 80 to 1 of 2 connected hosts (10.0.0.7): nginx listens there',
+      'closes port 80 to 1 of 2 connected hosts (10.0.0.7): nginx listens there [code: firewall_blocks_traffic]',
     ]);
     const ipv6 = network([
       listener(80, 'nginx', { 'fd00::7': 1, 'fe80::1': 1 }),
       listener(53, 'named', {}, { transport: 'udp' }),
     ]);
     expect(closedBy(ipv6, '', next)).toEqual([
-      'closes port 80 to 1 of 2 connected hosts (fe80::1): nginx listens there',
+      'closes port 80 to 1 of 2 connected hosts (fe80::1): nginx listens there [code: firewall_blocks_traffic]',
     ]);
   });
 
@@ -61,7 +61,7 @@ describe('closedBy', () => {
     const destinations = ['10.0.0.1', '10.0.0.2', '10.0.0.3', '10.0.0.4'].map((address) => ({ address, port: 5432 }));
     const next = rules({ ingressPolicy: 'accept', egressPolicy: 'drop', egress: [{ ports: [443] }] });
     expect(closedBy(network([], [...destinations, { address: '192.0.2.1', port: 443 }]), '', next)).toEqual([
-      'blocks new connections to 10.0.0.1:5432, 10.0.0.2:5432, 10.0.0.3:5432 and 1 more, which this host is using',
+      'blocks new connections to 10.0.0.1:5432, 10.0.0.2:5432, 10.0.0.3:5432 and 1 more, which this host is using [code: firewall_blocks_traffic]',
     ]);
   });
 

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Listener, Network, Outgoing } from '../contract/network.ts';
 import { clientsOf } from '../host/clients.ts';
 import { acceptsPacket, type Chain, chainIn, isOpen, isOpenToAll, splitByRules } from './chain.ts';
@@ -20,7 +21,7 @@ export function closedBy(
   previous: string,
   next: string,
   published: readonly Published[] | undefined,
-): readonly string[] {
+): readonly DiagnosticText[] {
   const [before, after] = [previous, next].map((rules) => chainIn(rules, 'ingress')) as [Chain, Chain];
   const isCertain = published !== undefined || filtersPublished(next);
   const closedListeners = listeners.flatMap((listener) => {
@@ -40,7 +41,7 @@ export function closedBy(
 }
 
 /** The host has no sockets for the clients of a published port, so they cannot be counted. */
-function closedPublished(published: readonly Published[], before: Chain, after: Chain): readonly string[] {
+function closedPublished(published: readonly Published[], before: Chain, after: Chain): readonly DiagnosticText[] {
   const affected = splitByRules(published, [before, after]).flatMap((entry) => {
     const port = { transport: entry.transport, port: entry.ports[0] };
     if (isOpen(before, port) && !isOpen(after, port)) return [{ ...entry, isClosed: true }];
@@ -50,27 +51,36 @@ function closedPublished(published: readonly Published[], before: Chain, after: 
     affected,
     ({ publisher, isClosed }) => `${publisher} ${isClosed}`,
     ({ text, pronoun }, { publisher, isClosed }) =>
-      `${isClosed ? `closes ${text}` : `limits ${text} to the allowed peers`}: ${publisher} publishes ${pronoun}`,
+      diagnostic(
+        'firewall_blocks_traffic',
+        `${isClosed ? `closes ${text}` : `limits ${text} to the allowed peers`}: ${publisher} publishes ${pronoun}`,
+      ),
   );
 }
 
-function closedTo(listener: Listener, before: Chain, after: Chain, verb: string): string | undefined {
+function closedTo(listener: Listener, before: Chain, after: Chain, verb: string): DiagnosticText | undefined {
   const { transport, port, isLocal, program, clients } = listener;
   if (isLocal || (transport === 'udp' && port >= FIRST_EPHEMERAL) || !isOpen(before, listener)) return undefined;
   const named = `port ${port}${transport === 'udp' ? '/udp' : ''}`;
   if (!isOpen(after, listener)) {
     const busy = clientsOf([listener]);
-    return `${verb} ${named}: ${program} listens there${busy === '' ? '' : `, with ${busy}`}`;
+    return diagnostic(
+      'firewall_blocks_traffic',
+      `${verb} ${named}: ${program} listens there${busy === '' ? '' : `, with ${busy}`}`,
+    );
   }
   const others = [...clients.keys()].filter((peer) => peer !== '');
   const blocked = others.filter(
     (peer) => acceptsPacket(before, { transport, port, peer }) && !acceptsPacket(after, { transport, port, peer }),
   );
   if (blocked.length === 0) return undefined;
-  return `${verb} ${named} to ${blocked.length} of ${others.length} connected hosts (${summarize(blocked)}): ${program} listens there`;
+  return diagnostic(
+    'firewall_blocks_traffic',
+    `${verb} ${named} to ${blocked.length} of ${others.length} connected hosts (${summarize(blocked)}): ${program} listens there`,
+  );
 }
 
-function blockedOutgoing(outgoing: readonly Outgoing[], before: Chain, after: Chain): readonly string[] {
+function blockedOutgoing(outgoing: readonly Outgoing[], before: Chain, after: Chain): readonly DiagnosticText[] {
   const blocked = outgoing.filter(({ address: peer, port }) => {
     const packet = { transport: 'tcp', port, peer } as const;
     return acceptsPacket(before, packet) && !acceptsPacket(after, packet);
@@ -80,7 +90,12 @@ function blockedOutgoing(outgoing: readonly Outgoing[], before: Chain, after: Ch
   );
   return destinations.length === 0
     ? []
-    : [`blocks new connections to ${summarize(destinations)}, which this host is using`];
+    : [
+        diagnostic(
+          'firewall_blocks_traffic',
+          `blocks new connections to ${summarize(destinations)}, which this host is using`,
+        ),
+      ];
 }
 
 const summarize = (names: readonly string[]): string => {

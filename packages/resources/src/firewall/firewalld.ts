@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import { commandFailed, runChecked, succeeded } from '../host/checked.ts';
@@ -113,28 +114,41 @@ export async function firewalldChanges(host: Host, params: Ingress): Promise<rea
 }
 
 /** Warns about each rule that a change deletes for its priority, although the `saved` firewall does not have it. */
-export async function foreignRuleWarnings(host: Host, saved: Ingress, next: Ingress): Promise<readonly string[]> {
+export async function foreignRuleWarnings(
+  host: Host,
+  saved: Ingress,
+  next: Ingress,
+): Promise<readonly DiagnosticText[]> {
   const removed = (await firewalldChanges(host, next))
     .flat()
     .flatMap((option) => option.split('--remove-rich-rule=').slice(1));
   const own = removed.length === 0 ? [] : richRulesOf(saved);
   return [...new Set(removed)]
     .filter((rule) => !own.includes(rule))
-    .map(
-      (rule) =>
-        `removes '${rule}' from firewalld, because it has this firewall's priority. To keep it, give it another priority`,
+    .map((rule) =>
+      diagnostic('firewalld_rule_removed', `removes '${rule}' from firewalld, because it has this firewall's priority`),
     );
 }
 
 /** Warns about the rules that a change leaves in a stopped firewalld, which cannot be changed. */
-export async function leftoverRuleWarnings(host: Host, name: string, isRemoved: boolean): Promise<readonly string[]> {
+export async function leftoverRuleWarnings(
+  host: Host,
+  name: string,
+  isRemoved: boolean,
+): Promise<readonly DiagnosticText[]> {
   if (!(await isRhel(host)) || (await isActive(host))) return [];
-  const advice = isRemoved ? 'Remove them by hand' : 'Apply again if you start it';
-  const warnings: string[] = [];
+  const advice = isRemoved ? 'remove them by hand' : undefined;
+  const warnings: DiagnosticText[] = [];
   for (const file of await host.list(ZONES_DIR)) {
     const path = `${ZONES_DIR}/${file}`;
     if (file.endsWith('.xml') && (await textOf(host, path))?.includes(priorityOf(name)))
-      warnings.push(`firewalld is stopped, so the rules with ${priorityOf(name)} stay in ${path}. ${advice}`);
+      warnings.push(
+        diagnostic(
+          'firewalld_rules_left',
+          `firewalld is stopped, so the rules with ${priorityOf(name)} stay in ${path}`,
+          advice,
+        ),
+      );
   }
   return warnings;
 }

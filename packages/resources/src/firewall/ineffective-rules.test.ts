@@ -10,7 +10,7 @@ const stateOf = (given: object, live = true) => ({ rules: rulesOf(given), live }
 
 const REDIRECT = nat('-i host0 -p tcp --dport 80 -j REDIRECT --to-ports 8082');
 const REDIRECTED =
-  'port 80 is allowed here, but a NAT rule in the iptables table nat redirects it to port 8082, which this firewall blocks. Allow port 8082 too';
+  'port 80 is allowed here, but a NAT rule in the iptables table nat redirects it to port 8082, which this firewall blocks [hint: allow port 8082 too] [code: port_blocked]';
 
 describe('a port that is redirected to another', () => {
   const from = (port: number, peer: string) => ({ ports: [port], peers: [peer] });
@@ -95,6 +95,6 @@ test('after a manual edit, only the ports that the edit opened are reported as c
   ];
   const change = { state: stateOf(allow(80), false) };
   expect(await plan([nft(JSON.stringify({ nftables }))], allow(80), [22, 8082], change)).toEqual([
-    'closes port 8082: app listens there',
+    'closes port 8082: app listens there [code: firewall_blocks_traffic]',
   ]);
 });

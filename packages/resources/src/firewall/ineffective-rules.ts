@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { appliesTo, type Chain, type Packet, type Rule, splitByRules } from './chain.ts';
 import type { Analysis } from './netfilter/analysis.ts';
 import {
@@ -18,7 +19,7 @@ const peersOf = ({ networks }: Rule): readonly AddressRange[] =>
  * Describes the allowed ports that NAT redirects to a blocked port of this host. The input hook comes after NAT, so the
  * ingress rules see the new port.
  */
-export function redirectedPorts(ingress: Chain, analysis: Analysis): readonly string[] {
+export function redirectedPorts(ingress: Chain, analysis: Analysis): readonly DiagnosticText[] {
   const redirects = analysis.published.filter(({ isRedirect, isTypical }) => isRedirect && isTypical);
   const blocked = splitByRules(redirects, [ingress]).flatMap((redirect) => {
     const { family, transport, ports, translation } = redirect;
@@ -32,7 +33,11 @@ export function redirectedPorts(ingress: Chain, analysis: Analysis): readonly st
     blocked,
     ({ publisher, to, blocks }) => `${publisher} ${to} ${blocks}`,
     ({ text, isPlural, pronoun }, { publisher, to, blocks }) =>
-      `${text} ${isPlural ? 'are' : 'is'} allowed here, but ${publisher} redirects ${pronoun} to ${to}, which this firewall blocks${blocks === 'some' ? ' for some of the allowed peers' : ''}. Allow ${to} too`,
+      diagnostic(
+        'port_blocked',
+        `${text} ${isPlural ? 'are' : 'is'} allowed here, but ${publisher} redirects ${pronoun} to ${to}, which this firewall blocks${blocks === 'some' ? ' for some of the allowed peers' : ''}`,
+        `allow ${to} too`,
+      ),
   );
 }
 
@@ -61,7 +66,7 @@ function lostPeers(chain: Chain, port: Port, target: Port, family: Family, analy
  * Describes the ports that a rule drops or rejects in vain, because an earlier rule accepts them from all of its peers.
  * A rule that is only partly covered is the usual way to write an exception, and is not reported.
  */
-export function shadowedPorts({ rules }: Chain): readonly string[] {
+export function shadowedPorts({ rules }: Chain): readonly DiagnosticText[] {
   const shadowed = rules.flatMap((rule, index): readonly Ports[] => {
     if (rule.accepts) return [];
     const earlier = rules
@@ -80,7 +85,10 @@ export function shadowedPorts({ rules }: Chain): readonly string[] {
     shadowed,
     () => '',
     ({ text, pronoun }) =>
-      `the rule that blocks ${text} has no effect, because an earlier rule allows ${pronoun}. The first match decides, so move it up`,
+      diagnostic(
+        'firewall_rule_shadowed',
+        `the rule that blocks ${text} has no effect, because an earlier rule allows ${pronoun}`,
+      ),
   );
 }
 

@@ -1,3 +1,4 @@
+import type { DiagnosticText } from '@rolecall/protocol/diagnostic';
 import type { Transport } from './netfilter/model.ts';
 import { mergeRanges, type PortRange } from './netfilter/ranges.ts';
 
@@ -29,10 +30,10 @@ function portList(entries: readonly Ports[]): PortList {
   return { text, isPlural, pronoun: isPlural ? 'them' : 'it' };
 }
 
-/** Describes ports with one sentence for each group of entries that have the same key. */
+/** Describes ports with one warning for each group of entries that have the same key. */
 export const describeGroups = <Entry extends Ports>(
   entries: readonly Entry[],
   keyOf: (entry: Entry) => string,
-  describe: (list: PortList, first: Entry) => string,
-): readonly string[] =>
+  describe: (list: PortList, first: Entry) => DiagnosticText,
+): readonly DiagnosticText[] =>
   [...Map.groupBy(entries, keyOf).values()].map((group) => describe(portList(group), group[0] as Entry));

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
 import type { Observed, PlannedWrite, Provider } from '../contract/provider.ts';
@@ -50,7 +51,7 @@ export interface FirewallState {
   /** Set if firewalld is active, and its rules for this firewall are missing or outdated. */
   readonly firewalld?: 'outdated' | null;
   /** How the host's other rules change the effect of the declared ones. Shown in plans, and never compared. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly DiagnosticText[];
 }
 
 const TIMEOUT_MS = 60_000;
@@ -59,7 +60,7 @@ const analyze = async (host: Host, name: string): Promise<Analysis> =>
   new Analysis(await readNetfilter(host, tableOf(name)));
 
 /** A failed analysis becomes a warning, because the firewall itself can still be managed. */
-async function warningsFor(host: Host, params: FirewallParams): Promise<readonly string[]> {
+async function warningsFor(host: Host, params: FirewallParams): Promise<readonly DiagnosticText[]> {
   const isEgressOnly = params.ingress.length === 0 && params.ingressPolicy === 'accept';
   if (host.network === undefined || (isEgressOnly && !params.egress.some(({ action }) => action === 'accept')))
     return [];
@@ -73,10 +74,11 @@ async function warningsFor(host: Host, params: FirewallParams): Promise<readonly
     const willOpen = others.length < warnings.length && (await firewalldChanges(host, params)).length > 0;
     if (!willOpen) return warnings;
     const closed = await closedZones(host);
-    const exception = closed.length === 0 ? '' : `, except in these zones: ${closed.join(', ')}`;
-    return [...others, `the allowed ports will be opened in firewalld too${exception}`];
+    const opened = 'the allowed ports will be opened in firewalld too';
+    if (closed.length === 0) return [...others, diagnostic('firewalld_ports_opened', opened)];
+    return [...others, diagnostic('port_blocked', `${opened}, except in these zones: ${closed.join(', ')}`)];
   } catch (error) {
-    return [`could not check for published ports and other firewalls: ${reasonOf(error)}`];
+    return [diagnostic('check_skipped', `could not check for published ports and other firewalls: ${reasonOf(error)}`)];
   }
 }
 
@@ -165,7 +167,7 @@ function rulesIn(name: string, { paths = {}, state }: Prior): string | undefined
 async function firewalldWarnings(
   host: Host,
   { params, going, back }: PlannedWrite<FirewallParams, FirewallState>,
-): Promise<readonly string[]> {
+): Promise<readonly DiagnosticText[]> {
   const restored = back && rulesIn(params.name, back);
   const next = going || back ? withRulesOf(restored ?? '', params) : params;
   const isRemoved = going || (back !== undefined && restored === undefined);
@@ -179,7 +181,7 @@ async function firewalldWarnings(
 async function trafficWarnings(
   host: Host,
   planned: PlannedWrite<FirewallParams, FirewallState>,
-): Promise<readonly string[]> {
+): Promise<readonly DiagnosticText[]> {
   const { params, state, going, back } = planned;
   if (going || host.network === undefined) return [];
   const next =

@@ -21,8 +21,8 @@ describe('published ports', () => {
 
   test('are reported as staying open, not as closed', async () => {
     expect(await plan(docker, allow(22), [80, 8081])).toEqual([
-      'closes port 80: app listens there',
-      "port 8081 stays open: Docker publishes it, and published ports bypass the ingress rules. Set publishedPorts to 'filter' to apply the rules, or to 'open' to accept this",
+      'closes port 80: app listens there [code: firewall_blocks_traffic]',
+      'port 8081 stays open: Docker publishes it, and published ports bypass the ingress rules [code: firewall_bypassed]',
     ]);
   });
 
@@ -41,10 +41,12 @@ describe('published ports', () => {
   );
 
   test('are reported as closed or limited if they are filtered, even without a listener', async () => {
-    expect(await plan(docker, { publishedPorts: 'filter' })).toEqual(['closes port 8081: Docker publishes it']);
+    expect(await plan(docker, { publishedPorts: 'filter' })).toEqual([
+      'closes port 8081: Docker publishes it [code: firewall_blocks_traffic]',
+    ]);
     const ingress = [{ ports: [8081], peers: ['10.0.0.0/8'] }];
     expect(await plan(docker, { publishedPorts: 'filter', ingress })).toEqual([
-      'limits port 8081 to the allowed peers: Docker publishes it',
+      'limits port 8081 to the allowed peers: Docker publishes it [code: firewall_blocks_traffic]',
     ]);
   });
 
@@ -68,14 +70,16 @@ describe('published ports', () => {
       '-A KUBE-SEP-A -p tcp -m tcp -j DNAT --to-destination 10.244.1.5:80',
     );
     expect(await plan([kubeProxy], { publishedPorts: 'filter' })).toEqual([
-      'closes port 30080: Kubernetes publishes it',
+      'closes port 30080: Kubernetes publishes it [code: firewall_blocks_traffic]',
     ]);
   });
 
   test('do not hide a listener if NAT takes only some of its connections', async () => {
     const nat = (rule: string) => legacy('*nat', ':PREROUTING ACCEPT [0:0]', ':DOCKER - [0:0]', rule);
     const proxy = nat('-A PREROUTING -i virbr0 -p tcp -j REDIRECT --to-ports 9040');
-    expect(await plan([proxy], allow(80), [22])).toEqual(['may close port 22: app listens there']);
+    expect(await plan([proxy], allow(80), [22])).toEqual([
+      'may close port 22: app listens there [code: firewall_blocks_traffic]',
+    ]);
     const oneAddress = nat(
       '-A PREROUTING -j DOCKER\n-A DOCKER -d 172.30.3.11/32 -p tcp --dport 8081 -j DNAT --to-destination 172.17.0.2:80',
     );
@@ -87,7 +91,7 @@ describe('published ports', () => {
     const drops = legacy('*filter', ':FORWARD DROP [0:0]', ...outgoing);
     expect(await plan([...docker, drops], allow(22))).toEqual([]);
     expect(await plan([...docker, drops], allow(8081))).toEqual([
-      'port 8081 is allowed here, but the iptables table filter blocks it. Allow it there too',
+      'port 8081 is allowed here, but the iptables table filter blocks it [code: port_blocked]',
     ]);
   });
 });
@@ -97,14 +101,14 @@ describe('other firewalls', () => {
 
   test('ufw is reported for exactly the ports that it blocks', async () => {
     expect(await plan(ufw, allow(22, '80-84', 2222, 5432, '6000-6010', 8081))).toEqual([
-      'ports 80, 84, 6008-6010 are allowed here, but ufw blocks them. Allow them there too',
-      'port 5432 is allowed here, but ufw blocks it for some of the allowed peers. Allow those there too',
+      'ports 80, 84, 6008-6010 are allowed here, but ufw blocks them [code: port_blocked]',
+      'port 5432 is allowed here, but ufw blocks it for some of the allowed peers [code: port_blocked]',
     ]);
   });
 
   test.each([
     [['10.1.0.0/16'], []],
-    [['192.0.2.1'], [expect.stringContaining('ufw blocks it.')]],
+    [['192.0.2.1'], [expect.stringContaining('ufw blocks it [code: port_blocked]')]],
     [['10.1.0.0/16', '192.0.2.1'], [expect.stringContaining('for some of the allowed peers')]],
   ])('the peers %j are checked against the ufw rules', async (peers, expected) => {
     expect(await plan(ufw, { publishedPorts: 'open', ingress: [{ ports: [5432], peers }] })).toEqual(expected);
@@ -117,7 +121,7 @@ describe('other firewalls', () => {
       .replace(forward, `-A FORWARD -s 10.88.0.0/16 -j ACCEPT\n${forward}`)
       .replace('-A PREROUTING', `${publish}\n-A PREROUTING`);
     expect(await plan([prints('iptables-nft-save', withPodman), ...ufw], allow(7001, 8081, 8090))).toEqual([
-      'ports 7001, 8090 are allowed here, but ufw blocks them. Allow them there too',
+      'ports 7001, 8090 are allowed here, but ufw blocks them [code: port_blocked]',
     ]);
   });
 
@@ -129,14 +133,16 @@ describe('other firewalls', () => {
   test('firewalld is reported', async () => {
     const ingress = [{ ports: [22, 80, 443] }, { protocol: 'udp', ports: [443] }];
     expect(await plan([nft(fixture('firewalld.nft-json'))], { ingress })).toEqual([
-      'ports 80, 443/udp are allowed here, but firewalld blocks them. Allow them there too',
+      'ports 80, 443/udp are allowed here, but firewalld blocks them [code: port_blocked]',
     ]);
   });
 
   test('a table with sets, verdict maps and an unknown match is evaluated as far as possible', async () => {
     const params = { publishedPorts: 'open', ...allow(22, 25, 26, 53, 80, '90-96', 443, 444, 7000) };
     expect(await plan([nft(fixture('custom.nft-json'))], params)).toEqual([
-      startingWith('ports 25, 96, 444 are allowed here, but the nftables table inet custom blocks them\\.'),
+      startingWith(
+        'ports 25, 96, 444 are allowed here, but the nftables table inet custom blocks them \\[code: port_blocked',
+      ),
       startingWith('port 53 is allowed here, .* for some of the allowed peers'),
       startingWith('port 7000 is allowed here, .* may block it: its rules could not be fully evaluated'),
     ]);
@@ -187,7 +193,7 @@ describe('rules that cannot be read', () => {
     [nft(' '.repeat(3_000_000)), 'more than 2 MiB'],
   ])('are reported, and no port is promised to close (%#)', async (failure, reason) => {
     expect(await plan([failure], allow(22), [8081])).toEqual([
-      'may close port 8081: app listens there',
+      'may close port 8081: app listens there [code: firewall_blocks_traffic]',
       startingWith(`could not check for published ports and other firewalls: .*${reason}`),
     ]);
   });
@@ -216,7 +222,7 @@ describe('outgoing traffic', () => {
     'is reported if another table blocks it: %j',
     async (rule) => {
       expect(await plan([other], sending(rule))).toEqual([
-        'outgoing port 25 is allowed here, but the iptables table filter blocks it. Allow it there too',
+        'outgoing port 25 is allowed here, but the iptables table filter blocks it [code: port_blocked]',
       ]);
     },
   );

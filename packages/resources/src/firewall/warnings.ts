@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { acceptsPacket, type Chain, chainIn, isOpen, isOpenToAll, splitByRules } from './chain.ts';
 import { redirectedPorts, shadowedPorts } from './ineffective-rules.ts';
 import type { Analysis, Obstacle } from './netfilter/analysis.ts';
@@ -10,10 +11,13 @@ type IngressRule = FirewallParams['ingress'][number];
 /** The other firewalls, for traffic in one direction. */
 type OtherFirewalls = Pick<Analysis, 'ports' | 'families' | 'obstacles'>;
 
-const NO_NFT = 'nft is not installed, so only iptables was checked for published ports and other firewalls';
+const NO_NFT = diagnostic(
+  'check_skipped',
+  'nft is not installed, so only iptables was checked for published ports and other firewalls',
+);
 
 /** Returns warnings about ports that will be more, or less, reachable than the firewall's rules say. */
-export function reachabilityWarnings(params: FirewallParams, analysis: Analysis): readonly string[] {
+export function reachabilityWarnings(params: FirewallParams, analysis: Analysis): readonly DiagnosticText[] {
   const ingress = chainIn(rulesetOf(params, undefined), 'ingress');
   const restricts = !ingress.accepts || ingress.rules.some(({ accepts }) => !accepts);
   return [
@@ -26,7 +30,7 @@ export function reachabilityWarnings(params: FirewallParams, analysis: Analysis)
 }
 
 /** Describes the ports that an `egress` rule allows but another firewall blocks. */
-export function outgoingWarnings(params: FirewallParams, analysis: Analysis): readonly string[] {
+export function outgoingWarnings(params: FirewallParams, analysis: Analysis): readonly DiagnosticText[] {
   const { ports, families } = analysis;
   const others = { ports, families, obstacles: analysis.outgoingObstacles.bind(analysis) };
   // One user's rules don't shadow another user's.
@@ -35,9 +39,9 @@ export function outgoingWarnings(params: FirewallParams, analysis: Analysis): re
       ...rule,
       peers: rule.peers?.filter((peer) => peer !== 'self'),
     }));
-    return blockedPorts(egress, chainIn(rulesetOf({ ...params, egress }, undefined), 'egress'), others);
+    return blockedPorts(egress, chainIn(rulesetOf({ ...params, egress }, undefined), 'egress'), others, 'outgoing ');
   });
-  return [...new Set(warnings)].map((warning) => `outgoing ${warning}`);
+  return [...new Set(warnings)];
 }
 
 const declaredRules = ({ rules }: Chain): IngressRule[] =>
@@ -65,7 +69,7 @@ export function withRulesOf(ruleset: string, params: FirewallParams): FirewallPa
 }
 
 /** Describes the published ports that the ingress rules would restrict if they applied. */
-function unfilteredPorts(ingress: Chain, analysis: Analysis): readonly string[] {
+function unfilteredPorts(ingress: Chain, analysis: Analysis): readonly DiagnosticText[] {
   const unfiltered = splitByRules(analysis.published, [ingress]).flatMap((published) => {
     const { family, transport, ports, translation, isRedirect } = published;
     const [port] = ports;
@@ -78,17 +82,27 @@ function unfilteredPorts(ingress: Chain, analysis: Analysis): readonly string[] 
     unfiltered,
     ({ publisher, isCertain }) => `${publisher} ${isCertain}`,
     ({ text, isPlural, pronoun }, { publisher, isCertain }) =>
-      `${text} ${isCertain ? (isPlural ? 'stay' : 'stays') : 'may stay'} open: ${publisher} publishes ${pronoun}, and published ports bypass the ingress rules. Set publishedPorts to 'filter' to apply the rules, or to 'open' to accept this`,
+      diagnostic(
+        'firewall_bypassed',
+        `${text} ${isCertain ? (isPlural ? 'stay' : 'stays') : 'may stay'} open: ${publisher} publishes ${pronoun}, and published ports bypass the ingress rules`,
+      ),
   );
-  const unknown = [...analysis.unknownNat].map(
-    (owner) =>
-      `${owner} has NAT rules that could not be evaluated. Any ports that they publish stay open unless publishedPorts is 'filter'`,
+  const unknown = [...analysis.unknownNat].map((owner) =>
+    diagnostic(
+      'firewall_bypassed',
+      `${owner} has NAT rules that could not be evaluated, and any ports that they publish stay open`,
+    ),
   );
   return [...known, ...unknown];
 }
 
 /** Describes the ports that a rule allows but another firewall blocks. */
-function blockedPorts(rules: readonly IngressRule[], ingress: Chain, analysis: OtherFirewalls): readonly string[] {
+function blockedPorts(
+  rules: readonly IngressRule[],
+  ingress: Chain,
+  analysis: OtherFirewalls,
+  prefix = '',
+): readonly DiagnosticText[] {
   const boundaries = [...analysis.ports, ...ingress.rules.flatMap(({ ports = [] }) => ports)];
   const blocked = rules
     .filter(({ action }) => action === 'accept')
@@ -104,11 +118,12 @@ function blockedPorts(rules: readonly IngressRule[], ingress: Chain, analysis: O
     ({ owner, blocks }) => `${owner} ${blocks}`,
     ({ text, isPlural, pronoun }, { owner, blocks }) => {
       const effect = {
-        all: `blocks ${pronoun}. Allow ${pronoun} there too`,
-        some: `blocks ${pronoun} for some of the allowed peers. Allow those there too`,
+        all: `blocks ${pronoun}`,
+        some: `blocks ${pronoun} for some of the allowed peers`,
         unknown: `may block ${pronoun}: its rules could not be fully evaluated`,
       }[blocks];
-      return `${text} ${isPlural ? 'are' : 'is'} allowed here, but ${owner} ${effect}`;
+      const message = `${prefix}${text} ${isPlural ? 'are' : 'is'} allowed here, but ${owner} ${effect}`;
+      return diagnostic(blocks === 'unknown' ? 'check_skipped' : 'port_blocked', message);
     },
   );
 }

@@ -1,3 +1,4 @@
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
@@ -133,7 +134,9 @@ export const gitProvider: Provider<GitParams, GitState> = {
     if (found.is === 'present' && ![null, params.ref].includes(found.state.ref)) await refuseLocalWork(host, params);
   },
   footprint: ({ path }) => ({ paths: [path], trees: [path], needs: { path: '/usr/bin/git', packageName: 'git' } }),
-  warnings: ({ path }, state) => (state?.edited.length ? [`${path} has edited files: ${listOf(state.edited)}`] : []),
+  // The controller counts every warning of this kind as drift.
+  warnings: ({ path }, state) =>
+    state?.edited.length ? [diagnostic('checkout_edited', `${path} has edited files: ${listOf(state.edited)}`)] : [],
   async remove(host, params) {
     if (await hasCheckout(host, params)) await removeTree(host, params.path);
   },

@@ -1,3 +1,4 @@
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
 import type { Observed, Provider, Write } from '../contract/provider.ts';
@@ -60,7 +61,9 @@ export const groupProvider: Provider<GroupParams, GroupState> = {
   affects: async (_host, { params, state, going, back }) => {
     const gid = back === undefined ? params.gid : back.state?.gid;
     const isRenumbered = !going && state !== undefined && typeof gid === 'number' && gid !== state.gid;
-    return isRenumbered ? [`its files keep the group ID ${state.gid}. Change them with chgrp`] : [];
+    return isRenumbered
+      ? [diagnostic('existing_files_unchanged', `its files keep the group ID ${state.gid}`, 'change them with chgrp')]
+      : [];
   },
   together: true,
   footprint: () => ({ paths: ['/etc/group', '/etc/gshadow'] }),

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import type { PlannedWrite } from '../contract/provider.ts';
 import { succeeded } from './checked.ts';
@@ -27,11 +28,18 @@ async function packageOf(host: Host, path: string): Promise<string | undefined> 
 export async function durabilityWarnings(
   host: Host,
   { params: { path }, going, back }: PlannedWrite<{ readonly path: string }, unknown>,
-): Promise<readonly string[]> {
+): Promise<readonly DiagnosticText[]> {
   if (going || back !== undefined) return [];
-  if (VOLATILE.test(path)) return ['This path is in memory, so the change is lost at the next boot'];
+  if (VOLATILE.test(path))
+    return [diagnostic('change_not_durable', 'this path is in memory, so the change is lost at the next boot')];
   const owner = await packageOf(host, path);
   if (owner === undefined) return [];
   const remedy = (await isRhel(host)) ? 'a path in /etc' : 'dpkg-divert or a path in /etc';
-  return [`The next upgrade of the package ${owner} undoes this change. To keep it, use ${remedy}`];
+  return [
+    diagnostic(
+      'change_not_durable',
+      `the next upgrade of the package ${owner} undoes this change`,
+      `to keep it, use ${remedy}`,
+    ),
+  ];
 }

@@ -1,3 +1,4 @@
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import { isReadOnly } from './mounts.ts';
 import { textOf } from './regular-file.ts';
@@ -15,4 +16,4 @@ export async function isSettable(host: Host, path: string): Promise<boolean> {
 export const ownsKernel = (host: Host): Promise<boolean> => isSettable(host, '/proc/sys');
 
 /** The warning for a setting that is saved in a container, but does not reach the kernel. */
-export const NO_EFFECT = 'this has no effect in a container. Set it on the machine that runs the container';
+export const NO_EFFECT = diagnostic('no_effect_in_container', 'this has no effect in a container');

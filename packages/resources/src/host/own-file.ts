@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Footprint } from '../contract/footprint.ts';
 import type { Host } from '../contract/host.ts';
@@ -14,7 +15,7 @@ export interface OwnFileState {
   readonly group: string;
   readonly mode: string;
   /** Reasons why the file doesn't have its effect. Never compared. */
-  readonly problems?: readonly string[];
+  readonly problems?: readonly DiagnosticText[];
 }
 
 /** Options for a resource kind that manages one such file. */
@@ -26,7 +27,7 @@ export interface OwnFile<Params> {
   readonly validate?: readonly string[];
   readonly needs?: Footprint['needs'];
   /** Returns the reasons why the file, once in place, doesn't have its effect. Every plan shows them. */
-  readonly problems?: (host: Host, params: Params) => Promise<readonly string[]>;
+  readonly problems?: (host: Host, params: Params) => Promise<readonly DiagnosticText[]>;
   /** Throws a `ResourceError` if this host cannot support the resource. */
   readonly refuse?: (host: Host, params: Params) => Promise<void>;
 }
@@ -40,7 +41,9 @@ async function read<Params>(host: Host, kind: OwnFile<Params>, params: Params): 
   const content = new TextDecoder().decode(found.bytes);
   const problems = await kind
     .problems?.(host, params)
-    .catch((error: unknown) => [`Could not check whether it takes effect: ${reasonOf(error)}`]);
+    .catch((error: unknown) => [
+      diagnostic('check_skipped', `could not check whether it takes effect: ${reasonOf(error)}`),
+    ]);
   const state = { content, owner, group, mode: modeText(mode) };
   return { is: 'present', state: problems?.length ? { ...state, problems } : state };
 }

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import type { PlannedWrite } from '../contract/provider.ts';
 import type { Stated } from './ownership.ts';
@@ -5,7 +6,10 @@ import { folderOf } from './paths.ts';
 
 const SETGID = 0o2000;
 
-/** Returns a warning if other programs would give a new entry the group of its directory, or another ACL. */
+/**
+ * Returns a warning if other programs would give a new entry the group of its directory, or another ACL. The playbook
+ * converter recognizes both messages by their wording.
+ */
 export async function setgidWarnings(
   host: Host,
   {
@@ -21,7 +25,7 @@ export async function setgidWarnings(
     },
     unknown
   >,
-): Promise<readonly string[]> {
+): Promise<readonly DiagnosticText[]> {
   if (going || (back ?? state) !== undefined) return [];
   // Tasks from Ansible have these options. Other resources don't pay for the process.
   const checksAcl = params.keepOwnership || (params.parents && params.mode === undefined);
@@ -30,9 +34,14 @@ export async function setgidWarnings(
     const entry = await host.stat(directory);
     if (entry === undefined) continue;
     if (checksAcl && (await host.query(['ls', '-ldL', directory])).stdout[10] === '+')
-      return [`Its mode limits any ACL that it inherits from ${directory}`];
+      return [diagnostic('inherited_access', `its mode limits any ACL that it inherits from ${directory}`)];
     if (params.group !== undefined || (entry.mode & SETGID) === 0 || entry.group === 'root') return [];
-    return [`It does not inherit the group ${entry.group} from the setgid directory ${directory}. Set \`group\``];
+    return [
+      diagnostic(
+        'inherited_access',
+        `it does not inherit the group ${entry.group} from the setgid directory ${directory}`,
+      ),
+    ];
   }
   return [];
 }

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import type { PlannedWrite } from '../contract/provider.ts';
 import { textAt } from '../host/text-at.ts';
@@ -40,7 +41,13 @@ export function editableHostsTemplate(
 export async function cloudInitWarnings(
   host: Host,
   { params: { path }, going }: PlannedWrite<{ readonly path: string }, unknown>,
-): Promise<readonly string[]> {
+): Promise<readonly DiagnosticText[]> {
   if (going || path !== '/etc/hosts' || !isManagedByCloudInit((await textAt(host, path)) ?? '')) return [];
-  return ['cloud-init rewrites this file at each boot. Unless the role restores it, use hostsEntry'];
+  return [
+    diagnostic(
+      'change_not_durable',
+      'cloud-init rewrites this file at each boot',
+      'use `hostsEntry`, unless the role restores the file',
+    ),
+  ];
 }

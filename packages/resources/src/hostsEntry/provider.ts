@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { DiagnosticText } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { FileWrite, Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
@@ -13,7 +14,7 @@ import type { HostsEntryParams } from './resource.ts';
 
 export interface HostsEntryState extends HostsMapping {
   /** Reasons why lookups may not use the entry. Never compared. */
-  readonly warnings?: readonly string[];
+  readonly warnings?: readonly DiagnosticText[];
 }
 
 const HOSTS = '/etc/hosts';

@@ -3,7 +3,6 @@ import type { Observed, Provider } from '../contract/provider.ts';
 import { runChecked } from '../host/checked.ts';
 import { isSettable, NO_EFFECT } from '../host/kernel.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
-import { pendingSettings, recordPendingSettings } from '../host/pending-reboot.ts';
 import { readEach } from '../host/read-each.ts';
 import { lookAtFile, textOf } from '../host/regular-file.ts';
 import { dropFile, putText } from '../host/system-file.ts';
@@ -15,13 +14,10 @@ export interface HugepagesState {
   /** Current kernel value, or the desired value if this host cannot set it. */
   readonly enabled: string | null;
   readonly defrag?: string | null;
-  /** True if `defrag` is no longer declared, but the kernel still has the declared value. */
-  readonly keepsDefrag: boolean;
 }
 
 const FILE = '/etc/tmpfiles.d/rolecall-hugepages.conf';
 const SYSFS_DIR = '/sys/kernel/mm/transparent_hugepage';
-const PENDING_ID = 'hugepages';
 const TIMEOUT_MS = 60_000;
 
 type Setting = 'enabled' | 'defrag';
@@ -47,13 +43,6 @@ async function liveValue(host: Host, name: Setting, wanted: string): Promise<str
   return value === undefined ? wanted : value;
 }
 
-/** Returns true if `defrag` was declared in this boot, and no longer is. */
-async function keepsDefrag(host: Host, { defrag }: HugepagesParams): Promise<boolean> {
-  if (defrag !== undefined || !(await isSettable(host, `${SYSFS_DIR}/defrag`))) return false;
-  const isSaved = (await textOf(host, FILE))?.includes('/defrag ') === true;
-  return isSaved || (await pendingSettings(host, PENDING_ID)).length > 0;
-}
-
 async function read(host: Host, params: HugepagesParams): Promise<Observed<HugepagesState>> {
   const { enabled, defrag } = params;
   const found = await lookAtFile(host, FILE);
@@ -62,13 +51,11 @@ async function read(host: Host, params: HugepagesParams): Promise<Observed<Hugep
     file: new TextDecoder().decode(found.bytes),
     enabled: await liveValue(host, 'enabled', enabled),
     ...(defrag === undefined ? {} : { defrag: await liveValue(host, 'defrag', defrag) }),
-    keepsDefrag: await keepsDefrag(host, params),
   };
   return { is: 'present', state };
 }
 
 async function write(host: Host, params: HugepagesParams): Promise<void> {
-  await recordPendingSettings(host, PENDING_ID, (await keepsDefrag(host, params)) ? ['defrag'] : []);
   await putText(host, FILE, contentOf(params));
   const settable = await isSettable(host, `${SYSFS_DIR}/enabled`);
   if (!settable) return;
@@ -101,12 +88,8 @@ export const hugepagesProvider: Provider<HugepagesParams, HugepagesState> = {
   async remove(host) {
     await dropFile(host, FILE);
   },
-  warnings: (_params, state) =>
-    state?.keepsDefrag ? ['the kernel keeps the last value of defrag until the next boot'] : [],
   async affects(host, { params, going, back }) {
-    if (await isSettable(host, `${SYSFS_DIR}/enabled`))
-      return going ? ['the kernel keeps this setting until the next boot'] : [];
-    if (going || back !== undefined) return [];
+    if (going || back !== undefined || (await isSettable(host, `${SYSFS_DIR}/enabled`))) return [];
     for (const name of SETTINGS) {
       const choices = await textOf(host, `${SYSFS_DIR}/${name}`);
       if (params[name] !== undefined && !choices?.includes(`[${params[name]}]`)) return [NO_EFFECT];

@@ -22,7 +22,7 @@ hugepages('madvise', { defrag: 'defer+madvise' })`,
     'A host has one such setting, so two different declarations conflict.',
     'It is stored in /etc/tmpfiles.d, which systemd applies before any service starts.',
     'In a container, where /sys is read-only, only that file is managed, because the kernel belongs to the container host. The plan warns if a change therefore has no effect.',
-    'Removing it deletes the file. The kernel keeps the value until the next boot.',
+    'Removing it deletes the file. The kernel keeps the value until the next boot, as it does if you only remove `defrag`.',
   ],
 });
 

@@ -66,8 +66,8 @@ test('warns about changed and removed options before and after the apply', async
   const host = hostWith({ files: { ...LOADED, ...parameters, [OPTIONS]: 'options x size=8 old=1\n' } });
   const params = { name: 'x', options: { size: 16, debug: 1 } };
   const expected = [
-    'the change to the option size takes effect at the next boot',
-    'the change to the option old takes effect at the next boot',
+    'the change to the option size takes effect at the next boot [code: waits_for_reboot]',
+    'the change to the option old takes effect at the next boot [code: waits_for_reboot]',
   ];
   expect(await warningsOf(host, 'kernelModule', params)).toEqual(expected);
   await apply(host, 'kernelModule', params);

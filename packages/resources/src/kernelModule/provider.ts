@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, PlannedWrite, Provider } from '../contract/provider.ts';
@@ -21,7 +22,7 @@ export interface KernelModuleState {
   readonly options: string;
   /** Whether the module is loaded. It is the desired value if an apply cannot change it; `warnings` then reports that. */
   readonly loaded: boolean;
-  readonly warnings?: readonly string[];
+  readonly warnings?: readonly DiagnosticText[];
 }
 
 const TIMEOUT_MS = 60_000;
@@ -133,7 +134,7 @@ async function affects(
   }
   if (!going) return state === undefined ? moduleWarnings(host, params, Object.keys(params.options)) : [];
   const staysLoaded = !params.blacklist && (await moduleStatus(host, params.name)) === 'loaded';
-  return staysLoaded ? [`${params.name} stays loaded until the next boot`] : [];
+  return staysLoaded ? [diagnostic('kept_until_reboot', `${params.name} stays loaded until the next boot`)] : [];
 }
 
 /** Loads or blacklists kernel modules, both in the running kernel and in files for the next boot. */

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import { readConfigDirectory } from '../host/config-directory.ts';
 import { textOf } from '../host/regular-file.ts';
@@ -13,18 +14,22 @@ export async function moduleWarnings(
   host: Host,
   params: KernelModuleParams,
   changed: readonly string[],
-): Promise<readonly string[]> {
+): Promise<readonly DiagnosticText[]> {
   const { name, options, blacklist } = params;
   const status = await moduleStatus(host, name);
   if (blacklist) {
     if (status !== 'loaded' || !(await isInUse(host, name))) return loadableWarnings(host, params);
-    return [
-      `${name} is in use, so it stays loaded until the next boot. If a disk or the network needs it, the host will not come back.`,
-    ];
+    return [diagnostic('blacklisted_module_in_use', `${name} is in use, so it stays loaded until the next boot`)];
   }
   if (status === 'built in') {
     if (Object.keys(options).length === 0) return [];
-    return [`${name} is built into the kernel, which ignores these options. Set them on the kernel command line.`];
+    return [
+      diagnostic(
+        'setting_not_in_effect',
+        `${name} is built into the kernel, which ignores these options`,
+        'set them on the kernel command line',
+      ),
+    ];
   }
   return [
     ...(status === 'loaded' ? await optionWarnings(host, params, changed) : []),
@@ -33,31 +38,44 @@ export async function moduleWarnings(
 }
 
 /** modprobe ignores the `install` rule of a module that has soft dependencies. See modprobe.d(5). */
-async function loadableWarnings(host: Host, params: KernelModuleParams): Promise<readonly string[]> {
+async function loadableWarnings(host: Host, params: KernelModuleParams): Promise<readonly DiagnosticText[]> {
   if ((await textOf(host, optionsPath(params))) !== optionsText(params)) return [];
   const { stdout } = await host.query(['modprobe', '--show-depends', '--', params.name]);
   if (!/^insmod /m.test(stdout) || /^install /m.test(stdout)) return [];
-  return [`${params.name} has soft dependencies, so it can still be loaded by name or as a dependency`];
+  return [
+    diagnostic(
+      'setting_not_in_effect',
+      `${params.name} has soft dependencies, so it can still be loaded by name or as a dependency`,
+      'if it must never load, add it to `module_blacklist` on the kernel command line',
+    ),
+  ];
 }
 
 async function optionWarnings(host: Host, { name, options }: KernelModuleParams, changed: readonly string[]) {
-  const warnings: string[] = [];
+  const warnings: DiagnosticText[] = [];
   for (const option of new Set([...Object.keys(options), ...changed])) {
     const declared = options[option];
     const live = declared === undefined ? undefined : await liveOption(host, name, option);
     const isPending =
       declared === undefined || live === undefined ? changed.includes(option) : !isSameOption(declared, live);
     // The values are omitted, because they may be secrets.
-    if (isPending) warnings.push(`the change to the option ${option} takes effect at the next boot`);
+    if (isPending)
+      warnings.push(diagnostic('waits_for_reboot', `the change to the option ${option} takes effect at the next boot`));
   }
   return warnings;
 }
 
 /** `modprobe NAME` ignores a blacklist, but systemd-modules-load obeys it. */
-async function blacklistWarnings(host: Host, params: KernelModuleParams): Promise<readonly string[]> {
+async function blacklistWarnings(host: Host, params: KernelModuleParams): Promise<readonly DiagnosticText[]> {
   const isBlacklisting = (line: string): boolean =>
     kernelName(/^blacklist\s+(\S+)/.exec(line)?.[1] ?? '') === kernelName(params.name);
   return (await readConfigDirectory(host, 'modprobe.d'))
     .filter(({ path, lines }) => path !== optionsPath(params) && lines.some(isBlacklisting))
-    .map(({ path }) => `${params.name} will not be loaded at boot, because ${path} blacklists it. Remove that line.`);
+    .map(({ path }) =>
+      diagnostic(
+        'setting_not_in_effect',
+        `${params.name} will not be loaded at boot, because ${path} blacklists it`,
+        'remove that line',
+      ),
+    );
 }

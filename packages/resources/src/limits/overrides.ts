@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import { textOf } from '../host/regular-file.ts';
 import type { LimitsParams } from './resource.ts';
@@ -18,12 +19,19 @@ function overriddenIn(text: string, params: LimitsParams): readonly string[] {
 }
 
 /** Returns a warning for each file that pam_limits reads after `ownName` and that overrides a declared limit. */
-export async function findOverrides(host: Host, params: LimitsParams, ownName: string): Promise<readonly string[]> {
+export async function findOverrides(
+  host: Host,
+  params: LimitsParams,
+  ownName: string,
+): Promise<readonly DiagnosticText[]> {
   const later = (await host.list(LIMITS_DIRECTORY)).filter((name) => name > ownName && name.endsWith('.conf'));
-  const warnings: string[] = [];
+  const warnings: DiagnosticText[] = [];
   for (const path of later.map((name) => `${LIMITS_DIRECTORY}/${name}`)) {
     const overridden = overriddenIn((await textOf(host, path)) ?? '', params);
-    if (overridden.length > 0) warnings.push(`${path} overrides ${overridden.join(', ')}. Remove those lines there`);
+    if (overridden.length > 0)
+      warnings.push(
+        diagnostic('setting_not_in_effect', `${path} overrides ${overridden.join(', ')}`, 'remove those lines there'),
+      );
   }
   return warnings;
 }

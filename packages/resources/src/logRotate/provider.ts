@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Provider } from '../contract/provider.ts';
@@ -44,14 +45,14 @@ const contentOf = (params: LogRotateParams): string =>
 const PROGRAM = '/usr/sbin/logrotate';
 const pathOf = ({ name }: LogRotateParams): string => `/etc/logrotate.d/${name}`;
 
-const overrideWarnings = async (host: Host, params: LogRotateParams): Promise<readonly string[]> =>
-  (await findOverridden(host, pathOf(params), params.paths)).map(
-    (overlap) => `${overlap} with \`ignoreduplicates\`, so these rules do not apply to it`,
+const overrideWarnings = async (host: Host, params: LogRotateParams): Promise<readonly DiagnosticText[]> =>
+  (await findOverridden(host, pathOf(params), params.paths)).map((overlap) =>
+    diagnostic('setting_not_in_effect', `${overlap} with \`ignoreduplicates\`, so these rules do not apply to it`),
   );
 
-const findProblems = async (host: Host, params: LogRotateParams): Promise<readonly string[]> => [
-  ...(await findDuplicates(host, pathOf(params), params.paths)).map(
-    (duplicate) => `${duplicate}, and logrotate fails if two files name the same log`,
+const findProblems = async (host: Host, params: LogRotateParams): Promise<readonly DiagnosticText[]> => [
+  ...(await findDuplicates(host, pathOf(params), params.paths)).map((duplicate) =>
+    diagnostic('log_rotated_twice', `${duplicate}, and logrotate fails if two files name the same log`),
   ),
   ...(await overrideWarnings(host, params)),
 ];

@@ -97,7 +97,7 @@ test('warns before and after a change that the file system ignores', async () =>
   const [found] = await mountProvider.read(host, [params]);
   const state = found?.is === 'present' ? found.state : undefined;
   expect(await mountProvider.affects?.(host, { params, state, going: false })).toEqual([
-    'the option discard stays in effect until the next boot',
+    'the option discard stays in effect until the next boot [code: waits_for_reboot]',
   ]);
   await apply(host, 'mount', params);
   expect(await warningsOf(host, 'mount', params)).toEqual([expect.stringMatching(/discard .* until the next boot/)]);

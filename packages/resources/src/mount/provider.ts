@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
@@ -118,7 +119,7 @@ async function write(host: Host, params: MountParams): Promise<void> {
 }
 
 /** Describes the option changes that a remount cannot be relied on to apply. Values may be secrets. */
-async function deferredChanges(host: Host, params: MountParams, unit: string): Promise<readonly string[]> {
+async function deferredChanges(host: Host, params: MountParams, unit: string): Promise<readonly DiagnosticText[]> {
   const mounted = mountedAt(await systemMounts(host), params.path);
   if (mounted === undefined || isBind(params.options)) return [];
   const previous = optionsInUnit(unit);
@@ -126,10 +127,16 @@ async function deferredChanges(host: Host, params: MountParams, unit: string): P
   const removed = removedOptions(previous, params.options).filter((option) => isListed(mounted, option));
   const added = fileSystemOptions(params.options).filter((option) => !previous.includes(option));
   return [
-    ...removed.filter(isFixed).map((option) => `the option ${nameOf(option)} stays in effect until the next boot`),
+    ...removed
+      .filter(isFixed)
+      .map((option) =>
+        diagnostic('waits_for_reboot', `the option ${nameOf(option)} stays in effect until the next boot`),
+      ),
     ...added
       .filter((option) => isFixed(option) && !isListed(mounted, option))
-      .map((option) => `the option ${nameOf(option)} may take effect only at the next boot`),
+      .map((option) =>
+        diagnostic('waits_for_reboot', `the option ${nameOf(option)} may take effect only at the next boot`),
+      ),
   ];
 }
 
@@ -197,12 +204,15 @@ export const mountProvider: Provider<MountParams, MountState> = {
   remove,
   gone: ({ unit }) => unit === '',
   warnings: (_params, state) => [
-    ...(state?.pending ?? []).map(
-      (name) => `the change to the option ${name} may not be in effect until the next boot`,
+    ...(state?.pending ?? []).map((name) =>
+      diagnostic('waits_for_reboot', `the change to the option ${name} may not be in effect until the next boot`),
     ),
-    ...(state?.differing ?? []).map(
-      (name) =>
-        `the kernel does not list the option ${name} as declared. Compare with findmnt, and mount it again or change \`options\``,
+    ...(state?.differing ?? []).map((name) =>
+      diagnostic(
+        'setting_not_in_effect',
+        `the kernel does not list the option ${name} as declared`,
+        'compare with findmnt, and mount it again or change `options`',
+      ),
     ),
   ],
   affects: async (host, { params, state, going, back }) =>

@@ -1,3 +1,4 @@
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Provider } from '../contract/provider.ts';
@@ -49,7 +50,9 @@ export const mysqlDatabaseProvider: Provider<MysqlDatabaseParams, OnServer<Datab
     if (going || state?.collation === undefined) return [];
     const query = `SELECT 1 FROM information_schema.tables WHERE table_schema = ${literal(params.name)} LIMIT 1;`;
     const hasTables = requireReached(await readRows(host, params, query, ([row]) => row && {})) !== undefined;
-    return hasTables ? ['existing tables keep their character set and collation. Convert them with ALTER TABLE'] : [];
+    return hasTables
+      ? [diagnostic('tables_not_changed', 'existing tables keep their character set and collation')]
+      : [];
   },
   footprint: () => ({ paths: [] }),
   remove: (host, params) =>

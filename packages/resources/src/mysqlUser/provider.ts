@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
@@ -84,7 +85,7 @@ async function change(
 }
 
 /** Returns a warning for each existing account that overlaps a new one, and has another password. */
-async function checkShadows(host: Host, params: MysqlUserParams): Promise<readonly string[]> {
+async function checkShadows(host: Host, params: MysqlUserParams): Promise<readonly DiagnosticText[]> {
   const { name, password } = params;
   if (password === undefined) return [];
   const current = await accountOf(host, params);
@@ -93,8 +94,11 @@ async function checkShadows(host: Host, params: MysqlUserParams): Promise<readon
     .filter(({ locked, login }) => !locked && !matchesHash(password, decode(login.hash)))
     .map((other) =>
       shadows.includes(other)
-        ? `while ${name}@${other.from} exists, its clients match it first, and cannot use this password`
-        : `${name}@${other.from} still has another password. Drop that account if no client needs it`,
+        ? diagnostic(
+            'account_shadowed',
+            `while ${name}@${other.from} exists, its clients match it first, and cannot use this password`,
+          )
+        : diagnostic('account_shadowed', `${name}@${other.from} still has another password`),
     );
 }
 
@@ -118,9 +122,8 @@ export const mysqlUserProvider: Provider<MysqlUserParams, MysqlUserState> = {
   affects: async (host, { params, state, going, back }) =>
     state === undefined && !going && back === undefined ? checkShadows(host, params) : [],
   findings: ({ blockedBy = [] }) =>
-    blockedBy.map(
-      (other) =>
-        `the locked account ${other} matches first, and shuts its clients out. Declare or drop it to let them in`,
+    blockedBy.map((other) =>
+      diagnostic('account_shadowed', `the locked account ${other} matches first, and shuts its clients out`),
     ),
   footprint: () => ({ paths: [] }),
   gone: ({ locked }) => locked === true,

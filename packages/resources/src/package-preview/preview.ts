@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { type PackageStep, type PackageTransaction, stepId } from '@rolecall/protocol/package-transaction';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
@@ -87,23 +88,27 @@ export class PackagePreview {
   }
 
   /** Returns warnings about half-installed packages that no preview has dealt with, apart from the `changing` ones. */
-  async unfinished(changing: readonly string[]): Promise<readonly string[]> {
+  async unfinished(changing: readonly string[]): Promise<readonly DiagnosticText[]> {
     const inventory = await this.#manager.inventory();
     const names = [...this.#earlier.keys(), ...changing.map((name) => inventory.canonical(name))];
     return unfinishedWarnings(inventory, new Set(names));
   }
 
   /** In a rollback, returns a warning about the side effects of a resource that the previews so far leave in place. */
-  async unreverted(key: string, restored: readonly string[]): Promise<string | undefined> {
+  async unreverted(key: string, restored: readonly string[]): Promise<DiagnosticText | undefined> {
     const inventory = await this.#manager.inventory();
     const provider = await installedProvider(this.#manager, inventory, key);
-    if (provider !== undefined) return `Not removed: ${provider.name}, which provides this virtual package.`;
+    if (provider !== undefined)
+      return diagnostic('rollback_incomplete', `not removed: ${provider.name}, which provides this virtual package`);
     const own = new Set(restored.map((name) => inventory.canonical(name)));
     const left = (this.#host.packageScope?.undone?.get(key) ?? [])
       .filter((step) => !own.has(step.name) && isInEffect(step, this.#versionAfter(inventory)))
       .map(({ name, from, to }) => `${name} ${from} (${to === null ? 'stays removed' : `stays at ${to}`})`);
     if (left.length === 0) return undefined;
-    return `Not restored: ${formatList([...new Set(left)], 5)}. The earlier version is unavailable, or conflicts with a hold, a declaration or another package.`;
+    return diagnostic(
+      'rollback_incomplete',
+      `not restored: ${formatList([...new Set(left)], 5)}. The earlier version is unavailable, or conflicts with a hold, a declaration or another package`,
+    );
   }
 
   async ofUpdates(params: PackageUpdatesParams): Promise<Previews> {

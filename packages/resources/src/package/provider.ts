@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
@@ -82,17 +83,22 @@ async function neededBy(host: Host, packages: readonly PackageParams[]): Promise
 const UNIT_OF_PACKAGE = /^(?:\/usr)?\/lib\/systemd\/system\/([^/]+\.service)$/;
 
 /** Removing chrony, for example, leaves the host without any time daemon, unless the site declares another. */
-function replacementWarnings({ packageScope }: Host, { replaces = [] }: PackageParams): readonly string[] {
+function replacementWarnings({ packageScope }: Host, { replaces = [] }: PackageParams): readonly DiagnosticText[] {
   const hasSuccessor = packageScope?.declared.some(({ name, state }) => state === 'present' && replaces.includes(name));
   if (replaces.length === 0 || hasSuccessor) return [];
-  return [`nothing is installed in its place; the host may need one of these: ${formatList(replaces, 5)}`];
+  return [
+    diagnostic(
+      'package_not_replaced',
+      `nothing is installed in its place; the host may need one of these: ${formatList(replaces, 5)}`,
+    ),
+  ];
 }
 
 /** Reports the connections at risk. Removing a package stops its services, and changing it usually restarts them. */
 async function connectionWarnings(
   host: Host,
   { params, state, going, back }: PlannedWrite<PackageParams, PackageState>,
-): Promise<readonly string[]> {
+): Promise<readonly DiagnosticText[]> {
   const version = back === undefined ? params.version : back.state?.version;
   const isRemoved = going || version === null || (back === undefined && params.absent === true);
   const isOld = state?.atLeast !== undefined && state.atLeast !== params.atLeast;
@@ -102,7 +108,9 @@ async function connectionWarnings(
   const files = await packageManagerOf(host).filesOf(params.name);
   const units = files.flatMap((path) => UNIT_OF_PACKAGE.exec(path)?.[1] ?? []);
   const clients = units.length === 0 ? '' : await clientsOfUnits(host, units);
-  return clients === '' ? [] : [`${isRemoved ? 'removing it ends' : 'changing it may end'} ${clients}`];
+  return clients === ''
+    ? []
+    : [diagnostic('connections_closed', `${isRemoved ? 'removing it ends' : 'changing it may end'} ${clients}`)];
 }
 
 /** Manages packages. Adjacent changes share a transaction, which is simulated and checked before it runs. */

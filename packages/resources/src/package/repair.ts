@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { NOT_CONFIGURED, NOT_INSTALLED } from '@rolecall/protocol/package-transaction';
 import type { InstalledPackage, Inventory, PackageRequest, Transaction } from '../package-manager/manager.ts';
 import type { Operation } from './operations.ts';
@@ -39,10 +40,22 @@ const listOf = (packages: readonly InstalledPackage[]): string =>
   );
 
 /** Describes the packages that a failed or interrupted installation left behind, except for those in `handled`. */
-export function unfinishedWarnings(inventory: Inventory, handled: ReadonlySet<string> = new Set()): readonly string[] {
+export function unfinishedWarnings(
+  inventory: Inventory,
+  handled: ReadonlySet<string> = new Set(),
+): readonly DiagnosticText[] {
   const unfinished = inventory.unfinished().filter(({ name }) => !handled.has(name));
   const [damaged, unconfigured] = [unfinished.filter((it) => it.damaged), unfinished.filter((it) => !it.damaged)];
-  const toReinstall = `${NOT_INSTALLED}: ${listOf(damaged)}. Repair with "apt-get install --reinstall".`;
-  const toConfigure = `${NOT_CONFIGURED}: ${listOf(unconfigured)}. Any package change runs "dpkg --configure -a" first, and stops if that fails.`;
+  // Controllers recognize these messages by their first words.
+  const toReinstall = diagnostic(
+    'packages_half_installed',
+    `${NOT_INSTALLED}: ${listOf(damaged)}`,
+    'repair them with `apt-get install --reinstall`',
+  );
+  const toConfigure = diagnostic(
+    'packages_half_installed',
+    `${NOT_CONFIGURED}: ${listOf(unconfigured)}`,
+    'run `dpkg --configure -a` on the host. Any package change runs it first, and stops if it fails',
+  );
   return [...(damaged.length === 0 ? [] : [toReinstall]), ...(unconfigured.length === 0 ? [] : [toConfigure])];
 }

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { type PackageStep, stepText, wrapList } from '@rolecall/protocol/package-transaction';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
@@ -17,7 +18,7 @@ export interface PackageUpdatesState {
   readonly heldBack?: readonly HeldBack[];
   readonly hasLists?: boolean;
   readonly isRpm?: true | undefined;
-  readonly unfinished?: readonly string[];
+  readonly unfinished?: readonly DiagnosticText[];
 }
 
 const lineOf = (step: PackageStep): string =>
@@ -56,13 +57,23 @@ async function write(host: Host, params: PackageUpdatesParams): Promise<void> {
 
 /** Leaves room for the reason, because a warning has at most 500 characters. */
 const MAX_LIST_LENGTH = 300;
-const NO_LISTS = 'The package lists were never fetched, so the available updates are unknown. Run "apt-get update".';
-const NO_METADATA = 'dnf has no repositories, or no metadata for one, so updates may be missing. Run "dnf makecache".';
+const NO_LISTS = diagnostic(
+  'package_lists_missing',
+  'the package lists were never fetched, so the available updates are unknown',
+  'run `apt-get update` on the host',
+);
+const NO_METADATA = diagnostic(
+  'package_lists_missing',
+  'dnf has no repositories, or no metadata for one, so updates may be missing',
+  'run `dnf makecache` on the host',
+);
 
-function warnings(_: PackageUpdatesParams, state: PackageUpdatesState | undefined): readonly string[] {
+function warnings(_: PackageUpdatesParams, state: PackageUpdatesState | undefined): readonly DiagnosticText[] {
   const held = [...Map.groupBy(state?.heldBack ?? [], ({ reason }) => reason)].flatMap(([reason, updates]) => {
     const items = updates.map((update) => `${stepText(update)}${update.security ? ' (security fix)' : ''}`);
-    return wrapList(items, MAX_LIST_LENGTH).map((list) => `Held back (${reason}): ${list}`);
+    return wrapList(items, MAX_LIST_LENGTH).map((list) =>
+      diagnostic('updates_held_back', `held back (${reason}): ${list}`),
+    );
   });
   return [
     ...(state?.hasLists === false ? [state.isRpm ? NO_METADATA : NO_LISTS] : []),

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Provider } from '../contract/provider.ts';
@@ -65,7 +66,7 @@ async function checkAccess(
   host: Host,
   { name, server }: PostgresDatabaseParams,
   owner: string,
-): Promise<readonly string[]> {
+): Promise<readonly DiagnosticText[]> {
   const found = await readRow<{ readonly example: string }>(
     host,
     { server, database: name },
@@ -74,9 +75,14 @@ async function checkAccess(
   );
   if (found.is !== 'present') return [];
   const { example, connection } = found.state;
-  if (example === undefined) return [`the access of ${owner} to the tables could not be checked: ${connection}`];
+  if (example === undefined)
+    return [diagnostic('check_skipped', `the access of ${owner} to the tables could not be checked: ${connection}`)];
   return [
-    `${owner} will own ${name}, but cannot read tables such as ${example}. Hand them over with ALTER TABLE … OWNER TO`,
+    diagnostic(
+      'tables_not_changed',
+      `${owner} will own ${name}, but cannot read tables such as ${example}`,
+      'hand them over with ALTER TABLE … OWNER TO',
+    ),
   ];
 }
 

@@ -1,4 +1,5 @@
 import { dirname } from 'node:path';
+import type { DiagnosticText } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Command, Completed, Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
@@ -86,7 +87,7 @@ async function repairIfNeeded(host: Host, params: PythonEnvParams): Promise<void
 }
 
 /** Updates an existing environment. Returns a warning if it has packages that are not required. */
-async function update(host: Host, params: PythonEnvParams): Promise<string | undefined> {
+async function update(host: Host, params: PythonEnvParams): Promise<DiagnosticText | undefined> {
   await repairIfNeeded(host, params);
   const requested = requestedBy(params);
   // This overrides `quiet` in pip.conf too.
@@ -95,11 +96,11 @@ async function update(host: Host, params: PythonEnvParams): Promise<string | und
   return unrequiredWarning(await installed(host, params), stdout);
 }
 
-async function write(host: Host, params: PythonEnvParams): Promise<string | undefined> {
+async function write(host: Host, params: PythonEnvParams): Promise<DiagnosticText | undefined> {
   const { path, user = 'root' } = params;
   await makeOwnedDirectory(host, path, user);
   const digest = await requirementsDigest(host, params);
-  let warning: string | undefined;
+  let warning: DiagnosticText | undefined;
   if (await isEnvironment(host, params)) {
     warning = await update(host, params);
   } else {
@@ -132,7 +133,7 @@ export const pythonEnvProvider: Provider<PythonEnvParams, PythonEnvState> = {
   want: () => ({ packages: 'as declared' }),
   read: (host, resources) => readEach(resources, (params) => read(host, params)),
   async write(host, changes) {
-    let warning: string | undefined;
+    let warning: DiagnosticText | undefined;
     for (const { params } of changes) warning = (await write(host, params)) ?? warning;
     return warning;
   },

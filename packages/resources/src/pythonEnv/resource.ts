@@ -31,7 +31,7 @@ export const pythonEnv = defineKind({
     'pip runs if `packages`, the requirements file or a file that it includes has changed, or if a package that was there after the last run has been removed or replaced. An unpinned package is not upgraded otherwise.',
     'A new environment is copied from a cache if pip (23 or later) resolves its requirements to the same wheels as last time. Unpinned packages therefore still get their latest version. Requirements that include source archives, paths or URLs are always installed.',
     'The cache, `/var/cache/rolecall-python/USER`, has up to three environments of at most 512 MiB each. It is safe to delete.',
-    'A package that is no longer required stays installed, and the apply names it in a warning.',
+    'A package that is no longer required stays installed, and `apply --diff` names it in a note.',
     'If the interpreter gets another minor version, as in a release upgrade, the packages are installed again for it.',
     'An existing environment is taken over if it uses `python`. Any other directory that is not empty is reported and left alone.',
     'A rollback installs the previous versions again, from the package index. It keeps an environment that the run created.',

@@ -39,6 +39,6 @@ test.each([
 test('the plan names the kernel that causes a reboot', async () => {
   const params = reboot.params.parse({ name: 'after updates' });
   expect(await rebootProvider.affects?.(hostWith([NEWER]), { params, state: undefined, going: false })).toEqual([
-    `${NEWER} was installed since the last boot`,
+    `${NEWER} was installed since the last boot [code: reboot_reason]`,
   ]);
 });

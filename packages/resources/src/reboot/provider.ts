@@ -1,3 +1,4 @@
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Guard, Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
@@ -119,14 +120,16 @@ export const rebootProvider: Provider<RebootParams, RebootState> = {
     for (const { params } of changes) await restart(host, params);
   },
   warningAfterChanges: ({ when }) =>
-    when === 'required' ? 'the host will reboot if the earlier changes make that necessary' : undefined,
+    when === 'required'
+      ? diagnostic('may_reboot', 'the host will reboot if the earlier changes make that necessary')
+      : undefined,
   async affects(host, { params, going }) {
     if (going) return [];
     const update = await pendingUpdate(host, params);
     const clients = clientsOf((await host.network?.())?.listeners ?? []);
     return [
-      ...(update === undefined ? [] : [`${update} was installed since the last boot`]),
-      ...(clients === '' ? [] : [`rebooting closes ${clients}`]),
+      ...(update === undefined ? [] : [diagnostic('reboot_reason', `${update} was installed since the last boot`)]),
+      ...(clients === '' ? [] : [diagnostic('connections_closed', `rebooting closes ${clients}`)]),
     ];
   },
   /** Deletes the marker, so that a later reboot with the same name runs again. */

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
@@ -12,7 +13,7 @@ export interface LocalSettingState {
   /** Set if SELinux is disabled. The other properties then have their desired values. */
   readonly disabled?: true;
   /** Never compared. */
-  readonly warnings?: readonly string[];
+  readonly warnings?: readonly DiagnosticText[];
 }
 
 /** One sort of local change to the SELinux policy. */
@@ -24,7 +25,7 @@ export interface LocalSetting<Params> extends Pick<Provider<Params, LocalSetting
   valueIn(fields: readonly string[], params: Params): string | undefined;
   isInEffect?(host: Host, params: Params, value: string): Promise<boolean>;
   /** Returns plan warnings about a setting that needs no change. */
-  check?(host: Host, params: Params): Promise<readonly string[]>;
+  check?(host: Host, params: Params): Promise<readonly DiagnosticText[]>;
   set(host: Host, params: Params, value: string, stored: string | undefined): Promise<void>;
   unset(host: Host, params: Params): Promise<void>;
 }
@@ -78,7 +79,9 @@ export function localSettingProvider<Params>(setting: LocalSetting<Params>): Pro
     remove: (host, params) => change(host, params, undefined),
     gone: ({ disabled }) => disabled === true,
     warnings: (_params, state) =>
-      state?.disabled ? ['SELinux is disabled on this host, so this has no effect'] : (state?.warnings ?? []),
+      state?.disabled
+        ? [diagnostic('selinux_disabled', 'SELinux is disabled on this host, so this has no effect')]
+        : (state?.warnings ?? []),
     ...(setting.affects && { affects: setting.affects }),
     footprint: () => ({ paths: [] }),
     capture: async (host, params) => ({ state: { value: (await stored(host, params)) ?? null } }),

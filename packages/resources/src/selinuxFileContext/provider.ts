@@ -1,7 +1,9 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import { readAccounts } from '../host/accounts.ts';
 import { commandFailed, succeeded } from '../host/checked.ts';
+import { predictedFailure } from '../host/predicted-failure.ts';
 import { changePolicy, localSettingProvider } from '../selinux/local-setting.ts';
 import { define } from '../selinux/semanage.ts';
 import type { SelinuxFileContextParams } from './resource.ts';
@@ -43,13 +45,26 @@ async function relabel(host: Host, path: string, mustGo: (type: string) => boole
 const CHECK_SECONDS = 10;
 
 /** Warns about files with another label. They are not relabeled, because someone may have set it on purpose. */
-async function checkLabels(host: Host, { path }: SelinuxFileContextParams): Promise<readonly string[]> {
+async function checkLabels(host: Host, { path }: SelinuxFileContextParams): Promise<readonly DiagnosticText[]> {
   const result = await host.query(['timeout', `${CHECK_SECONDS}`, 'restorecon', '-nvRi', path]).catch(() => undefined);
   const [, file] = /^Would relabel (.*) from /m.exec(result?.stdout ?? '') ?? [];
-  if (file !== undefined) return [`${file} has another label. To relabel all such files, run restorecon -R ${path}`];
+  if (file !== undefined)
+    return [
+      diagnostic(
+        'setting_not_in_effect',
+        `${file} has another label`,
+        `to relabel all such files, run: restorecon -R ${path}`,
+      ),
+    ];
   return result?.exitCode === 0
     ? []
-    : [`could not check all labels within ${CHECK_SECONDS} s. Run restorecon -nvR ${path}`];
+    : [
+        diagnostic(
+          'check_skipped',
+          `could not check all labels within ${CHECK_SECONDS} s`,
+          `run: restorecon -nvR ${path}`,
+        ),
+      ];
 }
 
 /** A local rule overrides the policy's rule for `.ssh`. */
@@ -73,8 +88,7 @@ export const selinuxFileContextProvider = localSettingProvider<SelinuxFileContex
   check: checkLabels,
   async affects(host, { params: { path, type }, going, back }) {
     const risk = going || back !== undefined ? undefined : await lockoutRisk(host, path, type);
-    if (risk !== undefined) return [`an apply would fail here: ${risk}`];
-    return (await host.stat(path)) === undefined ? [] : [`relabels the existing files in ${path}`];
+    return risk === undefined ? [] : [predictedFailure(risk)];
   },
   async set(host, { path }, type, stored) {
     const risk = await lockoutRisk(host, path, type);

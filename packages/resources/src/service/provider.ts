@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host, PendingRestart } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
@@ -173,13 +174,18 @@ async function restore(host: Host, params: ServiceParams, { state = {} }: Prior)
 }
 
 /** Reports the connections that a stop or restart would close. */
-async function affects(host: Host, change: PlannedWrite<ServiceParams, ServiceState>): Promise<readonly string[]> {
+async function affects(
+  host: Host,
+  change: PlannedWrite<ServiceParams, ServiceState>,
+): Promise<readonly DiagnosticText[]> {
   const { params, state, going, back } = change;
   const stops = going || (back === undefined ? params.running : back.state?.running) === false;
   const isRestarted = params.restart !== 'later' && state?.owed?.some((entry) => entry.startsWith('restart')) === true;
   if (!stops && !(state?.running === true && isRestarted)) return [];
   const clients = await clientsOfUnit(host, unitName(params.name));
-  return clients === '' ? [] : [`${stops ? 'stopping' : 'restarting'} it closes ${clients}`];
+  return clients === ''
+    ? []
+    : [diagnostic('connections_closed', `${stops ? 'stopping' : 'restarting'} it closes ${clients}`)];
 }
 
 const listensFor = (action: PendingRestart['action'], ids: readonly string[] = []): readonly PendingRestart[] =>

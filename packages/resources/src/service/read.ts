@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host, PendingRestart } from '../contract/host.ts';
 import type { Observed } from '../contract/provider.ts';
 import { pendingRestarts } from '../host/pending-restarts.ts';
@@ -80,17 +81,27 @@ export async function read(host: Host, wanted: readonly ServiceParams[]): Promis
 }
 
 /** Warns about deferred restarts, which leave the service running with outdated configuration. */
-const deferredRestartWarnings = ({ restart }: ServiceParams, state: ServiceState | undefined): readonly string[] =>
+const deferredRestartWarnings = (
+  { restart }: ServiceParams,
+  state: ServiceState | undefined,
+): readonly DiagnosticText[] =>
   restart !== 'later' || state?.running !== true
     ? []
-    : state.owed.map(
-        (restart) => `it is not using the new configuration yet: ${restart} was deferred (apply with --restart)`,
+    : state.owed.map((restart) =>
+        diagnostic(
+          'waits_for_restart',
+          `it is not using the new configuration yet: ${restart} was deferred`,
+          'apply with --restart',
+        ),
       );
 
-export const serviceWarnings = (params: ServiceParams, state: ServiceState | undefined): readonly string[] => [
+export const serviceWarnings = (params: ServiceParams, state: ServiceState | undefined): readonly DiagnosticText[] => [
   ...deferredRestartWarnings(params, state),
-  ...(state?.startedBy ?? []).map(
-    (other) =>
-      `\`enabled: false\` has no effect, because ${other} starts it. Disable that unit, or set \`masked: true\``,
+  ...(state?.startedBy ?? []).map((other) =>
+    diagnostic(
+      'setting_not_in_effect',
+      `\`enabled: false\` has no effect, because ${other} starts it`,
+      'disable that unit, or set `masked: true`',
+    ),
   ),
 ];

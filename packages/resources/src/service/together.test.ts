@@ -147,7 +147,7 @@ describe('a deferred restart', () => {
     expect(host.commands.map(({ argv }) => argv.join(' '))).toEqual([expect.stringMatching(/^systemctl .*enable/)]);
     expect(await pendingRestarts(host, 'good')).toEqual(pending);
     expect(serviceProvider.warnings?.(later, found(true, true).state)).toEqual([
-      'it is not using the new configuration yet: restart: file:/etc/good.conf was deferred (apply with --restart)',
+      'it is not using the new configuration yet: restart: file:/etc/good.conf was deferred [hint: apply with --restart] [code: waits_for_restart]',
     ]);
   });
 

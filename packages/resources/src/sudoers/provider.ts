@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Completed, Host } from '../contract/host.ts';
 import type { Provider } from '../contract/provider.ts';
 import { commandFailed, succeeded } from '../host/checked.ts';
@@ -16,20 +17,32 @@ const MAIN_FILES = { sudo: '/etc/sudoers', 'sudo-rs': '/etc/sudoers-rs' };
 const INCLUDES_DIRECTORY = /^[ \t]*[#@]includedir[ \t]+"?(\/etc\/)?sudoers\.d\/?"?[ \t]*$/m;
 
 /** A release upgrade can replace sudo with sudo-rs, which rejects some rules that were valid when they were written. */
-async function rejections(host: Host, path: string): Promise<readonly string[]> {
+async function rejections(host: Host, path: string): Promise<readonly DiagnosticText[]> {
   if ((await host.stat(SUDO_RS)) === undefined || (await host.stat(path)) === undefined) return [];
   const completed = await host.query(['visudo', '-c', '-f', path]);
   if (succeeded(completed)) return [];
   const [first] = completed.stderr.trim().split('\n');
-  return [`sudo rejects the current rules: ${first}. To see all errors, run: visudo -c -f ${path}`];
+  return [
+    diagnostic(
+      'setting_not_in_effect',
+      `sudo rejects the current rules: ${first}`,
+      `to see all errors, run: visudo -c -f ${path}`,
+    ),
+  ];
 }
 
-async function findProblems(host: Host, params: SudoersParams): Promise<readonly string[]> {
+async function findProblems(host: Host, params: SudoersParams): Promise<readonly DiagnosticText[]> {
   const problems = [...(await rejections(host, pathOf(params)))];
   for (const [program, path] of Object.entries(MAIN_FILES)) {
     const text = await textOf(host, path);
     if (text !== undefined && !INCLUDES_DIRECTORY.test(text))
-      problems.push(`${program} ignores these rules, because ${path} lacks the line "@includedir /etc/sudoers.d"`);
+      problems.push(
+        diagnostic(
+          'setting_not_in_effect',
+          `${program} ignores these rules, because ${path} lacks the line "@includedir /etc/sudoers.d"`,
+          'add that line with visudo',
+        ),
+      );
   }
   return problems;
 }

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import { unitPath } from '../host/own-units.ts';
 import { textOf } from '../host/regular-file.ts';
@@ -16,17 +17,29 @@ const swapsInFstab = (fstab: string): readonly string[] =>
   });
 
 /** Describes other configuration that would undo this declaration at the next boot. */
-export async function bootWarnings(host: Host, { path, on }: SwapParams): Promise<readonly string[]> {
+export async function bootWarnings(host: Host, { path, on }: SwapParams): Promise<readonly DiagnosticText[]> {
   if (path === 'all') return [];
   if (on) {
     if (!(await isMasked(host, 'swap.target'))) return [];
-    return [`${path} will be off after a reboot, because swap.target is masked. With the base role, set swap: 'keep'.`];
+    return [
+      diagnostic(
+        'change_not_durable',
+        `${path} will be off after a reboot, because swap.target is masked`,
+        "unmask it. With the base role, set swap: 'keep'",
+      ),
+    ];
   }
-  const warnings: string[] = [];
+  const warnings: DiagnosticText[] = [];
   for (const source of swapsInFstab((await textOf(host, '/etc/fstab')) ?? '')) {
     // Each name of a device has its own unit, and only the declared one is masked.
     if (sourceInUnit(source) !== path && (await deviceOf(host, source)) === (await deviceOf(host, path)))
-      warnings.push(`/etc/fstab turns ${path} on again at boot. Declare it as ${sourceInUnit(source)} instead.`);
+      warnings.push(
+        diagnostic(
+          'change_not_durable',
+          `/etc/fstab turns ${path} on again at boot`,
+          `declare it as ${sourceInUnit(source)} instead`,
+        ),
+      );
   }
   return warnings;
 }

@@ -109,6 +109,6 @@ test('warns about configuration that undoes the declaration at boot', async () =
   });
   expect(await warningsOf(host, 'swap', { path: '/swapfile' })).toEqual([expect.stringContaining('is masked')]);
   expect(await warningsOf(host, 'swap', { path: '/dev/sdb', on: false })).toEqual([
-    expect.stringContaining('Declare it as /dev/disk/by-uuid/1a'),
+    expect.stringContaining('declare it as /dev/disk/by-uuid/1a'),
   ]);
 });

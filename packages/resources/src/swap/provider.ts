@@ -1,4 +1,5 @@
 import type { Json } from '@rolecall/protocol';
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
@@ -21,7 +22,7 @@ export interface SwapState {
   readonly active: boolean;
   readonly priority?: number | null;
   readonly sizeMiB?: number | null;
-  readonly warnings?: readonly string[];
+  readonly warnings?: readonly DiagnosticText[];
 }
 
 const MASK = '/dev/null';
@@ -165,10 +166,10 @@ export const swapProvider: Provider<SwapParams, SwapState> = {
     if (back !== undefined) return [];
     if (!(await ownsKernel(host)))
       return !going && (params.on || (await interruptedSwaps(host, params)).length > 0) ? [NO_EFFECT] : [];
-    if (going) return params.on ? [] : ['swap that was turned off stays off until the next boot'];
+    if (going) return [];
     const used = usedMiB(await interruptedSwaps(host, params));
     return [
-      ...(used === 0 ? [] : [`moves ${used} MiB from swap into memory`]),
+      ...(used === 0 ? [] : [diagnostic('swap_moved_to_memory', `moves ${used} MiB from swap into memory`)]),
       ...(state === undefined ? await bootWarnings(host, params) : []),
     ];
   },

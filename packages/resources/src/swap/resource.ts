@@ -46,6 +46,7 @@ swap('all', { on: false })`,
     'To switch swap on, it creates a systemd unit. To switch it off, it masks that unit, or `swap.target` for all, so /etc/fstab need not change.',
     'In a container, where /proc/sys is read-only, only the unit is managed, because the kernel belongs to the container host. The plan warns if a change therefore has no effect.',
     'A swap file must be on ext4 or xfs. Removing the resource switches swap off, and deletes the swap file if `sizeMiB` is set.',
+    'If you remove a resource that switched swap off, the swap stays off until the next boot.',
   ],
 });
 

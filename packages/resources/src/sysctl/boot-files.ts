@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import { type ConfigFile, readConfigDirectory, readLines } from '../host/config-directory.ts';
 import { interfaceGlob, keyOf, moduleOf } from './key.ts';
@@ -68,10 +69,12 @@ export function overridingFile(files: readonly ConfigFile[], params: SysctlParam
 }
 
 /** Returns a warning if /etc/sysctl.conf has another value. Unlike a boot, procps applies that file after all others. */
-export function legacyConflict(files: readonly ConfigFile[], params: SysctlParams): string | undefined {
+export function legacyConflict(files: readonly ConfigFile[], params: SysctlParams): DiagnosticText | undefined {
   const legacy = files.filter(({ path }) => path === LEGACY_FILE).map((file) => ({ ...file, name: FUTURE_LINK }));
-  return (
-    overridingFile(legacy, params) &&
-    `${LEGACY_FILE} has another value, which "sysctl -p" and "sysctl --system" would restore: remove ${params.name} from that file`
+  if (overridingFile(legacy, params) === undefined) return undefined;
+  return diagnostic(
+    'change_not_durable',
+    `${LEGACY_FILE} has another value, which "sysctl -p" and "sysctl --system" would restore`,
+    `remove ${params.name} from that file`,
   );
 }

@@ -1,9 +1,11 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, PlannedWrite, Provider } from '../contract/provider.ts';
 import type { ConfigFile } from '../host/config-directory.ts';
 import { NO_EFFECT } from '../host/kernel.ts';
 import { capturePaths, restorePaths } from '../host/path-prior.ts';
+import { predictedFailure } from '../host/predicted-failure.ts';
 import { readEach, readTogether } from '../host/read-each.ts';
 import { lookAtFile, textOf } from '../host/regular-file.ts';
 import { dropFile, putText } from '../host/system-file.ts';
@@ -18,7 +20,6 @@ import {
   settingText,
 } from './boot-files.ts';
 import { isFinal } from './final.ts';
-import { interfaceGlob } from './key.ts';
 import {
   differingInterfaces,
   kernelValue,
@@ -43,7 +44,7 @@ export interface SysctlState {
   /** Per-interface keys that the setting covers and that have another value. */
   readonly differingInterfaces: readonly string[] | null;
   /** Never compared. */
-  readonly warning?: string;
+  readonly warning?: DiagnosticText;
 }
 
 async function liveValue(host: Host, { name, value }: SysctlParams): Promise<string | null> {
@@ -102,19 +103,22 @@ async function affects(host: Host, { params, state, going, back }: PlannedWrite<
     const inherited = await readKey(host, name);
     return inherited !== null && isSameValue(name, value, inherited) ? [] : [NO_EFFECT];
   }
-  if (typeof live !== 'string') return [];
-  if (back !== undefined)
-    return interfaceGlob(name, value) ? ['redirects stay off on existing interfaces until the next boot'] : [];
-  if (going) return [`the kernel keeps ${name} = ${live} until the next boot`];
+  if (typeof live !== 'string' || back !== undefined) return [];
+  if (going) return [diagnostic('kept_until_reboot', `the kernel keeps ${name} = ${live} until the next boot`)];
   const files = state === undefined ? await bootFiles(host) : [];
-  const overriding = overridingFile(files, params);
   const isLocked = isFinal(name, live) && live !== value;
   return [
-    ...(overriding === undefined ? [] : [`overrides the value of ${name} in ${overriding} at boot`]),
     ...[legacyConflict(files, params) ?? []].flat(),
-    ...(isLocked ? [`${name} = ${live} is locked: the apply saves the new value, then fails until a reboot`] : []),
+    ...(isLocked
+      ? [predictedFailure(`${name} = ${live} is locked until a reboot, so the new value can only be saved`)]
+      : []),
     ...(isFinal(name, value) && live !== value
-      ? [`${name} = ${value} cannot be changed back without a reboot, not even by a rollback`]
+      ? [
+          diagnostic(
+            'irreversible_change',
+            `${name} = ${value} cannot be changed back without a reboot, not even by a rollback`,
+          ),
+        ]
       : []),
   ];
 }

@@ -5,7 +5,7 @@ import { timer } from './resource.ts';
 const params = timer.params.parse({ name: 'job', argv: ['job'], calendar: 'daily' });
 
 test.each([
-  ['failed', ['its last run failed: see journalctl -u job.service']],
+  ['failed', ['its last run failed [hint: run on the host: journalctl -u job.service] [code: job_failed_last_run]']],
   ['inactive', []],
   ['activating', []],
 ])('warns only if the last run failed: %s', async (state, expected) => {

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import { reasonOf } from '../host/read-each.ts';
 import type { UnitProperties } from '../host/systemctl.ts';
@@ -20,16 +21,22 @@ export async function findOverrides(
   host: Host,
   unit: UnitProperties | undefined,
   text: string,
-): Promise<readonly string[]> {
+): Promise<readonly DiagnosticText[]> {
   const declared = keysIn(text).filter((key) => !HARMLESS.has(key));
-  const warnings: string[] = [];
+  const warnings: DiagnosticText[] = [];
   for (const path of (unit?.get('DropInPaths') ?? '').split(' ').filter((entry) => entry !== '')) {
     try {
       const found = keysIn((await linkedTextAt(host, path)) ?? '');
       const keys = found.filter((key) => declared.includes(key) || DECISIVE.test(key));
-      if (keys.length > 0) warnings.push(`the job may not run as declared, because ${path} sets ${keys.join(', ')}`);
+      if (keys.length > 0)
+        warnings.push(
+          diagnostic(
+            'setting_not_in_effect',
+            `the job may not run as declared, because ${path} sets ${keys.join(', ')}`,
+          ),
+        );
     } catch (error) {
-      warnings.push(`could not check the drop-in ${path}: ${reasonOf(error)}`);
+      warnings.push(diagnostic('check_skipped', `could not check the drop-in ${path}: ${reasonOf(error)}`));
     }
   }
   return warnings;

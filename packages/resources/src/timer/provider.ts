@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
@@ -21,7 +22,7 @@ export interface TimerState {
   /** Whether the last run failed. */
   readonly failed: boolean;
   /** Drop-ins that override the units, as warnings. Never compared. */
-  readonly overrides: readonly string[];
+  readonly overrides: readonly DiagnosticText[];
   /** Whether systemd has no next time to run it. */
   readonly elapsed: boolean;
 }
@@ -122,8 +123,18 @@ export const timerProvider: Provider<TimerParams, TimerState> = {
     loaded: true,
   }),
   warnings: ({ name }, state) => [
-    ...(state?.failed ? [`its last run failed: see journalctl -u ${name}.service`] : []),
-    ...(state?.elapsed ? [`it is not scheduled to run again: see systemctl status ${name}.timer`] : []),
+    ...(state?.failed
+      ? [diagnostic('job_failed_last_run', `its last run failed`, `run on the host: journalctl -u ${name}.service`)]
+      : []),
+    ...(state?.elapsed
+      ? [
+          diagnostic(
+            'job_never_runs',
+            `it is not scheduled to run again`,
+            `run on the host: systemctl status ${name}.timer`,
+          ),
+        ]
+      : []),
     ...(state?.overrides ?? []),
   ],
   read: (host, wanted) => readTogether(wanted, (all) => read(host, all)),

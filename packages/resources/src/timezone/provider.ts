@@ -1,3 +1,4 @@
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Observed, Provider } from '../contract/provider.ts';
@@ -69,7 +70,7 @@ export const timezoneProvider: Provider<TimezoneParams, TimezoneState> = {
   },
   affects: async (host, { params, state, back }) =>
     (back !== undefined || state?.zone !== params.zone) && (await host.stat('/run/crond.pid')) !== undefined
-      ? ['cron and other running programs keep the old time zone until they restart']
+      ? [diagnostic('waits_for_restart', 'cron and other running programs keep the old time zone until they restart')]
       : [],
   footprint: () => ({ paths: [LINK, FILE] }),
   holdsData: true,

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import { systemctl, unitPath } from '../host/own-units.ts';
 import { showUnits } from '../host/systemctl.ts';
@@ -76,7 +77,7 @@ export async function installWarnings(
   host: Host,
   { name, dropIn, content }: UnitParams,
   before: string | undefined,
-): Promise<readonly string[]> {
+): Promise<readonly DiagnosticText[]> {
   const isTemplate = name.includes('@.');
   if (!isTemplate && (before ?? dropIn) !== undefined) return [];
   const previous = before ?? (dropIn === undefined ? await linkedTextAt(host, `/usr/lib/systemd/system/${name}`) : '');
@@ -87,5 +88,11 @@ export async function installWarnings(
   );
   return enabled.size === 0
     ? []
-    : [`the new [Install] section takes effect only after: systemctl reenable ${[...enabled].join(' ')}`];
+    : [
+        diagnostic(
+          'setting_not_in_effect',
+          'the new [Install] section does not apply to units that are already enabled',
+          `after the apply, run on the host: systemctl reenable ${[...enabled].join(' ')}`,
+        ),
+      ];
 }

@@ -10,17 +10,19 @@ test('lists only the sessions of the given user', async () => {
     { argv: LIST, stdout: ' 7 1000 bob - pts/0\n 8 1001 ann - pts/1\n' },
     { argv: show, stdout: 'TTY=pts/0\nRemoteHost=192.0.2.7\n' },
   ];
-  expect(await sessionsAfterLock(new FakeHost({ commands }), 'bob')).toContain(': session 7 on pts/0 from 192.0.2.7. ');
+  expect(await sessionsAfterLock(new FakeHost({ commands }), 'bob')).toEqual([
+    expect.stringContaining(': session 7 on pts/0 from 192.0.2.7 [hint: '),
+  ]);
 });
 
 test.each([
-  [{ stdout: '412 sshd\n413 bash\n' }, 'sshd (pid 412), bash (pid 413)'],
-  [{ exitCode: 1 }, 'no open sessions'],
-  [{ exitCode: 127 }, 'could not be listed'],
-])('falls back to processes without logind: %j', async (result, sentence) => {
+  [{ stdout: '412 sshd\n413 bash\n' }, [expect.stringContaining('sshd (pid 412), bash (pid 413)')]],
+  [{ exitCode: 1 }, []],
+  [{ exitCode: 127 }, [expect.stringContaining('[code: check_skipped]')]],
+])('falls back to processes without logind: %j', async (result, warnings) => {
   const commands = [
     { argv: LIST, exitCode: 1 },
     { argv: PROCESSES, ...result },
   ];
-  expect(await sessionsAfterLock(new FakeHost({ commands }), 'bob')).toContain(sentence);
+  expect(await sessionsAfterLock(new FakeHost({ commands }), 'bob')).toEqual(warnings);
 });

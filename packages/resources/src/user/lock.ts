@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import { succeeded } from '../host/checked.ts';
 import { textAt } from '../host/text-at.ts';
@@ -44,23 +45,25 @@ async function describeSession(host: Host, id: string): Promise<string> {
 }
 
 /** Returns the plan's warning about sessions that stay open after the user is locked. */
-export async function sessionsAfterLock(host: Host, name: string): Promise<string> {
+export async function sessionsAfterLock(host: Host, name: string): Promise<readonly DiagnosticText[]> {
   const listed = await host.query(['loginctl', 'list-sessions', '--no-legend']);
   const ids = rowsOf(succeeded(listed) ? listed.stdout : '').flatMap(([id = '', , user]) =>
     user === name ? [id] : [],
   );
   if (ids.length === 0) return processesAfterLock(host, name);
   const sessions = await Promise.all(ids.slice(0, MAX_NAMED).map((id) => describeSession(host, id)));
-  return `Locking does not end open sessions: ${listOf(sessions, ids.length)}. End them with: loginctl terminate-user ${name}`;
+  const message = `locking does not end open sessions: ${listOf(sessions, ids.length)}`;
+  return [diagnostic('sessions_stay_open', message, `end them with: loginctl terminate-user ${name}`)];
 }
 
 /** Fallback for hosts without pam_systemd and for background processes, which logind does not list. */
-async function processesAfterLock(host: Host, name: string): Promise<string> {
+async function processesAfterLock(host: Host, name: string): Promise<readonly DiagnosticText[]> {
   const listed = await host.query(['pgrep', '--list-name', '--uid', name]);
-  if (listed.exitCode === 1) return 'The account will be locked. It has no open sessions';
+  if (listed.exitCode === 1) return [];
   if (!succeeded(listed))
-    return 'The account will be locked. Its open sessions could not be listed, because pgrep failed';
+    return [diagnostic('check_skipped', 'its open sessions could not be listed, because pgrep failed')];
   const processes = rowsOf(listed.stdout).map(([pid, ...program]) => `${program.join(' ')} (pid ${pid})`);
   const named = listOf(processes.slice(0, MAX_NAMED), processes.length);
-  return `Locking does not end open sessions or running programs: ${named}. End them with: pkill --uid ${name}`;
+  const message = `locking does not end open sessions or running programs: ${named}`;
+  return [diagnostic('sessions_stay_open', message, `end them with: pkill --uid ${name}`)];
 }

@@ -22,7 +22,7 @@ const affects = (target: FakeHost, change: { readonly shell?: string; readonly g
   userProvider.affects?.(target, { params: { ...params, ...change }, state, going: change.going ?? false });
 
 test('reports the logins that end when a user is removed or loses their shell', async () => {
-  const open = '1 session is open';
+  const open = '1 session is open [code: logins_ended]';
   expect(await affects(host('$y$x', `# old\n${KEY}`), { going: true })).toEqual([
     `ends logins by password and with 1 key; ${open}`,
   ]);

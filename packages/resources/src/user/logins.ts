@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '../contract/host.ts';
 import { succeeded } from '../host/checked.ts';
 import { decodeLossless } from '../host/lossless-text.ts';
@@ -35,7 +36,7 @@ const pluralize = (count: number, noun: string): string => `${count} ${noun}${co
 export async function loginsOf(
   host: Host,
   { name, home }: { readonly name: string; readonly home: string },
-): Promise<readonly string[]> {
+): Promise<readonly DiagnosticText[]> {
   const [password, keys, sessions] = [
     await hasPassword(host, name),
     await countKeys(host, name, home),
@@ -46,5 +47,5 @@ export async function loginsOf(
     ...(methods.length > 0 ? [`ends logins ${methods.join(' and ')}`] : []),
     ...(sessions > 0 ? [`${pluralize(sessions, 'session')} ${sessions === 1 ? 'is' : 'are'} open`] : []),
   ];
-  return parts.length === 0 ? [] : [parts.join('; ')];
+  return parts.length === 0 ? [] : [diagnostic('logins_ended', parts.join('; '))];
 }

@@ -1,4 +1,5 @@
 import type { Json } from '@rolecall/protocol';
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { ResourceError } from '../contract/error.ts';
 import type { Host } from '../contract/host.ts';
 import type { Prior } from '../contract/prior.ts';
@@ -229,17 +230,22 @@ type Planned = PlannedWrite<UserParams, UserState>;
 async function loginWarnings(
   host: Host,
   { params: { name, shell, locked }, state, going }: Planned,
-): Promise<readonly string[]> {
-  if (!going && locked === true && state?.locked === false) return [await sessionsAfterLock(host, name)];
+): Promise<readonly DiagnosticText[]> {
+  if (!going && locked === true && state?.locked === false) return sessionsAfterLock(host, name);
   const losesShell = shell !== undefined && isNoLoginShell(shell) && !isNoLoginShell(state?.shell ?? shell);
   // During a removal, `state` only says that the user exists.
   const account = going || losesShell ? (await readAccounts(host)).find((entry) => entry.name === name) : undefined;
   return account === undefined ? [] : loginsOf(host, account);
 }
 
-async function homeWarnings(host: Host, { params: { home }, state, going, back }: Planned): Promise<readonly string[]> {
+async function homeWarnings(
+  host: Host,
+  { params: { home }, state, going, back }: Planned,
+): Promise<readonly DiagnosticText[]> {
   if (going || back !== undefined || home === undefined || state === undefined || state.home === home) return [];
-  return (await isNonEmptyDirectory(host, state.home)) ? [`the files in ${state.home} are not moved to ${home}`] : [];
+  return (await isNonEmptyDirectory(host, state.home))
+    ? [diagnostic('existing_files_unchanged', `the files in ${state.home} are not moved to ${home}`)]
+    : [];
 }
 
 /** Manages local users. Reads /etc/passwd and /etc/group, and makes changes with useradd and usermod. */
@@ -255,7 +261,13 @@ export const userProvider: Provider<UserParams, UserState> = {
   warnings: ({ name }, state) =>
     state?.expired === undefined
       ? []
-      : [`The account expired on ${state.expired}. To allow logins, run: chage -E -1 ${name}`],
+      : [
+          diagnostic(
+            'account_expired',
+            `the account expired on ${state.expired}`,
+            `to allow logins, run: chage -E -1 ${name}`,
+          ),
+        ],
   affects: async (host, planned) => [...(await loginWarnings(host, planned)), ...(await homeWarnings(host, planned))],
   remove,
   capture,

@@ -142,9 +142,7 @@ test('a plan warns that new entries do not inherit the group of a setgid directo
     ['directory', { path: '/srv/own', group: 'root' }],
   ];
   expect(await warnings(host, site)).toEqual(
-    ['/srv/new', '/srv/a/b'].map(
-      (path) => `${path}: It does not inherit the group app from the setgid directory /srv. Set \`group\``,
-    ),
+    ['/srv/new', '/srv/a/b'].map((path) => `${path}: it does not inherit the group app from the setgid directory /srv`),
   );
 });
 
@@ -156,6 +154,6 @@ test("a plan warns that an Ansible task's new entries limit an inherited ACL", a
     ['directory', { path: '/srv/own', parents: true, mode: 0o700 }],
   ];
   expect(await warnings(new FakeHost({ files: { '/srv': { type: 'directory' } }, commands }), site)).toEqual(
-    ['/srv/new', '/srv/a/b'].map((path) => `${path}: Its mode limits any ACL that it inherits from /srv`),
+    ['/srv/new', '/srv/a/b'].map((path) => `${path}: its mode limits any ACL that it inherits from /srv`),
   );
 });

@@ -29,7 +29,7 @@ test('removes in one call if the kind supports it, and otherwise one at a time',
 });
 
 test.each([
-  [{ assumedBecause: 'it is out of reach' }, [expect.stringContaining('deleted, because it is out of reach;')]],
+  [{ assumedBecause: 'it is out of reach' }, ['it is not deleted, because it is out of reach']],
   [{}, []],
 ])('the plan of a removal warns only if absence is assumed: %j', async (more, expected) => {
   const host = new FakeHost();

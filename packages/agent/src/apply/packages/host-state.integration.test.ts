@@ -139,7 +139,7 @@ test('a virtual name installs its only provider, but a provider never satisfies 
   expect(applied.steps).toEqual(['install tool 1']);
   expect((await planPackages(apt.host, [pkg('client'), pkg('real')])).changes).toMatchObject([{ key: 'real' }]);
   expect((await planPackages(apt.host, rollbackOf(applied))).warnings).toEqual([
-    expect.stringContaining('Not removed: tool'),
+    expect.stringContaining('not removed: tool'),
   ]);
   const host = { ...apt.host, packageScope: { declared: [{ name: 'client', state: 'present' as const }] } };
   await expect(pkg('tool').provider.remove(host, { name: 'tool' })).rejects.toThrow('provides the declared package');

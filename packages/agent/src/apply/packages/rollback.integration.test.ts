@@ -61,7 +61,7 @@ describe('a dependency that the run upgraded', () => {
 
     test('returns to its version, unless another role pins it', async () => {
       const pinned = await planPackages(apt.host, rollback, { declared: [{ name: 'lib', version: '2' }] });
-      expect(pinned).toMatchObject({ steps: ['downgrade app 1'], warnings: [expect.stringContaining('Not restored')] });
+      expect(pinned).toMatchObject({ steps: ['downgrade app 1'], warnings: [expect.stringContaining('not restored')] });
       await converge(rollback);
       expect(apt.installed()).toEqual(['app 1', 'extra 1', 'lib 1']);
     });
@@ -71,7 +71,7 @@ describe('a dependency that the run upgraded', () => {
       apt.withdraw('lib_1.deb');
       expect((await applyPackages(apt.host, rollback, { declared: [], planned: steps })).outcome).toBe('failed');
       expect((await converge(rollback)).warnings).toEqual([
-        expect.stringContaining('Not restored: lib 1 (stays at 2)'),
+        expect.stringContaining('not restored: lib 1 (stays at 2)'),
       ]);
       expect(apt.installed()).toEqual(['app 1', 'extra 1', 'lib 2']);
     });
@@ -79,7 +79,7 @@ describe('a dependency that the run upgraded', () => {
     test('stays with a warning if a newer package needs it', async () => {
       apt.publish(['tool 1; Depends: lib (>= 2)']);
       apt.install('tool');
-      expect((await converge(rollback)).warnings).toEqual([expect.stringContaining('Not restored: lib 1')]);
+      expect((await converge(rollback)).warnings).toEqual([expect.stringContaining('not restored: lib 1')]);
       expect(apt.installed()).toEqual(['app 1', 'extra 1', 'lib 2', 'tool 1']);
     });
   });

@@ -168,7 +168,7 @@ describe('the plan', () => {
       pkg('old', { newest: true }),
     ]);
     expect(planned).toMatchObject({ steps: [], unknown: ['aptRepository vendor is applied first'] });
-    expect(planned.warnings).toEqual([expect.stringMatching(/^old: The apply may find updates/)]);
+    expect(planned.warnings).toEqual([expect.stringMatching(/^old: the apply may find updates/)]);
     apt.publish(['new 1; Conflicts: old', 'harmless 1'], 'vendor');
     const rules = { declared: [], planned: [], unknownFrom: 0 };
     expect((await apply([pkg('new')], rules)).fault?.message).toContain('it would also remove old');
@@ -204,11 +204,11 @@ describe('updates', () => {
     const { steps, warnings } = await converge([updates('all', ['db'])]);
     expect(steps).toEqual(['install lib 1', 'upgrade free 2']);
     expect(warnings).toEqual([
-      'all: Held back (pinned or excluded by the site): db 1 → 2',
-      'all: Held back (on hold): held 1 → 2',
-      'all: Held back (needs a removal, or a package that is held back or unavailable): rival 1 → 2',
-      'all: Held back (phased update that has not reached this host): slow 1 → 2',
-      'all: Held back (needs a change to a pinned or excluded package: db): tools 1 → 2',
+      'all: held back (pinned or excluded by the site): db 1 → 2',
+      'all: held back (on hold): held 1 → 2',
+      'all: held back (needs a removal, or a package that is held back or unavailable): rival 1 → 2',
+      'all: held back (phased update that has not reached this host): slow 1 → 2',
+      'all: held back (needs a change to a pinned or excluded package: db): tools 1 → 2',
     ]);
     expect(apt.installed()).toEqual(['db 1', 'free 2', 'held 1', 'lib 1', 'old 1', 'rival 1', 'slow 1', 'tools 1']);
     expect(apt.exec('apt-mark', 'showauto')).toBe('db\nlib\n');
@@ -223,7 +223,7 @@ describe('updates', () => {
     apt.publish(['lib 1.2', 'app 2; Depends: lib (= 1.2)', 'unrelated 2']);
     const { steps, warnings } = await converge([updates('security')], [{ name: 'db', version: '1' }]);
     expect(steps).toEqual(['upgrade app 2', 'upgrade lib 1.2']);
-    expect(warnings).toEqual(['security: Held back (pinned or excluded by the site): db 1 → 2 (security fix)']);
+    expect(warnings).toEqual(['security: held back (pinned or excluded by the site): db 1 → 2 (security fix)']);
     expect(apt.installed()).toEqual(['app 2', 'db 1', 'lib 1.2', 'unrelated 1']);
     expect(apt.exec('apt-mark', 'showauto')).toBe('lib\n');
   });

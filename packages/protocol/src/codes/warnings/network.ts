@@ -12,7 +12,7 @@ export const NETWORK_WARNINGS = {
     hint: 'replace it in the site',
   },
   certificate_not_served: {
-    meaning: 'A port that should present this certificate presents another one, or could not be checked.',
+    meaning: 'A port that should present this certificate presents another one, or none.',
     hint: 'reload the service, and check which certificate it is configured to use',
   },
   compose_container_change: {
@@ -24,9 +24,10 @@ export const NETWORK_WARNINGS = {
     meaning: 'As with `docker compose --file`, override files are not read.',
     hint: "merge it into the site's Compose file, and then rename it",
   },
-  compose_project_differs: {
-    meaning: 'A Compose project has a harmless difference from its file, which an apply leaves alone.',
-    hint: 'remove the container or recreate the volume yourself if you want them to match',
+  compose_container_unmanaged: {
+    meaning:
+      'A container of the project belongs to no service in the Compose file, and was not created by Rolecall. An apply leaves it alone.',
+    hint: 'add its service to the file, or remove the container yourself',
     isNote: true,
   },
   connections_closed: {
@@ -64,6 +65,11 @@ export const NETWORK_WARNINGS = {
   firewalld_rules_left: {
     meaning: 'Rolecall cannot change a stopped firewalld. Its old rules there take effect again if firewalld starts.',
     hint: 'apply again if you start firewalld',
+  },
+  image_not_checked: {
+    meaning:
+      'The registry could not be asked for the current image of a tag, so Compose uses the copy that the host has.',
+    hint: 'restore access to the registry, or name the digest in `image`',
   },
   old_record_left: {
     meaning: 'A DNS record moves to another server, and is not deleted from the previous one.',

@@ -24,8 +24,14 @@ export const RESOURCE_WARNINGS = {
     meaning: 'An old version is beyond `keep`, but Rolecall does not delete it, because it may hold data.',
     hint: 'move your data out of that version, and delete it yourself',
   },
+  blacklisted_module_in_use: {
+    meaning:
+      'A blacklisted module stays loaded until the next boot. If a disk or the network needs it, the host will not come back from that boot.',
+    hint: 'check that the host can boot without the module',
+  },
   change_not_durable: {
-    meaning: 'A reboot, a package upgrade or cloud-init will undo this change, until the next apply repeats it.',
+    meaning:
+      'Something on the host will undo this change, such as a reboot or a package upgrade, until the next apply repeats it.',
     hint: 'use a path that persists, such as one in /etc',
   },
   checkout_edited: {
@@ -37,7 +43,7 @@ export const RESOURCE_WARNINGS = {
     meaning: 'Another sources file lists the same repository. It stays in effect even if you remove this resource.',
     hint: 'remove the entry from that file',
   },
-  files_keep_old_owner: {
+  existing_files_unchanged: {
     meaning: 'A new group ID or home directory does not change or move existing files.',
     hint: 'change or move the files yourself',
   },
@@ -76,6 +82,10 @@ export const RESOURCE_WARNINGS = {
   keys_not_exclusive: {
     meaning: 'sshd also accepts keys from a source that `exclusive` cannot check, so undeclared keys may still work.',
     hint: "remove that source from sshd's configuration, or check its keys yourself",
+  },
+  log_rotated_twice: {
+    meaning: "Another file in logrotate's configuration names the same log, which makes logrotate fail.",
+    hint: 'remove the log from one of the files',
   },
   logins_ended: {
     meaning: 'Removing the user or its shell ends logins that work now.',
@@ -121,24 +131,23 @@ export const RESOURCE_WARNINGS = {
     hint: 'apply when the host can be down',
     isNote: true,
   },
-  relabels_files: {
-    meaning:
-      'Changing an SELinux file context relabels the files that already exist, which can change what may read them.',
-    hint: 'check that the services that use them accept the new label',
-  },
   sections_ignored: {
     meaning: 'The file has several `[sections]`, but its declared format cannot tell them apart.',
     hint: "use `format: 'ini'` or `lines`",
+  },
+  selinux_disabled: {
+    meaning: 'SELinux is disabled on the host, so Rolecall does not manage its settings there.',
+    hint: 'enable SELinux, or declare the setting only for hosts that have it',
+    isNote: true,
   },
   sessions_stay_open: {
     meaning: 'Locking an account prevents new logins, but does not end its sessions or programs.',
     hint: 'end them yourself',
   },
-  setting_overrides_file: {
+  setting_not_loaded: {
     meaning:
-      'Another file sets a different value. Rolecall adds a later file, so that the declared value wins at boot.',
-    hint: 'remove the setting from the other file',
-    isNote: true,
+      'A running service reports another value than the declared one. The message says what it is waiting for, such as a restart.',
+    hint: 'do what the setting is waiting for, when the service can be interrupted',
   },
   swap_moved_to_memory: {
     meaning: 'Turning swap off moves its contents into memory, which takes time and can slow the host down.',
