@@ -128,7 +128,7 @@ test('the CLI approves a request that was made on the web page', async () => {
   expect(listed).toMatchObject({ schema: 'rolecall/approvals/1', approvals: [{ site: 'mail', operator: 'ann' }] });
   const done = await fleet.run('approvals', 'approve', listed.approvals[0].plan, '-y');
   expect(done.stdout).toContain('Requested by ann, approved by admin');
-  expect(done.stderr).toContain('warning: this plan ignores maintenance windows and freezes: urgent');
+  expect(done.stderr).toContain('this plan ignores maintenance windows and freezes: urgent [safety_overridden]');
   await ann.getByText('admin approved this plan.').waitFor();
   await ann.context().close();
 });

@@ -55,7 +55,7 @@ test('an excluded artifact may be missing', async () => {
   using _ = change(`blobs/${sha256}`);
   expect((await requestBackup('?without=artifacts')).status).toBe(200);
   await cli('backup', 'slim', '--data', live.data, '--without', 'artifacts');
-  expect((await cli('check', 'slim')).stderr).not.toContain('warning: the backup');
+  expect((await cli('check', 'slim')).stderr).not.toContain('warning: ');
 });
 
 test('--allow-incomplete writes a backup that can be restored', async () => {
@@ -63,7 +63,7 @@ test('--allow-incomplete writes a backup that can be restored', async () => {
   using _unknown = change('ca/ca.key~', otherKey());
   await expect(cli('backup', 'file', '--data', live.data)).rejects.toThrow('pass --allow-incomplete');
   expect((await cli('backup', 'file', '--data', live.data, '--allow-incomplete')).stderr).toContain('was not checked');
-  const stderr = expect.stringContaining(`warning: the backup is incomplete: it lacks blobs/${sha256}.`);
+  const stderr = expect.stringContaining(`the backup is incomplete: it lacks blobs/${sha256} [backup_lacks_files]`);
   expect(await cli('check', 'file')).toMatchObject({ stderr });
   expect(await cli('restore', 'file', '--data', 'restored')).toEqual({
     stdout: expect.stringContaining('not in the backup: 1 artifact'),

@@ -113,7 +113,7 @@ describe('preflight', () => {
     const applied = await fleet.cli(['apply', SITE, '-y', '--skip-preflight', 'reach']);
     expect([applied.exitCode, applied.stdout]).toEqual([
       0,
-      expect.stringMatching(/skipped +reach .*pre-1 → pre-2 7777\/tcp/),
+      expect.stringMatching(/^warning: .*pre-1 → pre-2 7777\/tcp.*\(check skipped: reach\).*\[not_reached\]$/m),
     ]);
     expect(await existsOnHosts('/etc/pair.conf')).toEqual([true, true]);
     expect((await fleet.cli(['audit'])).stdout).toMatch(/preflight\.skip +reach/);

@@ -77,7 +77,9 @@ describe('Redis with TLS', () => {
     const done = await redis.fleet.cli(['apply', EXAMPLE, '-y']);
     expect([done.exitCode, done.stderr]).toEqual([
       1,
-      expect.stringMatching(/cannot change tls of redis@db-1 from true to false after its first start\n.*restore true/),
+      expect.stringMatching(
+        /cannot change tls of redis@db-1 from true to false after its first start \[\w+\]\n.*restore true/,
+      ),
     ]);
     using changed = changedSite(EXAMPLE, LATER);
     nothingChanged(await redis.apply(changed.path));

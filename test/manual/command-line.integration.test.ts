@@ -34,7 +34,7 @@ test("links an error to the controller's manual, but only on a terminal", async 
     `See the manual: ${fleet.live.url}/manual/how-to/sites/secrets`,
   );
   const { stderr } = await fleet.run('secrets', 'show', 'none', '--raw');
-  expect(stderr).toMatch(/^error: the secret none is not set\n.*\n$/);
+  expect(stderr).toMatch(/^error: the secret none is not set \[unknown_secret\]\n.*\n$/);
 });
 
 test("names the page's file if there is no usable controller", async () => {

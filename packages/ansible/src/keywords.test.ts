@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { importRole } from './convert/import-role.ts';
 import { findingsOf } from './convert/report.ts';
-import { declaredBy, type Resource, writeFiles } from './testing/declared.ts';
+import { declaredBy, type Resource, warningsOfRole, writeFiles } from './testing/declared.ts';
 
 const CACHE = join(import.meta.dirname, '../../../.cache');
 let dir: string;
@@ -263,6 +263,6 @@ test('reads files whose lines end with a carriage return', async () => {
 });
 
 test('the plan warns about Jinja whose result may differ from Ansible', async () => {
-  const [, ...others] = await resourcesOf('- copy: { dest: /etc/limit, content: "max={{ 2 ** 63 - 1 }}" }');
-  expect(others).toMatchObject([{ kind: 'assert', params: { warning: expect.stringContaining('2^53') } }]);
+  const role = roleWith('- copy: { dest: /etc/limit, content: "max={{ 2 ** 63 - 1 }}" }', {});
+  expect(await warningsOfRole(...role)).toEqual([expect.stringMatching(/2\^53.*\[code: jinja_differs\]$/)]);
 });

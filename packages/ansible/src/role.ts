@@ -1,5 +1,6 @@
+import type { DiagnosticText } from '@rolecall/protocol/diagnostic';
 import { OS_FAMILIES } from '@rolecall/protocol/os-family';
-import { type Answered, ask, assert, type Declared, defineRole } from '@rolecall/roles';
+import { type Answered, ask, defineRole } from '@rolecall/roles';
 import { placeOf } from '@rolecall/roles/declare';
 import { declareItem } from './declare-items.ts';
 import { type Outputs, programsOf } from './direct/direct-play.ts';
@@ -166,11 +167,10 @@ type Complete = (itemsOf: (host: string) => readonly Item[], context: HostContex
 const keptWhenSkipped = (item: Item): Item =>
   isNamed(item) ? item : { ...item, params: { ...item.params, remove: 'keep' } };
 
-/** Shows warnings in the plan, using assertions that always pass. */
-const jinjaWarnings = (use: string, warnings: ReadonlySet<string>): readonly Declared[] =>
-  [...warnings].map((warning, index) =>
-    assert(`Jinja difference ${index + 1} in ${use}`, { path: '/', warning, hint: 'This check passes on every host.' }),
-  );
+interface Decided {
+  readonly answers: Readonly<Record<string, Readings['answers']>>;
+  readonly outputs?: Outputs;
+}
 
 const RUN_ONCE_WARNING =
   '`run_once` tasks only run on the first host of the play, so they are skipped unless --limit includes that host';
@@ -185,6 +185,18 @@ export function defineConverted(role: AnsibleRole, start: Start, complete: Compl
     ...(all.some(({ hostTasks }) => hostTasks) ? [ansibleTask] : []),
   ];
   const supported = OS_FAMILIES.filter((family) => all.every(({ families = ['debian'] }) => families.includes(family)));
+  const itemsFor = (
+    { host, peers, params: given, decided }: HostContext & { readonly decided: Decided },
+    warn?: Engine['warn'],
+  ) => {
+    const fallbacks = Object.entries(given.readings).map(([name, stdout]) => [name, { rc: 0, stdout, stderr: '' }]);
+    const itemsOf = (name: string): readonly Item[] => {
+      const answers = { ...Object.fromEntries(fallbacks), ...decided.answers[name] };
+      const member = name === host.name ? host : (peers.find((peer) => peer.name === name) ?? host);
+      return run(role, start, { host: member, peers, params: given, answers, outputs: decided.outputs, warn }).finish();
+    };
+    return complete(itemsOf, { host, peers, params: given });
+  };
   return defineRole({
     name: role.name,
     needs: { families: Object.fromEntries(supported.map((family) => [family, 'tested'])) },
@@ -203,31 +215,20 @@ export function defineConverted(role: AnsibleRole, start: Start, complete: Compl
         ]),
       ),
     }),
-    resources: ({ use, host, peers, params: given, decided }) => {
-      const warnings = new Set<string>();
-      const warn = (warning: string) => warnings.add(warning);
-      const fallbacks = Object.entries(given.readings).map(([name, stdout]) => [name, { rc: 0, stdout, stderr: '' }]);
-      const itemsOf = (name: string): readonly Item[] => {
-        const answers = { ...Object.fromEntries(fallbacks), ...decided.answers[name] };
-        const member = name === host.name ? host : (peers.find((peer) => peer.name === name) ?? host);
-        return run(role, start, {
-          host: member,
-          peers,
-          params: given,
-          answers,
-          outputs: decided.outputs,
-          warn,
-        }).finish();
-      };
-      const items = complete(itemsOf, { host, peers, params: given });
+    warnings(context) {
+      const warnings = new Set<DiagnosticText>();
+      itemsFor(context, (warning) => warnings.add(warning));
+      return [...warnings];
+    },
+    resources(context) {
+      const items = itemsFor(context);
       if (role.direct)
         rejectLocalPaths(
           items,
           all.map(({ name, role_name }) => role_name ?? name),
           role.direct.readsPaths,
         );
-      const declared = (role.format === undefined ? items : items.map(keptWhenSkipped)).map(declareItem);
-      return [...declared, ...jinjaWarnings(use, warnings)];
+      return (role.format === undefined ? items : items.map(keptWhenSkipped)).map(declareItem);
     },
   });
 }

@@ -1,3 +1,5 @@
+import type { DiagnosticLog } from './diagnostic-log.ts';
+
 /** Passed to every command: the output streams, the environment and the global options. */
 export interface Context {
   readonly stdout: NodeJS.WriteStream;
@@ -6,6 +8,7 @@ export interface Context {
   readonly options: GlobalOptions;
   /** Collects the codes of the errors that the command has printed. */
   readonly errorCodes?: Set<string>;
+  readonly diagnostics?: DiagnosticLog;
 }
 
 export interface GlobalOptions {

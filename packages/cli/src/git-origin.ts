@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { GitOrigin } from '@rolecall/protocol';
-import type { Context } from './context.ts';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
+import { type WarningContext, warn } from './warn.ts';
 
 const TIMEOUT_MS = 30_000;
 
@@ -12,7 +13,7 @@ const isInRepository = (directory: string): boolean =>
 const withoutCredentials = (url: string): string => url.replace(/^([\w+]+:\/\/)[^/]*@/, '$1').replace(/\?.*/, '');
 
 /** Returns the commit that a site file is checked out from. Warns if it is in a repository that git cannot read. */
-export async function gitOriginOf(site: string, { stderr }: Pick<Context, 'stderr'>): Promise<GitOrigin | undefined> {
+export async function gitOriginOf(site: string, context: WarningContext): Promise<GitOrigin | undefined> {
   const cwd = dirname(resolve(site));
   if (!existsSync(site) || !isInRepository(cwd)) return undefined;
   const { execFile } = process.getBuiltinModule('node:child_process');
@@ -42,7 +43,11 @@ export async function gitOriginOf(site: string, { stderr }: Pick<Context, 'stder
       dirty: changes !== '' || tracked === '',
     };
   } catch (error) {
-    stderr.write(`warning: this run will not name a commit: ${(error as Error).message}\n`);
+    warn(
+      context,
+      'git',
+      diagnostic('commit_not_recorded', `this run will not name a commit: ${(error as Error).message}`),
+    );
     return undefined;
   }
 }

@@ -3,11 +3,14 @@ import { Command, CommanderError } from 'commander';
 import { findCommandName } from './command-name.ts';
 import { commands } from './commands.ts';
 import type { Context, GlobalOptions } from './context.ts';
+import { DiagnosticLog } from './diagnostic-log.ts';
 import { EVERYDAY_HELP } from './everyday-help.ts';
 import { EXIT } from './exit.ts';
 import { invocationOf, rememberInvocation } from './hints/pasteable.ts';
 import { aliasCommand, aliasOption } from './options/aliases.ts';
+import { failOnWarningOption } from './options/fail-on-warning.ts';
 import { printError } from './print-error.ts';
+import { report } from './warn.ts';
 
 /** Runs the CLI and sets the process's exit code. Never throws. */
 export async function main(rawArgv: readonly string[]): Promise<void> {
@@ -21,6 +24,9 @@ export async function main(rawArgv: readonly string[]): Promise<void> {
     await using opened = new AsyncDisposableStack();
     program.hook('preAction', async (_, command) => {
       rememberInvocation(invocationOf(program, command));
+      const { diff, verbose, failOnWarning } = command.optsWithGlobals();
+      context.diagnostics.showsAll = diff === true || verbose === true;
+      context.diagnostics.isStrict = failOnWarning === true;
       if (program.opts<GlobalOptions>().standalone !== true) return;
       const { selectStandalone } = await import('./standalone/controller.ts');
       await selectStandalone(context, program, command, opened);
@@ -38,6 +44,7 @@ export async function main(rawArgv: readonly string[]): Promise<void> {
     const isMistyped = arg !== undefined && called === undefined;
     if (argv.some(hasOneDash)) (await import('./usage-error.ts')).refuseOneDash(program, arg, argv);
     await program.parseAsync(isMistyped ? [arg] : [...argv], { from: 'user' });
+    failOnWarnings(context);
   } catch (error) {
     if (error instanceof CommanderError) {
       process.exitCode = error.exitCode === 0 ? EXIT.success : EXIT.refused;
@@ -45,6 +52,8 @@ export async function main(rawArgv: readonly string[]): Promise<void> {
       const { usageText } = await import('./usage-error.ts');
       process.stderr.write(usageText(error, program, findCommandName(argv)));
     } else {
+      // A compiler warning may explain the error.
+      if (context.diagnostics.release().length > 0) report(context);
       printError(error, program.opts<GlobalOptions>().debug === true);
       const code = (error as { readonly code?: string } | undefined)?.code;
       if (code !== undefined) context.errorCodes.add(code);
@@ -54,6 +63,16 @@ export async function main(rawArgv: readonly string[]): Promise<void> {
   // Only on a terminal, because scripts may take the last line of stderr for the error.
   if (context.errorCodes.size > 0 && process.stderr.isTTY)
     await (await import('./manual-links.ts')).printManualLinks(context.errorCodes, context);
+}
+
+/** Ends a command that met a warning with `--fail-on-warning`. An exit code that reports a failure stays. */
+function failOnWarnings(context: Required<Context>): void {
+  const failure = context.diagnostics.failure('the command itself has finished');
+  const code = Number(process.exitCode ?? EXIT.success);
+  if (failure === undefined || code === EXIT.refused || code === EXIT.interrupted) return;
+  report(context);
+  printError(failure, false);
+  if (code < EXIT.hostFailed) process.exitCode = EXIT.refused;
 }
 
 /** Exits if stdout fails. EPIPE is not reported: it only means that the reader, such as `head`, has had enough. */
@@ -78,6 +97,7 @@ export function describeProgram(): Command {
     .option('--token-file <file>', 'operator token file, for a remote controller (or ROLECALL_TOKEN_FILE)')
     .option('--ca <file>', "file with the controller's CA certificate (or ROLECALL_CA_FILE)")
     .option('--standalone', 'use the state of runs with --ssh or --local, without contacting hosts')
+    .addOption(failOnWarningOption())
     .option('--debug', 'print stack traces for errors')
     .version(controllerVersion(), '-V, --version', 'print the version')
     .addHelpText(
@@ -106,6 +126,7 @@ const contextOf = (program: Command): Required<Context> => ({
   stderr: process.stderr,
   environment: process.env,
   errorCodes: new Set(),
+  diagnostics: new DiagnosticLog(),
   get options() {
     return program.opts<GlobalOptions>();
   },

@@ -20,7 +20,7 @@ export async function printManualLinks(codes: Iterable<string>, context: Context
 }
 
 async function controllerOrigin(context: Context): Promise<string> {
-  // Don't repeat the warnings about which controller is selected.
+  // The command may not have needed a controller, so don't warn about which one is selected.
   const address = findController({ ...context, stderr: { write: () => true } as unknown as Context['stderr'] });
   if (address.by === 'https') return address.url.origin;
   return (await connect(address).call('status', {}, AbortSignal.timeout(TIMEOUT_MS))).url;

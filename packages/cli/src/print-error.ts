@@ -1,4 +1,6 @@
 import type { Fault } from '@rolecall/protocol';
+import { errorEntry } from '@rolecall/protocol/codes/lookup';
+import { readable } from '@rolecall/protocol/diagnostic';
 import { pasteable } from './hints/pasteable.ts';
 import { lastFrame } from './views/carriage-returns.ts';
 import { printable } from './views/printable.ts';
@@ -14,9 +16,11 @@ export function printError(error: unknown, debug: boolean): void {
 
 function describeError(error: unknown): string {
   if (!(error instanceof Error)) return `error: ${String(error)}`;
-  const { hint, fault } = error as { readonly hint?: string; readonly fault?: Fault };
+  const { code, hint, fault } = error as Partial<Fault> & { readonly fault?: Fault };
   if (fault !== undefined) return `error: ${describeFault(fault)}`;
-  return printable(`error: ${pasteable(error.message)}${hint === undefined ? '' : `\n  ${pasteable(hint)}`}`);
+  // Node's own errors have codes too, such as ENOENT.
+  if (typeof code !== 'string' || !/^[a-z]/.test(code)) return printable(`error: ${pasteable(error.message)}`);
+  return `error: ${describeFault({ code, message: error.message, ...(hint !== undefined && { hint }) })}`;
 }
 
 /** Shortens a multi-line script to its first line, which is enough to identify it. `--json` has the full text. */
@@ -25,14 +29,20 @@ function inOneLine(command: string): string {
   return rest.length === 0 ? first : `${first} …`;
 }
 
+/** Formats an error as its message and code, command, last output lines and hint. */
+export function describeFault(fault: Fault, indent = '  '): string {
+  const { code, message, hint = errorEntry(code)?.hint } = fault;
+  return describeCause({ ...fault, message: `${message} [${code}]`, ...(hint !== undefined && { hint }) }, indent);
+}
+
 /**
- * Formats a `Fault` as its message, command, last output lines and hint. Control characters are escaped because the
+ * Formats a `Fault` that only says why something was skipped or deferred. Control characters are escaped because the
  * text comes from hosts.
  */
-export function describeFault(fault: Fault, indent = '  '): string {
-  const lines = [pasteable(fault.message)];
+export function describeCause(fault: Fault, indent = '  '): string {
+  const lines = [pasteable(readable(fault.message))];
   if (fault.command !== undefined) lines.push(`${indent}command: ${inOneLine(fault.command)}`);
-  const output = (fault.lastLines ?? []).map(lastFrame);
+  const output = (fault.lastLines ?? []).map((line) => readable(lastFrame(line)));
   for (const line of output) lines.push(`${indent}| ${line}`);
   // A role's script may suggest a command. Output is never rewritten, so the completed line follows it.
   for (const line of new Set(output))

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { HostName, Input, Rotation, SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic, withDefaultCode } from '@rolecall/protocol/diagnostic';
 import { type Command, Option } from 'commander';
 import { type Client, RefusedError } from './client/client.ts';
 import { confirm } from './confirm.ts';
@@ -11,6 +12,7 @@ import { listing } from './list.ts';
 import { openClient } from './open.ts';
 import { printable } from './views/printable.ts';
 import { table } from './views/table.ts';
+import { warn } from './warn.ts';
 
 const POLL_MS = 1_000;
 const RECONNECT_TIMEOUT_MS = 120_000;
@@ -93,24 +95,26 @@ async function rotate(
     : EXIT.hostFailed;
 }
 
-async function printHolders(
-  client: Client,
-  { stdout, stderr }: Context,
-  of: Input<'rotations.preview'>['of'],
-): Promise<void> {
+async function printHolders(client: Client, context: Context, of: Input<'rotations.preview'>['of']): Promise<void> {
   for (const { name, servers, clients, refusal, warning } of await client.call('rotations.preview', { of })) {
     const holders = `is accepted by ${servers.join(', ')}, and used by ${clients.join(', ') || 'no other role'}`;
-    stdout.write(`${name} ${printable(refusal === undefined ? holders : `cannot be rotated: ${refusal}`)}\n`);
-    if (warning !== undefined) stderr.write(`warning: ${name}: ${printable(warning)}\n`);
+    context.stdout.write(`${name} ${printable(refusal === undefined ? holders : `cannot be rotated: ${refusal}`)}\n`);
+    if (warning !== undefined) warn(context, name, withDefaultCode('clients_may_lose_access', warning));
   }
 }
 
-async function revokeHost(client: Client, { stdout, stderr }: Context, host: HostName): Promise<readonly string[]> {
+async function revokeHost(client: Client, context: Context, host: HostName): Promise<readonly string[]> {
   const { names, recordedSince } = await client.call('rotations.seenBy', { host });
-  stdout.write(`revoked ${host}, which has received ${names.join(', ') || 'no secrets'}\n`);
+  context.stdout.write(`revoked ${host}, which has received ${names.join(', ') || 'no secrets'}\n`);
   if (recordedSince !== null)
-    stderr.write(
-      `warning: deliveries have only been recorded since ${new Date(recordedSince).toISOString()}. Check for secrets that ${host} stopped using before then.\n`,
+    warn(
+      context,
+      host,
+      diagnostic(
+        'check_skipped',
+        `deliveries have only been recorded since ${new Date(recordedSince).toISOString()}`,
+        `check for secrets that ${host} stopped using before then`,
+      ),
     );
   return names;
 }

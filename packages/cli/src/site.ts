@@ -11,10 +11,11 @@ import { pasteable, rememberSite } from './hints/pasteable.ts';
 import { mergeSiteParameters, type ParameterOptions } from './options/site-parameters.ts';
 import { sendAhead, storeBundle } from './send-bundle.ts';
 import { showSource } from './views/source-location.ts';
+import { logOf, report } from './warn.ts';
 
 /** Result of uploading a site: the hash of its bundle, or its errors. */
 export type UploadedSite =
-  | { readonly ok: true; readonly bundle: Sha256; readonly warnings: readonly Finding[] }
+  | { readonly ok: true; readonly bundle: Sha256 }
   | { readonly ok: false; readonly findings: readonly Finding[] };
 
 /** Default name of the site file, as created by `init`. */
@@ -30,7 +31,7 @@ export const siteFile = (given = '.'): string =>
   statSync(given, { throwIfNoEntry: false })?.isDirectory() === true ? join(given, DEFAULT_SITE_FILE) : given;
 
 /**
- * Bundles and type-checks a site concurrently (both cached by content), prints any hints, and uploads the bundle if the
+ * Bundles and type-checks a site concurrently (both cached by content), holds its warnings in the log, and uploads the bundle if the
  * controller does not have it. If `options` is null, the bundle uses no roles; see `bundleSite`. With `preload`, the
  * controller starts loading the bundle during type checking.
  */
@@ -52,15 +53,11 @@ export async function uploadSite(
   ];
   using ahead = preload ? await sendAhead(client, bundling, checking) : undefined;
   const [bundled, { findings: types, warnings }] = await Promise.all([bundling, checking]);
-  if (bundled.ok) printFindings(bundled.hints, context);
-  printFindings(
-    warnings.map((warning) => ({ ...warning, message: `warning: ${warning.message}` })),
-    context,
-  );
+  logOf(context).hold(path, [...(bundled.ok ? bundled.hints : []), ...warnings]);
   const findings = [...types, ...(bundled.ok ? [] : bundled.findings)];
   if (findings.length > 0 || !bundled.ok) return { ok: false, findings };
   await (ahead?.stored ?? storeBundle(client, bundled));
-  return { ok: true, bundle: bundled.hash, warnings };
+  return { ok: true, bundle: bundled.hash };
 }
 
 const noSite = (dir: string | undefined): Finding => ({
@@ -78,8 +75,9 @@ const noSource = (path: string): Finding => ({
   at: null,
 });
 
-/** Prints one `FILE:LINE:COLUMN: message` line per finding. */
-export function printFindings(findings: readonly Finding[], { stderr }: Context): void {
-  for (const { message, at } of findings)
-    stderr.write(`${at === null ? '' : `${showSource(at)}: `}${pasteable(message)}\n`);
+/** Prints one `FILE:LINE:COLUMN: message [code]` line per error, after the compiler's warnings, which may explain them. */
+export function printFindings(findings: readonly Finding[], context: Context): void {
+  if (findings.length > 0) report(context, logOf(context).release());
+  for (const { code, message, at } of findings)
+    context.stderr.write(`${at === null ? '' : `${showSource(at)}: `}${pasteable(message)} [${code}]\n`);
 }

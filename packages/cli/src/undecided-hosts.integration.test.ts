@@ -99,7 +99,7 @@ test('queries about the past count undecided hosts', async () => {
 
 test('the controller warns that labels have no history', async () => {
   const { stderr } = await cli('query', 'label.tier = web', '--at', '2020-01-01T03:00');
-  expect(stderr).toContain('warning: roles and labels have no history');
+  expect(stderr).toContain('warning: query: roles and labels have no history');
 }, 120_000);
 
 test('doctor reports a fact that could not be read, and notes one that is never collected', async () => {

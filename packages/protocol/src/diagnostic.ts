@@ -103,3 +103,10 @@ function shorten(text: string, max: number): string {
   const suffix = code === undefined ? '' : formatDiagnostic({ code, message: '' });
   return `${message.slice(0, max - suffix.length)}${suffix}`;
 }
+
+/** Rewrites the warnings in a text, such as a program's output, as people read them: `MESSAGE; HINT [CODE]`. */
+export const readable = (text: string): string =>
+  text.replace(
+    /(?: \[hint: (.{1,1000})\])? \[code: ([\w.-]{1,64})\]$/gm,
+    (_, hint, code) => `${hint ? `; ${hint}` : ''} [${code}]`,
+  );

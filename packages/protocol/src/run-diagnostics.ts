@@ -1,27 +1,17 @@
 // The CLI, its JSON documents and the web console all show these, so that they agree.
+
 import type { Acceptance } from './acceptance.ts';
 import type { RunWarning } from './change.ts';
 import { errorEntry, warningEntry } from './codes/lookup.ts';
-import type { DiagnosticParts } from './diagnostic.ts';
+import { type DiagnosticParts, parseDiagnostic } from './diagnostic.ts';
+import type { Diagnostic } from './diagnostic-schema.ts';
 import { partsOfInstance } from './id-parts.ts';
 import type { Fault } from './outcome.ts';
-import type { PreflightFinding } from './preflight.ts';
-import { warningsOf } from './run-result.ts';
+import type { PreflightCheck, PreflightFinding } from './preflight.ts';
+import { failedResultOf, hasFailed, warningsOf } from './run-result.ts';
 import type { RunNote, RunView } from './run-view.ts';
 
-/** A refusal, warning or note, as users see it. */
-export interface Diagnostic {
-  readonly code: string;
-  readonly severity: 'error' | 'warning' | 'note';
-  /** What it is about: the site, a use, an instance, a host, a place in the source, or a resource as `KIND KEY`. */
-  readonly subject: string;
-  /** The hosts that reported it, if it came from hosts. */
-  readonly hosts: readonly string[];
-  readonly message: string;
-  readonly hint: string;
-  /** The site's reason for accepting this warning. */
-  readonly accepted?: string;
-}
+export type { Diagnostic };
 
 const WARNING_PREFIX = 'warning: ';
 const UNKNOWN_CODE_HINT = 'see the documentation of the role';
@@ -30,6 +20,10 @@ const UNKNOWN_CODE_HINT = 'see the documentation of the role';
 export const needsAttention = ({ severity, accepted }: Diagnostic): boolean =>
   severity === 'warning' && accepted === undefined;
 
+/** A file's name accepts every place in it, because lines move. */
+const matchesSubject = ({ subject: accepted }: Acceptance, subject: string): boolean =>
+  accepted === undefined || accepted === subject || accepted === subject.replace(/:\d+:\d+$/, '');
+
 /** Looks up a warning's severity and default hint, and whether the site accepts it. */
 export function describeWarning(
   { code = 'role_warning', message, hint }: DiagnosticParts,
@@ -37,7 +31,7 @@ export function describeWarning(
   acceptances: readonly Acceptance[] = [],
 ): Diagnostic {
   const entry = warningEntry(code);
-  const acceptance = acceptances.find((it) => it.code === code && (it.subject ?? subject) === subject);
+  const acceptance = acceptances.find((it) => it.code === code && matchesSubject(it, subject));
   return {
     code,
     severity: entry?.isNote ? 'note' : 'warning',
@@ -71,37 +65,60 @@ export const describeError = ({ code, message, hint }: Fault, subject: string): 
   hint: hint ?? errorEntry(code)?.hint ?? UNKNOWN_CODE_HINT,
 });
 
-/** Describes a finding that did not stop the run. */
-export const describeFinding = (
-  { code, use, host, what, measured, wanted, todo }: PreflightFinding,
+/** Describes a preflight finding. An error of a skipped check does not stop the run, so it is a warning. */
+export function describeFinding(
+  { check, code, severity, use, host, what, measured, wanted, todo }: PreflightFinding,
   acceptances?: readonly Acceptance[],
-): Diagnostic =>
-  describeWarning(
-    { code, message: `${what}: ${measured}; expected: ${wanted}`, hint: todo },
-    { subject: use ?? what, hosts: host === null ? [] : [host] },
-    acceptances,
-  );
-
-/** Whether a note only tells what happens, unlike a diagnostic. Earlier releases marked warnings with a prefix. */
-export const isRemark = ({ code, note }: RunNote): boolean => code === undefined && !note.startsWith(WARNING_PREFIX);
-
-function describeNote({ about, note, ...coded }: RunNote, acceptances: readonly Acceptance[]): Diagnostic {
-  const message = note.startsWith(WARNING_PREFIX) ? note.slice(WARNING_PREFIX.length) : note;
-  return describeWarning({ ...coded, message }, { subject: about }, acceptances);
+  skips: readonly PreflightCheck[] = [],
+): Diagnostic {
+  const parts = { code, message: `${use === null ? '' : `${what}: `}${measured}; expected: ${wanted}`, hint: todo };
+  const about = { subject: use ?? what, hosts: host === null ? [] : [host] };
+  if (severity === 'warning') return describeWarning(parts, about, acceptances);
+  if (skips.includes(check))
+    return describeWarning({ ...parts, message: `${parts.message} (check skipped: ${check})` }, about, acceptances);
+  return { ...describeError(parts, about.subject), ...about };
 }
 
-function errorsOf({ created, instances, finished }: RunView): readonly Diagnostic[] {
-  const ofInstances = [...instances.values()].flatMap(({ instance, host, planned, fault = planned?.fault }) => {
-    if (fault == null) return [];
+/** Whether a note only tells what happens, unlike a diagnostic. Earlier releases marked warnings with a prefix. */
+export const isRemark = ({ code, note }: { readonly code?: string | undefined; readonly note: string }): boolean =>
+  (code ?? parseDiagnostic(note).code) === undefined && !note.startsWith(WARNING_PREFIX);
+
+export function describeNote({ about, note, ...coded }: RunNote, acceptances: readonly Acceptance[]): Diagnostic {
+  const message = note.startsWith(WARNING_PREFIX) ? note.slice(WARNING_PREFIX.length) : note;
+  return describeWarning({ ...coded, ...parseDiagnostic(message) }, { subject: about }, acceptances);
+}
+
+function errorsOf(run: RunView): readonly Diagnostic[] {
+  const { created, instances, finished } = run;
+  const ofInstances = [...instances.values()].flatMap(({ instance, host, planned, done, ...ended }) => {
+    const fault = ended.fault ?? failedResultOf(run, done)?.fault ?? planned?.fault;
+    // A skipped or deferred instance has a fault too, which only says why.
+    if (fault == null || !hasFailed(ended.outcome ?? planned?.outcome)) return [];
     const parts = partsOfInstance(instance);
     return [{ ...describeError(fault, parts.use), hosts: [host ?? parts.host] }];
   });
   return [...ofInstances, ...(finished?.fault ? [describeError(finished.fault, created?.site ?? '')] : [])];
 }
 
+/** The compiler and the controller both find a literal shell line, at different places of the same file. */
+function withoutRepeatedShellLines(all: readonly Diagnostic[]): readonly Diagnostic[] {
+  const firstReporters = new Map<string, string>();
+  return all.filter(({ code, subject, message }) => {
+    if (code !== 'shell_line') return true;
+    const mistake = /[^\s/]+:\d+:\d+: .*/s.exec(`${subject}: ${message}`)?.[0].replace(/:\d+:\d+/, '') ?? message;
+    const reporter = /:\d+:\d+$/.test(subject) ? '' : subject;
+    if (!firstReporters.has(mistake)) firstReporters.set(mistake, reporter);
+    return firstReporters.get(mistake) === reporter;
+  });
+}
+
+/** Diagnostics with the same identity differ only in their hosts. */
+export const identityOf = ({ code, subject, message, hint }: Diagnostic): string =>
+  JSON.stringify([code, subject, message, hint]);
+
 /** Lists each diagnostic once, with all the hosts that reported it. */
 export function mergeDiagnostics(all: readonly Diagnostic[]): readonly Diagnostic[] {
-  const groups = Map.groupBy(all, ({ code, subject, message, hint }) => JSON.stringify([code, subject, message, hint]));
+  const groups = Map.groupBy(withoutRepeatedShellLines(all), identityOf);
   return [...groups.values()].map((group) => ({
     ...(group[0] as Diagnostic),
     hosts: [...new Set(group.flatMap(({ hosts }) => hosts))],
@@ -112,7 +129,7 @@ export function mergeDiagnostics(all: readonly Diagnostic[]): readonly Diagnosti
 export function diagnosticsOf(run: RunView): readonly Diagnostic[] {
   const acceptances = run.created?.acceptWarnings ?? [];
   return mergeDiagnostics([
-    ...run.preflight.flatMap((it) => (it.severity === 'warning' ? describeFinding(it, acceptances) : [])),
+    ...run.preflight.map((it) => describeFinding(it, acceptances, run.created?.skips)),
     ...run.notes.flatMap((note) => (isRemark(note) ? [] : describeNote(note, acceptances))),
     ...warningsOf(run).map((warning) => describeRunWarning(warning, acceptances)),
     ...errorsOf(run),

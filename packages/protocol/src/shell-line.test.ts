@@ -1,11 +1,11 @@
 import { shellLineWarning } from './shell-line.ts';
 
 test.each([
-  [['apt-get update'], "Write ['apt-get', 'update']"],
-  [['systemctl restart', 'nginx'], "Write ['systemctl', 'restart', 'nginx']"],
-  [['/bin/rm /tmp/x'], "Write ['/bin/rm', '/tmp/x']"],
-  [['echo 1 > /tmp/x'], "Write ['sh', '-c', 'echo 1 > /tmp/x']"],
-  [["echo 'a b'"], `Write ['sh', '-c', "echo 'a b'"]`],
+  [['apt-get update'], "write ['apt-get', 'update']"],
+  [['systemctl restart', 'nginx'], "write ['systemctl', 'restart', 'nginx']"],
+  [['/bin/rm /tmp/x'], "write ['/bin/rm', '/tmp/x']"],
+  [['echo 1 > /tmp/x'], "write ['sh', '-c', 'echo 1 > /tmp/x']"],
+  [["echo 'a b'"], `write ['sh', '-c', "echo 'a b'"]`],
   [['echo', '1', '>', '/tmp/x'], "'>' needs a shell"],
   [['nginx', '-t', '&&', 'true'], "'&&' needs a shell"],
   [['dpkg', '-l', '|', 'grep', 'x'], "'|' needs a shell"],

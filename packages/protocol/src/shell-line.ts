@@ -1,3 +1,5 @@
+import { type DiagnosticText, diagnostic } from './diagnostic.ts';
+
 /** The options of built-in kinds that hold a program and its arguments. A container's `command` goes to its entry point. */
 export const ARGV_OPTIONS: Readonly<Record<string, readonly string[]>> = {
   assert: ['command'],
@@ -44,13 +46,17 @@ function isText(argv: readonly string[], index: number): boolean {
 }
 
 /** Returns a warning if an argument array was written as if a shell would read it. */
-export function shellLineWarning(argv: readonly string[]): string | undefined {
+export function shellLineWarning(argv: readonly string[]): DiagnosticText | undefined {
   const [program = ''] = argv;
   if (isLine(program)) {
     const shown = quote(program.length > MAX_SHOWN ? `${program.slice(0, MAX_SHOWN)}…` : program);
     const line = [program, ...argv.slice(1).map((arg) => (/\s/.test(arg) ? quote(arg) : arg))].join(' ');
-    return `${shown} is taken as the name of a program, because no shell is used. Write ${argvFor(line)}`;
+    return diagnostic(
+      'shell_line',
+      `${shown} is taken as the name of a program, because no shell is used`,
+      `write ${argvFor(line)}`,
+    );
   }
   const word = findShellWord(argv)?.slice(0, MAX_SHOWN);
-  return word && `${quote(word)} needs a shell, but none is used. Put the whole line in ['sh', '-c', '…']`;
+  return word ? diagnostic('shell_line', `${quote(word)} needs a shell, but none is used`) : undefined;
 }

@@ -168,7 +168,12 @@ class ProjectImport {
     const empty = loaded.hosts.length === 0 ? { at, why: `omitted, because no host matches ${pattern}` } : undefined;
     const skipped = omitted ?? empty;
     if (skipped !== undefined) {
-      this.#differences.push({ role: 'site', at: skipped.at, what: skipped.why, impact: omitted ? 'none' : 'warning' });
+      this.#differences.push({
+        role: 'site',
+        at: skipped.at,
+        what: skipped.why,
+        impact: omitted ? 'none' : 'play_has_no_hosts',
+      });
       return;
     }
     const local = loaded.hosts.find((host) => !this.#hostVars.has(host));

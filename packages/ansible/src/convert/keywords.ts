@@ -67,7 +67,7 @@ const tags: Rule = (value, { mayRunAlways, skipTags = [], isSelected }) => {
   if (!isSelected && skipTags.length > 0 && all.some((tag) => tag.includes('{{')))
     return left('its `tags` come from a variable, and may be skipped');
   if (all.some((tag) => tag.includes('{{')))
-    return differs('`tags` from a variable are ignored, including `never`', 'warning');
+    return differs('`tags` from a variable are ignored, including `never`', 'playbook_differs');
   if (isSelected || !all.includes('never') || all.includes('always')) return undefined;
   if (mayRunAlways()) return left('it is tagged `never`, but the tag `always` may override that');
   return omit('it is tagged `never`');
@@ -101,7 +101,7 @@ const throttle: Rule = (value, { hasSite }) => {
     return left('`throttle`: all hosts would run it at once. Set `rollout` in the site');
   return differs(
     '`throttle` becomes a rollout of the whole play: it stops at the first failure, and a task that waits for a later host times out',
-    'warning',
+    'playbook_differs',
   );
 };
 
@@ -121,7 +121,7 @@ const noLog: Rule = (value, { hasHostTasks }) => {
   return hasHostTasks
     ? differs(
         "`no_log` hides arguments and output from plans and logs, but only secrets are kept out of the site's files",
-        'warning',
+        'value_in_plain_text',
       )
     : differs('`no_log` is lost: plans and logs show every value that is not a secret');
 };
@@ -180,7 +180,7 @@ export const KEYWORDS: Readonly<Record<string, Rule>> = {
   delegate_to: (value) =>
     /^\{\{\s*inventory_hostname\s*\}\}$/.test(String(value)) ? undefined : left('`delegate_to`'),
   diff: (value) =>
-    isNo(value) ? differs('`diff: false` is lost: plan --diff shows the content', 'warning') : undefined,
+    isNo(value) ? differs('`diff: false` is lost: plan --diff shows the content', 'value_in_plain_text') : undefined,
   environment: onContainers('`environment` reaches commands and Ansible modules, but not package installations'),
   fact_path: () => differs('`fact_path` is lost: `ansible_local` is not available', 'none'),
   failed_when: converted,
@@ -234,7 +234,7 @@ export const KEYWORDS: Readonly<Record<string, Rule>> = {
   throttle,
   timeout: converted,
   until: converted,
-  validate_argspec: unlessOff(differs("the play's arguments are not validated", 'warning')),
+  validate_argspec: unlessOff(differs("the play's arguments are not validated", 'check_skipped')),
   vars,
   vars_files: converted,
   // The play checks whether extra variables answer the prompts.

@@ -57,8 +57,7 @@ export class LookupRecorder {
   }
 
   #run(call: LookupCall, { at, source }: TaskNode): readonly unknown[] {
-    const report = (what: string, impact: Finding['impact'] = 'warning') =>
-      this.findings.push({ role: 'site', at, what, impact });
+    const report = (what: string, impact: Finding['impact']) => this.findings.push({ role: 'site', at, what, impact });
     const terms = call.terms.map((term) => textOf(term));
     if (call.name === 'file') return terms.map(fileAt);
     if (call.name === 'env') {
@@ -77,13 +76,13 @@ export class LookupRecorder {
           source.folder,
         );
         if (existsSync(path)) report(`the password in ${path} is now a secret`, 'none');
-        else report(`a password is newly generated, because ${path} does not exist`);
+        else report(`a password is newly generated, because ${path} does not exist`, 'password_generated');
         return new DecryptedText(password);
       });
     }
     const { value, error } = runLocally({ lookup: call });
     if (error === undefined) return value as readonly unknown[];
-    report(`the \`${call.name}\` lookup failed: ${error}`);
+    report(`the \`${call.name}\` lookup failed: ${error}`, 'playbook_differs');
     throw new JinjaError('unsupported', error);
   }
 }

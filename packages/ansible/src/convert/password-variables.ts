@@ -92,7 +92,7 @@ export function replacePasswordLookups(
         role,
         at,
         what: `${name} is now a secret, whose value ${source}`,
-        impact: found.isNew ? 'warning' : 'none',
+        impact: found.isNew ? 'password_generated' : 'none',
       });
     }
   }

@@ -135,7 +135,7 @@ export class ProjectCopy implements Disk {
       what: this.archives.all.has(name)
         ? 'the site stores a copy of these files for synchronize, in plain text'
         : `copied to project/${name}, in plain text. The site does not see later changes to the original`,
-      impact: this.archives.all.has(name) ? 'warning' : 'none',
+      impact: this.archives.all.has(name) ? 'value_in_plain_text' : 'none',
     }));
   }
 }

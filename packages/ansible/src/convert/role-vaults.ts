@@ -13,7 +13,7 @@ const DECRYPT = join(import.meta.dirname, 'decrypt-variables.py');
 
 export const exposedVariable = (name: string): Pick<Finding, 'what' | 'impact'> => ({
   what: `${name} is encrypted, but its numbers, booleans and dictionary keys are written to the site in plain text`,
-  impact: 'warning',
+  impact: 'value_in_plain_text',
 });
 
 const hasOnlyStrings = (value: unknown): boolean =>

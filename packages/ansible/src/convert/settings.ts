@@ -47,7 +47,7 @@ export function verdictOnSetting({ name, value }: Setting, isDirect = false): Ve
     return {
       is: 'differs',
       why: `the setting ${name} is not applied`,
-      impact: name.endsWith('_PATH') ? 'warning' : undefined,
+      impact: name.endsWith('_PATH') ? 'playbook_differs' : undefined,
     };
   return isHarmless(value) ? undefined : { is: 'left', why: `the setting ${name} = ${value} is not supported` };
 }

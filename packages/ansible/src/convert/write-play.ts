@@ -162,7 +162,7 @@ export function loginUserWarning(
   if (users.includes(undefined)) {
     return logsIn
       ? { at, what: 'the user for tasks without `become` is unknown: set ansible_user, or use -u' }
-      : { at, what: 'tasks without `become` run as root, because no remote user is set', impact: 'warning' };
+      : { at, what: 'tasks without `become` run as root, because no remote user is set', impact: 'runs_as_root' };
   }
   if (users.every((user) => user === 'root')) return undefined;
   const what = 'tasks without `become` run as the remote user, not as root. If you use --become, add `become: true`';

@@ -42,7 +42,7 @@ export function writeRole(role: RoleFolder, ansibleName: string, options: RoleOp
   writeHandlers(steps, handlers, context, writer.locals);
   const functions = writer.functions();
   if (existsSync(join(role.folder, 'meta/argument_specs.yml')) || dictIn(role.meta).argument_specs !== undefined) {
-    context.differs('meta/argument_specs.yml:1', "the role's arguments are not validated", 'warning');
+    context.differs('meta/argument_specs.yml:1', "the role's arguments are not validated", 'check_skipped');
   }
   for (const { at, what, impact } of specialVariablesIn(role.folder, jinjaFilesOf(role)))
     context.differs(at, what, impact);

@@ -111,7 +111,8 @@ export class TaskWriter {
     }
     const id = this.#context.usage.delegations?.idOf(entry);
     if (first?.is !== 'omitted') {
-      if (task?.module === 'reboot' && hasOwnTimeout(task)) this.#context.differs(at, REBOOT_TIMEOUT, 'warning');
+      if (task?.module === 'reboot' && hasOwnTimeout(task))
+        this.#context.differs(at, REBOOT_TIMEOUT, 'playbook_differs');
       if (task?.module === 'pause' && promptOf(task.given)) this.#context.differs(at, PROMPT_DIFFERENCE);
       if (task?.isLocal || this.#context.usage.localReads?.isResolved(entry))
         this.#context.differs(at, FROM_PROJECT, 'none');
@@ -122,7 +123,7 @@ export class TaskWriter {
         else this.#scopes.call('t.register', this.#resultOf(step), () => this.#write(step, conditions, place, scope));
       });
       if (this.#context.usage.mayMissFirstHost?.(entry)) this.#context.differs(at, FIRST_HOST_ONLY, 'between hosts');
-      if (id !== undefined) this.#context.differs(at, DELEGATED, 'warning');
+      if (id !== undefined) this.#context.differs(at, DELEGATED, 'playbook_differs');
       if (notifiesByItem(entry)) this.#context.differs(at, NOTIFIES_BY_ITEM);
       const difference = this.#context.usage.plan?.differenceOf(entry);
       if (difference !== undefined) this.#context.differs(at, difference);
@@ -286,7 +287,7 @@ export class TaskWriter {
     };
     const found = Object.entries(differences).flatMap(([what, applies]) => (applies ? [what] : []));
     for (const what of [...found, ...(isOwn || module === 'stat' ? [] : parameterDifferences(module, given))])
-      this.#context.differs(step.at, what, MINOR_DIFFERENCES.test(what) ? 'warning' : undefined);
+      this.#context.differs(step.at, what, MINOR_DIFFERENCES.test(what) ? 'playbook_detail' : undefined);
     const isReadOnly = module === 'stat' || isReadOnlyCommand(task);
     this.#told(step, isOwn ? 'by its module' : isReadOnly ? 'only looks' : 'converted');
   }

@@ -1,3 +1,4 @@
+import type { DiagnosticText } from '@rolecall/protocol/diagnostic';
 import { JinjaError } from '../jinja/error.ts';
 import { type Dict, isDict, textOf } from '../jinja/values.ts';
 import { loopVariables } from '../loop-variables.ts';
@@ -24,7 +25,7 @@ export const SKIPPED: Dict = { changed: false, skipped: true, skip_reason: 'Cond
 /** Runs one task the way that Ansible's task executor does: loop, conditions, retries, and the verdict on the result. */
 export class Execution {
   /** Warnings about results of Jinja that may differ from Ansible's. */
-  readonly differences = new Set<string>();
+  readonly differences = new Set<DiagnosticText>();
   /** The host's facts, including this task's changes. */
   readonly facts: Record<string, unknown>;
   readonly #task: TaskSpec;
@@ -104,7 +105,7 @@ export class Execution {
 
   #variables(call: Call, scope: Dict): Variables {
     const engine = hostEngine(new Variables(hostEngine()).fill(decode(call.lookups ?? {})) as Dict);
-    const warn = (warning: string) => this.differences.add(warning);
+    const warn = (warning: DiagnosticText) => this.differences.add(warning);
     const variables = new Variables({ ...engine, warn }, false, this.#task.minorVersion);
     const planned = decode(call.variables) as Dict;
     const isSet = (name: string) => Object.hasOwn(this.facts, name);

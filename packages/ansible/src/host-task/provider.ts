@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { type DiagnosticText, diagnostic, joinDiagnostics } from '@rolecall/protocol/diagnostic';
 import {
   type Host,
   type Observed,
@@ -57,7 +58,7 @@ function failure(name: string, result: Dict, { noLog }: TaskSpec): ResourceError
 const UNCHANGED = { changed: false } as const;
 
 /** A string is a warning, for example about an ignored failure. Undefined means that it made a change. */
-type Outcome = string | { readonly changed: false; readonly warning?: string } | undefined;
+type Outcome = DiagnosticText | { readonly changed: false; readonly warning?: DiagnosticText } | undefined;
 
 async function runTask(host: Host, params: Params, task: TaskSpec): Promise<Outcome> {
   const { name, directory, play, runOn, marker } = params;
@@ -70,8 +71,8 @@ async function runTask(host: Host, params: Params, task: TaskSpec): Promise<Outc
   }
   const execution = new Execution({ name, ...task }, facts, changed);
   const isDue = (runOn?.some((id) => changed.includes(id)) ?? true) && (await passesGuard(host, task, name));
-  const warnings: string[] = [];
-  const warn = (warning: string) => warnings.push(warning);
+  const warnings: DiagnosticText[] = [];
+  const warn = (warning: DiagnosticText) => warnings.push(warning);
   const result = isDue
     ? await execution.run({ run: (request) => runModule(host, store, request, warn), sleep })
     : SKIPPED;
@@ -83,9 +84,10 @@ async function runTask(host: Host, params: Params, task: TaskSpec): Promise<Outc
   if (marker !== undefined && result.changed === true && error === undefined) await writePrivate(host, marker, '');
   await store.saveFacts(execution.facts);
   await settle();
-  if (error !== undefined) return `${error.message} (${isFatal ? 'handled by its block' : 'ignored'})`;
+  if (error !== undefined)
+    return diagnostic('task_failed', `${error.message} (${isFatal ? 'handled by its block' : 'ignored'})`);
   if (execution.differences.size > 0) {
-    const warning = [...warnings, ...execution.differences].join('; ').slice(0, 1000);
+    const warning = joinDiagnostics([...warnings, ...execution.differences]);
     return result.changed === true ? warning : { ...UNCHANGED, warning };
   }
   if (warnings.length > 0 && /^(command|shell|script|raw)$/.test(task.module)) return warnings[0];
@@ -147,12 +149,18 @@ export const provider: Provider<Params, State> = {
   changesNothing: ({ changesNothing = false }) => changesNothing,
   listensTo: ({ follows = [] }) => follows.map((because) => ({ action: 'run', because })),
   warnings({ notifies, start }, state) {
-    // The controller recognizes these words, and then applies even an empty plan.
+    // The controller recognizes this warning, and then applies even an empty plan.
     if (start?.runsAlways)
-      return ['check mode cannot see the effects of earlier tasks, so each host task runs on every apply'];
+      return [
+        diagnostic(
+          'runs_on_every_apply',
+          'check mode cannot see the effects of earlier tasks, so each host task runs on every apply',
+          'expect the apply to change more than the plan shows',
+        ),
+      ];
     return notifies === undefined || (state?.done && !state.checkMode)
       ? []
-      : [`if it changes something, it triggers ${notifies.join(', ')}`];
+      : [diagnostic('may_trigger_handler', `if it changes something, it triggers ${notifies.join(', ')}`)];
   },
   textProperties: ['content'],
   want: (params) => ({ done: true, ...predicted.get(params) }),

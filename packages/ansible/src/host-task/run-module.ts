@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { type Host, ResourceError } from '@rolecall/roles/provider';
 import { JinjaError } from '../jinja/error.ts';
 import { type Dict, isDict, textOf } from '../jinja/values.ts';
@@ -67,7 +68,7 @@ export async function runModule(
   host: Host,
   store: Store,
   request: ModuleRequest,
-  warn: (warning: string) => void,
+  warn: (warning: DiagnosticText) => void,
 ): Promise<Dict> {
   const { module, args, timeoutMs } = request;
   if (await isUnpacked(host, request)) return { changed: false, skipped: true, msg: `${args.creates} exists` };
@@ -79,7 +80,7 @@ export async function runModule(
   await store.remove('result');
   const argv = ['python3', '-I', store.pathOf('launcher')];
   const { stderr, timedOut, backgroundNotice } = await host.run({ argv, input, timeoutMs });
-  if (backgroundNotice !== undefined) warn(backgroundNotice);
+  if (backgroundNotice !== undefined) warn(diagnostic('background_programs_stopped', backgroundNotice));
   const output = (await store.read('result')) ?? stderr;
   await store.remove('result');
   const period = timeoutMs / 1000;

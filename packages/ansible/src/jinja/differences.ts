@@ -1,5 +1,6 @@
 // JavaScript has no tuples, rounds large integers and sorts numeric keys. Changing these results would rewrite files on
 // hosts, so the engine warns wherever they can differ from Ansible's.
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Engine } from './engine.ts';
 import type { Expression } from './nodes.ts';
 import { isDict, isList } from './values.ts';
@@ -47,17 +48,33 @@ export function checkResult(node: Expression, value: unknown, { warn }: Engine):
   }
   const isParsed = PARSES.test(callee);
   if (isParsed ? contains(value, isRounded) : isRounded(value))
-    warn('Jinja computed an integer of 2^53 or more, which may be rounded. Write the exact value as a string');
+    warn(
+      diagnostic(
+        'jinja_differs',
+        'Jinja computed an integer of 2^53 or more, which may be rounded',
+        'write the exact value as a string',
+      ),
+    );
   const isBuilt = node.is === 'dict' || BUILDS_DICTIONARY.test(callee);
   if (isParsed ? contains(value, hasNumericKey) : isBuilt && hasNumericKey(value))
     warn(
-      `${callee || 'Jinja'} made a dictionary with numeric keys. Unlike in Ansible, they are strings and come first, in ascending order. If that matters, use a list`,
+      diagnostic(
+        'jinja_differs',
+        `${callee || 'Jinja'} made a dictionary with numeric keys. Unlike in Ansible, they are strings and come first, in ascending order`,
+        'if that matters, use a list',
+      ),
     );
 }
 
 /** Warns if a value that is about to become text contains a tuple. Returns the value. */
 export function checkPrinted(value: unknown, { warn }: Engine): unknown {
   if (warn !== undefined && contains(value, isTuple))
-    warn('Jinja printed a tuple with square brackets, where Ansible may print parentheses. Format it with `join`');
+    warn(
+      diagnostic(
+        'jinja_differs',
+        'Jinja printed a tuple with square brackets, where Ansible may print parentheses',
+        'format it with `join`',
+      ),
+    );
   return value;
 }

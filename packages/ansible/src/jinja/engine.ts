@@ -1,3 +1,4 @@
+import type { DiagnosticText } from '@rolecall/protocol/diagnostic';
 import type { Part } from './nodes.ts';
 import type { Names } from './scope.ts';
 import type { Dict } from './values.ts';
@@ -12,7 +13,7 @@ export interface Engine {
   /** Functions such as `range`. */
   readonly globals: Names;
   /** Receives a warning each time that a result may differ from Ansible's. */
-  readonly warn?: ((warning: string) => void) | undefined;
+  readonly warn?: ((warning: DiagnosticText) => void) | undefined;
   /** Loads another template by name. Returns undefined if it doesn't exist. */
   load(name: string): readonly Part[] | undefined;
 }

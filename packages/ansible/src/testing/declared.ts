@@ -22,7 +22,15 @@ export interface Resource {
  * Converts a role and returns the resources that it declares on one host. `into` must be inside the repository, so that
  * imports resolve.
  */
-export async function declaredBy(
+export const declaredBy = (...args: Conversion): Promise<readonly Resource[]> => answerOf('resources', ...args);
+
+/** Like `declaredBy`, but returns the role's warnings. */
+export const warningsOfRole = (...args: Conversion): Promise<readonly string[]> => answerOf('warnings', ...args);
+
+type Conversion = Parameters<typeof answerOf> extends [unknown, ...infer Rest] ? Rest : never;
+
+async function answerOf(
+  question: 'resources' | 'warnings',
   from: string,
   name: string,
   into: string,
@@ -30,7 +38,7 @@ export async function declaredBy(
   answers: Readonly<Record<string, Json>> = {},
   options: ImportOptions = { withModules: false },
   os: object = {},
-): Promise<readonly Resource[]> {
+): Promise<never> {
   const { variable } = importRole(from, name, into, options);
   const { [variable]: role } = await import(join(into, 'role.ts'));
   const call = evaluate(
@@ -39,7 +47,7 @@ export async function declaredBy(
   const params = call({ call: 'params', use: name, params: { vars } }) as Readonly<Record<string, Json>>;
   const peers = [{ name: 'web-1', address: '10.0.0.1', labels: {}, facts: { ...FACTS, os: { ...FACTS.os, ...os } } }];
   const decided = { answers: { 'web-1': answers } };
-  return call({ call: 'resources', use: name, params, peers, record: null, decided, host: 'web-1' }) as never;
+  return call({ call: question, use: name, params, peers, record: null, decided, host: 'web-1' }) as never;
 }
 
 /** Writes the files of an Ansible role, given as contents by path. */

@@ -6,5 +6,7 @@ test('warns if two labels become one group', async () => {
   await fleetInventory({ call: async (method) => (method === 'query' ? [] : rows) as never }, (text) =>
     warnings.push(text),
   );
-  expect(warnings).toEqual(['the group zone_a_1 has the hosts of both the label zone=a-1 and the label zone=a.1']);
+  expect(warnings).toEqual([
+    'the group zone_a_1 has the hosts of both the label zone=a-1 and the label zone=a.1 [code: group_name_clash]',
+  ]);
 });

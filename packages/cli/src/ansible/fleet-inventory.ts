@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Client } from '../client/client.ts';
 
 const FACTS = ['hostname', 'os', 'kernel', 'virtualisation', 'cpu', 'mem', 'disks', 'mounts', 'net', 'hardware'];
@@ -5,7 +6,7 @@ const FACTS = ['hostname', 'os', 'kernel', 'virtualisation', 'cpu', 'mem', 'disk
 /** Describes the enrolled hosts for the inventory plugin. Offline hosts are included, so that Ansible reports them. */
 export async function fleetInventory(
   client: Pick<Client, 'call'>,
-  warn: (text: string) => void,
+  warn: (text: DiagnosticText) => void,
 ): Promise<{ readonly hosts: readonly object[] }> {
   const [rows, selected] = await Promise.all([
     client.call('hosts.list', {}),
@@ -16,7 +17,8 @@ export async function fleetInventory(
   const groupOf = (text: string, origin: string): string => {
     const group = text.replace(/\W/g, '_');
     const first = origins.get(group) ?? origin;
-    if (first !== origin) warn(`the group ${group} has the hosts of both ${first} and ${origin}`);
+    if (first !== origin)
+      warn(diagnostic('group_name_clash', `the group ${group} has the hosts of both ${first} and ${origin}`));
     origins.set(group, first);
     return group;
   };

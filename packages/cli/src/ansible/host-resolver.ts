@@ -1,6 +1,7 @@
 import { lookup } from 'node:dns/promises';
 import type { HostName, HostRow } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { nameOf } from '../enroll/targets.ts';
 
 /** How Ansible's inventory describes a host. */
@@ -17,7 +18,7 @@ type Host = Pick<HostRow, 'name' | 'address' | 'revoked'>;
 
 export interface ResolverOptions {
   list(): Promise<readonly Host[]>;
-  warn(text: string): void;
+  warn(text: DiagnosticText): void;
   /** Accept a matching name even if the address differs. */
   readonly matchNames?: boolean | undefined;
 }
@@ -59,7 +60,7 @@ export function hostResolver({ list, warn, matchNames }: ResolverOptions): (targ
       if (earlier !== machine) throw ambiguous(`both ${earlier} and ${machine} match the enrolled host ${host.name}`);
       machines.set(host.name, machine);
       if (![address, ...enrolledNames(name ?? address)].includes(host.name))
-        warn(`using the enrolled host ${host.name} for ${name} (${address}); set rolecall_host to confirm`);
+        warn(diagnostic('host_guessed', `using the enrolled host ${host.name} for ${name} (${address})`));
     }
     resolved.set(key, host.name);
     return host.name;

@@ -1,12 +1,13 @@
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import type { ExchangeRequest, ExchangeResponse, HostName } from '@rolecall/protocol';
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { linesOf } from '../client/lines.ts';
 import type { Target } from './host-resolver.ts';
 
 export interface PluginHandlers {
   callback(message: unknown): Promise<object>;
-  warn(text: string): void;
+  warn(text: DiagnosticText): void;
   inventory(): Promise<object>;
   resolve(target: Target): Promise<HostName>;
   exchange(host: HostName, request: ExchangeRequest, signal: AbortSignal): Promise<ExchangeResponse>;
@@ -53,7 +54,7 @@ async function serve(socket: Socket, handlers: PluginHandlers): Promise<void> {
       return message.type === 'callback' ? handlers.callback(message) : handlers.inventory();
     const host = await handlers.resolve(message.target);
     if (!message.target.hasUser)
-      handlers.warn('no remote user is set, so tasks run as root: set ansible_user, or pass -u');
+      handlers.warn(diagnostic('runs_as_root', 'no remote user is set, so tasks run as root'));
     const { process, stdoutAt, stderrAt } = message.request;
     hangUp = () =>
       handlers.exchange(host, { process, stdoutAt, stderrAt, hangUp: true }, AbortSignal.timeout(HANG_UP_MS));

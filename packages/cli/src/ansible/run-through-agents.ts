@@ -3,9 +3,11 @@ import { once } from 'node:events';
 import { mkdtempDisposableSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { DiagnosticText } from '@rolecall/protocol/diagnostic';
 import type { Context } from '../context.ts';
 import { EXIT } from '../exit.ts';
 import { openClient } from '../open.ts';
+import { warn as printWarning } from '../warn.ts';
 import { exchangeWithRetries } from './exchange.ts';
 import { fleetInventory } from './fleet-inventory.ts';
 import { hostResolver } from './host-resolver.ts';
@@ -30,11 +32,7 @@ export async function runThroughAgents(context: Context, options: AnsibleOptions
   using directory = mkdtempDisposableSync(join(tmpdir(), 'rolecall-ansible-'));
   const socket = join(directory.path, 'socket');
   const environment = await pluginEnvironment(context.environment, directory.path, options.allowSsh === true);
-  const warned = new Set<string>();
-  const warn = (text: string): void => {
-    if (!warned.has(text)) context.stderr.write(`warning: ${text}\n`);
-    warned.add(text);
-  };
+  const warn = (text: DiagnosticText): void => printWarning(context, 'inventory', text);
   const resolve = hostResolver({ list: () => client.call('hosts.list', {}), warn, matchNames: options.matchNames });
   const record = await openRunRecord(client, { ...options, resolve });
   let exitCode: number = EXIT.refused;

@@ -3,12 +3,14 @@ import { writeExport } from '@rolecall/controller/offline';
 import type { HostName, SiteContents } from '@rolecall/protocol';
 import { sizeText } from '@rolecall/protocol/byte-size';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import { EXIT } from '../exit.ts';
 import { openClient } from '../open.ts';
 import type { ParameterOptions } from '../options/site-parameters.ts';
 import { printFindings, uploadSite } from '../site.ts';
+import { warn } from '../warn.ts';
 import { gatherPackages, type OnSkipped } from './packages.ts';
 import { progressLine } from './progress.ts';
 import { Sources } from './sources.ts';
@@ -93,12 +95,10 @@ async function gather(
   };
 }
 
-function warnAboutUnqueried({ stderr }: Context, { unqueried = [] }: SiteContents): void {
+function warnAboutUnqueried(context: Context, { site, unqueried = [] }: SiteContents): void {
   if (unqueried.length === 0) return;
-  stderr.write(
-    `note: The hosts of ${unqueried.join(', ')} were not queried. ` +
-      'Downloads that depend on their current state may be missing.\n',
-  );
+  const message = `the hosts of ${unqueried.join(', ')} were not queried, so downloads that depend on their state may be missing`;
+  warn(context, site, diagnostic('check_skipped', message, 'export again once those hosts are enrolled and online'));
 }
 
 /** Warns about anything that hosts need but the export does not contain. */

@@ -111,7 +111,7 @@ test('exports what hosts that are not yet enrolled will download, and reports wh
   expect(made.stderr).not.toContain('registry.example/shop');
   expect(made.stderr).toContain('not included: 1 packages');
   expect(made.stderr.match(/\w+(?=, which only a stage declares)/g)).toEqual(['rsync']);
-  expect(made.stderr).toContain('note: The hosts of app were not queried.');
+  expect(made.stderr).toContain('the hosts of app were not queried');
   expect(made.stdout).toContain(hashOf(readFileSync(out)));
 
   const again = await call(online, 'export', site, '--out', `${out}.2`, '--like', 'model');

@@ -2,8 +2,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { dataFolder } from '@rolecall/controller/data-directory';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { readSavedText } from '@rolecall/protocol/saved-text';
 import type { Context } from '../context.ts';
+import { warn } from '../warn.ts';
 import { selectedLogin } from './contexts.ts';
 import { type KnownControllers, knownControllers } from './known-controllers.ts';
 
@@ -23,9 +25,7 @@ export function findController(context: Context): Address {
   if (login !== undefined) {
     const isDefault = (options.context ?? environment.ROLECALL_CONTEXT) === undefined;
     if (isDefault && existsSync(join(dataFolder(undefined, environment), 'control.sock')))
-      context.stderr.write(
-        `warning: using the saved login for ${login.url}; to use this machine's controller, add --data\n`,
-      );
+      warn(context, login.url, diagnostic('saved_login_used', "using the saved login, not this machine's controller"));
     const tokenFile = options.tokenFile ?? environment.ROLECALL_TOKEN_FILE;
     const token = tokenFile === undefined ? login.token : read(tokenFile).trim();
     const url = new URL(login.url);
@@ -35,8 +35,10 @@ export function findController(context: Context): Address {
   const configured = options.controller ?? environment.ROLECALL_CONTROLLER;
   if (configured?.startsWith('https://')) return remote(configured, options, environment);
   if ((options.tokenFile ?? environment.ROLECALL_TOKEN_FILE) !== undefined)
-    context.stderr.write(
-      'warning: ignoring the token file, and acting as the local admin; to use it, add --controller https://HOST:PORT\n',
+    warn(
+      context,
+      '--token-file',
+      diagnostic('token_ignored', 'ignoring the token file, and acting as the local admin'),
     );
   const data = dataFolder(options.data, environment);
   return local(configured ?? join(data, 'control.sock'), data);

@@ -1,5 +1,6 @@
 import type { Approval, RunEventOf, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
@@ -13,6 +14,7 @@ import { readPlan } from '../runs/plan-run.ts';
 import { printable } from '../views/printable.ts';
 import { since } from '../views/since.ts';
 import { table } from '../views/table.ts';
+import { warn } from '../warn.ts';
 
 /** Maximum number of approvals to list. */
 const LIST_LIMIT = 1_000;
@@ -90,7 +92,8 @@ async function approve(context: Context, plan: RunId, options: ApplyOptions): Pr
   context.stderr.write(
     `${asked.operator} requested approval for ${asked.hosts} ${asked.hosts === 1 ? 'host' : 'hosts'}${why}\n`,
   );
-  for (const override of overridesIn(created)) context.stderr.write(`warning: this plan ${override}\n`);
+  for (const override of overridesIn(created))
+    warn(context, created.site, diagnostic('safety_overridden', `this plan ${override}`));
   const begin = () => client.call('approvals.approve', { plan, digest });
   const { code } = await confirmAndApply(client, context, made, {
     ...options,

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import type { Context } from '../context.ts';
@@ -10,6 +11,7 @@ import { openClient } from '../open.ts';
 import { aliasOption } from '../options/aliases.ts';
 import { duration } from '../options/duration.ts';
 import { printable } from '../views/printable.ts';
+import { warn } from '../warn.ts';
 
 interface Options {
   readonly json?: boolean;
@@ -70,7 +72,11 @@ async function discover(context: Context, where: string, options: Options): Prom
   if (target !== undefined && hosts.size > 0) {
     const site = generateSite(target.name, hosts);
     await writeSite(client, target.directory, site);
-    for (const line of site.skipped) stderr.write(`warning: Not in the site: ${printable(line)}\n`);
+    warn(
+      context,
+      target.name,
+      site.skipped.map((line) => diagnostic('not_in_site', `not in the site: ${line}`)),
+    );
     for (const line of site.suggestions)
       stderr.write(`note: ${line}. It is not used, because it may change the hosts.\n`);
     for (const name of site.secrets.keys()) stderr.write(`Stored the secret ${name}\n`);

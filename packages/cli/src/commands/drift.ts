@@ -6,9 +6,10 @@ import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
 import { aliasOption } from '../options/aliases.ts';
+import { failOnWarningOption } from '../options/fail-on-warning.ts';
 import { limitOption } from '../options/plan-options.ts';
 import { readPlan } from '../runs/plan-run.ts';
-import { driftExitCode, driftText } from '../views/drift-text.ts';
+import { driftDiagnostics, driftExitCode, driftText } from '../views/drift-text.ts';
 
 interface Options {
   readonly now?: boolean;
@@ -17,7 +18,9 @@ interface Options {
 
 /** `controller drift`: shows which hosts differ from their applied state, how, and since when. */
 export const define: Define = (command, context) => {
-  limitOption(command).option('--now', 'check all hosts now (default: show the result of the last check)');
+  limitOption(command)
+    .option('--now', 'check all hosts now (default: show the result of the last check)')
+    .addOption(failOnWarningOption());
   let isChecked = false;
   listing(command, context, {
     ask: async (client, { now, limit }: Options) => {
@@ -33,6 +36,7 @@ export const define: Define = (command, context) => {
     },
     where: ({ limit }) => limit,
     document: (sites) => ({ schema: 'rolecall/drift/1', sites }),
+    diagnostics: (sites) => sites.flatMap(driftDiagnostics),
     text: (sites) => sites.map(driftText).join(''),
     exitCode: driftExitCode,
   });

@@ -1,4 +1,6 @@
 import type { HostName, HostRow, UpgradeEvent } from '@rolecall/protocol';
+import { parseDiagnostic } from '@rolecall/protocol/diagnostic';
+import { type Diagnostic, describeWarning, mergeDiagnostics } from '@rolecall/protocol/run-diagnostics';
 import { confirm } from '../confirm.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
@@ -10,9 +12,11 @@ import { openClient } from '../open.ts';
 import { aliasOption } from '../options/aliases.ts';
 import { parseLabels } from '../options/labels.ts';
 import { wholeNumber } from '../options/whole-number.ts';
+import { diagnosticLines } from '../views/diagnostic-text.ts';
 import { hostState } from '../views/host-state.ts';
 import { printable } from '../views/printable.ts';
 import { since } from '../views/since.ts';
+import { PLAIN } from '../views/style.ts';
 import { table } from '../views/table.ts';
 
 /** `controller hosts [EXPRESSION]`: lists hosts. Subcommands revoke, remove, label and upgrade them. */
@@ -28,6 +32,7 @@ export const define: Define = (command, context) => {
       where: (_, [where]) => where,
       document: (hosts) => ({ schema: 'rolecall/hosts/1', hosts }),
       text: hostTable,
+      diagnostics: certificateWarnings,
     },
   );
   command
@@ -113,16 +118,17 @@ function upgradeLine(event: UpgradeEvent): string {
   }
 }
 
-/** Formats the certificate warnings below the table, merging identical warnings from different hosts. */
-function certificateWarnings(hosts: readonly HostRow[]): string {
-  const notes = hosts.flatMap(({ name, certificates = [] }) =>
-    certificates.map(({ path, sentence }) => ({ name, text: `warning: certificate ${path}: ${sentence}` })),
+const certificateWarnings = (hosts: readonly HostRow[]): readonly Diagnostic[] =>
+  mergeDiagnostics(
+    hosts.flatMap(({ name, certificates = [] }) =>
+      certificates.map(({ path, sentence }) =>
+        describeWarning(
+          { code: 'certificate_at_risk', ...parseDiagnostic(sentence) },
+          { subject: `certificate ${path}`, hosts: [name] },
+        ),
+      ),
+    ),
   );
-  const lines = [...Map.groupBy(notes, ({ text }) => text)].map(
-    ([text, group]) => `${text} (${group.map(({ name }) => name).join(', ')})\n`,
-  );
-  return lines.join('');
-}
 
 const hostTable = (hosts: readonly HostRow[]): string =>
   table(
@@ -137,7 +143,9 @@ const hostTable = (hosts: readonly HostRow[]): string =>
       labelText(host.labels),
     ]),
   ) +
-  certificateWarnings(hosts) +
+  diagnosticLines(certificateWarnings(hosts), PLAIN)
+    .map((line) => `${line}\n`)
+    .join('') +
   (hosts.some(({ behind }) => behind === true)
     ? pasteable('some agents run a different release from the controller; run: controller hosts upgrade\n')
     : '');

@@ -3,6 +3,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Findings, FoundSecret, ImportedProject, Outcome } from '@rolecall/ansible/convert';
 import type { SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import { hasController } from '../client/address.ts';
 import type { Context } from '../context.ts';
@@ -12,6 +13,7 @@ import { openClient } from '../open.ts';
 import { aliasOption } from '../options/aliases.ts';
 import { familiesIn, findingLines, siteHooks } from '../playbook/conversion.ts';
 import { table } from '../views/table.ts';
+import { warn } from '../warn.ts';
 
 interface Options {
   readonly out?: string;
@@ -65,6 +67,11 @@ export const define: Define = (command, context) => {
           const findings = convert.findingsOf([role]);
           await convert.formatImport(into);
           convert.writeReport(into, [role], findings);
+          warn(
+            context,
+            'Ansible',
+            findings.warnings.map((text) => diagnostic('ansible_warning', text)),
+          );
           context.stdout.write(importSummary([role], findings, shownPath(into, 'role.ts'), next));
           return;
         }
@@ -94,6 +101,11 @@ export const define: Define = (command, context) => {
         const site = shownPath(into, 'site.ts');
         const next = pasteable(
           `preview the changes with controller plan ${quoteIfNeeded(site)}${connectionOptions(context, options)}`,
+        );
+        warn(
+          context,
+          'Ansible',
+          findings.warnings.map((text) => diagnostic('ansible_warning', text)),
         );
         context.stdout.write(importSummary(imported.roles, findings, site, next));
       } catch (error) {
@@ -159,7 +171,7 @@ function importSummary(roles: ImportedProject['roles'], findings: Findings, writ
     name,
     ...COLUMNS.map(([, is]) => String(outcomes.filter((outcome) => [is].flat().includes(outcome.is)).length)),
   ]);
-  const { left, differences, warnings, failures = [] } = findings;
+  const { left, differences, failures = [] } = findings;
   const report = join(dirname(written), 'IMPORT.md');
   const shown = differences.slice(0, MAX_DIFFERENCES).map(({ role, at, what }) => `  ${role} ${at}: ${what}\n`);
   const usesPacks = roles.some(({ outcomes }) =>
@@ -172,7 +184,6 @@ function importSummary(roles: ImportedProject['roles'], findings: Findings, writ
       : `wrote ${written}. These tasks were not converted; rewrite or remove them before you apply:\n${left.map(({ role, at, what }) => `  ${role} ${at}  ${what}\n`).join('')}`;
   return [
     `${table(['ROLE', ...COLUMNS.map(([title]) => title)], rows)}\n${templateSummary(roles)}`,
-    warnings.length === 0 ? '' : `Ansible warns:\n${warnings.map((warning) => `  ${warning}\n`).join('')}\n`,
     shown.length === 0
       ? ''
       : `These behave differently than in Ansible:\n${shown.join('')}${hidden === 0 ? '' : `  and ${hidden} more\n`}\n`,

@@ -1,4 +1,5 @@
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { browserLogin, signInOrigin } from '../client/browser-login.ts';
 import { ciLogin } from '../client/ci-login.ts';
 import { connect } from '../client/client.ts';
@@ -10,6 +11,7 @@ import type { Define } from '../define.ts';
 import { EXIT } from '../exit.ts';
 import { openBrowser } from '../open-browser.ts';
 import { askPassword, readPasswordFile } from '../ssh/read-password.ts';
+import { warn } from '../warn.ts';
 
 interface Options {
   readonly name?: string;
@@ -68,7 +70,8 @@ async function login(context: Context, url: URL, options: Options): Promise<numb
   writeContexts(environment, { current: name, contexts: { ...readContexts(environment).contexts, [name]: saved } });
   stdout.write(`logged in; the current context is ${name}\n`);
   const override = ['ROLECALL_CONTEXT', 'ROLECALL_CONTROLLER', 'ROLECALL_DATA'].find((key) => key in environment);
-  if (override !== undefined) stderr.write(`warning: ${override} is set, and takes precedence over it\n`);
+  if (override !== undefined)
+    warn(context, name, diagnostic('login_overridden', `${override} is set, and takes precedence over this context`));
   return EXIT.success;
 }
 

@@ -1,4 +1,5 @@
 import type { Output, Period } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { freezeTimes, meaningOfZone, windowTimes } from '@rolecall/protocol/period-text';
 import { splitList } from '@rolecall/protocol/token-grants';
 import type { Command } from 'commander';
@@ -10,6 +11,7 @@ import { openClient } from '../open.ts';
 import { siteNameOption } from '../options/site-options.ts';
 import { printable } from '../views/printable.ts';
 import { table } from '../views/table.ts';
+import { warn } from '../warn.ts';
 
 const EXAMPLES = `
 Examples:
@@ -27,13 +29,17 @@ const asRow = ({ period, active, declaredFor }: Output<'windows.list'>[number]):
 ];
 
 /** A site that can no longer be evaluated must not hide the periods that are stored on the controller. */
-async function listPeriods(client: Client, { stderr }: Context): Promise<Output<'windows.list'>> {
+async function listPeriods(client: Client, context: Context): Promise<Output<'windows.list'>> {
   try {
     return await client.call('windows.list', { declared: true });
   } catch (error) {
     if (!(error instanceof RefusedError)) throw error;
     const stored = await client.call('windows.list', {});
-    stderr.write(`warning: the sites' own windows and freezes are not listed: ${printable(error.message)}\n`);
+    warn(
+      context,
+      'maintenance',
+      diagnostic('check_skipped', `the sites' own windows and freezes are not listed: ${error.message}`),
+    );
     return stored;
   }
 }

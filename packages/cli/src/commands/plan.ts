@@ -24,6 +24,7 @@ import { type PlaybookOptions, playbookOptions } from '../playbook/options.ts';
 import { runSite } from '../playbook/run-site.ts';
 import { askForApproval } from '../runs/ask-for-approval.ts';
 import { recordErrorCodes } from '../runs/error-codes.ts';
+import { logPlan } from '../runs/plan-diagnostics.ts';
 import { digestOf } from '../runs/plan-digest.ts';
 import { type MadePlan, type PlanRequest, planRun } from '../runs/plan-run.ts';
 import { printPlan } from '../runs/print-plan.ts';
@@ -35,6 +36,7 @@ import { failedPlanText } from '../views/failed-plan-text.ts';
 import { eventView, silentView } from '../views/live.ts';
 import { planMarkdown } from '../views/plan-markdown.ts';
 import { styleFor } from '../views/style.ts';
+import { logOf, stopOnWarnings } from '../warn.ts';
 
 /** The options that tie the plan of a pull request to the apply after its merge. */
 export interface ReviewOptions {
@@ -90,13 +92,18 @@ export const define: Define = (command, context) => {
 async function plan(client: Client, context: Context, site: string | undefined, options: Options): Promise<number> {
   const planned = await makePlan(client, context, site, options);
   if (planned === undefined) return EXIT.refused;
+  await logPlan(client, context, planned);
   recordErrorCodes(planned.view, context);
-  if (options.markdown === true) context.stdout.write(planMarkdown(planned.view, options.diff === true));
+  if (options.markdown === true)
+    context.stdout.write(planMarkdown(planned.view, options.diff === true, logOf(context).takeUnshown()));
   else printPlan(planned.view, context, options);
   if (planned.view.finished?.fault?.code === 'not_reviewed')
     context.stderr.write(failedPlanText(planned.view, styleFor(context.stderr)));
   if (options.out !== undefined) savePlan(options.out, planned, await digestOf(client, planned.run));
-  if (options.askApproval === true) await askForApproval(client, context, planned.run, options.reason);
+  if (options.askApproval === true) {
+    stopOnWarnings(context);
+    await askForApproval(client, context, planned.run, options.reason);
+  }
   return exitCodeOf(planned.view, options.detailedExitcode === true);
 }
 

@@ -1,16 +1,20 @@
 import { writeFile } from 'node:fs/promises';
 import type { Measured } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { describeFinding, mergeDiagnostics } from '@rolecall/protocol/run-diagnostics';
 import { readSavedText } from '@rolecall/protocol/saved-text';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { EXIT } from '../exit.ts';
 import { openClient } from '../open.ts';
+import { failOnWarningOption } from '../options/fail-on-warning.ts';
 import { type ParameterOptions, parameterOptions } from '../options/site-parameters.ts';
 import { printFindings, SITE_ARGUMENT, uploadSite } from '../site.ts';
+import { diagnosticLines } from '../views/diagnostic-text.ts';
 import { preflightCount, preflightTable } from '../views/preflight-text.ts';
 import { styleFor } from '../views/style.ts';
+import { logOf } from '../warn.ts';
 
 interface Options extends ParameterOptions {
   readonly facts?: string;
@@ -28,6 +32,7 @@ export const define: Define = (command, context) => {
     .option('--facts <file>', 'check against the facts in this file, for machines that do not exist yet')
     .option('--save-facts <file>', 'save the measured facts to this file')
     .option('--json', 'output as JSON')
+    .addOption(failOnWarningOption())
     .action(async (site: string | undefined, options: Options) => {
       process.exitCode = await preflight(openClient(context), context, site, options);
     });
@@ -50,12 +55,20 @@ async function preflight(
   if (options.saveFacts !== undefined)
     await writeFile(options.saveFacts, `${JSON.stringify(result.measured, null, 2)}\n`);
   const hosts = Object.keys(site.hosts).length;
-  if (options.json === true)
-    context.stdout.write(`${JSON.stringify({ schema: 'rolecall/preflight/1', site: site.name, hosts, findings })}\n`);
-  else {
-    if (findings.length > 0) context.stdout.write(preflightTable(findings, styleFor(context.stdout)));
-    context.stdout.write(`${preflightCount(site.name, hosts, findings)}\n`);
-  }
+  const log = logOf(context);
+  log.release(site.acceptWarnings);
+  const found = mergeDiagnostics(findings.map((finding) => describeFinding(finding, site.acceptWarnings)));
+  log.add(found);
+  const diagnostics = [...log.all, ...found.filter(({ severity }) => severity === 'error')];
+  const style = styleFor(context.stdout);
+  const lines =
+    options.json === true
+      ? [JSON.stringify({ schema: 'rolecall/preflight/1', site: site.name, hosts, findings, diagnostics })]
+      : [
+          ...diagnosticLines(log.takeUnshown(), style),
+          `${preflightTable(findings, style)}${preflightCount(site.name, hosts, findings, log.all)}`,
+        ];
+  context.stdout.write(`${lines.join('\n')}\n`);
   return findings.some(({ severity }) => severity === 'error') ? EXIT.refused : EXIT.success;
 }
 

@@ -2,6 +2,7 @@ import type { InstanceId, RunId, RunRow, StoredEvent } from '@rolecall/protocol'
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { type CriticalPath, criticalPath } from '@rolecall/protocol/critical-path';
 import { MAX_STREAM_BYTES } from '@rolecall/protocol/limits';
+import { diagnosticsOf } from '@rolecall/protocol/run-diagnostics';
 import { RunTimeline } from '@rolecall/protocol/run-timeline';
 import { Option } from 'commander';
 import type { Client } from '../client/client.ts';
@@ -27,6 +28,7 @@ import { since } from '../views/since.ts';
 import { styleFor } from '../views/style.ts';
 import { table } from '../views/table.ts';
 import { timingsText } from '../views/timings-text.ts';
+import { logOf } from '../warn.ts';
 
 /** `controller runs`, `runs show [RUN]`, `runs logs RUN [INSTANCE]`, `runs cancel|pause|promote RUN`. */
 export const define: Define = (command, context) => {
@@ -119,14 +121,17 @@ async function show(context: Context, runId: RunId | undefined, options: ShowOpt
   const view = options.follow === true ? await watchRun(client, run, live, context.stderr) : live.end();
   const timings = options.timings === true ? await timingsOf(client, run) : undefined;
   const style = styleFor(context.stdout);
+  const log = logOf(context);
+  log.add(diagnosticsOf(view));
   if (options.json !== true)
     for (const line of [...commandLines(view), ...commitLines(view)]) context.stdout.write(`${line}\n`);
   if (options.json === true) context.stdout.write(`${JSON.stringify({ ...runDocument(view), timings })}\n`);
   else if (timings !== undefined) context.stdout.write(`${timingsText(timings)}${outcomeLine(view.finished?.outcome)}`);
-  else if (view.created?.mode === 'plan') context.stdout.write(planText(view, { style, diff: true }));
+  else if (view.created?.mode === 'plan')
+    context.stdout.write(planText(view, { style, diff: true }, log.takeUnshown()));
   else
     context.stdout.write(
-      `${doneText(view, { style, diff: options.diff === true, verbose: options.verbose === true })}${recapText(view, style)}`,
+      `${doneText(view, { style, diff: options.diff === true, verbose: options.verbose === true })}${recapText(view, style, undefined, log.takeUnshown())}`,
     );
   if (options.exitStatus === true) process.exitCode = exitCodeOf(view, false);
 }

@@ -1,6 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { SecretName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { MIN_REDACTED_LENGTH } from '@rolecall/protocol/limits';
 import { trimSavedValue } from '@rolecall/protocol/saved-text';
 import { confirm } from '../confirm.ts';
@@ -12,6 +13,7 @@ import { defineRotation } from '../rotate-secrets.ts';
 import { printable } from '../views/printable.ts';
 import { since } from '../views/since.ts';
 import { table } from '../views/table.ts';
+import { warn } from '../warn.ts';
 
 /** The store's size limit for a secret. */
 const MAX_BYTES = 32 * 1024;
@@ -34,8 +36,13 @@ export const define: Define = (command, context) => {
       });
       context.stdout.write(`stored ${name} (version ${version})\n`);
       if (value.toString().length < MIN_REDACTED_LENGTH)
-        context.stderr.write(
-          `warning: ${name} is shorter than ${MIN_REDACTED_LENGTH} characters, so it is not redacted from output and logs\n`,
+        warn(
+          context,
+          name,
+          diagnostic(
+            'secret_not_redacted',
+            `it is shorter than ${MIN_REDACTED_LENGTH} characters, so it is not redacted from output and logs`,
+          ),
         );
     });
   for (const listCommand of [

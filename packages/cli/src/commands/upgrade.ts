@@ -8,7 +8,7 @@ export const define: Define = (command, context) => {
     .argument('<use>', 'the cluster to upgrade, for example etcd')
     .action((what: string, options: RecipeOptions) => {
       if (options.site === undefined)
-        context.stderr.write('warning: Without --site, this installs the version in the last applied site.\n');
+        context.stderr.write('Without --site, this installs the version in the last applied site.\n');
       return runRecipe('upgrade', context)({ what }, options);
     });
 };

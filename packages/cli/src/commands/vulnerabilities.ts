@@ -1,10 +1,18 @@
+import type { Output } from '@rolecall/protocol';
+import { parseDiagnostic, readable } from '@rolecall/protocol/diagnostic';
+import { type Diagnostic, describeWarning } from '@rolecall/protocol/run-diagnostics';
 import type { Define } from '../define.ts';
 import { exitCode } from '../exit.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { limitOption } from '../options/plan-options.ts';
-import { printable } from '../views/printable.ts';
 import { reportText } from '../vulnerabilities/report.ts';
+import { report as reportWarnings } from '../warn.ts';
+
+const gapsOf = ({ warnings = [] }: Output<'vulnerabilities.list'>): readonly Diagnostic[] =>
+  warnings.map((text) =>
+    describeWarning({ code: 'advisory_gap', ...parseDiagnostic(text) }, { subject: 'advisories' }),
+  );
 
 /** `controller vulnerabilities [ID]`: matches the installed packages with the imported advisories. */
 export const define: Define = (command, context) => {
@@ -12,11 +20,16 @@ export const define: Define = (command, context) => {
   listing(command, context, {
     ask: async (client, { limit = '*' }: { readonly limit?: string }, [id]) => {
       const report = await client.call('vulnerabilities.list', { where: limit, id });
-      for (const warning of report.warnings ?? []) context.stderr.write(`warning: ${printable(warning)}\n`);
+      reportWarnings(context, gapsOf(report));
       return report;
     },
     where: ({ limit }) => limit,
-    document: (report) => ({ schema: 'rolecall/vulnerabilities/1', ...report }),
+    document: (report) => ({
+      schema: 'rolecall/vulnerabilities/1',
+      ...report,
+      warnings: report.warnings?.map(readable),
+    }),
+    diagnostics: gapsOf,
     text: reportText,
     exitCode: ({ findings, unknown }) => exitCode({ changed: findings.length > 0, failed: unknown.length > 0 }),
   });

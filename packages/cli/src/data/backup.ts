@@ -15,9 +15,11 @@ import {
 import { syncDirectory } from '@rolecall/controller/store';
 import { sizeText } from '@rolecall/protocol/byte-size';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { progressLine } from '../artifacts/progress.ts';
 import type { Context } from '../context.ts';
 import type { DatabaseOptions } from '../options/database-options.ts';
+import { warn } from '../warn.ts';
 import { type SealOptions, sealedFor } from './keys.ts';
 import { partialPathFor, removeAbandonedPartials } from './partial-files.ts';
 import { backupFrom } from './source.ts';
@@ -27,9 +29,10 @@ export interface BackupOptions extends SealOptions, DatabaseOptions {
   readonly allowIncomplete?: boolean;
 }
 
-const UNENCRYPTED_WARNING =
-  'the backup is not encrypted: anyone who can read it gets every secret and can impersonate this controller ' +
-  '(encrypt it with --recipient or --passphrase-file)\n';
+const UNENCRYPTED = diagnostic(
+  'controller_backup_not_encrypted',
+  'the backup is not encrypted: anyone who can read it gets every secret and can impersonate this controller',
+);
 
 /** Writes a backup of the controller to a file or to standard output. */
 export async function backUp(context: Context, file: string, options: BackupOptions): Promise<void> {
@@ -61,7 +64,7 @@ export async function backUp(context: Context, file: string, options: BackupOpti
     context.stderr.write(
       'the backup was not checked for missing keys or files, and omits any unknown files (--allow-incomplete)\n',
     );
-  if (encryptTo === undefined) context.stderr.write(UNENCRYPTED_WARNING);
+  if (encryptTo === undefined) warn(context, 'controller', UNENCRYPTED);
 }
 
 /** Writes to a temporary file and verifies it before renaming, so that a failure never replaces an existing backup. */

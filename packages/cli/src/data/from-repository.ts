@@ -8,14 +8,18 @@ import {
 } from '@rolecall/controller/recovery';
 import type { BackupRepository } from '@rolecall/protocol/backups/settings';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { secretsIn } from '@rolecall/protocol/secret-marker';
 import type { Context } from '../context.ts';
 import { mergeSiteParameters } from '../options/site-parameters.ts';
 import { printFindings, siteFile } from '../site.ts';
+import { warn } from '../warn.ts';
 import { type OpenOptions, readKeyFile } from './keys.ts';
 
-const UNVERIFIED =
-  'warning: the key file names no controller, so anyone who can write to the repository could have made this backup\n';
+const UNVERIFIED = diagnostic(
+  'backup_origin_unknown',
+  'the key file names no controller, so anyone who can write to the repository could have made this backup',
+);
 
 /** The site only names its secrets, and their values are in the backup. */
 function withCredentials({ environment }: Context, repository: BackupRepository): BackupRepository {
@@ -54,6 +58,6 @@ export async function findInRepository(
   const archive = openArchive(withCredentials(context, controllerBackup.repository), name);
   const backup = await selectBackup(archive, wanted, fingerprint);
   context.stderr.write(`reading ${backup.name}\n${backup.others && `other backups: ${backup.others}\n`}`);
-  if (fingerprint === undefined) context.stderr.write(UNVERIFIED);
+  if (fingerprint === undefined) warn(context, backup.name, UNVERIFIED);
   return backup;
 }

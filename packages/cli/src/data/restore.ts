@@ -7,6 +7,7 @@ import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import { progressLine } from '../artifacts/progress.ts';
 import type { Context } from '../context.ts';
 import { type DatabaseOptions, databaseUrl } from '../options/database-options.ts';
+import { warn } from '../warn.ts';
 import { contentsOf, withProgress } from './backup.ts';
 import { keysFrom, type OpenOptions } from './keys.ts';
 
@@ -27,7 +28,7 @@ export async function restoreData(context: Context, file: string, options: Resto
       ? `"\${DATABASE_FILE:?set this to a file with the database URL}"`
       : quoteIfNeeded(options.databaseFile);
   const databaseFlag = database === undefined ? '' : ` --database-file ${databaseFile}`;
-  if (restored.warning !== undefined) context.stderr.write(`warning: ${restored.warning}\n`);
+  if (restored.warning !== undefined) warn(context, name, restored.warning);
   context.stdout.write(restoredText(data, restored, databaseFlag, newHosts));
 }
 
@@ -35,7 +36,7 @@ export async function restoreData(context: Context, file: string, options: Resto
 export async function checkBackup(context: Context, file: string, options: OpenOptions): Promise<void> {
   const { name, source, checkOrigin, end } = await openBackup(context, file, options);
   const manifest = await verifyBackup(name, source, checkOrigin).finally(end);
-  if (manifest.warning !== undefined) context.stderr.write(`warning: ${manifest.warning}\n`);
+  if (manifest.warning !== undefined) warn(context, name, manifest.warning);
   context.stdout.write(`${name} is intact: ${formatTime(manifest.at)}; ${contentsOf(manifest)}\n`);
 }
 

@@ -2,11 +2,12 @@ import { isIP } from 'node:net';
 import { basename } from 'node:path';
 import type { ConnectionSettings, InventoryHost } from '@rolecall/ansible/inventory';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Context } from '../context.ts';
 import { parseLabels } from '../options/labels.ts';
 import { askPassword, readPasswordFile } from '../ssh/read-password.ts';
 import type { SshLogin } from '../ssh/run-as-root.ts';
-import { printable } from '../views/printable.ts';
+import { warn } from '../warn.ts';
 import type { LoginOptions, SshOptions } from './ssh-options.ts';
 
 /** A machine to enroll. */
@@ -84,14 +85,18 @@ export function nameOf(destination: string): string | undefined {
 }
 
 async function loadInventory(
-  { stderr }: Context,
+  context: Context,
   inventories: readonly string[],
   { limit, vaultPasswordFile, inventoryArgs }: TargetOptions,
 ): Promise<readonly InventoryHost[]> {
   const { readInventory, UnreadableFile } = await import('@rolecall/ansible/inventory');
   try {
     const { hosts, warnings } = readInventory({ inventories, limit, vaultPasswordFile, moreArgs: inventoryArgs });
-    for (const warning of warnings) stderr.write(`warning: Ansible: ${printable(warning)}\n`);
+    warn(
+      context,
+      'Ansible',
+      warnings.map((text) => diagnostic('ansible_warning', text)),
+    );
     if (hosts.length > 0) return hosts;
     throw new UnreadableFile(
       `${inventories.join(', ')} has no hosts${limit === undefined ? '' : ` that match ${limit}`}`,

@@ -54,7 +54,7 @@ test("fills in the site, and leaves prose and a command's output alone", async (
     hint: 'run: controller upgrade db --site FILE',
   };
   expect(describeFault(fault, '').split('\n')).toEqual([
-    fault.message,
+    `${fault.message} [refused]`,
     '| controller hosts',
     'with your options: controller --context prod hosts',
     "run: controller --context prod upgrade db --site 'my site.ts' --set version=5",

@@ -1,6 +1,7 @@
 import type { PreflightCheck, Tag, UseName } from '@rolecall/protocol';
 import { PREFLIGHT_CHECKS } from '@rolecall/protocol/preflight-checks';
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { failOnWarningOption } from './fail-on-warning.ts';
 
 /** Options shared by all commands that plan. */
 export interface PlanOptions {
@@ -29,11 +30,12 @@ export const verboseOption = (): Option =>
 
 export const planOptions = (command: Command): Command =>
   command
-    .option('-D, --diff', 'show changed lines')
+    .option('-D, --diff', 'show changed lines, notes and accepted warnings')
     .addOption(verboseOption())
     .option('--json', 'output as JSON')
     .option('--jsonl', 'print each event as a line of JSON')
-    .option('--detailed-exitcode', 'add 2 to the exit status if there are changes');
+    .option('--detailed-exitcode', 'add 2 to the exit status if there are changes')
+    .addOption(failOnWarningOption());
 
 export const limitOption = (command: Command): Command =>
   command.option(

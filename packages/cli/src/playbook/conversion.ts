@@ -15,5 +15,5 @@ export const familiesIn = (names = 'debian'): readonly OsFamily[] => names.split
 /** Returns the module that lets a converted site import this installation's packages. */
 export const siteHooks = (): string => import.meta.resolve('@rolecall/compiler/test-hooks');
 
-export const findingLines = (findings: readonly Finding[], prefix = '  '): string =>
-  [...new Set(findings.map(({ role, at, what }) => `${prefix}${printable(`${role} ${at}: ${what}`)}\n`))].join('');
+export const findingLines = (findings: readonly Finding[]): string =>
+  [...new Set(findings.map(({ role, at, what }) => `  ${printable(`${role} ${at}: ${what}`)}\n`))].join('');

@@ -26,7 +26,7 @@ export interface ConvertedPlaybook extends ImportedProject {
   readonly inventories: readonly string[];
   /** The differences and errors that keep the playbook from running. */
   readonly reasons: readonly Finding[];
-  readonly warnings: readonly Finding[];
+  readonly warnings: ReturnType<typeof judgeFindings<Finding>>['warnings'];
 }
 
 /** @throws UnreadableFile */

@@ -1,6 +1,7 @@
 import type { LoadedProject } from '@rolecall/ansible/convert';
 import { readInventory } from '@rolecall/ansible/inventory';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import type { DiagnosticText } from '@rolecall/protocol/diagnostic';
 import { hostResolver, type ResolverOptions, type Target } from '../ansible/host-resolver.ts';
 import type { PlaybookOptions } from './options.ts';
 
@@ -13,7 +14,7 @@ export interface EnrolledNames {
    * Returns the warnings about these inventory hosts.
    * @throws ControllerError unless each of them is an enrolled host of its own
    */
-  check(used: Iterable<string>): readonly string[];
+  check(used: Iterable<string>): readonly DiagnosticText[];
 }
 
 type Settings = Partial<Record<'enrolledName' | 'address' | 'port', unknown>>;
@@ -73,7 +74,11 @@ export async function findEnrolledNames(
   targets: readonly PlayTarget[],
   { list, matchNames }: Omit<ResolverOptions, 'warn'>,
 ): Promise<EnrolledNames> {
-  const [names, warnings, errors] = [new Map<string, string>(), new Map<string, string>(), new Map<string, Error>()];
+  const [names, warnings, errors] = [
+    new Map<string, string>(),
+    new Map<string, DiagnosticText>(),
+    new Map<string, Error>(),
+  ];
   let enrolled: ReturnType<typeof list> | undefined;
   const listOnce = () => {
     enrolled ??= list();

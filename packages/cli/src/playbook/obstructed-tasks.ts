@@ -6,7 +6,7 @@ import { findingLines } from './conversion.ts';
 import type { ConvertedPlaybook } from './convert-playbook.ts';
 import { storeSecrets } from './secrets.ts';
 
-/** The agent's warnings about paths that Ansible's modules can write. Warnings have no codes. */
+/** The agent's warnings about paths that Ansible's modules can write. Their codes are too broad, and older agents send none. */
 const OBSTACLE =
   /who could replace|could have (moved|created)|has \d+ hard links|from the setgid directory|ACL that it inherits/;
 

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { directSiteName, roleNameOf } from '@rolecall/ansible/convert';
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 
 /** Leaves room for the name of a play and its parts. */
 const MAX_NAME_LENGTH = 12;
@@ -22,12 +23,12 @@ export function projectNameOf(playbook: string): string {
 }
 
 /** Returns a warning if another directory on this machine used the playbook's site first. `cache` remembers which. */
-export function sharedSiteWarning(playbook: string, cache: string): string | undefined {
+export function sharedSiteWarning(playbook: string, cache: string): DiagnosticText | undefined {
   const [root, site] = [realpathSync(rootOf(playbook)), directSiteName(projectNameOf(playbook))];
   const record = join(cache, `${site}.directory`);
   const first = existsSync(record) ? readFileSync(record, 'utf8') : root;
   if (first !== root && existsSync(first))
-    return `${root} shares the site ${site} with ${first}. If they are different projects, rename one of the directories`;
+    return diagnostic('site_shared', `${root} shares the site ${site} with ${first}`);
   writeFileSync(record, root);
   return undefined;
 }

@@ -9,12 +9,15 @@ import {
   UnreadableFile,
 } from '@rolecall/ansible/convert';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
+import { describeWarning } from '@rolecall/protocol/run-diagnostics';
 import type { RefusedError } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import { EXIT } from '../exit.ts';
 import { openClient } from '../open.ts';
 import { runCommand } from '../standalone/options.ts';
 import { printable } from '../views/printable.ts';
+import { report, stopOnWarnings, warn } from '../warn.ts';
 import { each, fallbackText } from './arguments.ts';
 import { playbookCache, writeToCache } from './cache.ts';
 import { familiesIn, findingLines, siteHooks } from './conversion.ts';
@@ -57,8 +60,17 @@ export async function runPlaybook<Options extends PlaybookOptions>(
   });
   if (converted instanceof Error) return refuse(`  ${printable(converted.message)}\n`);
   if (converted.reasons.length > 0) return refuse(allReasons(converted.reasons, converted, options));
-  for (const warning of converted.findings.warnings) stderr.write(`warning: Ansible: ${printable(warning)}\n`);
-  stderr.write(findingLines(converted.warnings, 'warning: '));
+  warn(
+    context,
+    'Ansible',
+    converted.findings.warnings.map((text) => diagnostic('ansible_warning', text)),
+  );
+  report(
+    context,
+    converted.warnings.map(({ role, at, what, impact }) =>
+      describeWarning({ code: impact, message: what }, { subject: `${role} ${at}` }),
+    ),
+  );
   const hosts = [...converted.hosts.values()];
   if (hosts.length === 0) {
     // A script would take an earlier file, or the empty output, for the plan.
@@ -68,8 +80,9 @@ export async function runPlaybook<Options extends PlaybookOptions>(
     return EXIT.success;
   }
   const shared = sharedSiteWarning(playbook, playbookCache()) ?? [];
-  for (const warning of [...converted.enrolled.check(converted.hosts.keys()), shared].flat())
-    stderr.write(`warning: ${printable(warning)}\n`);
+  warn(context, playbook, [...converted.enrolled.check(converted.hosts.keys()), shared].flat());
+  // The playbook's secrets are stored, and its agents installed, before there is a plan.
+  if (applies) stopOnWarnings(context);
   const { tags: _, skipTags: __, inventory: ___, vaultPasswordFile, user, ...others } = options;
   const login = options.ssh && { inventory: converted.inventories, inventoryArgs, vaultPasswordFile, user };
   // Without a limit, the run would also concern the hosts of earlier playbooks and inventories.

@@ -1,5 +1,6 @@
 import type { RunId } from '@rolecall/protocol';
 import { CONTROLLER_BACKUP_CHANGE } from '@rolecall/protocol/backups/settings';
+import { diagnosticsOf } from '@rolecall/protocol/run-diagnostics';
 import type { RunView } from '@rolecall/protocol/run-view';
 import type { Client } from '../client/client.ts';
 import { confirm } from '../confirm.ts';
@@ -12,7 +13,9 @@ import { failedPlanText } from '../views/failed-plan-text.ts';
 import { eventView, type LiveView, lineView, terminalView } from '../views/live.ts';
 import { recapText } from '../views/recap.ts';
 import { styleFor } from '../views/style.ts';
+import { logOf, report, stopOnWarnings } from '../warn.ts';
 import { recordErrorCodes } from './error-codes.ts';
+import { logPlan } from './plan-diagnostics.ts';
 import type { MadePlan } from './plan-run.ts';
 import { printPlan } from './print-plan.ts';
 import { watchRun } from './watch-run.ts';
@@ -42,6 +45,7 @@ export async function confirmAndApply(
 ): Promise<ConfirmAndApplyResult> {
   const { view } = planned;
   const detailed = options.detailedExitcode === true;
+  await logPlan(client, context, planned);
   if (options.check === true) {
     recordErrorCodes(view, context);
     printPlan(view, context, options);
@@ -50,6 +54,7 @@ export async function confirmAndApply(
   if (view.finished?.outcome === 'failed') {
     if (options.json === true) printPlan(view, context, options);
     recordErrorCodes(view, context);
+    report(context);
     context.stderr.write(failedPlanText(view, styleFor(context.stderr)));
     return { code: exitCodeOf(view, detailed) };
   }
@@ -60,6 +65,10 @@ export async function confirmAndApply(
     // With --detach, standard output must contain only the run id.
     printPlan(view, options.detach === true ? { ...context, stdout: context.stderr } : context, options);
   }
+  if (options.json === true && logOf(context).fails) printPlan(view, context, options);
+  stopOnWarnings(context);
+  // No recap follows that could list the warnings of a plan that was not printed.
+  if (options.detach === true) report(context);
   if (changes && options.yes !== true && !(await confirm(options.question, context))) return { code: EXIT.refused };
   return start(client, context, planned, options);
 }
@@ -82,16 +91,22 @@ async function start(
   const undoing = view.finished?.rollback;
   const rollback = undoing && (await watchRun(client, undoing, liveView(context, options), context.stderr));
   if (rollback !== undefined) printRecap(rollback, context, options);
-  if (options.json === true) context.stdout.write(`${JSON.stringify(runDocument(view, rollback))}\n`);
+  if (options.json === true)
+    context.stdout.write(`${JSON.stringify(runDocument(view, rollback, logOf(context).all))}\n`);
   return { code: exitCodeOf(view, options.detailedExitcode === true), view };
 }
 
 function printRecap(view: RunView, context: Context, options: ConfirmAndApplyOptions): void {
-  if (options.jsonl === true) return;
+  const log = logOf(context);
+  log.add(diagnosticsOf(view));
+  if (options.jsonl === true) {
+    report(context);
+    return;
+  }
   const stream = options.json === true ? context.stderr : context.stdout;
   const style = styleFor(stream);
   if (options.verbose === true) stream.write(doneText(view, { style, diff: options.diff === true, verbose: true }));
-  stream.write(recapText(view, style, options.site));
+  stream.write(recapText(view, style, options.site, log.takeUnshown()));
   recordErrorCodes(view, context);
 }
 

@@ -1,6 +1,8 @@
 import { setTimeout as pauseFor } from 'node:timers/promises';
 import type { AssignmentId, InstanceId, LogChunk, RunId, StoredEvent } from '@rolecall/protocol';
+import { parseDiagnostic, readable } from '@rolecall/protocol/diagnostic';
 import { nodeOf, partsOfAssignment, titleOf } from '@rolecall/protocol/id-parts';
+import type { Diagnostic } from '@rolecall/protocol/run-diagnostics';
 import { type Client, RefusedError } from '../client/client.ts';
 import { lastFrame } from '../views/carriage-returns.ts';
 import { printable } from '../views/printable.ts';
@@ -10,6 +12,7 @@ const RETRY_MS = 1_000;
 const DRAIN_MS = 500;
 /** Longer lines are truncated. */
 const MAX_LINE = 1_000;
+const MAX_WARNINGS = 1_000;
 
 /** Streams the output of running jobs line by line, reconnecting if the controller restarts. */
 export class JobOutput {
@@ -17,6 +20,9 @@ export class JobOutput {
   readonly #run: RunId;
   readonly #print: (line: string) => void;
   readonly #open = new Map<InstanceId, AbortController>();
+  /** Lines with a warning wait for the end of the run, because its recap usually lists them. */
+  readonly #warnings: [InstanceId, string][] = [];
+  #listed: readonly Diagnostic[] | undefined;
 
   constructor(client: Client, run: RunId, print: (line: string) => void) {
     this.#client = client;
@@ -29,9 +35,19 @@ export class JobOutput {
     if (body.event === 'ended') this.#end(body.instance);
   }
 
-  /** Stops following all jobs. */
-  close(): void {
+  /** Stops following all jobs. Prints the warnings that the run's result lacks, such as those of a failed job. */
+  close(listed: readonly Diagnostic[]): void {
+    this.#listed = listed;
+    for (const [node, line] of this.#warnings.splice(0)) this.#line(node, line);
     for (const node of [...this.#open.keys()]) this.#end(node);
+  }
+
+  #line(node: InstanceId, line: string): void {
+    const { code, message } = parseDiagnostic(line);
+    if (code !== undefined && this.#listed === undefined && this.#warnings.length < MAX_WARNINGS)
+      this.#warnings.push([node, line]);
+    else if (!this.#listed?.some((it) => it.code === code && message.includes(it.message)))
+      this.#print(`${titleOf(node)} | ${printable(readable(line))}`);
   }
 
   #end(node: InstanceId): void {
@@ -46,7 +62,7 @@ export class JobOutput {
     if (this.#open.has(node)) return;
     const abortController = new AbortController();
     this.#open.set(node, abortController);
-    const lines = new Lines((line) => this.#print(`${titleOf(node)} | ${printable(line)}`));
+    const lines = new Lines((line) => this.#line(node, line));
     void this.#stream(instance, lines, abortController.signal);
   }
 

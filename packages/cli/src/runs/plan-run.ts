@@ -9,11 +9,14 @@ import type {
   Tag,
   UseName,
 } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
+import type { Diagnostic } from '@rolecall/protocol/run-diagnostics';
 import type { RunView } from '@rolecall/protocol/run-view';
 import type { GivenParameters } from '@rolecall/roles/evaluator';
 import { type Client, RefusedError } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import { type LiveView, silentView } from '../views/live.ts';
+import { logOf, warn } from '../warn.ts';
 import { watchRun } from './watch-run.ts';
 
 export interface PlanRequest {
@@ -50,6 +53,8 @@ export interface MadePlan {
   readonly events: readonly RunEvent[];
   /** Digest of a saved plan, or null. If set, the plan is applied only if nothing has changed since it was saved. */
   readonly expects: Sha256 | null;
+  /** The compiler's warnings, which the controller does not know. */
+  readonly inSource?: readonly Diagnostic[];
 }
 
 /** Starts a plan on the controller and waits for it to finish. */
@@ -76,10 +81,15 @@ async function planOnce(
   const input = { mode: 'plan', plan: null, expects: null, ...request } as const;
   const { run } = await client.call('runs.start', { ...input, ...(git && { git }) }).catch((error: unknown) => {
     if (!(error instanceof RefusedError && error.code === 'malformed' && /"git"/.test(error.message))) throw error;
-    context.stderr.write('warning: the controller is too old to record the commit\n');
+    warn(
+      context,
+      'git',
+      diagnostic('commit_not_recorded', 'the controller is too old to record the commit', 'upgrade the controller'),
+    );
     return client.call('runs.start', input);
   });
-  return { request, run, expects: null, ...(await readPlan(client, context, run, live)) };
+  const read = await readPlan(client, context, run, live);
+  return { request, run, expects: null, ...read, inSource: logOf(context).release(read.view.created?.acceptWarnings) };
 }
 
 /** Reads a plan's events, waiting for it to finish if necessary. */

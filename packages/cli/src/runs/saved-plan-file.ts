@@ -1,5 +1,6 @@
 import { RunId, RunIntent, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { Diagnostic } from '@rolecall/protocol/diagnostic-schema';
 import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
 import { z } from 'zod';
 
@@ -14,6 +15,8 @@ const SavedPlan = z.strictObject({
   resumes: RunId.nullable(),
   simulate: z.boolean(),
   digest: Sha256,
+  /** The compiler's warnings that the site has not accepted. */
+  diagnostics: z.array(Diagnostic).optional(),
 });
 export type SavedPlan = z.infer<typeof SavedPlan>;
 

@@ -1,4 +1,5 @@
 import type { RunId, StoredEvent } from '@rolecall/protocol';
+import { diagnosticsOf } from '@rolecall/protocol/run-diagnostics';
 import type { RunView } from '@rolecall/protocol/run-view';
 import type { Client } from '../client/client.ts';
 import { RefusedError } from '../client/client.ts';
@@ -38,8 +39,9 @@ export async function watchRun(
   } finally {
     process.off('SIGINT', onInterrupt);
     stopWatchingDisk();
-    output.close();
+    output.close(diagnosticsOf(view.end()));
   }
+  // Ends the view again, because the jobs may have printed more.
   return view.end();
 }
 

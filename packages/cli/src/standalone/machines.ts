@@ -50,10 +50,8 @@ async function bundleOf(
   { site, parameters }: Extract<Subject, { readonly site: unknown }>,
 ): ReturnType<typeof uploadSite> {
   const saved = site === undefined ? undefined : await loadPlan(client, context, site);
-  if (saved !== undefined) return { ok: true, bundle: saved.request.bundle, warnings: [] };
-  // The command uploads the site again, and prints the hints then.
-  const quiet = { ...context, stderr: { write: () => true } as unknown as Context['stderr'] };
-  return uploadSite(client, quiet, site, parameters && (await withResumedParameters(client, parameters)));
+  if (saved !== undefined) return { ok: true, bundle: saved.request.bundle };
+  return uploadSite(client, context, site, parameters && (await withResumedParameters(client, parameters)));
 }
 
 /** Returns the hosts that a run worked on, and the other hosts of its site. */

@@ -6,6 +6,7 @@ import type { Context } from '../context.ts';
 import { EXIT } from '../exit.ts';
 import { pasteable } from '../hints/pasteable.ts';
 import { openClient } from '../open.ts';
+import { report } from '../warn.ts';
 import { Agents } from './agents.ts';
 import { chosenFolder, startStandalone } from './controller.ts';
 import { awaitInterrupted, cancelInterrupted, interruptedRuns } from './interrupted-runs.ts';
@@ -35,7 +36,7 @@ export async function runStandalone(
   const unknown = options.replace?.find((host) => !names.includes(host));
   if (unknown !== undefined) throw new ControllerError('usage', `--replace: this command has no host named ${unknown}`);
   for (const run of interrupted) await cancelInterrupted(client, context, run);
-  if (!applies) context.stderr.write((await unfinishedWorkWarnings(client, names)).join(''));
+  if (!applies) report(context, await unfinishedWorkWarnings(client, names));
   const mode = options.image ? 'image' : applies ? 'keep' : 'visit';
   const agents = opened.use(new Agents(context, { controller, client, mode, replace: options.replace ?? [] }));
   const problems = await agents.start(machines);

@@ -20,6 +20,14 @@ test.each([
       runs.find(({ run }) => run === input.run)?.events.map((body) => ({ body })),
   } as unknown as Client;
   expect(await unfinishedWorkWarnings(client, ['a', 'b'])).toEqual(
-    isWarned ? [expect.stringContaining('a was disconnected during run lost')] : [],
+    isWarned
+      ? [
+          expect.objectContaining({
+            code: 'unfinished_work',
+            subject: 'a',
+            message: expect.stringContaining('during run lost'),
+          }),
+        ]
+      : [],
   );
 });

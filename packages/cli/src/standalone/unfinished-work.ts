@@ -1,5 +1,6 @@
 import type { RunId } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { type Diagnostic, describeWarning } from '@rolecall/protocol/run-diagnostics';
 import type { Client } from '../client/client.ts';
 
 const MAX_RUNS = 100;
@@ -25,17 +26,23 @@ async function hostsReachedBy(client: Client, run: RunId): Promise<ReadonlyMap<s
 }
 
 /** Warns about hosts that were disconnected in their last apply. An agent resumes its work as soon as it starts. */
-export async function unfinishedWorkWarnings(client: Client, hosts: readonly string[]): Promise<readonly string[]> {
+export async function unfinishedWorkWarnings(client: Client, hosts: readonly string[]): Promise<readonly Diagnostic[]> {
   const newestFirst = await client.call('runs.list', { limit: MAX_RUNS, mode: 'apply' });
   const oldestFailure = newestFirst.findLastIndex(({ outcome }) => !SUCCESSFUL.includes(outcome));
   const remaining = new Set(hosts);
-  const warnings: string[] = [];
+  const warnings: Diagnostic[] = [];
   for (const { run } of newestFirst.slice(0, oldestFailure + 1)) {
     if (remaining.size === 0) break;
     for (const [host, isUnfinished] of await hostsReachedBy(client, run))
       if (remaining.delete(host) && isUnfinished)
         warnings.push(
-          `warning: ${host} was disconnected during run ${run}, and may finish those changes during this plan\n`,
+          describeWarning(
+            {
+              code: 'unfinished_work',
+              message: `it was disconnected during run ${run}, and may finish those changes during this plan`,
+            },
+            { subject: host },
+          ),
         );
   }
   return warnings;

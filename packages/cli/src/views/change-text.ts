@@ -1,4 +1,5 @@
 import type { Change, Outcome } from '@rolecall/protocol';
+import { readable } from '@rolecall/protocol/diagnostic';
 import { transactionIn } from '@rolecall/protocol/package-transaction';
 import { shownDifferences } from '@rolecall/protocol/shown-differences';
 import type { BlockStyle, ChangeText } from './change-blocks.ts';
@@ -17,7 +18,9 @@ export function changeText(change: Change, { style, diff }: BlockStyle, outcome?
   const result = isShown && outcome !== undefined ? `  ${paintOutcome(style, outcome)}` : '';
   return {
     head: `${paintAction(style, action)} ${kind} ${printable(key)}  ${style.dim(showSource(change.source))}${result}`,
-    reason: reason === undefined ? undefined : printable(reason),
+    // The reason of a result holds its warnings, which the recap lists.
+    reason:
+      reason === undefined || (outcome !== undefined && action !== 'keep') ? undefined : printable(readable(reason)),
     details: differences.map((difference) => ({
       property: difference.property,
       lines: describeDifference(difference, style, diff),

@@ -1,11 +1,13 @@
+import { type Diagnostic, diagnosticsOf, mergeDiagnostics } from '@rolecall/protocol/run-diagnostics';
 import { kindOf } from '@rolecall/protocol/run-kind';
 import { warningsOf } from '@rolecall/protocol/run-result';
 import type { RunView } from '@rolecall/protocol/run-view';
 
 /**
  * Builds the `rolecall/plan/1` JSON document. Instances that cannot be planned until later have the outcome `deferred`.
+ * `others` are the command's diagnostics from outside the run, such as the compiler's.
  */
-export const planDocument = (run: RunView): object => ({
+export const planDocument = (run: RunView, others: readonly Diagnostic[] = []): object => ({
   schema: 'rolecall/plan/1',
   run: run.created?.run ?? null,
   site: run.created?.site ?? null,
@@ -24,10 +26,11 @@ export const planDocument = (run: RunView): object => ({
   fault: run.finished?.fault ?? null,
   warnings: warningsOf(run),
   notes: run.notes,
+  diagnostics: mergeDiagnostics([...others, ...diagnosticsOf(run)]),
 });
 
 /** Builds the `rolecall/run/1` JSON document. `rollback` is the run that automatically undid it. */
-export const runDocument = (run: RunView, rollback?: RunView): object => ({
+export const runDocument = (run: RunView, rollback?: RunView, others: readonly Diagnostic[] = []): object => ({
   schema: 'rolecall/run/1',
   run: run.created?.run ?? null,
   site: run.created?.site ?? null,
@@ -50,4 +53,5 @@ export const runDocument = (run: RunView, rollback?: RunView): object => ({
   })),
   warnings: warningsOf(run),
   notes: run.notes,
+  diagnostics: mergeDiagnostics([...others, ...diagnosticsOf(run)]),
 });

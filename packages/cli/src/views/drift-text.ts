@@ -1,11 +1,16 @@
 import type { SiteDrift } from '@rolecall/protocol';
 import { driftVerdict } from '@rolecall/protocol/drift-summary';
+import { type Diagnostic, describeRunWarning, needsAttention } from '@rolecall/protocol/run-diagnostics';
 import { exitCode } from '../exit.ts';
 import { pasteable } from '../hints/pasteable.ts';
+import { diagnosticLines } from './diagnostic-text.ts';
 import { printable } from './printable.ts';
 import { since } from './since.ts';
 import { PLAIN } from './style.ts';
-import { warningLines } from './warnings.ts';
+
+/** The controller has already left out the warnings that the site accepts. */
+export const driftDiagnostics = ({ warnings = [] }: Pick<SiteDrift, 'warnings'>): readonly Diagnostic[] =>
+  warnings.map((warning) => describeRunWarning(warning));
 
 /** Formats what has drifted in a site, and what could not be checked. */
 export function driftText({ site, checked, drifted, unknown, why, warnings = [] }: SiteDrift): string {
@@ -25,7 +30,7 @@ export function driftText({ site, checked, drifted, unknown, why, warnings = [] 
       ...changes.map((change) => `    ${printable(change)}`),
     ]),
     ...unknown.map((entry) => `  ${entry.host} ${entry.use}: unknown: ${printable(entry.why)}`),
-    ...warningLines(warnings, PLAIN).map((line) => `  ${line}`),
+    ...diagnosticLines(driftDiagnostics({ warnings }).filter(needsAttention), PLAIN).map((line) => `  ${line}`),
   ];
   return lines.map((line) => `${line}\n`).join('');
 }

@@ -3,7 +3,7 @@ import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { isOkOrChanged } from '@rolecall/protocol/ok-or-changed';
 import { withoutOwnNames } from '@rolecall/protocol/own-names';
 import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
-import { describeFault } from '../print-error.ts';
+import { describeCause, describeFault } from '../print-error.ts';
 import { hintsForHost } from './hints-for-host.ts';
 import type { Style } from './style.ts';
 import { fullTitle } from './title.ts';
@@ -12,8 +12,9 @@ import { fullTitle } from './title.ts';
 export function plannedFaults(views: Iterable<InstanceView>, style: Style): readonly string[] {
   const faults = [...views].flatMap(({ planned, ...view }) => {
     if (planned === undefined || isOkOrChanged(planned.outcome)) return [];
-    const why = planned.fault === null ? '' : `: ${describeFault(planned.fault, '    ')}`;
     const isDeferred = planned.outcome === 'skipped';
+    const why =
+      planned.fault === null ? '' : `: ${(isDeferred ? describeCause : describeFault)(planned.fault, '    ')}`;
     const text = isDeferred ? why : ` ${style.red(planned.outcome)}${why}`;
     return [{ title: fullTitle(view), host: partsOfInstance(view.instance).host, text, mark: isDeferred ? '? ' : '' }];
   });
@@ -29,6 +30,6 @@ export function plannedFaults(views: Iterable<InstanceView>, style: Style): read
  */
 export function failedPlanText(run: RunView, style: Style): string {
   const why = run.finished?.fault == null ? '' : `: ${describeFault(run.finished.fault)}`;
-  const last = `plan ${run.created?.run ?? ''} failed${why}; nothing was changed. Fix the cause, then run the same command again.`;
+  const last = `plan ${run.created?.run ?? ''} failed${why}${why.includes('\n') ? '\n' : '; '}nothing was changed. Fix the cause, then run the same command again.`;
   return `${[...plannedFaults(run.instances.values(), style), last].join('\n')}\n`;
 }

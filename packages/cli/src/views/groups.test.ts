@@ -152,7 +152,7 @@ describe('hosts with similar changes', () => {
       planned(host, [], { outcome: 'unreachable', okCount: 0, fault: fault(host) }),
     );
     expect(linesOf(viewOf(...lost)).slice(0, 2)).toEqual([
-      'redis@db-[1-3] unreachable: <host> is not linked',
+      'redis@db-[1-3] unreachable: <host> is not linked [x]',
       '    switch it on',
     ]);
     const ended = hostsTo(3).map((host) => ({
@@ -162,7 +162,11 @@ describe('hosts with similar changes', () => {
       recapText(viewOf(...ended), style)
         .split('\n')
         .slice(0, 3),
-    ).toEqual(['unreachable redis@db-[1-3]: <host> is not linked', '  switch it on', 'db-[1-3]  unreachable=1 each']);
+    ).toEqual([
+      'unreachable redis@db-[1-3]: <host> is not linked [x]',
+      '  switch it on',
+      'db-[1-3]  unreachable=1 each',
+    ]);
   });
 });
 

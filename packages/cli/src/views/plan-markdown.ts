@@ -1,5 +1,6 @@
 import type { Change } from '@rolecall/protocol';
 import type { RunView } from '@rolecall/protocol/run-view';
+import { listedFor } from './diagnostic-text.ts';
 import { planText } from './plan-text.ts';
 import { printable } from './printable.ts';
 import { commitLines } from './run-notices.ts';
@@ -44,16 +45,20 @@ function fenced(lines: readonly string[]): string {
   return `${fence}text\n${text}\n${fence}`;
 }
 
+/** Keeps the code at the end of a long warning. */
+const clipped = (line: string): string =>
+  `${line.slice(0, MAX_LINE_LENGTH)}…${/ \[[\w.-]{1,64}\]$/.exec(line)?.[0] ?? ''}`;
+
 /** The indentation keeps a line from starting with `/`, which GitLab and bots read as a command. */
 const linesOf = (text: string): string[] =>
   printable(text)
     .trimEnd()
     .split('\n')
-    .map((line) => ` ${line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH)}…` : line}`);
+    .map((line) => ` ${line.length > MAX_LINE_LENGTH ? clipped(line) : line}`);
 
 /** Formats a plan as a comment for a pull request. It has values and changed lines only with `diff`. */
-export function planMarkdown(run: RunView, diff: boolean): string {
-  const lines = linesOf(planText(diff ? run : withoutHostText(run), { style: PLAIN, diff }));
+export function planMarkdown(run: RunView, diff: boolean, diagnostics = listedFor(run, diff)): string {
+  const lines = linesOf(planText(diff ? run : withoutHostText(run), { style: PLAIN, diff }, diagnostics));
   const summary = [
     ...lines.splice(-1),
     ...[...commitLines(run), run.finished?.fault?.message ?? []].flat().flatMap(linesOf).slice(0, 5),

@@ -1,10 +1,11 @@
 import type { Outcome, RunEventOf } from '@rolecall/protocol';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
-import { warningsOf } from '@rolecall/protocol/run-result';
+import { isRemark } from '@rolecall/protocol/run-diagnostics';
 import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
 import { pasteable } from '../hints/pasteable.ts';
 import { describeFault } from '../print-error.ts';
 import { type BlockStyle, changeBlocks, type HostChanges } from './change-blocks.ts';
+import { diagnosticLines, listedFor } from './diagnostic-text.ts';
 import { plannedFaults } from './failed-plan-text.ts';
 import { plannedChangeTexts } from './internal-files.ts';
 import { printable } from './printable.ts';
@@ -14,10 +15,9 @@ import { simulationText } from './simulation-text.ts';
 import { showSource } from './source-location.ts';
 import { paintAction, type Style } from './style.ts';
 import { fullTitle } from './title.ts';
-import { warningLines } from './warnings.ts';
 
 /** Formats a plan: the decisions, the changes for each instance, and a summary line. */
-export function planText(run: RunView, options: BlockStyle): string {
+export function planText(run: RunView, options: BlockStyle, diagnostics = listedFor(run, options.diff)): string {
   const blocks = [
     ...recipeLines(run, options.style),
     ...run.decided.filter(({ founding }) => founding).map((d) => bootstrapLine(d)),
@@ -25,8 +25,8 @@ export function planText(run: RunView, options: BlockStyle): string {
       changedLines(views, options),
     ),
     ...plannedFaults(run.instances.values(), options.style),
-    ...run.notes.map(({ about, note }) => `${about}: ${pasteable(note)}`),
-    ...warningLines(warningsOf(run), options.style),
+    ...run.notes.filter(isRemark).map(({ about, note }) => `${about}: ${pasteable(note)}`),
+    ...diagnosticLines(diagnostics, options.style),
     ...(run.finished?.fault ? [`${options.style.red('error')}: ${describeFault(run.finished.fault)}`] : []),
     ...parameterLines(run),
     ...partLines(run),

@@ -1,39 +1,42 @@
 import type { PreflightCheck, PreflightFinding } from '@rolecall/protocol';
+import { type Diagnostic, needsAttention } from '@rolecall/protocol/run-diagnostics';
 import { pasteable } from '../hints/pasteable.ts';
 import { printable } from './printable.ts';
 import type { Style } from './style.ts';
 import { table } from './table.ts';
 
-/** Formats findings as a table of the measured value, the required value and the suggested fix. */
+/** Formats the findings that stop an apply as a table of the measured value, the required value and the fix. */
 export function preflightTable(
   findings: readonly PreflightFinding[],
   style: Style,
   skips: readonly PreflightCheck[] = [],
 ): string {
-  const rows = findings.map((finding) => [
-    skips.includes(finding.check) ? 'skipped' : finding.severity,
+  const errors = findings.filter(({ severity, check }) => severity === 'error' && !skips.includes(check));
+  if (errors.length === 0) return '';
+  const rows = errors.map((finding) => [
+    'error',
     finding.check,
     [finding.use, finding.host].filter((name) => name !== null).join(' on ') || '-',
     finding.what,
     finding.measured,
     finding.wanted,
-    pasteable(finding.todo),
+    `${pasteable(finding.todo)} [${finding.code}]`,
   ]);
-  const [titles = '', ...lines] = table(['', 'CHECK', 'WHERE', 'WHAT', 'MEASURED', 'EXPECTED', 'WHAT TO DO'], rows)
-    .trimEnd()
-    .split('\n');
-  const painted = lines.map((line) =>
-    line.startsWith('error')
-      ? line.replace(/^error/, style.red('error'))
-      : line.replace(/^\w+/, (word) => style.yellow(word)),
+  return table(['', 'CHECK', 'WHERE', 'WHAT', 'MEASURED', 'EXPECTED', 'WHAT TO DO'], rows).replace(
+    /^error/gm,
+    style.red('error'),
   );
-  return `${[titles, ...painted].join('\n')}\n`;
 }
 
 /** Formats the summary line, such as `shop: 17 hosts; 30 errors and 2 warnings`. */
-export function preflightCount(site: string, hosts: number, findings: readonly PreflightFinding[]): string {
+export function preflightCount(
+  site: string,
+  hosts: number,
+  findings: readonly PreflightFinding[],
+  others: readonly Diagnostic[],
+): string {
   const errors = findings.filter(({ severity }) => severity === 'error').length;
-  const warnings = findings.length - errors;
+  const warnings = others.filter(needsAttention).length;
   const counted = [
     ...(errors > 0 ? [`${errors} error${errors === 1 ? '' : 's'}`] : []),
     ...(warnings > 0 ? [`${warnings} warning${warnings === 1 ? '' : 's'}`] : []),

@@ -1,7 +1,9 @@
 import type { InstanceId, Stage, StoredEvent } from '@rolecall/protocol';
+import { readable } from '@rolecall/protocol/diagnostic';
 import { durationText } from '@rolecall/protocol/duration';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { jobOf, partsOfAssignment, partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
+import { isRemark } from '@rolecall/protocol/run-diagnostics';
 import { pasteable } from '../hints/pasteable.ts';
 import { lastFrame } from './carriage-returns.ts';
 import { printable } from './printable.ts';
@@ -50,7 +52,7 @@ export function progressOf({ body }: StoredEvent, style: Style): Progress | unde
     case 'begun':
       return { who: body.host, what: `${titleOf(body.instance)} | checking whether it needs to run` };
     case 'asked':
-      return step(body.instance, `${body.done ? 'already done' : 'needs to run'}: ${printable(lastFrame(body.why))}`);
+      return step(body.instance, `${body.done ? 'already done' : 'needs to run'}: ${whyText(body.why)}`);
     case 'known':
       return step(body.instance, 'desired state resolved');
     case 'held':
@@ -59,10 +61,8 @@ export function progressOf({ body }: StoredEvent, style: Style): Progress | unde
         body.holds.map(({ gate, reason }) => `waits: ${pasteable(reason)} (${gate})`).join('; '),
       );
     case 'probed':
-      return step(
-        body.instance,
-        body.holds && body.why === '' ? `${body.probe} passed` : `${body.probe}: ${printable(lastFrame(body.why))}`,
-      );
+      // The recap lists the warnings of probes that passed.
+      return step(body.instance, body.holds ? `${body.probe} passed` : `${body.probe}: ${whyText(body.why)}`);
     case 'ended':
       return step(body.instance, paintOutcome(style, body.outcome));
     case 'passed':
@@ -86,11 +86,13 @@ export function progressOf({ body }: StoredEvent, style: Style): Progress | unde
         what: body.linked ? 'reconnected' : 'disconnected; waiting for the host to reconnect',
       };
     case 'noted':
-      return { who: body.about, what: pasteable(body.note) };
+      return isRemark(body) && body.hosts === undefined ? { who: body.about, what: pasteable(body.note) } : undefined;
     default:
       return undefined;
   }
 }
+
+const whyText = (why: string): string => printable(readable(lastFrame(why)));
 
 function step(instance: InstanceId, what: string): Progress | undefined {
   if (what === '') return undefined;

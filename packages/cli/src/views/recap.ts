@@ -2,10 +2,11 @@ import type { Outcome } from '@rolecall/protocol';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
 import { withoutOwnNames } from '@rolecall/protocol/own-names';
-import { failedResultOf, warningsOf } from '@rolecall/protocol/run-result';
+import { failedResultOf } from '@rolecall/protocol/run-result';
 import type { RunView } from '@rolecall/protocol/run-view';
 import { pasteable } from '../hints/pasteable.ts';
 import { describeFault } from '../print-error.ts';
+import { diagnosticLines, listedFor } from './diagnostic-text.ts';
 import { hintsForHost } from './hints-for-host.ts';
 import { preflightTable } from './preflight-text.ts';
 import { printable } from './printable.ts';
@@ -16,7 +17,6 @@ import { showSource } from './source-location.ts';
 import { paintOutcome, type Style } from './style.ts';
 import { fullTitle } from './title.ts';
 import { unplannedPackageLines } from './unplanned-packages.ts';
-import { warningLines } from './warnings.ts';
 
 /** Outcomes in order of severity, so that the most important are listed first. */
 const WORST_FIRST: readonly Outcome[] = [
@@ -34,15 +34,10 @@ const WORST_FIRST: readonly Outcome[] = [
  * Formats the final summary of a run: failures with their source locations and hints, skip reasons, per-host counts,
  * and the overall result. `site` is the path as the user typed it.
  */
-export function recapText(run: RunView, style: Style, site?: string): string {
+export function recapText(run: RunView, style: Style, site?: string, diagnostics = listedFor(run, false)): string {
   const faults = [...faultBlocks(run, style), ...skipBlocks(run, style)];
   const hosts = hostLines(run, style);
-  return `${preflightBlock(run, style)}${[...faults, ...unplannedPackageLines(run, style), ...warningLines(warningsOf(run), style), ...hosts, ...jobLines(run, style), ...parameterLines(run), ...partLines(run), ...approvalLines(run), lastLine(run, site)].join('\n')}\n`;
-}
-
-/** Formats the preflight findings, marking the checks that were skipped. */
-function preflightBlock({ preflight, created }: RunView, style: Style): string {
-  return preflight.length === 0 ? '' : preflightTable(preflight, style, created?.skips);
+  return `${preflightTable(run.preflight, style, run.created?.skips)}${[...faults, ...unplannedPackageLines(run, style), ...diagnosticLines(diagnostics, style), ...hosts, ...jobLines(run, style), ...parameterLines(run), ...partLines(run), ...approvalLines(run), lastLine(run, site)].join('\n')}\n`;
 }
 
 /**

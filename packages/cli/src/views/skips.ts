@@ -1,7 +1,7 @@
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { titleOf } from '@rolecall/protocol/id-parts';
 import type { RunView } from '@rolecall/protocol/run-view';
-import { describeFault } from '../print-error.ts';
+import { describeCause } from '../print-error.ts';
 import { paintOutcome, type Style } from './style.ts';
 
 /**
@@ -17,7 +17,7 @@ export function skipBlocks(run: RunView, style: Style): readonly string[] {
   const reasons = new Map<string, string[]>();
   for (const { instance, outcome, fault } of run.instances.values()) {
     if (outcome !== 'skipped' || fault === undefined || CONSEQUENCES.has(fault.code)) continue;
-    const reason = describeFault(fault);
+    const reason = describeCause(fault);
     reasons.set(reason, [...(reasons.get(reason) ?? []), titleOf(instance)]);
   }
   return [...reasons].map(([reason, titles]) => `${paintOutcome(style, 'skipped')} ${foldNames(titles)}: ${reason}`);

@@ -59,8 +59,8 @@ test('lists every file with --diff and in a pipe', () => {
 });
 
 test('shows the last state of a progress meter, and escapes other control characters', () => {
-  const fault = { code: 'command_failed', message: 'failed', lastLines: ['10%\r90%\x07\r'] };
-  expect(describeFault(fault)).toBe('failed\n  | 90%\\x07');
+  const fault = { code: 'shop.failed', message: 'failed', lastLines: ['10%\r90%\x07\r'] };
+  expect(describeFault(fault)).toBe('failed [shop.failed]\n  | 90%\\x07');
 });
 
 test('a hint that several hosts share names one of them', () => {
@@ -75,8 +75,8 @@ test("still lists a new file that overrides the host's settings", () => {
 });
 
 test.each(['sh: 2: make\r: not found', "invalid port '80\r'"])('shows the carriage return in %j', (line) => {
-  const fault = { code: 'command_failed', message: 'failed', lastLines: [line] };
-  expect(describeFault(fault)).toBe(`failed\n  | ${line.replace('\r', '\\x0d')}`);
+  const fault = { code: 'shop.failed', message: 'failed', lastLines: [line] };
+  expect(describeFault(fault)).toBe(`failed [shop.failed]\n  | ${line.replace('\r', '\\x0d')}`);
 });
 
 test('shows only the first line of a script as progress', () => {

@@ -72,11 +72,11 @@ describe('run output', () => {
       fault: null,
     });
     expect(failedPlanText(view, plain).split('\n')).toEqual([
-      'redis@db-1 failed: redis-server exited with code 1',
+      'redis@db-1 failed: redis-server exited with code 1 [command_failed]',
       '    command: redis-server --test',
       '    | bad line',
       '    mend the line',
-      'app@db-2 unreachable: db-2 is not linked',
+      'app@db-2 unreachable: db-2 is not linked [x]',
       'plan r-1 failed; nothing was changed. Fix the cause, then run the same command again.',
       '',
     ]);
@@ -101,8 +101,8 @@ describe('run output', () => {
       { event: 'finished', outcome: 'ok', fault: null },
     );
     const lines = [
-      'warning: aptRepository docker: its key expires on 2026-12-13 (db-[1-2])',
-      'warning: aptRepository docker: its key expires on 2026-12-20 (db-2)',
+      'warning: aptRepository docker: its key expires on 2026-12-13 (db-[1-2]) [resource_warning]',
+      'warning: aptRepository docker: its key expires on 2026-12-20 (db-2) [resource_warning]',
     ];
     const linesIn = (text: string) => text.split('\n').filter((line) => line.startsWith('warning'));
     expect(linesIn(planText(view, { style: plain, diff: false }))).toEqual(lines);
@@ -111,7 +111,16 @@ describe('run output', () => {
       { ...warning, hosts: ['db-1', 'db-2'] },
       { ...other, hosts: ['db-2'] },
     ];
-    expect([planDocument(view), runDocument(view)]).toMatchObject([{ warnings }, { warnings }]);
+    const diagnostics = warnings.map(({ sentence, hosts }) => ({
+      code: 'resource_warning',
+      subject: 'aptRepository docker',
+      message: sentence,
+      hosts,
+    }));
+    expect([planDocument(view), runDocument(view)]).toMatchObject([
+      { warnings, diagnostics },
+      { warnings, diagnostics },
+    ]);
   });
 
   test('the recap shows a warning from a probe that passed', () => {
@@ -121,7 +130,7 @@ describe('run output', () => {
       outcome: 'ok',
       fault: null,
     });
-    expect(recapText(view, plain)).toContain('warning: use watch: one is down (db-1)\n');
+    expect(recapText(view, plain)).toContain('warning: watch: one is down (db-1) [role_warning]\n');
   });
 
   test('does not suggest resuming a stale plan', () => {

@@ -1,9 +1,11 @@
 import type { Advisory } from '@rolecall/protocol/api/vulnerabilities';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { z } from 'zod';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import { printable } from '../views/printable.ts';
+import { warn } from '../warn.ts';
 import { parseOsv } from './osv.ts';
 import { readJsonFiles } from './read-records.ts';
 
@@ -11,7 +13,8 @@ const BATCH_BYTES = 200_000;
 const BATCH_RECORDS = 1_000;
 
 /** Sends OSV records to the controller. A release counts as up to date only if every record could be read. */
-export async function importAdvisories(client: Client, { stdout, stderr }: Context, source: string): Promise<void> {
+export async function importAdvisories(client: Client, context: Context, source: string): Promise<void> {
+  const { stdout, stderr } = context;
   const skipped = new Set<string>();
   const completes: Record<string, { modified: number; count: number }> = {};
   const batch: Advisory[] = [];
@@ -48,11 +51,15 @@ export async function importAdvisories(client: Client, { stdout, stderr }: Conte
     ...(failures === 0 && { completes }),
   });
   for (const release of partial)
-    stderr.write(
-      `warning: ${release} was not marked as up to date, because this import lacks most of its advisories.\n`,
+    warn(
+      context,
+      release,
+      diagnostic(
+        'advisories_incomplete',
+        'it was not marked as up to date, because this import lacks most of its advisories',
+      ),
     );
-  if (skipped.size > 0)
-    stderr.write(`warning: Skipped unsupported ecosystems: ${printable([...skipped].sort().join(', '))}\n`);
+  if (skipped.size > 0) stderr.write(`Skipped unsupported ecosystems: ${printable([...skipped].sort().join(', '))}\n`);
   if (failures > 0 || count === 0) {
     throw new ControllerError('usage', `the import is incomplete. Records read: ${count}. Invalid files: ${failures}`, {
       hint: 'import a complete set of OSV records',

@@ -1,5 +1,6 @@
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Finding } from '@rolecall/protocol';
+import type { SourceWarning } from '@rolecall/protocol/source-warning';
 import type { GivenParameters } from '@rolecall/roles/evaluator';
 import type { BuildFailure, Message, Plugin } from 'esbuild';
 import type { Archive } from './archive.ts';
@@ -24,7 +25,7 @@ export type Built =
       readonly ok: true;
       readonly archive: Uint8Array;
       readonly inputs: readonly string[];
-      readonly hints: readonly Finding[];
+      readonly hints: readonly SourceWarning[];
     }
   | { readonly ok: false; readonly findings: readonly Finding[] };
 
@@ -92,7 +93,7 @@ export async function buildSite(path: string, from: string, given: GivenParamete
   }
 }
 
-const omissionsIn = ({ files }: Found): readonly Finding[] =>
+const omissionsIn = ({ files }: Found): readonly SourceWarning[] =>
   [...files.values()].flatMap(({ omissions = [] }) =>
     omissions.map((message) => ({ code: 'omitted', message, at: null })),
   );

@@ -2,6 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Finding, Sha256 } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
+import type { SourceWarning } from '@rolecall/protocol/source-warning';
 import type { GivenParameters } from '@rolecall/roles/evaluator';
 import {
   ContentCache,
@@ -17,8 +18,7 @@ export type Bundled =
   | {
       readonly ok: true;
       readonly hash: Sha256;
-      /** Warnings about code that works, but perhaps not as intended. */
-      readonly hints: readonly Finding[];
+      readonly hints: readonly SourceWarning[];
       content(): Promise<Uint8Array>;
     }
   | { readonly ok: false; readonly findings: readonly Finding[] };
@@ -26,7 +26,7 @@ export type Bundled =
 /** The cached metadata of a bundle. */
 interface CachedBundle {
   readonly hash: Sha256;
-  readonly hints: readonly Finding[];
+  readonly hints: readonly SourceWarning[];
 }
 
 /**
@@ -41,7 +41,7 @@ export async function bundleSite(
   const path = resolve(site);
   const from = process.cwd();
   if (!existsSync(path) || !statSync(path).isFile()) return refuse(`${site}: no such file`);
-  const cache = new ContentCache<CachedBundle>(['bundle', '5', path, from, canonical(given)]);
+  const cache = new ContentCache<CachedBundle>(['bundle', '6', path, from, canonical(given)]);
   const cached = cache.find(looks);
   if (cached !== undefined && existsSync(bundlePath(cached.hash))) return bundled(cached);
   const started = Date.now();

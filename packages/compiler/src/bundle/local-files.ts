@@ -140,7 +140,7 @@ const asMachines: EntryFactory = (path, literal) => {
   const state = readAtMost(path, MAX_STATE_BYTES);
   try {
     const omissions = new Set<string>();
-    const file = machinesFile(state, (warning) => omissions.add(`warning: ${literal}: ${warning}`));
+    const file = machinesFile(state, (warning) => omissions.add(`${literal}: ${warning}`));
     return { path, ...file, inputs: [], omissions: [...omissions] };
   } catch (cause) {
     throw new Error(`${literal} ${cause instanceof Error ? cause.message : cause}`);

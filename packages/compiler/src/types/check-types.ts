@@ -24,7 +24,7 @@ export async function checkSource(site: string, looks?: StatCache): Promise<Chec
   const path = resolve(site);
   const from = process.cwd();
   if (!existsSync(path)) return { findings: [], warnings: [] };
-  const cache = new ContentCache<Checked>(['types', '3', path, from]);
+  const cache = new ContentCache<Checked>(['types', '4', path, from]);
   const cached = cache.find(looks);
   if (cached !== undefined) return cached;
   const started = Date.now();

@@ -1,4 +1,5 @@
 import type { Finding } from '@rolecall/protocol';
+import type { SourceWarning } from '@rolecall/protocol/source-warning';
 import { libraryFolders, packageFolders } from '../bundle/installation.ts';
 import { Compiler } from './compiler.ts';
 import { findWarnings } from './find-warnings.ts';
@@ -13,7 +14,7 @@ const ERROR = 1;
 /** The errors and warnings found, and every file that the compiler read. */
 export interface Errors {
   readonly findings: readonly Finding[];
-  readonly warnings: readonly Finding[];
+  readonly warnings: readonly SourceWarning[];
   readonly files: readonly string[];
 }
 
@@ -62,15 +63,15 @@ export async function warningsIn(
   project: Project,
   files: readonly string[],
   from: string,
-): Promise<readonly Finding[]> {
-  const warnings: Finding[] = [];
+): Promise<readonly SourceWarning[]> {
+  const warnings: SourceWarning[] = [];
   for (const file of files) {
     try {
       for (const { node, ...warning } of await findWarnings(project, file))
         warnings.push({ ...warning, at: sourceAt(file, node.start, from) });
     } catch (error) {
       const message = `cannot check for unused resources and shell lines: ${String(error).split('\n')[0]}`;
-      warnings.push({ code: 'compiler', message, at: sourceAt(file, 0, from) });
+      warnings.push({ code: 'check_skipped', message, at: sourceAt(file, 0, from) });
     }
   }
   return warnings.slice(0, MAX_ERRORS);

@@ -1,11 +1,13 @@
+import { parseDiagnostic } from '@rolecall/protocol/diagnostic';
 import { ARGV_OPTIONS, shellLineWarning } from '@rolecall/protocol/shell-line';
 import type { Project } from './project.ts';
 import { closest, is, nameOf, type SyntaxNode, stringOf } from './syntax.ts';
 import { findUnusedResources } from './unused-resources.ts';
 
-export interface SourceWarning {
+export interface NodeWarning {
   readonly code: 'unused_resource' | 'shell_line';
   readonly message: string;
+  readonly hint?: string;
   readonly node: SyntaxNode;
 }
 
@@ -35,18 +37,19 @@ function describeCall(call: SyntaxNode): string {
 }
 
 /** Finds code in a module that compiles, but does not do what its author expects. */
-export async function findWarnings(project: Project, file: string): Promise<readonly SourceWarning[]> {
+export async function findWarnings(project: Project, file: string): Promise<readonly NodeWarning[]> {
   const nodes = await project.nodesOf(file);
   const warnings = (await findUnusedResources(project, nodes)).map(
-    (node): SourceWarning => ({
+    (node): NodeWarning => ({
       code: 'unused_resource',
-      message: `${describeCall(node)} has no effect, because it is never returned. Add it to the array that the role returns`,
+      message: `${describeCall(node)} has no effect, because it is never returned`,
       node,
     }),
   );
   for (const node of nodes.filter((candidate) => is(candidate, 'ArrayLiteralExpression'))) {
-    const message = shellLineWarning(node.children.map((item) => stringOf(item) ?? '…'));
-    if (message !== undefined && (await isArgv(project, node))) warnings.push({ code: 'shell_line', message, node });
+    const text = shellLineWarning(node.children.map((item) => stringOf(item) ?? '…'));
+    if (text !== undefined && (await isArgv(project, node)))
+      warnings.push({ ...parseDiagnostic(text), code: 'shell_line', node });
   }
   return warnings;
 }

@@ -1,3 +1,4 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { FOREIGN_SOURCES, UNPACKAGED_KERNEL, UNSCANNED_PROCESSES } from '@rolecall/protocol/source-markers';
 import type { SourcePackage } from '@rolecall/protocol/source-packages';
 import { isSourceCovered } from '../store/facts/advisories.ts';
@@ -67,7 +68,7 @@ async function originGaps(scope: Scope): Promise<Map<string, string>> {
 }
 
 /** A vendor can ship affected code under any name, so the answer for one CVE names the packages that it assumes are unrelated. */
-export async function originWarnings(scope: Scope, gaps: ReadonlyMap<string, string>): Promise<string[]> {
+export async function originWarnings(scope: Scope, gaps: ReadonlyMap<string, string>): Promise<DiagnosticText[]> {
   if (scope.filter === undefined) return [];
   const named = new Set(scope.filter.entries.map(({ name }) => name));
   const markers = await installedIn(scope, [FOREIGN_SOURCES]);
@@ -78,17 +79,23 @@ export async function originWarnings(scope: Scope, gaps: ReadonlyMap<string, str
   return [
     ...(names.length > 0 ? [notCovered([...new Set(names)].sort())] : []),
     ...(hasUnmarked ? [UNKNOWN_ORIGIN] : []),
-  ].map((text) => `on a host with ${scope.release}, ${text}`);
+  ].map((text) => diagnostic('advisory_gap', `on a host with ${scope.release}, ${text}`));
 }
 
 /** A container runs the kernel of its machine, which it can neither check nor patch. */
-export async function kernelWarnings(scope: Scope, gaps: ReadonlyMap<string, string>): Promise<string[]> {
+export async function kernelWarnings(scope: Scope, gaps: ReadonlyMap<string, string>): Promise<DiagnosticText[]> {
   const { filter, release, digests } = scope;
   if (!filter?.entries.some(({ name }) => isKernelName(name))) return [];
   const kernels = usesRpm(release) ? await installedIn(scope, ['kernel', 'kernel-rt']) : scope.kernels;
   const lacksKernel = (digest: string): boolean => !kernels.get(digest)?.some(({ kernel }) => kernel !== undefined);
   return digests.some((digest) => digest !== '' && !gaps.has(digest) && lacksKernel(digest))
-    ? [`the kernel of a container with ${release} was not checked; check the machine that runs it`]
+    ? [
+        diagnostic(
+          'advisory_gap',
+          `the kernel of a container with ${release} was not checked`,
+          'check the machine that runs it',
+        ),
+      ]
     : [];
 }
 
@@ -96,7 +103,7 @@ export async function kernelWarnings(scope: Scope, gaps: ReadonlyMap<string, str
 const INTERPRETED = /^(python[\d.]*|ruby|rubygem|node|nodejs|php|perl)-|-(java|perl)$/;
 
 /** A replaced library shows in a process's memory map, but code that an interpreter has read does not. */
-export async function interpreterWarnings(scope: Scope): Promise<string[]> {
+export async function interpreterWarnings(scope: Scope): Promise<DiagnosticText[]> {
   const entries = scope.filter?.entries.filter(({ release }) => release === scope.release) ?? [];
   if (entries.length === 0) return [];
   const sources = [
@@ -110,7 +117,13 @@ export async function interpreterWarnings(scope: Scope): Promise<string[]> {
   const found = sources.find(({ name, binaries }) => [name, ...binaries].some((each) => INTERPRETED.test(each)));
   return found === undefined
     ? []
-    : [`programs that use the interpreted code of ${found.name} were not checked; restart them after its upgrade`];
+    : [
+        diagnostic(
+          'advisory_gap',
+          `programs that use the interpreted code of ${found.name} were not checked`,
+          'restart them after its upgrade',
+        ),
+      ];
 }
 
 async function kernelGaps(scope: Scope): Promise<Map<string, string>> {

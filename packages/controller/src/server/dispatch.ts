@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Input } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { WARNINGS_HEADER } from '@rolecall/protocol/query-warnings';
 import type { AllHandlers, Parts } from '../api/parts.ts';
 import { callMethod, routeFor } from '../api/rights/call-method.ts';
@@ -75,12 +76,12 @@ async function sendLines(response: ServerResponse, items: AsyncIterable<unknown>
   response.end();
 }
 
-function warningAbout(method: string, input: unknown): string | undefined {
+function warningAbout(method: string, input: unknown): DiagnosticText | undefined {
   if (method === 'query.at') return historyWarning(input as Input<'query.at'>);
   if (method !== 'query') return undefined;
   const { where, withMentioned } = input as Input<'query'>;
   const omitted = withMentioned ? omittedPaths(where).length : 0;
   return omitted === 0
     ? undefined
-    : `the result omits ${omitted} of the expression's facts; choose columns with --select`;
+    : diagnostic('columns_omitted', `the result omits ${omitted} of the expression's facts`);
 }

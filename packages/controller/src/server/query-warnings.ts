@@ -1,5 +1,6 @@
 import type { ApiMethod, Input, Output } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { RHEL_IDS } from '@rolecall/protocol/os-family';
 import { cvesIn } from '@rolecall/protocol/query-warnings';
 
@@ -9,14 +10,20 @@ type Call = <Method extends ApiMethod>(method: Method, input: Input<Method>) => 
 /** Proxies commonly limit all headers together to 4 KiB. */
 const MAX_HEADER_CHARS = 3_000;
 const MAX_CVES = 10;
-const MORE = 'there may be more warnings; to see them, pass each CVE to `controller vulnerabilities`';
+const MORE = diagnostic(
+  'more_warnings',
+  'there may be more warnings',
+  'to see them, pass each CVE to `controller vulnerabilities`',
+);
 
 async function warningsFor(id: string, call: Call): Promise<readonly string[]> {
   try {
     return ((await call('vulnerabilities.list', { where: '*', id })) as Output<'vulnerabilities.list'>).warnings ?? [];
   } catch (error) {
     if (!(error instanceof ControllerError)) throw error;
-    return [`cannot check which packages the advisories for ${id} cover: ${error.message}`];
+    return [
+      diagnostic('check_skipped', `cannot check which packages the advisories for ${id} cover: ${error.message}`),
+    ];
   }
 }
 
@@ -28,11 +35,15 @@ async function securityUpdateWarnings(expressions: readonly string[], call: Call
     const rows = (await call('query', { where, select: [], withUnknown: true })) as Output<'query'>;
     if (rows.every(({ unknown }) => unknown)) return [];
     return [
-      `updates.security may omit pending updates from repositories without advisories; see: controller query '${where}'`,
+      diagnostic(
+        'advisory_gap',
+        'updates.security may omit pending updates from repositories without advisories',
+        `see: controller query '${where}'`,
+      ),
     ];
   } catch (error) {
     if (!(error instanceof ControllerError)) throw error;
-    return [`cannot check whether updates.security is complete: ${error.message}`];
+    return [diagnostic('check_skipped', `cannot check whether updates.security is complete: ${error.message}`)];
   }
 }
 

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { Change, RunWarning } from '../change.ts';
+import { Diagnostic } from '../diagnostic-schema.ts';
 import { HostName, RunId, Sha256, UseName } from '../ids.ts';
 import { Fault } from '../outcome.ts';
 import { RunIntent } from '../run-intent.ts';
@@ -91,8 +92,10 @@ export const PlanPage = z.strictObject({
       hosts: HostSummary,
     }),
   ),
-  /** Additional notes for the reviewer. */
-  notes: z.array(z.strictObject({ about: z.string(), note: z.string() })),
+  /** Additional notes for the reviewer. Those with a `code` are in `diagnostics` too. */
+  notes: z.array(z.strictObject({ about: z.string(), note: z.string(), code: z.string().optional() })),
+  /** Up to 100 errors, warnings and notes, in that order. */
+  diagnostics: z.array(Diagnostic).optional(),
   /** The number of distinct changes, and one page of them. */
   total: z.int(),
   changes: z.array(PlannedChange),
@@ -119,6 +122,8 @@ export const siteRoutes = {
       unknown: z.array(z.strictObject({ use: UseName, why: z.string(), hosts: HostSummary })),
       /** Up to 100 warnings of the last drift checks. */
       warnings: z.array(RunWarning).optional(),
+      /** The same warnings, with their severity and hint. */
+      diagnostics: z.array(Diagnostic).optional(),
       /** Recent runs, newest first. */
       runs: z.array(RunRow),
     }),

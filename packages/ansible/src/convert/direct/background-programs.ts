@@ -1,7 +1,7 @@
 import { isCommand } from '../module-categories.ts';
 import type { Task } from '../read-task.ts';
 import type { Finding } from '../report.ts';
-import { type Playbook, warningAt } from './edit-tasks.ts';
+import { findingOn, type Playbook } from './edit-tasks.ts';
 
 function endsInBackground({ module, given }: Task): boolean {
   const script = String(given._raw_params ?? given.cmd ?? '');
@@ -12,7 +12,4 @@ function endsInBackground({ module, given }: Task): boolean {
 export const backgroundPrograms = ({ graph }: Playbook): readonly Finding[] =>
   graph.nodes
     .filter(({ task }) => task !== undefined && endsInBackground(task))
-    .map((node) => ({
-      ...warningAt(node, 'it starts a program in the background, which would be stopped when the task ends'),
-      impact: undefined,
-    }));
+    .map((node) => findingOn(node, 'it starts a program in the background, which would be stopped when the task ends'));

@@ -18,11 +18,12 @@ export interface Playbook extends ProjectTasks {
 /** Returns a play and everything in it, in order. */
 export const nodesOf = (root: TaskNode): readonly TaskNode[] => [root, ...descendantsOf(root)];
 
-export const warningAt = (node: TaskNode, what: string): Finding => ({
+/** Returns a finding about a task. Without an `impact`, the playbook is refused. */
+export const findingOn = (node: TaskNode, what: string, impact?: Finding['impact']): Finding => ({
   role: basename(node.source.folder),
   at: positionOf(node),
   what,
-  impact: 'warning',
+  impact,
 });
 
 /** Returns true if every host of the play runs the task exactly once, unless an earlier task fails. */

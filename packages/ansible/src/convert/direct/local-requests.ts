@@ -3,7 +3,7 @@ import { isOn } from '../host-task-reasons.ts';
 import { isYes } from '../keywords.ts';
 import type { Finding } from '../report.ts';
 import type { TaskNode } from '../task-graph.ts';
-import { alwaysRuns, nodesOf, type Playbook, removeKeys, setAction, warningAt } from './edit-tasks.ts';
+import { alwaysRuns, findingOn, nodesOf, type Playbook, removeKeys, setAction } from './edit-tasks.ts';
 import { asConstant, runLocally } from './run-locally.ts';
 
 const CONSENT = 'rolecall_local_requests';
@@ -38,7 +38,7 @@ export function sendLocalRequests({ roots, project, plan }: Playbook): readonly 
       if (!isLeaf || task === undefined || /^(set_fact|debug|setup|include_vars)$/.test(task.module)) continue;
       if (!isLocalDownload(node, loaded.hosts.length)) return findings;
       if (plan.flow.readsMember(String(entry.register), /cookie/)) return findings;
-      const refuse = (why: string) => [...findings, { ...warningAt(node, why), impact: undefined }];
+      const refuse = (why: string) => [...findings, findingOn(node, why)];
       // Even a GET request can start something, and Ansible's check mode sends none.
       if (!isYes(project.extra[CONSENT]))
         return refuse(`to let every plan send GET ${task.given.url} and store the response, add -e ${CONSENT}=true`);
@@ -46,7 +46,9 @@ export function sendLocalRequests({ roots, project, plan }: Playbook): readonly 
       if (error !== undefined) return refuse(`GET ${task.given.url} failed: ${error}`);
       setAction(entry, 'set_fact', { [String(entry.register)]: asConstant(value) });
       removeKeys(entry, 'register', 'delegate_to', 'run_once');
-      findings.push(warningAt(node, `GET ${task.given.url} was sent from this machine, before the plan`));
+      findings.push(
+        findingOn(node, `GET ${task.given.url} was sent from this machine, before the plan`, 'playbook_detail'),
+      );
     }
   }
   return findings;

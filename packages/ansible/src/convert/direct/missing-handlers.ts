@@ -3,7 +3,7 @@ import { loopKeyword } from '../loop.ts';
 import { mayResolveTo } from '../names.ts';
 import type { Finding } from '../report.ts';
 import { entriesOf } from '../usage.ts';
-import { type Playbook, removeKeys, warningAt } from './edit-tasks.ts';
+import { findingOn, type Playbook, removeKeys } from './edit-tasks.ts';
 
 /** Ansible only notices that a handler does not exist when a task has changed something, and then fails. */
 export function failOnMissingHandlers({ graph, roots, roles }: Playbook): readonly Finding[] {
@@ -22,9 +22,10 @@ export function failOnMissingHandlers({ graph, roots, roles }: Playbook): readon
     const { register = 'rolecall_notifier' } = entry;
     removeKeys(entry, 'notify');
     Object.assign(entry, { register, failed_when: `${register} is failed or ${register} is changed` });
-    return warningAt(
+    return findingOn(
       node,
       `the handler "${topic}" does not exist, so the task fails if it changes something, as in Ansible`,
+      'handler_missing',
     );
   });
 }

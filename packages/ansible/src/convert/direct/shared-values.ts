@@ -6,7 +6,7 @@ import type { ReadPlay } from '../read-play.ts';
 import type { Entry } from '../read-task.ts';
 import type { Finding } from '../report.ts';
 import { ancestorsOf, conditionsIn, inTemplatesOf, type TaskNode } from '../task-graph.ts';
-import { alwaysRuns, insertAfter, nodesOf, type Playbook, setAction, warningAt } from './edit-tasks.ts';
+import { alwaysRuns, findingOn, insertAfter, nodesOf, type Playbook, setAction } from './edit-tasks.ts';
 
 const DELEGATED = 'rolecall_delegated_';
 
@@ -78,7 +78,7 @@ export const sharedFiles = (playbook: Playbook) =>
   });
 
 const storedWarning = (node: TaskNode, path: string): Finding =>
-  warningAt(node, `other hosts need ${path}, so the plan reads it, and stores it in plain text`);
+  findingOn(node, `other hosts need ${path}, so the plan reads it, and stores it in plain text`, 'value_in_plain_text');
 
 export function checkSharedFiles(playbook: Playbook): readonly Finding[] {
   return sharedFiles(playbook).map(({ node, play, name, path }) => {

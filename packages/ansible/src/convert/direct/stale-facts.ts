@@ -3,7 +3,7 @@ import type { Expression } from '../../jinja/nodes.ts';
 import { NO_OP_MODULES } from '../module-categories.ts';
 import type { Finding } from '../report.ts';
 import { conditionsIn, inTemplatesOf, type TaskNode } from '../task-graph.ts';
-import { nodesOf, type Playbook, warningAt } from './edit-tasks.ts';
+import { findingOn, nodesOf, type Playbook } from './edit-tasks.ts';
 import { gathersFacts, isSetup } from './gather-facts.ts';
 import { sharedNamesOf } from './shared-values.ts';
 
@@ -45,7 +45,11 @@ export function staleFacts(playbook: Playbook): readonly Finding[] {
       if (fact !== undefined && !found.has(fact))
         found.set(
           fact,
-          warningAt(node, `${fact} has its value from before the run. If earlier tasks change it, apply those first`),
+          findingOn(
+            node,
+            `${fact} has its value from before the run. If earlier tasks change it, apply those first`,
+            'playbook_differs',
+          ),
         );
       isStale ||= mayHaveChanged && isSetup(node);
       if (!isLeaf || task === undefined || [...NO_OP_MODULES, 'set_fact', 'assert'].includes(task.module)) continue;

@@ -1,6 +1,8 @@
 import type { Fault, HostName, InstanceId, PlanPage, RunEvent, RunEventOf, RunId, Sha256 } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
 import { jobOf, partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
+import { type Diagnostic, diagnosticsOf, isRemark, needsAttention } from '@rolecall/protocol/run-diagnostics';
+import { emptyRun, follow } from '@rolecall/protocol/run-view';
 import { PlanDigest } from '../../run/state/plan-digest.ts';
 import type { Database } from '../../store/core/database.ts';
 import { eventsOf } from '../../store/runs/runs.ts';
@@ -18,7 +20,8 @@ export interface Planned {
 }
 
 /** A finished plan, summarised so that it stays small for any number of hosts. */
-export interface ReadPlan extends Pick<PlanPage, 'hosts' | 'all' | 'away' | 'disturbed' | 'notes' | 'changes'> {
+export interface ReadPlan
+  extends Pick<PlanPage, 'hosts' | 'all' | 'away' | 'disturbed' | 'notes' | 'diagnostics' | 'changes'> {
   readonly digest: Sha256;
   readonly outcome: string;
   readonly fault: Fault | null;
@@ -59,14 +62,15 @@ class Reader {
   /** Hosts whose changes are known only once others have been applied. */
   readonly #deferred = new Set<string>();
   readonly #drained = new Map<string, string[]>();
-  readonly #notes = new Map<string, string[]>();
+  /** Has only what `diagnosticsOf` needs, because the changes of a large plan would fill the memory. */
+  #view = emptyRun();
   #finished: RunEventOf<'finished'> | undefined;
 
   take(event: RunEvent): void {
     this.#digest.add(event);
     if (event.event === 'graph') for (const node of event.instances) this.#nodes.set(node.instance, node);
     else if (event.event === 'planned') this.#plan(event);
-    else if (event.event === 'noted') this.#note(event.note, event.about);
+    else if (event.event === 'created' || event.event === 'noted') this.#follow(event);
     else if (event.event === 'finished') this.#finished = event;
   }
 
@@ -84,9 +88,9 @@ class Reader {
         how === undefined ? [] : [{ how, what: `${kind} ${key}`, hosts }],
       ),
     ];
-    const notes = [...this.#notes]
-      .slice(0, MAX_NOTES)
-      .map(([note, about]) => ({ about: about.every(isOnHost) ? textOf(about) : about.join(', '), note }));
+    // The page shows the plan's own error separately.
+    const diagnostics = diagnosticsOf(this.#view).toSorted((a, b) => rankOf(a) - rankOf(b));
+    const remarks = this.#view.notes.filter(isRemark);
     return {
       digest: this.#digest.end(),
       outcome: this.#finished?.outcome ?? 'failed',
@@ -98,11 +102,18 @@ class Reader {
       disturbed: disturbed.slice(0, MAX_NOTES),
       notes: [
         ...truncationNote(disturbed.length, 'disruptions'),
-        ...truncationNote(this.#notes.size, 'notes and warnings'),
-        ...notes,
+        ...truncationNote(remarks.length, 'notes'),
+        ...truncationNote(diagnostics.length, 'errors and warnings'),
+        ...remarks.slice(0, MAX_NOTES),
+        ...diagnostics.slice(0, MAX_NOTES).map(asNote),
       ],
+      diagnostics: diagnostics.slice(0, MAX_NOTES),
       changes: [...changes],
     };
+  }
+
+  #follow(body: RunEvent): void {
+    this.#view = follow(this.#view, { seq: 0, at: 0, body });
   }
 
   #plan(planned: RunEventOf<'planned'>): void {
@@ -111,26 +122,22 @@ class Reader {
     const host = node?.job?.hosts[0] ?? partsOfInstance(instance).host;
     const use = jobOf(instance) === undefined ? partsOfInstance(instance).use : titleOf(instance);
     this.#instances.set(instance, { host, outcome, catalog: node?.catalog ?? null, said: plannedFingerprint(planned) });
-    for (const { kind, key, sentence } of warnings) this.#note(`${kind} ${key}: ${sentence}`, instance);
-    if (fault !== null && outcome === 'failed') this.#note(fault.message, instance);
+    if (warnings.length > 0 || outcome === 'failed') this.#follow({ ...planned, changes: [], simulated: null });
     if (fault?.code === 'deferred') this.#deferred.add(host);
     if (outcome !== 'changed') return;
     this.#changed.add(host);
     if (drains) this.#drained.set(use, [...(this.#drained.get(use) ?? []), host]);
     for (const change of changes) this.#changes.add({ host, use, change });
   }
-
-  #note(note: string, about: string): void {
-    const known = this.#notes.get(note);
-    if (known === undefined) this.#notes.set(note, [about]);
-    else known.push(about);
-  }
 }
 
 const truncationNote = (count: number, what: string): PlanPage['notes'] =>
   count > MAX_NOTES ? [{ about: 'warning', note: `only ${MAX_NOTES} of ${count} ${what} are listed here` }] : [];
 
-const isOnHost = (about: string): boolean => about.includes('@') && !about.endsWith('@-');
+const rankOf = (diagnostic: Diagnostic): number =>
+  diagnostic.severity === 'error' ? 0 : needsAttention(diagnostic) ? 1 : 2;
 
-const textOf = (instances: readonly string[]): string =>
-  summariseHosts(instances.map((instance) => partsOfInstance(instance as InstanceId).host)).text;
+const asNote = ({ subject, message, hosts, code }: Diagnostic): PlanPage['notes'][number] =>
+  hosts.length === 0
+    ? { about: subject, note: message, code }
+    : { about: summariseHosts(hosts).text, note: `${subject}: ${message}`, code };

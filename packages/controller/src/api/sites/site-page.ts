@@ -10,6 +10,7 @@ import type {
 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
+import { describeRunWarning } from '@rolecall/protocol/run-diagnostics';
 import type { Hub } from '../../contract/hub.ts';
 import { siteDrift } from '../../run/drift/drift.ts';
 import { checkedSites } from '../../run/drift/targets.ts';
@@ -91,6 +92,7 @@ export class Sites {
       away: summariseHosts(known.drift?.away ?? []),
       unknown: unknownIn(known.drift).slice(0, MAX_GROUPS),
       warnings: known.drift?.warnings?.slice(0, MAX_GROUPS),
+      diagnostics: known.drift?.warnings?.slice(0, MAX_GROUPS).map((warning) => describeRunWarning(warning)),
       runs: [...(await listRuns(this.#database, MAX_RUNS, { site }))],
     };
   }

@@ -68,7 +68,7 @@ test('warns if a plan has more notes than it lists', async () => {
     note: `${index}`,
   }));
   await commit(database, createRun({ ...created, run }), appendEvents(run, notes));
-  expect((await readPlan(database, run)).notes[0]?.note).toBe('only 100 of 101 notes and warnings are listed here');
+  expect((await readPlan(database, run)).notes[0]?.note).toBe('only 100 of 101 notes are listed here');
 });
 
 test('keeps the response small with ten thousand hosts', async () => {

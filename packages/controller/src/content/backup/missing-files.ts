@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { REQUIRED_KEYS } from '../../auth/secrets/shared-keys.ts';
 import { messageOf } from '../../fault.ts';
 import { operatorArtifactSizes } from '../../store/content/artifacts.ts';
@@ -19,15 +20,21 @@ async function requiredBlobs(dir: string, withoutArtifacts: boolean): Promise<re
 }
 
 /** Returns a warning if a backup lacks files that its store, extracted to `dir`, needs. `--allow-incomplete` permits that. */
-export async function missingFilesWarning({ parts, left }: BackupManifest, dir: string): Promise<string | undefined> {
+export async function missingFilesWarning(
+  { parts, left }: BackupManifest,
+  dir: string,
+): Promise<DiagnosticText | undefined> {
   const present = new Set(parts.map(({ path }) => path));
   try {
     const missing = [...REQUIRED_KEYS, ...(await requiredBlobs(dir, left > 0))].filter((path) => !present.has(path));
     if (missing.length === 0) return undefined;
     const more = missing.length > MAX_LISTED ? ` and ${missing.length - MAX_LISTED} more` : '';
-    return `the backup is incomplete: it lacks ${missing.slice(0, MAX_LISTED).join(', ')}${more}. Keep any earlier backup that has these files`;
+    return diagnostic(
+      'backup_lacks_files',
+      `the backup is incomplete: it lacks ${missing.slice(0, MAX_LISTED).join(', ')}${more}`,
+    );
   } catch (error) {
     // The store of a later release can be intact, although this release cannot open it.
-    return `the backup could not be checked for missing files: ${messageOf(error)}`;
+    return diagnostic('check_skipped', `the backup could not be checked for missing files: ${messageOf(error)}`);
   }
 }

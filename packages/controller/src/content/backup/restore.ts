@@ -2,6 +2,7 @@ import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { mkdir, open, rename, rm } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import type { DiagnosticText } from '@rolecall/protocol/diagnostic';
 import { lockData } from '../../store/disk/data-lock.ts';
 import { syncDirectory } from '../../store/disk/write-file.ts';
 import type { BackupManifest } from './manifest.ts';
@@ -14,7 +15,7 @@ import { writeAll } from './write-all.ts';
 
 export interface Restored extends Settled {
   readonly manifest: BackupManifest;
-  readonly warning: string | undefined;
+  readonly warning: DiagnosticText | undefined;
 }
 
 interface RestoreOptions {

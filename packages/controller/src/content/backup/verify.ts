@@ -1,6 +1,7 @@
 import { mkdtemp, open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import type { DiagnosticText } from '@rolecall/protocol/diagnostic';
 import { findDamage } from '../../store/disk/integrity.ts';
 import { largeTmpdir } from './large-tmpdir.ts';
 import type { BackupManifest } from './manifest.ts';
@@ -19,7 +20,7 @@ export async function verifyBackup(
   name: string,
   source: AsyncIterable<Uint8Array>,
   checkOrigin?: CheckOrigin,
-): Promise<BackupManifest & { readonly warning: string | undefined }> {
+): Promise<BackupManifest & { readonly warning: DiagnosticText | undefined }> {
   const dir = await mkdtemp(join(await largeTmpdir(), 'rolecall-check-'));
   try {
     const path = join(dir, 'store.db');

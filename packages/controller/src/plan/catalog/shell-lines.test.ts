@@ -7,7 +7,13 @@ test('warns once for each line of source, however many hosts it applies to', () 
   const source = { file: 'role.ts', line: 7, column: 3 };
   const claim = { use: 'web', resource: { kind: 'command', params: { argv: ['ls'], unless: ['ls -l'] }, source } };
   expect(shellLineNotes([claim, claim] as never)).toEqual([
-    { event: 'noted', about: 'web', note: expect.stringMatching(/^warning: role.ts:7:3: .*Write \['ls', '-l'\]$/) },
+    {
+      event: 'noted',
+      about: 'web',
+      code: 'shell_line',
+      note: expect.stringMatching(/^warning: role.ts:7:3: 'ls -l' is/),
+      hint: "write ['ls', '-l']",
+    },
   ]);
 });
 

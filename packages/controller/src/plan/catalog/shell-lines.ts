@@ -1,5 +1,5 @@
 import { type Declared, type RunEventOf, showSource, type UseName } from '@rolecall/protocol';
-import { diagnostic } from '@rolecall/protocol/diagnostic';
+import { diagnostic, parseDiagnostic } from '@rolecall/protocol/diagnostic';
 import { ARGV_OPTIONS, shellLineWarning } from '@rolecall/protocol/shell-line';
 import { limitNotes, warned } from '../notes.ts';
 
@@ -14,7 +14,8 @@ export function shellLineNotes(
       const warning = Array.isArray(argv) ? shellLineWarning(argv as string[]) : undefined;
       if (warning === undefined) continue;
       const at = showSource(source);
-      bySource.set(at, warned(use, diagnostic('shell_line', `${at}: ${warning}`)));
+      const { message, hint } = parseDiagnostic(warning);
+      bySource.set(at, warned(use, diagnostic('shell_line', `${at}: ${message}`, hint)));
     }
   }
   return limitNotes([...bySource.values()]);

@@ -73,8 +73,7 @@ describe('a site whose hosts come from Terraform', () => {
   test('warns once about a tag that is too long for a label', async () => {
     writeFileSync(state(), readFileSync(state(), 'utf8').replaceAll('"ops"', `"${'x'.repeat(256)}"`));
     writeFileSync(site(), siteWith("fromTerraform('terraform.tfstate')"));
-    const message =
-      'warning: terraform.tfstate: the tag "owner" is not a label, because its value has over 255 characters';
+    const message = 'terraform.tfstate: the tag "owner" is not a label, because its value has over 255 characters';
     expect(await bundleSite(site())).toMatchObject({ hints: [{ message }] });
   });
 

@@ -7,7 +7,7 @@ export const json = (schema: Schema): object => ({ content: { 'application/json'
 export const WARNINGS = {
   [WARNINGS_HEADER]: {
     description:
-      'Warnings about the limits of the answer, such as the coverage of `cve` facts, as a JSON array of strings.',
+      'Warnings about the limits of the answer, such as the coverage of `cve` facts, as a JSON array of strings. Each ends with `[code: CODE]`.',
     schema: { type: 'string' },
   },
 };

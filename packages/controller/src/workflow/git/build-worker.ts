@@ -7,7 +7,9 @@ import { bundleSite } from '@rolecall/compiler/bundle-site';
 import { checkSource } from '@rolecall/compiler/check-types';
 import { confineTo } from '@rolecall/compiler/confine';
 import type { Finding } from '@rolecall/protocol';
+import { diagnostic, formatDiagnostic } from '@rolecall/protocol/diagnostic';
 import { showSource } from '@rolecall/protocol/show-source';
+import type { SourceWarning } from '@rolecall/protocol/source-warning';
 
 const MAX_FINDINGS = 5;
 const MAX_WARNINGS = 20;
@@ -15,14 +17,8 @@ const MAX_WARNING_LENGTH = 1000;
 
 const textOf = ({ at, message }: Finding): string => `${at === null ? '' : `${showSource(at)}: `}${message}`;
 
-const warningLine = ({ message, ...finding }: Finding): string =>
-  textOf({
-    ...finding,
-    message: message
-      .replace(/^warning: /, '')
-      .replaceAll('\n', ' ')
-      .slice(0, MAX_WARNING_LENGTH),
-  });
+const warningLine = (warning: SourceWarning): string =>
+  formatDiagnostic({ ...warning, message: textOf(warning).slice(0, MAX_WARNING_LENGTH) }).replaceAll('\n', ' ');
 
 const [site = '', parameters = '', output = '', placeholders = ''] = process.argv.slice(2);
 confineTo(process.cwd(), JSON.parse(readFileSync(placeholders, 'utf8')));
@@ -33,6 +29,7 @@ if (bundled.ok && findings.length === 0) {
   writeFileSync(output, await bundled.content());
   const lines = [...bundled.hints, ...warnings].map(warningLine);
   const omitted = lines.splice(MAX_WARNINGS).length;
-  if (omitted > 0) lines.push(`${omitted} more warnings; validate the site in a checkout to see them`);
+  if (omitted > 0)
+    lines.push(diagnostic('more_warnings', `${omitted} more warnings`, 'validate the site in a checkout to see them'));
   process.stdout.write(lines.join('\n'));
 }

@@ -12,6 +12,7 @@ import {
   type UseName,
 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { isCluster } from '../../plan/decisions/decide.ts';
 import { formsCluster } from '../../plan/graph/forms-cluster.ts';
 import type { SourceApply } from '../../plan/history/site-version.ts';
@@ -151,11 +152,12 @@ export function checkTargets(name: SecretName, targets: readonly Target[]): void
 const UNDECLARED_CLIENTS = 'clients that no site declares lose access, and cannot always be detected';
 
 /** Names the clients that may be locked out. If clients log in under another name, roles grant it only the declared access. */
-export function lockoutWarning(targets: readonly Target[]): string {
+export function lockoutWarning(targets: readonly Target[]): DiagnosticText {
   const movesClients = targets.some(
     ({ document, servers, clients }) =>
       clients.length > 0 && servers.some((use) => rotationOfUse(document, use)?.loginOutput),
   );
-  if (!movesClients) return UNDECLARED_CLIENTS;
-  return `${UNDECLARED_CLIENTS}. The others move to a temporary account, without any pg_hba.conf lines or MariaDB privileges that were added by hand. If they need those, declare them in the site first`;
+  const moved =
+    '. The others move to a temporary account, without any pg_hba.conf lines or MariaDB privileges that were added by hand';
+  return diagnostic('clients_may_lose_access', `${UNDECLARED_CLIENTS}${movesClients ? moved : ''}`);
 }

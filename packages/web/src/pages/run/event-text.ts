@@ -1,4 +1,5 @@
 import type { RunEventOf, StoredEvent } from '@rolecall/protocol';
+import { readable } from '@rolecall/protocol/diagnostic';
 import { titleOf } from '@rolecall/protocol/id-parts';
 import { printable } from '@rolecall/protocol/printable';
 import { countOf } from './status.ts';
@@ -33,7 +34,7 @@ export function eventText({ body }: StoredEvent): string {
     case 'finished':
       return `the run ended: ${body.outcome}`;
     default:
-      return printable(`${titleOf(body.instance)}: ${instanceText(body)}`);
+      return printable(`${titleOf(body.instance)}: ${readable(instanceText(body))}`);
   }
 }
 

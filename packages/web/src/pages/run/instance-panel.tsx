@@ -1,12 +1,15 @@
 import type { InstanceId, RunId } from '@rolecall/protocol';
+import type { Acceptance } from '@rolecall/protocol/acceptance';
 import { jobOn, partsOfInstance } from '@rolecall/protocol/id-parts';
 import { printable } from '@rolecall/protocol/printable';
+import { describeRunWarning } from '@rolecall/protocol/run-diagnostics';
 import { warningsOfInstance } from '@rolecall/protocol/run-result';
 import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
 import { useEffect, useRef } from 'preact/hooks';
 import { ChangeBox } from '../../parts/change/change-box.tsx';
 import { ErrorBox } from '../../parts/error-box.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
+import { Warnings } from '../../parts/warnings.tsx';
 import { chainOf } from './chain.ts';
 import { Output } from './output.tsx';
 import { Sentence } from './sentence.tsx';
@@ -48,7 +51,7 @@ export function InstancePanel({ run, one, view, waits, now, linkTo }: Props) {
         </p>
       )}
       {word === 'waiting' && others.map(({ gate, reason }) => <p key={gate}>Also: {printable(reason)}</p>)}
-      <Changes one={one} />
+      <Changes one={one} acceptances={view.created?.acceptWarnings} />
       {view.created?.mode === 'apply' &&
         view.created.intent.is !== 'ansible' &&
         (done.length > 0 || one.doing !== 'waiting') && (
@@ -66,7 +69,10 @@ export function InstancePanel({ run, one, view, waits, now, linkTo }: Props) {
 }
 
 /** Lists completed changes, followed by those that are planned but not done. */
-function Changes({ one }: { readonly one: InstanceView }) {
+function Changes({
+  one,
+  acceptances,
+}: Pick<Props, 'one'> & { readonly acceptances: readonly Acceptance[] | undefined }) {
   const { done, planned, okCount } = one;
   const completed = new Set(done.map(({ change }) => `${change.kind}:${change.key}`));
   const pending = (planned?.changes ?? []).filter(({ kind, key }) => !completed.has(`${kind}:${key}`));
@@ -96,11 +102,11 @@ function Changes({ one }: { readonly one: InstanceView }) {
       {Math.max(done.length, pending.length) > MAX_CHANGES && (
         <p class="quiet">Only the first {MAX_CHANGES} are shown.</p>
       )}
-      {warningsOfInstance(one).map(({ kind, key, sentence }) => (
-        <p key={`${kind}:${key}:${sentence}`} class="is-changed">
-          {printable(`${kind} ${key}: ${sentence}`)}
-        </p>
-      ))}
+      <Warnings
+        diagnostics={warningsOfInstance(one).map((warning) =>
+          describeRunWarning({ ...warning, hosts: [] }, acceptances),
+        )}
+      />
       {okCount > 0 && <p class="quiet">{countOf(okCount, 'resource')} unchanged</p>}
     </>
   );

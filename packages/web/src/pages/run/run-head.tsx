@@ -1,13 +1,14 @@
 import type { RunEventOf } from '@rolecall/protocol';
 import { printable } from '@rolecall/protocol/printable';
+import { describeFinding, isRemark } from '@rolecall/protocol/run-diagnostics';
 import type { RunView } from '@rolecall/protocol/run-view';
 import { shellLine } from '@rolecall/protocol/shell-quote';
 import type { ComponentChildren } from 'preact';
 import { Ago } from '../../parts/ago.tsx';
 import { ErrorBox } from '../../parts/error-box.tsx';
-import { hintText } from '../../parts/hint-text.ts';
 import { StatusLabel } from '../../parts/status-label.tsx';
 import { durationOf } from '../../parts/time.ts';
+import { Warnings } from '../../parts/warnings.tsx';
 import { commitText } from '../sites/versions-part.tsx';
 import { Controls } from './controls.tsx';
 import { FollowUp } from './follow-up.tsx';
@@ -130,25 +131,23 @@ export function Scope({ created }: { readonly created: RunEventOf<'created'> }) 
   );
 }
 
-/** Lists preflight findings and plan notes. */
-function Findings({ view: { preflight, notes } }: { readonly view: RunView }) {
-  if (preflight.length + notes.length === 0) return null;
-  const errors = preflight.filter(({ severity }) => severity === 'error').length;
+/** Lists the preflight findings that stopped the run, and the plan's remarks. */
+function Findings({ view: { created, preflight, notes } }: { readonly view: RunView }) {
+  const findings = preflight.map((finding) => describeFinding(finding, [], created?.skips));
+  const remarks = notes.filter(isRemark);
   return (
-    <details open={errors > 0}>
-      <summary>{[countOf(preflight.length, 'finding'), countOf(notes.length, 'note')].join(' and ')}</summary>
-      <ul>
-        {preflight.map(({ severity, host, use, what, measured, wanted, todo }, i) => (
-          <li key={i}>
-            <span class={severity === 'error' ? 'is-failed' : 'is-changed'}>{severity}</span>{' '}
-            {[host, use].filter((part) => part !== null).join(' ')} {what}: {measured}, expected {wanted}.{' '}
-            {todo && hintText(todo)}
-          </li>
-        ))}
-        {notes.map(({ about, note }, i) => (
-          <li key={`note ${i}`}>{printable(`${about}: ${note}`)}</li>
-        ))}
-      </ul>
-    </details>
+    <>
+      <Warnings diagnostics={findings.filter(({ severity }) => severity === 'error')} />
+      {remarks.length > 0 && (
+        <details>
+          <summary>{countOf(remarks.length, 'note')}</summary>
+          <ul>
+            {remarks.map(({ about, note }, i) => (
+              <li key={i}>{printable(`${about}: ${note}`)}</li>
+            ))}
+          </ul>
+        </details>
+      )}
+    </>
   );
 }

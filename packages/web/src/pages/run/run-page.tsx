@@ -1,5 +1,6 @@
 import type { Fault, InstanceId, Output, RunId } from '@rolecall/protocol';
-import { warningsOf } from '@rolecall/protocol/run-result';
+import { diagnosticsOf } from '@rolecall/protocol/run-diagnostics';
+import type { RunView } from '@rolecall/protocol/run-view';
 import { useMemo } from 'preact/hooks';
 import { useRoute } from 'preact-iso/router';
 import { useApiQuery } from '../../link/use.ts';
@@ -60,6 +61,12 @@ function RunLoader({ run, summary }: { readonly run: RunId; readonly summary: Ou
   );
 }
 
+/** Errors have their own section. The hosts' warnings wait for the end, because collecting them is too slow for each redraw. */
+const warningsIn = (view: RunView) =>
+  diagnosticsOf(view.finished ? view : { ...view, instances: new Map() }).filter(
+    ({ severity }) => severity !== 'error',
+  );
+
 function RunDetails({ run, moments, fault }: Props & { readonly moments: RunHistory }) {
   const [requested, go] = useMoment();
   const last = useDrawn(moments.last, moments.now.instances.size);
@@ -73,7 +80,7 @@ function RunDetails({ run, moments, fault }: Props & { readonly moments: RunHist
   const { created } = view;
   const drawn = [last, at, waits, linkTo] as const;
   const failures = useMemo(() => <Failures view={view} linkTo={linkTo} />, drawn);
-  const warnings = useMemo(() => view.finished && <Warnings warnings={warningsOf(view)} />, drawn);
+  const warnings = useMemo(() => <Warnings diagnostics={warningsIn(view)} />, drawn);
   const graph = useMemo(() => <Graph uses={usesIn(view, waits, linkTo)} />, drawn);
   const rollouts = useMemo(() => <Rollouts view={view} now={now} />, [...drawn, now]);
   if (created === undefined) return null;

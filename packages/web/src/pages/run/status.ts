@@ -1,4 +1,5 @@
 import type { Change, InstanceId, Wait } from '@rolecall/protocol';
+import { readable } from '@rolecall/protocol/diagnostic';
 import { partsOfInstance, titleOf } from '@rolecall/protocol/id-parts';
 import { instanceStatusOf } from '@rolecall/protocol/instance-status';
 import { printable } from '@rolecall/protocol/printable';
@@ -33,7 +34,7 @@ export function instanceStatusIn(run: RunView, view: InstanceView, waits: Waits)
       .map(({ change }) => change);
     return { word, about: printable(view.fault?.message ?? resourcesIn(changes)) };
   }
-  return { word, about: word === 'waiting' ? reasonOf(view, waits) : printable(about) };
+  return { word, about: word === 'waiting' ? reasonOf(view, waits) : printable(readable(about)) };
 }
 
 function plannedStatus({ finished }: RunView, { planned }: InstanceView): InstanceDisplayStatus {

@@ -1,5 +1,6 @@
 import type { Hold, HostName, InstanceId, StoredEvent } from '@rolecall/protocol';
 import { type CriticalPath, criticalPath } from '@rolecall/protocol/critical-path';
+import { readable } from '@rolecall/protocol/diagnostic';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { titleOf } from '@rolecall/protocol/id-parts';
 import { type Activity, RunTimeline } from '@rolecall/protocol/run-timeline';
@@ -72,7 +73,7 @@ function shareText(ms: number, totalMs: number): string {
 function spansOf({ kind, name, instance, reason, resources, from, to }: Activity): readonly Span[] {
   const [who, ms] = [titleOf(instance), to.at - from.at];
   if (kind === 'probe')
-    return [{ what: 'probe', who, about: reason || (name === 'done' ? 'completion check' : ''), ms }];
+    return [{ what: 'probe', who, about: readable(reason ?? '') || (name === 'done' ? 'completion check' : ''), ms }];
   const changes = resources.map(({ kind, key, ms }): Span => ({ what: 'resource', who, about: `${kind} ${key}`, ms }));
   return name === 'drain' || name === 'undrain' ? [...changes, { what: 'drain', who, about: '', ms }] : changes;
 }

@@ -6,7 +6,7 @@ import { Hosts } from './run-summary-line.tsx';
 
 /** Shows what has drifted and since when, and which hosts could not be checked. */
 export function DriftPart({
-  site: { drift, drifted, more, away, unknown, warnings = [] },
+  site: { drift, drifted, more, away, unknown, diagnostics = [] },
   check,
   isBusy,
 }: {
@@ -74,7 +74,7 @@ export function DriftPart({
           Unknown for {use} on <Hosts hosts={hosts} />: {printable(why)}
         </p>
       ))}
-      <Warnings warnings={warnings} />
+      <Warnings diagnostics={diagnostics} />
       {away.count > 0 && (
         <p>
           Unreachable: <Hosts hosts={away} />

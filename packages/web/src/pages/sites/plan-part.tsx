@@ -7,6 +7,7 @@ import { useApiQuery } from '../../link/use.ts';
 import { ChangeBox } from '../../parts/change/change-box.tsx';
 import { ErrorBox } from '../../parts/error-box.tsx';
 import { Known } from '../../parts/known.tsx';
+import { Warnings } from '../../parts/warnings.tsx';
 import { Decision } from './decision.tsx';
 import { DISTURBS, hostsOf, inShort, intentText } from './labels.ts';
 import { RunSummaryLine } from './run-summary-line.tsx';
@@ -48,7 +49,7 @@ function PlanDetails({
   refresh,
   apply,
 }: Pick<Props, 'apply'> & { readonly page: PlanPage; readonly refresh: () => void }) {
-  const { digest, fault, away, disturbed, notes, total, changes, plan } = page;
+  const { digest, fault, away, disturbed, notes, diagnostics = [], total, changes, plan } = page;
   if (digest === null) return <p class="quiet">Comparing hosts with the site…</p>;
   return (
     <>
@@ -62,12 +63,17 @@ function PlanDetails({
               <b>{DISTURBS[how]}</b>: {printable(what)} on {inShort(affected)}
             </li>
           ))}
-          {notes.map(({ about, note }) => (
-            <li key={`${about} ${note}`}>
-              {about}: {printable(note)}
-            </li>
-          ))}
+          {notes
+            .filter(({ code }) => code === undefined)
+            .map(({ about, note }) => (
+              <li key={`${about} ${note}`}>
+                {about}: {printable(note)}
+              </li>
+            ))}
         </ul>
+        <div class="warnings">
+          <Warnings diagnostics={diagnostics} />
+        </div>
       </Decision>
       <Changes changes={changes} />
       {changes.length < total && <More plan={plan.run} from={changes.length} total={total} />}

@@ -1,4 +1,5 @@
 import type { Output } from '@rolecall/protocol';
+import { readable } from '@rolecall/protocol/diagnostic';
 import { foldNames } from '@rolecall/protocol/fold-names';
 import { Table } from '../../parts/table.tsx';
 import { StateLabel } from './vulnerability-table.tsx';
@@ -13,7 +14,7 @@ export const Exposure = ({ findings, hostGroups, unknown, warnings }: Output<'vu
     ))}
     {warnings?.map((text) => (
       <p key={text} class="notice">
-        Warning: {text}
+        Warning: {readable(text)}
       </p>
     ))}
     <Table

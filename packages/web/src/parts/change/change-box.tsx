@@ -1,4 +1,5 @@
 import type { Change, Fault, Outcome } from '@rolecall/protocol';
+import { readable } from '@rolecall/protocol/diagnostic';
 import { printable } from '@rolecall/protocol/printable';
 import { shownDifferences } from '@rolecall/protocol/shown-differences';
 import type { ComponentChildren } from 'preact';
@@ -43,7 +44,7 @@ export function ChangeBox({ change, outcome, durationMs, fault, open = false, be
       {isOpen && (
         <div class="differences">
           {fault && <ErrorBox fault={fault} />}
-          {reason !== undefined && <p>{printable(reason)}</p>}
+          {reason !== undefined && <p>{printable(readable(reason))}</p>}
           {differences.map((difference) => (
             <DifferencePart key={difference.property} difference={difference} />
           ))}
