@@ -31,7 +31,9 @@ test('does not start a member that was down for longer than tombstones are kept,
   const planned = await fleet.cli(['plan', example.path]);
   expect([planned.exitCode, planned.stdout]).toEqual([
     0,
-    expect.stringMatching(/warning: .*db-3 was down for more than 10 days.*controller replace/),
+    expect.stringMatching(
+      /warning: .*db-3 was down for more than 10 days.*\[member_down_too_long\]\n.*controller replace/,
+    ),
   ]);
   await out(host, 'rm', heartbeat);
   await out(host, 'systemctl', 'start', 'cassandra');

@@ -59,7 +59,7 @@ test('a member starts although its only live peer has no quorum for a login', as
 
 test('replace warns of keyspaces with one copy, and repairs writes that a replica had missed', async () => {
   const printed = await operate(cassandra.fleet, 'replace', 'cassandra@db-2', 'db-4');
-  expect(printed).toMatch(/keyspaces with one copy lose the rows that db-2 owned: one\./);
+  expect(printed).toMatch(/keyspaces with one copy lose the rows that db-2 owned: one \[single_copy_lost\]/);
   for (const name of MEMBERS) expect([name, await countRows(host(name), 'app.missed', 'ONE')]).toEqual([name, 300]);
   await deleteRows(host('db-1'), 'app.base', 100);
 }, 900_000);

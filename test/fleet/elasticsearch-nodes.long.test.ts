@@ -60,7 +60,9 @@ test('a rollback does not remove a node that has joined and may hold the only co
 test('a plan that restarts nodes names the indexes without replicas', async () => {
   using same = siteWith(...GROWN);
   using changed = siteWith(...GROWN, OTHER_HEAP);
-  expect((await cli('plan', changed.path)).stdout).toMatch(/warning.*without replicas.*: solo\./);
+  expect((await cli('plan', changed.path)).stdout).toMatch(
+    /warning.*without replicas.*: solo .*\[indexes_without_replicas\]/,
+  );
   expect((await cli('plan', same.path)).stdout).not.toContain('solo');
 }, 300_000);
 

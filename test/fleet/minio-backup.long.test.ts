@@ -157,7 +157,7 @@ for (const type of ['s3', 'directory'])
       };
       const output = await backUp(1);
       for (const omitted of ['locked', '"assets/outer/inner"', 'scanner', 'COLD'])
-        expect(output).toContain(`not backed up: ${omitted}\n`);
+        expect(output).toContain(`not backed up: ${omitted} [code: backup_omits_`);
       expect(await backUp(2)).toMatch(/^note sent \d{4}$/m);
       const expected = await contentsOf(source);
       expect(expected.objects).toMatchObject({
@@ -167,8 +167,11 @@ for (const type of ['s3', 'directory'])
       await backUp(3);
       for (const day of [1, 3]) await run('expire', source, repository, day);
       const target = await start();
-      for (const _ of ['first', 'resumed'])
-        expect(await run('restore', target, repository, 2)).toContain('16 objects, 3 buckets, 1 users');
+      for (const _ of ['first', 'resumed']) {
+        const restored = await run('restore', target, repository, 2);
+        expect(restored).toContain('16 objects, 3 buckets, 1 users');
+        expect(restored).toMatch(/^the backup reported: .*: locked \[code: backup_omits_versions\]$/m);
+      }
       expect(await contentsOf(target)).toEqual(expected);
     },
   );

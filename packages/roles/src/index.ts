@@ -1,4 +1,4 @@
-export { type DiagnosticText, diagnostic, joinDiagnostics } from '@rolecall/protocol/diagnostic';
+export { type DiagnosticText, diagnostic, joinDiagnostics, withDefaultCode } from '@rolecall/protocol/diagnostic';
 export { execWords } from '@rolecall/resources/exec-words';
 /** The Zod schema library, for describing the parameters of roles and sites. */
 export { z } from 'zod';

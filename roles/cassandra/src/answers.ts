@@ -1,4 +1,4 @@
-import type { RawAnswers } from '@rolecall/roles';
+import { type DiagnosticText, type RawAnswers, withDefaultCode } from '@rolecall/roles';
 import { compressAddress } from './addresses.ts';
 
 /** A ring member, as seen by another member. */
@@ -116,9 +116,9 @@ export function readOrigin({ content }: RawAnswers['file']): Origin | undefined 
   };
 }
 
-/** Returns a member's warnings, one per line of output, or undefined if there are none. */
-export function readConcerns({ exitCode, stdout }: RawAnswers['command']): readonly string[] | undefined {
-  const warnings = stdout.split('\n').filter((line) => line !== '');
+/** Returns a member's warnings, or undefined if there are none. The script of an earlier release prints no codes. */
+export function readConcerns({ exitCode, stdout }: RawAnswers['command']): readonly DiagnosticText[] | undefined {
+  const warnings = stdout.split('\n').flatMap((line) => (line === '' ? [] : withDefaultCode('role_warning', line)));
   return exitCode !== 0 || warnings.length === 0 ? undefined : warnings;
 }
 

@@ -51,7 +51,7 @@ take_snapshot() {
   mkdir -p "$held"
   ! has_feature describe || printf 'DESCRIBE SCHEMA WITH INTERNALS\0' | cql --zero >"$held/schema"
   triggers=$(echo 'SELECT trigger_name FROM system_schema.triggers' | cql --consistency ONE)
-  [ -z "$triggers" ] || echo "warning: the backup omits these triggers, so create them again after a restore: $(echo "$triggers" | paste -sd ' ')" >&2
+  [ -z "$triggers" ] || echo "warning: the backup omits these triggers: $(echo "$triggers" | paste -sd ' ') [code: backup_omits_settings]" >&2
   nodetool snapshot -t "$tag" >/dev/null
   /usr/local/sbin/rolecall-data-cassandra describe >"$held/manifest"
   has_feature describe || /usr/local/lib/rolecall/cassandra-describe "$tag" >"$held/schema"

@@ -3,6 +3,7 @@ import {
   ask,
   type BackupSource,
   type Declared,
+  diagnostic,
   type Host,
   type Members,
   type Recipe,
@@ -118,7 +119,9 @@ export function backup({ members, use, decided }: Context & Members): Recipe {
   return {
     notes: [
       ...spaceNotes(decided),
-      ...(decided.withoutManifests ? ['warning: backups record no counts until the site is applied again'] : []),
+      ...(decided.withoutManifests
+        ? [diagnostic('backup_scripts_outdated', 'backups record no counts until the site is applied again')]
+        : []),
     ],
     steps: [
       healthy(members, decided),

@@ -45,7 +45,7 @@ compare() {
   [ -d "$1" ] || die "The backup's manifests are missing from $1 on $name, so the restore cannot be verified."
   set -- "$1"/*.manifest
   if [ ! -e "$1" ]; then
-    echo 'warning: this backup has no counts to compare. Cassandra has imported all of its files.' >&2
+    echo 'warning: this backup has no counts to compare. Cassandra has imported all of its files. [code: counts_not_compared]' >&2
     return 0
   fi
   loaded=$(statistic 'SSTable count')
@@ -62,7 +62,7 @@ compare() {
     }' - "$@"); then
     echo "$name has loaded all $result SSTables of the backup."
   elif may_have_compacted; then
-    echo "warning: the counts cannot be compared, because $name restarted during the restore and may have merged SSTables:$result" >&2
+    echo "warning: the counts cannot be compared, because $name restarted during the restore and may have merged SSTables:$result [code: counts_not_compared]" >&2
   else
     die "$name has fewer SSTables than the backup:$result See journalctl -u cassandra." \
       "If you compacted these tables during the restore, delete ${1%/*}/*.manifest there and run it again."

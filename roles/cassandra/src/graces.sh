@@ -9,7 +9,7 @@
 #   since      prints the seconds since the last successful repair, or since the first call
 #   repaired   records a successful repair
 #   away       prints a message if this member was offline too long to rejoin
-#   overdue    prints a message if no repair has succeeded in time
+#   overdue    prints a warning if no repair has succeeded in time
 #   checks     prints the startup_checks line for cassandra.yaml
 set -eu
 . /etc/cassandra/node.conf
@@ -71,8 +71,7 @@ check_downtime() {
 }
 overdue() {
   if [ "$repair" = never ] || [ "$members" -le 1 ] || [ ! -e "$repaired" ] || [ "$(age "$repaired")" -le "$(limit)" ]; then return 0; fi
-  echo "$name has had no successful repair for more than $(days "$(limit)") days (gc_grace_seconds), so deleted rows may reappear:" \
-    "check journalctl -u cassandra-repair -u cassandra-repair-again, then run systemctl start cassandra-repair"
+  echo "$name has had no successful repair for more than $(days "$(limit)") days (gc_grace_seconds), so deleted rows may reappear [code: repair_overdue]"
 }
 
 checks() {

@@ -40,7 +40,7 @@ check_empty() {
 # A member holds all the parts that it imports until the restore settles.
 check_space() {
   if [ ! -e "$1" ]; then
-    echo 'warning: this backup does not record its size, so the disk space is checked as each part is imported.' >&2
+    echo 'warning: this backup does not record its size, so the disk space is checked as each part is imported. [code: check_skipped]' >&2
     return 0
   fi
   needed=$(awk '$1 == "note" && $2 == "bytes" { total += $3 } END { printf "%.0f", total }' "$@")

@@ -23,6 +23,13 @@ const BROKEN =
   'ERROR [main] Error while waiting on bootstrap to complete.\norg.apache.cassandra.streaming.StreamException: Stream failed\nWARN  [main] Some data streaming failed.';
 const joinMode = (): string => host.read(FIRST_START).trim();
 
+test('gives a code and a hint to the warning about a member that was down for too long', () => {
+  host.program(GRACES, '[ "$1" != away ] || echo "db-2 was down: replace it (run: this)"');
+  expect(host.ran(['sh', '-s'], NODE_PROGRAM, ['concerns']).stdout).toBe(
+    'db-2 was down [hint: replace it (run: this)] [code: member_down_too_long]\n',
+  );
+});
+
 describe('a host without data', () => {
   test('does not start until its join mode is set', () => {
     expect(run('may-start').status).toBe(1);

@@ -62,7 +62,7 @@ restore_options() {
 }
 unfinished_restore() {
   [ ! -e "$data/restore-unfinished" ] ||
-    echo "A restore is unfinished on $name, so data may be missing. Rerun controller restore to finish it (docs/how-to/clusters/cassandra.md)."
+    echo "A restore is unfinished on $name, so data may be missing [code: member_restore_unfinished]"
 }
 
 run() {
@@ -182,7 +182,7 @@ case "$task" in
   whole) is_cluster_healthy ;;
   concerns)
     unfinished_restore
-    graces away
+    graces away | sed 's/: \(.*\)/ [hint: \1] [code: member_down_too_long]/'
     graces overdue
     ;;
   # These tasks have their own scripts.

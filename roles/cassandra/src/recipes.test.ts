@@ -67,7 +67,7 @@ describe('cassandra recipes', () => {
     const stale = expect.stringContaining('may miss recent writes');
     expect(notes({ singleCopy: [] })).toEqual([stale]);
     expect(notes({ singleCopy: ['one'] })).toEqual([
-      expect.stringContaining('lose the rows that db-3 owned: one.'),
+      expect.stringContaining('lose the rows that db-3 owned: one [code: single_copy_lost]'),
       stale,
     ]);
     expect(notes({})).toEqual([expect.stringContaining('no member could list the keyspaces'), stale]);

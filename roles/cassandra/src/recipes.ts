@@ -1,6 +1,7 @@
 import {
   act,
   ask,
+  diagnostic,
   type Host,
   type Leaving,
   type Recipe,
@@ -91,9 +92,11 @@ const cleanUp = (staying: readonly Host[]): readonly Step[] =>
 function lostRows({ params, decided, leaving }: Context & Replacement): readonly string[] {
   const declared = Object.keys(params.keyspaces).filter((name) => params.keyspaces[name]?.replication === 1);
   const keyspaces = decided.singleCopy ?? declared;
-  const lost = `warning: keyspaces with one copy lose the rows that ${leaving.name} owned: ${keyspaces.join(', ')}. To keep them, bring ${leaving.name} back or restore a backup`;
-  const unknown = `warning: no member could list the keyspaces. Any keyspace with one copy loses the rows that ${leaving.name} owned`;
-  return [...(keyspaces.length > 0 ? [lost] : []), ...(decided.singleCopy === undefined ? [unknown] : [])];
+  const lost = `keyspaces with one copy lose the rows that ${leaving.name} owned: ${keyspaces.join(', ')}`;
+  const unknown = `no member could list the keyspaces. Any keyspace with one copy loses the rows that ${leaving.name} owned`;
+  return [...(keyspaces.length > 0 ? [lost] : []), ...(decided.singleCopy === undefined ? [unknown] : [])].map(
+    (message) => diagnostic('single_copy_lost', message),
+  );
 }
 
 const removeMember = (leaving: Host): Step =>

@@ -113,16 +113,24 @@ describe('cassandra role', () => {
     expect(content({ params: params({ seeds: ['db-3'] }) })).toBe('10.0.0.3\n');
   });
 
-  test('shows resurrection warnings on the affected member', () => {
-    const concerns = { 'db-2': ['db-2 was away for more than 10 days'] };
-    const warnings = (host: string) =>
-      resources(host, { decided: { ...running, concerns } }).flatMap(({ params }) => params.warning ?? []);
-    expect([warnings('db-1'), warnings('db-2')]).toEqual([[], concerns['db-2']]);
+  test("shows a member's warnings on it, with a default code for those of an earlier release", () => {
+    const stdout = 'db-2 was away\ndb-2 has had no repair [code: repair_overdue]\n';
+    const answers = { version: {}, concerns: { 'db-2': { is: 'value', value: { exitCode: 0, stdout, stderr: '' } } } };
+    const decided = call({ call: 'decide', params: params(), ...cluster, answers } as never);
+    const warnings = (host: string) => call({ call: 'warnings', params: params(), ...cluster, decided, host } as never);
+    expect([warnings('db-1'), warnings('db-2')]).toEqual([
+      [],
+      ['db-2 was away [code: role_warning]', 'db-2 has had no repair [code: repair_overdue]'],
+    ]);
   });
 
   test('warns about client TLS without a CA', () => {
-    const list = resources('db-2', { params: params({ settings: { client_encryption_options: { enabled: true } } }) });
-    expect(list.flatMap(({ params }) => params.warning ?? [])).toEqual([expect.stringContaining('set clientTls.ca')]);
+    const warnings = (given: object) =>
+      call({ call: 'warnings', params: params(given), ...cluster, host: 'db-2' } as never);
+    expect(warnings({})).toEqual([]);
+    expect(warnings({ settings: { client_encryption_options: { enabled: true } } })).toEqual([
+      expect.stringContaining('[code: login_not_verified]'),
+    ]);
   });
 
   test('with a CA, connects to the TLS port even if TLS is optional', () => {

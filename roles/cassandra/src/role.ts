@@ -1,10 +1,10 @@
 import {
   act,
   ask,
-  assert,
   command,
   type Declared,
   defineRole,
+  diagnostic,
   directory,
   file,
   type Host,
@@ -100,18 +100,6 @@ function running(host: Host, given: Params, decided: Decision, restartOn: readon
   ];
 }
 
-/** Shows a member's warnings in the plan. */
-const concerns = ({ name }: Host, { concerns: all = {} }: Decision): readonly Declared[] =>
-  (all[name] ?? []).map((warning, index) =>
-    assert(`Cassandra warning (${index + 1})`, { path: at.DATA, warning, hint: warning }),
-  );
-
-function warnIfUnverified(given: Params): readonly Declared[] {
-  if (given.clientTls || !requiresClientTls(given)) return [];
-  const warning = 'the role logs in without verifying the certificate on the client port: set clientTls.ca';
-  return [assert('Cassandra warning (client TLS)', { path: at.DATA, warning, hint: warning })];
-}
-
 /** Returns the number of members that must be up, excluding hosts that have not joined yet or have left. */
 const expected = (peers: readonly Host[], decided: Decision | null): number =>
   decided === null ? peers.length : peers.filter(({ name }) => decided.members.includes(name)).length;
@@ -146,8 +134,6 @@ function resources(member: install.Member): readonly Declared[] {
     ...install.takeOver(member),
     ...conf,
     daemon,
-    ...concerns(host, decided),
-    ...warnIfUnverified(given),
     ...guardOf(member),
     ...install.storageMode(member),
     ...install.restoredTokens(member),
@@ -229,6 +215,12 @@ export const cassandra = defineRole({
       unless: task('in-service'),
       timeoutMs: 30 * MINUTE_MS,
     }),
+  ],
+  warnings: ({ params: given, host, decided }) => [
+    ...(decided.concerns?.[host.name] ?? []),
+    ...(given.clientTls || !requiresClientTls(given)
+      ? []
+      : [diagnostic('login_not_verified', 'the role logs in without verifying the certificate on the client port')]),
   ],
   data: memberData,
   backup: backupSource,

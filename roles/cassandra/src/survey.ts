@@ -1,5 +1,6 @@
-import type { RawAnswers } from '@rolecall/roles';
+import { type DiagnosticText, diagnostic, type RawAnswers } from '@rolecall/roles';
 import { type RingMember, readRing } from './answers.ts';
+import type { Params } from './params.ts';
 import { parseYaml } from './yaml.ts';
 
 type Output = RawAnswers['command'];
@@ -89,3 +90,13 @@ export function readHostState(output: Output): HostState | undefined {
     ...(fields(output, 'no-manifests').length > 0 && { withoutManifests: true }),
   };
 }
+
+/** Warns about cron jobs that do the role's work too. */
+export const cronWarnings = (host: string, state: HostState, { repair }: Params): readonly DiagnosticText[] => [
+  ...state.backupCrontabs.map((path) =>
+    diagnostic('cron_may_delete_snapshots', `${path} on ${host} runs backups, and may delete the role's snapshots`),
+  ),
+  ...(repair === 'never' ? [] : state.crontabs).map((path) =>
+    diagnostic('cron_runs_repairs', `${path} on ${host} runs repairs, and so does the role`),
+  ),
+];

@@ -81,10 +81,10 @@ test.each<[string, Case, string]>([
 
 test('warns about JVM options that the member loses', () => {
   const [found] = takeOver({ survey: ['option -javaagent:/x/exporter.jar', 'option -javaagent:/x/jamm-0.3.jar'] });
-  expect(found?.warnings).toEqual([expect.stringContaining('JVM options: -javaagent:/x/exporter.jar. ')]);
+  expect(found?.warnings).toEqual([expect.stringContaining('JVM options: -javaagent:/x/exporter.jar [hint: ')]);
 });
 
 test('warns about the jars that the member no longer loads', () => {
   const [found] = takeOver({ survey: ['jars /x/lib', 'jars /y'] });
-  expect(found?.warnings).toEqual([expect.stringContaining('the jars in /x/lib, /y. ')]);
+  expect(found?.warnings).toEqual([expect.stringContaining('the jars in /x/lib, /y [hint: ')]);
 });

@@ -1,4 +1,4 @@
-import { type Answers, type Host, refuse, valuesByHost } from '@rolecall/roles';
+import { type Answers, type DiagnosticText, diagnostic, type Host, refuse, valuesByHost } from '@rolecall/roles';
 import type { ForeignInstall } from './answers.ts';
 import { missingParams, unsupportedSetting } from './existing-settings.ts';
 import type { Params } from './params.ts';
@@ -18,7 +18,7 @@ export interface Candidate extends ExistingRing {
   readonly host: string;
   /** Path of its cassandra.yaml. */
   readonly config: string;
-  readonly warnings: readonly string[];
+  readonly warnings: readonly DiagnosticText[];
 }
 
 const HOW_TO = 'docs/how-to/clusters/upgrade-cassandra.md';
@@ -80,19 +80,27 @@ function checkRing(host: Host, { ring, datacenters }: ExistingRing, peers: reado
 const USUAL_OPTION =
   /^-Xmx|jamm-|^-Dcassandra\.(logdir|storagedir|config|jmx\.local\.port)=|authenticate=false$|jmxremote\.password\.file/;
 
-function droppedOptions(host: string, { options }: Existing, { jvm }: Params): readonly string[] {
+function droppedOptions(host: string, { options }: Existing, { jvm }: Params): readonly DiagnosticText[] {
   const dropped = [...new Set(options)].filter((option) => !USUAL_OPTION.test(option) && !jvm.includes(option));
   if (dropped.length === 0) return [];
   return [
-    `${host} will run without these JVM options: ${dropped.join(' ')}. Add those you need to \`jvm\`, and use \`metrics\` for the Prometheus exporter`,
+    diagnostic(
+      'takeover_drops_settings',
+      `${host} will run without these JVM options: ${dropped.join(' ')}`,
+      'add those you need to `jvm`, and use `metrics` for the Prometheus exporter',
+    ),
   ];
 }
 
 /** The archive is not on the host yet, so a plan cannot tell which jars were added. */
-function droppedJars(host: string, { jarDirectories = [] }: Existing): readonly string[] {
+function droppedJars(host: string, { jarDirectories = [] }: Existing): readonly DiagnosticText[] {
   if (jarDirectories.length === 0) return [];
   return [
-    `${host} will no longer load the jars in ${jarDirectories.join(', ')}. If you added any, put them into lib in the archive of \`release\``,
+    diagnostic(
+      'takeover_drops_settings',
+      `${host} will no longer load the jars in ${jarDirectories.join(', ')}`,
+      'if you added any, put them into lib in the archive of `release`',
+    ),
   ];
 }
 

@@ -1,10 +1,19 @@
-import { type Answers, bootstrapNode, type ClusterRecord, type Host, refuse, valuesByHost } from '@rolecall/roles';
+import {
+  type Answers,
+  bootstrapNode,
+  type ClusterRecord,
+  type DiagnosticText,
+  diagnostic,
+  type Host,
+  refuse,
+  valuesByHost,
+} from '@rolecall/roles';
 import type { ClusterSummary, Origin, RingMember } from './answers.ts';
 import { DEFAULT_LAYOUT, layoutOf } from './node-settings.ts';
 import type { Params } from './params.ts';
 import { partsNeeded } from './parts.ts';
 import { acrossRacks, checkRacks, rackOf } from './racks.ts';
-import type { HostState } from './survey.ts';
+import { cronWarnings, type HostState } from './survey.ts';
 import { type Candidate, candidates, type Found } from './take-over.ts';
 import { refuseUnsafeChanges } from './unsafe-changes.ts';
 import { checkRelease, checkStorageMode, type MajorUpgrade, majorUpgrade } from './upgrade-path.ts';
@@ -18,8 +27,8 @@ export interface Decision {
   readonly down: readonly string[];
   /** Whether any member responded. */
   readonly alive: boolean;
-  /** Warnings about deleted rows that may reappear, keyed by member. */
-  readonly concerns?: Readonly<Record<string, readonly string[]>>;
+  /** Warnings about missing data or deleted rows that may reappear, keyed by member. */
+  readonly concerns?: Readonly<Record<string, readonly DiagnosticText[]>>;
   /** Number of backup parts, for members that need more than one. */
   readonly parts?: Readonly<Record<string, number>>;
   /** Keyspaces with one copy of each row. Omitted if no member could list them. */
@@ -37,7 +46,7 @@ export interface Decision {
   readonly withoutManifests?: true;
   /** Crontabs that run repairs, as `PATH on HOST`. */
   readonly crontabs?: readonly string[];
-  readonly warnings?: readonly string[];
+  readonly warnings?: readonly DiagnosticText[];
 }
 
 export interface Observed extends Found {
@@ -47,7 +56,7 @@ export interface Observed extends Found {
   readonly version: Answers<string>;
   readonly configured?: Answers<string>;
   readonly state?: Answers<HostState>;
-  readonly concerns?: Answers<readonly string[]>;
+  readonly concerns?: Answers<readonly DiagnosticText[]>;
   readonly singleCopy?: Answers<readonly string[]>;
 }
 
@@ -131,16 +140,10 @@ function history({ use = 'cassandra', peers, params }: View, answers: Observed, 
   const warnings = [
     ...checkRelease(params),
     ...found.flatMap((candidate) => candidate.warnings),
-    ...states.flatMap(([host, state]) =>
-      state.backupCrontabs.map(
-        (path) =>
-          `${path} on ${host} runs backups. If it calls nodetool clearsnapshot without a tag, it deletes the role's snapshots`,
-      ),
-    ),
-    ...(isUnfinished ? [`the upgrade has steps left. Run: controller upgrade ${use} --site FILE`] : []),
-    ...(params.repair === 'never' ? [] : crontabs).map(
-      (crontab) => `${crontab} runs repairs, and so does the role. Remove that cron job, or set repair: 'never'`,
-    ),
+    ...states.flatMap(([host, state]) => cronWarnings(host, state, params)),
+    ...(isUnfinished
+      ? [diagnostic('upgrade_unfinished', 'the upgrade has steps left', `run: controller upgrade ${use} --site FILE`)]
+      : []),
   ];
   return {
     ...(takenOver.length > 0 && { takenOver: [...new Set(takenOver)].sort() }),

@@ -1,4 +1,4 @@
-import { type Answers, type Host, refuse, valuesByHost } from '@rolecall/roles';
+import { type Answers, type DiagnosticText, diagnostic, type Host, refuse, valuesByHost } from '@rolecall/roles';
 import { encryptsInternode, hasLegacyTlsPort, serverEncryption } from './encryption.ts';
 import type { Params } from './params.ts';
 import type { HostState } from './survey.ts';
@@ -13,11 +13,13 @@ export interface MajorUpgrade {
 }
 
 const HOW_TO = 'docs/how-to/clusters/upgrade-cassandra.md';
-const INCREMENTAL =
-  'incremental_backups is on, and the role never deletes those files. Unless another tool does, the disks fill up';
+const INCREMENTAL = diagnostic(
+  'incremental_backups_kept',
+  'incremental_backups is on, and the role never deletes those files, so the disks can fill up',
+);
 
 /** Rejects a Java version or a setting with which the site's release cannot run. Returns warnings about the rest. */
-export function checkRelease(params: Pick<Params, 'release' | 'java' | 'settings'>): readonly string[] {
+export function checkRelease(params: Pick<Params, 'release' | 'java' | 'settings'>): readonly DiagnosticText[] {
   const { name, java, toleratedJava, maintained, removed, mustBeOff } = seriesOf(params);
   const given = params.java.version;
   if (![...java, ...toleratedJava].includes(given)) {
@@ -32,8 +34,18 @@ export function checkRelease(params: Pick<Params, 'release' | 'java' | 'settings
   }
   return [
     ...(params.settings.incremental_backups === true ? [INCREMENTAL] : []),
-    ...(maintained ? [] : [`Cassandra ${name} no longer gets security fixes. See ${HOW_TO}`]),
-    ...(java.includes(given) ? [] : [`Cassandra ${name} is not tested on Java ${given}. Use Java ${anyOf(java)}`]),
+    ...(maintained
+      ? []
+      : [
+          diagnostic(
+            'version_unmaintained',
+            `Cassandra ${name} no longer gets security fixes`,
+            `upgrade it: see ${HOW_TO}`,
+          ),
+        ]),
+    ...(java.includes(given)
+      ? []
+      : [diagnostic('java_untested', `Cassandra ${name} is not tested on Java ${given}`, `use Java ${anyOf(java)}`)]),
   ];
 }
 

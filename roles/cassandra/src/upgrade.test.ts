@@ -34,8 +34,8 @@ describe('the plan', () => {
   });
 
   test.each<[string, number, RegExp]>([
-    ['3.11.19', 8, /no longer gets security fixes/],
-    ['4.1.10', 17, /not tested on Java 17. Use Java 8 or 11/],
+    ['3.11.19', 8, /no longer gets security fixes.*version_unmaintained/],
+    ['4.1.10', 17, /not tested on Java 17 .*use Java 8 or 11.*java_untested/],
   ])('accepts %s on Java %d with a warning', (version, java, message) => {
     expect(decide(on(version, java), ...all(version))).toMatchObject({ warnings: [expect.stringMatching(message)] });
   });
@@ -96,7 +96,9 @@ describe('controller upgrade', () => {
 
   test('skips the backup only on request, with a warning', () => {
     expect(phases(begins, { backup: 'none' })).not.toContain('seal');
-    expect(upgrade(begins, { backup: 'none' }).notes).toContainEqual(expect.stringMatching(/^warning: no backup/));
+    expect(upgrade(begins, { backup: 'none' }).notes).toContainEqual(
+      expect.stringMatching(/^no backup.*backup_skipped/),
+    );
     expect(() => upgrade(begins, { bakup: 'none' })).toThrow(/unknown argument bakup=none/);
   });
 

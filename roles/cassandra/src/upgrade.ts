@@ -1,4 +1,4 @@
-import { act, ask, type Host, type Members, type Recipe, refuse, type Step, step } from '@rolecall/roles';
+import { act, ask, diagnostic, type Host, type Members, type Recipe, refuse, type Step, step } from '@rolecall/roles';
 import { backup, sealOf } from './backup.ts';
 import { WHOLE_DATA } from './jobs.ts';
 import type { Overrides, Params } from './params.ts';
@@ -68,7 +68,10 @@ const schemaFits = ({ members, params, decided }: Upgrade): Step =>
 function backupBefore(context: Upgrade): Recipe {
   const { use, decided, repositoryBackup } = context;
   if (!takesBackup(context))
-    return { steps: [], notes: ['warning: no backup is taken. Without one of your own, there is no way back'] };
+    return {
+      steps: [],
+      notes: [diagnostic('backup_skipped', 'no backup is taken. Without one of your own, there is no way back')],
+    };
   const wayBack = (name: string): string => `the way back is a restore of ${name} with ${decided.upgrade?.from}`;
   if (repositoryBackup !== undefined)
     return { steps: repositoryBackup(), notes: [`${wayBack('this backup')}, until it expires like any other`] };

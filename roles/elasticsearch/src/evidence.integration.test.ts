@@ -109,12 +109,12 @@ test('the overview lists red and unreplicated indexes, and a missing overview ca
     restartWarning({
       overview: { 'es-1': value === undefined ? { is: 'absent', reason: '' } : { is: 'value', value } },
     });
-  expect(warning(readOverview(await question('overview')))).toContain('Could not check');
+  expect(warning(readOverview(await question('overview')))).toMatch(/^could not check.*check_skipped/);
   node.answers['GET /_cat/indices'] = 'solo green 0\nsafe green 1\nbroken red 1\n';
   node.answers['GET /_cat/allocation'] = 'es-7 0\nes-8 0\nes-9 2\n';
   settingsAre({ [EXCLUDED]: 'es-8,es-9', [RETIRED]: 'es-7,es-8,es-9' });
   const overview = readOverview(await question('overview'));
   expect(overview).toEqual({ red: ['broken'], unreplicated: ['solo'], retired: ['es-8'] });
-  expect(warning(overview)).toMatch(/without replicas are unavailable .*: solo\./);
+  expect(warning(overview)).toMatch(/without replicas are unavailable .*: solo \[code: indexes_without_replicas\]/);
   expect(warning({ red: [], unreplicated: [], retired: [] })).toBeUndefined();
 });

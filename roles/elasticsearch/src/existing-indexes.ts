@@ -1,4 +1,12 @@
-import { type Answers, ask, programText, type RawAnswers, valuesByHost } from '@rolecall/roles';
+import {
+  type Answers,
+  ask,
+  type DiagnosticText,
+  diagnostic,
+  programText,
+  type RawAnswers,
+  valuesByHost,
+} from '@rolecall/roles';
 import { flatten } from './live-settings.ts';
 import { withClient } from './member-program.ts';
 import type { Params } from './params.ts';
@@ -24,7 +32,7 @@ const comparable = ({ settings = {}, mappings = {} }: Definition): ReadonlyMap<s
     ...flatten({ mappings }).map(([name, value]) => [name.replaceAll('.properties.', '.'), value] as const),
   ]);
 
-function compareIndex(name: string, declared: Indices[string], existing: Definition): readonly string[] {
+function compareIndex(name: string, declared: Indices[string], existing: Definition): readonly DiagnosticText[] {
   const actual = comparable(existing);
   const expandsReplicas = (actual.get('auto_expand_replicas') ?? 'false') !== 'false';
   const counts = { number_of_shards: declared.shards, number_of_replicas: expandsReplicas ? null : declared.replicas };
@@ -34,12 +42,19 @@ function compareIndex(name: string, declared: Indices[string], existing: Definit
     .map(([key, value]) => `${key} is ${actual.get(key) ?? 'unset'}, not ${value}`);
   if (differences.length === 0) return [];
   return [
-    `indices.${name} is not in effect: ${differences.join('; ').slice(0, 200)}. The role never changes an existing index, so use the index API, reindex it, or correct the site`,
+    diagnostic(
+      'setting_not_in_effect',
+      `indices.${name} is not in effect: ${differences.join('; ').slice(0, 200)}`,
+      'the role never changes an existing index, so use the index API, reindex it, or correct the site',
+    ),
   ];
 }
 
 /** Returns a warning for each index that differs from the site, or undefined if the answer is incomplete. */
-export function compareIndexes(indices: Indices, { stdout }: RawAnswers['command']): readonly string[] | undefined {
+export function compareIndexes(
+  indices: Indices,
+  { stdout }: RawAnswers['command'],
+): readonly DiagnosticText[] | undefined {
   if (!stdout.endsWith('checked\n')) return undefined;
   return [...stdout.matchAll(/^(\S+) (.+)$/gm)].flatMap(([, name = '', json = '']) => {
     // The reply has another key if the name is an alias.
@@ -59,8 +74,13 @@ export const askIndexes = ({ indices }: Params) =>
       });
 
 /** Any node can answer for the cluster. */
-export function indexWarnings({ indices }: Params, answers: Answers<readonly string[]> | undefined): readonly string[] {
+export function indexWarnings(
+  { indices }: Params,
+  answers: Answers<readonly DiagnosticText[]> | undefined,
+): readonly DiagnosticText[] {
   const [first] = valuesByHost(answers);
   if (first !== undefined) return first[1];
-  return Object.keys(indices).length === 0 ? [] : ['the existing indexes could not be checked against `indices`'];
+  return Object.keys(indices).length === 0
+    ? []
+    : [diagnostic('check_skipped', 'the existing indexes could not be checked against `indices`')];
 }

@@ -1,4 +1,15 @@
-import { type Answers, ask, type Host, programText, type RawAnswers, refuse, type Step, step } from '@rolecall/roles';
+import {
+  type Answers,
+  ask,
+  type DiagnosticText,
+  diagnostic,
+  type Host,
+  programText,
+  type RawAnswers,
+  refuse,
+  type Step,
+  step,
+} from '@rolecall/roles';
 import type { Params } from './params.ts';
 import { seriesOf, titleOf } from './series.ts';
 
@@ -43,7 +54,7 @@ export function checkJava(
   hosts: readonly Host[],
   { java, server }: Params,
   installed: Answers<number> = {},
-): readonly string[] {
+): readonly DiagnosticText[] {
   const series = seriesOf(server);
   const { min, max } = series.java;
   const needs = `${titleOf(series)} needs Java ${min} ${max === undefined ? 'or later' : `to ${max}`}`;
@@ -59,5 +70,11 @@ export function checkJava(
   const unknown = versions.find(([host, version]) => version === undefined && installed[host] !== undefined);
   return unknown === undefined
     ? []
-    : [`${needs}. ${java.home} on ${unknown[0]} has no Java yet, so set java.version to have it checked`];
+    : [
+        diagnostic(
+          'check_skipped',
+          `${needs}, and ${java.home} on ${unknown[0]} has no Java to check yet`,
+          'set java.version to have it checked',
+        ),
+      ];
 }

@@ -1,4 +1,4 @@
-import { type Host, refuse } from '@rolecall/roles';
+import { type DiagnosticText, diagnostic, type Host, refuse } from '@rolecall/roles';
 import type { Params } from './params.ts';
 import { seriesOf, titleOf } from './series.ts';
 
@@ -55,10 +55,12 @@ function checkRoles(host: Named, params: Params): void {
 }
 
 /** Rejects roles that do not add up to a working cluster. Returns warnings. */
-export function checkNodes(hosts: readonly Named[], params: Params): readonly string[] {
+export function checkNodes(hosts: readonly Named[], params: Params): readonly DiagnosticText[] {
   for (const host of hosts) checkRoles(host, params);
   if (mastersOf(hosts, params).length === 0) refuse('no node has the role master: give it to one node, or to three');
   if (!hosts.some((host) => holdsData(host, params))) refuse('no node has the role data: give it to at least one');
   const unused = Object.keys(params.nodes).filter((name) => !hosts.some((host) => host.name === name));
-  return unused.length === 0 ? [] : [`nodes has entries for hosts that are not in the cluster: ${unused.join(', ')}`];
+  if (unused.length === 0) return [];
+  const message = `nodes has entries for hosts that are not in the cluster: ${unused.join(', ')}`;
+  return [diagnostic('setting_not_in_effect', message, 'correct their names, or remove them')];
 }

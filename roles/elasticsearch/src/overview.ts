@@ -1,4 +1,4 @@
-import { type Answers, type RawAnswers, valuesByHost } from '@rolecall/roles';
+import { type Answers, type DiagnosticText, diagnostic, type RawAnswers, valuesByHost } from '@rolecall/roles';
 
 /** A summary of the shards, for a plan. Index lists are truncated at 100 names. */
 export interface Overview {
@@ -37,10 +37,17 @@ interface Reports {
 }
 
 /** Returns a warning about indexes that a restart makes unavailable, or undefined if every index has a replica. */
-export function restartWarning({ overview, found }: Reports): string | undefined {
+export function restartWarning({ overview, found }: Reports): DiagnosticText | undefined {
   const reports = [...valuesByHost(overview), ...valuesByHost(found)];
-  if (reports.length === 0) return 'Could not check for indexes without replicas, which a restart makes unavailable';
+  if (reports.length === 0)
+    return diagnostic(
+      'check_skipped',
+      'could not check for indexes without replicas, which a restart makes unavailable',
+    );
   const indexes = [...new Set(reports.flatMap(([, { unreplicated = [] }]) => unreplicated))];
   if (indexes.length === 0) return undefined;
-  return `Indexes without replicas are unavailable while a node with one of their shards restarts: ${someOf(indexes)}. To avoid that, first set their number_of_replicas to 1`;
+  return diagnostic(
+    'indexes_without_replicas',
+    `indexes without replicas are unavailable while a node with one of their shards restarts: ${someOf(indexes)}`,
+  );
 }

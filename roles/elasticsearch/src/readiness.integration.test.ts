@@ -53,7 +53,7 @@ test('critical deprecations block the upgrade unless they are ignored, and other
   };
   expect(await check(found)).toEqual({
     verdict: expect.stringMatching(/logs: First.*\n.*logs: Second/),
-    warnings: ['Deprecated in node_settings: Setting [a] is deprecated'],
+    warnings: ['deprecated in node_settings: Setting [a] is deprecated [code: server_feature_deprecated]'],
   });
   expect((await check(found, true)).verdict).toBe(true);
 });

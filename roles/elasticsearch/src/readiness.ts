@@ -1,4 +1,12 @@
-import { type Answers, ask, programText, type RawAnswers, valuesByHost } from '@rolecall/roles';
+import {
+  type Answers,
+  ask,
+  type DiagnosticText,
+  diagnostic,
+  programText,
+  type RawAnswers,
+  valuesByHost,
+} from '@rolecall/roles';
 import { withClient } from './member-program.ts';
 import { valuesOf } from './overview.ts';
 import type { Params } from './params.ts';
@@ -81,11 +89,17 @@ export const askReadiness = (params: Params) =>
       });
 
 /** Returns the findings that do not block an upgrade, and a warning if the deprecation API is missing. */
-export function readinessWarnings({ server }: Params, answers: Answers<string> | undefined): readonly string[] {
+export function readinessWarnings({ server }: Params, answers: Answers<string> | undefined): readonly DiagnosticText[] {
   const [, report = ''] = valuesByHost(answers)[0] ?? [];
-  const unchecked = `This server has no deprecation API, so mappings, templates and index settings were not checked. Read the breaking changes of ${titleOf(seriesOf(server))}`;
+  const unchecked = diagnostic(
+    'check_skipped',
+    'this server has no deprecation API, so mappings, templates and index settings were not checked',
+    `read the breaking changes of ${titleOf(seriesOf(server))}`,
+  );
   return [
     ...(report.split('\n').includes('no-api') ? [unchecked] : []),
-    ...valuesOf(report, 'warning').map((finding) => `Deprecated in ${finding}`),
+    ...valuesOf(report, 'warning').map((finding) =>
+      diagnostic('server_feature_deprecated', `deprecated in ${finding}`),
+    ),
   ];
 }

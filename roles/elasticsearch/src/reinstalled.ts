@@ -1,4 +1,13 @@
-import { type Answers, type ClusterRecord, command, type Declared, type Host, valuesByHost } from '@rolecall/roles';
+import {
+  type Answers,
+  type ClusterRecord,
+  command,
+  type Declared,
+  type DiagnosticText,
+  diagnostic,
+  type Host,
+  valuesByHost,
+} from '@rolecall/roles';
 import type { Origin } from './answers.ts';
 import { task } from './config.ts';
 import type { Params } from './params.ts';
@@ -34,10 +43,12 @@ export function findReinstalled(
 }
 
 /** The start guard's record was on the system disk, so nothing is left to compare the data with. */
-export const reinstallWarnings = (reinstalled: Reinstalled): readonly string[] =>
-  Object.keys(reinstalled).map(
-    (host) =>
-      `${host} was reinstalled, and starts with the data on its disk. Rolecall cannot tell whether that is the latest copy, so check that the right volume is mounted`,
+export const reinstallWarnings = (reinstalled: Reinstalled): readonly DiagnosticText[] =>
+  Object.keys(reinstalled).map((host) =>
+    diagnostic(
+      'host_reinstalled',
+      `${host} was reinstalled, and starts with the data on its disk, which may not be the latest copy`,
+    ),
   );
 
 /** A shared repository is left alone, because the other nodes still use the previous ID. */

@@ -1,4 +1,4 @@
-import { type Host, refuse } from '@rolecall/roles';
+import { type DiagnosticText, diagnostic, type Host, refuse } from '@rolecall/roles';
 import { securityOf } from './config.ts';
 import type { ExistingNodeInfo, Found, Setting } from './found.ts';
 import { heapMiB } from './heap.ts';
@@ -127,7 +127,7 @@ export function checkSameConfig(host: Host, told: ExistingNodeInfo, found: Found
 }
 
 /** Warns about the parts of the adopted servers' configuration that `checkSameConfig` cannot compare. */
-export function uncomparedWarnings(servers: readonly Found[]): readonly string[] {
+export function uncomparedWarnings(servers: readonly Found[]): readonly DiagnosticText[] {
   if (servers.length === 0) return [];
   const hidden = servers.flatMap(({ file = {}, told }) =>
     Object.keys(file).filter(
@@ -137,7 +137,19 @@ export function uncomparedWarnings(servers: readonly Found[]): readonly string[]
   );
   const names = [...new Set(hidden)].join(', ');
   return [
-    "the take-over replaces the servers' JVM options, and has compared only the heap. Copy any that you added to `jvmOptions`",
-    ...(names === '' ? [] : [`the server hides these settings, so check that the site has the same values: ${names}`]),
+    diagnostic(
+      'takeover_drops_settings',
+      "the take-over replaces the servers' JVM options, and has compared only the heap",
+      'copy any that you added to `jvmOptions`',
+    ),
+    ...(names === ''
+      ? []
+      : [
+          diagnostic(
+            'check_skipped',
+            `the server hides these settings: ${names}`,
+            'check that the site has the same values',
+          ),
+        ]),
   ];
 }

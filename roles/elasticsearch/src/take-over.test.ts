@@ -226,6 +226,6 @@ test('only a take-over warns about the configuration that it cannot compare', ()
   expect(previousServers(found({})).warnings).toEqual([jvm]);
   expect(previousServers(found({ file }, { file })).warnings).toEqual([
     jvm,
-    expect.stringMatching(/values: [\w.]+bind_dn$/),
+    expect.stringMatching(/settings: [\w.]+bind_dn \[hint: .* \[code: check_skipped\]$/),
   ]);
 });

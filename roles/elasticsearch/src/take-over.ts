@@ -1,4 +1,13 @@
-import { type Answers, type Host, hostPort, RoleError, refuse, valuesByHost } from '@rolecall/roles';
+import {
+  type Answers,
+  type DiagnosticText,
+  diagnostic,
+  type Host,
+  hostPort,
+  RoleError,
+  refuse,
+  valuesByHost,
+} from '@rolecall/roles';
 import type { Node, Origin } from './answers.ts';
 import type { ExistingNodeInfo, Found } from './found.ts';
 import { paramsOn } from './nodes.ts';
@@ -106,7 +115,7 @@ function checkOrphanedData(
 /** Returns where each adopted server runs, and warnings about its configuration. */
 export function previousServers(found: Before['found']): {
   previous: NonNullable<Decision['previous']>;
-  warnings: readonly string[];
+  warnings: readonly DiagnosticText[];
 } {
   const servers = valuesByHost(found);
   return {
@@ -119,9 +128,12 @@ export function previousServers(found: Before['found']): {
     warnings: [
       ...uncomparedWarnings(servers.map(([, server]) => server)),
       ...servers.flatMap(([host, { options = [] }]) =>
-        options.map(
-          (file) =>
-            `${file} on ${host} stays in effect, and may override heap and jvmOptions. Move its options into the site, and delete it`,
+        options.map((file) =>
+          diagnostic(
+            'setting_not_in_effect',
+            `${file} on ${host} stays in effect, and may override heap and jvmOptions`,
+            'move its options into the site, and delete it',
+          ),
         ),
       ),
     ],

@@ -1,4 +1,12 @@
-import { type Answers, bootstrapNode, type ClusterRecord, type Host, refuse, valuesByHost } from '@rolecall/roles';
+import {
+  type Answers,
+  bootstrapNode,
+  type ClusterRecord,
+  type DiagnosticText,
+  type Host,
+  refuse,
+  valuesByHost,
+} from '@rolecall/roles';
 import type { Cluster, Node, Origin } from './answers.ts';
 import { type Overview, someOf } from './overview.ts';
 import { MEMBER, MEMBER_OF } from './paths.ts';
@@ -32,9 +40,9 @@ export interface Decision {
    */
   readonly recovering?: readonly string[];
   /** Shown by a plan that restarts a node. */
-  readonly restartWarning?: string;
+  readonly restartWarning?: DiagnosticText;
   /** Shown by every plan. */
-  readonly warnings?: readonly string[];
+  readonly warnings?: readonly DiagnosticText[];
 }
 
 interface View {

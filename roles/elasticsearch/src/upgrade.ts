@@ -1,4 +1,12 @@
-import { type Members, type Recipe, type RecipeContext, refuse, step, type Upgrading } from '@rolecall/roles';
+import {
+  diagnostic,
+  type Members,
+  type Recipe,
+  type RecipeContext,
+  refuse,
+  step,
+  type Upgrading,
+} from '@rolecall/roles';
 import { requireJava } from './java.ts';
 import { rolesOf } from './nodes.ts';
 import type { Params } from './params.ts';
@@ -31,7 +39,7 @@ function lostRoles({ members, params, decided }: Context): readonly string[] {
   );
   return missing.length === 0
     ? []
-    : [`warning: no node will have the role ${missing.join(' or ')}. If you use that feature, add it to roles`];
+    : [diagnostic('upgrade_drops_node_roles', `no node will have the role ${missing.join(' or ')}`)];
 }
 
 /** Chooses the destination as `controller backup` does. */
@@ -79,7 +87,7 @@ export function upgrade(context: Context): Recipe {
     notes: [
       ...lostRoles(context),
       ...(backup?.notes ?? []),
-      ...(given.backup === undefined ? [] : ['warning: no backup is taken, so make sure that you have a current one']),
+      ...(given.backup === undefined ? [] : [diagnostic('backup_skipped', 'no backup is taken')]),
     ],
   };
 }

@@ -1,4 +1,4 @@
-import { type RawAnswers, refuse } from '@rolecall/roles';
+import { type DiagnosticText, diagnostic, type RawAnswers, refuse } from '@rolecall/roles';
 import type { Node } from './answers.ts';
 import { valuesOf } from './overview.ts';
 import { products } from './product.ts';
@@ -100,7 +100,7 @@ export function checkProduct(use: string, { product }: Release, nodes: ByHost<No
 }
 
 /** Returns a warning if upstream no longer maintains the version. */
-export function maintenanceWarnings(release: Release): readonly string[] {
+export function maintenanceWarnings(release: Release): readonly DiagnosticText[] {
   const { maintainedFrom, product } = seriesOf(release);
   const minor = numbersOf(release.version)?.[1];
   if (minor === undefined || (maintainedFrom !== null && minor >= maintainedFrom)) return [];
@@ -108,6 +108,10 @@ export function maintenanceWarnings(release: Release): readonly string[] {
     maintainedFrom === null ? [] : [maintainedFrom === 0 ? `${major}` : `${major}.${maintainedFrom}`],
   );
   return [
-    `${products[product].title} ${release.version} no longer gets security fixes. Upstream maintains ${maintained.join(' and ')}`,
+    diagnostic(
+      'version_unmaintained',
+      `${products[product].title} ${release.version} no longer gets security fixes`,
+      `upgrade it: upstream maintains ${maintained.join(' and ')}`,
+    ),
   ];
 }

@@ -1,4 +1,4 @@
-import { type Answers, ask, refuse, valuesByHost } from '@rolecall/roles';
+import { type Answers, ask, type DiagnosticText, diagnostic, refuse, valuesByHost } from '@rolecall/roles';
 import type { Params } from './params.ts';
 import { SERVER } from './paths.ts';
 import { isOlder, timestampOf } from './versions.ts';
@@ -29,12 +29,15 @@ export function refuseDowngrade(
 export function undatedWarnings(
   { release, allowDowngrade }: Pick<Params, 'release' | 'allowDowngrade'>,
   installed: Answers<string>,
-): readonly string[] {
+): readonly DiagnosticText[] {
   const previous = valuesByHost(installed)
     .map(([, version]) => version)
     .find((version) => version !== release.version && !(timestampOf(version) && timestampOf(release.version)));
   if (previous === undefined || allowDowngrade) return [];
   return [
-    `cannot tell whether MinIO ${release.version} is older than ${previous}, and a downgrade can make objects unreadable. Check that yourself, and include the release's date in \`release.version\``,
+    diagnostic(
+      'possible_downgrade',
+      `cannot tell whether MinIO ${release.version} is older than ${previous}, and a downgrade can make objects unreadable`,
+    ),
   ];
 }

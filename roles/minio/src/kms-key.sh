@@ -18,7 +18,7 @@ case $1 in
     umask 077
     hash=$(identify_key "$current")
     echo "$key_source $hash" >/etc/minio/kms-key-hash
-    [ -z "$recorded_key" ] || echo 'warning: The KMS key has changed in its file. MinIO reads it only when it starts.'
+    [ -z "$recorded_key" ] || echo 'warning: the KMS key has changed in its file, and MinIO reads it only when it starts [code: kms_key_changed]'
     ;;
   is-recorded) [ "$recorded_key" = "$(identify_key "$current")" ] ;;
 esac

@@ -1,4 +1,13 @@
-import { type Answers, ask, type Declared, file, programText, valuesByHost } from '@rolecall/roles';
+import {
+  type Answers,
+  ask,
+  type Declared,
+  type DiagnosticText,
+  diagnostic,
+  file,
+  programText,
+  valuesByHost,
+} from '@rolecall/roles';
 import type { Params } from './params.ts';
 import { ACCOUNT, DECLARED, ROOT_ALIAS } from './paths.ts';
 
@@ -6,14 +15,24 @@ type Access = Pick<Params, 'buckets' | 'policies' | 'users'>;
 
 const PROGRAM = programText(new URL('./leftovers.sh', import.meta.url));
 
-const WARNINGS: Readonly<Record<string, (name: string) => string>> = {
+const WARNINGS: Readonly<Record<string, (name: string) => DiagnosticText>> = {
   user: (name) =>
-    `The user ${name} is no longer declared, but can still log in. To remove it: mc admin user rm ${ROOT_ALIAS} ${name}`,
-  anonymous: (name) => `The bucket ${name} stays open to anonymous clients. To close it, set anonymous: 'none'`,
-  versioning: (name) => `The bucket ${name} stays versioned. To suspend that, set versioning: false`,
+    diagnostic(
+      'undeclared_access_kept',
+      `the user ${name} is no longer declared, but can still log in`,
+      `to remove it, run on a member: mc admin user rm ${ROOT_ALIAS} ${name}`,
+    ),
+  anonymous: (name) => diagnostic('bucket_stays_public', `the bucket ${name} stays open to anonymous clients`),
+  versioning: (name) =>
+    diagnostic('undeclared_item_kept', `the bucket ${name} stays versioned`, 'to suspend that, set versioning: false'),
   policy: (name) =>
-    `The policy ${name} is no longer declared, but is kept. To remove it: mc admin policy rm ${ROOT_ALIAS} ${name}`,
-  bucket: (name) => `The bucket ${name} is no longer declared, but is kept with its objects`,
+    diagnostic(
+      'undeclared_access_kept',
+      `the policy ${name} is no longer declared, but is kept`,
+      `to remove it, run on a member: mc admin policy rm ${ROOT_ALIAS} ${name}`,
+    ),
+  bucket: (name) =>
+    diagnostic('undeclared_item_kept', `the bucket ${name} is no longer declared, but is kept with its objects`),
 };
 
 /** Lists what the site creates or turns on inside MinIO, as `KIND NAME`. */
@@ -54,5 +73,5 @@ export function findLeftovers(params: Access, recorded: Answers<readonly string[
   return [...before].filter((entry) => !managed.has(entry));
 }
 
-export const leftoverWarnings = (leftovers: readonly string[]): readonly string[] =>
+export const leftoverWarnings = (leftovers: readonly string[]): readonly DiagnosticText[] =>
   leftovers.map((entry) => entry.split(' ')).flatMap(([kind = '', name = '']) => WARNINGS[kind]?.(name) ?? []);

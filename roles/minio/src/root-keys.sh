@@ -29,7 +29,7 @@ check_name() {
 check_drives() {
   for drive in "$@"; do
     if [ -n "$(ls "$drive/.minio.sys/config/iam/service-accounts" 2>/dev/null)" ]; then
-      echo 'warning: MinIO has access keys, and could not be asked whose they are. Those of root work only if root.user keeps its name.'
+      echo 'warning: MinIO has access keys, and could not be asked whose they are. Those of root work only if root.user keeps its name. [code: root_access_keys_lost]'
       return
     fi
   done

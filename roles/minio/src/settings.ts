@@ -1,4 +1,4 @@
-import { type Answers, refuse, valuesByHost } from '@rolecall/roles';
+import { type Answers, type DiagnosticText, diagnostic, refuse, valuesByHost } from '@rolecall/roles';
 import { type Inspected, keepsKey } from './inspect-settings.ts';
 import type { Params } from './params.ts';
 import { SHARED } from './paths.ts';
@@ -16,8 +16,7 @@ const OVERRIDDEN: Readonly<Record<string, string>> = {
   MINIO_SECRET_KEY: 'root',
 };
 
-const UPDATE_WARNING =
-  "MinIO asks dl.min.io for new releases at each start. Set settings.MINIO_UPDATE to 'off', which restarts all members";
+const UPDATE_NOTE = diagnostic('update_check_enabled', 'MinIO asks dl.min.io for new releases at each start');
 
 /** The trial server has no encrypted data, so it starts with any key. */
 function refuseKeyChange(params: Params, answers: Answers<Inspected>): void {
@@ -35,10 +34,16 @@ export function requireSettings(answers: Answers<Inspected>, members: Answers<un
     refuse(`cannot read MinIO's settings on ${host}. Check ${SHARED} and the files that it names, and try again`);
 }
 
-function overriddenSettings({ settings, memory }: Pick<Params, 'settings' | 'memory'>): readonly string[] {
+function overriddenSettings({ settings, memory }: Pick<Params, 'settings' | 'memory'>): readonly DiagnosticText[] {
   return Object.entries({ ...OVERRIDDEN, ...(memory !== undefined && { MINIO_MEMLIMIT: 'memory' }) })
     .filter(([name]) => name in settings)
-    .map(([name, parameter]) => `settings.${name} has no effect, because \`${parameter}\` overrides it`);
+    .map(([name, parameter]) =>
+      diagnostic(
+        'setting_not_in_effect',
+        `settings.${name} has no effect, because \`${parameter}\` overrides it`,
+        'remove it from `settings`',
+      ),
+    );
 }
 
 /**
@@ -51,7 +56,7 @@ export function decideSettings(params: Params, answers: Answers<Inspected>) {
   const declared = Object.keys(params.settings);
   const checksForUpdates = current.length > 0 && ![...current, ...declared].includes('MINIO_UPDATE');
   const warnings = [
-    ...(checksForUpdates ? [UPDATE_WARNING] : []),
+    ...(checksForUpdates ? [UPDATE_NOTE] : []),
     ...overriddenSettings(params),
     ...truncationWarnings(declared),
   ];

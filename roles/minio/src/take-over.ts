@@ -1,4 +1,4 @@
-import { type Answers, type Host, refuse } from '@rolecall/roles';
+import { type Answers, type DiagnosticText, diagnostic, type Host, refuse } from '@rolecall/roles';
 import type { ConfiguredPool } from './answers.ts';
 import { isAlone } from './config.ts';
 import type { DrivePosition, Found } from './found.ts';
@@ -71,8 +71,11 @@ function checkPlaces(pool: Pool, places: ReadonlyMap<string, DrivePosition>): vo
 }
 
 /** The start guard's record was on the system disk, so nothing is left to compare the drives with. */
-export const reinstallWarning = (host: string): string =>
-  `${host} was reinstalled, and starts with the objects on its drives. Rolecall cannot tell whether they are the latest copy, so check that the right volumes are mounted`;
+export const reinstallWarning = (host: string): DiagnosticText =>
+  diagnostic(
+    'host_reinstalled',
+    `${host} was reinstalled, and starts with the objects on its drives, which may not be the latest copy`,
+  );
 
 /**
  * Returns the hosts whose existing MinIO data is adopted.

@@ -1,4 +1,4 @@
-import { type Answers, type ClusterRecord, RoleError, valuesByHost } from '@rolecall/roles';
+import { type Answers, type ClusterRecord, type DiagnosticText, RoleError, valuesByHost } from '@rolecall/roles';
 import type { ConfiguredPool } from './answers.ts';
 import { howToGrow, type Pool } from './pools.ts';
 
@@ -14,7 +14,7 @@ export interface Decision {
   /** Users, policies and buckets that the site no longer declares, as `KIND NAME`. */
   readonly leftovers?: readonly string[];
   /** Shown by the plan. */
-  readonly warnings?: readonly string[];
+  readonly warnings?: readonly DiagnosticText[];
 }
 
 /** Observations from the members. */

@@ -6,7 +6,7 @@ const decide = (...names: readonly string[]) =>
 
 test('warns about a truncated name, unless it is a variable too', () => {
   expect(decide('MINIO_PUBLIC_IP', 'MINIO_BROWSER', 'MINIO_OF_A_LATER_RELEASE').warnings).toEqual([
-    'settings.MINIO_PUBLIC_IP is not a known MinIO variable. Did you mean MINIO_PUBLIC_IPS?',
+    'settings.MINIO_PUBLIC_IP is not a known MinIO variable [hint: did you mean MINIO_PUBLIC_IPS?] [code: setting_not_in_effect]',
   ]);
 });
 

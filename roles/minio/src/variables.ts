@@ -1,3 +1,5 @@
+import { type DiagnosticText, diagnostic } from '@rolecall/roles';
+
 /** The variables that MinIO 2026-02-12 reads, except for named targets. */
 const VARIABLES = `
   ACCESS_KEY ACCESS_KEY_FILE ADDRESS API_CLUSTER_DEADLINE API_CORS_ALLOW_ORIGIN API_DELETE_CLEANUP_INTERVAL
@@ -31,10 +33,18 @@ const VARIABLES = `
   .map((name) => `MINIO_${name}`);
 
 /** live-settings.sh finds other unknown names in the binary, but Go does not mark where a string ends. */
-export const truncationWarnings = (names: readonly string[]): readonly string[] =>
+export const truncationWarnings = (names: readonly string[]): readonly DiagnosticText[] =>
   names.flatMap((name) => {
     const longer = VARIABLES.includes(name) ? undefined : VARIABLES.find((known) => known.startsWith(name));
-    return longer === undefined ? [] : [`settings.${name} is not a known MinIO variable. Did you mean ${longer}?`];
+    return longer === undefined
+      ? []
+      : [
+          diagnostic(
+            'setting_not_in_effect',
+            `settings.${name} is not a known MinIO variable`,
+            `did you mean ${longer}?`,
+          ),
+        ];
   });
 
 /** Any name may belong to a named target, and the keys inside a key server cannot be compared. */

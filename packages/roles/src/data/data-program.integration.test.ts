@@ -112,6 +112,15 @@ describe('retention', () => {
     expect(backUp(1)).toEqual(['b6', 'b7']);
   });
 
+  test.each(['1', '2'])('warns once about a new hold, if it keeps %s', (keep) => {
+    backUp(1);
+    setState({ identity: 'two' });
+    data('capture', 'backups/.manifests/b2', 'touch', 'backups/b2');
+    expect(data('rotate', 'backups', keep, 'b*').output).toMatch(
+      /^warning: db: the backup b1 .* \[hint: .* release \S+ b1\] \[code: backup_held\]\n$/,
+    );
+  });
+
   test('ends a hold once the right data is back', () => {
     backUp(1);
     setState({ identity: 'two', counts: 'rows 0' });
@@ -194,11 +203,11 @@ describe('verifying a restore', () => {
     ['1000', 'rows 1000', [], ends(0, 'restore verified: 1000 rows')],
     ['1000', 'rows 999', [], ends(1, 'rows: 999, but the backup has 1000')],
     ['1000', 'other 1000', [], ends(1, 'rows: 0, but')],
-    ['1000', 'rows 1001', [], ends(0, 'warning')],
+    ['1000', 'rows 1001', [], ends(0, 'written since. [code: restored_more_data]')],
     ['1000', 'rows 900', ['--allow', 'rows=100'], ends(0, 'may have expired')],
     ['1000', 'rows 899', ['--allow', 'rows=100'], ends(1, 'incomplete')],
     ['1000', 'rows 5', ['--point-in-time'], ends(0, 'recovery target')],
-    ['1000 1010', 'rows 995', [], ends(0, 'changed during the backup')],
+    ['1000 1010', 'rows 995', [], ends(0, 'changed during the backup. [code: restored_less_data]')],
     ['1000 1010', 'rows 900', [], ends(1, 'incomplete')],
     ['many', 'rows 1000', [], ends(1, 'damaged')],
   ])('compares a backup of %s rows with "%s" %j', (saved, counts, options, result) => {

@@ -20,8 +20,9 @@ END
   exit 2
 }
 
+# usage: warn CODE MESSAGE [HINT]
 warn() {
-  echo "warning: $name: $1" >&2
+  echo "warning: $name: $2${3:+ [hint: $3]} [code: $1]" >&2
 }
 
 # The service's account may own the directory, so never write through an existing name.

@@ -56,7 +56,7 @@ print_report() {
     fi
   done
   if ! copies=$(list_newest); then
-    echo "warning: $name: could not list the local copies." >&2
+    echo "warning: $name: could not list the local copies. [code: backup_not_reported]" >&2
     print_failure - "the local copies could not be listed. Run on the host: $0 report"
     copies=$(grep -sE '^(copy|omitted)' "$report")
   fi

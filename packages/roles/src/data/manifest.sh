@@ -117,13 +117,13 @@ verify_count() {
   local summary="$1: $found, but the backup has $low${high:+ to $high}"
   [ -z "$high" ] || margin=$((margin + high - low + low / 100 + 1))
   if [ "$found" -gt "${high:-$low}" ]; then
-    warn "$summary. Unless the rest was written since, this is not the data of that backup."
+    warn restored_more_data "$summary. The rest may have been written since."
   elif [ "$found" -ge "$low" ]; then
     return 0
   elif [ "$is_point_in_time" = yes ]; then
-    warn "$summary. Changes up to the recovery target were replayed, so check that this is expected."
+    warn restored_less_data "$summary. Changes up to the recovery target were replayed."
   elif [ "$found" -ge $((low - margin)) ]; then
-    warn "$summary. The rest may have expired, or changed during the backup."
+    warn restored_less_data "$summary. The rest may have expired, or changed during the backup."
   else
     echo "$name: $summary." >&2
     return 1
@@ -155,7 +155,7 @@ verify() {
   parse_manifest restored $'format 1\nidentity restored\n'"$counts" || die "$name: could not count the data: two counts have the same name."
   summary=$(awk 'NR <= 10 { printf "%s%s %s", (NR > 1 ? ", " : ""), $3, $2 } NR == 11 { printf " and more" }' <<<"$counts")
   if [ ! -e "$manifest" ]; then
-    warn 'the backup has no recorded counts, so the restore could not be checked for missing data.'
+    warn counts_not_compared 'the backup has no recorded counts, so the restore could not be checked for missing data.'
     echo "restored, but not compared with the backup: $summary"
     return
   fi

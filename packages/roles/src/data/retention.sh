@@ -63,11 +63,15 @@ why_not_replaced() {
     echo "$2 is much smaller ($smaller)"
   elif [ -n "$vanished" ]; then
     [ ${#vanished} -le 300 ] || vanished="${vanished:0:300}... (see $manifests/$1)"
-    warn "the backup $1 expires as usual, but has data that $2 lacks:$vanished. Copy it if you need that data."
+    warn dropped_data_expires "the backup $1 expires as usual, but has data that $2 lacks:$vanished"
   fi
 }
 
-# usage: update_hold BACKUP NEXT NEWEST
+hold_advice() {
+  printf 'if data is missing, restore it. Otherwise, run on the host: %q release %q %q' "$0" "$directory" "$1"
+}
+
+# usage: update_hold BACKUP NEXT NEWEST IS_DUE    `report_hold` warns about a backup that is due to expire.
 update_hold() {
   local held=$manifests/$1.held reason
   [ ! -e "$manifests/$1.released" ] || return 0
@@ -75,7 +79,7 @@ update_hold() {
     reason=$(why_not_replaced "$1" "$2" "$MUCH_SMALLER") || die "$name: could not compare the backups $1 and $2."
     [ -n "$reason" ] || return 0
     write_file "$held" "$reason"
-    warn "the backup $1 will not expire, because $reason."
+    [ "$4" = 1 ] || warn backup_held "the backup $1 will not expire, because $reason" "$(hold_advice "$1")"
   fi
   # An older copy catches up in position and size, but never gets the writes that it missed.
   [[ $(<"$held") != *'older copy of the data' ]] || return 0
@@ -99,15 +103,15 @@ publish_holds() {
   [[ -n $1 || -e $reports ]] || return 0
   mkdir -p -- "${reports%/*}"
   write_file "$reports" "$1"
-  "$guard" report-held || warn 'could not report the held backups to controller doctor.'
+  "$guard" report-held || warn backup_not_reported 'could not report the held backups to controller doctor.'
 }
 
 report_hold() {
   local problem advice
   problem="the backup $1 is kept beyond its retention, because $(head -c 500 -- "$manifests/$1.held" | tr -d '\t\n')"
-  printf -v advice 'If data is missing, restore it. Otherwise, run on the host: %q release %q %q' "$0" "$directory" "$1"
-  warn "$problem. $advice"
-  printf '%s\t%s\t%s\n' "$name" "$problem" "$advice"
+  advice=$(hold_advice "$1")
+  warn backup_held "$problem" "$advice"
+  printf '%s\t%s\t%s\n' "$name" "$problem" "${advice^}"
 }
 
 forget_backup() {
@@ -115,7 +119,7 @@ forget_backup() {
 }
 
 expired() {
-  local keep=$2 backups=("${@:3}") holds='' deletable=() index backup
+  local keep=$2 backups=("${@:3}") holds='' deletable=() index backup is_due
   [[ $keep =~ ^[1-9][0-9]{0,8}$ ]] || die "$name: the number of backups to keep must be at least 1, but is \"$keep\"."
   [[ ${backups[*]} != *[/$'\n']* ]] || die "$name: the name of a backup must not contain a slash or a line break."
   open_directory "$1"
@@ -125,8 +129,9 @@ expired() {
   done
   for ((index = 0; index < ${#backups[@]} - 1; index++)); do
     backup=${backups[index]}
-    update_hold "$backup" "${backups[index + 1]}" "${backups[-1]}"
-    [ "$index" -lt $((${#backups[@]} - keep)) ] || continue
+    is_due=$((index < ${#backups[@]} - keep))
+    update_hold "$backup" "${backups[index + 1]}" "${backups[-1]}" "$is_due"
+    [ "$is_due" = 1 ] || continue
     if [ -e "$manifests/$backup.held" ]; then
       holds+=$(report_hold "$backup")$'\n'
     else
@@ -145,7 +150,7 @@ list_backups() {
   find "$directory/" -mindepth 1 -maxdepth 1 -name "$1" ! -name '.*' ! -name $'*\n*' -printf '%f\n' | while IFS= read -r backup; do
     taken=$(sed -n '/^note taken /{s///p;q}' "$manifests/$backup" 2>/dev/null)
     if [[ $taken > $now ]]; then
-      warn "the backup $backup is dated in the future, so it is neither counted nor deleted. Check the clock."
+      warn backup_in_future "the backup $backup is dated in the future, so it is neither counted nor deleted."
     else
       printf '%s\t%s\n' "$taken" "$backup"
     fi

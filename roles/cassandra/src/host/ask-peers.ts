@@ -1,4 +1,4 @@
-import { messageOf, ProgramError } from '@rolecall/roles/program';
+import { diagnostic, messageOf, ProgramError } from '@rolecall/roles/program';
 import { expandAddress } from '../addresses.ts';
 import type { Context } from './context.ts';
 import { UNTRUSTED } from './cql/endpoint.ts';
@@ -50,6 +50,8 @@ export async function askPeers(context: Context): Promise<void> {
   const replies = results.filter((reply) => reply !== undefined);
   const doubts = replies.filter(({ opinion }) => opinion === 'member').map(({ doubt }) => doubt);
   if (doubts.length > 0 && !doubts.includes(undefined))
-    context.warn(`could not check whether another host is replacing this member (${doubts[0]})`);
+    context.warn(
+      diagnostic('check_skipped', `could not check whether another host is replacing this member (${doubts[0]})`),
+    );
   context.print([...new Set(replies.map(({ opinion }) => opinion))].sort().join(' '));
 }

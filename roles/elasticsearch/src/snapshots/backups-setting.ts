@@ -1,4 +1,13 @@
-import { type BackupSource, type ClusterContext, command, type Decided, type Declared, refuse } from '@rolecall/roles';
+import {
+  type BackupSource,
+  type ClusterContext,
+  command,
+  type Decided,
+  type Declared,
+  type DiagnosticText,
+  diagnostic,
+  refuse,
+} from '@rolecall/roles';
 import { snapshotProgram } from '../host-programs.ts';
 import type { Params } from '../params.ts';
 import type { Decision } from '../topology.ts';
@@ -35,13 +44,17 @@ export function checkBackupDirectory({ params: { user }, backups }: Context): re
   return [command(`check that the user ${user} can read ${path}`, { argv, unless: argv, onInterrupted: 'rerun' })];
 }
 
-export function backupWarnings(backups: Context['backups']): readonly string[] {
+export function backupWarnings(backups: Context['backups']): readonly DiagnosticText[] {
   if (backups === undefined) return [];
   const { repository } = backups;
-  if (repository.type === 's3') return ['its backups are not encrypted, unless the bucket encrypts them'];
+  if (repository.type === 's3')
+    return [diagnostic('backup_not_encrypted', 'its backups are not encrypted, unless the bucket encrypts them')];
   return [
-    `its backups are not encrypted, so every user of a host that mounts ${repository.path} can read them`,
-    `its nodes start only if they can read ${repository.path}. While that is down, set \`backups: false\` for this use`,
+    diagnostic(
+      'backup_not_encrypted',
+      `its backups are not encrypted, so every user of a host that mounts ${repository.path} can read them`,
+    ),
+    diagnostic('start_needs_repository', `its nodes start only if they can read ${repository.path}`),
   ];
 }
 

@@ -1,6 +1,7 @@
 import {
   act,
   ask,
+  diagnostic,
   type Host,
   type Members,
   programText,
@@ -114,7 +115,12 @@ function finishBackup({ use, params }: Context, on: readonly Host[]): Step {
 /** Returns what the operator should know before `backupSteps` run. */
 export function backupNotes(context: Context): readonly string[] {
   if (context.decided.lacksManifests === true)
-    return ['warning: until the site is applied again, backups have no manifest, and no old ones are deleted'];
+    return [
+      diagnostic(
+        'backup_scripts_outdated',
+        'until the site is applied again, backups have no manifest, and no old ones are deleted',
+      ),
+    ];
   const { repositories, keep } = context.params.snapshots;
   const to = context.given.to ?? context.params.snapshots.to;
   const candidates = Object.entries(repositories).filter(([name]) => to === undefined || name === to);
@@ -126,7 +132,6 @@ export function backupNotes(context: Context): readonly string[] {
       : [
           `all but the newest ${keep} of this cluster's backups are deleted from the repository, unless no later one replaces them`,
         ]),
-    ...(isGiven(context, 'closed', 'skip') ? ['warning: closed indexes are not backed up'] : []),
   ];
 }
 
@@ -206,7 +211,10 @@ function policyWarnings({ params: { server, snapshots } }: Context): readonly st
   );
   if (writable.length === 0) return [];
   return [
-    `warning: any snapshot policies in the backup will resume, and can write to these repositories: ${writable.join(', ')}. Two writers can corrupt a repository, so declare them \`readonly\` if the old cluster still runs`,
+    diagnostic(
+      'repository_two_writers',
+      `any snapshot policies in the backup will resume, and can corrupt these repositories if the old cluster still writes to them: ${writable.join(', ')}`,
+    ),
   ];
 }
 

@@ -67,7 +67,7 @@ test('holds the last backup before a loss of documents, also on another node, un
   rmSync(at('rolecall-elasticsearch-retention'), { recursive: true });
   const warning = await backUp(4, 3);
   expect([snapshots, warning]).toEqual([[nameOf(1), nameOf(3), nameOf(4)], expect.stringContaining('much smaller')]);
-  await node.run(/run on the host: (.*)/.exec(warning)?.[1]?.split(' ') ?? []);
+  await node.run(/run on the host: (.*)\] \[code: backup_held\]/.exec(warning)?.[1]?.split(' ') ?? []);
   await backUp(5, 3);
   expect(snapshots).toEqual([nameOf(4), nameOf(5)]);
 });

@@ -87,6 +87,11 @@ export const DATABASE_WARNINGS = {
     meaning: 'A keyspace with one copy of each row loses the rows of a member that is replaced.',
     hint: 'to keep them, bring the member back or restore a backup',
   },
+  snapshot_aborted: {
+    meaning: 'An interrupted backup had left a snapshot running. The next backup has aborted it.',
+    hint: 'if this happens often, find out what interrupts the backups',
+    isNote: true,
+  },
   start_needs_repository: {
     meaning: 'The server does not start if it cannot read the directory of the backup repository.',
     hint: 'while that storage is down, set `backups: false` for this use',
@@ -95,14 +100,15 @@ export const DATABASE_WARNINGS = {
     meaning: "The role replaces an existing server's configuration, and does not carry over some of it.",
     hint: 'add what you need to the site before you apply it',
   },
+  undeclared_access_kept: {
+    meaning:
+      'The site no longer declares a user or a policy. The role does not delete those, so it still gives access.',
+    hint: "remove it with the server's own client",
+  },
   undeclared_item_kept: {
     meaning: 'The site no longer declares something inside the server. The role leaves it as it is.',
     hint: "if you don't need it, remove it with the server's own client",
     isNote: true,
-  },
-  undeclared_user_kept: {
-    meaning: 'The site no longer declares a user, but the role does not delete users, so it can still log in.',
-    hint: "remove it with the server's own client",
   },
   update_check_enabled: {
     meaning:

@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import { groupParts } from '@rolecall/protocol/backups/group-parts';
 import { BACKUP_ID, type BackupPart, scheduledBackupId } from '@rolecall/protocol/backups/record';
 import { lastDue, parseBackupSchedule } from '@rolecall/protocol/backups/schedule';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { defineProgram } from '../../program/define.ts';
 import { ConnectionError, messageOf, ProgramError } from '../../program/errors.ts';
 import { readCheckedCatalog } from '../repository/checked-catalog.ts';
@@ -74,7 +75,8 @@ async function check(session: Session): Promise<void> {
 
 async function list(session: Session): Promise<void> {
   const { parts, unreadable } = await readCheckedCatalog(session.storage);
-  for (const path of unreadable) session.warn(`${path} is missing, damaged or from a newer release`);
+  for (const path of unreadable)
+    session.warn(diagnostic('backup_damaged', `${path} is missing, damaged or from a newer release`));
   for (const { id, state, parts: own } of groupParts(parts, nowOf(session)))
     session.print(`${id}  ${state}  ${own.map(({ host }) => host).join(',')}`);
   await updateReport(session);
@@ -101,7 +103,9 @@ export default defineProgram({
   actions: {
     check: task('', check),
     'try-check': task('', (session) =>
-      check(session).catch((error: unknown) => session.warn(`backups will fail: ${messageOf(error)}`)),
+      check(session).catch((error: unknown) =>
+        session.warn(diagnostic('backups_will_fail', `backups will fail: ${messageOf(error)}`)),
+      ),
     ),
     adopt: lockedTask('', adopt),
     scheduled: task('', backUpOnSchedule),

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { lstat, rm } from 'node:fs/promises';
 import { parseManifest } from '@rolecall/protocol/backups/holds';
 import type { BackupPart } from '@rolecall/protocol/backups/record';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { messageOf, ProgramError } from '../../program/errors.ts';
 import { jsonOrUndefined } from '../repository/catalog.ts';
 import { ignoreMissing } from '../repository/directory.ts';
@@ -152,7 +153,9 @@ export async function capture(session: Session, part: BackupPart, parent: Backup
       store(session, part, parent?.snapshot, environment),
       cancellation.promise,
     ]).catch(async (error: unknown) => {
-      await cleanUp().catch((second: unknown) => session.warn(`could not clean up: ${messageOf(second)}`));
+      await cleanUp().catch((second: unknown) =>
+        session.warn(diagnostic('backup_cleanup_failed', `could not clean up: ${messageOf(second)}`)),
+      );
       throw error;
     });
     await cleanUp();

@@ -1,3 +1,4 @@
+import { withDefaultCode } from '@rolecall/protocol/diagnostic';
 import type { Completed } from '../../program/context.ts';
 import { checkExit } from '../../program/run.ts';
 import type { Context } from './session.ts';
@@ -16,7 +17,8 @@ export const piped = (first: readonly string[], second: readonly string[]): read
 ];
 
 export function forwardWarnings({ warn }: Context, { stderr }: Completed): void {
-  for (const [, message = ''] of stderr.matchAll(/^warning: (.*)$/gm)) warn(message);
+  for (const [, message = ''] of stderr.matchAll(/^warning: (.*)$/gm))
+    warn(withDefaultCode('command_warning', message));
 }
 
 /** Runs a command for as long as it needs, and returns its output. */

@@ -1,5 +1,6 @@
 import type { BackupPart } from '@rolecall/protocol/backups/record';
 import { sizeText } from '@rolecall/protocol/byte-size';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { describerOf } from './capture.ts';
 import { runLong } from './commands.ts';
 import { readManifest } from './read-backup.ts';
@@ -9,7 +10,9 @@ import type { Session } from './session.ts';
 export async function compareCounts(session: Session, part: BackupPart): Promise<void> {
   const describer = describerOf(session);
   if (!describer?.hasCount) {
-    session.warn("the role's `data` has no `count`, so the service was not asked for its data");
+    session.warn(
+      diagnostic('counts_not_compared', "the role's `data` has no `count`, so the service was not asked for its data"),
+    );
     return session.print(`${sizeText(part.bytes ?? 0)} with matching checksums`);
   }
   const manifest = `${session.settings.home}/tmp/restored-manifest`;

@@ -1,4 +1,5 @@
 import { realpath, stat } from 'node:fs/promises';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { LOCATION } from '../../generated/programs.ts';
 import { ProgramError } from '../../program/errors.ts';
 import { ignoreMissing } from '../repository/directory.ts';
@@ -33,7 +34,8 @@ async function warnOfOutsideLinks(context: Context, links: readonly string[], ro
   }
   if (outside.length === 0) return;
   const named = `${outside.slice(0, 5).join(', ')}${outside.length > 5 ? ` and ${outside.length - 5} more` : ''}`;
-  context.warn(`the backup has these links, but not their targets: ${named}. Add those to \`paths\``);
+  const message = `the backup has these links, but not their targets: ${named}`;
+  context.warn(diagnostic('backup_omits_data', message, 'add the targets to `paths`'));
 }
 
 export async function mountPoints(context: Context): Promise<readonly string[]> {
@@ -56,7 +58,10 @@ export async function describeDirectories(context: Context, paths: readonly stri
   const inner = (await mountPoints(context)).filter((mount) => roots.some((root) => mount.startsWith(`${root}/`)));
   if (inner.length > 0)
     context.warn(
-      `a restore cannot put files back on the inner volumes ${inner.join(', ')}: mount them outside, and add them to \`paths\``,
+      diagnostic(
+        'backup_has_inner_volumes',
+        `a restore cannot put files back on the inner volumes ${inner.join(', ')}`,
+      ),
     );
   const find = [
     ...['find', ...roots, '-ignore_readdir_race', '-printf', 'owner:%U:%u:%G:%g\\0'],
@@ -73,7 +78,10 @@ export async function describeDirectories(context: Context, paths: readonly stri
   const garbled = lines.find((line) => line.startsWith('target:') && line.includes('\uFFFD'))?.replace('target:', '');
   if (garbled !== undefined)
     context.warn(
-      `the link target ${garbled} is not valid UTF-8, so older versions of restic damage it: rename the target`,
+      diagnostic(
+        'backup_inexact',
+        `the link target ${garbled} is not valid UTF-8, so older versions of restic damage it`,
+      ),
     );
   return {
     directories,

@@ -1,5 +1,6 @@
 import { stat, statfs } from 'node:fs/promises';
 import { sizeText } from '@rolecall/protocol/byte-size';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { ProgramError } from '../../program/errors.ts';
 import type { Context } from './session.ts';
 
@@ -22,7 +23,8 @@ export async function requireSpace(
   const free = volumes.reduce((sum, { bavail, bsize }) => sum + bavail * bsize, 0);
   if (bytes <= free) return;
   const problem = `the backup has ${sizeText(bytes)}, but only ${sizeText(free)} are free in ${directories.join(', ')}`;
-  if (hasHardLinks || volumes.some(({ type }) => MAY_COMPRESS.includes(type))) return context.warn(problem);
+  if (hasHardLinks || volumes.some(({ type }) => MAY_COMPRESS.includes(type)))
+    return context.warn(diagnostic('restore_may_not_fit', problem));
   throw new ProgramError(
     `${problem}: add space, or move the present files elsewhere. Sparse files need their full size`,
   );

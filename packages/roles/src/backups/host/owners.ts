@@ -1,4 +1,5 @@
 import { chmod, lchown, lstat, readdir } from 'node:fs/promises';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { checkExit } from '../../program/run.ts';
 import type { Layout } from './directories.ts';
 import type { Context } from './session.ts';
@@ -13,7 +14,12 @@ async function renumber(context: Context, database: 'passwd' | 'group', names: L
     const argv = ['getent', '--', database, name];
     const entry = await context.run(argv, { check: false });
     if (entry.exitCode === NO_SUCH_ENTRY) {
-      context.warn(`${name} is not in ${database} on this host, so its restored files keep the number ${original}`);
+      context.warn(
+        diagnostic(
+          'restored_owner_missing',
+          `${name} is not in ${database} on this host, so its restored files keep the number ${original}`,
+        ),
+      );
       continue;
     }
     const current = checkExit(argv, entry, {}).stdout.split(':')[2];

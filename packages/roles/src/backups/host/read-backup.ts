@@ -2,6 +2,7 @@ import { mkdir, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { groupParts } from '@rolecall/protocol/backups/group-parts';
 import type { BackupPart } from '@rolecall/protocol/backups/record';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { durationText } from '@rolecall/protocol/duration';
 import { ProgramError } from '../../program/errors.ts';
 import { IMPORTED } from '../program-settings.ts';
@@ -105,7 +106,12 @@ export async function confirm(session: Session, id: string, ...members: string[]
   const times = parts.map(({ started }) => started);
   const spreadMs = Math.max(...times) - Math.min(...times);
   if (spreadMs > MAX_SPREAD_MS)
-    session.warn(`the members took their parts of ${id} ${durationText(spreadMs)} apart, so their data may not match`);
+    session.warn(
+      diagnostic(
+        'backup_parts_apart',
+        `the members took their parts of ${id} ${durationText(spreadMs)} apart, so their data may not match`,
+      ),
+    );
   session.print(`the backup ${id} in ${session.storage.location} is complete`);
 }
 

@@ -1,6 +1,7 @@
 import { groupParts, isRunning, type RepositoryBackup } from '@rolecall/protocol/backups/group-parts';
 import { parseManifest } from '@rolecall/protocol/backups/holds';
 import { type BackupPart, MAX_CLOCK_SKEW_MS } from '@rolecall/protocol/backups/record';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { ProgramError } from '../../program/errors.ts';
 import { drillPath, manifestPath, partPath, readCatalog, writePart } from '../repository/catalog.ts';
 import { readCheckedCatalog } from '../repository/checked-catalog.ts';
@@ -56,8 +57,8 @@ async function recordHolds(session: Session, parts: readonly BackupPart[], held:
   for (const part of parts.filter(({ state }) => state === 'complete'))
     if (part.held !== held.get(part.id)) await writePart(session.storage, { ...part, held: held.get(part.id) });
   for (const [id, reason] of held) {
-    const advice = `If data is missing, restore it. Otherwise, run on the host: ${session.settings.program} delete ${id}`;
-    session.warn(`the backup ${id} will not expire, because ${reason}. ${advice}`);
+    const advice = `if data is missing, restore it. Otherwise, run on the host: ${session.settings.program} delete ${id}`;
+    session.warn(diagnostic('backup_held', `the backup ${id} will not expire, because ${reason}`, advice));
   }
 }
 
@@ -71,7 +72,10 @@ export async function applyRetention(session: Session, taken: string): Promise<v
     if (backup.started <= now + MAX_CLOCK_SKEW_MS) backups.push(await measure(session, backup));
     else
       session.warn(
-        `the backup ${backup.id} is dated in the future, so it is neither counted nor deleted. Check the clock`,
+        diagnostic(
+          'backup_in_future',
+          `the backup ${backup.id} is dated in the future, so it is neither counted nor deleted`,
+        ),
       );
   }
   const { expired, held } = decideExpiry(backups, session.settings.keep);

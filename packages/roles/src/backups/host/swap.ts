@@ -1,5 +1,6 @@
 import { chmod, chown, mkdir, rename, rm, rmdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { ignoreMissing } from '../repository/directory.ts';
 import { runLong } from './commands.ts';
 import { GUARD_STAMP, SET_ASIDE, STAGING } from './directories.ts';
@@ -53,5 +54,8 @@ export async function swap(
   await runLong(session, ['sync', '-f', directory]);
   // A drill has checked that the directory was empty before the role was applied.
   if (isDrill) await rm(aside, { recursive: true });
-  else await rmdir(aside).catch(() => session.warn(`the previous contents of ${directory} are in ${aside}`));
+  else
+    await rmdir(aside).catch(() =>
+      session.warn(diagnostic('previous_data_kept', `the previous contents of ${directory} are in ${aside}`)),
+    );
 }

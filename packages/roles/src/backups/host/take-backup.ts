@@ -1,6 +1,7 @@
 import { HEARTBEAT_MS } from '@rolecall/protocol/backups/group-parts';
 import type { BackupPart } from '@rolecall/protocol/backups/record';
 import { sizeText } from '@rolecall/protocol/byte-size';
+import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import { messageOf, ProgramError } from '../../program/errors.ts';
 import { manifestPath, readCatalog, writePart } from '../repository/catalog.ts';
 import { type Captured, capture } from './capture.ts';
@@ -71,7 +72,7 @@ function publicMessage({ key, repository }: Session, error: unknown): string {
 async function storePart(session: Session, part: BackupPart): Promise<void> {
   const { storage, retry } = session;
   let warnings = 0;
-  const warn = (message: string): void => {
+  const warn = (message: DiagnosticText): void => {
     warnings++;
     session.warn(message);
   };
@@ -99,7 +100,7 @@ async function tryRetention(session: Session, id: string): Promise<string | unde
     if ((await session.files.read(restoreMarker(session))) === undefined) await applyRetention(session, id);
     return undefined;
   } catch (error) {
-    session.warn(`old backups were not deleted: ${messageOf(error)}`);
+    session.warn(diagnostic('old_backups_not_deleted', `old backups were not deleted: ${messageOf(error)}`));
     return publicMessage(session, error);
   }
 }
@@ -115,7 +116,9 @@ export async function takeBackup(session: Session, id: string): Promise<void> {
     if (part !== undefined) await storePart(session, part);
   } catch (error) {
     const failure = { id, at: nowOf(session), message: publicMessage(session, error) };
-    await updateReport(session, { failure }).catch((second: unknown) => session.warn(messageOf(second)));
+    await updateReport(session, { failure }).catch((second: unknown) =>
+      session.warn(diagnostic('backup_not_reported', `could not record the failure: ${messageOf(second)}`)),
+    );
     throw error;
   }
   // A rollback changes the settings without running the check.

@@ -1,3 +1,4 @@
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { act } from '../../act.ts';
 import { ask } from '../../ask.ts';
 import type { Host } from '../../context.ts';
@@ -131,10 +132,15 @@ export function derivedRestore(
     ],
     notes: [
       ...(skipped.length > 0
-        ? [`warning: for lack of hosts, this does not restore ${skipped.join(', ')}`.slice(0, 500)]
+        ? [
+            diagnostic(
+              'restore_incomplete',
+              `for lack of hosts, this does not restore ${skipped.join(', ').slice(0, 400)}`,
+            ),
+          ]
         : []),
       ...(isUnattended
-        ? [`warning: ${use} declares no \`data\`, so no service is stopped. Restart whatever uses its files`]
+        ? [diagnostic('restore_needs_restart', `${use} declares no \`data\`, so no service is stopped`)]
         : []),
     ],
   };

@@ -1,4 +1,4 @@
-import { ProgramError } from '@rolecall/roles/program';
+import { diagnostic, ProgramError } from '@rolecall/roles/program';
 import { MAJOR, NODE, NODETOOL } from '../../paths.ts';
 import type { Context } from '../context.ts';
 import { execute } from '../cql/queries.ts';
@@ -66,7 +66,12 @@ async function replicate(context: Context): Promise<boolean> {
   await refuseMixedVersions(context);
   for (const change of await pendingChanges(context)) {
     if (change.kind !== 'create' && !SYSTEM_KEYSPACES.includes(change.keyspace))
-      context.warn(`reads from any new replica of ${change.keyspace} may miss rows until every member has repaired it`);
+      context.warn(
+        diagnostic(
+          'replicas_need_repair',
+          `reads from any new replica of ${change.keyspace} may miss rows until every member has repaired it`,
+        ),
+      );
     await applyChange(context, change);
     if (change.keyspace === 'system_auth') await copyLogins(context);
   }

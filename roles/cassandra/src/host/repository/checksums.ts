@@ -1,6 +1,6 @@
 import { open } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
-import { ProgramError } from '@rolecall/roles/program';
+import { diagnostic, ProgramError } from '@rolecall/roles/program';
 import { SNAPSHOTS } from '../../paths.ts';
 import type { Context } from '../context.ts';
 import { isSstable, type SnapshotFile } from './snapshot-files.ts';
@@ -42,6 +42,11 @@ export async function verifyChecksums(
     );
   }
   if (unchecked.length > 0)
-    warn(`${unchecked.length} of the SSTables have no checksum and were not verified, such as ${unchecked[0]}`);
+    warn(
+      diagnostic(
+        'check_skipped',
+        `${unchecked.length} of the SSTables have no checksum and were not verified, such as ${unchecked[0]}`,
+      ),
+    );
   await files.write(VERIFIED, [id, ...sstables.map(({ stamp }) => stamp)].join('\n'));
 }

@@ -1,4 +1,4 @@
-import { ProgramError } from '@rolecall/roles/program';
+import { diagnostic, ProgramError } from '@rolecall/roles/program';
 import { BACKUP, manifestsOf, NODETOOL } from '../../paths.ts';
 import type { Context } from '../context.ts';
 import { measureDirectory } from '../drill/measure.ts';
@@ -38,7 +38,12 @@ async function importNeeded(context: Context, backup: Backup): Promise<void> {
   const state = await readClusterState(context);
   const plannedTokens = await context.files.read(`${backup.directory}/tokens`);
   if (plannedTokens && shapeOf(backup.parts) !== shapeOf([state.own, ...state.peers]))
-    context.warn("the ring did not get the backup's tokens and racks, so each member needs room for all parts");
+    context.warn(
+      diagnostic(
+        'restore_may_not_fit',
+        "the ring did not get the backup's tokens and racks, so each member needs room for all parts",
+      ),
+    );
   await importParts(context, { ...backup, parts: selectFiles(backup.parts, state) });
 }
 

@@ -1,5 +1,5 @@
 import { backupVariable } from '@rolecall/roles/backup-repository';
-import { ProgramError } from '@rolecall/roles/program';
+import { diagnostic, ProgramError } from '@rolecall/roles/program';
 import { compressAddress } from '../../addresses.ts';
 import { COUNTS, DATA, DESCRIBE, NODETOOL, RUN } from '../../paths.ts';
 import type { Context } from '../context.ts';
@@ -36,7 +36,7 @@ async function saveSchema(context: Context, path: string): Promise<readonly stri
   await context.files.write(path, schema);
   const triggers = await execute(session, 'SELECT trigger_name FROM system_schema.triggers');
   if (triggers.length > 0)
-    context.warn(`the backup omits these triggers, so create them again after a restore: ${triggers.join(' ')}`);
+    context.warn(diagnostic('backup_omits_settings', `the backup omits these triggers: ${triggers.join(' ')}`));
   const tables = await select(session, ['keyspace_name', 'table_name'], 'system_schema.tables');
   return tables.filter((row) => isBackedUp(row.keyspace_name)).map((row) => `${row.keyspace_name}.${row.table_name}`);
 }

@@ -1,3 +1,4 @@
+import { diagnostic } from '@rolecall/roles/program';
 import { anything, field, integer, mapOrEmpty, optional } from '../api/decode.ts';
 import { orUnknown } from '../api/errors.ts';
 import type { Session } from '../session.ts';
@@ -16,7 +17,7 @@ export const isPaused = (settings: ClusterSettings): boolean => settings.get(ALL
 async function changeAllocation(session: Session, changes: Changes): Promise<void> {
   const previous = (await orUnknown(readSettings(session.client)))?.get(ALLOCATION);
   if (/^(none|new_primaries)$/i.test(`${previous}`))
-    session.warn(`removing the persistent setting ${ALLOCATION}=${previous}: set it again if you still need it`);
+    session.warn(diagnostic('server_setting_removed', `removing the persistent setting ${ALLOCATION}=${previous}`));
   await changeSettings(session, changes);
 }
 
@@ -34,7 +35,11 @@ export async function warnIfOverridden({ client, warn }: Session): Promise<void>
   const value = (await orUnknown(client.get(path, field('transient', mapOrEmpty(anything)))))?.get(ALLOCATION);
   if (value === undefined) return;
   warn(
-    `the transient setting ${ALLOCATION}=${value} keeps the role from pausing and resuming allocation: set it to null`,
+    diagnostic(
+      'setting_not_in_effect',
+      `the transient setting ${ALLOCATION}=${value} keeps the role from pausing and resuming allocation`,
+      'set it to null',
+    ),
   );
 }
 

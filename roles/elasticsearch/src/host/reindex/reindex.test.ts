@@ -66,7 +66,7 @@ test('keeps writes blocked while a switch without a reply may still happen', asy
     },
   });
   expect([status, world.cluster.index('people').isBlocked]).toEqual(['failed', true]);
-  expect(output.at(-1)).toContain('Writes to people stay blocked');
+  expect(output.at(-1)).toMatch(/writes to people stay blocked.*writes_blocked/);
 });
 
 test('raw JSON keeps large numbers and invalid UTF-8, and rejects a truncated reply', () => {

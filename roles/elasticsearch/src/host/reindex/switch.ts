@@ -1,4 +1,4 @@
-import { ConnectionError, ProgramError } from '@rolecall/roles/program';
+import { ConnectionError, diagnostic, ProgramError } from '@rolecall/roles/program';
 import { escapeName } from '../api/client.ts';
 import { field, flag } from '../api/decode.ts';
 import { failureOf, orUnknown, ReplyError, succeeds } from '../api/errors.ts';
@@ -45,7 +45,7 @@ async function unblockWrites(session: Session, name: string): Promise<void> {
     if (!reply.decode(field('acknowledged', flag))) throw new ReplyError('the cluster did not acknowledge the setting');
   };
   if (!(await succeeds(session.retry(unblock, OUTLAST_ELECTION))))
-    session.warn(`Writes to ${name} are still blocked. Remove its setting index.blocks.write.`);
+    session.warn(diagnostic('writes_blocked', `writes to ${name} are still blocked`));
 }
 
 /** Copies the `remaining` documents while writes are blocked, and switches. Returns the number of documents. */
@@ -67,7 +67,11 @@ export function replaceOriginal(session: Session, pair: IndexPair, remaining: ob
   return withCleanup(replace, async () => {
     if (!maySwitchLater) return unblockWrites(session, original);
     session.warn(
-      `Writes to ${original} stay blocked, because the switch may still happen. Once ${session.settings.name} responds, repeat this command.`,
+      diagnostic(
+        'writes_blocked',
+        `writes to ${original} stay blocked, because the switch may still happen`,
+        `once ${session.settings.name} responds, repeat this command`,
+      ),
     );
   });
 }

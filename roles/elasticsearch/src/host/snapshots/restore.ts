@@ -1,4 +1,4 @@
-import { ProgramError } from '@rolecall/roles/program';
+import { diagnostic, ProgramError } from '@rolecall/roles/program';
 import { escapeName } from '../api/client.ts';
 import { integer, listOf, optional, shape } from '../api/decode.ts';
 import { withCleanup } from '../session.ts';
@@ -32,14 +32,15 @@ function checkCluster({ settings }: SnapshotSession, cluster: Cluster, { cluster
 }
 
 /** Counts the space used by an earlier attempt as available. */
-async function checkSpace({ api, print }: SnapshotSession, { bytes }: Backup): Promise<void> {
+async function checkSpace({ api, warn }: SnapshotSession, { bytes }: Backup): Promise<void> {
   if (bytes === undefined)
-    return print('warning: the backup does not record its size, so the free space was not checked');
+    return warn(diagnostic('check_skipped', 'the backup does not record its size, so the free space was not checked'));
   const disks = await api.get('/_cat/allocation?format=json&bytes=b&h=disk.avail,disk.indices', Disks);
   const sizes = disks.flatMap(({ 'disk.avail': free, 'disk.indices': used = 0 }) =>
     free === undefined ? [] : free + used,
   );
-  if (sizes.length === 0) return print('warning: the nodes do not report their free space, so it was not checked');
+  if (sizes.length === 0)
+    return warn(diagnostic('check_skipped', 'the nodes do not report their free space, so it was not checked'));
   if (sum(sizes) >= bytes) return;
   throw new ProgramError(
     `the backup needs ${inMiB(bytes)} without replicas, but the data nodes have ${inMiB(sum(sizes))}. Add space, and repeat this command`,

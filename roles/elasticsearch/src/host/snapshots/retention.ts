@@ -1,4 +1,4 @@
-import { ProgramError } from '@rolecall/roles/program';
+import { ProgramError, withDefaultCode } from '@rolecall/roles/program';
 import { escapeName } from '../api/client.ts';
 import { type Decoded, decodeJson, field, mapOf, shape, text } from '../api/decode.ts';
 import type { SnapshotSession } from './api.ts';
@@ -66,7 +66,8 @@ async function findExpired(
     timeout: '1h',
   });
   if (exitCode !== 0) throw new ProgramError(`${stderr}no snapshot was deleted, because ${DATA_PROGRAM} failed`);
-  for (const line of stderr.split('\n').filter(Boolean)) session.warn(line.replace(/^warning: /, ''));
+  for (const line of stderr.split('\n').filter(Boolean))
+    session.warn(withDefaultCode('command_warning', line.replace(/^warning: /, '')));
   stored.set(repository, await readRecords(session, `${directory}/.manifests`, usable));
   await setPersistent(session, { [RETENTION]: canonicalJson(stored) });
   return stdout.split('\n');

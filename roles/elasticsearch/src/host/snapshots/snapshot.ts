@@ -1,4 +1,4 @@
-import { ProgramError } from '@rolecall/roles/program';
+import { diagnostic, ProgramError } from '@rolecall/roles/program';
 import { escapeName } from '../api/client.ts';
 import {
   type Decoded,
@@ -111,26 +111,21 @@ export async function takeSnapshot(
  * Returns the snapshot's size, and how much of it the repository lacked. They are undefined if the server does not report
  * them in time, which is not a reason to discard the snapshot.
  */
-export async function sizesOf({ api, print }: SnapshotSession, repository: string, name: string) {
+export async function sizesOf({ api }: SnapshotSession, repository: string, name: string) {
   const path = `${snapshotPath(repository, name)}/_status?filter_path=snapshots.stats`;
   const stats = await orUnknown(api.get(path, ofSnapshot(field('stats', shape({ total: Size, incremental: Size })))));
-  if (stats?.total === undefined)
-    print('warning: the size of the snapshot is unknown, so a restore cannot check for space');
   return { bytes: stats?.total, sent: stats?.incremental };
 }
 
 export async function deleteSnapshots(
-  { client, print, settings }: SnapshotSession,
+  { client, print, warn, settings }: SnapshotSession,
   repository: string,
   names: readonly string[],
 ): Promise<void> {
   const timeoutMs = Math.max(settings.recoveryMs, 60_000);
   for (const name of names) {
     const failure = await failureOf(client.send('DELETE', snapshotPath(repository, name), { timeoutMs }));
-    print(
-      failure
-        ? `warning: cannot delete the old snapshot ${name}: ${failure.message}`
-        : `deleted the old snapshot ${name}`,
-    );
+    if (failure === undefined) print(`deleted the old snapshot ${name}`);
+    else warn(diagnostic('old_backups_not_deleted', `cannot delete the old snapshot ${name}: ${failure.message}`));
   }
 }

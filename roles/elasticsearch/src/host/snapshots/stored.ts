@@ -19,15 +19,8 @@ const VERIFIER = 'rolecall-verifier';
 /** Each attempt has its own snapshot, because another node may still complete the backup with an earlier snapshot. */
 const prefixOf = (environment: Environment): string => `rolecall-${backupVariable('BACKUP_ID', environment)}_`;
 
-/** The SDK discards the standard output. */
-const withWarnings = (session: SnapshotSession): SnapshotSession => ({
-  ...session,
-  print: (line) => (line.startsWith('warning: ') ? session.warn(line.slice('warning: '.length)) : session.print(line)),
-});
-
 /** Takes the snapshot of a backup, and leaves its description and manifest for the SDK. `user` runs the server. */
-export async function store(plain: SnapshotSession, user: string, environment: Environment): Promise<void> {
-  const session = withWarnings(plain);
+export async function store(session: SnapshotSession, user: string, environment: Environment): Promise<void> {
   const snapshot = `${prefixOf(environment)}${session.clock.date().getTime()}`;
   const cluster = await identifyCluster(session);
   await checkCluster(session, cluster, 'required');

@@ -1,4 +1,4 @@
-import { ProgramError } from '@rolecall/roles/program';
+import { diagnostic, ProgramError } from '@rolecall/roles/program';
 import { field, text } from '../api/decode.ts';
 import type { SnapshotSession } from './api.ts';
 import { rangeText, totalOf } from './counts.ts';
@@ -68,12 +68,15 @@ export async function takeVerifiedSnapshot(
   return { backup: { cluster, snapshot, uuid: saved.uuid, repository, ...contents, ...settings, bytes }, sent };
 }
 
-export function printCounts({ print }: SnapshotSession, { indexes, omitted, snapshot, repository }: Backup): void {
+export function printCounts(
+  { print, warn }: SnapshotSession,
+  { indexes, omitted, snapshot, repository }: Backup,
+): void {
   const counted = [...indexes].flatMap(([name, { count }]) => (count === undefined ? [] : [{ name, ...count }]));
   for (const index of counted) print(`${index.name}: ${rangeText(index)} documents`);
   const uncounted = keysWhere(indexes, ({ count }) => count === undefined);
-  if (uncounted.length > 0) print(`warning: saved, but not counted: ${abbreviate(uncounted)}`);
-  if (omitted.length > 0) print(`warning: closed, and not saved: ${abbreviate(omitted)}`);
+  if (uncounted.length > 0) warn(diagnostic('backup_not_counted', `saved, but not counted: ${abbreviate(uncounted)}`));
+  if (omitted.length > 0) warn(diagnostic('backup_omits_data', `closed, and not saved: ${abbreviate(omitted)}`));
   print(
     `snapshot ${snapshot} in ${repository.name}: ${rangeText(totalOf(counted))} documents in ${counted.length} indexes`,
   );

@@ -1,4 +1,4 @@
-import { ProgramError } from '@rolecall/roles/program';
+import { diagnostic, ProgramError } from '@rolecall/roles/program';
 import { ACCOUNT, LONGEST_MS } from '../../paths.ts';
 import { asServer, BACKUPS, registration, toSnapshotRepository } from '../../snapshots/registration.ts';
 import { field, listOrEmpty, shape, text } from '../api/decode.ts';
@@ -27,7 +27,7 @@ export async function closeWriter(session: SnapshotSession): Promise<void> {
   for (const { snapshot, repository } of await session.api.get(path, RunningSnapshots)) {
     if (repository !== WRITER) continue;
     await deleteSnapshot(session, snapshot);
-    session.warn(`aborted the snapshot ${snapshot}, which an interrupted backup had left running`);
+    session.warn(diagnostic('snapshot_aborted', `aborted the snapshot ${snapshot} of an interrupted backup`));
   }
   await unregister(session, WRITER);
 }

@@ -1,7 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { dirname } from 'node:path';
 import { backupVariable } from '@rolecall/roles/backup-repository';
-import { defineProgram, ProgramError } from '@rolecall/roles/program';
+import {
+  type DiagnosticText,
+  defineProgram,
+  diagnostic,
+  ProgramError,
+  parseDiagnostic,
+  withDefaultCode,
+} from '@rolecall/roles/program';
 import { FILES } from '../files.ts';
 import { exportBuckets, importBuckets } from './bucket-settings.ts';
 import { copyObjects } from './copy-objects.ts';
@@ -22,6 +29,7 @@ interface Summary {
   readonly buckets: readonly string[];
   /** The name of the root account. */
   readonly root: string;
+  /** Those of earlier releases have no code. */
   readonly warnings: readonly string[];
 }
 
@@ -41,8 +49,8 @@ async function refuseOwnCluster({ repository, context }: Session, server: MinioS
 
 async function backUp(session: Session): Promise<void> {
   const { id, repository } = session;
-  const warnings: string[] = [];
-  const context = { ...session.context, warn: (message: string) => void warnings.push(message) };
+  const warnings: DiagnosticText[] = [];
+  const context = { ...session.context, warn: (message: DiagnosticText) => void warnings.push(message) };
   const directory = backupVariable('BACKUP_DIRECTORY');
   const { server, deployment, root } = await connect(context);
   await refuseOwnCluster(session, server);
@@ -93,10 +101,17 @@ async function restore(session: Session): Promise<void> {
   if (imported.status === 'rejected') throw imported.reason;
   const { users, policies, svcaccts } = imported.value;
   if (root !== summary.root && [...svcaccts.values()].some(({ parent }) => parent === summary.root))
-    context.warn('the access keys of the previous root account will not work, because root.user has changed');
-  for (const warning of summary.warnings) context.warn(`the backup reported: ${warning}`);
+    context.warn(
+      diagnostic(
+        'root_access_keys_lost',
+        'the access keys of the previous root account will not work, because root.user has changed',
+      ),
+    );
+  for (const warning of summary.warnings)
+    context.warn(withDefaultCode('role_warning', `the backup reported: ${warning}`));
   // A drill records only this line.
-  const caveat = summary.warnings.length > 0 ? `; the backup has warnings: ${summary.warnings[0]}` : '';
+  const [first] = summary.warnings;
+  const caveat = first === undefined ? '' : `; the backup has warnings: ${parseDiagnostic(first).message}`;
   context.print(
     `${summary.objects} objects, ${summary.buckets.length} buckets, ${users.size} users, ${policies.size} policies${caveat}`,
   );

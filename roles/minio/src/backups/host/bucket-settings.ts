@@ -1,4 +1,4 @@
-import { ProgramError } from '@rolecall/roles/program';
+import { diagnostic, ProgramError } from '@rolecall/roles/program';
 import { ROOT_ALIAS } from '../../paths.ts';
 import { FILES } from '../files.ts';
 import { mc } from './mc.ts';
@@ -19,7 +19,12 @@ export async function exportBuckets(context: Context, server: Server, directory:
   if (missing !== undefined) throw new ProgramError(`MinIO did not export the settings of the bucket ${missing}`);
   const replicated = entries.flatMap((entry) => /^(.*)\/replication\.xml$/.exec(entry)?.[1] ?? []);
   if (replicated.length > 0)
-    context.warn(`a restore will not bring back the replication rules of ${replicated.join(', ')}`);
+    context.warn(
+      diagnostic(
+        'backup_omits_settings',
+        `a restore will not bring back the replication rules of ${replicated.join(', ')}`,
+      ),
+    );
   return buckets;
 }
 
@@ -33,7 +38,7 @@ export async function importBuckets(context: Context, directory: string): Promis
       if (!error) continue;
       const message = `could not restore the ${subject} of the bucket ${bucket}: ${error}`;
       if (!OPTIONAL.includes(name)) throw new ProgramError(message);
-      context.warn(message);
+      context.warn(diagnostic('restore_incomplete', message));
     }
   }
 }

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { messageOf, ProgramError } from '@rolecall/roles/program';
+import { diagnostic, messageOf, ProgramError } from '@rolecall/roles/program';
 import { fileNameOf, listingName, OBJECTS, versionOf, writerOf } from './file-names.ts';
 import type { Body, CatalogEntry, Job, ListedObject, ObjectInfo } from './model.ts';
 import { allObjects, checksumOf, inParallel, nameOf, Tally, withRetries } from './transfers.ts';
@@ -19,7 +19,12 @@ async function findCopies({ context, server, store, listings, createIndex }: Job
     if (previous !== undefined)
       for await (const { file, expires } of listings.read(listingName(previous))) index.mark(file, expires);
   } catch (error) {
-    context.warn(`the backup ${previous?.id} may be damaged, so its files are read again: ${messageOf(error)}`);
+    context.warn(
+      diagnostic(
+        'backup_damaged',
+        `the backup ${previous?.id} may be damaged, so its files are read again: ${messageOf(error)}`,
+      ),
+    );
   }
   const isDeleting = backups.some(({ state }) => state === 'deleting');
   return async (object: ObjectInfo): Promise<ListedObject | undefined> => {
@@ -105,9 +110,15 @@ export async function copyObjects(job: Job, buckets: readonly string[]): Promise
   await refuseDeletions(job, backups, owners);
   if (totals.objects === 0 && unreadable.count + vanished.count > 0)
     throw new ProgramError(`no object could be read, because all are gone or encrypted with a client's key (SSE-C)`);
-  if (vanished.count > 0) context.warn(`objects that were listed but then not found are not backed up: ${vanished}`);
+  if (vanished.count > 0)
+    context.warn(
+      diagnostic('objects_vanished', `objects that were listed but then not found are not backed up: ${vanished}`),
+    );
   if (unreadable.count > 0)
-    context.warn(`objects encrypted with a client's key (SSE-C) are not backed up: ${unreadable}`);
-  if (garbled.count > 0) context.warn(`metadata that is not UTF-8 is not backed up exactly: ${garbled}`);
+    context.warn(
+      diagnostic('backup_omits_data', `objects encrypted with a client's key (SSE-C) are not backed up: ${unreadable}`),
+    );
+  if (garbled.count > 0)
+    context.warn(diagnostic('backup_inexact', `metadata that is not UTF-8 is not backed up exactly: ${garbled}`));
   return { ...totals, sent: totals.sent + listingBytes };
 }

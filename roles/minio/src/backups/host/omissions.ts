@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { messageOf, ProgramError } from '@rolecall/roles/program';
+import { diagnostic, messageOf, ProgramError } from '@rolecall/roles/program';
 import { ROOT_ALIAS } from '../../paths.ts';
 import { mc } from './mc.ts';
 import type { Context } from './model.ts';
@@ -50,14 +50,18 @@ async function findTiers(context: Context): Promise<string> {
 
 /** Warns about everything in the cluster that a backup omits. */
 export async function warnAboutOmissions(context: Context, server: MinioServer): Promise<void> {
-  const checks = {
-    'old versions of objects': () => findVersioned(server),
-    [HIDDEN]: () => findHidden(context),
-    'settings made with mc admin config': () => findConfigured(context),
-    'the settings of remote tiers': () => findTiers(context),
-  };
-  for (const [subject, find] of Object.entries(checks)) {
-    const found = await find().catch((error: unknown) => `could not check for any (${messageOf(error)})`);
-    if (found !== '') context.warn(`${subject} are not backed up: ${found}`);
+  const checks = [
+    ['backup_omits_versions', 'old versions of objects', () => findVersioned(server)],
+    ['backup_omits_data', HIDDEN, () => findHidden(context)],
+    ['backup_omits_settings', 'settings made with mc admin config', () => findConfigured(context)],
+    ['backup_omits_settings', 'the settings of remote tiers', () => findTiers(context)],
+  ] as const;
+  for (const [code, subject, find] of checks) {
+    const warning = await find().then(
+      (found) => (found === '' ? undefined : diagnostic(code, `${subject} are not backed up: ${found}`)),
+      (error: unknown) =>
+        diagnostic('check_skipped', `${subject} are not backed up: could not check for any (${messageOf(error)})`),
+    );
+    if (warning !== undefined) context.warn(warning);
   }
 }

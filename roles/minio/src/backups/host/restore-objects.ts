@@ -1,4 +1,4 @@
-import { messageOf, ProgramError } from '@rolecall/roles/program';
+import { diagnostic, messageOf, ProgramError } from '@rolecall/roles/program';
 import { OBJECTS } from './file-names.ts';
 import type { Job, ListedObject } from './model.ts';
 import { allObjects, checksumOf, inParallel, nameOf, Tally, withRetries } from './transfers.ts';
@@ -29,7 +29,8 @@ async function compareCount({ context, server }: Job, expected: number): Promise
   for await (const _ of allObjects(server)) count++;
   const message = `MinIO lists ${count} objects, but the backup has ${expected}`;
   if (count < expected) throw new ProgramError(message);
-  if (count > expected) context.warn(`${message}. Clients have written during the restore`);
+  if (count > expected)
+    context.warn(diagnostic('restored_more_data', `${message}. Clients have written during the restore`));
 }
 
 /** Restores all objects that are intact, and then fails if any are not. */
@@ -56,8 +57,12 @@ export async function restoreObjects(job: Job, listing: string, expected: number
   let count = 0;
   for await (const _ of inParallel(listings.read(listing), restore)) count++;
   // On one line, because only the last lines of a failed command are shown.
-  if (unread.length > 1) context.warn(`these files were not restored: ${unread.join(' ')}`);
-  if (kept.count > 0) context.warn(`objects that clients wrote during the restore were not replaced: ${kept}`);
+  if (unread.length > 1)
+    context.warn(diagnostic('restore_incomplete', `these files were not restored: ${unread.join(' ')}`));
+  if (kept.count > 0)
+    context.warn(
+      diagnostic('restore_incomplete', `objects that clients wrote during the restore were not replaced: ${kept}`),
+    );
   if (count !== expected) throw new ProgramError(`the backup is damaged: it lists ${count} of ${expected} objects`);
   if (failed.count > 0)
     throw new ProgramError(`could not restore ${failed.count} of ${count} objects: ${failed}. ${ADVICE}`);
