@@ -82,7 +82,7 @@ export const joinDiagnostics = (texts: readonly DiagnosticText[]): DiagnosticTex
 
 export const splitDiagnostics = (text: string): readonly string[] => text.split(/(?<= \[code: [\w.-]{1,64}\])\n/);
 
-/** Shortens one or more joined warnings to `max` characters without losing a code, and counts those that do not fit. */
+/** Shortens one or more joined warnings to `max` characters without losing a code, and counts the rest. */
 export function fitDiagnostics(text: string, max: number): string {
   if (text.length <= max) return text;
   const all = splitDiagnostics(text);

@@ -6,12 +6,12 @@ import { diagnostic, warningAbout } from './diagnostic.ts';
 /** The most warnings that the plan of one instance can carry. */
 export const MAX_WARNINGS = 100;
 
-/** Whether it is a note of the agent or a built-in kind. The other tables are left out to keep the agent small. */
+/** Whether it is a note of the agent or a built-in kind. The other tables are omitted to keep the agent small. */
 export const isNote = ({ code = '' }: Warning): boolean => (RESOURCE_WARNINGS as CodeTable)[code]?.isNote === true;
 
 /**
  * Truncates a list of warnings to the limit, notes first. If warnings are lost too, the last one reports that. A
- * truncated list is always full, which tells the controller that a note may be missing.
+ * truncated list is always full, so that the controller knows that a note may be missing.
  */
 export function limitWarnings(all: readonly Warning[]): Warning[] {
   let roomForNotes = MAX_WARNINGS - all.filter((warning) => !isNote(warning)).length;

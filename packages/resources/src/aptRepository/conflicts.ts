@@ -30,8 +30,8 @@ async function othersWith(host: Host, uris: readonly string[], own?: string): Pr
 /** Warns about `.list` files for the same repository, as vendors' scripts install them. */
 export async function duplicateWarnings(
   host: Host,
-  { uris, suites }: { readonly uris: readonly DiagnosticText[]; readonly suites: readonly string[] },
-): Promise<readonly string[]> {
+  { uris, suites }: { readonly uris: readonly string[]; readonly suites: readonly string[] },
+): Promise<readonly DiagnosticText[]> {
   const warnings: DiagnosticText[] = [];
   for (const path of await othersWith(host, uris)) {
     const entries = [...((await textOf(host, path)) ?? '').matchAll(/^\s*deb\s+(?:\[.*?\]\s*)?(\S+)\s+(\S+)/gm)];

@@ -32,16 +32,12 @@ export interface ArtifactState {
   readonly layout: string;
   /** Set if the record has no layout. */
   readonly isLayoutAssumed?: boolean;
-  /** A warning about changed files. Never compared. */
-  readonly changed?: DiagnosticText;
-  /** Never compared. */
-  readonly warning?: DiagnosticText;
   /** The version that the link points to. */
   readonly current?: string;
   /** Old versions beyond the `keep` limit. */
   readonly surplus: readonly string[];
-  /** Warnings about old versions that stay because they may hold data. Never compared. */
-  readonly held?: readonly DiagnosticText[];
+  /** Never compared. */
+  readonly warnings?: readonly DiagnosticText[];
 }
 
 const DIRECTORY = { owner: 'root', group: 'root', mode: 0o755 };
@@ -73,15 +69,14 @@ async function read(host: Host, params: ArtifactParams): Promise<Observed<Artifa
   const isSettled = inspected.content === params.sha256 && layout === desiredLayout(params);
   const warning = isSettled ? await ownershipWarning(host, params, folderOf(params)) : undefined;
   const changed = isSettled && host.isPlan && record ? await changedFilesWarning(host, params, record) : undefined;
+  const warnings = [warning ?? [], changed ?? [], held].flat();
   return {
     is: 'present',
     state: {
       surplus,
-      ...(held.length === 0 ? {} : { held }),
+      ...(warnings.length === 0 ? {} : { warnings }),
       layout,
       ...(isSettled && record?.layout === undefined ? { isLayoutAssumed: true } : {}),
-      ...(changed === undefined ? {} : { changed }),
-      ...(warning === undefined ? {} : { warning }),
       ...(inspected.content === undefined ? {} : { content: inspected.content }),
       ...(link?.target === undefined ? {} : { current: link.target }),
     },
@@ -94,7 +89,7 @@ async function surplusOf(
   { path, version, keep, link }: ArtifactParams,
   versions: readonly Version[],
   current: string | undefined,
-): Promise<Required<Pick<ArtifactState, 'surplus' | 'held'>>> {
+): Promise<{ readonly surplus: readonly string[]; readonly held: readonly DiagnosticText[] }> {
   const surplus: string[] = [];
   const held: DiagnosticText[] = [];
   for (const old of versions.filter(({ name }) => name !== version).slice(keep - 1)) {
@@ -284,17 +279,12 @@ export const artifactProvider: Provider<ArtifactParams, ArtifactState> = {
   },
   download,
   foresee: checkUnpacking,
-  warnings: (_params, state) => [state?.warning ?? [], state?.changed ?? [], state?.held ?? []].flat(),
-  warningsAboutEdit: (before, params, state) =>
-    state?.isLayoutAssumed && desiredLayout(before) !== desiredLayout(params)
-      ? [
-          diagnostic(
-            'setting_not_in_effect',
-            `the new options have no effect on a version that Rolecall 0.1 unpacked`,
-            unpackHint(folderOf(params)),
-          ),
-        ]
-      : [],
+  warnings: (_params, state) => state?.warnings ?? [],
+  warningsAboutEdit(before, params, state) {
+    if (!state?.isLayoutAssumed || desiredLayout(before) === desiredLayout(params)) return [];
+    const message = 'the new options have no effect on a version that Rolecall 0.1 unpacked';
+    return [diagnostic('setting_not_in_effect', message, unpackHint(folderOf(params)))];
+  },
   neededBy: (host, removed, withData) =>
     Promise.all(removed.map((params, i) => (withData?.[i] ? undefined : reasonToKeepAny(host, params)))),
   footprint: ({ path }) => ({ paths: [path], trees: [path] }),

@@ -278,16 +278,8 @@ export const certificateProvider: Provider<CertificateParams, CertificateState> 
     }),
     ...(state?.ports ?? []).map((message) => diagnostic('certificate_not_served', message)),
   ],
-  warningsAboutEdit: (before, { keyPath }) =>
-    before.keyPath === keyPath
-      ? []
-      : [
-          diagnostic(
-            'old_key_left',
-            `the previous key stays in ${before.keyPath}`,
-            `declare absent('${before.keyPath}')`,
-          ),
-        ],
+  warningsAboutEdit: ({ keyPath: old }, { keyPath }) =>
+    old === keyPath ? [] : [diagnostic('old_key_left', `the previous key stays in ${old}`, `declare absent('${old}')`)],
   read: (host, desired) => readEach(desired, (params) => read(host, params)),
   async write(host, changes) {
     for (const change of changes) await write(host, change);

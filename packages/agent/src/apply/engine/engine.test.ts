@@ -1,4 +1,5 @@
 import type { CatalogResource, Change } from '@rolecall/protocol';
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Host } from '@rolecall/resources';
 import { pendingRestarts } from '@rolecall/resources/pending-restarts';
 import fc from 'fast-check';
@@ -83,7 +84,9 @@ test('a plan includes warnings even for unchanged resources', async () => {
     ...bound,
     provider: {
       ...bound.provider,
-      warnings: (_: unknown, state: object | undefined) => [`it is ${state === undefined ? 'not there' : 'there'}`],
+      warnings: (_: unknown, state: object | undefined) => [
+        `it is ${state === undefined ? 'not there' : 'there'}` as never,
+      ],
     },
   }));
   const { warnings, changes } = await planned(bounds, memory.host);
@@ -107,11 +110,11 @@ test('a plan checks who is affected only for changed resources, and lists those 
       host,
       provider: {
         ...bound.provider,
-        warnings: () => ['a key ends'],
+        warnings: () => [diagnostic('key_expires', 'a key ends')],
         affects: async (target: Host) => {
           await target.network?.();
           if (sentence === '') throw new Error('no table');
-          return [sentence];
+          return [diagnostic('connections_closed', sentence)];
         },
       },
     }));

@@ -1,3 +1,4 @@
+import { diagnostic } from '@rolecall/protocol/diagnostic';
 import type { AnyProvider } from '@rolecall/resources';
 import { FakeHost } from '@rolecall/resources/fake-host';
 import type { BoundResource } from '../engine/bound.ts';
@@ -36,7 +37,7 @@ test.each([
   const provider = removalProvider({
     ...NOTHING,
     read: async () => [{ is: 'absent', ...more }],
-    warnings: () => ['declared'],
+    warnings: () => [diagnostic('check_skipped', 'declared')],
   });
   const resource = { kind: 'thing', key: 'a' } as BoundResource['resource'];
   const bound: BoundResource = {

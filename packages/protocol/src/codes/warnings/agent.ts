@@ -59,7 +59,7 @@ export const AGENT_WARNINGS = {
   },
   setting_not_reset: {
     meaning: 'The site no longer declares a parameter, but the host keeps its last value.',
-    hint: 'to change the value, declare the one that you want',
+    hint: 'to reset it, declare its default value',
   },
   unknown_until_approval: {
     meaning:

@@ -49,7 +49,7 @@ export const NETWORK_WARNINGS = {
   },
   firewall_rule_shadowed: {
     meaning:
-      'The first rule that matches decides, so a rule that blocks a port has no effect after one that allows it.',
+      'The first rule that matches decides, so a rule that blocks a port has no effect if an earlier rule allows the port.',
     hint: 'move the blocking rule up',
   },
   firewalld_ports_opened: {
@@ -68,7 +68,7 @@ export const NETWORK_WARNINGS = {
   },
   image_not_checked: {
     meaning:
-      'The registry could not be asked for the current image of a tag, so Compose uses the copy that the host has.',
+      'The registry could not be queried for the current image of a tag, so Compose uses the copy that the host has.',
     hint: 'restore access to the registry, or name the digest in `image`',
   },
   old_record_left: {

@@ -7,7 +7,7 @@ export const RESOURCE_WARNINGS = {
   ...AGENT_WARNINGS,
   ...NETWORK_WARNINGS,
   account_expired: {
-    meaning: 'The account has an expiry date that was set on the host and has passed, so nobody can log in to it.',
+    meaning: 'The account has an expiry date that was set on the host and has passed, so logins to it fail.',
     hint: 'clear the date with `chage -E -1`, or declare the user as locked',
   },
   account_shadowed: {
@@ -54,7 +54,7 @@ export const RESOURCE_WARNINGS = {
   },
   inherited_access: {
     meaning:
-      'The parent directory has the setgid bit or a default ACL. The new entry gets other access rights than one that another program creates there.',
+      'The parent directory has the setgid bit or a default ACL. The new entry gets other access rights than it would if another program created it.',
     hint: 'set `group` and `mode` to what you need',
   },
   irreversible_change: {
@@ -89,7 +89,7 @@ export const RESOURCE_WARNINGS = {
   },
   logins_ended: {
     meaning: 'Removing the user or its shell ends logins that work now.',
-    hint: 'check that nobody depends on this account',
+    hint: 'check that the account is no longer needed',
   },
   major_upgrade_possible: {
     meaning: 'The stream of a dnf module decides which major version its packages are upgraded to.',
@@ -108,7 +108,7 @@ export const RESOURCE_WARNINGS = {
     hint: 'remove the old key',
   },
   package_lists_missing: {
-    meaning: 'The host has no package lists, or lacks those of a repository, so available updates may be missing.',
+    meaning: 'The host has no package lists, or none for one of its repositories, so available updates may be missing.',
     hint: 'refresh the package lists',
   },
   package_not_replaced: {
@@ -146,7 +146,7 @@ export const RESOURCE_WARNINGS = {
   },
   setting_not_loaded: {
     meaning:
-      'A running service reports another value than the declared one. The message says what it is waiting for, such as a restart.',
+      'A running service reports another value than the declared one. The message names what it is waiting for, such as a restart.',
     hint: 'do what the setting is waiting for, when the service can be interrupted',
   },
   swap_moved_to_memory: {
@@ -162,7 +162,7 @@ export const RESOURCE_WARNINGS = {
     hint: 'to keep the file, declare it or add it to `except`',
   },
   undeclared_key_removed: {
-    meaning: '`exclusive` removes the SSH keys that the site does not declare. Whoever uses them can no longer log in.',
+    meaning: '`exclusive` removes the SSH keys that the site does not declare. They can no longer be used to log in.',
     hint: 'to keep the key, declare it',
   },
   updates_held_back: {
