@@ -6,7 +6,7 @@ import { parseListing } from '../released/listing.ts';
 const ROOT = join(import.meta.dirname, '../..');
 
 // If this fails, restore the name. To rename something, keep the old name as an alias.
-test('every released command, flag, SDK export, JSON field, route and error code still exists', () => {
+test('every released command, flag, SDK export, JSON field, route and diagnostic code still exists', () => {
   const released = parseListing(readFileSync(join(ROOT, 'test/released/interface.txt'), 'utf8'));
   const listing = execFileSync(process.execPath, ['test/released/extract.ts'], {
     cwd: ROOT,

@@ -1,30 +1,21 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { EXPLAINED_CODES, manualPathFor } from '@rolecall/protocol/manual';
+import type { CodeEntry } from '@rolecall/protocol/codes/entry';
+import { ERRORS } from '@rolecall/protocol/codes/errors';
+import { WARNINGS } from '@rolecall/protocol/codes/warnings';
+import { manualPathFor } from '@rolecall/protocol/manual';
 import { anchorOf, headingsOf } from '../../publish/manual/markdown.ts';
 import { collectManual } from '../../publish/manual/pages.ts';
 import { projectFiles, ROOT } from '../runner/files.ts';
 
-const codes = Object.values(EXPLAINED_CODES).flat();
-
-test('every error links to a page and heading of the manual', () => {
+test('the manual has every page and heading that a code links to', () => {
   const targets = [...collectManual(ROOT).pages].flatMap(([route, { markdown }]) => [
     `/manual${route}`,
     ...headingsOf(markdown).map((heading) => `/manual${route}#${anchorOf(heading)}`),
   ]);
-  expect(codes.map((code) => manualPathFor(code) ?? code).filter((path) => !targets.includes(path))).toEqual([]);
-});
-
-test('every linked code is listed once, and occurs in the source', () => {
-  const source = projectFiles()
-    .filter(
-      (file) =>
-        /^packages\/(agent|cli|controller|protocol|resources)\/src\/[^.]+\.ts$/.test(file) &&
-        file !== 'packages/protocol/src/manual.ts',
-    )
-    .map((file) => readFileSync(join(ROOT, file), 'utf8'))
-    .join('\n');
-  expect([...new Set(codes)].filter((code) => source.includes(`'${code}'`))).toEqual(codes);
+  const entries: readonly CodeEntry[] = [...Object.values(ERRORS), ...Object.values(WARNINGS)];
+  expect(entries.filter(({ manual }) => manual !== undefined && !targets.includes(`/manual/${manual}`))).toEqual([]);
+  expect(manualPathFor('lock_held')).toBe('/manual/how-to/roles/jobs-and-locks#locks');
 });
 
 test.each(['not_found', 'constructor', ''])('the code "%s" has no link', (code) => {

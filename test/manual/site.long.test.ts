@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import { EXPLAINED_CODES } from '@rolecall/protocol/manual';
+import type { CodeEntry } from '@rolecall/protocol/codes/entry';
+import { ERRORS } from '@rolecall/protocol/codes/errors';
 import type { Browser, Page } from 'playwright-core';
 import { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
 import { launch, openWindow } from '../browser/chromium.ts';
@@ -66,7 +67,7 @@ test('the policy blocks inline scripts', async () => {
 });
 
 test('every section that an error links to is served', async () => {
-  for (const target of Object.keys(EXPLAINED_CODES)) {
+  for (const target of new Set(Object.values<CodeEntry>(ERRORS).flatMap(({ manual }) => manual ?? []))) {
     const [path, anchor = 'app'] = target.split('#');
     const { status, text } = await live.ask('GET', `/manual/${path}`);
     expect([target, status, text.includes(` id="${anchor}"`)]).toEqual([target, 200, true]);

@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { API } from 'typescript/unstable/sync';
 import { commandLineEntries } from './command-line.ts';
-import { errorCodeEntries } from './error-codes.ts';
 import { type Entry, formatListing } from './listing.ts';
 import { apiEntries, documentEntries, routeEntries, sdkEntries } from './typed-entries.ts';
 
@@ -71,11 +70,18 @@ const websocketEntries = (): readonly Entry[] =>
     .flatMap((text) => [...text.matchAll(/\.url [!=]== '(\/\w+)'/g)])
     .map(([, path]) => [`route ${path}`, 'websocket']);
 
+/** Errors and warnings share one list, because a code may become one or the other. */
+async function codeEntries(): Promise<readonly Entry[]> {
+  const { ERRORS } = await import(join(root, 'packages/protocol/src/codes/errors.ts'));
+  const { WARNINGS } = await import(join(root, 'packages/protocol/src/codes/warnings.ts'));
+  return Object.keys({ ...ERRORS, ...WARNINGS }).map((code) => [`code ${code[0]}*`, code]);
+}
+
 const scratch = mkdtempSync(join(tmpdir(), 'rolecall-interface-'));
 try {
   const entries = [
     ...(await commandLineEntries(root)),
-    ...errorCodeEntries([...sources.values()]),
+    ...(await codeEntries()),
     ...websocketEntries(),
     ...typedEntries(scratch),
   ];

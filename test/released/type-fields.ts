@@ -17,6 +17,14 @@ const membersOf = (type: Type): readonly Type[] => (type.isUnionType() ? (type.g
 const isOurs = ({ name, declarations }: TsSymbol): boolean =>
   !/^(__@|__#|#)/.test(name) && !declarations.some(({ path }) => /node_modules|\/lib\.[\w.]+\.d\.ts$/.test(path));
 
+/** Whether it is `FaultCode`. Its values are listed once, from their table. */
+const isFaultCode = (type: Type, checker: Checker): boolean =>
+  membersOf(type).some(
+    (member) =>
+      member.flags & TypeFlags.Intersection &&
+      checker.getPropertiesOfType(member).some(({ name }) => name === '__relayed'),
+  );
+
 function signatureEntries(type: Type, owner: string, walk: Walk): readonly Entry[] {
   const { checker } = walk;
   return checker.getSignaturesOfType(type, SignatureKind.Call).flatMap((signature) => {
@@ -40,6 +48,7 @@ function objectEntries(type: Type, owner: string, outer: Walk): readonly Entry[]
   const types = fields.length === 0 ? [] : checker.getTypeOfSymbol(fields);
   const inFields = fields.flatMap(({ name }, i): readonly Entry[] => {
     const fieldType = types[i];
+    if (name === 'code' && fieldType && isFaultCode(fieldType, checker)) return [[owner, name]];
     const values = literals && fieldType ? membersOf(fieldType).filter((member) => member.isStringLiteralType()) : [];
     return [
       [owner, name],

@@ -1,9 +1,11 @@
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
+
 /** An error in the agent itself, with a message meant for its log. */
 export class AgentError extends Error {
-  readonly code: string;
+  readonly code: FaultCode;
   readonly hint: string | undefined;
 
-  constructor(code: string, message: string, detail: { readonly hint?: string; readonly cause?: unknown } = {}) {
+  constructor(code: FaultCode, message: string, detail: { readonly hint?: string; readonly cause?: unknown } = {}) {
     super(message, { cause: detail.cause });
     this.name = 'AgentError';
     this.code = code;

@@ -22,7 +22,7 @@ export function faultOf(thrown: unknown, hide: readonly string[] = []): Fault {
     ? shellLine(detail.argv, (text) => redact(text, hide))
     : detail?.command && redact(detail.command, hide);
   return {
-    code: faultCode(thrown).slice(0, 64),
+    code: faultCode(thrown).slice(0, 64) as Fault['code'],
     message: sanitize(messageOf(thrown), 4096),
     ...(command === undefined ? {} : { command: command.slice(0, 4096) }),
     ...(detail?.lastLines === undefined

@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { API_COMMENTS, apiComments } from './reference/api-comments.ts';
 import { commandPage } from './reference/commands.ts';
+import { diagnosticsPage } from './reference/diagnostics.ts';
 import { kindPages } from './reference/kinds.ts';
 import { manPage } from './reference/man-page.ts';
 import { messagePage } from './reference/messages.ts';
@@ -17,6 +18,7 @@ export const referencePages = async (): Promise<ReadonlyMap<string, string>> =>
   new Map([
     ['messages.md', messagePage()],
     ['commands.md', await commandPage()],
+    ['diagnostics.md', diagnosticsPage()],
     ['sdk.md', sdkPage()],
     ...(await kindPages()),
   ]);

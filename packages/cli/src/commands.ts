@@ -70,6 +70,11 @@ export const commands: readonly Listed[] = [
     { name: 'runs', summary: 'list runs, show their logs, or cancel one', load: () => import('./commands/runs.ts') },
     { name: 'why', summary: 'explain what an instance is waiting for', load: () => import('./commands/why.ts') },
     {
+      name: 'explain',
+      summary: 'explain the code of an error or a warning',
+      load: () => import('./commands/explain.ts'),
+    },
+    {
       name: 'jobs',
       summary: 'list cluster jobs, or resolve one whose result is unknown',
       load: () => import('./commands/jobs.ts'),

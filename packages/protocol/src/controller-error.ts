@@ -1,4 +1,5 @@
 import type { Fault, Source } from '@rolecall/protocol';
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import { showSource } from '@rolecall/protocol/show-source';
 
 /** The limits of `Fault`. Its schema is not imported, because that would load zod. */
@@ -14,13 +15,13 @@ function shorten(text: string, max: number): string {
 
 /** An expected error of the controller or the CLI, with a message that is meant for users. */
 export class ControllerError extends Error {
-  readonly code: string;
+  readonly code: FaultCode;
   readonly hint: string | undefined;
   /** Source location in the site. */
   readonly at: Source | undefined;
 
   constructor(
-    code: string,
+    code: FaultCode,
     message: string,
     detail: { readonly hint?: string | undefined; readonly at?: Source | undefined; readonly cause?: unknown } = {},
   ) {

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { FaultCode } from './codes/errors.ts';
 
 /**
  * The final status of a host, instance or resource. `unknown` is for a job whose host was lost while it ran, and for an
@@ -10,7 +11,7 @@ export type Outcome = z.infer<typeof Outcome>;
 /** A user-facing error, optionally with the failed command, its last output and a hint. */
 export const Fault = z.strictObject({
   /** A stable, machine-readable code, such as `command_failed`. */
-  code: z.string().max(64),
+  code: z.string().max(64) as unknown as z.ZodType<FaultCode, string>,
   /** One sentence that states what failed and where. */
   message: z.string().max(4096),
   /** The command line, with secrets redacted. Agents before 0.3.0 do not quote its arguments. */

@@ -1,4 +1,5 @@
 import type { Source } from '@rolecall/protocol';
+import type { ErrorCode } from '@rolecall/protocol/codes/errors';
 import { placeOf } from './place.ts';
 
 /** Machine-readable category of a `RoleError`. */
@@ -34,7 +35,7 @@ export class RoleError extends Error {
     options: { readonly at?: Source | undefined; readonly cause?: unknown } = {},
   ) {
     super(message, options.cause === undefined ? undefined : { cause: options.cause });
-    this.code = code;
+    this.code = code satisfies ErrorCode;
     this.at = options.at;
   }
 }

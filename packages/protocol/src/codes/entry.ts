@@ -4,6 +4,8 @@ export interface CodeEntry {
   readonly meaning: string;
   /** What to do. It is shown with each diagnostic that has no hint of its own, so it starts in lowercase. */
   readonly hint: string;
+  /** The page of the manual that says more, without `docs/` and `.md`, such as `how-to/roles/jobs-and-locks#locks`. */
+  readonly manual?: string;
   /** Set for a note, which needs no decision. Only `--diff` shows it, and it never fails a run. */
   readonly isNote?: true;
 }

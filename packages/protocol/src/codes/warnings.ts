@@ -4,6 +4,7 @@ import { COMMON_WARNINGS } from './warnings/common.ts';
 import { DATABASE_WARNINGS } from './warnings/databases.ts';
 import { KUBERNETES_WARNINGS } from './warnings/kubernetes.ts';
 import { PLAN_WARNINGS } from './warnings/plans.ts';
+import { PREFLIGHT_WARNINGS } from './warnings/preflight.ts';
 import { RESOURCE_WARNINGS } from './warnings/resources.ts';
 import { SERVICE_WARNINGS } from './warnings/services.ts';
 import { STORE_WARNINGS } from './warnings/stores.ts';
@@ -12,6 +13,7 @@ import { STORE_WARNINGS } from './warnings/stores.ts';
 export const WARNINGS = {
   ...COMMON_WARNINGS,
   ...PLAN_WARNINGS,
+  ...PREFLIGHT_WARNINGS,
   ...RESOURCE_WARNINGS,
   ...BACKUP_WARNINGS,
   ...DATABASE_WARNINGS,

@@ -1,3 +1,6 @@
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
+import type { CustomCode, IfCodesRequired } from '@rolecall/protocol/diagnostic';
+
 /** A user-facing error from reading or writing a resource. */
 export class ResourceError extends Error {
   /** Matches by name, because a provider in a pack bundles its own copy of this class. */
@@ -16,7 +19,7 @@ export class ResourceError extends Error {
   readonly concerns: readonly object[] | 'all' | undefined;
 
   constructor(
-    code: string,
+    code: IfCodesRequired<FaultCode | CustomCode, string>,
     message: string,
     detail: {
       readonly command?: string | readonly string[] | undefined;

@@ -1,0 +1,52 @@
+// Types check most codes. These tests cover the places that types cannot reach.
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { CodeTable } from '@rolecall/protocol/codes/entry';
+import { ERRORS } from '@rolecall/protocol/codes/errors';
+import { WARNINGS } from '@rolecall/protocol/codes/warnings';
+
+const ROOT = join(import.meta.dirname, '../..');
+const TABLES = 'packages/protocol/src/codes';
+
+const sources = globSync('{packages,roles}/*/src/**/*.{ts,tsx,sh,py}', { cwd: ROOT })
+  .filter((file) => !/\.test\.tsx?$|\/(generated|testing)\//.test(file) && !file.startsWith(TABLES))
+  .map((file) => ({ file, text: readFileSync(join(ROOT, file), 'utf8') }));
+
+/** Returns the first group of every match in the sources. */
+const find = (pattern: RegExp): readonly { readonly file: string; readonly code: string }[] =>
+  sources.flatMap(({ file, text }) => [...text.matchAll(pattern)].map(([, code = '']) => ({ file, code })));
+
+const IN_TEXT = /\[code: ([a-z]\w*)\]/g;
+const ALL_CODES = new Set([...Object.keys(ERRORS), ...Object.keys(WARNINGS)]);
+
+test('every literal `code` field and Jinja error has an entry', () => {
+  // `custom` is zod's code for a validation issue, and dnf's bridge has codes that are translated.
+  const found = find(/(?:\bcode: |new JinjaError\(\s*)'([a-z]\w*)'/g).filter(
+    ({ file, code }) => code !== 'custom' && !file.includes('/package-manager/dnf/'),
+  );
+  expect(found.length).toBeGreaterThan(200);
+  expect(found.filter(({ code }) => !ALL_CODES.has(code))).toEqual([]);
+});
+
+test('every code that a script prints is a known warning', () => {
+  expect(find(IN_TEXT).filter(({ code }) => !Object.hasOwn(WARNINGS, code))).toEqual([]);
+});
+
+test('every entry is used', () => {
+  const used = new Set([...find(/'([a-z]\w*)'/g), ...find(IN_TEXT)].map(({ code }) => code));
+  expect([...ALL_CODES].filter((code) => !used.has(code))).toEqual([]);
+});
+
+test.each([
+  ['errors', ERRORS],
+  ['warnings', WARNINGS],
+])('each code is in exactly one table of %s', async (directory, merged) => {
+  const codes: string[] = [];
+  for (const file of globSync(join(ROOT, TABLES, directory, '**/*.ts'))) {
+    const tables: Record<string, CodeTable> = await import(file);
+    // A file may export a part of its table separately.
+    codes.push(...new Set(Object.values(tables).flatMap(Object.keys)));
+  }
+  expect(codes.filter((code, i) => codes.indexOf(code) !== i)).toEqual([]);
+  expect(codes.sort()).toEqual(Object.keys(merged).sort());
+});
