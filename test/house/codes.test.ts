@@ -8,7 +8,7 @@ import { WARNINGS } from '@rolecall/protocol/codes/warnings';
 const ROOT = join(import.meta.dirname, '../..');
 const TABLES = 'packages/protocol/src/codes';
 
-const sources = globSync('{packages,roles}/*/src/**/*.{ts,tsx,sh,py}', { cwd: ROOT })
+const sources = globSync(['{packages,roles}/*/src/**/*.{ts,tsx,sh,py}', 'packages/agent/build/*.ts'], { cwd: ROOT })
   .filter((file) => !/\.test\.tsx?$|\/(generated|testing)\//.test(file) && !file.startsWith(TABLES))
   .map((file) => ({ file, text: readFileSync(join(ROOT, file), 'utf8') }));
 

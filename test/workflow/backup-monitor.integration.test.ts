@@ -145,7 +145,7 @@ test("the controller runs the site's drill", async () => {
 
 test('a failed drill is a problem, although an earlier one passed', async () => {
   fleet.hosts['prod-1'].agent.behaviour.fault = (assignment) =>
-    assignment.includes('read-repository') ? { code: 'io', message: 'a pack is damaged' } : undefined;
+    assignment.includes('read-repository') ? { code: 'command_failed', message: 'a pack is damaged' } : undefined;
   await runAt(firstDue + 3 * DAY_MS);
   expect(await kinds()).toContain('drill-failed');
 });

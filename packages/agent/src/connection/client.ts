@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import { AgentError, messageOf } from '../error.ts';
 import type { settingsFiles } from '../settings.ts';
 import { followTakeover, type TakeoverSource } from './follow-takeover.ts';
@@ -106,7 +107,7 @@ export async function fetchBlob(
 /** Returns true if a retry may succeed, for example because the controller is overloaded or still starting. */
 const isRetryable = (status: number): boolean => status < 400 || status >= 500 || status === 429;
 
-const statusError = (code: string, path: string, { url }: ControllerAddress, status: number): AgentError =>
+const statusError = (code: FaultCode, path: string, { url }: ControllerAddress, status: number): AgentError =>
   new AgentError(code, `${new URL(path, url)} returned status ${status}`);
 
 /**

@@ -6,7 +6,7 @@ export type AgentArgv = readonly [runtime: string, bundle: string];
 
 /** The unpacker's error, printed as JSON on the last line of stderr. */
 export interface ArtifactFault {
-  readonly code: string;
+  readonly code: ResourceError['code'];
   readonly message: string;
   readonly hint?: string | undefined;
 }

@@ -1,3 +1,4 @@
+import type { Fault } from '@rolecall/protocol';
 import { commandTree } from '../../build/testing/command-tree.ts';
 import { loginOptions } from '../enroll/ssh-options.ts';
 import { describeFault } from '../print-error.ts';
@@ -47,7 +48,7 @@ test.each(loginOptions().map(({ long, required }) => (required ? `${long} x` : `
 test("fills in the site, and leaves prose and a command's output alone", async () => {
   rememberInvocation(await invoke('--context prod apply'));
   rememberSite('my site.ts', { version: '5' });
-  const fault = {
+  const fault: Fault = {
     code: 'refused',
     message: 'this controller runs 0.2.0',
     lastLines: ['controller hosts'],

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type { RunEvent } from '@rolecall/protocol';
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import { emptyRun, follow, type RunView } from '@rolecall/protocol/run-view';
 import { describeFault } from '../print-error.ts';
 import { hintsForHost } from './hints-for-host.ts';
@@ -59,7 +60,7 @@ test('lists every file with --diff and in a pipe', () => {
 });
 
 test('shows the last state of a progress meter, and escapes other control characters', () => {
-  const fault = { code: 'shop.failed', message: 'failed', lastLines: ['10%\r90%\x07\r'] };
+  const fault = { code: 'shop.failed' as FaultCode, message: 'failed', lastLines: ['10%\r90%\x07\r'] };
   expect(describeFault(fault)).toBe('failed [shop.failed]\n  | 90%\\x07');
 });
 
@@ -75,7 +76,7 @@ test("still lists a new file that overrides the host's settings", () => {
 });
 
 test.each(['sh: 2: make\r: not found', "invalid port '80\r'"])('shows the carriage return in %j', (line) => {
-  const fault = { code: 'shop.failed', message: 'failed', lastLines: [line] };
+  const fault = { code: 'shop.failed' as FaultCode, message: 'failed', lastLines: [line] };
   expect(describeFault(fault)).toBe(`failed [shop.failed]\n  | ${line.replace('\r', '\\x0d')}`);
 });
 

@@ -1,4 +1,4 @@
-import type { InstanceId, RunEvent, StoredEvent } from '@rolecall/protocol';
+import type { Fault, InstanceId, RunEvent, StoredEvent } from '@rolecall/protocol';
 import { emptyRun, follow, type RunView } from '@rolecall/protocol/run-view';
 import fc from 'fast-check';
 import { exitCodeOf } from '../exit.ts';
@@ -37,7 +37,7 @@ const planned = {
   drains: false,
   fault: null,
 };
-const fault = {
+const fault: Fault = {
   code: 'command_failed',
   message: 'redis-server exited with code 1',
   command: 'redis-server --test',

@@ -10,6 +10,7 @@ import {
   type SiteDocument,
   type UseName,
 } from '@rolecall/protocol';
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { DeclaredPackage } from '@rolecall/protocol/package-rules';
 import { type Packs, packsOf } from '../agents/packs/site-packs.ts';
@@ -213,7 +214,7 @@ export async function loadSite(deps: PlanDeps, evaluator: Evaluator): Promise<Om
   const { site, graph, findings } = await checkSite(deps, evaluator);
   const [finding] = findings;
   if (finding === undefined) return { site, graph };
-  throw new ControllerError(finding.code, finding.message, finding.at === null ? {} : { at: finding.at });
+  throw new ControllerError(finding.code as FaultCode, finding.message, finding.at === null ? {} : { at: finding.at });
 }
 
 /** Site-wide context for preparing an instance. */

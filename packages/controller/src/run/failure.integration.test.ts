@@ -9,7 +9,7 @@ const bed = bedForEach();
 const agent = (host: string) => bed.agent(host);
 const phaseOf = async (run: RunId, id: string) =>
   (await bed.controller.runs.logOf(run)).state.instances.get(id as never)?.phase;
-const broken = () => ({ code: 'command_failed', message: 'no such package' });
+const broken = () => ({ code: 'command_failed', message: 'no such package' }) as const;
 const instancesOf = (assignments: readonly AssignmentId[]) => assignments.map((assignment) => assignment.split('/')[1]);
 const cancel = (run: RunId) =>
   runHandlers(bed.controller.services, bed.controller.runs)['runs.cancel']({ run }, { operator: 'ann' } as never);

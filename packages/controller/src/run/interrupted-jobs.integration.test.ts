@@ -168,7 +168,7 @@ describe('two sites that share a lock on the same hosts', () => {
   });
 
   test('block each other until a job with an unknown result is settled', async () => {
-    const cut = { code: 'interrupted', message: 'it was interrupted, outcome unknown' };
+    const cut = { code: 'interrupted', message: 'it was interrupted, outcome unknown' } as const;
     for (const fake of agents.values()) fake.behaviour.fault = (id) => (id.includes('.schema@') ? cut : undefined);
     await applied('jobs');
     const refused = await applied('sharing');

@@ -165,7 +165,7 @@ describe('a check', () => {
   test('fails and releases its lock if interrupted, and is retried by the next apply', async () => {
     files['/bucket'] = 'gone';
     const { fault } = (agents.get(a) as FakeAgent).behaviour;
-    const cut = { code: 'interrupted', message: 'it was interrupted, outcome unknown' };
+    const cut = { code: 'interrupted', message: 'it was interrupted, outcome unknown' } as const;
     for (const agent of agents.values()) agent.behaviour.fault = (id) => (id.includes('.bucket@') ? cut : fault(id));
     expect(outcomes(await applied())).toMatchObject({ 'db.bucket@-': 'failed', 'db.schema@-': 'changed' });
     expect([await locksHeld(), (await states()).bucket]).toEqual([[], 'failed']);
@@ -221,7 +221,7 @@ describe('a job whose host disconnects while it runs', () => {
   });
 
   test('stays unknown if it was interrupted and has no done-probe', async () => {
-    const cut = { code: 'interrupted', message: 'it was interrupted, outcome unknown' };
+    const cut = { code: 'interrupted', message: 'it was interrupted, outcome unknown' } as const;
     for (const agent of agents.values()) {
       agent.behaviour.fault = (id) => (id.includes('.schema@') || id.includes('.data@') ? cut : undefined);
     }
@@ -238,7 +238,7 @@ describe('a job whose host disconnects while it runs', () => {
 
 describe('a lock kept for a job with an unknown result', () => {
   const cutOff = async (job: string): Promise<void> => {
-    const cut = { code: 'interrupted', message: 'it was interrupted, outcome unknown' };
+    const cut = { code: 'interrupted', message: 'it was interrupted, outcome unknown' } as const;
     for (const agent of agents.values()) agent.behaviour.fault = (id) => (id.includes(`.${job}@`) ? cut : undefined);
     expect(outcomes(await applied())).toMatchObject({ [`db.${job}@-`]: 'unknown' });
   };

@@ -200,7 +200,7 @@ describe('preflight of a host that a recipe adds', () => {
 
   test('does not reject a recipe that is being resumed', async () => {
     const agent = agents.get('d' as HostName);
-    if (agent !== undefined) agent.behaviour.fault = () => ({ code: 'x', message: 'no' });
+    if (agent !== undefined) agent.behaviour.fault = () => ({ code: 'command_failed', message: 'no' });
     await controller.finished(await controller.apply(await planned()));
     await setFacts('d', lowMemory);
     await expect(planned()).resolves.toEqual(expect.any(String));

@@ -57,7 +57,7 @@ describe('an instance owned by another site', () => {
 
   test('is owned even after a failed apply, until its site is destroyed', async () => {
     const agent = bed.agents.get(d);
-    if (agent !== undefined) agent.behaviour.fault = () => ({ code: 'x', message: 'no' });
+    if (agent !== undefined) agent.behaviour.fault = () => ({ code: 'command_failed', message: 'no' });
     expect(outcomes((await execute()).events)['lone@d']).toBe('failed');
     await expect(bed.controller.plan(await beside())).rejects.toMatchObject({
       ...refused,

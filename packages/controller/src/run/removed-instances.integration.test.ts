@@ -76,7 +76,7 @@ describe('an instance that the site no longer declares', () => {
 
   test('is kept if a dependent fails', async () => {
     const refuse = bed.agents.get('d' as HostName);
-    if (refuse !== undefined) refuse.behaviour.fault = () => ({ code: 'x', message: 'no' });
+    if (refuse !== undefined) refuse.behaviour.fault = () => ({ code: 'command_failed', message: 'no' });
     const events = await shrink();
     expect(outcomes(events)).toMatchObject({ 'web@d': 'failed', 'store@c': 'skipped' });
     expect(has('c', 'file:/etc/store')).toBe(true);

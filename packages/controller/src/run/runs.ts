@@ -1,4 +1,4 @@
-import type { AssignmentId, HostName, Input, Report, RunEvent, RunId, Sha256 } from '@rolecall/protocol';
+import type { AssignmentId, Fault, HostName, Input, Report, RunEvent, RunId, Sha256 } from '@rolecall/protocol';
 import { partsOfAssignment } from '@rolecall/protocol/id-parts';
 import type { HubListener } from '../contract/hub.ts';
 import type { Services } from '../contract/services.ts';
@@ -40,7 +40,7 @@ import { admit } from './unattended/gate.ts';
 type Request = Input<'runs.start'>;
 
 const PACE: Pace = { patience: OFFLINE_TIMEOUTS, proofMs: PROOF_MS, momentMs: WAIT_REPORT_DELAY_MS };
-const RESTARTED = { code: 'restarted', message: 'the controller restarted during planning', hint: 'plan again' };
+const RESTARTED: Fault = { code: 'restarted', message: 'the controller restarted during planning', hint: 'plan again' };
 
 /** Creates, drives and tracks runs. */
 export class Runs implements HubListener {

@@ -219,7 +219,7 @@ export class FakeAgent {
     interruption: Interruption,
   ): void {
     const { after, outcome } = interruption;
-    const fault = outcome === 'failed' ? { code: 'io', message: 'the disk is full' } : undefined;
+    const fault = outcome === 'failed' ? ({ code: 'file_failed', message: 'the disk is full' } as const) : undefined;
     this.#ledger.writeSome(partsOfAssignment(assignment).run, catalog, changes.slice(0, after));
     for (const [index, change] of changes.slice(0, fault ? after + 1 : after).entries()) {
       const written = change.action === 'remove' ? 'removed' : 'changed';

@@ -141,7 +141,7 @@ export class FakeHub implements Hub, Uplink {
 
   async #read(host: HostName, catalog: Sha256): Promise<Catalog> {
     if (!(await this.#blobs.isGranted(host, catalog)))
-      throw new ControllerError('not_granted', `${host} may not have it`);
+      throw new ControllerError('not_allowed', `${host} may not have it`);
     return JSON.parse(Buffer.from((await this.#blobs.get(catalog)) ?? []).toString('utf8')) as Catalog;
   }
 

@@ -1,6 +1,9 @@
 import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import type { CustomCode, IfCodesRequired } from '@rolecall/protocol/diagnostic';
 
+/** A custom kind may use any code. A dot in it, as in `shop.no_licence`, keeps it apart from Rolecall's codes. */
+type ResourceErrorCode = IfCodesRequired<FaultCode | CustomCode, string>;
+
 /** A user-facing error from reading or writing a resource. */
 export class ResourceError extends Error {
   /** Matches by name, because a provider in a pack bundles its own copy of this class. */
@@ -8,7 +11,7 @@ export class ResourceError extends Error {
     return thrown instanceof Error && thrown.name === 'ResourceError';
   }
 
-  readonly code: string;
+  readonly code: ResourceErrorCode;
   /** Not quoted, because an older agent that runs a pack would no longer recognise the secrets in it. */
   readonly command: string | undefined;
   /** The command's arguments, which the agent redacts and then quotes. */
@@ -19,7 +22,7 @@ export class ResourceError extends Error {
   readonly concerns: readonly object[] | 'all' | undefined;
 
   constructor(
-    code: IfCodesRequired<FaultCode | CustomCode, string>,
+    code: ResourceErrorCode,
     message: string,
     detail: {
       readonly command?: string | readonly string[] | undefined;

@@ -1,3 +1,4 @@
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import { type PackageStep, stepId } from '@rolecall/protocol/package-transaction';
 import { ResourceError } from '../contract/error.ts';
 import type { PackageDeclaration, PackageScope } from '../contract/package-scope.ts';
@@ -5,7 +6,7 @@ import type { Inventory, Transaction } from '../package-manager/manager.ts';
 
 /** A broken rule, which keeps a transaction from running. */
 export interface Refusal {
-  readonly code: string;
+  readonly code: FaultCode;
   /** Continues the sentence "installing X failed: …". */
   readonly reason: string;
   readonly hint: string;
@@ -22,7 +23,7 @@ export const refusalError = (what: string, { code, reason, hint }: Refusal, conc
   new ResourceError(code, `${what}: ${reason}.`, { hint, concerns });
 
 interface Rule {
-  readonly code: string;
+  readonly code: FaultCode;
   readonly isBrokenBy: (step: PackageStep) => boolean;
   readonly reason: (names: string) => string;
   readonly hint: string;

@@ -84,7 +84,7 @@ export class MemoryFiles {
 
   attribute(path: string, attributes: Attributes): void {
     const node = this.#nodes.get(path);
-    if (node === undefined || node.type === 'link') throw new ResourceError('not_there', `${path} is not there`);
+    if (node === undefined || node.type === 'link') throw new ResourceError('no_file', `${path} is not there`);
     this.#nodes.set(path, { ...node, ...attributes });
   }
 

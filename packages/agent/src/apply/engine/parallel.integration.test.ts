@@ -78,7 +78,7 @@ test("a failure doesn't stop the rest of its group, only the resources after it"
 test('fails the whole group if the write is refused', async () => {
   const memory = new MemoryHost();
   const reported: string[] = [];
-  const fault = { code: 'disk_full', message: 'the disk is full' };
+  const fault = { code: 'disk_full', message: 'the disk is full' } as const;
   const applied = await applyCatalog(
     {
       resources: bindTo(memory, group(setting('a'), setting('b'))),

@@ -250,4 +250,4 @@ export class Assignments {
 
 const SPOOLS_KEPT = 256;
 
-const refusal = (code: string, message: string): Fault => faultOf(new AgentError(code, message));
+const refusal = (code: Fault['code'], message: string): Fault => faultOf(new AgentError(code, message));

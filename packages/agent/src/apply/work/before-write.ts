@@ -1,4 +1,5 @@
 import type { Fault, RunId } from '@rolecall/protocol';
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import { appliesResources, partsOfAssignment } from '@rolecall/protocol/id-parts';
 import type { RecordedStep } from '@rolecall/resources';
 import { ResourceError } from '@rolecall/resources/error';
@@ -69,7 +70,7 @@ async function capture(write: PendingWrite, work: ActiveWork, { journal }: WorkD
   // For a removal or a rollback, `found` comes from a wrapper and is not the kind's own state.
   const found = instead === undefined ? write.found : undefined;
   const fail = (cause: unknown): never => {
-    const code = codeOf(cause) ?? 'internal';
+    const code = (codeOf(cause) as FaultCode | undefined) ?? 'internal';
     const message = `${idOf(write.bound)} was not changed: cannot snapshot its current state: ${messageOf(cause)}`;
     throw new AgentError(code, message, { cause });
   };

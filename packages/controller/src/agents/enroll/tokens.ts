@@ -1,5 +1,6 @@
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
 import type { HostName } from '@rolecall/protocol';
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { addToken, findToken, type StoredToken } from '../../store/access/tokens.ts';
 import { commit, type StoreWrite } from '../../store/core/commit.ts';
@@ -63,5 +64,5 @@ export const isTokenOver = ({ code }: ControllerError): boolean =>
 export const unknownToken = (): ControllerError =>
   refused('unknown_token', 'the controller does not recognise this token');
 
-export const refused = (code: string, message: string): ControllerError =>
+export const refused = (code: FaultCode, message: string): ControllerError =>
   new ControllerError(code, message, { hint: 'create a new one with: controller enroll' });

@@ -239,7 +239,7 @@ export class Shells implements HubListener {
   }
 
   async #giveUp(id: string): Promise<void> {
-    const fault = { code: 'never_heard', message: "the host never reported the shell's exit status" };
+    const fault = { code: 'never_heard', message: "the host never reported the shell's exit status" } as const;
     await commit(this.#deps.database, endCommand(id, { exitCode: null, signal: null, fault }));
     this.#open.get(id)?.ended(0);
   }

@@ -34,7 +34,7 @@ test('the list, the map and the page of a host agree on its health', async () =>
   ]();
   while ((await updates.next()).value.is !== 'whole');
 
-  bed.agent(host).behaviour.fault = () => ({ code: 'io', message: 'the disk is full' });
+  bed.agent(host).behaviour.fault = () => ({ code: 'file_failed', message: 'the disk is full' });
   await apply();
   await apply('a');
   expect(await states()).toEqual(['failed']);

@@ -102,7 +102,12 @@ test('paginates without gaps, even if many events share a timestamp', async () =
 
 test('shows viewers which program ran, but not its arguments or output', async () => {
   await commit(database, addCommand({ id: 'c', host, operator: 'ann', argv: ['mysql', '-phunter2'] }));
-  const fault = { code: 'command_failed', message: 'it failed', command: 'mysql -phunter2', lastLines: ['hunter2'] };
+  const fault = {
+    code: 'command_failed' as const,
+    message: 'it failed',
+    command: 'mysql -phunter2',
+    lastLines: ['hunter2'],
+  };
   await commit(database, endCommand('c', { exitCode: 1, signal: null, fault }));
   expect((await ask()).events).toMatchObject([
     { is: 'command', operator: 'ann', argv: ['mysql', '-phunter2'], exitCode: 1 },

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { RunId } from '@rolecall/protocol';
+import type { Fault, RunId } from '@rolecall/protocol';
 import { recordAuditEntry } from '../../store/access/audit.ts';
 import { forgetFrozen } from '../../store/applied/applied.ts';
 import { listArtifacts, removeArtifact } from '../../store/content/artifacts.ts';
@@ -59,7 +59,7 @@ export async function settleAfterRestore(
   ...more: readonly StoreWrite[]
 ): Promise<readonly RunId[]> {
   const ended = (await openRuns(database)).map(({ run }) => run);
-  const fault = {
+  const fault: Fault = {
     code: 'restored',
     message: 'the controller was restored from a backup taken during this run',
     hint: 'the hosts have finished the work they had started; plan again to see what remains',

@@ -1,4 +1,5 @@
 import type { Declared, HostName, InstanceId, KindName, SiteDocument, Source, UseName } from '@rolecall/protocol';
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
 import { secretMarker } from '@rolecall/protocol/secret-marker';
@@ -78,7 +79,7 @@ function copiedIdentityError({ host, instance, at }: Owner, { path, instance: ot
 function identityError(
   { instance, at }: Owner,
   { path, at: since }: Identity,
-  code: string,
+  code: FaultCode,
   what: string,
 ): ControllerError {
   const day = new Date(since).toISOString().slice(0, 10);

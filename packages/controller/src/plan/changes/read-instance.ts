@@ -98,7 +98,7 @@ const emptyResult = ({ instance }: PreparedInstance, outcome: Planned['outcome']
 });
 
 function offlineError({ host, gone }: PreparedInstance, { hub, standalone }: Services): Fault {
-  const fault = { code: 'unreachable', message: whyOffline(hub, host) };
+  const fault: Fault = { code: 'unreachable', message: whyOffline(hub, host) };
   const revoke = `controller ${standalone ? '--standalone ' : ''}hosts revoke ${host}`;
   if (gone)
     return { ...fault, hint: `bring it back online to finish the removal; if it no longer exists, run: ${revoke}` };

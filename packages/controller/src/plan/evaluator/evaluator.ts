@@ -11,6 +11,7 @@ import {
   type Source,
 } from '@rolecall/protocol';
 import { canonical } from '@rolecall/protocol/canonical';
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import { compileWhenHot } from '@rolecall/protocol/compile-when-hot';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { z } from 'zod';
@@ -170,7 +171,7 @@ class TwoProcesses implements Evaluator {
     if (line.is === 'error') {
       const at = (line.at === null ? undefined : this.#places.mendable(line.at)) ?? fallback;
       const message = 'use' in call ? fillUse(line.message, call.use) : line.message;
-      throw refusal(message, at) ?? new ControllerError(line.code, message, { at });
+      throw refusal(message, at) ?? new ControllerError(line.code as FaultCode, message, { at });
     }
     const schema: z.ZodType = evaluatorAnswers[call.call];
     const parsed = compileWhenHot(schema).safeParse(line.value);

@@ -1,4 +1,4 @@
-import type { Change, JobNode, RunEventOf } from '@rolecall/protocol';
+import type { Change, Fault, JobNode, RunEventOf } from '@rolecall/protocol';
 import { type DiagnosticText, diagnostic, warningAbout } from '@rolecall/protocol/diagnostic';
 import { faultOf } from '../../fault.ts';
 import type { JobRecord } from '../../store/applied/jobs.ts';
@@ -119,7 +119,7 @@ const planned = (instance: Planned['instance'], change: Change | null): Planned 
   fault: null,
 });
 
-const noMemberOnline = ({ hosts }: JobNode) => ({
+const noMemberOnline = ({ hosts }: JobNode): Fault => ({
   code: 'unreachable',
   message: `all members that can run it are offline: ${hosts.slice(0, 8).join(', ')}`,
   hint: 'check their status with: controller hosts',

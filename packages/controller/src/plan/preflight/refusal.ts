@@ -1,4 +1,5 @@
 import type { PreflightCheck, PreflightFinding } from '@rolecall/protocol';
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 
 /** Maximum number of findings in one error message. `controller preflight` lists them all. */
@@ -35,7 +36,7 @@ export function refusalOf(
   const rest = errors.length > MAX_SHOWN ? `; and ${errors.length - MAX_SHOWN} more` : '';
   const checks = [...new Set(errors.map(({ check }) => check))].filter((check) => check !== 'mode');
   return new ControllerError(
-    errors.length === 1 ? first.code : 'preflight',
+    errors.length === 1 ? (first.code as FaultCode) : 'preflight',
     `preflight: ${errors.slice(0, MAX_SHOWN).map(sentenceOf).join('; ')}${rest}`,
     {
       hint: errors.length === 1 ? hintFor(first) : `${hint(errors)}${skippable(checks)}`,

@@ -1,4 +1,5 @@
 import type { HostName, Json, JsonObject, Measured, RoleDocument, SiteDocument, UseDocument } from '@rolecall/protocol';
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { DocumentFor } from '../../query/evaluate.ts';
 import { nested } from '../../query/select.ts';
@@ -18,7 +19,11 @@ export async function subjectFrom(evaluator: Evaluator, site: SiteDocument, meas
   });
   const [finding] = graph.findings;
   if (finding !== undefined)
-    throw new ControllerError(finding.code, finding.message, finding.at === null ? {} : { at: finding.at });
+    throw new ControllerError(
+      finding.code as FaultCode,
+      finding.message,
+      finding.at === null ? {} : { at: finding.at },
+    );
   const roles = new Map(site.roles.map((role) => [role.name, role]));
   const uses = await Promise.all(
     site.uses.map(async (document): Promise<PlacedUse | undefined> => {

@@ -7,6 +7,7 @@ import {
   SINGLE_MEMBER_RECIPES,
   type SiteDocument,
 } from '@rolecall/protocol';
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { recipeTitle, titleOfHolder } from '@rolecall/protocol/recipe-title';
 import type { Services } from '../../contract/services.ts';
@@ -17,7 +18,7 @@ import { isRecipe } from './holder.ts';
 import { refuseAbsent } from './refuse-absent.ts';
 import { refuseDrill } from './refuse-drill.ts';
 
-const refuse = (code: string, message: string, hint?: string): never => {
+const refuse = (code: FaultCode, message: string, hint?: string): never => {
   throw new ControllerError(code, message, hint === undefined ? {} : { hint });
 };
 

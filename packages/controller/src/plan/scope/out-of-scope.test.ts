@@ -3,7 +3,7 @@ import type { Evaluator } from '../evaluator/evaluator.ts';
 import { withScopeErrors } from './out-of-scope.ts';
 
 const diagnosis = new ControllerError(
-  'no_quorum',
+  'no_majority',
   'etcd has lost its quorum. Move its data away and restore a backup.',
 );
 const failing = { ask: () => Promise.reject(diagnosis) } as unknown as Evaluator;

@@ -1,4 +1,4 @@
-import type { AnsibleResult, Calendar, HostName, RunId } from '@rolecall/protocol';
+import type { AnsibleResult, Calendar, Fault, HostName, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import type { Caller } from '../../contract/handler.ts';
 import { faultOf } from '../../fault.ts';
@@ -15,7 +15,7 @@ import { Results } from './results.ts';
 
 const SILENCE_MS = 60_000;
 const MAX_AUDITED_REFUSALS = 100;
-const ABANDONED = {
+const ABANDONED: Fault = {
   code: 'abandoned',
   message: 'the command that ran Ansible stopped reporting',
   hint: 'it may have been killed, or lost its connection or its token',

@@ -104,7 +104,7 @@ test('keeps the time at which drift was first found, even while the host is offl
 
 test('a resource that the agent cannot read makes its instance unknown', async () => {
   await apply(1, { limit: 'a' });
-  const fault = { code: 'io', message: 'cannot read /etc/app/one' };
+  const fault = { code: 'unreadable', message: 'cannot read /etc/app/one' } as const;
   jest
     .spyOn(bed.controller.hub, 'plan')
     .mockResolvedValue({ changes: [], okCount: 2, warnings: [], simulated: null, fault });

@@ -1,6 +1,7 @@
 import { setTimeout as pauseFor } from 'node:timers/promises';
 import type { Fault, HostName, JobNode } from '@rolecall/protocol';
 import { BACKUP_ID } from '@rolecall/protocol/backups/record';
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import {
   askDone,
   notMet,
@@ -76,7 +77,7 @@ export async function checkJob(check: JobCheck): Promise<JobCheckResult> {
   return unsettled(check, record) ?? (await checkClusterHealth(check)) ?? { is: 'open', why: answer.why };
 }
 
-const failed = (code: string, message: string): JobCheckResult => ({
+const failed = (code: FaultCode, message: string): JobCheckResult => ({
   is: 'stuck',
   outcome: 'failed',
   fault: { code, message },

@@ -1,4 +1,5 @@
 import type { Input } from '@rolecall/protocol';
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import {
   type PlanDeps,
@@ -63,7 +64,7 @@ export async function makePlan(planning: PlanDeps, input: Input<'runs.start'>, r
     await checkStoredPreflight(withLimitsOf(planning, part.version), { ...input, ...part, intent: { is: 'converge' } });
   const [finding] = request.intent.is === 'converge' ? checkRollouts(planning.services, prepared, request.rollout) : [];
   if (finding !== undefined)
-    throw new ControllerError(finding.code, finding.message, finding.at ? { at: finding.at } : {});
+    throw new ControllerError(finding.code as FaultCode, finding.message, finding.at ? { at: finding.at } : {});
   await checkLimit(planning, request.limit, reach, prepared.site);
   await refuseEmptyLimit(planning, request, prepared);
   await refuseOthers(planning.services, prepared.site, prepared.instances);

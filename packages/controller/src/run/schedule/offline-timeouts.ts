@@ -1,4 +1,4 @@
-import type { HostName, InstanceId, RunEventOf } from '@rolecall/protocol';
+import type { Fault, HostName, InstanceId, RunEventOf } from '@rolecall/protocol';
 import { disturbanceOf } from '../../plan/changes/disturbance.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import { isWorking } from '../state/instance-status.ts';
@@ -76,7 +76,7 @@ export const neverSentEvent = (node: InstanceState): RunEventOf<'ended'> =>
   unreachable(node, `the ${node.attempts > 1 ? 'remaining ' : ''}work was never sent, and will not run`);
 
 function unreachable({ instance, host }: InstanceState, consequence: string): RunEventOf<'ended'> {
-  const fault = {
+  const fault: Fault = {
     code: 'unreachable',
     message: `${host} is offline and did not reconnect in time`,
     hint: `${consequence}; apply again when the host reconnects`,

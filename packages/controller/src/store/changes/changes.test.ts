@@ -64,7 +64,10 @@ const keys = async (input: Partial<ListInput> = {}) =>
 test('groups the same change across the hosts of a run, regardless of catalog index', async () => {
   const [first, second] = [await run(1), await run(2)];
   for (let i = 0; i < 30; i++) await record(first, `web@h${i + 10}`, file('/a', { index: i }));
-  await record(first, 'web@h99', file('/a'), { outcome: 'failed', fault: { code: 'x', message: 'no room' } });
+  await record(first, 'web@h99', file('/a'), {
+    outcome: 'failed',
+    fault: { code: 'command_failed', message: 'no room' },
+  });
   await record(second, 'web@h10', file('/a'));
   const { changes } = await list();
   expect(changes.map(({ run: runId, outcome, count }) => [runId, outcome, count])).toEqual([

@@ -1,4 +1,5 @@
 import type { InstanceId, RunId, StoredEvent } from '@rolecall/protocol';
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import type { Reader } from '../core/reader.ts';
 import { isIn, jsonText } from '../core/sql.ts';
 import { numberFrom } from '../core/statements.ts';
@@ -21,7 +22,7 @@ export async function controlEvents(reader: Reader, run: RunId): Promise<StoredE
 interface InstanceResult {
   readonly instance: InstanceId;
   readonly outcome: string;
-  readonly code: string | null;
+  readonly code: FaultCode | null;
   readonly message: string | null;
 }
 
@@ -35,7 +36,7 @@ export const instanceResults = (
     .select([
       jsonText<InstanceId>(reader, 'body', 'instance').as('instance'),
       jsonText<string>(reader, 'body', 'outcome').as('outcome'),
-      jsonText(reader, 'body', 'fault', 'code').as('code'),
+      jsonText<FaultCode | null>(reader, 'body', 'fault', 'code').as('code'),
       jsonText(reader, 'body', 'fault', 'message').as('message'),
     ])
     .execute();

@@ -2,6 +2,10 @@ import type { CodeTable } from '../entry.ts';
 
 /** Errors of the agent itself, and of the commands that it runs. */
 export const AGENT_ERRORS = {
+  agent_build: {
+    meaning: "The agent's program or package could not be built.",
+    hint: 'fix the cause, or install Rolecall again',
+  },
   agent_died: {
     meaning: 'The agent crashed repeatedly while applying one resource.',
     hint: "check the agent's log: journalctl -u rolecall-agent",

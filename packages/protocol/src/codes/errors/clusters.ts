@@ -10,9 +10,17 @@ export const CLUSTER_ERRORS = {
     meaning: 'A host that was chosen for a drill already runs the role.',
     hint: 'choose a spare host',
   },
+  identity_changed: {
+    meaning: 'A file that identifies a cluster member differs from the recorded one, so nothing was changed.',
+    hint: 'restore the file, or accept the new identity; see: controller identity --help',
+  },
   identity_copied: {
     meaning: 'A host has the identity file of another cluster member, as when it was created from an image.',
     hint: 'delete the copied file, or forget the identity of the member that this host replaces',
+  },
+  identity_lost: {
+    meaning: 'A file that identifies a cluster member is missing from its host, so nothing was changed.',
+    hint: 'restore the file, or accept a new identity; see: controller identity --help',
   },
   left_before: {
     meaning: 'The host has already left the cluster.',

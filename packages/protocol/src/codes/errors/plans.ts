@@ -148,6 +148,10 @@ export const PLAN_ERRORS = {
     meaning: 'The site was applied or rolled back while unattended work was being planned.',
     hint: 'start the work again if it is still needed',
   },
+  unapproved: {
+    meaning: 'A use cannot be evaluated yet, because it needs a query that may only run after approval.',
+    hint: 'have an operator who needs no approval plan this change',
+  },
   undecided_hosts: {
     meaning:
       'Rolecall cannot tell whether some hosts match the expression, because a fact is missing or cannot be compared.',

@@ -58,6 +58,10 @@ export const RESOURCE_ERRORS = {
     meaning: 'The site changes a property that cannot be changed on an existing object.',
     hint: 'change the site to match, or move the data into a new object',
   },
+  kubectl_missing: {
+    meaning: 'kubectl is not installed on the host that manages the Kubernetes objects.',
+    hint: 'declare kubectl before the objects, and keep it until they are removed',
+  },
   kubernetes_not_ready: {
     meaning: 'A Kubernetes object did not become ready.',
     hint: 'check its events and the logs of its pods',

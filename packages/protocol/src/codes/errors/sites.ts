@@ -87,10 +87,6 @@ export const SITE_ERRORS = {
     meaning: 'A host has no single known address in the network that the site or a role asks for.',
     hint: "check the site's `networks`, or set the host's address in the site",
   },
-  no_environment: {
-    meaning: 'The site reads `process.env`, which is empty while a site is evaluated.',
-    hint: "declare the value in the site's `parameters`",
-  },
   no_site: {
     meaning: 'The site file is missing or is not a site, or the controller has no applied version of the site.',
     hint: "check the site's path or name; a command that uses the applied version needs an apply first",
@@ -110,10 +106,6 @@ export const SITE_ERRORS = {
   nothing_selected: {
     meaning: 'A selection of hosts in the site matches no host.',
     hint: 'correct the selection, or label the hosts that it should match',
-  },
-  omitted: {
-    meaning: 'A file that the site needs could not be included in its bundle.',
-    hint: 'correct the file or the reference to it',
   },
   on_host: {
     meaning: 'A converted Ansible task needs a value while the site is evaluated, but only the host knows it.',

@@ -1,8 +1,9 @@
+import type { FaultCode } from '@rolecall/protocol/codes/errors';
 import { ResourceError } from '../../contract/error.ts';
 import type { PackageSpec } from '../manager.ts';
 import type { DnfFailure } from './bridge.ts';
 
-type Explanation = readonly [code: string, reason: string, hint?: string];
+type Explanation = readonly [code: FaultCode, reason: string, hint?: string];
 
 function explain({ code, message, name }: DnfFailure): Explanation {
   switch (code) {

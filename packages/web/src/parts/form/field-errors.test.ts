@@ -14,8 +14,8 @@ test.each([
   ['malformed', 'period.name "A b": use lowercase', { name: '"A b": use lowercase' }],
   ['no_host', 'unknown host x', { limit: 'unknown host x' }],
   ['no_site', 'no site named x is applied', {}],
-  ['forbidden', 'name is not allowed to call this', {}],
-])('assigns %s: %s', (code, message, expected) => {
+  ['not_allowed', 'name is not allowed to call this', {}],
+] as const)('assigns %s: %s', (code, message, expected) => {
   const errors = [...errorsByField({ code, message }, FIELDS)];
   expect(Object.fromEntries(errors.map(([name, fault]) => [name, fault.message]))).toEqual(expected);
 });

@@ -27,7 +27,8 @@ function failedState(error: unknown, form: HTMLFormElement | null): State {
   const fields = [...(form?.querySelectorAll<HTMLElement>('[data-field]') ?? [])].map(
     ({ dataset }) => dataset.field ?? '',
   );
-  const fault = error instanceof CallError ? error.fault : { code: 'invalid', message: (error as Error).message };
+  const fault: Fault =
+    error instanceof CallError ? error.fault : { code: 'invalid', message: (error as Error).message };
   if (error instanceof FieldError && fields.includes(error.field)) return { errors: new Map([[error.field, fault]]) };
   const errors = errorsByField(fault, fields);
   return errors.size > 0 ? { errors } : { fault };

@@ -1,4 +1,4 @@
-import type { RunEventOf, RunId, UseName } from '@rolecall/protocol';
+import type { Fault, RunEventOf, RunId, UseName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { flatMapAsync, groupByAsync } from '../../../async-arrays.ts';
 import { emptyGraph } from '../../../plan/graph/graph.ts';
@@ -109,7 +109,7 @@ async function prepareEarlier(
 
 const refusedBySite = (
   { run }: Created,
-  { code, message, hint }: { readonly code: string; readonly message: string; readonly hint?: string | undefined },
+  { code, message, hint }: Pick<Fault, 'code' | 'message' | 'hint'>,
 ): ControllerError => new ControllerError(code, `cannot roll back run ${run}: ${message}`, { hint });
 
 const cannotCheck = (created: Created, message: string): ControllerError =>
