@@ -37,16 +37,15 @@ test('every entry is used', () => {
   expect([...ALL_CODES].filter((code) => !used.has(code))).toEqual([]);
 });
 
-test.each([
+test.each<[string, CodeTable]>([
   ['errors', ERRORS],
   ['warnings', WARNINGS],
-])('each code is in exactly one table of %s', async (directory, merged) => {
-  const codes: string[] = [];
-  for (const file of globSync(join(ROOT, TABLES, directory, '**/*.ts'))) {
-    const tables: Record<string, CodeTable> = await import(file);
-    // A file may export a part of its table separately.
-    codes.push(...new Set(Object.values(tables).flatMap(Object.keys)));
-  }
-  expect(codes.filter((code, i) => codes.indexOf(code) !== i)).toEqual([]);
-  expect(codes.sort()).toEqual(Object.keys(merged).sort());
+])('every table of %s is included, and no two define the same code', async (directory, merged) => {
+  const files = globSync(join(ROOT, TABLES, directory, '**/*.ts'));
+  const modules: Record<string, CodeTable>[] = [];
+  for (const file of files) modules.push(await import(file));
+  const entries = modules.flatMap((tables) => Object.values(tables)).flatMap((table) => Object.entries(table));
+  expect(entries.length).toBeGreaterThan(100);
+  // Compares identity, because one table may include another.
+  expect(entries.filter(([code, entry]) => merged[code] !== entry).map(([code]) => code)).toEqual([]);
 });

@@ -56,7 +56,10 @@ export function describeRunWarning(
   );
 }
 
-export const describeError = ({ code, message, hint }: Fault, subject: string): Diagnostic => ({
+export const describeError = (
+  { code, message, hint }: Omit<Fault, 'code'> & { readonly code: string },
+  subject: string,
+): Diagnostic => ({
   code,
   severity: 'error',
   subject,

@@ -12,7 +12,8 @@ text for one code. A released code keeps its meaning.
 | Note | There is nothing to decide. Only \`--diff\` shows it. |
 
 A site accepts a warning with \`${acceptanceOf('CODE')}\`. Add \`subject\` to accept it for one
-use or resource only.
+use or resource only. Most preflight codes are both: their error becomes a warning under \`--skip-preflight\`. Accepting
+such a code has no effect on the error.
 
 A code with a dot, such as \`shop.no_replica\`, belongs to one of your own roles. A code such as \`EACCES\` comes from the
 host's operating system.

@@ -49,6 +49,10 @@ test('--json has an entry for each severity of a code', () => {
   });
 });
 
+test('says that accepting a code does not lift its error', () => {
+  expect(explain('swap_on').stdout).toContain('no effect where it is reported as an error');
+});
+
 test('lists every code without an argument', () => {
   const lines = explain().stdout.trimEnd().split('\n');
   expect(lines.map((line) => line.split(' ')[0])).toEqual([...Object.keys(ERRORS), ...Object.keys(WARNINGS)].sort());

@@ -1,5 +1,6 @@
 import type { CodeEntry } from '@rolecall/protocol/codes/entry';
 import { ERRORS } from '@rolecall/protocol/codes/errors';
+import { errorEntry } from '@rolecall/protocol/codes/lookup';
 import { WARNINGS } from '@rolecall/protocol/codes/warnings';
 import type { Diagnostic } from '@rolecall/protocol/run-diagnostics';
 
@@ -41,6 +42,7 @@ function acceptanceLines({ code, severity }: Explanation): readonly string[] {
     'To accept this warning, add to the site:',
     `  ${acceptanceOf(code)}`,
     'Add `subject` to accept it for one use or resource only.',
+    ...(errorEntry(code) ? ['That has no effect where it is reported as an error.'] : []),
   ];
 }
 

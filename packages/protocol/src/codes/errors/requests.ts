@@ -63,6 +63,10 @@ export const REQUEST_ERRORS = {
     meaning: "A size or a count exceeds one of Rolecall's limits.",
     hint: 'reduce it to the limit',
   },
+  unaccepted_warnings: {
+    meaning: 'The command ran with `--fail-on-warning`, and met a warning that the site does not accept.',
+    hint: "fix each cause, or add the code and a reason to the site's `acceptWarnings`",
+  },
   usage: {
     meaning: "The command's arguments, options or input are invalid.",
     hint: 'add --help to the command for its usage',

@@ -1,4 +1,4 @@
-import type { UseName } from '@rolecall/protocol';
+import type { Fault, UseName } from '@rolecall/protocol';
 import { listReasons } from '../../../plan/downtime-refusal.ts';
 import { prepare } from '../../../plan/index.ts';
 import { appliedOf } from '../../../store/applied/applied.ts';
@@ -26,7 +26,7 @@ async function refuse({ planning, run: plan, created, uses: checked }: CheckedPl
       .filter(({ instance, becomes }) => applied.get(instance) !== becomes)
       .map(({ host }) => host);
     if (behind.length === 0) return [];
-    const fault = {
+    const fault: Fault = {
       code: 'not_together',
       message: `all members of ${use} must get this change together, but --limit excludes ${listReasons(behind)}`,
       hint: `apply it without --limit (--tags ${use} selects only this cluster), or accept a split cluster with --allow-downtime`,
