@@ -16,7 +16,11 @@ const sources = globSync(['{packages,roles}/*/src/**/*.{ts,tsx,sh,py}', 'package
 const find = (pattern: RegExp): readonly { readonly file: string; readonly code: string }[] =>
   sources.flatMap(({ file, text }) => [...text.matchAll(pattern)].map(([, code = '']) => ({ file, code })));
 
-const IN_TEXT = /\[code: ([a-z]\w*)\]/g;
+/** Scripts print the code themselves, or pass it to a shell function named `warn`. */
+const inScripts = [
+  ...find(/\[code: ([a-z]\w*)\]/g),
+  ...find(/(?:^|[;|&{)]|\bthen|\belse) *warn (\S+) /gm).filter(({ file }) => file.endsWith('.sh')),
+];
 const ALL_CODES = new Set([...Object.keys(ERRORS), ...Object.keys(WARNINGS)]);
 
 test('every literal `code` field and Jinja error has an entry', () => {
@@ -29,11 +33,12 @@ test('every literal `code` field and Jinja error has an entry', () => {
 });
 
 test('every code that a script prints is a known warning', () => {
-  expect(find(IN_TEXT).filter(({ code }) => !Object.hasOwn(WARNINGS, code))).toEqual([]);
+  expect(inScripts.length).toBeGreaterThan(20);
+  expect(inScripts.filter(({ code }) => !Object.hasOwn(WARNINGS, code))).toEqual([]);
 });
 
 test('every entry is used', () => {
-  const used = new Set([...find(/'([a-z]\w*)'/g), ...find(IN_TEXT)].map(({ code }) => code));
+  const used = new Set([...find(/'([a-z]\w*)'/g), ...inScripts].map(({ code }) => code));
   expect([...ALL_CODES].filter((code) => !used.has(code))).toEqual([]);
 });
 

@@ -106,7 +106,7 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
     title: 'Queries and health checks',
     introduction: 'Queries read the live state of a host, for observations, health checks and completion checks.',
     names: names(
-      'ask Asked RawAnswers RedisReply Until inProgress Progress passWithWarning diagnostic joinDiagnostics DiagnosticText Warning',
+      'ask Asked RawAnswers RedisReply Until inProgress Progress passWithWarning diagnostic joinDiagnostics withDefaultCode DiagnosticText Warning',
     ),
   },
   {
