@@ -86,3 +86,10 @@ test('warns about a bind_address that the host does not have', () => {
     expect.stringContaining('does not have the bind_address 10.0.0.9'),
   ]);
 });
+
+test.each([
+  ['the site', { settings: { file_key_management_filename: '/etc/keys' } }, []],
+  ['the host', {}, [...HAND_MADE, 'has-data', 'configured file_key_management_filename /etc/keys']],
+])('plans warn that backups lack a key file that %s names', (_, given, lines) => {
+  expect(decision(given, false, ...lines).warnings).toEqual([expect.stringMatching(/\/etc\/keys.*backup_lacks_key/)]);
+});

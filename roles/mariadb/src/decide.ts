@@ -62,6 +62,16 @@ function addressWarnings({ settings }: Params, host: Host): readonly DiagnosticT
     });
 }
 
+const KEY_FILE = 'file_key_management_filename';
+
+/** Plans show this, because nobody reads the output of a scheduled backup. */
+function keyWarnings({ settings }: Params, configured: readonly string[] | undefined): readonly DiagnosticText[] {
+  const path = declaredValue(settings, KEY_FILE) ?? configured?.join(' ');
+  return path
+    ? [diagnostic('backup_lacks_key', `backups are encrypted with the keys in ${path}, and do not contain them`)]
+    : [];
+}
+
 /** Finds the server's data directory and port, and refuses an unsafe take-over. */
 export function decide(
   params: Params,
@@ -117,6 +127,7 @@ export function decide(
     warnings: [
       ...(keepsData ? checkSettingChanges(params.settings, { where, data, fact }) : []),
       ...addressWarnings(params, host),
+      ...keyWarnings(params, fact('configured', KEY_FILE)),
     ],
   };
 }

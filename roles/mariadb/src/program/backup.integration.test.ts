@@ -62,3 +62,24 @@ test.each([
   const result = run(`echo note archive-bytes ${bytes} >manifest; extract manifest . 0 ${reader}`);
   expect(result).toMatchObject({ status, stderr: expect.stringMatching(message) });
 });
+
+test.each([
+  ['', '', undefined],
+  ['$data/keys', 'password', undefined],
+  ['$data/lost-keys', '', 'lost-keys'],
+  ['$data/keys', 'FILE:$data/lost-password', 'lost-password'],
+])('unpacking a backup with the key file "%s" and the password "%s" misses %s', (filename, filekey, missing) => {
+  const result = run(`echo 1 >keys
+die() { echo "$1" >&2; exit 1; }
+extract() { echo server_version = 10.11 >"$2/xtrabackup_info"; }
+mariadbd() { echo 10.11; }
+mariadb-backup() { touch prepared; }
+option() { if [[ $1 == *filename ]]; then echo "${filename}"; else echo "${filekey}"; fi; }
+unpack archive unpacked 0`);
+  expect(result).toMatchObject(
+    missing === undefined
+      ? { status: 0, stderr: '' }
+      : { status: 1, stderr: expect.stringContaining(`/${missing}, which this host lacks. Put your copy there`) },
+  );
+  expect(existsSync(join(root, 'prepared'))).toBe(missing === undefined);
+});

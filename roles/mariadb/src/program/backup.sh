@@ -42,8 +42,6 @@ write_archive() {
   local before after file
   "$guard" intact >&2
   require_own_server
-  file=$(option file_key_management_filename)
-  [ -z "$file" ] || echo "warning: the backup does not include $file, which a restore needs. Keep a copy of it on another host." >&2
   before=$(removals)
   "$data_program" capture "$scratch/captured" "$0" "$declared" stream
   after=$(removals)

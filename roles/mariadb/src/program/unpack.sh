@@ -39,6 +39,19 @@ extract() {
   fi
 }
 
+# usage: require_keys UNPACKED
+# Backups leave out the keys on purpose: they may be stored unencrypted, and backup-my.cnf may have the keys' password.
+require_keys() {
+  local name file
+  for name in filename filekey; do
+    file=$(option "file_key_management_$name" --defaults-file="$1/backup-my.cnf")
+    [[ $name == filename || $file == FILE:* ]] || continue
+    file=${file#FILE:}
+    [[ $file != /* || -s $file ]] ||
+      refuse "The backup is encrypted and needs $file, which this host lacks. Put your copy there, readable by mysql, and try again."
+  done
+}
+
 # usage: unpack ARCHIVE DIRECTORY SPARE-BYTES [READER…]    Also sets linked_tables.
 unpack() {
   local from to log
@@ -49,6 +62,7 @@ unpack() {
   from=$(grep -h '^server_version' "$2"/*backup_info | series) || refuse 'The backup is damaged: it does not name its version.'
   to=$(mariadbd --version | series)
   [ "$from" = "$to" ] || refuse "The backup is from MariaDB $from, but this host has $to. Restore it with $from, and upgrade afterwards."
+  require_keys "$2"
   # These links point at the live files of tables with a DATA DIRECTORY. The backup's copy lies next to each link.
   linked_tables=$(find "$2" -name '*.isl' -printf '%P\n' -delete | sed 's/\.isl$/.ibd/')
   # This reads only the backup's own backup-my.cnf, which has its page size.
