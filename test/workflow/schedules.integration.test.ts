@@ -26,14 +26,14 @@ async function setClock(time: string): Promise<void> {
   await until('the scheduler has seen the time', async () => ticks > before + 1);
 }
 
-test('a backup cannot be scheduled with an option that its recipe ignores', async () => {
+test('scheduling a backup reports an option that its recipe ignores', async () => {
   const settings = { name: 'dump', cron: '0 0 1 1 *', timeZone: 'UTC', missed: 'skip', overlap: 'skip' };
   const set = (given: object) =>
     fleet.call('schedules.set', { ...settings, task: { is: 'backup', use: 'ledger', given } });
-  await expect(set({ levle: '1' })).rejects.toThrow('does not use --with levle');
   await expect(set({ to: '/mnt' })).rejects.toThrow('no other destination');
   expect(await stored()).toBeUndefined();
-  await set({ level: '1' });
+  expect(await set({ levle: '1' })).toMatchObject({ warnings: [expect.stringContaining('did not read --with levle')] });
+  expect(await set({ level: '1' })).not.toHaveProperty('warnings');
   await fleet.call('schedules.remove', { name: 'dump' });
 });
 

@@ -10,7 +10,7 @@ import type { Declared } from './declared.ts';
 import type { Job } from './job.ts';
 import type { NeedsInput } from './needs.ts';
 import type { AtBackend, Passing } from './passing.ts';
-import type { Cannot, Recipes } from './recipe.ts';
+import type { Cannot, RecipeOptions, Recipes } from './recipe.ts';
 import type { RolloutInput } from './rollout.ts';
 import type { RotationInput } from './rotation.ts';
 
@@ -216,6 +216,12 @@ export interface Definition<
    * by commands such as `controller replace`.
    */
   readonly recipes?: Recipes<z.output<Params>, Decision>;
+  /**
+   * The options that `recipes` read from `given`. Any other is refused. `from` is `--from` with a backup on the
+   * controller, and `to` is `--to`. If this is omitted, an option that a recipe did not read causes a warning.
+   * @example { restore: { from: true, relocate: ['yes', 'no'] } }
+   */
+  readonly recipeOptions?: RecipeOptions;
   /**
    * Overrides parameters for a drill, in which `peers` are throwaway hosts. Use it for parameters that name real
    * members or need more hosts. The others keep their values from the site.

@@ -8,7 +8,7 @@ import type { Step } from './step.ts';
 export interface RecipeContext<Params, Decision, H extends Host = Host>
   extends ClusterContext<Params, H>,
     Decided<Decision> {
-  /** Extra arguments from the command line, e.g. `--with from=NAME`. Unused arguments are refused. */
+  /** The operator's options: `--with NAME=VALUE`, `--from` and `--to`. Declare them in the role's `recipeOptions`. */
   readonly given: Given;
   /** Whether this resumes an earlier run, whose effects may already be present. */
   readonly begun: boolean;
@@ -93,3 +93,9 @@ export type Cannot = { readonly [What in UnsupportedOperation]?: string };
 export type Recipes<Params, Decision> = {
   readonly [R in keyof Subject]?: (context: RecipeContext<Params, Decision, NetworkedHost> & Subject[R]) => Recipe;
 };
+
+/** The options of one recipe, each with its valid values, or with `true` if the recipe checks the value itself. */
+export type OptionValues = Readonly<Record<string, true | readonly string[]>>;
+
+/** The options of a role's recipes. A recipe that is not listed takes none. */
+export type RecipeOptions = { readonly [R in keyof Subject]?: OptionValues };

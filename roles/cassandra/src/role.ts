@@ -241,6 +241,7 @@ export const cassandra = defineRole({
         isClusterHealthy(parseClusterSummary(answer), expected(peers, record?.formed === true ? decided : null)),
     }),
   recipes: { move, replace, decommission, upgrade, backup, restore, drill },
+  recipeOptions: { upgrade: { backup: ['none'] }, restore: { from: true }, drill: { from: true } },
   drillParams: ({ params: given, peers }) => ({
     seeds: peers.slice(0, install.SEEDS).map(({ name }) => name),
     replace: {},

@@ -99,7 +99,6 @@ describe('controller upgrade', () => {
     expect(upgrade(begins, { backup: 'none' }).notes).toContainEqual(
       expect.stringMatching(/^no backup.*backup_skipped/),
     );
-    expect(() => upgrade(begins, { bakup: 'none' })).toThrow(/unknown argument bakup=none/);
   });
 
   test('requires a schema that the new series supports', () => {

@@ -27,12 +27,6 @@ const rewrite = (members: readonly Host[], name: string, title: string): readonl
     }),
   );
 
-function takesBackup({ given }: Upgrade): boolean {
-  const unknown = Object.entries(given).find(([key, value]) => key !== 'backup' || value !== 'none');
-  if (unknown !== undefined) refuse(`unknown argument ${unknown.join('=')}: the only one is --with backup=none`);
-  return given.backup === undefined;
-}
-
 /** Returns what the new series cannot do with one line of `inspect schema`, or undefined if there is no problem. */
 function schemaProblem(line: string, from: string, params: Params): string | undefined {
   const [keyspace, name, options = '', baseTable] = line.split('\t');
@@ -67,7 +61,7 @@ const schemaFits = ({ members, params, decided }: Upgrade): Step =>
 /** Backs up to the repository if there is one, and otherwise to the controller. */
 function backupBefore(context: Upgrade): Recipe {
   const { use, decided, repositoryBackup } = context;
-  if (!takesBackup(context))
+  if (context.given.backup === 'none')
     return {
       steps: [],
       notes: [diagnostic('backup_skipped', 'no backup is taken. Without one of your own, there is no way back')],

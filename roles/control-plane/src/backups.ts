@@ -185,8 +185,7 @@ function requireReady(host: Host, number: number, keepsData: boolean): readonly 
 }
 
 function asksToKeepData({ given: { data }, members }: Context): boolean {
-  if (data === undefined) return false;
-  if (data !== 'keep') throw new RoleError('bad_params', `invalid --with data=${data}. The only value is "keep".`);
+  if (data !== 'keep') return false;
   if (members.length === 1) return true;
   throw new RoleError('bad_params', '--with data=keep works only for a cluster with a single control plane');
 }

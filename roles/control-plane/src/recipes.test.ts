@@ -57,7 +57,6 @@ test('a restore keeps the data on disk only on request, and only for a single co
   expect(stepOf(restoreOn([first], {}), 'no-data-1')).toBeDefined();
   expect(restoreOn([first], { data: 'keep' }).steps.at(-1)).toMatchObject({ params: { keepsData: true } });
   expect(() => restoreOn(context.peers, { data: 'keep' })).toThrow('a single control plane');
-  expect(() => restoreOn([first], { data: 'yes' })).toThrow('The only value is "keep"');
 });
 
 test('a control plane with older scripts is backed up without a manifest, with a warning', () => {

@@ -219,6 +219,7 @@ export const controlPlane = defineRole({
   // Never take down an etcd member while another is down.
   clusterProbe: ({ params }) => (params.etcd === undefined ? checkCommand(ETCD, 'whole') : null),
   recipes: { decommission, move, replace, backup, restore, drill },
+  recipeOptions: { restore: { from: true, data: ['keep'] }, drill: { from: true } },
   drillParams: ({ peers: [first] }) => (first === undefined ? {} : { endpoint: drillEndpoint(first) }),
   outputs: ({ host }) => ({ address: host.address, port: API_PORT }),
   clusterOutputs: ({ params, peers, use, decided }) => joinOf(params, { use, peers, knownBy: decided.knownBy }),

@@ -37,12 +37,12 @@ import { programs, resources } from './resources.ts';
 import { adviceForRemoved, seriesOf, titleOf } from './series.ts';
 import { allSnapshots, backupSource, backupWarnings, withBackupAccess } from './snapshots/backups-setting.ts';
 import { withoutWriteAccess } from './snapshots/params.ts';
-import { backup, drill, restore } from './snapshots/recipes.ts';
+import { BACKUP_OPTIONS, backup, drill, restore } from './snapshots/recipes.ts';
 import { checkRepositories, repositoryChecks } from './snapshots/resources.ts';
 import { ADOPTED_UNITS, previousServers, takeOver } from './take-over.ts';
 import { type Decision, decide, expectedNodeCount } from './topology.ts';
 import { checkTransportPort } from './transport-port.ts';
-import { upgrade } from './upgrade.ts';
+import { UPGRADE_OPTIONS, upgrade } from './upgrade.ts';
 import { checkProduct, maintenanceWarnings, readDataVersion } from './version.ts';
 
 const MINUTE_MS = 60_000;
@@ -226,6 +226,7 @@ export const elasticsearch = defineRole({
     ...repositoryChecks(allSnapshots(context)),
   ],
   recipes: { upgrade, replace, move, decommission, backup, restore, drill },
+  recipeOptions: { backup: BACKUP_OPTIONS, upgrade: UPGRADE_OPTIONS, restore: { from: true }, drill: { from: true } },
   // Throwaway hosts have neither an entry in `nodes` nor existing certificates.
   drillParams: ({ params: { server, snapshots } }) => {
     const common = { nodes: {}, snapshots: withoutWriteAccess(snapshots) };

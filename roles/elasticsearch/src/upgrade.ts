@@ -13,23 +13,12 @@ import type { Params } from './params.ts';
 import { askIfReady } from './readiness.ts';
 import { healthy, waitHealthy } from './recipes.ts';
 import { seriesOf, titleOf } from './series.ts';
-import { BACKUP_ARGUMENTS, backupNotes, backupSteps } from './snapshots/recipes.ts';
+import { BACKUP_OPTIONS, backupNotes, backupSteps } from './snapshots/recipes.ts';
 import type { Decision } from './topology.ts';
 
 type Context = RecipeContext<Params, Decision> & Members & Upgrading;
 
-/** The options of `controller upgrade --with`, each with its only value. */
-const OPTIONS: Readonly<Record<string, string>> = { backup: 'none', deprecations: 'ignore' };
-
-function checkOptions({ given }: Context): void {
-  const unknown = Object.entries(given).find(
-    ([name, value]) => OPTIONS[name] !== value && !BACKUP_ARGUMENTS.includes(name),
-  );
-  if (unknown !== undefined)
-    refuse(
-      `unknown option ${unknown.join('=')}. An upgrade accepts backup=none, deprecations=ignore, and the options of a backup`,
-    );
-}
+export const UPGRADE_OPTIONS = { backup: ['none'], deprecations: ['ignore'], ...BACKUP_OPTIONS } as const;
 
 /** In version 6, every node can search remote clusters and run machine learning jobs, whatever its roles. */
 function lostRoles({ members, params, decided }: Context): readonly string[] {
@@ -50,7 +39,7 @@ function backupBefore(context: Context): Recipe {
     const own = repositoryBackup !== undefined && to === 'controller' ? { ...context, given: others } : context;
     return { steps: backupSteps(own), notes: backupNotes(own) };
   }
-  const unused = BACKUP_ARGUMENTS.find((name) => name in others);
+  const unused = Object.keys(BACKUP_OPTIONS).find((name) => name in others);
   if (unused !== undefined) refuse(`--with ${unused} does not apply to the repository in \`backups\`: omit it`);
   return {
     steps: repositoryBackup(),
@@ -61,7 +50,6 @@ function backupBefore(context: Context): Recipe {
 /** Checks the cluster, backs it up, and upgrades one node at a time. */
 export function upgrade(context: Context): Recipe {
   const { members, params, decided, given } = context;
-  checkOptions(context);
   if (decided.adopts !== undefined) refuse('the cluster has not been taken over yet: apply the site first');
   const target = titleOf(seriesOf(params.server));
   // Once a node has the new version, the way back is the backup from the first attempt.

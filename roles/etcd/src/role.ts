@@ -271,6 +271,7 @@ export const etcd = defineRole({
         ),
     }),
   recipes: { move, replace, decommission, upgrade, backup, restore, drill },
+  recipeOptions: { restore: { from: true }, drill: { from: true } },
   outputs: ({ params, host }) => ({
     address: host.address,
     port: params.ports.client,

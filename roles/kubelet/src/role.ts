@@ -45,6 +45,7 @@ export const kubelet = defineRole({
   },
   warnings: nodeWarnings,
   recipes: { decommission },
+  recipeOptions: {},
   cannot: {
     replace: 'a node has no state to transfer: decommission it, and add the new host to the site',
     move: 'a node has no state to transfer: add the new host to the site, and decommission this one',

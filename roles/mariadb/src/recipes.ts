@@ -60,8 +60,6 @@ const readerOf = ({ stored }: Context): readonly string[] =>
   stored === undefined ? [] : [stored.program, 'pipe', stored.id, ...stored.members.slice(0, 1), ''];
 
 function fetch({ given, members, use, stored }: Context): Step {
-  const unknown = Object.keys(given).find((key) => !/^(from|relocate|part-\d+)$/.test(key));
-  if (unknown !== undefined) refuse(`unknown option --with ${unknown}. MariaDB restores only whole backups`);
   if (stored !== undefined)
     return step.run('fetch', "download the backup's manifest", { on: members, run: [stored.manifest(ARCHIVE)] });
   const from =
@@ -76,9 +74,7 @@ function fetch({ given, members, use, stored }: Context): Step {
 export function restore(context: Context): Recipe {
   const server = serverOf(context);
   const noReturn = `${context.use} goes back to the backup. The present data stays in ${context.decided.data}.before-restore-DATE, or in lost+found on a volume of its own`;
-  const { relocate = 'no' } = context.given;
-  if (relocate !== 'yes' && relocate !== 'no') refuse(`invalid option --with relocate=${relocate}. Use yes or no`);
-  const restoring = relocate === 'yes' ? 'relocate' : 'restore';
+  const restoring = context.given.relocate === 'yes' ? 'relocate' : 'restore';
   return {
     notes: ['backups exclude /etc/mysql and key files, so hand-made settings and keys are not restored'],
     steps: [

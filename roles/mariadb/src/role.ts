@@ -50,6 +50,7 @@ export const mariadb = defineRole({
     restoring === 'drill' ? null : ask.command(['mariadb-admin', '--silent', 'ping'], { timeoutMs: 15_000 }),
   jobs,
   recipes: { backup, restore, drill },
+  recipeOptions: { restore: { from: true, relocate: ['yes', 'no'] }, drill: { from: true } },
   cannot: {
     upgrade: "MariaDB is upgraded with the distribution's packages: take a backup, and run controller patch",
     move: 'assign the role to the new host, and run controller restore USE --site SITE',

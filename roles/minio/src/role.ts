@@ -275,6 +275,7 @@ export const minio = defineRole({
   clusterProbe: ({ params, peers }) => askWhole(params, peers),
   jobs: ({ params, peers }) => [...accessChecks(params), ...(peers.length > 1 ? [healedCheck()] : [])],
   recipes: { replace, restore, drill },
+  recipeOptions: { restore: { from: true }, drill: { from: true } },
   drillParams,
   cannot,
   outputs: ({ params, host }) => ({

@@ -88,11 +88,10 @@ const tidy = (context: Context): Step =>
     run: [act.command(['rm', '-f', archiveOf(context), `${archiveOf(context)}.manifest`])],
   });
 
+export const RESTORE_OPTIONS = { from: true, time: true, backup: true, unarchived: ['discard'] } as const;
+
 /** Returns the target time in a format that PostgreSQL, pgBackRest and date all accept, or '' for the latest. */
 export function timeOf({ given }: Pick<Context, 'given'>): string {
-  const unknown = Object.keys(given).find((key) => !/^(time|backup|unarchived|from|part-\d+)$/.test(key));
-  if (unknown !== undefined)
-    refuse(`unknown option --with ${unknown}. PostgreSQL takes only time=…, backup=… and unarchived=discard`);
   if (given.time === undefined) return '';
   const [, day, time, zone] =
     TIME.exec(given.time) ?? refuse(`invalid time "${given.time}". Use, for example, 2027-03-01T14:30:00Z`);
@@ -112,10 +111,8 @@ export function recoveryTargetOf({ given, stored }: Pick<Context, 'given' | 'sto
 }
 
 /** Returns `discard` if the operator accepts losing changes that are not in the archive. */
-export function unarchivedOf({ given: { unarchived } }: Pick<Context, 'given'>): 'keep' | 'discard' {
-  if (unarchived === undefined) return 'keep';
-  return unarchived === 'discard' ? unarchived : refuse('the only value of --with unarchived is discard');
-}
+export const unarchivedOf = ({ given }: Pick<Context, 'given'>): 'keep' | 'discard' =>
+  given.unarchived === 'discard' ? 'discard' : 'keep';
 
 /** With this in their names, steps run again if the recipe is resumed with another time or backup. */
 export const targetId = (time: string, from = ''): string =>

@@ -7,7 +7,7 @@ import { decide } from './decide.ts';
 import { EXPORTER_PORT } from './exporter.ts';
 import { params } from './params.ts';
 import { INSPECT_REPOSITORIES } from './program.ts';
-import { backup, DRILL_CLUSTER, DRILL_REPOSITORY, drill, restore, upgrade } from './recipes.ts';
+import { backup, DRILL_CLUSTER, DRILL_REPOSITORY, drill, RESTORE_OPTIONS, restore, upgrade } from './recipes.ts';
 import { backupSource, hasBackups } from './repository/program.ts';
 import { probe, resources } from './resources.ts';
 import { INSPECT_ON_RHEL } from './rhel.ts';
@@ -43,6 +43,7 @@ export const postgresql = defineRole({
   jobs: (server) => (hasBackups(server) ? [firstBackup(server)] : []),
   backup: backupSource,
   recipes: { backup, restore, drill, upgrade },
+  recipeOptions: { restore: RESTORE_OPTIONS, drill: RESTORE_OPTIONS },
   drillParams: ({ params: { backups } }) => ({
     ...DRILL_CLUSTER,
     ...(backups && isLocal(backups) && { backups: { ...backups, path: DRILL_REPOSITORY } }),

@@ -275,6 +275,7 @@ const defineEngine = (engine: Engine, instead: (params: Readonly<Record<string, 
     ],
     rotation: ROTATION,
     recipes: { move, replace, decommission, backup, restore, drill },
+    recipeOptions: { restore: { from: true }, drill: { from: true } },
     outputs: ({ params, host }) => ({
       address: host.address,
       port: params.port,

@@ -196,6 +196,7 @@ export const restund = defineRole({
   },
   probe: () => ask.command([RELAY, 'answers']),
   recipes,
+  recipeOptions: {},
   cannot,
   outputs: ({ params, host }) => {
     const { public: address } = endsOf(host, params);

@@ -108,6 +108,7 @@ export const sft = defineRole({
   },
   probe: () => ask.command([MEMBER, 'answers']),
   recipes,
+  recipeOptions: {},
   cannot,
   outputs: ({ params: given, host }) => ({
     url: urlOf(host, given),

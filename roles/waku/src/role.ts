@@ -156,6 +156,7 @@ export const waku = defineRole({
     }),
   ],
   recipes: { move, replace, decommission, upgrade },
+  recipeOptions: {},
   cannot,
   outputs: ({ params, host }) => ({
     address: host.address,

@@ -1,5 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { checkOptions } from '../../../packages/roles/src/recipe-options.ts';
 import { buildSite, defineSite } from '../../../packages/roles/src/site.ts';
 import { ROW_NAMES } from './row.ts';
 
@@ -22,6 +23,23 @@ const definitions = packages
 test('every role with recipes, identity files or `storesData` declares its data', () => {
   const undeclared = definitions.filter((role) => (role.recipes ?? role.identity ?? role.storesData) && !role.data);
   expect(undeclared.map(({ name }) => name).sort()).toEqual(STATELESS);
+});
+
+test('every role with recipes declares their options', () => {
+  expect(definitions.filter((role) => role.recipes && !role.recipeOptions).map(({ name }) => name)).toEqual([]);
+});
+
+test.each([
+  ['cassandra', 'upgrade', { bakup: 'none' }, 'Its options are: backup=none'],
+  ['control-plane', 'restore', { data: 'yes' }, 'use keep'],
+  ['elasticsearch', 'backup', { closed: 'yes' }, 'use skip'],
+  ['elasticsearch', 'backup', { takeover: 'yes' }, 'closed=skip, take-over=yes'],
+  ['mariadb', 'restore', { time: 'noon' }, 'Its options are: relocate=yes|no'],
+  ['patroni', 'restore', { unarchived: 'keep' }, 'use discard'],
+  ['postgresql', 'drill', { tiem: 'noon' }, 'time=…, backup=…, unarchived=discard'],
+] as const)('%s refuses the %s with %j', (use, recipe, given, message) => {
+  const declared = definitions.find(({ name }) => name === use)?.recipeOptions?.[recipe] ?? {};
+  expect(() => checkOptions({ use, recipe } as never, { given, begun: false }, declared)).toThrow(message);
 });
 
 test('every role with data is in the table', () => {

@@ -36,6 +36,7 @@ export const PROPERTY_OWNERS: Readonly<Record<string, string>> = {
   resources: "defineRole({ name: 'sample',",
   jobs: "defineRole({ name: 'sample', resources: () => [],",
   recipes: "defineRole({ name: 'sample', resources: () => [],",
+  recipeOptions: "defineRole({ name: 'sample', resources: () => [],",
   snapshots: 'elasticsearch.on(members, { …,',
   pools: 'minio.on(members, { …,',
 };

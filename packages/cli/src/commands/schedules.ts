@@ -120,6 +120,7 @@ const scheduling = (command: Command, context: Context, taskOf: TaskOf): Command
         overlap,
         task: taskOf(command.args[0] ?? '', options),
       });
+      for (const warning of schedule.warnings ?? []) context.stderr.write(`${printable(warning)}\n`);
       context.stdout.write(`${name} runs next at ${nextText(schedule)} (${zoneText(timeZone)})\n`);
     });
 

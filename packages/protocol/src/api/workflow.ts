@@ -176,8 +176,8 @@ export const workflowRoutes = {
   'runbooks.start': answers('operate', z.strictObject({ plan: RunId }), started),
   /** Confirms the step at which a runbook is waiting. */
   'runbooks.confirm': answers('operate', z.strictObject({ run: RunId, step: InstanceId }), empty),
-  /** Creates or replaces a schedule. */
-  'schedules.set': answers('admin', ScheduleSettings, Schedule),
+  /** Creates or replaces a schedule. A task with options is planned once, and `warnings` come from that plan. */
+  'schedules.set': answers('admin', ScheduleSettings, Schedule.extend({ warnings: z.array(z.string()).optional() })),
   /** Removes a schedule. */
   'schedules.remove': answers('admin', named, empty),
   /** Lists the schedules. */

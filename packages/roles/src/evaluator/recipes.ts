@@ -2,18 +2,17 @@ import type { EvaluatorAnswer, EvaluatorCallOf, RecipeDocument, RecipeName, Step
 import { BACKUPS_PARAM } from '@rolecall/protocol/backups/settings';
 import { RECIPE_PARAM } from '../backups/cluster-backups.ts';
 import { isDerived } from '../backups/declaration.ts';
-import { chooseRecipe } from '../backups/recipes/choose.ts';
+import { chooseRecipe, type OwnRecipe } from '../backups/recipes/choose.ts';
 import type { Operation } from '../backups/recipes/tools.ts';
 import type { Host } from '../context.ts';
 import { RoleError } from '../error.ts';
 import { type Lock, lockRequestsOf } from '../job.ts';
-import { plain } from '../plain.ts';
 import type { Recipe } from '../recipe.ts';
+import { callWithOptions } from '../recipe-options.ts';
 import type { BuiltSite } from '../site.ts';
 import { isStep, type Step } from '../step.ts';
 import { definitionOf, forCluster, run } from './context.ts';
 import { judged } from './questions.ts';
-import { checkOptions, type RecipeTrial } from './recipe-options.ts';
 
 type Call = EvaluatorCallOf<'recipe' | 'judgeStep'>;
 
@@ -40,8 +39,10 @@ function evaluate(site: BuiltSite, call: Call): Recipe {
   const { recipe, use, given, former, ticket } = call.wish;
   const definition = definitionOf(site, use);
   const context = { ...forCluster(call), given, begun: former !== 'none', ...subjectOf(call) };
-  const own = (changes = {}) =>
-    run(definition.recipes?.[recipe], { ...context, ...changes }, `recipes.${recipe}`) as Recipe;
+  const own: OwnRecipe = (changes) =>
+    callWithOptions(call.wish, definition.recipeOptions, { ...context, ...changes }, (checked) => {
+      return run(definition.recipes?.[recipe], checked, `recipes.${recipe}`) as Recipe;
+    });
   if (definition.backup === undefined || !['backup', 'restore', 'drill', 'upgrade'].includes(recipe)) return own();
   return chooseRecipe({ ...context, recipe, definition, ticket: ticket ?? NO_TICKET } as unknown as Operation, own);
 }
@@ -154,17 +155,6 @@ function documentOf(call: Call, result: Recipe): RecipeDocument {
 
 const questionOf = (step: Step) => (step.does === 'run' ? step.done : 'ask' in step ? step.ask : null);
 
-function trialOf(site: BuiltSite, call: Call, { steps, finally: last = [] }: Recipe): RecipeTrial {
-  const callbacks = [...steps, ...last].map(questionOf).flatMap((question) => [question?.parse, question?.until]);
-  return {
-    code: [definitionOf(site, call.wish.use).recipes?.[call.wish.recipe], ...callbacks].join('\n'),
-    render: (given, begun) => {
-      const varied: Call = { ...call, wish: { ...call.wish, given, former: begun ? 'begun' : 'none' } };
-      return JSON.stringify(plain(documentOf(varied, recipeOf(site, varied)), []));
-    },
-  };
-}
-
 /** A resumed restore may name another backup, which the skipped requirements have never checked. */
 function skippedRequirements({ wish: request }: Call, { steps }: Recipe): readonly string[] {
   if (request.recipe !== 'restore' || request.former !== 'passed' || !steps.some(({ does }) => does === 'require'))
@@ -186,11 +176,7 @@ export function recipe(site: BuiltSite, call: EvaluatorCallOf<'recipe'>): Recipe
     ...document,
     steps: document.steps.map(named),
     finally: document.finally.map(named),
-    notes: [
-      ...document.notes,
-      ...skippedRequirements(call, result),
-      ...checkOptions(trialOf(site, call, result), call.wish),
-    ],
+    notes: [...document.notes, ...skippedRequirements(call, result)],
   };
 }
 

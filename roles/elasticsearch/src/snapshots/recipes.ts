@@ -33,19 +33,8 @@ const LONGEST = { deadline: LONGEST_MS } as const;
 
 const manifestOf = (use: string): string => `${use}.manifest`;
 
-/** Returns whether `--with NAME=VALUE` was given, and rejects any other value. */
-function isGiven({ given }: Context, name: string, value: string): boolean {
-  if (given[name] === undefined || given[name] === value) return given[name] === value;
-  return refuse(`invalid --with ${name}=${given[name]}: the only value is ${value}`);
-}
-
-/** The `--with` arguments that `backupSteps` reads. `--to` arrives as `to`. */
-export const BACKUP_ARGUMENTS: readonly string[] = ['to', 'closed', 'take-over'];
-
-function checkArguments({ given }: Context, known: readonly string[]): void {
-  const unknown = Object.keys(given).find((name) => !known.includes(name) && !/^part-\d+$/.test(name));
-  if (unknown !== undefined) refuse(`unknown argument --with ${unknown}: expected ${known.join(', ')}`);
-}
+/** The options that `backupSteps` reads. */
+export const BACKUP_OPTIONS = { to: true, closed: ['skip'], 'take-over': ['yes'] } as const;
 
 /** Returns the members that are in the running cluster. */
 function liveMembers({ members, decided, use }: Context): readonly Host[] {
@@ -62,8 +51,8 @@ export function backupSteps(context: Context): readonly Step[] {
   const on = liveMembers(context);
   const options: TaskOptions = {
     to: given.to,
-    skipClosed: isGiven(context, 'closed', 'skip'),
-    takeOver: isGiven(context, 'take-over', 'yes'),
+    skipClosed: given.closed === 'skip',
+    takeOver: given['take-over'] === 'yes',
   };
   const hasManifest = context.decided.lacksManifests !== true;
   // With `keep`, a snapshot counts as failed until `prune` has run, which needs a manifest.
@@ -135,10 +124,7 @@ export function backupNotes(context: Context): readonly string[] {
   ];
 }
 
-export function backup(context: Context): Recipe {
-  checkArguments(context, BACKUP_ARGUMENTS);
-  return { steps: backupSteps(context), notes: backupNotes(context) };
-}
+export const backup = (context: Context): Recipe => ({ steps: backupSteps(context), notes: backupNotes(context) });
 
 /** Checks the version and the space. The space of several nodes is added up later, by the new cluster. */
 function checkRestorable(context: Context): readonly Step[] {
@@ -166,7 +152,6 @@ function checkRestorable(context: Context): readonly Step[] {
 /** Creates an empty cluster, restores the snapshot into it, and compares the result with the backup's description. */
 function recreate(context: Context, kind: 'restore' | 'drill', noReturn?: string): readonly Step[] {
   const { members, use, decided } = context;
-  checkArguments(context, ['from']);
   const from = incomingDescription(context);
   const [running] = decided.adopts ?? [];
   if (running !== undefined) refuse(`${running} already runs a server, and a ${kind} needs hosts without data`);

@@ -83,10 +83,6 @@ describe('the recipes', () => {
     expect(() => backup({ ...context, decided: { ...decided, nodes: [] }, given: {} })).toThrow('no node has a master');
   });
 
-  test.each([{ closed: 'yes' }, { takeover: 'yes' }])('reject the argument %j', (given) => {
-    expect(() => backup({ ...context, decided, given })).toThrow('--with');
-  });
-
   test('back up without a manifest, and say so, until the nodes have the current program', () => {
     const { steps, notes } = backup({ ...context, decided: { ...decided, lacksManifests: true }, given: {} });
     expect([steps.at(-1), notes]).toMatchObject([

@@ -2,6 +2,7 @@ import { act, ask, check, defineRole, hostPort, type Job, replicasFirst } from '
 import { takeFirstBackup } from '../backups.ts';
 import { data as serverData } from '../data.ts';
 import { EXPORTER_PORT } from '../exporter.ts';
+import { RESTORE_OPTIONS } from '../recipes.ts';
 import { backupSource, hasBackups } from '../repository/program.ts';
 import { probe as serverProbe, resources as serverResources } from '../resources.ts';
 import { type Member, TLS } from './config.ts';
@@ -140,6 +141,7 @@ export const patroni = defineRole({
     prefer: member.decided.primary === null ? [] : [member.decided.primary],
   }),
   recipes: { backup, restore, drill },
+  recipeOptions: { restore: RESTORE_OPTIONS, drill: RESTORE_OPTIONS },
   cannot: {
     upgrade: 'create a cluster with the new version, and move the data with pg_dump or logical replication',
     move: 'add the new host to the site and apply, then remove the old one and apply',

@@ -14,6 +14,7 @@ import { cutShort } from '../../run/unattended/calendars.ts';
 import { applyRequest, finished, PLAN_DEFAULTS } from '../../run/unattended/runs.ts';
 import { decideWrites, type StoreWrite } from '../../store/core/commit.ts';
 import { schedules } from '../../store/records.ts';
+import { eventsOf } from '../../store/runs/runs.ts';
 import { desiredVersion, latestVersion, liveInstances, planAgain } from '../applied-version.ts';
 import type { WorkflowDeps } from '../deps.ts';
 import { makePlan, siteIsIdle, whenNotBusy } from '../runs.ts';
@@ -28,29 +29,29 @@ const recipeRequest = ({ planning }: WorkflowDeps, task: Task<'backup' | 'drill'
     operator,
   );
 
-/** Catches a wrong name, parameter or expression when the schedule is set, instead of at night. */
-export async function checkTask(deps: WorkflowDeps, task: ScheduledTask, caller: Caller): Promise<void> {
+/** Catches a wrong name, parameter or expression when the schedule is set, instead of at night. Returns any warnings. */
+export async function checkTask(deps: WorkflowDeps, task: ScheduledTask, caller: Caller): Promise<readonly string[]> {
   if (task.is === 'apply') await latestVersion(deps, task.site, await liveInstances(deps, task.site));
   if (task.is === 'patch') {
     await deps.planning.services.selectHosts(task.where);
     await refuseEmptyPatch(deps.planning, task.where);
   }
-  if (!('use' in task)) return;
+  if (!('use' in task)) return [];
   const request = await recipeRequest(deps, task, caller.operator);
   const { bundle, intent } = request;
   if (intent.is === 'recipe') roleWithRecipe(await deps.planning.evaluatorOf(bundle).ask({ call: 'site' }), intent);
-  if (task.is === 'runbook' || Object.keys(task.given).length > 0) await checkParameters(deps, task, caller);
+  return task.is === 'runbook' || Object.keys(task.given).length > 0 ? checkParameters(deps, task, caller) : [];
 }
 
 /** Placeholder checksum for a drill that is scheduled before the first backup. */
 const FUTURE_BACKUP = '0'.repeat(64);
 
-/** Plans the task, because only its recipe knows which parameters it takes. */
+/** Plans the task, because only its recipe knows which parameters it takes. Returns the plan's warnings. */
 async function checkParameters(
   deps: WorkflowDeps,
   task: Task<'backup' | 'drill' | 'runbook'>,
   caller: Caller,
-): Promise<void> {
+): Promise<readonly string[]> {
   let fatalCodes = ['unused_option', 'bad_params'];
   try {
     const request = await requestOf(deps, task, caller).catch((error: unknown) => {
@@ -59,10 +60,13 @@ async function checkParameters(
       fatalCodes = ['unused_option'];
       return recipeRequest(deps, { ...task, given: { ...task.given, from: FUTURE_BACKUP } }, caller.operator);
     });
-    await deps.methods['runs.start'](request, caller);
+    const { run } = await deps.methods['runs.start'](request, caller);
+    const notes = (await eventsOf(deps.database, run)).flatMap(({ body }) => (body.event === 'noted' ? body.note : []));
+    return notes.filter((note) => note.startsWith('warning: '));
   } catch (error) {
     // Other obstacles, such as an offline host, may be gone when the task is due.
     if (!(error instanceof ControllerError) || fatalCodes.includes(error.code)) throw error;
+    return [];
   }
 }
 

@@ -37,7 +37,8 @@ export const scheduleHandlers = (
       // Setting it unchanged resumes it.
       if (known?.declared && canonical({ ...known, ...settings }) !== canonical(known)) throw declaredBySite(name);
       refuseAmbiguousZone(timeZone, known?.timeZone);
-      await checkTask(deps, task, caller);
+      const warnings = await checkTask(deps, task, caller);
+      const warned = warnings.length > 0 && { warnings: [...warnings] };
       const entry = recordAuditEntry({
         operator,
         verb: 'schedules.set',
@@ -48,11 +49,11 @@ export const scheduleHandlers = (
         const keepsTime = !paused && stored.cron === cron && stored.timeZone === timeZone;
         return [{ ...stored, ...(keepsTime ? settings : schedule) }, entry];
       });
-      if (updated !== undefined) return updated;
+      if (updated !== undefined) return { ...updated, ...warned };
       if ((await schedules.list(database)).length >= MAX_SCHEDULES)
         throw new ControllerError('too_large', `there can be at most ${MAX_SCHEDULES} schedules`);
       await commit(database, schedules.put(schedule), entry);
-      return schedule;
+      return { ...schedule, ...warned };
     }),
   'schedules.remove': async ({ name }, { operator }) => {
     const known = await schedules.get(deps.database, name);

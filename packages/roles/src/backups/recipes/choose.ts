@@ -1,5 +1,6 @@
 import { refuse } from '../../error.ts';
 import type { Recipe, RecipeContext, Restoring, Upgrading } from '../../recipe.ts';
+import { checkOptions } from '../../recipe-options.ts';
 import { isDerived } from '../declaration.ts';
 import { backUpToController, backUpToRepository } from './backup.ts';
 import { derivedRestore, restoreFromController } from './derived-restore.ts';
@@ -7,30 +8,21 @@ import { backupIdOf, openingSteps, storedBackup, withTools } from './from-reposi
 import type { Operation } from './tools.ts';
 
 /** Evaluates the role's own recipe, with changes to its context. */
-type OwnRecipe = (changes?: Partial<RecipeContext<unknown, unknown> & Restoring & Upgrading>) => Recipe;
+export type OwnRecipe = (changes?: Partial<RecipeContext<unknown, unknown> & Restoring & Upgrading>) => Recipe;
 
-/** Returns undefined if the role's recipe ignores `--to`, which means that it has no destinations of its own. */
-function toOwnDestination({ given }: Operation, own: OwnRecipe): Recipe | undefined {
-  let isRead = false;
-  const get = (): string | undefined => {
-    isRead = true;
-    return given.to;
-  };
-  const recipe = own({ given: Object.defineProperty({ ...given }, 'to', { get, enumerable: false }) });
-  return isRead ? recipe : undefined;
-}
+/** The options of the recipes that Rolecall derives from a role's `backup`. */
+const BACKUP_OPTIONS = { to: true } as const;
+const RESTORE_OPTIONS = { from: true } as const;
 
 function backup(operation: Operation, own: OwnRecipe): Recipe {
   const { backups, definition, use, given } = operation;
-  if (backups !== undefined && (given.to ?? 'repository') === 'repository')
-    return backUpToRepository(operation, backups);
-  const isOwn = definition.recipes?.backup !== undefined;
-  // Without a repository, `--to` is an option of the role like any other.
-  if (isOwn && backups === undefined) return own();
-  const { to = 'controller', ...others } = given;
-  if (isOwn && to === 'controller') return own({ given: others });
-  const elsewhere = isOwn ? toOwnDestination(operation, own) : undefined;
-  if (elsewhere !== undefined) return elsewhere;
+  const { to = backups === undefined ? 'controller' : 'repository', ...others } = given;
+  const isToRepository = backups !== undefined && to === 'repository';
+  // Without a repository, `--to controller` is an option of the role like any other.
+  if (!isToRepository && definition.recipes?.backup !== undefined)
+    return own(backups !== undefined && to === 'controller' ? { given: others } : {});
+  checkOptions(operation, operation, BACKUP_OPTIONS);
+  if (isToRepository) return backUpToRepository(operation, backups);
   if (to !== 'controller') refuse(`cannot back up ${use} to "${to}": use --to controller, or omit it`);
   if (isDerived(definition)) return backUpToController(operation);
   return refuse(`${use} cannot be backed up to the controller's disk: set a \`repository\` in \`backups\`, and apply`);
@@ -39,6 +31,7 @@ function backup(operation: Operation, own: OwnRecipe): Recipe {
 function restore(operation: Operation, own: OwnRecipe): Recipe {
   const { backups, definition, use, recipe } = operation;
   const isOwn = definition.recipes?.[recipe] !== undefined;
+  if (!isOwn) checkOptions(operation, operation, RESTORE_OPTIONS);
   const id = backupIdOf(operation);
   if (id === undefined) {
     if (!isOwn) return restoreFromController(operation);

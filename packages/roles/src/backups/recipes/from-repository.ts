@@ -10,9 +10,9 @@ import { installTools, type Operation, onEach, removeTools, runTool, toolOf } fr
 export const givenParts = ({ given }: Operation): readonly string[] =>
   Object.entries(given).flatMap(([key, value]) => (/^part-\d+$/.test(key) ? value : []));
 
-/** It does not look `from` up by name, so that the evaluator still notices a role's recipe that ignores it. */
-export const backupIdOf = ({ given }: Operation): string | undefined =>
-  Object.entries(given).find(([key, value]) => key === 'from' && BACKUP_ID.test(value))?.[1];
+/** Returns `--from` if it names a backup in the repository. */
+export const backupIdOf = ({ given: { from = '' } }: Operation): string | undefined =>
+  BACKUP_ID.test(from) ? from : undefined;
 
 export function storedBackup(operation: Operation, id: string): StoredBackup {
   const members = givenParts(operation).toSorted();
