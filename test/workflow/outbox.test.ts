@@ -3,6 +3,7 @@ import { destinationOf } from '../../packages/controller/src/run/notify/endpoint
 import { type Destination, Outbox } from '../../packages/controller/src/run/notify/outbox.ts';
 import { commit } from '../../packages/controller/src/store/core/commit.ts';
 import type { Database } from '../../packages/controller/src/store/core/database.ts';
+import { unaddressedNotices } from '../../packages/controller/src/store/runs/run-results.ts';
 import { openSqlite } from '../../packages/controller/src/store/sqlite/engine.ts';
 import { type Receiver, startReceiver } from './receiver.ts';
 
@@ -112,6 +113,8 @@ test.each([
   'a controller with the endpoint %s reports the queues that it cannot deliver, and keeps them',
   async (name, errors) => {
     const deliver = await queue({});
+    const notice = { event: 'run-waiting', site: 'shop', run: 'run', why: 'it has no destination yet' } as const;
+    await commit(database, unaddressedNotices.put({ name: 'run', notice }));
     const logged: unknown[] = [];
     const destination = destinationOf({ name, type: 'webhook', url: receiver.url });
     const outbox = new Outbox(database, [destination], { error: (message: unknown) => void logged.push(message) });

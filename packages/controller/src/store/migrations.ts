@@ -44,6 +44,7 @@ import { shellSchema } from './schema/shells.ts';
 import { siteSchema } from './schema/site.ts';
 import { siteModeSchema } from './schema/site-mode.ts';
 import { siteVersionSchema } from './schema/site-versions.ts';
+import { unaddressedNoticeSchema } from './schema/unaddressed-notices.ts';
 import { vulnerabilitySchema } from './schema/vulnerabilities.ts';
 import { workflowSchema } from './schema/workflow.ts';
 import { writeOnlySchema } from './schema/write-only.ts';
@@ -111,6 +112,7 @@ export const migrations: readonly Migration[] = [
   driftWarningSchema,
   siteVersionSchema,
   recipeRunSchema,
+  unaddressedNoticeSchema,
 ];
 
 /** @throws ControllerError `newer_store` if one of the completed migrations is unknown */

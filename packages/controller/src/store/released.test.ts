@@ -19,7 +19,8 @@ import { Audit } from './audit-log/audit.ts';
 import type { Database } from './core/database.ts';
 import { factsOf } from './facts/facts.ts';
 import { listHosts } from './hosts/hosts.ts';
-import { schedules } from './records.ts';
+import { recordKinds, schedules } from './records.ts';
+import { unaddressedNotices } from './runs/run-results.ts';
 import { createdOf, eventsOf, listRuns } from './runs/runs.ts';
 import { openSqlite } from './sqlite/engine.ts';
 
@@ -29,12 +30,13 @@ const MAX_RUNS = 99;
 async function withStore(
   fixture: string,
   check: (database: Database, directory: string) => Promise<void>,
+  moreSql = '',
 ): Promise<void> {
   const dump = readFileSync(new URL(`./fixtures/${fixture}.sql`, import.meta.url), 'utf8');
   const directory = mkdtempSync(join(tmpdir(), 'rolecall-released-'));
   const file = join(directory, 'store.db');
   const before = new DatabaseSync(file);
-  before.exec(dump);
+  before.exec(dump + moreSql);
   before.close();
   const database = await openSqlite(file);
   try {
@@ -155,3 +157,17 @@ test('a format 4 store keeps the warnings and notes of its runs, and its schedul
     expect(applies.at(-1)).toMatchObject({ kind: 'backup', outcome: 'failed' });
     expect(await schedules.list(database)).toMatchObject([{ task: { is: 'backup', given: { program: 'sync' } } }]);
   }));
+
+test('the notices that a format 4 store has not addressed yet leave the queues of the endpoints', () => {
+  const waiting = { name: 'run', notice: { event: 'run-failed' } };
+  return withStore(
+    'format-4',
+    async (database) => {
+      expect(await unaddressedNotices.list(database)).toEqual([waiting]);
+      expect((await recordKinds(database)).filter((kind) => kind.startsWith('outbox/'))).toEqual(['outbox/chat']);
+    },
+    ['outbox/', 'outbox/chat']
+      .map((kind) => `INSERT INTO workflow_record VALUES ('${kind}', 'run', '${JSON.stringify(waiting)}');`)
+      .join(''),
+  );
+});

@@ -41,7 +41,7 @@ export interface RunWaitingNotice extends Pick<RunFailedNotice, 'site' | 'run'> 
 export const unaddressedNotices = new Records<{
   readonly name: string;
   readonly notice: RunFailedNotice | RunWaitingNotice;
-}>('outbox/');
+}>('unaddressed-notice');
 
 /** Stores a run's last event, outcome, failures and notice. Every run ends here, in the transaction that appends the event. */
 export async function storeResult(transaction: Transaction, end: RunEnd, seq: number): Promise<void> {
