@@ -10,7 +10,8 @@ test("names only the site's keyed jobs that succeeded after the backup", async (
     ['shop', 'migrate', 'v2', 'succeeded'],
     ['shop', 'seed', 'v1', 'failed'],
     ['shop', 'healthy', null, 'succeeded'],
-    ['shop', 'backup-keep', 'v1', 'succeeded'],
+    ['shop', 'backup-keep', '20270103-114532-afc3x', 'succeeded'],
+    ['wiki', 'upgrade-schema', 'v1', 'succeeded'],
     ['blog', 'schema', 'v1', 'succeeded'],
   ] as const;
   for (const [site, job, key, state] of jobs) {
@@ -18,6 +19,7 @@ test("names only the site's keyed jobs that succeeded after the backup", async (
     await commit(database, recordJobStart(record), recordJobEnd(record, state));
   }
   expect(await laterJobWarnings({ database }, 'shop', 0)).toEqual([expect.stringContaining('query: app.migrate. ')]);
+  expect(await laterJobWarnings({ database }, 'wiki', 0)).toEqual([expect.stringContaining('app.upgrade-schema')]);
   expect(await laterJobWarnings({ database }, 'shop', Date.now())).toEqual([]);
   expect(await laterJobWarnings({ database, scope: { sees: () => false } as never }, 'shop', 0)).toEqual([]);
   const notes = async (given: object, recipe = 'restore') =>

@@ -6,7 +6,11 @@ import { dateText } from '../../stored-backups/repository-rows.ts';
 
 const MAX_LISTED = 5;
 
-const isRecipeStep = (job: string): boolean => RecipeName.options.some((recipe) => job.startsWith(`${recipe}-`));
+const TICKET = /^\d{8}-\d{6}-[a-z0-9]{5}$/;
+
+/** A role's own job may have a name such as `upgrade-schema` too, but only a step has a ticket as its key. */
+const isRecipeStep = (job: string, key: string): boolean =>
+  TICKET.test(key) && RecipeName.options.some((recipe) => job.startsWith(`${recipe}-`));
 
 /**
  * Warns about the jobs that succeeded after a backup was taken. A restore undoes their work, but their recorded keys
@@ -20,7 +24,9 @@ export async function laterJobWarnings(
 ): Promise<readonly string[]> {
   const jobs = (await jobRecords(database))
     .filter((record) => record.site === site && record.state === 'succeeded' && record.at > (taken ?? 0))
-    .filter(({ job, key, host }) => key !== null && !isRecipeStep(job) && host !== null && (scope?.sees(host) ?? true))
+    .filter(
+      ({ job, key, host }) => key !== null && !isRecipeStep(job, key) && host !== null && (scope?.sees(host) ?? true),
+    )
     .sort((a, b) => b.at - a.at);
   const [latest] = jobs;
   if (latest === undefined) return [];
