@@ -49,7 +49,7 @@ export const RecipeRequest = z.strictObject({
   on: z.array(HostName).max(256).optional(),
   /** Identifies one execution across all the runs that resume it. Assigned by the controller. */
   ticket: RunId.nullable(),
-  /** How far the resumed run got. Past the point of no return, preconditions aren't checked again. */
+  /** How far the resumed run got. Past the point of no return, preconditions that were met aren't checked again. */
   former: z.enum(['none', 'begun', 'passed']),
 });
 export type RecipeRequest = z.infer<typeof RecipeRequest>;

@@ -70,14 +70,6 @@ test('a recipe can be resumed with the options that it began with', () => {
   expect(notesOf(ignoreAll, { mode: 'fast' }, 'upgrade', 'begun')).toHaveLength(1);
 });
 
-test('warns that a restore past its point of no return skips its requirements', () => {
-  const write: Write = () => ({
-    steps: [step.require('fits', 'the backup fits', { on, ask: ask.command(['true']) }), ...echo().steps],
-  });
-  expect(notesOf(write, {}, 'restore', 'begun')).toEqual([]);
-  expect(notesOf(write, {}, 'restore', 'passed')).toEqual([expect.stringContaining('are not checked again')]);
-});
-
 describe('a role that declares its options', () => {
   const recipeOptions: RecipeOptions = { restore: { from: true, time: true, relocate: ['yes', 'no'] } };
   const recipes = { restore: ignoreAll, backup: listParts, drill: ignoreAll };

@@ -23,6 +23,7 @@ export { preparePatch } from './patch/prepare-patch.ts';
 export { checkSite, loadSite, type PrepareRequest, prepare } from './prepare.ts';
 export type { Prepared, PreparedInstance, SiteSelection } from './prepared.ts';
 export { isOfDrill, realSiteName, siteOfRecipe } from './recipe/drill.ts';
+export type { RestoreAttempt } from './recipe/met-requirements.ts';
 export { prepareRecipe } from './recipe/prepare-recipe.ts';
 export { notMet, refuseUnmet } from './recipe/requirements.ts';
 export { withoutPrivateFiles } from './scope/private-files.ts';

@@ -1,38 +1,74 @@
-import type { Input } from '@rolecall/protocol';
-import {
-  contentOf,
-  makeAgents,
-  makeWorld,
-  openController,
-  outcomes,
-  type TestController,
-  type World,
-} from '../testing/controller.ts';
+import type { HostName } from '@rolecall/protocol';
+import { commit } from '../store/core/commit.ts';
+import { loseHost } from '../store/hosts/hosts.ts';
+import { bedForEach } from '../testing/bed.ts';
+import { contentOf, enrol, outcomes } from '../testing/controller.ts';
+import { recipe } from '../testing/database-bed.ts';
+import { answerFileProbe } from '../testing/fake-files.ts';
 
-let world: World;
-let controller: TestController;
+const bed = bedForEach();
+let files: Record<string, string>;
+let restore: (from: string) => Promise<{ readonly checked: readonly string[]; readonly load: unknown }>;
 
-afterAll(async () => {
-  await controller?.close();
-  await world?.close();
-});
+const ALL = ['empty-a', 'empty-b', 'empty-c', 'fits'];
 
-test('a resumed restore repeats its steps whenever the backup differs from that of the last attempt', async () => {
-  const agents = makeAgents();
-  for (const { behaviour } of agents.values()) {
+// Each test starts with a restore of the backup `x` that has failed after its point of no return.
+beforeEach(async () => {
+  const { controller } = bed;
+  files = { '/empty': 'yes', '/fits-x': 'yes', '/fits-y': 'yes', '/fits-big': 'no' };
+  for (const { behaviour } of bed.agents.values()) {
+    behaviour.answer = (ask) => answerFileProbe(files, ask);
     behaviour.fault = (assignment) =>
       assignment.includes('restore-count@') ? { code: 'command_failed', message: 'rows are missing' } : undefined;
   }
-  world = await makeWorld();
-  controller = await openController(world, world.fresh(), agents);
   const bundle = await controller.services.blobs.put(await contentOf('recipes'));
   await controller.finished(await controller.apply(await controller.plan({ bundle })));
-  const loads = [];
-  for (const from of ['a', 'a', 'b', 'a', 'a']) {
-    const restore = { is: 'recipe', recipe: 'restore', use: 'db', host: null, to: null, ticket: null, former: 'none' };
-    const intent = { ...restore, given: { from } } as unknown as Input<'runs.start'>['intent'];
-    const events = await controller.finished(await controller.apply(await controller.plan({ bundle, intent })));
-    loads.push(outcomes(events)[`db.restore-load-${from}@-`]);
+  restore = async (from) => {
+    const plan = await controller.plan({ bundle, intent: recipe('restore', { given: { from } }) });
+    const ended = outcomes(await controller.finished(await controller.apply(plan)));
+    return {
+      checked: ALL.filter((name) => ended[`db.restore-${name}@-`] !== undefined),
+      load: ended[`db.restore-load-${from}@-`],
+    };
+  };
+  expect(await restore('x')).toEqual({ checked: ALL, load: 'changed' });
+});
+
+async function replace(...hosts: readonly string[]): Promise<void> {
+  const { database } = bed.controller;
+  for (const [index, host] of (hosts as readonly HostName[]).entries()) {
+    await commit(database, loseHost(host));
+    await enrol(database, host, 7 + index);
   }
-  expect(loads).toEqual(['changed', 'ok', 'changed', 'changed', 'ok']);
+}
+
+test('a resumed restore checks its backup and repeats its steps whenever that differs from the last attempt', async () => {
+  files['/empty'] = 'no';
+  const [same, other] = [
+    { checked: [], load: 'ok' },
+    { checked: ['fits'], load: 'changed' },
+  ];
+  const results = [];
+  for (const from of ['x', 'y', 'x', 'x']) results.push(await restore(from));
+  expect(results).toEqual([same, other, other, same]);
+});
+
+test('a resumed restore refuses another backup that does not meet its requirement', async () => {
+  await expect(restore('big')).rejects.toThrow('/fits-big says no (required: the backup fits)');
+  expect(await restore('x')).toEqual({ checked: [], load: 'ok' });
+});
+
+test('a resumed restore checks a replaced host once, and repeats its steps', async () => {
+  await replace('b');
+  files['/empty'] = 'no';
+  await expect(restore('x')).rejects.toThrow('required: no data');
+  files['/empty'] = 'yes';
+  expect(await restore('x')).toEqual({ checked: ['empty-b'], load: 'changed' });
+  expect(await restore('x')).toEqual({ checked: [], load: 'ok' });
+});
+
+test('a restore starts afresh if all its hosts were replaced', async () => {
+  await replace('a', 'b', 'c');
+  expect(await restore('x')).toEqual({ checked: ALL, load: 'changed' });
+  expect(await restore('x')).toEqual({ checked: [], load: 'ok' });
 });

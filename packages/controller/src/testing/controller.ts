@@ -92,7 +92,7 @@ export async function contentOf(site: string): Promise<Uint8Array> {
   return bundled.content();
 }
 
-async function enrol(database: Database, host: HostName, number: number): Promise<void> {
+export async function enrol(database: Database, host: HostName, number: number): Promise<void> {
   const id = `00000000-0000-4000-8000-00000000000${number}` as never;
   const sealingKey = makeSealingKeys().publicKey;
   await commit(

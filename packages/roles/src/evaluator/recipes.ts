@@ -155,18 +155,8 @@ function documentOf(call: Call, result: Recipe): RecipeDocument {
 
 const questionOf = (step: Step) => (step.does === 'run' ? step.done : 'ask' in step ? step.ask : null);
 
-/** A resumed restore may name another backup, which the skipped requirements have never checked. */
-function skippedRequirements({ wish: request }: Call, { steps }: Recipe): readonly string[] {
-  if (request.recipe !== 'restore' || request.former !== 'passed' || !steps.some(({ does }) => does === 'require'))
-    return [];
-  return [
-    'warning: this restore is past its point of no return, so its earlier requirements are not checked again, even for another backup',
-  ];
-}
-
 export function recipe(site: BuiltSite, call: EvaluatorCallOf<'recipe'>): RecipeDocument {
-  const result = recipeOf(site, call);
-  const document = documentOf(call, result);
+  const document = documentOf(call, recipeOf(site, call));
   const hasBackups = Boolean(call.params[BACKUPS_PARAM]) || isDerived(definitionOf(site, call.use));
   const named = (step: StepDocument): StepDocument =>
     hasBackups && step.does === 'apply'
@@ -176,7 +166,6 @@ export function recipe(site: BuiltSite, call: EvaluatorCallOf<'recipe'>): Recipe
     ...document,
     steps: document.steps.map(named),
     finally: document.finally.map(named),
-    notes: [...document.notes, ...skippedRequirements(call, result)],
   };
 }
 

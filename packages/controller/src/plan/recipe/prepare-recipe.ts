@@ -1,5 +1,6 @@
 import {
   type Fault,
+  type Given,
   type HostName,
   partsOfInstance,
   type RecipeRequest,
@@ -28,6 +29,7 @@ import { factsAccessorFor, labelsFor } from '../selection/members.ts';
 import { type AffectedHosts, affectedHostsOf, sourceOf, withMembers } from './affected-hosts.ts';
 import { backupNotes } from './backup-notes.ts';
 import { asDrill, drilledSite, isCleanupOnly, withoutRevokedHosts } from './drill.ts';
+import { type RestoreAttempt, withoutMetRequirements } from './met-requirements.ts';
 import { refuseOutdatedSite } from './outdated-site.ts';
 import { roleWithRecipe, validateRecipeRequest } from './refusals.ts';
 import { prepareSteps, type RecipeContext } from './steps.ts';
@@ -35,6 +37,7 @@ import { prepareSteps, type RecipeContext } from './steps.ts';
 export interface RecipeInput {
   readonly bundle: Sha256;
   readonly request: RecipeRequest;
+  readonly attempts: readonly RestoreAttempt[];
   /** See `PrepareRequest`. */
   readonly recorded?: readonly RunEventOf<'decided'>[];
   readonly asked?: boolean;
@@ -71,8 +74,10 @@ export async function prepareRecipe(deps: PlanDeps, input: RecipeInput): Promise
   const context = use?.context;
   if (use === undefined || context == null) throw unresolvedError(request, use);
   const drill = request.recipe === 'drill';
-  const asked = await evaluator.ask({ call: 'recipe', ...context, wish: request });
-  const document = drill ? asDrill(asked, request, sourceOf(site, request.use)) : asked;
+  const evaluate = (given: Given) => evaluator.ask({ call: 'recipe', ...context, wish: { ...request, given } });
+  const asked = await evaluate(request.given);
+  const whole = drill ? asDrill(asked, request, sourceOf(site, request.use)) : asked;
+  const document = await withoutMetRequirements(whole, request, input.attempts, evaluate);
   const own = drill ? drilledSite(site, request.use) : site;
   const cast: RecipeContext = {
     ...{ services, evaluator, site: own, graph, request, use, document },

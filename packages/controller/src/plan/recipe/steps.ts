@@ -54,8 +54,7 @@ export async function prepareSteps(
   const { request, document, use } = recipe;
   const instances: PreparedInstance[] = [];
   const notes: Prepared['notes'][number][] = [];
-  const passed = request.former === 'passed';
-  const steps = document.steps.filter(({ does }) => does !== 'require' || !passed);
+  const { steps } = document;
   let after: readonly InstanceId[] = [];
   let beforeBatch = after;
   for (const [index, step] of [...steps, ...document.finally].entries()) {

@@ -9,10 +9,12 @@ import { stateOf } from '../state/plan-run.ts';
 import { inheritedParameters, resumedRuns } from '../state/resume.ts';
 import { newRunId } from '../state/run-id.ts';
 import type { RunState } from '../state/state.ts';
+import { hostsSince } from './restore-attempts.ts';
 
 /**
  * Turns a request into a resume if the same recipe failed earlier and still holds its locks. The original ticket is
- * reused, so that run-once steps are not repeated, unless they restored another backup.
+ * reused, so that run-once steps are not repeated, unless they restored another backup or onto a host that is lost.
+ * A restore whose hosts are all lost starts afresh.
  * @throws ControllerError `recipe_unfinished` if the earlier run targeted different hosts, `not_resumable` if one of its
  * site parameters is missing
  */
@@ -25,8 +27,12 @@ export async function continueRecipe(
   if (intent.is !== 'recipe') return request;
   const holder = recipeHolder(intent);
   const kept = (await heldLocks(database)).find((lock) => lock.holder === holder && lock.site === site && !lock.open);
-  if (kept === undefined) return { ...request, intent: { ...intent, ticket: newRunId(), former: 'none' } };
+  const afresh = { ...request, intent: { ...intent, ticket: newRunId(), former: 'none' as const } };
+  if (kept === undefined) return afresh;
   const earlier = await stateOf(database, kept.run);
+  const hosts = intent.recipe === 'restore' ? await hostsSince(database, earlier) : undefined;
+  const hasLostHosts = hosts !== undefined && hosts.lost.size > 0;
+  if (hasLostHosts && hosts.same.size === 0) return afresh;
   const before = recipeIn(earlier);
   if (before !== undefined && (before.to !== intent.to || !sameHosts(before.on, intent.on))) {
     const same = before.on === undefined ? 'host' : 'hosts';
@@ -37,7 +43,7 @@ export async function continueRecipe(
     );
   }
   const former = (await resumedRuns(database, kept.run)).some(passedNoReturn) ? 'passed' : 'begun';
-  const ticket = before?.ticket == null || hasOtherBackup(before, intent) ? newRunId() : before.ticket;
+  const ticket = before?.ticket == null || hasLostHosts || hasOtherBackup(before, intent) ? newRunId() : before.ticket;
   const inherited = earlier.created && inheritedParameters(request, earlier.created);
   return { ...inherited, ...request, resumes: kept.run, intent: { ...intent, ticket, former } };
 }

@@ -10,10 +10,11 @@ import {
 } from '../../plan/index.ts';
 import { recipeRequestOf } from '../state/intent.ts';
 import type { RunState } from '../state/state.ts';
+import { restoreAttempts } from './restore-attempts.ts';
 import { prepareUndo } from './undo/prepare-undo.ts';
 
 /** The scope of a run, taken from its request or its first event. */
-type RunScope = Pick<Input<'runs.start'>, 'intent' | 'bundle' | 'limit' | 'restarts' | 'tags' | 'skipTags'>;
+type RunScope = Pick<Input<'runs.start'>, 'intent' | 'bundle' | 'limit' | 'restarts' | 'tags' | 'skipTags' | 'resumes'>;
 
 /** See `PrepareRequest` for these options. */
 interface More {
@@ -25,9 +26,9 @@ interface More {
 }
 
 /** Prepares a run according to its intent. */
-export function prepareRun(
+export async function prepareRun(
   deps: PlanDeps,
-  { intent, bundle, limit, restarts = [], tags, skipTags }: RunScope,
+  { intent, bundle, limit, restarts = [], tags, skipTags, resumes }: RunScope,
   { planned, ...options }: More = {},
 ): Promise<Prepared> {
   switch (intent.is) {
@@ -39,8 +40,11 @@ export function prepareRun(
       return prepareDestroy(deps, bundle, limit);
     case 'undo':
       return prepareUndo(deps, intent, options);
-    case 'recipe':
-      return prepareRecipe(deps, { bundle, request: recipeRequestOf(intent), ...options });
+    case 'recipe': {
+      const isResumed = intent.former === 'passed' && resumes !== null;
+      const attempts = isResumed ? await restoreAttempts(deps.services.database, resumes) : [];
+      return prepareRecipe(deps, { bundle, request: recipeRequestOf(intent), attempts, ...options });
+    }
     case 'patch': {
       const { is: _, ...patch } = intent;
       return preparePatch(deps, { patch, limit, ...options });

@@ -50,6 +50,8 @@ export const db = defineRole({
     }),
     restore: ({ members, given }) => ({
       steps: [
+        ...members.map((on) => step.require(`empty-${on.name}`, 'no data', { on, ask: says('/empty', 'yes') })),
+        step.require('fits', 'the backup fits', { on: members, ask: says(`/fits-${given.from}`, 'yes') }),
         step.run(`load-${given.from}`, 'load it', {
           on: members,
           run: [act.command(['load'])],
