@@ -39,7 +39,7 @@ function unusedOption(subject: Subject, name: string, declared: OptionValues = {
 }
 
 /**
- * Checks the operator's options against those that a recipe declares.
+ * Checks the operator's options against a recipe's declaration.
  * @throws RoleError `unused_option` for an unknown name, `bad_params` for an invalid value
  */
 export function checkOptions(subject: Subject, context: Context, declared: OptionValues): void {
@@ -70,7 +70,7 @@ function recordReads<C extends Context>(subject: Subject, context: C, call: (con
     // A resumed recipe may skip the steps that used an option.
     if (context.begun && unread.size > 0) call({ ...context, given, begun: false });
   } catch {
-    // It may refuse to start afresh on the changed cluster. What it read until then still counts.
+    // It may refuse to start afresh on the changed cluster. Its reads until then still count.
   }
   return { recipe, unread: [...unread] };
 }
@@ -86,7 +86,7 @@ function reportUnread(subject: Subject, name: string): string {
 }
 
 /**
- * Calls a role's recipe, and checks the operator's options. If the role declares none, reports those that go unread.
+ * Calls a role's recipe, and checks the operator's options. If the role declares none, reports the unread options.
  * @throws RoleError `unused_option`, `bad_params`
  */
 export function callWithOptions<C extends Context>(

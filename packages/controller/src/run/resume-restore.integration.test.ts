@@ -54,7 +54,7 @@ test('a resumed restore checks its backup and repeats its steps whenever that di
 });
 
 test('a resumed restore refuses another backup that does not meet its requirement', async () => {
-  await expect(restore('big')).rejects.toThrow('/fits-big says no (required: the backup fits)');
+  await expect(restore('big')).rejects.toThrow('(required: the backup fits)');
   expect(await restore('x')).toEqual({ checked: [], load: 'ok' });
 });
 

@@ -134,7 +134,9 @@ the \`CommonOptions\` shown under [\`KindFunction\`](#type-kindfunction).`,
     title: 'Recipes',
     introduction: `Recipes are the procedures behind commands such as \`controller replace\`. See
 [Move and replace](../how-to/clusters/move-and-replace.md).`,
-    names: names('Recipes Recipe RecipeContext Leaving Replacement Members Cannot step Step statelessRecipes'),
+    names: names(
+      'Recipes Recipe RecipeContext RecipeOptions OptionValues Leaving Replacement Members Cannot step Step statelessRecipes',
+    ),
   },
   {
     title: 'Runbooks',

@@ -12,7 +12,7 @@ import {
 /** An earlier run of the restore that is being resumed. */
 export interface RestoreAttempt {
   readonly given: Given;
-  /** Its hosts, except those that have been revoked or enrolled again since. */
+  /** Its hosts, unless they have been revoked or enrolled again since. */
   readonly hosts: ReadonlySet<HostName>;
   /** Its requirements, and whether each one was met. */
   readonly requirements: ReadonlyMap<InstanceId, boolean>;
@@ -44,7 +44,7 @@ async function isMet(
 
 /**
  * Past its point of no return, a recipe has broken requirements such as "the host has no data", so this removes them.
- * A restore keeps those that concern a new host or another backup. Other recipes have no `attempts`.
+ * A restore keeps the requirements for a new host or another backup. Other recipes have no `attempts`.
  */
 export async function withoutMetRequirements(
   document: RecipeDocument,

@@ -8,7 +8,7 @@ import { recipeIn } from '../state/intent.ts';
 import { resumedRuns } from '../state/resume.ts';
 import type { RunState } from '../state/state.ts';
 
-/** Splits a run's hosts into those that are still the same, and those that were revoked or enrolled again since. */
+/** Splits a run's hosts. A host is `lost` if it has been revoked or enrolled again since the run started. */
 export async function hostsSince(database: Database, { created, instances }: RunState) {
   const started = (created && (await findRun(database, created.run)))?.started ?? 0;
   const hosts = new Set(instances.values().flatMap(({ job, host }) => job?.hosts ?? host));

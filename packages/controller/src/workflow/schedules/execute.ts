@@ -11,7 +11,7 @@ import { driftOf } from '../../run/drift/drift.ts';
 import { checkAndRepair } from '../../run/drift/watch.ts';
 import { refuseEmptyPatch } from '../../run/prepare/empty-limit.ts';
 import { cutShort } from '../../run/unattended/calendars.ts';
-import { applyRequest, finished, PLAN_DEFAULTS } from '../../run/unattended/runs.ts';
+import { applyRequest, finished, PLAN_DEFAULTS, runToEnd } from '../../run/unattended/runs.ts';
 import { decideWrites, type StoreWrite } from '../../store/core/commit.ts';
 import { schedules } from '../../store/records.ts';
 import { eventsOf } from '../../store/runs/runs.ts';
@@ -60,7 +60,7 @@ async function checkParameters(
       fatalCodes = ['unused_option'];
       return recipeRequest(deps, { ...task, given: { ...task.given, from: FUTURE_BACKUP } }, caller.operator);
     });
-    const { run } = await deps.methods['runs.start'](request, caller);
+    const { run } = await runToEnd(deps, request, caller);
     const notes = (await eventsOf(deps.database, run)).flatMap(({ body }) => (body.event === 'noted' ? body.note : []));
     return notes.filter((note) => note.startsWith('warning: '));
   } catch (error) {

@@ -795,7 +795,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "runbooks.plan": "Plans the applied version of a runbook.",
   "runbooks.start": "Executes the caller's own plan of a runbook.",
   "runbooks.confirm": "Confirms the step at which a runbook is waiting.",
-  "schedules.set": "Creates or replaces a schedule.",
+  "schedules.set": "Creates or replaces a schedule. A task with options is planned once, and `warnings` come from that plan.",
   "schedules.remove": "Removes a schedule.",
   "schedules.list": "Lists the schedules.",
   "rotations.preview": "Lists the uses that a rotation would change, as `SITE/USE`, for one secret or for a host's secrets.",
