@@ -252,6 +252,7 @@ export interface ErasedDefinition {
   readonly storesData?: boolean;
   readonly selfContained?: boolean;
   readonly runbookParameters?: z.ZodObject | undefined;
+  readonly recipeOptions?: RecipeOptions;
   readonly repairsDrift?: true | 'immediately';
   readonly limitWarning?: string;
   readonly identity?: readonly string[];

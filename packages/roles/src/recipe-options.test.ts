@@ -44,6 +44,7 @@ test('a restore may use only some files of a backup', () => {
 
 test.each<[string, Write]>([
   ['reads', ({ given }) => echo(given.mode === 'slow')],
+  ['overwrites', ({ given }) => echo(Object.assign(given, { mode: given.mode?.trim() }).mode)],
   ['passes on', ({ given }) => echo(JSON.stringify(given))],
   ['merges with the same default', ({ given }) => echo({ mode: 'fast', ...given }.mode)],
   ['parses', ({ given }) => echo(z.object({ mode: z.string().default('fast') }).parse(given).mode)],

@@ -1,8 +1,11 @@
-import type { Given, RecipeRequest } from '@rolecall/protocol';
+import type { Given, RecipeName } from '@rolecall/protocol';
 import { RoleError, refuse } from './error.ts';
 import type { OptionValues, Recipe, RecipeOptions, Restoring } from './recipe.ts';
 
-type Subject = Pick<RecipeRequest, 'recipe' | 'use'>;
+interface Subject {
+  readonly recipe: RecipeName;
+  readonly use: string;
+}
 
 interface Context extends Restoring {
   readonly given: Given;
@@ -56,14 +59,16 @@ export function checkOptions(subject: Subject, context: Context, declared: Optio
 function recordReads<C extends Context>(subject: Subject, context: C, call: (context: C) => Recipe) {
   const unread = new Set(namesIn(context));
   const given = {};
-  for (const [name, value] of Object.entries(context.given)) {
-    const get = (): string => {
+  const values = { ...context.given };
+  for (const name of Object.keys(values)) {
+    const get = () => {
       unread.delete(optionOf(context.given, name));
-      return value;
+      return values[name];
     };
+    const set = (value: string) => Object.assign(values, { [name]: value });
     // A recipe that only loops over its options has no destination besides the repository and the controller.
     const isHidden = subject.recipe === 'backup' && name === 'to' && context.backups !== undefined;
-    Object.defineProperty(given, name, { get, enumerable: !isHidden });
+    Object.defineProperty(given, name, { get, set, configurable: true, enumerable: !isHidden });
   }
   const recipe = call({ ...context, given });
   try {

@@ -39,7 +39,7 @@ test.each([
   ['postgresql', 'drill', { tiem: 'noon' }, 'time=…, backup=…, unarchived=discard'],
 ] as const)('%s refuses the %s with %j', (use, recipe, given, message) => {
   const declared = definitions.find(({ name }) => name === use)?.recipeOptions?.[recipe] ?? {};
-  expect(() => checkOptions({ use, recipe } as never, { given, begun: false }, declared)).toThrow(message);
+  expect(() => checkOptions({ use, recipe }, { given, begun: false }, declared)).toThrow(message);
 });
 
 test('every role with data is in the table', () => {

@@ -40,9 +40,12 @@ function evaluate(site: BuiltSite, call: Call): Recipe {
   const definition = definitionOf(site, use);
   const context = { ...forCluster(call), given, begun: former !== 'none', ...subjectOf(call) };
   const own: OwnRecipe = (changes) =>
-    callWithOptions(call.wish, definition.recipeOptions, { ...context, ...changes }, (checked) => {
-      return run(definition.recipes?.[recipe], checked, `recipes.${recipe}`) as Recipe;
-    });
+    callWithOptions(
+      call.wish,
+      definition.recipeOptions,
+      { ...context, ...changes },
+      (checked) => run(definition.recipes?.[recipe], checked, `recipes.${recipe}`) as Recipe,
+    );
   if (definition.backup === undefined || !['backup', 'restore', 'drill', 'upgrade'].includes(recipe)) return own();
   return chooseRecipe({ ...context, recipe, definition, ticket: ticket ?? NO_TICKET } as unknown as Operation, own);
 }

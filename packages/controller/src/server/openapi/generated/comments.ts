@@ -91,6 +91,7 @@ import { Action } from '@rolecall/protocol/change';
 import { Warning } from '@rolecall/protocol/change';
 import { RunWarning } from '@rolecall/protocol/change';
 import { Change } from '@rolecall/protocol/change';
+import { Diagnostic } from '@rolecall/protocol/diagnostic-schema';
 import { DiscoveredResource } from '@rolecall/protocol/discovery';
 import { Discovered } from '@rolecall/protocol/discovery';
 import { Discovery } from '@rolecall/protocol/discovery';
@@ -268,6 +269,7 @@ export const SCHEMAS: Readonly<Record<string, z.ZodType>> = {
   Warning,
   RunWarning,
   Change,
+  Diagnostic,
   DiscoveredResource,
   Discovered,
   Discovery,
@@ -716,7 +718,8 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "PlanPage/digest": "`null` while planning is in progress, in which case the fields below aren't filled in yet.",
   "PlanPage/hosts": "The hosts that change, the total number of hosts, and those that were offline.",
   "PlanPage/disturbed": "Services that stop or may stop during the apply, such as `service redis-server`.",
-  "PlanPage/notes": "Additional notes for the reviewer.",
+  "PlanPage/notes": "Additional notes for the reviewer. Those with a `code` are in `diagnostics` too.",
+  "PlanPage/diagnostics": "Up to 100 errors, warnings and notes, in that order.",
   "PlanPage/total": "The number of distinct changes, and one page of them.",
   "PlanPage/run": "The apply that executed this plan.",
   "sites.list": "Lists the sites with their latest plans and applies.",
@@ -724,6 +727,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "sites.show/output/drifted": "Drift groups, largest first. `more` counts the omitted groups.",
   "sites.show/output/unknown": "Unknown instances on hosts that were not offline, grouped by reason.",
   "sites.show/output/warnings": "Up to 100 warnings of the last drift checks.",
+  "sites.show/output/diagnostics": "The same warnings, with their severity and hint.",
   "sites.show/output/runs": "Recent runs, newest first.",
   "sites.check": "Compares a site's hosts, as far as the caller has access to them, with what was applied there. Returns the run.",
   "plans.show": "Returns a plan with one page of its changes. `from` is the zero-based index of the first change to return.",
@@ -845,6 +849,10 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "Change/index": "The resource's zero-based index in its catalog.",
   "Change/reason": "The reason, if the resource is kept. In a result, a warning about the write.",
   "Change/unknown": "The plan was not approved yet, so it could not check whether this change is needed. `reason` says why.",
+  "Diagnostic": "A refusal, warning or note, as users see it.",
+  "Diagnostic/subject": "What it is about: the site, a use, an instance, a host, a place in the source, or a resource as `KIND KEY`.",
+  "Diagnostic/hosts": "The hosts that reported it, if it came from hosts.",
+  "Diagnostic/accepted": "The site's reason for accepting this warning.",
   "DiscoveredResource": "A resource that reproduces a finding. `call` is the name of its SDK function.",
   "Discovered": "Something on a host that neither its distribution nor a site accounts for.",
   "Discovered/digest": "Distinguishes findings whose contents differ. It is never shown, because it may be the hash of a password.",
