@@ -33,12 +33,13 @@ export function journalSettings(given: Params['journal'], existing: ExistingJour
   };
 }
 
-export const keptLimitNotes = (given: Params['journal'], existing: ExistingJournal): readonly DiagnosticText[] =>
+export const keptLimitWarnings = (given: Params['journal'], existing: ExistingJournal): readonly DiagnosticText[] =>
   LIMITS.filter((limit) => given?.[limit] === undefined && (defaultOf(limit, existing) ?? 0) > JOURNAL[limit]).map(
     (limit) =>
       diagnostic(
-        'earlier_limit_kept',
+        'setting_not_reset',
         `journal.${limit} keeps its earlier value, because the default could delete logs`,
+        'set it in the site',
       ),
   );
 

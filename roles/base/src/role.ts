@@ -17,7 +17,7 @@ import {
 import { people } from './admin-accounts.ts';
 import { type Decision, decide, FILES, type OnHost, UNTOUCHED } from './decide.ts';
 import { look } from './inspect.ts';
-import { journal, keptLimitNotes } from './journal.ts';
+import { journal, keptLimitWarnings } from './journal.ts';
 import { kernel } from './kernel.ts';
 import { type Params, params } from './params.ts';
 import { readBack } from './read-back.ts';
@@ -108,7 +108,7 @@ export const base = defineRole({
     const on = decisionFor(decided, host.name) ?? UNTOUCHED;
     return [
       ...on.says,
-      ...keptLimitNotes(params.journal, on.journal),
+      ...keptLimitWarnings(params.journal, on.journal),
       ...(distributionOf(host).family === 'rhel' ? dnfWarnings(params, on, host) : []),
     ];
   },

@@ -81,7 +81,7 @@ describe('the base role on a manually configured host', () => {
     const omitted = on([...FREE, 'journal held', earlier]);
     expect(conf(omitted)).toContain('MaxRetentionSec=7776000s');
     expect(onHost('warnings', [...FREE, 'journal held', earlier])).toEqual([
-      expect.stringMatching(/^journal.keep .*earlier_limit_kept/),
+      expect.stringMatching(/^journal.keep .*setting_not_reset/),
     ]);
     expect(conf(on([...FREE, earlier]))).toContain('MaxRetentionSec=259200s');
     expect(conf(on([...FREE, 'journal held'], { journal: { size: '8GiB' } }))).not.toContain('MaxRetentionSec');

@@ -154,10 +154,7 @@ export function backup(context: Context): Recipe {
 
 /** Checks that a path exists or, with `!`, that it does not. */
 const testPath = (failure: string, ...args: readonly string[]) =>
-  ask.command(['test', ...args], {
-    reads: 'everything',
-    until: ({ exitCode }) => exitCode === 0 || failure,
-  });
+  ask.command(['test', ...args], { reads: 'everything', until: ({ exitCode }) => exitCode === 0 || failure });
 
 const MAY_RESTORE = ['sh', '-c', MAY_RESTORE_PROGRAM, 'may-restore', DATA];
 

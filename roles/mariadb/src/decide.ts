@@ -64,7 +64,7 @@ function addressWarnings({ settings }: Params, host: Host): readonly DiagnosticT
 
 const KEY_FILE = 'file_key_management_filename';
 
-/** Plans show this, because nobody reads the output of a scheduled backup. */
+/** Plans show this, because the output of a scheduled backup may only reach the journal. */
 function keyWarnings({ settings }: Params, configured: readonly string[] | undefined): readonly DiagnosticText[] {
   const path = declaredValue(settings, KEY_FILE) ?? configured?.join(' ');
   return path

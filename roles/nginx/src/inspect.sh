@@ -1,8 +1,6 @@
 #!/bin/sh
-# usage: inspect USE REPLACED...
+# usage: inspect REPLACED...
 # Prints one word for each fact about this host's nginx. The REPLACED files are about to be removed.
-own=zz-rolecall-$1.conf
-shift
 replaced=" $* "
 [ -e /proc/net/if_inet6 ] && echo ipv6
 # The packages of nginx.org have only conf.d.
@@ -41,7 +39,6 @@ if [ -e /etc/nginx/sites-enabled/default ]; then
     echo welcome-page
   fi
 fi
-grep -qs default_server "/etc/nginx/sites-enabled/$own" "/etc/nginx/conf.d/$own" && echo own-default
 
 names_in() {
   grep -RhsoE '^[^#]*\bserver_name\s+[^;]+' "$@" | sed 's/.*server_name//' | grep -oE '[^[:space:]]+' | sort -u

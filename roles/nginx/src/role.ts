@@ -177,8 +177,8 @@ export const nginx = defineRole({
     listens: [{ name: 'status', port: 8405, param: 'statusPort', unit: 'nginx.service' }],
   },
   observe: {
-    setup: ({ use, params: { replaces } }: HostContext<Params>) =>
-      ask.command(['sh', '-c', INSPECT, 'inspect', use, ...replaces], {
+    setup: ({ params: { replaces } }: HostContext<Params>) =>
+      ask.command(['sh', '-c', INSPECT, 'inspect', ...replaces], {
         reads: 'everything',
         timeoutMs: 60_000,
         parse: ({ stdout }): readonly string[] => stdout.split('\n').filter(Boolean),

@@ -51,16 +51,6 @@ function takeOverWarnings({ sites }: Params, host: string, findings: Findings): 
   ];
 }
 
-function defaultSiteWarnings({ sites }: Params, host: string, findings: Findings): readonly DiagnosticText[] {
-  if (!findings.includes('own-default') || Object.values(sites).some((site) => site.default)) return [];
-  return [
-    diagnostic(
-      'no_default_site',
-      `the welcome page of nginx on ${host} is not enabled again, so the first site on each port answers for unknown names`,
-    ),
-  ];
-}
-
 const protocolsOf = ({ raw }: Site): string | undefined =>
   directivesIn(raw).find((directive) => settingOf(directive) === 'ssl_protocols');
 
@@ -83,6 +73,4 @@ function protocolWarnings({ sites }: Params, host: string, findings: Findings): 
 }
 
 export const hostWarnings = (params: Params, host: string, findings: Findings): readonly DiagnosticText[] =>
-  [ipv6Warnings, takeOverWarnings, defaultSiteWarnings, protocolWarnings].flatMap((check) =>
-    check(params, host, findings),
-  );
+  [ipv6Warnings, takeOverWarnings, protocolWarnings].flatMap((check) => check(params, host, findings));

@@ -38,9 +38,15 @@ export function memoryLimit(answers: Observed, desired: number | undefined): num
   return desired === undefined && before.length > 0 ? fallback : undefined;
 }
 
-/** Returns a note if `memoryLimit` keeps a limit that a fresh installation would not have. */
-export function keptLimitNotes(kept = DEFAULT_LIMIT): readonly DiagnosticText[] {
+/** Warns if `memoryLimit` keeps a limit that a fresh installation would not have. */
+export function keptLimitWarnings(kept = DEFAULT_LIMIT): readonly DiagnosticText[] {
   if (kept === DEFAULT_LIMIT) return [];
   const limit = kept === 0 ? 'unlimited' : formatMib(kept);
-  return [diagnostic('earlier_limit_kept', `maxMemory is not set, so the servers keep their current value (${limit})`)];
+  return [
+    diagnostic(
+      'setting_not_reset',
+      `maxMemory is not set, so the servers keep their current value (${limit})`,
+      'set it in the site',
+    ),
+  ];
 }

@@ -41,7 +41,7 @@ import {
   takeOver,
   task,
 } from './member.ts';
-import { DEFAULT_LIMIT, keptLimitNotes } from './memory.ts';
+import { DEFAULT_LIMIT, keptLimitWarnings } from './memory.ts';
 import { decideMismatch, refuseMismatch, requireNoMismatch } from './mismatch.ts';
 import { declaredModules, pathOf } from './module-names.ts';
 import { addModules, decideModules, requireModuleFiles, requireNoExtraModules } from './modules.ts';
@@ -117,7 +117,7 @@ function decideCluster(params: Params, { peers, record }: View, answers: Observe
     ...parts.flatMap((part) => part.warnings ?? []),
     ...configWarnings(params, answers),
     ...bindWarnings(peers, answers),
-    ...keptLimitNotes(decision.maxMemory),
+    ...keptLimitWarnings(decision.maxMemory),
   ];
   return Object.assign({}, decision, ...parts, warnings.length > 0 && { warnings });
 }

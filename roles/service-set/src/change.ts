@@ -18,7 +18,7 @@ const sorted = ({ placement }: Applied) =>
 
 const list = (hosts: readonly string[]): string => hosts.toSorted().join(', ');
 
-/** Reports the services that move, and warns about those that are left with one host. */
+/** Reports the services that move, and warns if one is left with one host. */
 export function placementChanges(before: readonly Applied[], next: Applied): readonly DiagnosticText[] {
   const former = before.find((applied) => !same(applied, next));
   if (former === undefined) return [];

@@ -40,7 +40,7 @@ extract() {
 }
 
 # usage: require_keys UNPACKED
-# Backups leave out the keys on purpose: they may be stored unencrypted, and backup-my.cnf may have the keys' password.
+# Backups omit the keys on purpose: they may be stored unencrypted, and backup-my.cnf may have the keys' password.
 require_keys() {
   local name file
   for name in filename filekey; do

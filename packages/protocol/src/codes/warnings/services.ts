@@ -20,12 +20,6 @@ export const SERVICE_WARNINGS = {
       'Containers write to a separate volume that the start guard does not know. If it is not mounted, they start with empty directories.',
     hint: 'add it to `dataPaths`',
   },
-  earlier_limit_kept: {
-    meaning:
-      'The site omits a limit, and the default is lower than the one in use. Rolecall keeps the higher one, so that nothing is deleted.',
-    hint: 'set the limit in the site',
-    isNote: true,
-  },
   ipv6_not_served: {
     meaning:
       'nginx listens only on IPv4 on a port where hand-made sites do. Otherwise, IPv6 clients of those sites would reach the wrong one.',
@@ -38,12 +32,6 @@ export const SERVICE_WARNINGS = {
   no_automatic_updates: {
     meaning: 'Rolecall does not install security updates on this host, and nothing else may.',
     hint: 'set `upgrades.automatic` to replace dnf-automatic',
-  },
-  no_default_site: {
-    meaning:
-      'No nginx site is marked as the default, and the welcome page that an earlier default replaced stays disabled.',
-    hint: 'set `default: true` on the site that should answer for unknown names',
-    isNote: true,
   },
   no_readiness_probe: {
     meaning:

@@ -4,7 +4,7 @@ import type { CodeTable } from '../entry.ts';
 export const STORE_WARNINGS = {
   backup_lacks_key: {
     meaning:
-      'The service encrypts its data, and backups leave out the key, because a key beside the data would protect nothing. If the key is lost with the host, no backup can be restored.',
+      'The service encrypts its data, and backups omit the key, because a key stored with the data would protect nothing. If the key is lost with the host, no backup can be restored.',
     hint: 'keep a copy of that file and its keys on another host',
   },
   bind_address_missing: {
@@ -63,7 +63,7 @@ export const STORE_WARNINGS = {
     hint: 'set its replica-priority back once it responds',
   },
   redis_sentinel_down: {
-    meaning: 'A sentinel did not respond, so its settings may differ from those of the others.',
+    meaning: 'A sentinel did not respond, so its settings may be out of date.',
     hint: 'apply again once it is back',
   },
   redis_settings_not_shared: {
