@@ -113,7 +113,7 @@ describe('cassandra role', () => {
     expect(content({ params: params({ seeds: ['db-3'] }) })).toBe('10.0.0.3\n');
   });
 
-  test("shows a member's warnings on it, with a default code for those of an earlier release", () => {
+  test("shows a member's warnings on it, with a default code if an earlier release printed them", () => {
     const stdout = 'db-2 was away\ndb-2 has had no repair [code: repair_overdue]\n';
     const answers = { version: {}, concerns: { 'db-2': { is: 'value', value: { exitCode: 0, stdout, stderr: '' } } } };
     const decided = call({ call: 'decide', params: params(), ...cluster, answers } as never);

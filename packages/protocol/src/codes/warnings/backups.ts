@@ -17,7 +17,7 @@ export const BACKUP_WARNINGS = {
   backup_held: {
     meaning:
       'A backup is kept beyond its retention, because the next one looks wrong: it is from another data set, from older data, or much smaller.',
-    hint: 'if data is missing, restore this backup. Otherwise, `controller doctor` says how to release it',
+    hint: 'if data is missing, restore this backup. Otherwise, see `controller doctor` for how to release it',
   },
   backup_in_future: {
     meaning: 'A backup is dated in the future, so retention neither counts nor deletes it.',
@@ -94,7 +94,7 @@ export const BACKUP_WARNINGS = {
     hint: 'omit --from to keep them',
   },
   restore_incomplete: {
-    meaning: 'The restore leaves out a part of what was backed up.',
+    meaning: 'The restore omits a part of the backup.',
     hint: 'check whether you need that part, and keep the backup until then',
   },
   restore_may_not_fit: {

@@ -48,7 +48,7 @@ export const DATABASE_WARNINGS = {
     hint: 'replace the member',
   },
   member_restore_unfinished: {
-    meaning: 'A restore has begun on this member and has not finished, so data may be missing.',
+    meaning: 'A restore has started on this member and has not finished, so data may be missing.',
     hint: 'repeat the `controller restore` command to finish it',
   },
   possible_downgrade: {

@@ -29,7 +29,7 @@ interface Summary {
   readonly buckets: readonly string[];
   /** The name of the root account. */
   readonly root: string;
-  /** Those of earlier releases have no code. */
+  /** Earlier releases stored warnings without a code. */
   readonly warnings: readonly string[];
 }
 
