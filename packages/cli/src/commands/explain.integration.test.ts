@@ -14,7 +14,7 @@ afterAll(() => rmSync(data, { recursive: true }));
 const explain = (...args: readonly string[]) =>
   spawnSync(process.execPath, [BIN, '--data', data, 'explain', ...args], { encoding: 'utf8' });
 
-test('explains a refusal, and says that it cannot be accepted', () => {
+test('explains a refusal, which cannot be accepted', () => {
   expect(explain('lock_held')).toMatchObject({
     status: 0,
     stderr: '',
@@ -49,8 +49,8 @@ test('--json has an entry for each severity of a code', () => {
   });
 });
 
-test('says that accepting a code does not lift its error', () => {
-  expect(explain('swap_on').stdout).toContain('no effect where it is reported as an error');
+test('accepting a code does not lift its error', () => {
+  expect(explain('swap_on').stdout).toContain('no effect on the error');
 });
 
 test('lists every code without an argument', () => {

@@ -4,7 +4,7 @@ import { errorEntry } from '@rolecall/protocol/codes/lookup';
 import { WARNINGS } from '@rolecall/protocol/codes/warnings';
 import type { Diagnostic } from '@rolecall/protocol/run-diagnostics';
 
-/** What a code means at one severity. A few codes are a warning in some cases and an error in others. */
+/** The meaning of a code at one severity. A few codes are a warning in some cases and an error in others. */
 export interface Explanation {
   readonly code: string;
   readonly severity: Diagnostic['severity'];
@@ -42,7 +42,7 @@ function acceptanceLines({ code, severity }: Explanation): readonly string[] {
     'To accept this warning, add to the site:',
     `  ${acceptanceOf(code)}`,
     'Add `subject` to accept it for one use or resource only.',
-    ...(errorEntry(code) ? ['That has no effect where it is reported as an error.'] : []),
+    ...(errorEntry(code) ? ['Accepting it has no effect on the error with the same code.'] : []),
   ];
 }
 

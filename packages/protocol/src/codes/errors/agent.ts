@@ -31,7 +31,7 @@ export const AGENT_ERRORS = {
     hint: 'give the program as the first argument',
   },
   catalog_lost: {
-    meaning: 'The agent cannot read its record of what it applied earlier.',
+    meaning: 'The agent cannot read its record of the applied resources.',
     hint: 'restore /var/lib/rolecall from a backup of the host, or enroll the host again',
   },
   catalog_refused: {
@@ -39,7 +39,7 @@ export const AGENT_ERRORS = {
     hint: "check the agent's log, and that its release matches the controller's",
   },
   command_exists: {
-    meaning: 'The agent was asked to start the same command twice.',
+    meaning: 'The agent received a second request to start the same command.',
     hint: 'check what the command did, and try again',
   },
   command_failed: {
@@ -56,7 +56,7 @@ export const AGENT_ERRORS = {
     hint: 'check that it is installed and executable, and that its user and directory exist',
   },
   command_running: {
-    meaning: 'The agent was asked to discard the output of a command that is still running.',
+    meaning: 'The agent received a request to discard the output of a command that is still running.',
     hint: 'wait for the command to finish',
   },
   command_timeout: {
@@ -70,7 +70,7 @@ export const AGENT_ERRORS = {
   },
   interrupted: {
     meaning: 'A command was interrupted, so its outcome is unknown.',
-    hint: 'check what it did on the host before you run it again',
+    hint: 'check its effect on the host before you run it again',
     manual: 'how-to/apply/when-something-fails#failed-interrupted-outcome-unknown',
   },
   journal_damaged: {

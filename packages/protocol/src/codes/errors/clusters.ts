@@ -32,7 +32,7 @@ export const CLUSTER_ERRORS = {
   },
   no_backup: {
     meaning: 'The backup does not exist, is incomplete, or cannot be found with these settings.',
-    hint: "check the backup's name and where it is stored",
+    hint: "check the backup's name and location",
   },
   no_drill: {
     meaning: 'Only a drill can run on separate hosts.',
@@ -52,7 +52,7 @@ export const CLUSTER_ERRORS = {
   },
   no_recipe: {
     meaning: 'The role does not support this operation for this use.',
-    hint: "see the role's README for what it supports",
+    hint: "see the role's README for its supported operations",
   },
   no_successor: {
     meaning: 'The recipe takes no destination host.',
@@ -63,7 +63,7 @@ export const CLUSTER_ERRORS = {
     hint: 'fix the cause, then run the same command again',
   },
   not_observed: {
-    meaning: 'A host could not be asked about its state, and the role cannot decide safely without the answer.',
+    meaning: 'A host could not be queried, and the role cannot decide safely without the answer.',
     hint: 'reconnect the host or fix the failed query, and try again',
   },
   one_at_a_time: {

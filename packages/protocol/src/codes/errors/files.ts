@@ -100,7 +100,7 @@ export const FILE_ERRORS = {
   },
   not_empty: {
     meaning: 'A directory or database that must be empty has contents.',
-    hint: 'check what it holds, then move that away or choose another place',
+    hint: 'inspect the contents, then move them away or choose another place',
   },
   not_its_own: {
     meaning: 'The path belongs to another user than expected.',

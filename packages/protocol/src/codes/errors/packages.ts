@@ -63,7 +63,7 @@ export const PACKAGE_ERRORS = {
     manual: 'how-to/sites/artifacts#manage-stored-artifacts',
   },
   package_absent: {
-    meaning: 'A package needs another one that the site declares absent.',
+    meaning: 'A package needs a package that the site declares absent.',
     hint: 'remove one of the two declarations',
   },
   package_duplicate: {
@@ -134,7 +134,7 @@ export const PACKAGE_ERRORS = {
     hint: 'resume the uploads that are shown by: controller artifacts list',
   },
   unseen: {
-    meaning: 'An offline export cannot tell what an instance downloads.',
+    meaning: "An offline export cannot determine an instance's downloads.",
     hint: 'specify a similar host with --like, or skip the instance with --partial',
   },
   upload_busy: {

@@ -12,7 +12,7 @@ export const PLAN_ERRORS = {
   },
   bad_schedule: {
     meaning: 'The schedule is invalid, or belongs to a site and can only be changed there.',
-    hint: 'correct the schedule where it is defined',
+    hint: 'correct the schedule, in its site if it comes from one',
     manual: 'how-to/automate/schedules',
   },
   changed_later: {
@@ -88,7 +88,7 @@ export const PLAN_ERRORS = {
   },
   not_paused: {
     meaning: 'The run is not waiting for this confirmation.',
-    hint: 'look at the run to see what it is waiting for',
+    hint: "check the run's status; list runs with: controller runs",
   },
   not_repairable: {
     meaning: 'Automatic repair gave up, because the resource keeps changing back.',
@@ -140,7 +140,7 @@ export const PLAN_ERRORS = {
     hint: 'wait for that run to finish, or cancel it',
   },
   state_mismatch: {
-    meaning: "A host's record of what was applied differs from the controller's, as after restoring a snapshot.",
+    meaning: "A host's record of the applied resources differs from the controller's, as after restoring a snapshot.",
     hint: 'check the host, then plan and apply the site again',
     manual: 'how-to/apply/remove-and-roll-back#a-host-was-restored-from-a-snapshot',
   },

@@ -48,11 +48,11 @@ export const REQUEST_ERRORS = {
     hint: 'choose another name',
   },
   no_controller: {
-    meaning: 'No controller could be reached, or there is no controller data where it was expected.',
+    meaning: 'No controller could be reached, or the directory has no controller data.',
     hint: 'check that the controller is running, and its address or data directory',
   },
   not_found: {
-    meaning: 'What the request names does not exist, or is outside your access.',
+    meaning: 'The requested item does not exist, or is outside your access.',
     hint: 'check the name',
   },
   timed_out: {

@@ -168,7 +168,7 @@ export const RESOURCE_ERRORS = {
     hint: 'wait for the unit or stop it, then apply again',
   },
   systemd_failed: {
-    meaning: 'systemd did not carry out or answer a request.',
+    meaning: 'systemd failed a request, or did not respond.',
     hint: 'check "systemctl status" on the host, and try again',
   },
   systemd_silent: {

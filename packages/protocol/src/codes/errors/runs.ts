@@ -60,7 +60,7 @@ export const RUN_ERRORS = {
     hint: 'list jobs with: controller jobs',
   },
   not_asked: {
-    meaning: 'The probe that tells whether a job is done could not run.',
+    meaning: "A job's `done` probe could not run.",
     hint: 'check the host that runs the job, and apply again',
   },
   not_begun: {
@@ -129,7 +129,7 @@ export const RUN_ERRORS = {
   },
   side_effect: {
     meaning: 'A change stopped or broke something else on the host.',
-    hint: 'remove the cause, and start what was stopped',
+    hint: 'remove the cause, and start the stopped service',
     manual: 'how-to/apply/check-a-change#side-effects',
   },
   stale_lists: {

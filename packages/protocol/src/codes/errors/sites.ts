@@ -35,7 +35,7 @@ export const SITE_ERRORS = {
     hint: 'correct the arguments of the query in the role',
   },
   bad_resource: {
-    meaning: 'A resource has invalid parameters, is declared twice, or is not allowed where it is declared.',
+    meaning: 'A resource has invalid parameters, is declared twice, or is not allowed in this role.',
     hint: 'correct the declaration of the resource',
   },
   bad_role: {
@@ -47,7 +47,7 @@ export const SITE_ERRORS = {
     hint: 'select the hosts by name or by label',
   },
   bad_site: {
-    meaning: 'The site is invalid, or asks for a change that a role cannot make safely to what is running.',
+    meaning: 'The site is invalid, or asks for a change that a role cannot make safely on the running hosts.',
     hint: 'make the change that the message describes, and plan again',
   },
   compiler: {
@@ -73,7 +73,7 @@ export const SITE_ERRORS = {
   },
   frozen: {
     meaning: "The site changes a setting that is fixed after a member's first start.",
-    hint: "restore the earlier value; the role's README says how to change it",
+    hint: "restore the earlier value; the role's README describes the alternatives",
   },
   kind_twice: {
     meaning: 'Two roles define the same custom kind differently.',

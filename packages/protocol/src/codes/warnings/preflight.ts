@@ -3,7 +3,7 @@ import type { CodeTable } from '../entry.ts';
 /** Findings that stop a run, but are warnings under `--skip-preflight`. A few are warnings in other cases too. */
 export const PREFLIGHT_WARNINGS_OR_ERRORS = {
   address_changed: {
-    meaning: "A host's address differs from the one that its roles were set up with.",
+    meaning: "A host's address has changed since its roles were set up.",
     hint: 'restore the address, or set the new one in the site',
   },
   address_not_free: {
@@ -72,7 +72,7 @@ export const PREFLIGHT_WARNINGS_OR_ERRORS = {
     hint: 'move the data away, and recreate the file system with a supported type',
   },
   in_reserved_range: {
-    meaning: "The host's address lies in a range that the site reserves.",
+    meaning: "The host's address is in a range that the site reserves.",
     hint: 'give the host an address in another network',
   },
   link_in_reserved_range: {
@@ -104,7 +104,7 @@ export const PREFLIGHT_WARNINGS_OR_ERRORS = {
     hint: 'rename it with lowercase letters, digits and "-"',
   },
   no_server: {
-    meaning: 'A host lacks the label that says where it runs, or the label has an unknown value.',
+    meaning: 'A host lacks the label for its server or zone, or the label has an unknown value.',
     hint: 'set the label in the site',
   },
   not_apart: {
