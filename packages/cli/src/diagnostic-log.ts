@@ -1,13 +1,8 @@
 import type { Acceptance } from '@rolecall/protocol/acceptance';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import {
-  type Diagnostic,
-  describeWarning,
-  identityOf,
-  mergeDiagnostics,
-  needsAttention,
-} from '@rolecall/protocol/run-diagnostics';
+import { type Diagnostic, identityOf, mergeDiagnostics, needsAttention } from '@rolecall/protocol/diagnostic-list';
 import type { SourceWarning } from '@rolecall/protocol/source-warning';
+import { describeCommandWarning } from './command-warning.ts';
 import { isListed } from './views/diagnostic-text.ts';
 import { showSource } from './views/source-location.ts';
 
@@ -52,7 +47,7 @@ export class DiagnosticLog {
   release(acceptances?: readonly Acceptance[]): readonly Diagnostic[] {
     const { site, warnings } = this.#ofSource;
     const released = warnings.map((it) =>
-      describeWarning(it, { subject: it.at ? showSource(it.at) : site }, acceptances),
+      describeCommandWarning(it, { subject: it.at ? showSource(it.at) : site }, acceptances),
     );
     this.hold(site, []);
     this.add(released);

@@ -35,26 +35,26 @@ test.each([
 
 test.each([
   ['an unknown command', ['help', 'plam'], "unknown command 'plam'\n(Did you mean plan?)"],
-  ['an option with one dash', ['plan', '-out=plan.json'], "unknown option '-out'\n  did you mean --out?"],
+  ['an option with one dash', ['plan', '-out=plan.json'], "unknown option '-out' [usage]\n  did you mean --out?"],
   [
     'a Terraform option',
     ['apply', '-auto-approve'],
-    "unknown option '-auto-approve'\n  use --yes to skip the confirmation prompt",
+    "unknown option '-auto-approve' [usage]\n  use --yes to skip the confirmation prompt",
   ],
   [
     'an Ansible option',
     ['apply', '--become'],
-    '--become requires an Ansible playbook\n  agents run as root on their hosts',
+    '--become requires an Ansible playbook [usage]\n  agents run as root on their hosts',
   ],
   [
     'a short Ansible option',
     ['apply', '-e', 'a=b'],
-    '--extra-vars requires an Ansible playbook\n  set site parameters with --set',
+    '--extra-vars requires an Ansible playbook [usage]\n  set site parameters with --set',
   ],
   [
     'an inventory without --ssh',
     ['apply', '-i', 'hosts'],
-    '--inventory requires --ssh\n  without it, hosts are declared in the site',
+    '--inventory requires --ssh [usage]\n  without it, hosts are declared in the site',
   ],
   ['two combined options', ['validate', '-bK'], "unknown option '-bK'\n  agents run as root on their hosts"],
   ['an option with a value', ['apply', '--forks=10'], "unknown option '--forks=10'\n  all hosts run in parallel"],

@@ -9,7 +9,6 @@ import { EXIT } from './exit.ts';
 import { invocationOf, rememberInvocation } from './hints/pasteable.ts';
 import { aliasCommand, aliasOption } from './options/aliases.ts';
 import { failOnWarningOption } from './options/fail-on-warning.ts';
-import { printError } from './print-error.ts';
 import { report } from './warn.ts';
 
 /** Runs the CLI and sets the process's exit code. Never throws. */
@@ -44,7 +43,7 @@ export async function main(rawArgv: readonly string[]): Promise<void> {
     const isMistyped = arg !== undefined && called === undefined;
     if (argv.some(hasOneDash)) (await import('./usage-error.ts')).refuseOneDash(program, arg, argv);
     await program.parseAsync(isMistyped ? [arg] : [...argv], { from: 'user' });
-    failOnWarnings(context);
+    await failOnWarnings(context);
   } catch (error) {
     if (error instanceof CommanderError) {
       process.exitCode = error.exitCode === 0 ? EXIT.success : EXIT.refused;
@@ -54,7 +53,7 @@ export async function main(rawArgv: readonly string[]): Promise<void> {
     } else {
       // A compiler warning may explain the error.
       if (context.diagnostics.release().length > 0) report(context);
-      printError(error, program.opts<GlobalOptions>().debug === true);
+      await printError(error, program.opts<GlobalOptions>().debug === true);
       const code = (error as { readonly code?: string } | undefined)?.code;
       if (code !== undefined) context.errorCodes.add(code);
       process.exitCode = code === 'undecided_hosts' ? EXIT.hostUnreachable : EXIT.refused;
@@ -65,13 +64,17 @@ export async function main(rawArgv: readonly string[]): Promise<void> {
     await (await import('./manual-links.ts')).printManualLinks(context.errorCodes, context);
 }
 
+/** Imported on demand, because it loads the table of errors. */
+const printError = async (error: unknown, debug: boolean): Promise<void> =>
+  (await import('./print-error.ts')).printError(error, debug);
+
 /** Ends a command that met a warning with `--fail-on-warning`. An exit code that reports a failure stays. */
-function failOnWarnings(context: Required<Context>): void {
+async function failOnWarnings(context: Required<Context>): Promise<void> {
   const failure = context.diagnostics.failure('the command itself has finished');
   const code = Number(process.exitCode ?? EXIT.success);
   if (failure === undefined || code === EXIT.refused || code === EXIT.interrupted) return;
   report(context);
-  printError(failure, false);
+  await printError(failure, false);
   if (code < EXIT.hostFailed) process.exitCode = EXIT.refused;
 }
 

@@ -1,5 +1,6 @@
 import { type DiagnosticText, parseDiagnostic, withDefaultCode } from '@rolecall/protocol/diagnostic';
-import { type Diagnostic, describeWarning } from '@rolecall/protocol/run-diagnostics';
+import type { Diagnostic } from '@rolecall/protocol/diagnostic-list';
+import { describeCommandWarning } from './command-warning.ts';
 import type { Context } from './context.ts';
 import { DiagnosticLog } from './diagnostic-log.ts';
 import { diagnosticLines } from './views/diagnostic-text.ts';
@@ -27,7 +28,7 @@ export const warn = (
 ): void =>
   report(
     context,
-    [texts].flat().map((text) => describeWarning(parseDiagnostic(text), { subject })),
+    [texts].flat().map((text) => describeCommandWarning(parseDiagnostic(text), { subject })),
   );
 
 /** Returns a warning from the API as it should be passed to `warn`. A controller of an earlier release sends no codes. */

@@ -2,8 +2,10 @@
 
 import type { Acceptance } from './acceptance.ts';
 import type { RunWarning } from './change.ts';
-import { errorEntry, warningEntry } from './codes/lookup.ts';
-import { type DiagnosticParts, parseDiagnostic } from './diagnostic.ts';
+import { errorEntry } from './codes/lookup.ts';
+import { WARNINGS } from './codes/warnings.ts';
+import { parseDiagnostic } from './diagnostic.ts';
+import { describerOf, hintForUnknown, mergeDiagnostics, needsAttention } from './diagnostic-list.ts';
 import type { Diagnostic } from './diagnostic-schema.ts';
 import { partsOfInstance } from './id-parts.ts';
 import type { Fault } from './outcome.ts';
@@ -11,37 +13,11 @@ import type { PreflightCheck, PreflightFinding } from './preflight.ts';
 import { failedResultOf, hasFailed, warningsOf } from './run-result.ts';
 import type { RunNote, RunView } from './run-view.ts';
 
-export type { Diagnostic };
+export { type Diagnostic, mergeDiagnostics, needsAttention };
 
 const WARNING_PREFIX = 'warning: ';
-const UNKNOWN_CODE_HINT = 'see the documentation of the role';
 
-/** Whether it is a warning that the site has not accepted. `--fail-on-warning` fails on these. */
-export const needsAttention = ({ severity, accepted }: Diagnostic): boolean =>
-  severity === 'warning' && accepted === undefined;
-
-/** A file's name accepts every place in it, because lines move. */
-const matchesSubject = ({ subject: accepted }: Acceptance, subject: string): boolean =>
-  accepted === undefined || accepted === subject || accepted === subject.replace(/:\d+:\d+$/, '');
-
-/** Looks up a warning's severity and default hint, and whether the site accepts it. */
-export function describeWarning(
-  { code = 'role_warning', message, hint }: DiagnosticParts,
-  { subject, hosts = [] }: { readonly subject: string; readonly hosts?: readonly string[] },
-  acceptances: readonly Acceptance[] = [],
-): Diagnostic {
-  const entry = warningEntry(code);
-  const acceptance = acceptances.find((it) => it.code === code && matchesSubject(it, subject));
-  return {
-    code,
-    severity: entry?.isNote ? 'note' : 'warning',
-    subject,
-    hosts,
-    message,
-    hint: hint ?? entry?.hint ?? UNKNOWN_CODE_HINT,
-    ...(acceptance && { accepted: acceptance.reason }),
-  };
-}
+export const describeWarning = describerOf(WARNINGS);
 
 export function describeRunWarning(
   { kind, key, sentence, code, hint, hosts }: RunWarning,
@@ -65,7 +41,7 @@ export const describeError = (
   subject,
   hosts: [],
   message,
-  hint: hint ?? errorEntry(code)?.hint ?? UNKNOWN_CODE_HINT,
+  hint: hint ?? errorEntry(code)?.hint ?? hintForUnknown(code),
 });
 
 /** Describes a preflight finding. An error of a skipped check does not stop the run, so it is a warning. */
@@ -101,31 +77,6 @@ function errorsOf(run: RunView): readonly Diagnostic[] {
     return [{ ...describeError(fault, parts.use), hosts: [host ?? parts.host] }];
   });
   return [...ofInstances, ...(finished?.fault ? [describeError(finished.fault, created?.site ?? '')] : [])];
-}
-
-/** The compiler and the controller both find a literal shell line, at different places of the same file. */
-function withoutRepeatedShellLines(all: readonly Diagnostic[]): readonly Diagnostic[] {
-  const firstReporters = new Map<string, string>();
-  return all.filter(({ code, subject, message }) => {
-    if (code !== 'shell_line') return true;
-    const mistake = /[^\s/]+:\d+:\d+: .*/s.exec(`${subject}: ${message}`)?.[0].replace(/:\d+:\d+/, '') ?? message;
-    const reporter = /:\d+:\d+$/.test(subject) ? '' : subject;
-    if (!firstReporters.has(mistake)) firstReporters.set(mistake, reporter);
-    return firstReporters.get(mistake) === reporter;
-  });
-}
-
-/** Diagnostics with the same identity differ only in their hosts. */
-export const identityOf = ({ code, subject, message, hint }: Diagnostic): string =>
-  JSON.stringify([code, subject, message, hint]);
-
-/** Lists each diagnostic once, with all the hosts that reported it. */
-export function mergeDiagnostics(all: readonly Diagnostic[]): readonly Diagnostic[] {
-  const groups = Map.groupBy(withoutRepeatedShellLines(all), identityOf);
-  return [...groups.values()].map((group) => ({
-    ...(group[0] as Diagnostic),
-    hosts: [...new Set(group.flatMap(({ hosts }) => hosts))],
-  }));
 }
 
 /** Returns the warnings, notes and errors of a run, each once. */

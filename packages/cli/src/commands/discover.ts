@@ -75,7 +75,7 @@ async function discover(context: Context, where: string, options: Options): Prom
     warn(
       context,
       target.name,
-      site.skipped.map((line) => diagnostic('not_in_site', `not in the site: ${line}`)),
+      [...site.skipped].map((line) => diagnostic('not_in_site', `not in the site: ${line}`)),
     );
     for (const line of site.suggestions)
       stderr.write(`note: ${line}. It is not used, because it may change the hosts.\n`);

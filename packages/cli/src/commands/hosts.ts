@@ -1,6 +1,7 @@
 import type { HostName, HostRow, UpgradeEvent } from '@rolecall/protocol';
 import { parseDiagnostic } from '@rolecall/protocol/diagnostic';
-import { type Diagnostic, describeWarning, mergeDiagnostics } from '@rolecall/protocol/run-diagnostics';
+import { type Diagnostic, mergeDiagnostics } from '@rolecall/protocol/diagnostic-list';
+import { describeCommandWarning } from '../command-warning.ts';
 import { confirm } from '../confirm.ts';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
@@ -122,7 +123,7 @@ const certificateWarnings = (hosts: readonly HostRow[]): readonly Diagnostic[] =
   mergeDiagnostics(
     hosts.flatMap(({ name, certificates = [] }) =>
       certificates.map(({ path, sentence }) =>
-        describeWarning(
+        describeCommandWarning(
           { code: 'certificate_at_risk', ...parseDiagnostic(sentence) },
           { subject: `certificate ${path}`, hosts: [name] },
         ),

@@ -55,6 +55,7 @@ test("the how-to's role passes its test after it has been packed and installed i
   expect(controller('test', 'site')).toMatchObject({ status: 0, stdout: expect.stringContaining('pass 1') });
   expect(controller('--data', 'state', '--standalone', 'validate', 'site')).toMatchObject({
     status: 0,
-    stderr: 'warning: skipped the resources and templates of motd on a: not enrolled\n',
+    stderr:
+      'warning: x: skipped the resources and templates of motd on a: not enrolled [not_validated]\n  enroll the hosts, or plan the site\n',
   });
 });

@@ -1,6 +1,7 @@
 import type { Output } from '@rolecall/protocol';
 import { parseDiagnostic, readable } from '@rolecall/protocol/diagnostic';
-import { type Diagnostic, describeWarning } from '@rolecall/protocol/run-diagnostics';
+import type { Diagnostic } from '@rolecall/protocol/diagnostic-list';
+import { describeCommandWarning } from '../command-warning.ts';
 import type { Define } from '../define.ts';
 import { exitCode } from '../exit.ts';
 import { listing } from '../list.ts';
@@ -11,7 +12,7 @@ import { report as reportWarnings } from '../warn.ts';
 
 const gapsOf = ({ warnings = [] }: Output<'vulnerabilities.list'>): readonly Diagnostic[] =>
   warnings.map((text) =>
-    describeWarning({ code: 'advisory_gap', ...parseDiagnostic(text) }, { subject: 'advisories' }),
+    describeCommandWarning({ code: 'advisory_gap', ...parseDiagnostic(text) }, { subject: 'advisories' }),
   );
 
 /** `controller vulnerabilities [ID]`: matches the installed packages with the imported advisories. */

@@ -1,7 +1,8 @@
 import type { RunId } from '@rolecall/protocol';
+import type { Diagnostic } from '@rolecall/protocol/diagnostic-list';
 import { partsOfInstance } from '@rolecall/protocol/id-parts';
-import { type Diagnostic, describeWarning } from '@rolecall/protocol/run-diagnostics';
 import type { Client } from '../client/client.ts';
+import { describeCommandWarning } from '../command-warning.ts';
 
 const MAX_RUNS = 100;
 const SUCCESSFUL: readonly (string | null)[] = ['ok', 'changed', 'removed'];
@@ -36,7 +37,7 @@ export async function unfinishedWorkWarnings(client: Client, hosts: readonly str
     for (const [host, isUnfinished] of await hostsReachedBy(client, run))
       if (remaining.delete(host) && isUnfinished)
         warnings.push(
-          describeWarning(
+          describeCommandWarning(
             {
               code: 'unfinished_work',
               message: `it was disconnected during run ${run}, and may finish those changes during this plan`,

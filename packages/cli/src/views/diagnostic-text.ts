@@ -1,6 +1,5 @@
+import { type Diagnostic, needsAttention } from '@rolecall/protocol/diagnostic-list';
 import { foldNames } from '@rolecall/protocol/fold-names';
-import { type Diagnostic, diagnosticsOf, needsAttention } from '@rolecall/protocol/run-diagnostics';
-import type { RunView } from '@rolecall/protocol/run-view';
 import { pasteable } from '../hints/pasteable.ts';
 import { printable } from './printable.ts';
 import type { Style } from './style.ts';
@@ -11,9 +10,6 @@ const MAX_ALIKE = 20;
 /** Whether to list a diagnostic. Notes and accepted warnings need `--diff`, and errors are shown where they happen. */
 export const isListed = (diagnostic: Diagnostic, diff: boolean): boolean =>
   diff ? diagnostic.severity !== 'error' : needsAttention(diagnostic);
-
-export const listedFor = (run: RunView, diff: boolean): readonly Diagnostic[] =>
-  diagnosticsOf(run).filter((diagnostic) => isListed(diagnostic, diff));
 
 function headOf({ severity, accepted, subject, message, hosts, code }: Diagnostic, style: Style): string {
   const label = accepted === undefined ? severity : 'accepted';

@@ -1,6 +1,6 @@
 import type { Change } from '@rolecall/protocol';
 import type { RunView } from '@rolecall/protocol/run-view';
-import { listedFor } from './diagnostic-text.ts';
+import { listedFor } from './listed-diagnostics.ts';
 import { planText } from './plan-text.ts';
 import { printable } from './printable.ts';
 import { commitLines } from './run-notices.ts';
