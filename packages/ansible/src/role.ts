@@ -1,6 +1,6 @@
 import type { DiagnosticText } from '@rolecall/protocol/diagnostic';
 import { OS_FAMILIES } from '@rolecall/protocol/os-family';
-import { type Answered, ask, defineRole } from '@rolecall/roles';
+import { type Answered, ask, defineRole, type NetworkedHost } from '@rolecall/roles';
 import { placeOf } from '@rolecall/roles/declare';
 import { declareItem } from './declare-items.ts';
 import { type Outputs, programsOf } from './direct/direct-play.ts';
@@ -167,9 +167,9 @@ type Complete = (itemsOf: (host: string) => readonly Item[], context: HostContex
 const keptWhenSkipped = (item: Item): Item =>
   isNamed(item) ? item : { ...item, params: { ...item.params, remove: 'keep' } };
 
-interface Decided {
-  readonly answers: Readonly<Record<string, Readings['answers']>>;
-  readonly outputs?: Outputs;
+interface Evaluated extends HostContext {
+  readonly peers: readonly NetworkedHost[];
+  readonly decided: { readonly answers: Readonly<Record<string, Readings['answers']>>; readonly outputs?: Outputs };
 }
 
 const RUN_ONCE_WARNING =
@@ -185,10 +185,7 @@ export function defineConverted(role: AnsibleRole, start: Start, complete: Compl
     ...(all.some(({ hostTasks }) => hostTasks) ? [ansibleTask] : []),
   ];
   const supported = OS_FAMILIES.filter((family) => all.every(({ families = ['debian'] }) => families.includes(family)));
-  const itemsFor = (
-    { host, peers, params: given, decided }: HostContext & { readonly decided: Decided },
-    warn?: Engine['warn'],
-  ) => {
+  const itemsFor = ({ host, peers, params: given, decided }: Evaluated, warn?: Engine['warn']) => {
     const fallbacks = Object.entries(given.readings).map(([name, stdout]) => [name, { rc: 0, stdout, stderr: '' }]);
     const itemsOf = (name: string): readonly Item[] => {
       const answers = { ...Object.fromEntries(fallbacks), ...decided.answers[name] };
