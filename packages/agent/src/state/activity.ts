@@ -8,7 +8,7 @@ export interface RunningService {
   readonly sockets: readonly string[];
   /** Identifies this start of the service. */
   readonly invocation: string;
-  /** Its unit file and its program. */
+  /** Its unit file, its init script and its program. */
   readonly files: readonly string[];
   /** Whether its program was replaced after it started. */
   readonly isOutdated: boolean;

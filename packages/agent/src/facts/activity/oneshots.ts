@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs';
 import type { RunningService } from '../../state/activity.ts';
+import { isUninstalled, UNIT_FILES } from './installation.ts';
 import { type Run, readProperties, runningServices, type UnitProperty } from './sampling.ts';
 import { ACTIVE, isShortLived, type LostService, words } from './services.ts';
 
 const STOPS_WITH = ['Names', 'PartOf', 'Requires', 'BindsTo'];
-const BEFORE = `${STOPS_WITH},TriggeredBy,StopWhenUnneeded,FragmentPath,ExecStop,ExecStopPost`;
+const BEFORE = `${STOPS_WITH},TriggeredBy,StopWhenUnneeded,${UNIT_FILES},ExecStop,ExecStopPost`;
 
 /** An upgrade may stop a package's boot task. Without a stop command, that undoes nothing. */
 const isBootTask = (get: UnitProperty): boolean =>
@@ -19,7 +20,7 @@ export async function readOneshots(run: Run): Promise<readonly RunningService[]>
       stopsWith: [name, ...STOPS_WITH.map(get).flatMap(words)],
       sockets: [],
       invocation: '',
-      files: [get('FragmentPath')].filter(existsSync),
+      files: UNIT_FILES.map(get).filter(existsSync),
       isOutdated: false,
     }));
 }
@@ -34,8 +35,10 @@ export async function findLostOneshots(
     before.map(({ name }) => name),
     'ActiveState',
   );
-  return before.flatMap((unit) => {
+  const lost: LostService[] = [];
+  for (const unit of before) {
     const state = units.get(unit.name)?.('ActiveState') ?? 'unknown';
-    return ACTIVE.test(state) ? [] : { ...unit, state, isUninstalled: !unit.files.every(existsSync) };
-  });
+    if (!ACTIVE.test(state)) lost.push({ ...unit, state, isUninstalled: await isUninstalled(run, unit) });
+  }
+  return lost;
 }

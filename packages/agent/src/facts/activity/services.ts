@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { readlink } from 'node:fs/promises';
 import type { Activity, RunningService } from '../../state/activity.ts';
+import { isUninstalled, programOf, UNIT_FILES } from './installation.ts';
 import {
   hasRestarted,
   RECOVERED_MS,
@@ -17,8 +17,7 @@ export interface LostService extends RunningService {
   readonly isUninstalled: boolean;
 }
 
-const BEFORE =
-  'Names,PartOf,TriggeredBy,StopWhenUnneeded,InvocationID,FragmentPath,MainPID,NRestarts,ExecMainStartTimestampMonotonic';
+const BEFORE = `Names,PartOf,TriggeredBy,StopWhenUnneeded,InvocationID,${UNIT_FILES},MainPID,ControlGroup,NRestarts,ExecMainStartTimestampMonotonic`;
 const AFTER = 'ActiveState,SubState,Result,UnitFileState,InvocationID,NRestarts,ExecMainStartTimestampMonotonic';
 /** The journal's message that systemd is stopping a unit. A normal exit does not log it. */
 const STOPPING = 'de5b426a63be47a7b6ac3eaac82e2f6f';
@@ -44,14 +43,13 @@ export async function readServices(run: Run): Promise<readonly RunningService[]>
   const lasting = units.filter(([name, get]) => !isShortLived(name, get) && !hasRestarted(get, UNSTABLE_MS));
   return Promise.all(
     lasting.map(async ([name, get]) => {
-      // A service need not have a main process.
-      const program = await readlink(`/proc/${get('MainPID')}/exe`).catch(() => '');
+      const program = await programOf(get);
       return {
         name,
         stopsWith: [name, ...words(get('Names')), ...words(get('PartOf'))],
         sockets: words(get('TriggeredBy')),
         invocation: get('InvocationID'),
-        files: [get('FragmentPath'), program.replace(DELETED, '')].filter((path) => existsSync(path)),
+        files: [...UNIT_FILES.map(get), program.replace(DELETED, '')].filter((path) => existsSync(path)),
         isOutdated: DELETED.test(program),
       };
     }),
@@ -100,8 +98,7 @@ export async function findLostServices(run: Run, { services, at }: Activity): Pr
   for (const service of services) {
     const get = units.get(service.name);
     const state = get && (await lostState(run, service, get, at));
-    if (state !== undefined)
-      lost.push({ ...service, state, isUninstalled: !service.files.every((path) => existsSync(path)) });
+    if (state !== undefined) lost.push({ ...service, state, isUninstalled: await isUninstalled(run, service) });
   }
   return lost;
 }
