@@ -62,7 +62,10 @@ export const FollowedSite = FollowSettings.extend({
   head: z
     .strictObject({
       commit: z.string(),
-      /** `overridden` means that an operator has applied other code, or destroyed roles. */
+      /**
+       * `overridden` means that an operator has applied other code, or destroyed roles. `partial` means that some hosts
+       * still have the commit after a rollback, or after an apply that did not succeed.
+       */
       state: z.enum([
         'planning',
         'waiting',
@@ -73,6 +76,7 @@ export const FollowedSite = FollowSettings.extend({
         'failed',
         'rolled-back',
         'overridden',
+        'partial',
       ]),
       /** The last commit that could be built, and its apply. A deployment with a term above `term` overrides it. */
       built: z

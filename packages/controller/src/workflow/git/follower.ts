@@ -19,14 +19,14 @@ import type { WorkflowDeps } from '../deps.ts';
 import type { RetryIfTransient, Tasks } from '../tasks.ts';
 import { Branch, BranchChanged } from './branch.ts';
 import { Deployer } from './deploy.ts';
-import { withCurrentState } from './head-state.ts';
+import { OVERRULED, withCurrentState } from './head-state.ts';
 import { Mirror } from './mirror.ts';
 import { catchUp, isDue, withdrawRequest } from './progress.ts';
 import { cancelReplacedRuns } from './replaced-runs.ts';
 
 const MAX_SITES = 200;
 /** The states from which `sync` deploys a commit again. */
-const RETRIED: ReadonlySet<string> = new Set(['failed', 'rolled-back', 'overridden']);
+const RETRIED: ReadonlySet<string> = new Set(['failed', ...OVERRULED]);
 /** How soon a failed fetch is repeated while a commit is due. */
 const REFETCH_MS = 30_000;
 
@@ -46,7 +46,7 @@ async function keptFrom(
 ): Promise<Pick<FollowedSite, 'site' | 'head'>> {
   if (canonical(previous.parameters) !== canonical(parameters)) return {};
   const { site, head } = await withCurrentState(database, previous);
-  return { site, ...((head?.state === 'rolled-back' || head?.state === 'overridden') && { head }) };
+  return { site, ...(head !== undefined && OVERRULED.includes(head.state) && { head }) };
 }
 
 /** Polls followed branches, and deploys their new commits. */
