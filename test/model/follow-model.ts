@@ -1,8 +1,14 @@
 import { type Instance, isSuccess, type SiteModel } from './site-model.ts';
 import type { Release } from './steps.ts';
 
-export type Overruled = 'rolled-back' | 'overridden';
+type Overruled = 'rolled-back' | 'overridden' | 'partial';
 type State = Overruled | 'planning' | 'waiting' | 'awaiting-approval' | 'applied' | 'failed';
+
+export interface OperatorRun {
+  readonly kind: 'apply' | 'rollback';
+  readonly outcome: string;
+  readonly isLimited?: boolean;
+}
 
 /** The latest commit of a followed branch. */
 export class FollowModel {
@@ -12,7 +18,8 @@ export class FollowModel {
   readonly #site: SiteModel;
   readonly #needsApproval: boolean;
   #release: Release;
-  #overruled: Overruled | undefined;
+  /** The operator's run that last set out to change a version, while it stands. */
+  #overruledBy: OperatorRun | undefined;
 
   constructor(site: SiteModel, release: Release, needsApproval: boolean) {
     this.#site = site;
@@ -22,6 +29,17 @@ export class FollowModel {
 
   get isHeld(): boolean {
     return this.state === 'waiting' || this.state === 'awaiting-approval';
+  }
+
+  get #overruled(): Overruled | undefined {
+    if (this.#overruledBy === undefined) return undefined;
+    const { kind, outcome, isLimited } = this.#overruledBy;
+    const { present } = this.#site;
+    if ([...present].some((version) => version?.release === this.#release))
+      return kind === 'apply' && isSuccess(outcome) ? 'overridden' : 'partial';
+    return kind === 'rollback' && isSuccess(outcome) && (!isLimited || present.size === 1)
+      ? 'rolled-back'
+      : 'overridden';
   }
 
   /** A commit that does not change the site neither replaces a held one, nor overrides an operator. */
@@ -45,20 +63,20 @@ export class FollowModel {
   }
 
   /** Reacts to an operator's run. A failed commit stays failed until the site has it. */
-  yieldTo(how: Overruled): void {
+  yieldTo(run: OperatorRun): void {
     const { desired, present, effects } = this.#site;
-    if (effects.decided) this.#overruled = how;
+    if (effects.decided) this.#overruledBy = run;
     if (this.#overruled === undefined) return;
     if ([desired, ...present].every((version) => version?.release === this.#release)) {
       this.state = 'applied';
-      this.#overruled = undefined;
+      this.#overruledBy = undefined;
     } else if (this.isHeld) this.#announce(this.#overruled, 'commit-dropped');
     else if (this.state !== 'failed') this.state = this.#overruled;
   }
 
   deployIfDue(frozen: boolean): void {
     if (this.state !== 'planning' && (this.state !== 'waiting' || frozen)) return;
-    this.#overruled = undefined;
+    this.#overruledBy = undefined;
     this.isPlanStale = false;
     const [site, release] = [this.#site, this.#release];
     const migrates = site.needsMigration(release) && !site.skipsMigration(release);
@@ -70,7 +88,8 @@ export class FollowModel {
       else if (changes || site.instances.some((instance) => isOutdated(instance) || instance.attempted))
         this.#announce('awaiting-approval', 'approval-requested');
       else this.state = 'applied';
-    } else if (frozen && (changes || offline || isOutdated(site.runbook))) this.#announce('waiting', 'commit-waiting');
+    } else if (frozen && (changes || offline || site.runbooks.some(isOutdated)))
+      this.#announce('waiting', 'commit-waiting');
     else this.apply();
   }
 

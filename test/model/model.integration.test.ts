@@ -3,7 +3,7 @@ import { Releases } from './releases.ts';
 import { check, stepsOf } from './sequence.ts';
 import type { Step } from './steps.ts';
 
-const SEEDS = [46, 96, 114, 341, 471];
+const SEEDS = [24, 31, 271, 492];
 const STEPS = 30;
 
 const releases = new Releases();
@@ -13,9 +13,13 @@ afterAll(() => releases.close());
 
 test('the seeds cover every kind of step, and every way for a rollback to end', () => {
   const steps = SEEDS.flatMap((seed) => stepsOf(seed, STEPS));
-  const covered = steps.flatMap((step) => [step.is, `${step.is} ${step.trouble?.is ?? 'plain'}`, ...Object.keys(step)]);
-  const ends = ['plain', 'fail', 'cancel', 'restart'].flatMap((end) => [`apply ${end}`, `rollback ${end}`]);
-  expect([...STEP_KINDS, ...ends, 'limit'].filter((kind) => !covered.includes(kind))).toEqual([]);
+  const covered = steps.flatMap((step) => [
+    step.is,
+    `${step.is} ${step.trouble?.is ?? 'plain'}`,
+    ...('limit' in step ? [`${step.is} limit`] : []),
+  ]);
+  const ends = ['plain', 'fail', 'cancel', 'restart', 'limit'].flatMap((end) => [`apply ${end}`, `rollback ${end}`]);
+  expect([...STEP_KINDS, ...ends].filter((kind) => !covered.includes(kind))).toEqual([]);
 });
 
 test.each(SEEDS)('the controller agrees with the model for seed %i', (seed) => check(releases, stepsOf(seed, STEPS)));
@@ -71,6 +75,39 @@ test.each<[string, Step[]]>([
       { is: 'apply', release: 1 },
       { is: 'edit', host: 'b' },
       { is: 'rollback', version: 1, trouble: { is: 'cancel', host: 'b' } },
+    ],
+  ],
+  [
+    'a commit counts as rolled back only once no host has it',
+    [
+      { is: 'follow', needsApproval: false },
+      { is: 'commit', release: 2 },
+      { is: 'undo', trouble },
+      { is: 'sync' },
+      { is: 'rollback', version: 1, trouble },
+      { is: 'sync' },
+      { is: 'rollback', version: 1, trouble: { is: 'cancel', host: 'b' } },
+      { is: 'sync' },
+      { is: 'apply', release: 3, trouble },
+      { is: 'sync' },
+      { is: 'rollback', version: 1, limit: 'a' },
+      { is: 'rollback', version: 1, limit: 'b' },
+    ],
+  ],
+  [
+    'a runbook is refused after a limited or failed apply or rollback, until the site has one version',
+    [
+      { is: 'apply', release: 2, limit: 'a' },
+      { is: 'runbook' },
+      { is: 'runbook', isScheduled: true },
+      { is: 'apply', release: 2, trouble },
+      { is: 'runbook' },
+      { is: 'apply', release: 2 },
+      { is: 'runbook' },
+      { is: 'rollback', version: 1, trouble },
+      { is: 'runbook' },
+      { is: 'rollback', version: 1, limit: 'b' },
+      { is: 'runbook', isScheduled: true },
     ],
   ],
   [

@@ -1,4 +1,4 @@
-import { FollowModel, type Overruled } from './follow-model.ts';
+import { FollowModel, type OperatorRun } from './follow-model.ts';
 import { Effects, type Instance, SiteModel, type Version } from './site-model.ts';
 import type { Host, Release, Step } from './steps.ts';
 
@@ -30,10 +30,12 @@ export class Model {
   }
 
   readonly #actions: { readonly [Is in Step['is']]: (step: Step & { readonly is: Is }) => void } = {
-    apply: ({ release, limit }) => this.#byHand('overridden', () => this.site.apply(release, limit)),
-    rollback: ({ version }) =>
-      this.#byHand('rolled-back', () => this.site.rollBack(this.site.versions[version - 1] as Version)),
-    undo: () => this.#byHand('rolled-back', () => this.site.undo()),
+    apply: ({ release, limit }) => this.#byHand({ kind: 'apply', outcome: this.site.apply(release, limit) }),
+    rollback: ({ version, limit }) => {
+      const outcome = this.site.rollBack(this.site.versions[version - 1] as Version, limit);
+      this.#byHand({ kind: 'rollback', outcome, isLimited: limit !== undefined });
+    },
+    undo: () => this.#byHand({ kind: 'rollback', outcome: this.site.undo() }),
     commit: ({ release }) => this.#push(release),
     revert: ({ release }) => this.#push(release),
     follow: ({ needsApproval }) => (this.follow = new FollowModel(this.site, this.head, needsApproval)),
@@ -44,24 +46,34 @@ export class Model {
     freeze: () => (this.frozen = true),
     thaw: () => (this.frozen = false),
     schedule: () => this.#applyOnSchedule(),
-    runbook: () => {
-      this.site.effects.commands.push(`report ${this.site.runbook.current?.release}`);
-      this.site.record('runbook', 'changed');
-    },
+    runbook: ({ isScheduled }) => this.#startRunbook(isScheduled),
     edit: ({ host }) => (this.site.host(host).edited = true),
     repair: () => this.#checkDrift(),
     rotate: () => this.#rotate(),
-    disconnect: () => (this.site.host('b').offline = true),
-    reconnect: () => (this.site.host('b').offline = false),
+    disconnect: () => this.site.setOffline('b', true),
+    reconnect: () => this.site.setOffline('b', false),
     join: () => this.site.hosts.push({ name: 'c' }),
     // These must change nothing that a user can see.
     prune: () => {},
     restart: () => {},
   };
 
-  #byHand(how: Overruled, run: () => void): void {
-    run();
-    this.follow?.yieldTo(how);
+  #byHand(run: OperatorRun): void {
+    this.follow?.yieldTo(run);
+  }
+
+  /** A runbook runs only if every role on each of its hosts has its release. */
+  #startRunbook(isScheduled = false): void {
+    const { site } = this;
+    const instances = [...site.runbooks, ...site.runbooks.map(({ name }) => site.host(name))];
+    const [release, ...others] = new Set(
+      instances.flatMap(({ current, attempted = current }) => [current?.release, attempted?.release]),
+    );
+    if (others.length === 0) {
+      site.effects.commands.push(`report ${release}`);
+      site.record('runbook', 'changed');
+    } else if (isScheduled) site.effects.notices.push('schedule-failed');
+    else site.effects.commands.push('refused: mixed_versions');
   }
 
   #push(release: Release): void {
@@ -72,9 +84,9 @@ export class Model {
   #applyOnSchedule(): void {
     const { site } = this;
     const desired = site.desired as Version;
-    const isMixed = [...site.present].some((version) => version !== desired);
+    const isMixed = [...site.present].some((version) => version?.release !== desired.release);
     if (this.frozen || isMixed || site.stopsAtMigration(desired.release)) site.effects.notices.push('schedule-failed');
-    else site.reapply(desired.release, [...site.members, site.runbook]);
+    else site.reapply(desired.release, [...site.members, ...site.runbooks]);
   }
 
   #checkDrift(): void {

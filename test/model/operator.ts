@@ -32,8 +32,8 @@ const ACTIONS: { readonly [Is in Step['is']]: Action<Is> } = {
     const request = planRequest(hashOf(content), { limit, overrideWindow: 'a hotfix' });
     await execute(world, await world.client.call('runs.start', request), trouble);
   },
-  rollback: async (world, { version, trouble }) =>
-    execute(world, await world.client.call('site.rollback', { site, version, limit: null }), trouble),
+  rollback: async (world, { version, limit = null, trouble }) =>
+    execute(world, await world.client.call('site.rollback', { site, version, limit }), trouble),
   async undo(world, { trouble }) {
     const [latest] = await world.client.call('runs.list', { kind: 'apply', limit: 1 });
     const { run, bundle } = await createdOf(world, latest?.run as RunId);
@@ -63,11 +63,8 @@ const ACTIONS: { readonly [Is in Step['is']]: Action<Is> } = {
   thaw: ({ client }) => client.call('windows.remove', { name: FREEZE.name }),
   schedule: (world) => runSchedule(world, { is: 'apply', site }),
   repair: (world) => runSchedule(world, { is: 'drift' }),
-  async runbook({ client }) {
-    const { run: plan } = await client.call('runbooks.plan', { name: 'report', parameters: {} });
-    await client.events(plan);
-    await client.events((await client.call('runbooks.start', { plan })).run);
-  },
+  runbook: (world, { isScheduled }) =>
+    isScheduled ? runSchedule(world, { is: 'runbook', use: 'report', given: {} }) : startRunbook(world),
   edit: async (world, { host }) => world.host(host).agent.alter('file:/etc/release'),
   rotate: ({ client }) => client.call('rotations.start', { name: 'token' }),
   disconnect: (world) => world.disconnect('b'),
@@ -109,6 +106,17 @@ async function push(
     await client.send('POST', `/hooks/${site}`, '', { 'x-gitlab-token': HOOK_SECRET });
 }
 
+async function startRunbook({ client, commands }: World): Promise<void> {
+  try {
+    const { run: plan } = await client.call('runbooks.plan', { name: 'report', parameters: {} });
+    await client.events(plan);
+    await client.events((await client.call('runbooks.start', { plan })).run);
+  } catch (error) {
+    if (!String(error).includes('"mixed_versions"')) throw error;
+    commands.push('refused: mixed_versions');
+  }
+}
+
 async function runSchedule(world: World, task: object): Promise<void> {
   world.now = (await world.client.call('schedules.set', { ...HOURLY, task })).next;
   await world.settle();
@@ -139,7 +147,7 @@ async function interrupt(world: World, start: () => Promise<RunId>, { is, host }
     if (events.at(-1)?.event === 'finished') throw new Error(`The run ended before it reached ${host}`);
     const members = events
       .flatMap((event) => (event.event === 'graph' ? event.instances : []))
-      .filter(({ instance }) => instance.startsWith('app@'));
+      .filter(({ instance }) => /^(app|report)@/.test(instance) && instance !== `report@${host}`);
     const ended = events.flatMap((event) => (event.event === 'ended' ? event.instance : []));
     const held = `app@${host}`;
     const isAccepted = events.some((event) => event.event === 'reported' && event.instance === held);

@@ -48,7 +48,7 @@ export const isSuccess = (outcome: string): boolean => outcome === 'ok' || outco
 export class SiteModel {
   /** The instances of the role `app`, one for each host. */
   readonly hosts: Instance[] = [{ name: 'a' }, { name: 'b' }];
-  readonly runbook: Instance = { name: 'a' };
+  readonly runbooks: readonly Instance[] = [{ name: 'a' }, { name: 'b' }];
   readonly versions: Version[] = [];
   /** The versions whose migration has run, oldest first. */
   readonly #migrations: Version[] = [];
@@ -68,12 +68,14 @@ export class SiteModel {
   }
 
   get instances(): Instance[] {
-    return [...this.hosts, this.runbook];
+    return [...this.hosts, ...this.runbooks];
   }
 
   /** The versions that the hosts have, even if only in part. */
   get present(): ReadonlySet<Version | undefined> {
-    return new Set([...this.members, this.runbook].flatMap(({ current, attempted = current }) => [current, attempted]));
+    return new Set(
+      [...this.members, ...this.runbooks].flatMap(({ current, attempted = current }) => [current, attempted]),
+    );
   }
 
   get #migrated(): Version {
@@ -82,6 +84,10 @@ export class SiteModel {
 
   host(name: Host): Instance {
     return this.hosts.find((host) => host.name === name) as Instance;
+  }
+
+  setOffline(name: Host, offline: boolean): void {
+    for (const instance of this.#instancesOn(name)) instance.offline = offline;
   }
 
   needsMigration(release: Release): boolean {
@@ -122,7 +128,7 @@ export class SiteModel {
   apply(release: Release, limit?: Host, migrates = true): string {
     const version = this.#versionOf(release);
     const { desired, baselines } = this;
-    const instances = this.instances.filter(({ name }) => name === (limit ?? name));
+    const instances = this.#instancesOn(limit);
     const targets = new Map(instances.map((instance) => [instance, instance.current as Version]));
     const wasClean = instances.every(
       ({ current, edited, attempted, peers }) =>
@@ -140,12 +146,17 @@ export class SiteModel {
     return outcome;
   }
 
-  rollBack(version: Version): void {
+  rollBack(version: Version, limit?: Host): string {
     const isOutstanding = !this.repeatsMigration(version.release) && this.#migrated.number < version.number;
-    this.#count(
-      this.#deploy('rollback', allTo(this.instances, version), version, isOutstanding ? version : undefined),
-      version,
+    const targets = allTo(this.#instancesOn(limit), version);
+    const outcome = this.#deploy(
+      'rollback',
+      targets,
+      limit ? this.desired : version,
+      isOutstanding ? version : undefined,
     );
+    this.#count(outcome, version, limit);
+    return outcome;
   }
 
   /** Applies a release that an earlier apply has chosen. */
@@ -153,17 +164,18 @@ export class SiteModel {
     this.#deploy('apply', allTo(instances, this.#versionOf(release)), this.desired);
   }
 
-  undo(): void {
+  undo(): string {
     if (this.undoable === undefined) throw new Error('There is no apply to undo');
     const { targets, desired, baselines } = this.undoable;
-    const apps = new Map([...targets].filter(([instance]) => instance !== this.runbook));
+    const apps = new Map([...targets].filter(([instance]) => !this.runbooks.includes(instance)));
     const outcome = this.#deploy('rollback', apps, desired);
     for (const app of apps.keys()) app.attempted &&= { ...app.attempted, number: UNNUMBERED };
-    if (!isSuccess(outcome)) return;
+    if (!isSuccess(outcome)) return outcome;
     // Runbooks return only once the rollback has succeeded.
-    if (targets.has(this.runbook)) this.#move(this.runbook, targets.get(this.runbook));
+    for (const runbook of this.runbooks) if (targets.has(runbook)) this.#move(runbook, targets.get(runbook));
     this.#adoptCommonVersion();
     this.baselines = baselines;
+    return outcome;
   }
 
   record(kind: string, outcome: string): void {
@@ -183,6 +195,10 @@ export class SiteModel {
     if (!isSuccess(outcome) && (outcome !== 'unreachable' || limit || this.trouble?.is === 'cancel')) return;
     version.succeeded = true;
     this.baselines = [{ release: version.release, limit }, ...this.baselines];
+  }
+
+  #instancesOn(limit: Host | undefined): Instance[] {
+    return this.instances.filter(({ name }) => name === (limit ?? name));
   }
 
   #versionOf(release: Release): Version {
@@ -238,7 +254,7 @@ export class SiteModel {
     const trouble = this.trouble?.host === instance.name ? this.trouble.is : undefined;
     if (trouble === 'cancel') return 'cancelled';
     if (instance.offline) return 'unreachable';
-    if (instance === this.runbook || !this.differs(instance, version.release)) return 'ok';
+    if (this.runbooks.includes(instance) || !this.differs(instance, version.release)) return 'ok';
     return trouble === 'fail' ? 'failed' : 'changed';
   }
 
@@ -248,6 +264,7 @@ export class SiteModel {
   }
 
   #adoptCommonVersion(): void {
-    if (this.members.every(({ current }) => current === this.runbook.current)) this.desired = this.runbook.current;
+    const [version, ...others] = new Set([...this.members, ...this.runbooks].map(({ current }) => current));
+    if (others.length === 0) this.desired = version;
   }
 }

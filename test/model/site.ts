@@ -42,6 +42,6 @@ export default defineSite({
   hosts: { a: {}, b: {}, ...enrolled('label.tier = app', { automatic: true }) },
   use: ({ secret, parameters: { release, schema } }) => {
     app.on(label('tier', 'app'), { release, schema, token: secret('token', { generate: 32 }) });
-    report.on('a', { release });
+    report.on(['a', 'b'], { release });
   },
 });

@@ -15,11 +15,12 @@ export interface Trouble {
 
 export type Step = { readonly trouble?: Trouble | undefined } & (
   | { readonly is: 'apply'; readonly release: Release; readonly limit?: Host }
-  | { readonly is: 'rollback'; readonly version: number }
+  | { readonly is: 'rollback'; readonly version: number; readonly limit?: Host }
+  | { readonly is: 'runbook'; readonly isScheduled?: boolean }
   | { readonly is: 'commit' | 'revert'; readonly release: Release }
   | { readonly is: 'follow'; readonly needsApproval: boolean }
   | { readonly is: 'edit'; readonly host: Host }
   | { readonly is: 'unfollow' | 'sync' | 'approve' | 'refuse' | 'freeze' | 'thaw' }
-  | { readonly is: 'undo' | 'schedule' | 'runbook' | 'repair' | 'rotate' }
+  | { readonly is: 'undo' | 'schedule' | 'repair' | 'rotate' }
   | { readonly is: 'disconnect' | 'reconnect' | 'join' | 'prune' | 'restart' }
 );

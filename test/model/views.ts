@@ -93,7 +93,7 @@ export const VIEWS: Readonly<Record<string, View>> = {
   'site.versions': {
     expected: ({ site }) => [
       ...site.members.map(({ name, current }) => `app@${name}: ${current?.number}`),
-      `report@a: ${site.runbook.current?.number}`,
+      ...site.runbooks.map(({ name, current }) => `report@${name}: ${current?.number}`),
     ],
     actual: async ({ client }) =>
       (await client.call('site.versions', { site })).versions
@@ -151,7 +151,7 @@ export const VIEWS: Readonly<Record<string, View>> = {
     expected: ({ site }) => [
       `rolecall_hosts{state="away"} ${names(site.hosts, ({ offline }) => offline).length}`,
       'rolecall_runs_open 0',
-      `rolecall_failed_instances{site="shop"} ${names(site.hosts, ({ unmended }) => unmended).length}`,
+      `rolecall_failed_instances{site="shop"} ${site.instances.filter(({ unmended }) => unmended).length}`,
     ],
     actual: async ({ client }) =>
       (await client.send('GET', '/metrics')).match(/^rolecall_(hosts\{state="away"|runs_open|failed_instances).*/gm),

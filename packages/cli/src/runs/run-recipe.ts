@@ -3,7 +3,7 @@ import { withBackup } from '@rolecall/protocol/backups/choose-backup';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { recipeTitle } from '@rolecall/protocol/recipe-title';
 import { type Command, InvalidArgumentError } from 'commander';
-import type { Client } from '../client/client.ts';
+import { type Client, RefusedError } from '../client/client.ts';
 import type { Context } from '../context.ts';
 import { EXIT } from '../exit.ts';
 import { gitOriginOf } from '../git-origin.ts';
@@ -114,7 +114,7 @@ async function executeRecipe(context: Context, spec: RecipeRequest, options: Rec
 async function bundleFor(
   client: Client,
   context: Context,
-  { use, host, to, on = [] }: RecipeRequest,
+  { recipe, use, host, to, on = [] }: RecipeRequest,
   options: RecipeOptions,
 ) {
   const { site } = options;
@@ -125,7 +125,14 @@ async function bundleFor(
   }
   const joining = [...(to === null ? [] : [to]), ...on];
   const request = { use, host, ...(joining.length > 0 && { joining }) };
-  if (site === undefined) return (await client.call('site.applied', request)).bundle;
+  if (site === undefined) {
+    const applied = await client.call('site.applied', { ...request, recipe }).catch((error: unknown) => {
+      // The controller of release 0.3.0 does not know `recipe`.
+      if (error instanceof RefusedError && error.code === 'malformed') return client.call('site.applied', request);
+      throw error;
+    });
+    return applied.bundle;
+  }
   const loaded = await uploadSite(client, context, site, options);
   if (loaded.ok) return loaded.bundle;
   printFindings(loaded.findings, context);

@@ -4,6 +4,7 @@ import { HostName, InstanceId, RunId, Sha256, Tag, UseName } from '../ids.ts';
 import { Measured } from '../measured.ts';
 import { Fault } from '../outcome.ts';
 import { PreflightCheck, PreflightFinding } from '../preflight.ts';
+import { RecipeName } from '../recipe.ts';
 import { OverrideReason, RolloutOptions } from '../rollout.ts';
 import { Hold, RunMode, StoredEvent } from '../run-event.ts';
 import { RunIntent } from '../run-intent.ts';
@@ -123,8 +124,14 @@ export const runRoutes = {
   /** Finds the most recently applied site that contains this use or instance. */
   'site.applied': answers(
     'view',
-    /** `joining` lists the hosts that the recipe adds. */
-    z.strictObject({ use: UseName, host: HostName.nullable(), joining: z.array(HostName).max(1_000).optional() }),
+    z.strictObject({
+      use: UseName,
+      host: HostName.nullable(),
+      /** The hosts that the recipe adds. */
+      joining: z.array(HostName).max(1_000).optional(),
+      /** If it is given, the result also suits a use whose members have different versions, or the call fails. */
+      recipe: RecipeName.optional(),
+    }),
     z.strictObject({ site: z.string(), bundle: Sha256 }),
   ),
   /** Starts a run. Follow its progress with `runs.events`. */

@@ -14,7 +14,7 @@ export async function appliedRecipe(
   operator: string,
 ): Promise<Input<'runs.start'>> {
   const { database } = planning.services;
-  const { use, on = [] } = recipeRequest;
+  const { recipe, use, on = [] } = recipeRequest;
   const members = [];
   for (const name of await sitesOnHosts(database)) {
     if (isOfDrill(name) || (site ?? name) !== name) continue;
@@ -31,7 +31,7 @@ export async function appliedRecipe(
     );
   if (another !== undefined)
     throw new ControllerError('ambiguous', `${use} exists in more than one site. Choose one with --site-name.`);
-  const request = { use, host: member.host, joining: on };
+  const request = { recipe, use, host: member.host, joining: on };
   const { bundle } = await appliedSiteForRecipe(planning, request, operator);
   return {
     ...PLAN_DEFAULTS,
