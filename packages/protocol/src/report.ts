@@ -42,7 +42,7 @@ export const Report = z.discriminatedUnion('report', [
     /** For a job, the tail of its last command's stdout: up to 16 KiB of UTF-8. */
     output: z.string().max(16_384).optional(),
     sideEffects: SideEffects.optional(),
-    /** The files and units that were restored after a failed restart. */
+    /** The resources that are as they were before the run, because a failed restart was undone. */
     undone: z.array(ResourceId).max(20_000).optional(),
     fault: Fault.optional(),
   }),

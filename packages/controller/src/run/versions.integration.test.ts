@@ -1,4 +1,4 @@
-import type { HostName } from '@rolecall/protocol';
+import type { HostName, RecipeName, ResourceId } from '@rolecall/protocol';
 import { versionHistory } from '../api/runs/deployed-versions.ts';
 import { runHandlers } from '../api/runs/handlers.ts';
 import { rolesOfHosts } from '../store/hosts/host-roles.ts';
@@ -6,6 +6,7 @@ import { all } from '../testing/controller.ts';
 import { databaseBed, recipe } from '../testing/database-bed.ts';
 import { Versions } from '../testing/versions.ts';
 import { repairHost } from './drift/repair.ts';
+import { appliedSiteForRecipe } from './prepare/recipe-site.ts';
 
 const { bed, site, run } = databaseBed();
 const versions = new Versions(bed);
@@ -100,4 +101,69 @@ test('hosts have their role again as soon as a restore has installed it', async 
   expect(roles()).toEqual({});
   expect((await run({ bundle, intent: recipe('restore') })).outcome).toBe('changed');
   expect(roles()).toEqual(before);
+});
+
+describe('after a failed restart that the host has undone', () => {
+  const FILES = ['file:/etc/app/one', 'file:/etc/app/two'] as ResourceId[];
+  const failOnA = (undone: readonly ResourceId[]) => {
+    bed.agent('a').behaviour.interrupt = () => ({ after: 1, outcome: 'failed', undone });
+  };
+  const unknownDrift = async () => (await versions.drift())?.unknown?.map(({ host }) => host) ?? [];
+
+  test('the host has its old version, and its drift is known', async () => {
+    await apply(1);
+    failOnA(FILES);
+    await apply(2, { limit: 'a' });
+    expect([await history(), await unknownDrift()]).toEqual(['2 not-applied, 1* deployed', []]);
+  });
+
+  test('the roles that did not change keep the old version too', async () => {
+    await apply(1);
+    bed.agent('b').behaviour.interrupt = () => ({ after: 1, outcome: 'failed', undone: FILES });
+    await apply(2, { limit: 'b' });
+    expect(await history()).toBe('2 not-applied, 1* deployed');
+  });
+
+  test('a write that was not undone still counts, even if an earlier run made it', async () => {
+    await apply(1);
+    failOnA(FILES.slice(1));
+    await apply(2, { limit: 'a' });
+    expect([await history(), await unknownDrift()]).toEqual(['2 partial, 1* partial', ['a']]);
+    failOnA(FILES);
+    await apply(3, { limit: 'a', tags: ['app'] });
+    expect([await history(), await unknownDrift()]).toEqual(['3 not-applied, 2 partial, 1* partial', ['a']]);
+  });
+});
+
+describe('on a partly applied site', () => {
+  const versionFor = async (recipe: RecipeName, host: string | null = null) => {
+    const request = { recipe, use: 'app', host } as never;
+    const { bundle } = await appliedSiteForRecipe(bed.controller.runs.planning, request, 'ann');
+    return bundle === (await versions.of(1)).bundle ? 1 : 2;
+  };
+  const MIXED = { code: 'mixed_versions', message: expect.stringContaining('not fully applied on b,c') };
+
+  test('no recipe but an upgrade takes a new version to other hosts', async () => {
+    await apply(1);
+    await apply(2, { limit: 'a' });
+    expect([await versionFor('backup'), await versionFor('upgrade')]).toEqual([1, 2]);
+    await expect(versionFor('restore')).rejects.toMatchObject(MIXED);
+    await expect(versionFor('runbook')).rejects.toMatchObject(MIXED);
+    await expect(versionFor('move', 'c')).rejects.toThrow('not fully applied on b, so');
+  });
+
+  test('the member that missed an apply can be replaced', async () => {
+    await apply(1);
+    await apply(2, { limit: 'a,b' });
+    expect(await versionFor('replace', 'c')).toBe(2);
+  });
+
+  test('a role that was applied separately does not block a runbook', async () => {
+    await apply(1);
+    await apply(2, { tags: ['cron'] });
+    expect(await versionFor('runbook')).toBe(1);
+    await apply(1);
+    await apply(2, { tags: ['app'] });
+    expect(await versionFor('runbook')).toBe(2);
+  });
 });

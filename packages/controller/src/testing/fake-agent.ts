@@ -9,9 +9,10 @@ import type {
   Outcome,
   Report,
   ReportOf,
+  ResourceId,
   ToAgentOf,
 } from '@rolecall/protocol';
-import { partsOfAssignment } from '@rolecall/protocol/id-parts';
+import { partsOfAssignment, resourceId } from '@rolecall/protocol/id-parts';
 import { FakeLedger } from './fake-ledger.ts';
 
 /** The value of a resource that was changed by hand. */
@@ -28,6 +29,8 @@ export interface Uplink {
 export interface Interruption {
   readonly after: number;
   readonly outcome: 'failed' | 'cancelled';
+  /** The resources that the host restores afterwards, as after a failed restart. */
+  readonly undone?: readonly ResourceId[];
 }
 
 /** Hooks that control the fake host. They can be replaced at any time. */
@@ -218,9 +221,10 @@ export class FakeAgent {
     changes: readonly Change[],
     interruption: Interruption,
   ): void {
-    const { after, outcome } = interruption;
+    const { after, outcome, undone } = interruption;
     const fault = outcome === 'failed' ? ({ code: 'file_failed', message: 'the disk is full' } as const) : undefined;
-    this.#ledger.writeSome(partsOfAssignment(assignment).run, catalog, changes.slice(0, after));
+    const lasting = changes.slice(0, after).filter(({ kind, key }) => !undone?.includes(resourceId(kind, key)));
+    this.#ledger.writeSome(partsOfAssignment(assignment).run, catalog, lasting);
     for (const [index, change] of changes.slice(0, fault ? after + 1 : after).entries()) {
       const written = change.action === 'remove' ? 'removed' : 'changed';
       this.report({
@@ -231,10 +235,10 @@ export class FakeAgent {
         durationMs: 1,
       });
     }
-    this.#finish(assignment, outcome, false, fault);
+    this.#finish(assignment, outcome, false, fault, undone && { undone: [...undone] });
   }
 
-  #finish(assignment: AssignmentId, outcome: Outcome, disturbed: boolean, fault: Fault | undefined): void {
+  #finish(assignment: AssignmentId, outcome: Outcome, disturbed: boolean, fault: Fault | undefined, more = {}): void {
     const counts = { ok: 0, changed: 0, removed: 0, failed: 0, skipped: 0 };
     const failure = fault === undefined ? {} : { fault };
     const output = partsOfAssignment(assignment).stage === 'job' ? { output: this.prints } : {};
@@ -248,6 +252,7 @@ export class FakeAgent {
       ...failure,
       ...output,
       ...effects,
+      ...more,
     } as const;
     this.#accepted.set(assignment, report);
     this.report(report);

@@ -49,3 +49,19 @@ export async function startAgain(host: Host, { resource: { key }, provider, para
   const running = { name: key, running: true, reloadCommand: params.reloadCommand };
   await provider.write(host, [{ params: running, found: { is: 'absent' } }]);
 }
+
+/** Selects the steps that have left nothing behind once `services` run with their previous files: those, and checks. */
+export function withoutTrace(
+  attempted: readonly BoundResource[],
+  services: readonly BoundResource[],
+  previous: Pick<Catalog, 'resources'> | undefined,
+): readonly BoundResource[] {
+  const isAsBefore = ({ resource: { key, params } }: BoundResource): boolean => {
+    const earlier = previous?.resources.find((other) => other.kind === 'service' && other.key === key);
+    return earlier !== undefined && earlier.params.enabled === params.enabled;
+  };
+  const checks = attempted.filter(
+    ({ provider, params }) => provider.leavesNothing || provider.changesNothing?.(params),
+  );
+  return [...services.filter(isAsBefore), ...checks];
+}

@@ -10,7 +10,7 @@ import type { EffectRecord, Undoing } from '../../state/activity.ts';
 import type { ActiveWork } from '../../state/work.ts';
 import type { BoundResource } from '../engine/bound.ts';
 import { whyNotUndo } from '../failed-restart/obstacles.ts';
-import { filesOf, restoreFiles, startAgain } from '../failed-restart/restore.ts';
+import { filesOf, restoreFiles, startAgain, withoutTrace } from '../failed-restart/restore.ts';
 import { changedLines } from '../side-effects/changed-lines.ts';
 import type { Comparison, SideEffectCheck } from '../side-effects/side-effect-check.ts';
 import { bindUndo } from '../snapshots/bind-undo.ts';
@@ -49,6 +49,8 @@ export const undoesFailedRestart = ({ resource: { kind, params }, instead }: Bou
 
 const runningBefore = ({ activity }: EffectRecord, { resource }: BoundResource) =>
   activity.services.find(({ stopsWith }) => stopsWith.includes(unitName(resource.key)));
+
+const idOf = ({ resource: { kind, key } }: Pick<BoundResource, 'resource'>): ResourceId => resourceId(kind, key);
 
 const withSentence = (fault: Fault, sentence: string): Fault => ({
   ...fault,
@@ -172,11 +174,14 @@ async function undo({ services: indexes, fault }: Undoing, context: WrittenWork)
     const restorers = await bindUndo(files, pastOf(task, parts), { by: parts.binding, work: assignment, hide });
     await withOwnCommands(assignment, hide, parts, async (host) => {
       await restoreFiles(host, restorers, resources, parts.restartLedger);
-      undone.push(...files.map(({ resource: { kind, key } }) => resourceId(kind, key)));
+      undone.push(...files.map(idOf));
       for (const service of services) await startAgain(host, service);
     });
     const [crash] = (await watchStart(services, context, START_MS)).values();
     if (crash !== undefined) throw new Error(crash.message);
+    const { written, effects } = context;
+    const attempted = resources.filter((bound) => written.includes(bound) || bound.index === effects.failedAt);
+    undone.push(...withoutTrace(attempted, services, previous).map(idOf));
     const paths = files.map(({ resource }) => resource.key).join(', ');
     const hint = 'Correct the configuration in the site, and apply again.';
     return { fault: { ...withSentence(fault, `${names} is running again with the previous ${paths}.`), hint }, undone };

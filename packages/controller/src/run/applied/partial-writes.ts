@@ -5,7 +5,13 @@ import { appliedState } from '../../store/applied/applied-state.ts';
 import type { StoreWrite } from '../../store/core/commit.ts';
 import { decideFor, decideWrites } from '../../store/core/commit.ts';
 import type { PartialWrite } from '../../store/instances/partial-writes.ts';
-import { beginWrites, endWrites, recordWrite, writtenBefore } from '../../store/instances/partial-writes.ts';
+import {
+  beginWrites,
+  endWrites,
+  recordWrite,
+  revertWrites,
+  writtenBefore,
+} from '../../store/instances/partial-writes.ts';
 import type { InstanceState } from '../state/instance-state.ts';
 import type { RunState } from '../state/state.ts';
 
@@ -42,11 +48,8 @@ export function writesReported(run: RunState, report: Report): readonly StoreWri
   // The run has given up on this host, so later reports may be lost. Its writes stay unconfirmed.
   if (stage !== 'converge' || node?.phase === 'ended') return [];
   if (report.report === 'finished') {
-    const restored = (report.undone ?? []).flatMap((resource) =>
-      writeAs(run, node, (writer) =>
-        recordRestore({ ...writer, catalog: node?.applied ?? null, resource, done: 1 }, writer.run),
-      ),
-    );
+    const { undone = [] } = report;
+    const restored = undone.length === 0 ? [] : writeAs(run, node, (writer) => revertWrites(writer, undone));
     return [...restored, ...writeAs(run, node, endWrites)];
   }
   const { change, outcome } = report;

@@ -6,6 +6,7 @@ import { isAllUses, type PlanDeps, type Prepared } from '../../plan/index.ts';
 import { decideWrites, type StoreWrite } from '../../store/core/commit.ts';
 import type { Database } from '../../store/core/database.ts';
 import type { Reader } from '../../store/core/reader.ts';
+import { partialWrites } from '../../store/instances/partial-writes.ts';
 import { hostsBeforeApply } from '../../store/records.ts';
 import { createdOf } from '../../store/runs/runs.ts';
 import { changesAfter, type Deployment, findDeployment, instancesBefore } from '../../store/versions/deployments.ts';
@@ -43,6 +44,13 @@ export const mayHaveChanged = ({ instances }: RunState): boolean =>
 export const isAbandoned = (run: RunState, outcome: Outcome): boolean =>
   (outcome === 'cancelled' || (outcome === 'unreachable' && run.cancelling > 0)) && !mayHaveChanged(run);
 
+/** Whether all that a run wrote was a failed restart that its host has undone. Its other roles then get no new version either. */
+async function isFullyUndone(database: Database, { site, run }: Deployment, { instances }: RunState): Promise<boolean> {
+  const writers = instances.values().filter(({ job, wrote, begun }) => (job === null ? wrote : begun));
+  if (writers.length === 0 || writers.some(({ job, result }) => job !== null || result !== 'failed')) return false;
+  return (await partialWrites(database, site)).every((write) => write.run !== run);
+}
+
 /** Returns the writes that complete the record of a deployment. Commit them with the run's last event. */
 export async function endDeployment(
   planning: PlanDeps,
@@ -54,7 +62,7 @@ export async function endDeployment(
   const deployment = await findDeployment(database, run.created?.run);
   if (deployment === undefined) return [];
   let untouched = isOkOrChanged(outcome) ? (prepared.untouched ?? []) : [];
-  if (isAbandoned(run, outcome))
+  if (isAbandoned(run, outcome) || (await isFullyUndone(database, deployment, run)))
     untouched = await withoutMembershipChanges(planning, deployment.site, await untouchedInstances(database, run));
   const settle = [
     ...(isAbandoned(run, outcome) ? await undoBeginning(database, deployment, prepared.site) : []),

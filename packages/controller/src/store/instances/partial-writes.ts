@@ -4,7 +4,7 @@ import { defineLookup } from '../core/lookup.ts';
 import type { Reader } from '../core/reader.ts';
 import { inChunks, isIn, overwrite } from '../core/sql.ts';
 import type { Transaction } from '../core/transaction.ts';
-import { defineBulkWrite } from '../core/write.ts';
+import { defineBulkWrite, defineWrite } from '../core/write.ts';
 import { addOwners } from './instance-owners.ts';
 import { instanceKey, matchInstances } from './instance-rows.ts';
 
@@ -189,6 +189,24 @@ export const restoreWrites = defineBulkWrite(
     await addOwners(
       transaction,
       saved.filter(({ writes }) => writes.length > 0),
+    );
+  },
+);
+
+/** Records that the host has returned these resources to their state from before `run`. */
+export const revertWrites = defineWrite(
+  async (transaction: Transaction, { site, instance, run }: Key, resources: readonly string[]): Promise<void> => {
+    await transaction.query
+      .deleteFrom('partial_write')
+      .where(({ and }) => and({ site, instance, run }))
+      .where(isIn(transaction, 'resource', resources))
+      .execute();
+    const earlier = (await savedRows(transaction, instance, run)).filter(({ resource }) =>
+      resources.includes(resource),
+    );
+    await putWrites(
+      transaction,
+      earlier.map((write) => ({ ...write, site })),
     );
   },
 );
