@@ -130,6 +130,7 @@ export const RULES: { readonly [Method in ApiMethod]?: Rule | readonly Rule[] } 
   'backups.list': rule(ANYONE),
   'backups.ofSite': rule(PLANNERS, ({ bundle }) => ({ bundle })),
   'sites.held': rule(ANYONE),
+  'hosts.stopped': rule(ANYONE),
   'sites.list': rule(ANYONE),
   'sites.show': rule(VIEWERS, { site: 'production' }),
   'sites.check': rule(PLANNERS, { site: 'production' }),

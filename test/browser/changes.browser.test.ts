@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import type { Finding } from '@rolecall/protocol/problems/finding';
 import type { Browser, Page } from 'playwright-core';
 import { launch, signedIn } from './chromium.ts';
 import { LiveFleet } from './live-fleet.ts';
@@ -114,12 +115,42 @@ test('announces newer changes without moving the open entry', async () => {
   await page.getByText('+port = 91').waitFor();
 }, 180_000);
 
+test('the home page lists the same problems as doctor', async () => {
+  const { agent } = fleet.host('db-1');
+  const { answer } = agent.behaviour;
+  const down = { is: 'value', value: { active: 'inactive', enabled: 'enabled' } } as const;
+  agent.behaviour.answer = (ask) => (ask.ask === 'unit' ? down : answer(ask));
+  agent.sideEffects = { stopped: [{ name: 'cron.service' }], omitted: 0, unchecked: [] };
+  expect((await fleet.run('apply', site(93), '-y')).stdout).toContain('stopped cron.service');
+  agent.sideEffects = undefined;
+  await apply(93);
+  fleet.host('web-1').cut();
+  await page.getByRole('region', { name: 'Warnings' }).waitFor();
+
+  const withoutAges = (texts: readonly string[]) => texts.map((text) => text.replace(/\(\d+ (s|min)\)/, '(AGE)'));
+  const shown = async (name: string) =>
+    withoutAges(await page.getByRole('region', { name }).getByRole('listitem').allTextContents());
+  const listed = (all: readonly Finding[]) => withoutAges(all.map(({ what, todo }) => what + todo));
+  const { findings, warnings } = JSON.parse((await fleet.run('doctor', '--json')).stdout);
+  expect(listed([...findings, ...warnings])).toEqual([
+    expect.stringContaining('stopped cron.service on db-1, and it is still down'),
+    expect.stringContaining('the controller has never been backed up'),
+    expect.stringContaining('offline: web-1'),
+  ]);
+  expect([await shown('Problems'), await shown('Warnings')]).toEqual([listed(findings), listed(warnings)]);
+
+  await fleet.host('web-1').link();
+  agent.behaviour.answer = (ask) => (ask.ask === 'unit' ? { is: 'absent', reason: 'not found' } : answer(ask));
+}, 180_000);
+
 test('the home page summarizes a healthy fleet, and lists offline hosts and active runs', async () => {
+  await fleet.live.call('data.confirm', {});
+  await page.reload();
   await page
     .getByText('No runs are in progress, and nothing needs your attention. All 4 hosts are connected.')
     .waitFor();
   fleet.host('web-1').cut();
-  await page.getByRole('region', { name: 'Offline' }).getByRole('link', { name: 'web-1' }).waitFor();
+  await page.getByRole('region', { name: 'Warnings' }).getByRole('link', { name: 'web-1' }).waitFor();
   expect(await page.getByText('nothing needs your attention').count()).toBe(0);
   await fleet.host('web-1').link();
   const release = fleet.host('db-1').agent.hold();

@@ -4,6 +4,7 @@ import { encodeOutput, REVISION } from '@rolecall/protocol';
 import { FOREIGN_SOURCES } from '@rolecall/protocol/source-markers';
 import { WebSocket } from 'ws';
 import { hashFacts, hashOf } from '../../packages/agent/src/facts/hash.ts';
+import { controllerVersion } from '../../packages/controller/src/release.ts';
 import { FakeAgent, type Uplink } from '../../packages/controller/src/testing/fake-agent.ts';
 import { enrolled, type TokenOptions } from '../../packages/controller/src/testing/live-agent.ts';
 import type { ClientCredentials, LiveController } from '../../packages/controller/src/testing/live-controller.ts';
@@ -101,7 +102,7 @@ export class LiveHost implements Uplink {
   #sendHello(): void {
     const facts = factsOf(this.agent.host, this.#index);
     this.#send({
-      ...{ type: 'hello', revision: REVISION, agent: '0.1.0', boot: 'boot-1', epoch: this.agent.epoch },
+      ...{ type: 'hello', revision: REVISION, agent: controllerVersion(), boot: 'boot-1', epoch: this.agent.epoch },
       lastSeq: this.agent.lastSeq,
       firstUnacknowledged: this.agent.firstUnacknowledged,
       factsHash: hashFacts(facts) as Sha256,

@@ -1,8 +1,8 @@
 import { type CommandEvent, encodeOutput, type HostRow, type Output, REVISION } from '@rolecall/protocol';
-import { examineMachines } from '../../packages/cli/src/doctor/machines.ts';
 import { hostState } from '../../packages/cli/src/views/host-state.ts';
 import { enrolled, HELLO, RawAgentConnection } from '../../packages/controller/src/testing/live-agent.ts';
 import { type ClientCredentials, LiveController } from '../../packages/controller/src/testing/live-controller.ts';
+import { examineMachines } from '../../packages/protocol/src/problems/machines.ts';
 
 let live: LiveController;
 let identity: ClientCredentials;

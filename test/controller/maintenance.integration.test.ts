@@ -8,7 +8,6 @@ import { jest } from '@jest/globals';
 import { hashOf } from '@rolecall/compiler/hash';
 import type { RunEvent, RunEventOf, RunId } from '@rolecall/protocol';
 import { connect } from '../../packages/cli/src/client/client.ts';
-import { findDataProblems } from '../../packages/cli/src/doctor/data.ts';
 import { filterAsync } from '../../packages/controller/src/async-arrays.ts';
 import { restoreBackup } from '../../packages/controller/src/content/backup/restore.ts';
 import { Blobs } from '../../packages/controller/src/content/blobs/blobs.ts';
@@ -25,6 +24,7 @@ import { openSqlite } from '../../packages/controller/src/store/sqlite/engine.ts
 import { runScript, withoutSyncs } from '../../packages/controller/src/store/testing/for-tests.ts';
 import { LiveController } from '../../packages/controller/src/testing/live-controller.ts';
 import { FastClock } from '../../packages/controller/src/testing/pruning.ts';
+import { findDataProblems } from '../../packages/protocol/src/problems/data.ts';
 
 const BIN = join(import.meta.dirname, '../../packages/controller/bin/controller.js');
 const NOTES = 50;

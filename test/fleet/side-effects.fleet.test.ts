@@ -24,7 +24,8 @@ test.each([
   expect(output).toContain('workers must be a number');
   expect(output).toContain('shop is running again with the previous /etc/shop.conf');
   expect(await served()).toBe(GOOD);
-  expect((await fleet.cli(['drift', '--check'])).stdout).not.toContain('/etc/shop.conf');
+  const drift = await fleet.cli(['drift', '--check']);
+  expect([drift.exitCode, drift.stdout]).toEqual([0, expect.not.stringMatching(/shop\.conf|unknown/)]);
 });
 
 test('finishes the undo if the agent is killed before it and during it', async () => {
@@ -58,6 +59,19 @@ test('fails if another service stops, unless the plan announces it', async () =>
   expect(await outputOf(fleet, 'apply', tidy("mayStop: ['mailer.service']"), '-y')).toContain(
     'it may stop mailer.service',
   );
+});
+
+test('doctor reports a service that an apply has stopped, until it runs again', async () => {
+  await shell(
+    fleet,
+    `printf '[Service]\\nExecStart=/bin/sleep 1d\\n' >/etc/systemd/system/spooler.service
+    systemctl start spooler; echo systemctl stop spooler >/opt/tidy`,
+  );
+  await failureOf(fleet, 'apply', site(GOOD, "sdk.command('tidy', { argv: ['sh', '/opt/tidy'] }),"), '-y');
+  await outputOf(fleet, 'apply', site(GOOD), '-y');
+  expect((await fleet.cli(['doctor'])).stdout).toMatch(/stopped spooler\.service on h1/);
+  await shell(fleet, 'systemctl start spooler');
+  expect((await fleet.cli(['doctor'])).stdout).not.toContain('spooler');
 });
 
 test('shows a setting that is not in effect in the apply and in the next plan', async () => {

@@ -1,6 +1,7 @@
 import type { Approval, RunEventOf, RunId } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { diagnostic } from '@rolecall/protocol/diagnostic';
+import { since } from '@rolecall/protocol/since';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
@@ -12,7 +13,6 @@ import { confirmAndApply } from '../runs/confirm-and-apply.ts';
 import { digestOf } from '../runs/plan-digest.ts';
 import { readPlan } from '../runs/plan-run.ts';
 import { printable } from '../views/printable.ts';
-import { since } from '../views/since.ts';
 import { table } from '../views/table.ts';
 import { warn } from '../warn.ts';
 

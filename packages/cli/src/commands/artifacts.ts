@@ -2,6 +2,7 @@ import type { Output } from '@rolecall/protocol';
 import { artifactTitle } from '@rolecall/protocol/artifact-title';
 import { sizeText } from '@rolecall/protocol/byte-size';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { since } from '@rolecall/protocol/since';
 import { type AddOptions, addArtifacts } from '../artifacts/add.ts';
 import type { ExportOptions } from '../artifacts/export.ts';
 import { type Client, RefusedError } from '../client/client.ts';
@@ -14,7 +15,6 @@ import { openClient } from '../open.ts';
 import { aliasOption } from '../options/aliases.ts';
 import { durationWithin } from '../options/duration.ts';
 import { parameterOptions } from '../options/site-parameters.ts';
-import { since } from '../views/since.ts';
 import { table } from '../views/table.ts';
 
 interface PruneOptions {

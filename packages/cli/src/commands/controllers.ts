@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Output } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { since } from '@rolecall/protocol/since';
 import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
-import { since } from '../views/since.ts';
 import { table } from '../views/table.ts';
 
 type Controller = Output<'cluster.handover'>;

@@ -1,6 +1,7 @@
 import type { HostName, HostRow, UpgradeEvent } from '@rolecall/protocol';
 import { parseDiagnostic } from '@rolecall/protocol/diagnostic';
 import { type Diagnostic, mergeDiagnostics } from '@rolecall/protocol/diagnostic-list';
+import { since } from '@rolecall/protocol/since';
 import { describeCommandWarning } from '../command-warning.ts';
 import { confirm } from '../confirm.ts';
 import type { Context } from '../context.ts';
@@ -16,7 +17,6 @@ import { wholeNumber } from '../options/whole-number.ts';
 import { diagnosticLines } from '../views/diagnostic-text.ts';
 import { hostState } from '../views/host-state.ts';
 import { printable } from '../views/printable.ts';
-import { since } from '../views/since.ts';
 import { PLAIN } from '../views/style.ts';
 import { table } from '../views/table.ts';
 

@@ -1,10 +1,10 @@
 import type { InstanceId, Output } from '@rolecall/protocol';
+import { since } from '@rolecall/protocol/since';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { siteNameOption } from '../options/site-options.ts';
-import { since } from '../views/since.ts';
 import { table } from '../views/table.ts';
 
 interface SettleOptions {

@@ -1,12 +1,12 @@
 import type { JobName, Output, UseName } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { since } from '@rolecall/protocol/since';
 import type { Context } from '../context.ts';
 import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { commandWithAlias } from '../options/aliases.ts';
 import { siteNameOption } from '../options/site-options.ts';
-import { since } from '../views/since.ts';
 import { table } from '../views/table.ts';
 
 interface SettleOptions {

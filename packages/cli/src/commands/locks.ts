@@ -1,11 +1,11 @@
 import type { LockName, Output } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { titleOf } from '@rolecall/protocol/id-parts';
+import { since } from '@rolecall/protocol/since';
 import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { siteNameOption } from '../options/site-options.ts';
-import { since } from '../views/since.ts';
 import { table } from '../views/table.ts';
 
 /** `controller locks [release NAME]`: lists or releases cluster locks. */

@@ -1,11 +1,11 @@
 import type { PackRow, Sha256 } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { since } from '@rolecall/protocol/since';
 import type { Define } from '../define.ts';
 import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { commandWithAlias } from '../options/aliases.ts';
 import { printable } from '../views/printable.ts';
-import { since } from '../views/since.ts';
 import { table } from '../views/table.ts';
 
 /** `controller packs [list|show|trust|revoke]`: manages packs, the code of resource kinds that roles provide. */

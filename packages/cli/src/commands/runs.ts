@@ -4,6 +4,7 @@ import { type CriticalPath, criticalPath } from '@rolecall/protocol/critical-pat
 import { MAX_STREAM_BYTES } from '@rolecall/protocol/limits';
 import { diagnosticsOf } from '@rolecall/protocol/run-diagnostics';
 import { RunTimeline } from '@rolecall/protocol/run-timeline';
+import { since } from '@rolecall/protocol/since';
 import { Option } from 'commander';
 import type { Client } from '../client/client.ts';
 import type { Context } from '../context.ts';
@@ -24,7 +25,6 @@ import { planText } from '../views/plan-text.ts';
 import { printable } from '../views/printable.ts';
 import { recapText } from '../views/recap.ts';
 import { commandLines, commitLines } from '../views/run-notices.ts';
-import { since } from '../views/since.ts';
 import { styleFor } from '../views/style.ts';
 import { table } from '../views/table.ts';
 import { timingsText } from '../views/timings-text.ts';

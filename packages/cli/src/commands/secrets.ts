@@ -4,6 +4,7 @@ import { ControllerError } from '@rolecall/protocol/controller-error';
 import { diagnostic } from '@rolecall/protocol/diagnostic';
 import { MIN_REDACTED_LENGTH } from '@rolecall/protocol/limits';
 import { trimSavedValue } from '@rolecall/protocol/saved-text';
+import { since } from '@rolecall/protocol/since';
 import { confirm } from '../confirm.ts';
 import type { Define } from '../define.ts';
 import { EXIT } from '../exit.ts';
@@ -11,7 +12,6 @@ import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { defineRotation } from '../rotate-secrets.ts';
 import { printable } from '../views/printable.ts';
-import { since } from '../views/since.ts';
 import { table } from '../views/table.ts';
 import { warn } from '../warn.ts';
 

@@ -1,6 +1,7 @@
 import type { Access, Grant, Output } from '@rolecall/protocol';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { grantsText } from '@rolecall/protocol/grant-text';
+import { since } from '@rolecall/protocol/since';
 import { splitList, type TokenSettings, tokenGrants, tokenSettings } from '@rolecall/protocol/token-grants';
 import { type Command, Option } from 'commander';
 import type { Context } from '../context.ts';
@@ -9,7 +10,6 @@ import { listing } from '../list.ts';
 import { openClient } from '../open.ts';
 import { aliasOption } from '../options/aliases.ts';
 import { durationWithin } from '../options/duration.ts';
-import { since } from '../views/since.ts';
 import { table } from '../views/table.ts';
 
 interface RightOptions {

@@ -6,13 +6,13 @@ import type { Output } from '@rolecall/protocol';
 import { sizeText } from '@rolecall/protocol/byte-size';
 import { ControllerError } from '@rolecall/protocol/controller-error';
 import { durationText } from '@rolecall/protocol/duration';
+import { since } from '@rolecall/protocol/since';
 import type { Context } from '../context.ts';
 import { EXIT } from '../exit.ts';
 import { pasteable } from '../hints/pasteable.ts';
 import { openClient } from '../open.ts';
 import { durationWithin } from '../options/duration.ts';
 import { printable } from '../views/printable.ts';
-import { since } from '../views/since.ts';
 
 /** Prints the size, the retention and the integrity of the store. */
 export async function showStatus(context: Context, { json }: { readonly json?: boolean }): Promise<void> {

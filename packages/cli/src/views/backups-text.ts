@@ -1,8 +1,8 @@
 import type { BackupList, BackupRow, BackupStatus } from '@rolecall/protocol/api/backups';
 import { sizeText } from '@rolecall/protocol/byte-size';
+import { since } from '@rolecall/protocol/since';
 import { pasteable } from '../hints/pasteable.ts';
 import { printable } from './printable.ts';
-import { since } from './since.ts';
 import { table } from './table.ts';
 
 const TITLES = ['SITE', 'USE', 'BACKUP', 'AGE', 'SIZE', 'STATE', 'STORAGE', 'LAST DRILL'];

@@ -1,11 +1,11 @@
 import type { SiteDrift } from '@rolecall/protocol';
 import { driftVerdict } from '@rolecall/protocol/drift-summary';
 import { type Diagnostic, describeRunWarning, needsAttention } from '@rolecall/protocol/run-diagnostics';
+import { since } from '@rolecall/protocol/since';
 import { exitCode } from '../exit.ts';
 import { pasteable } from '../hints/pasteable.ts';
 import { diagnosticLines } from './diagnostic-text.ts';
 import { printable } from './printable.ts';
-import { since } from './since.ts';
 import { PLAIN } from './style.ts';
 
 /** The controller has already left out the warnings that the site accepts. */

@@ -2,10 +2,10 @@ import { foldNames } from '@rolecall/protocol/fold-names';
 import { titleOf } from '@rolecall/protocol/id-parts';
 import { instanceStatusOf } from '@rolecall/protocol/instance-status';
 import type { InstanceView, RunView } from '@rolecall/protocol/run-view';
+import { since } from '@rolecall/protocol/since';
 import { pasteable } from '../hints/pasteable.ts';
 import { lastFrame } from './carriage-returns.ts';
 import { printable } from './printable.ts';
-import { since } from './since.ts';
 import { paintOutcome, type Style } from './style.ts';
 
 /** Idle periods shorter than this are not reported. */

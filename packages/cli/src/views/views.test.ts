@@ -1,5 +1,6 @@
 import type { Fault, InstanceId, RunEvent, StoredEvent } from '@rolecall/protocol';
 import { emptyRun, follow, type RunView } from '@rolecall/protocol/run-view';
+import { since } from '@rolecall/protocol/since';
 import fc from 'fast-check';
 import { exitCodeOf } from '../exit.ts';
 import { describeFault } from '../print-error.ts';
@@ -11,7 +12,6 @@ import { hostState } from './host-state.ts';
 import { planText } from './plan-text.ts';
 import { printable } from './printable.ts';
 import { recapText } from './recap.ts';
-import { since } from './since.ts';
 import { styleFor } from './style.ts';
 import { table } from './table.ts';
 

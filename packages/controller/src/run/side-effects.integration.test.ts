@@ -1,3 +1,5 @@
+import type { Answer } from '@rolecall/protocol';
+import { checkStoppedServices } from '../api/overview/stopped-services.ts';
 import { unaddressedNotices } from '../store/runs/run-results.ts';
 import { all } from '../testing/controller.ts';
 import { healthyReport, rolloutBed } from '../testing/rollout-bed.ts';
@@ -15,6 +17,23 @@ test.each(['cron.service', 'tcp/443'])('stops a rollout, and names %s in the res
   expect(bed.releases()).toBe('2111');
   expect(all(events, 'ended')[0]?.fault).toMatchObject({ code: 'side_effect', message: expect.stringContaining(name) });
   expect(JSON.stringify(await unaddressedNotices.list(bed.controller.database))).toContain(`stopped ${name}`);
+});
+
+test.each<[string, Answer]>([
+  ['runs again', { is: 'value', value: { active: 'active', enabled: 'enabled' } }],
+  ['is masked', { is: 'value', value: { active: 'inactive', enabled: 'masked' } }],
+  ['is removed', { is: 'absent', reason: 'unit cron.service not found' }],
+])('lists a stopped service after a later apply has succeeded, until it %s', async (_, resolved) => {
+  const stoppedIf = (answer: Answer) => {
+    bed.misbehave = (_, { ask }) => (ask === 'unit' ? answer : undefined);
+    return checkStoppedServices(bed.controller.services, undefined);
+  };
+  const down = { is: 'value', value: { active: 'inactive', enabled: 'enabled' } } as const;
+  await applyStopping(['cron.service']);
+  expect(all(await applyStopping([]), 'finished')[0]?.outcome).toBe('changed');
+  expect(await stoppedIf({ is: 'unknown', reason: 'timed out' })).toMatchObject([{ unknown: 'timed out' }]);
+  expect(await stoppedIf(down)).toEqual([{ host: 'a', unit: 'cron.service', run: expect.any(String) }]);
+  expect([await stoppedIf(resolved), await stoppedIf(down)]).toEqual([[], []]);
 });
 
 test('accepts a port that is open after the probe, and warns about what could not be checked', async () => {

@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ControllerError } from '@rolecall/protocol/controller-error';
+import { restoreHint } from '@rolecall/protocol/restore-hint';
 import type { Database } from './core/database.ts';
-import { damagedStore, restoreHint } from './disk/damage.ts';
+import { damagedStore } from './disk/damage.ts';
 import { POSITION_FILE } from './disk/data-directory.ts';
 import { findDamage, findEmptyFile, NO_TABLES } from './disk/integrity.ts';
 import { openSqlite } from './sqlite/engine.ts';

@@ -9,6 +9,7 @@ import type {
   Schedule,
   SiteMode,
 } from '@rolecall/protocol';
+import type { StoppedService } from '@rolecall/protocol/api/overview';
 import { sql } from 'kysely';
 import { commit, type StoreWrite } from './core/commit.ts';
 import type { Database } from './core/database.ts';
@@ -157,3 +158,5 @@ export const hostsBeforeApply = new Records<{
   readonly hosts: readonly SiteHost[];
   readonly mode: SiteMode | null;
 }>('hosts-before-apply');
+/** The services that a run has stopped without announcing it, until they are seen running. Named `HOST/UNIT`. */
+export const stoppedServices = new Records<StoppedService & { readonly name: string }>('stopped-service');

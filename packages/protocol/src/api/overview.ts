@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { HostName } from '../ids.ts';
+import { HostName, RunId } from '../ids.ts';
 import { Approval } from './approvals.ts';
 import { answers } from './route.ts';
 import { RunRow } from './runs.ts';
@@ -56,7 +56,18 @@ export const Overview = z.strictObject({
 });
 export type Overview = z.infer<typeof Overview>;
 
+/** A service that a run has stopped without announcing it. `unknown` is the reason if its host could not be checked. */
+export const StoppedService = z.strictObject({
+  host: HostName,
+  unit: z.string(),
+  run: RunId,
+  unknown: z.string().optional(),
+});
+export type StoppedService = z.infer<typeof StoppedService>;
+
 export const overviewRoutes = {
   /** Summarises the state of the fleet. Only admins see other operators' tokens. */
   overview: answers('view', z.strictObject({}), Overview),
+  /** Lists the services that runs have stopped without announcing it, and that are still down. It asks their hosts. */
+  'hosts.stopped': answers('view', z.strictObject({}), z.array(StoppedService)),
 } as const;

@@ -27,10 +27,15 @@ export function useApiQuery<V extends ApiMethod>(
   input: Input<V> | undefined,
   everyMs?: number,
 ): Answer<Output<V>> {
-  const [answer, setAnswer] = useState<Omit<Answer<Output<V>>, 'again'>>({});
+  const load = input === undefined ? undefined : () => link.call(method, input, { repeats: true });
+  return useQuery(JSON.stringify([method, input]), load, everyMs);
+}
+
+/** Like `useApiQuery`, for a result that takes several calls. `key` identifies what `load` fetches. */
+export function useQuery<T>(key: string, load: (() => Promise<T>) | undefined, everyMs?: number): Answer<T> {
+  const [answer, setAnswer] = useState<Omit<Answer<T>, 'again'>>({});
   const [refreshCount, setRefreshCount] = useState(0);
   const { is } = useLink();
-  const key = JSON.stringify([method, input]);
   const currentKey = useRef(key);
   const isNew = currentKey.current !== key;
   if (isNew) {
@@ -39,12 +44,12 @@ export function useApiQuery<V extends ApiMethod>(
     setAnswer({});
   }
   useEffect(() => {
-    if (is !== 'live' || input === undefined) return;
+    if (is !== 'live' || load === undefined) return;
     const abort = new AbortController();
     let timer: ReturnType<typeof setTimeout> | undefined;
     const fetchData = async (): Promise<void> => {
       try {
-        const data = await link.call(method, input, { repeats: true });
+        const data = await load();
         if (!abort.signal.aborted) setAnswer({ data, at: Date.now() });
       } catch (error) {
         const { fault } = error as { readonly fault: Fault };

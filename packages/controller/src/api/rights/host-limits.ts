@@ -105,6 +105,7 @@ export const HOST_LIMITS: { readonly [V in ApiMethod]?: HostLimit<V> } = {
   'hosts.discover': onHosts(({ host }) => [host]),
   'packages.refresh': selfScoped,
   overview: selfScoped,
+  'hosts.stopped': selfScoped,
   'enroll.create': fleetWide,
   'enroll.identify': fleetWide,
   'enroll.list': fleetWide,

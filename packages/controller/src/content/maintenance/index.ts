@@ -1,5 +1,4 @@
 // For commands that work on a data directory directly, without a running controller.
-export { restoreHint } from '../../store/disk/damage.ts';
 export { lockData } from '../../store/disk/data-lock.ts';
 export { syncDirectory } from '../../store/disk/write-file.ts';
 export { openStore } from '../../store/open-store.ts';

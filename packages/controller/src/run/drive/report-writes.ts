@@ -8,7 +8,7 @@ import type { RunLog } from '../state/run-log.ts';
 import type { RunState } from '../state/state.ts';
 import { changeMade } from '../versions/instance-changes.ts';
 import { isRepeat, settleJob } from './settle-job.ts';
-import { sideEffectNotes } from './side-effects.ts';
+import { rememberStops, sideEffectNotes } from './side-effects.ts';
 
 /** Returns the writes for a report about an assignment. `logs` has the runs that are in progress. */
 export function reportWrites(
@@ -25,6 +25,7 @@ export function reportWrites(
   const notes = report.report === 'finished' ? sideEffectNotes(log.expectedState.instances.get(instance), report) : [];
   return [
     ...(report.report === 'accepted' ? settleJob(report) : []),
+    ...(report.report === 'finished' ? rememberStops(run, host, report.sideEffects?.stopped) : []),
     ...madeChanges(log.expectedState, report),
     ...firstWrite(log.expectedState, report),
     ...writesReported(log.expectedState, report),

@@ -1,7 +1,18 @@
-import type { EvaluatorAnswer, Fault, HealthReport, ReportOf, RunEventOf, Stopped } from '@rolecall/protocol';
+import type {
+  EvaluatorAnswer,
+  Fault,
+  HealthReport,
+  HostName,
+  ReportOf,
+  RunEventOf,
+  RunId,
+  Stopped,
+} from '@rolecall/protocol';
 import { type DiagnosticText, diagnostic } from '@rolecall/protocol/diagnostic';
 import type { Services } from '../../contract/services.ts';
 import { warned } from '../../plan/notes.ts';
+import type { StoreWrite } from '../../store/core/commit.ts';
+import { stoppedServices } from '../../store/records.ts';
 import { UNANNOUNCED } from '../../store/runs/run-results.ts';
 import { readHealth } from '../rollout/health.ts';
 import type { InstanceState } from '../state/instance-state.ts';
@@ -44,6 +55,12 @@ export function sideEffectNotes(
     ...sideEffects.unchecked.map((what) => diagnostic('check_skipped', `could not check whether it stopped ${what}`)),
   ].map((text) => warningOn(node, text));
 }
+
+/** Remembers the services among `stopped`, because a later apply can succeed without starting them. */
+export const rememberStops = (run: RunId, host: HostName, stopped: readonly Stopped[] = []): readonly StoreWrite[] =>
+  stopped
+    .filter(({ name }) => !name.includes('/'))
+    .map(({ name }) => stoppedServices.put({ name: `${host}/${name}`, host, unit: name, run }));
 
 /** Passes once the services and ports that an instance stopped are back. */
 export async function probeSideEffects(

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { extname, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { ControllerError } from '@rolecall/protocol/controller-error';
-import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
+import { restoreHint } from '@rolecall/protocol/restore-hint';
 
 /** Published packages contain JavaScript, and a clone runs the TypeScript. */
 const WORKER = join(import.meta.dirname, `integrity-worker${extname(import.meta.filename)}`);
@@ -17,6 +17,3 @@ export const damagedStore = (data: string, damage: string): ControllerError =>
   new ControllerError('damaged_store', `the store ${join(data, 'store.db')} is damaged: ${damage}`, {
     hint: restoreHint(data),
   });
-
-export const restoreHint = (data: string): string =>
-  `Stop the controller, move ${data} aside, then pass a backup file to \`controller data restore --data ${quoteIfNeeded(data)}\``;

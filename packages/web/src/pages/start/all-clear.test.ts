@@ -16,21 +16,19 @@ test('the all-clear message claims only what is known', () => {
   );
 });
 
-test('gives no all-clear with a failure, a full disk or an unknown result', () => {
+test('gives no all-clear with a problem, a warning, a failing run or a hidden site', () => {
   const listOf = (entry: unknown) => ({ count: 1, first: [entry] });
-  const isCalm = (overrides: object): boolean => isAllClear({ ...calm, ...overrides });
+  const isCalm = (overrides: object): boolean =>
+    isAllClear({ ...calm, ...overrides }, { findings: [], warnings: [], notes: [], ...overrides });
   expect([isCalm({}), isCalm({ runs: listOf({ failed: 0 }) })]).toEqual([true, true]);
-  expect(isCalm({ unchecked: listOf({ drift: { is: 'unchecked' } }) })).toBe(true);
   for (const problem of [
+    { findings: [{}] },
+    { warnings: [{}] },
+    { approvals: [{}] },
     { away: listOf({}) },
     { hiddenSites: 1 },
-    { failed: listOf({ mended: false }) },
-    { failed: listOf({ mended: true }) },
     { runs: listOf({ failed: 1 }) },
     { runs: { count: 2, first: [{ failed: 0 }] } },
-    { unchecked: listOf({ drift: { is: 'unknown' } }) },
-    { fullDisks: { controller: true, hosts: none } },
-    { fullDisks: { controller: false, hosts: listOf('db-1') } },
   ]) {
     expect([problem, isCalm(problem)]).toEqual([problem, false]);
   }

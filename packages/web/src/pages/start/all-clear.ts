@@ -1,22 +1,16 @@
 import type { Overview } from '@rolecall/protocol';
+import type { Problems } from '@rolecall/protocol/problems/find-problems';
 import { pluralize } from '../../parts/text.ts';
 
-/**
- * Returns true if nothing is known to need attention. A recent failure counts even if a later run succeeded, because
- * that run may have been limited to other hosts.
- */
-export function isAllClear(overview: Overview): boolean {
-  const { away, approvals, locks, drifted, failed, ending, fullDisks } = overview;
-  const counts = [away, locks, drifted, failed, ending].map(({ count }) => count);
-  const hasProblems = approvals.length > 0 || counts.some((count) => count > 0);
-  const hasFullDisk = fullDisks !== undefined && (fullDisks.controller || fullDisks.hosts.count > 0);
-  // Long lists are truncated, so assume the worst about the missing entries.
-  const mayHaveFailures =
-    overview.runs.count > overview.runs.first.length || overview.runs.first.some((run) => run.failed > 0);
-  const mayHaveUnknownDrift =
-    overview.unchecked.count > overview.unchecked.first.length ||
-    overview.unchecked.first.some(({ drift }) => drift?.is === 'unknown');
-  return !hasProblems && !hasFullDisk && !mayHaveFailures && !mayHaveUnknownDrift && !overview.hiddenSites;
+/** Returns true if there are no problems, nothing awaits approval, and no run is known to be failing. */
+export function isAllClear(
+  { approvals, runs, away, hiddenSites }: Overview,
+  { findings, warnings }: Problems,
+): boolean {
+  // A long list is truncated, so assume the worst about the missing entries.
+  const mayHaveFailures = runs.count > runs.first.length || runs.first.some((run) => run.failed > 0);
+  // The problems may be a few seconds older than the overview, from which the message takes its hosts.
+  return findings.length + warnings.length + approvals.length + away.count === 0 && !mayHaveFailures && !hiddenSites;
 }
 
 /** Returns the all-clear message. Sites that have not been checked for drift are not counted as up to date. */

@@ -1,65 +1,38 @@
 import type { Overview } from '@rolecall/protocol';
+import { printable } from '@rolecall/protocol/printable';
+import type { Problems } from '@rolecall/protocol/problems/find-problems';
 import type { ComponentChildren } from 'preact';
-import { pluralize } from '../../parts/text.ts';
+import { Known } from '../../parts/known.tsx';
+import { formatCount, pluralize } from '../../parts/text.ts';
 import { allClearText, isAllClear } from './all-clear.ts';
-import { ExpiringEntry, Failed, KeptLock, OfflineHostEntry, Request, Running, Site } from './entries.tsx';
+import { Problem, Request, Running } from './entries.tsx';
+import { useProblems } from './use-problems.ts';
 
-/** Lists active runs, and everything that needs attention now or soon. */
+/** Lists active runs, requests for approval, and the problems that `controller doctor` reports. */
 export function Attention({ now }: { readonly now: Overview }) {
-  const { runs, approvals, locks, failed, drifted, away, ending, unchecked, fullDisks, hiddenSites = 0 } = now;
+  const { runs, approvals, unchecked, hiddenSites = 0 } = now;
+  const problems = useProblems(now);
   return (
     <>
-      {isAllClear(now) && <p class="calm">{allClearText(now)}</p>}
+      {problems.data && !problems.fault && isAllClear(now, problems.data) && <p class="calm">{allClearText(now)}</p>}
       {hiddenSites > 0 && (
         <p>
           This list omits the runs and drift of {pluralize(hiddenSites, 'site')} with hosts that you cannot access. See{' '}
           <a href="/hosts">your hosts</a> for their state.
         </p>
       )}
-      {fullDisks?.controller && <p role="alert">The controller's disk is full. Runs cannot continue.</p>}
       <div class="now">
-        <Section title="Disk full" all={fullDisks?.hosts ?? { count: 0 }} more="/hosts">
-          {fullDisks?.hosts.first.map((host) => (
-            <li key={host}>
-              <a data-row href={`/hosts/${host}`}>
-                {host}
-              </a>
-            </li>
-          ))}
-        </Section>
         <Section title="Running" all={runs} more="/runs?mode=all&outcome=running">
           {runs.first.map((open) => (
             <Running key={open.run.run} open={open} />
           ))}
         </Section>
-        <Section title="Action required" all={{ count: approvals.length + locks.count }} more="/sites">
+        <Section title="Action required" all={{ count: approvals.length }} more="/sites">
           {approvals.map((approval) => (
             <Request key={approval.plan} approval={approval} />
           ))}
-          {locks.first.map((lock) => (
-            <KeptLock key={lock.name} lock={lock} />
-          ))}
         </Section>
-        <Section title="Failed" all={failed} more="/runs?mode=all&outcome=failed">
-          {failed.first.map((run) => (
-            <Failed key={run.run} run={run} />
-          ))}
-        </Section>
-        <Section title="Drifted" all={drifted} more="/sites">
-          {drifted.first.map((row) => (
-            <Site key={row.site} row={row} />
-          ))}
-        </Section>
-        <Section title="Offline" all={away} more="/hosts?state=offline">
-          {away.first.map((offline) => (
-            <OfflineHostEntry key={offline.host} {...offline} />
-          ))}
-        </Section>
-        <Section title="Expiring soon" all={ending} more="/hosts">
-          {ending.first.map((expiring) => (
-            <ExpiringEntry key={JSON.stringify(expiring)} ending={expiring} />
-          ))}
-        </Section>
+        <Known answer={problems}>{(found) => <ProblemLists {...found} />}</Known>
       </div>
       {unchecked.count > 0 && (
         <p class="quiet">
@@ -79,6 +52,23 @@ export function Attention({ now }: { readonly now: Overview }) {
   );
 }
 
+const ProblemLists = ({ findings, warnings, notes }: Problems) => (
+  <>
+    {Object.entries({ Problems: findings, Warnings: warnings }).map(([title, list]) => (
+      <Section key={title} title={title} all={{ count: list.length }}>
+        {list.map((finding) => (
+          <Problem key={finding.what} finding={finding} />
+        ))}
+      </Section>
+    ))}
+    {notes.map((note) => (
+      <p key={note} class="quiet">
+        {printable(note)}
+      </p>
+    ))}
+  </>
+);
+
 /** A dashboard section, hidden if it is empty. */
 function Section({
   title,
@@ -89,7 +79,7 @@ function Section({
   readonly title: string;
   readonly all: { readonly count: number; readonly first?: readonly unknown[] };
   /** URL of the page with the full list. */
-  readonly more: string;
+  readonly more?: string;
   readonly children: ComponentChildren;
 }) {
   if (count === 0) return null;
@@ -97,11 +87,11 @@ function Section({
   return (
     <section aria-label={title}>
       <h3>
-        {title} <a href={more}>{count.toLocaleString('en')}</a>
+        {title} {more === undefined ? formatCount(count) : <a href={more}>{formatCount(count)}</a>}
       </h3>
       <ul>
         {children}
-        {rest > 0 && (
+        {rest > 0 && more !== undefined && (
           <li>
             <a data-row href={more}>
               {rest.toLocaleString('en')} more

@@ -1,6 +1,6 @@
-import type { Approval, Expiry, FailedRun, OpenRun, Overview, SiteRow } from '@rolecall/protocol';
+import type { Approval, OpenRun } from '@rolecall/protocol';
 import { printable } from '@rolecall/protocol/printable';
-import { quoteIfNeeded } from '@rolecall/protocol/shell-quote';
+import type { Finding } from '@rolecall/protocol/problems/finding';
 import { Ago } from '../../parts/ago.tsx';
 import { StatusLabel } from '../../parts/status-label.tsx';
 import { pluralize } from '../../parts/text.ts';
@@ -51,100 +51,15 @@ export const Request = ({ approval: { plan, site, hosts, operator, asked, why } 
   </li>
 );
 
-export const KeptLock = ({
-  lock: { name, holder, run, since },
-}: {
-  readonly lock: Overview['locks']['first'][number];
-}) => (
+export const Problem = ({ finding: { what, todo, page } }: { readonly finding: Finding }) => (
   <li>
-    <a data-row href={`/runs/${run}`}>
-      Lock {name} is still held
-    </a>{' '}
-    <span class="quiet">
-      since <Ago at={since} />
-    </span>
-    <p>
-      The outcome of {holder} is unknown. Once it is resolved, run:{' '}
-      <code>controller locks release {quoteIfNeeded(name)}</code>
-    </p>
-  </li>
-);
-
-export const Failed = ({
-  run: { run, kind, site, operator, finished, started, outcome, mended },
-}: {
-  readonly run: FailedRun;
-}) => (
-  <li>
-    <a data-row href={`/runs/${run}`}>
-      {runTitle(kind, site)}
-    </a>{' '}
-    <StatusLabel word={outcome ?? 'failed'} />{' '}
-    <span class="quiet">
-      by {operator} <Ago at={finished ?? started} />
-      {mended && '; resolved since'}
-    </span>
-  </li>
-);
-
-/** Shows a site that has drifted. */
-export const Site = ({ row: { site, drift } }: { readonly row: SiteRow }) => (
-  <li>
-    <a data-row href={`/sites/${site}`}>
-      {site}
-    </a>{' '}
-    {drift && (
-      <>
-        <StatusLabel word="drifted">{pluralize(drift.hosts, 'host')} drifted</StatusLabel>{' '}
-        {drift.since !== null && (
-          <span class="quiet">
-            first seen <Ago at={drift.since} />
-          </span>
-        )}
-      </>
+    {page === undefined ? (
+      <span>{printable(what)}</span>
+    ) : (
+      <a data-row href={page}>
+        {printable(what)}
+      </a>
     )}
+    <p class="quiet">{printable(todo)}</p>
   </li>
 );
-
-export const OfflineHostEntry = ({ host, since }: Overview['away']['first'][number]) => (
-  <li>
-    <a data-row href={`/hosts/${host}`}>
-      {host}
-    </a>{' '}
-    <span class="quiet">
-      {since === null ? (
-        'never connected'
-      ) : (
-        <>
-          last seen <Ago at={since} />
-        </>
-      )}
-    </span>
-  </li>
-);
-
-export function ExpiringEntry({ ending }: { readonly ending: Expiry }) {
-  if (ending.is === 'token')
-    return (
-      <li>
-        <a data-row href="/admin">
-          Token for {ending.name}
-        </a>{' '}
-        expires <Ago at={ending.at} />
-      </li>
-    );
-  return (
-    <li>
-      <a data-row href={`/hosts/${ending.host}`}>
-        {ending.host}
-      </a>{' '}
-      {ending.is === 'service' ? (
-        `${printable(ending.path)}: ${printable(ending.sentence)}`
-      ) : (
-        <>
-          certificate expires <Ago at={ending.at} />, and has not been renewed
-        </>
-      )}
-    </li>
-  );
-}

@@ -50,6 +50,7 @@ import { OpenRun } from '@rolecall/protocol/api/overview';
 import { FailedRun } from '@rolecall/protocol/api/overview';
 import { Expiry } from '@rolecall/protocol/api/overview';
 import { Overview } from '@rolecall/protocol/api/overview';
+import { StoppedService } from '@rolecall/protocol/api/overview';
 import { RelayName } from '@rolecall/protocol/api/relays';
 import { Access } from '@rolecall/protocol/api/route';
 import { Finding } from '@rolecall/protocol/api/runs';
@@ -228,6 +229,7 @@ export const SCHEMAS: Readonly<Record<string, z.ZodType>> = {
   FailedRun,
   Expiry,
   Overview,
+  StoppedService,
   RelayName,
   Access,
   Finding,
@@ -625,7 +627,9 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "Overview/hiddenSites": "Sites on the caller's hosts that are omitted, because they also have hosts that the caller may not see.",
   "Overview/unchecked": "Applied sites whose drift is unknown.",
   "Overview/fullDisks": "Whether the controller's disk is full, and the hosts whose disk is.",
+  "StoppedService": "A service that a run has stopped without announcing it. `unknown` is the reason if its host could not be checked.",
   "overview": "Summarises the state of the fleet. Only admins see other operators' tokens.",
+  "hosts.stopped": "Lists the services that runs have stopped without announcing it, and that are still down. It asks their hosts.",
   "relays.add": "Registers a relay and returns its single-use join token. `replace` gives an existing relay's hosts to a new one.",
   "relays.list": "Lists the relays and their states.",
   "relays.list/output/version": "The release that it runs. Null unless it is connected.",
@@ -653,7 +657,8 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "site.graph": "Returns the dependency graph of an uploaded site.",
   "site.preflight": "Checks a site's requirements against its hosts or the given measurements, without changing anything.",
   "site.applied": "Finds the most recently applied site that contains this use or instance.",
-  "site.applied/input": "`joining` lists the hosts that the recipe adds.",
+  "site.applied/input/joining": "The hosts that the recipe adds.",
+  "site.applied/input/recipe": "If it is given, the result also suits a use whose members have different versions, or the call fails.",
   "runs.start": "Starts a run. Follow its progress with `runs.events`.",
   "runs.start/input/expects": "The digest of a saved plan. The apply is rejected if anything has changed since that plan.",
   "runs.start/input/simulate": "For a plan, applies each catalog to a copy of its host and reports the effects.",
@@ -779,7 +784,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "FollowedSite/verified": "The last commit with an accepted signature. Later commits must descend from it.",
   "FollowedSite/site": "The site that it has deployed.",
   "FollowedSite/overrideWindow": "Set by `git.sync` until the next fetch, whose commit then ignores windows and freezes.",
-  "FollowedSite/head/state": "`overridden` means that an operator has applied other code, or destroyed roles.",
+  "FollowedSite/head/state": "`overridden` means that an operator has applied other code, or destroyed roles. `partial` means that some hosts still have the commit after a rollback, or after an apply that did not succeed.",
   "FollowedSite/head/built": "The last commit that could be built, and its apply. A deployment with a term above `term` overrides it.",
   "FollowedSite/head/why": "The reason why it waits.",
   "FollowedSite/head/waitingFor": "The run of another site that occupies one of its hosts.",
@@ -968,7 +973,7 @@ export const COMMENTS: Readonly<Record<string, string>> = {
   "Report/resource/commands": "The first commands that ran. For a batch, they are all listed under its first resource.",
   "Report/finished/disturbed": "True if a service was started, restarted or reloaded, which makes the probes necessary.",
   "Report/finished/output": "For a job, the tail of its last command's stdout: up to 16 KiB of UTF-8.",
-  "Report/finished/undone": "The files and units that were restored after a failed restart.",
+  "Report/finished/undone": "The resources that are as they were before the run, because a failed restart was undone.",
   "Report/command": "An ad-hoc command has finished.",
   "Report/command/bytes": "The total output over all streams, so that a reader knows when it has everything.",
   "Report/command/redacted": "The value of a secret was replaced with `***` in the output.",

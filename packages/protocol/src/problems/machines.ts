@@ -1,8 +1,8 @@
-import type { HostRow, Output } from '@rolecall/protocol';
-import { sizeText } from '@rolecall/protocol/byte-size';
-import { CLONE_ADVICE, cloneProblem } from '@rolecall/protocol/clone-text';
-import { foldNames } from '@rolecall/protocol/fold-names';
-import type { Finding } from './doctor.ts';
+import { sizeText } from '../byte-size.ts';
+import { CLONE_ADVICE, cloneProblem } from '../clone-text.ts';
+import { foldNames } from '../fold-names.ts';
+import type { HostRow, Output } from '../index.ts';
+import type { Finding } from './finding.ts';
 
 /** Finds problems that block all other work: a full disk on the controller or a host, and cloned hosts. */
 export const examineMachines = (

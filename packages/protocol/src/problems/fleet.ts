@@ -1,9 +1,11 @@
-import type { HostRow, LiveAnswer, Output, SiteDrift } from '@rolecall/protocol';
-import { parseGuardReports } from '@rolecall/protocol/start-guard';
-import { since } from '../views/since.ts';
+import type { Expiry, HostRow, LiveAnswer, Output, SiteDrift } from '../index.ts';
+import { quoteIfNeeded } from '../shell-quote.ts';
+import { since } from '../since.ts';
+import { parseGuardReports } from '../start-guard.ts';
+import { type Finding, list } from './finding.ts';
 
 const DAY_MS = 86_400_000;
-/** A host is reported once it has been offline this long. A reboot can take several minutes. */
+/** An offline host is only a warning for this long. A reboot can take several minutes. */
 const OFFLINE_THRESHOLD_MS = 600_000;
 const MAX_BACKUP_AGE_MS = 7 * DAY_MS;
 
@@ -20,23 +22,13 @@ export interface Condition {
   readonly backedUp: number | null | undefined;
   /** Each host's response to the query for start guard reports. */
   readonly guards: readonly LiveAnswer[];
+  readonly stopped: Output<'hosts.stopped'>;
 }
-
-/** A problem and its suggested fix. */
-export interface Finding {
-  readonly what: string;
-  readonly todo: string;
-}
-
-const MAX_NAMES = 5;
-const list = (names: readonly string[]): string =>
-  names.length <= MAX_NAMES
-    ? names.join(', ')
-    : `${names.slice(0, MAX_NAMES).join(', ')} and ${names.length - MAX_NAMES} more`;
 
 /** Returns all findings, most urgent first. */
 export const examine = (condition: Condition): readonly Finding[] => [
   ...startGuards(condition),
+  ...stoppedServices(condition),
   ...failedRuns(condition),
   ...failedHosts(condition),
   ...blockedWork(condition),
@@ -68,11 +60,21 @@ function startGuards({ guards, hosts }: Condition): readonly Finding[] {
   return [...reports, { what: `could not check the start guards on ${list(unchecked)}`, todo }];
 }
 
+const stoppedServices = ({ stopped }: Condition): readonly Finding[] =>
+  [...Map.groupBy(stopped, ({ run, unit, unknown }) => `${run} ${unit} ${unknown}`).values()].flatMap((alike) =>
+    alike.slice(0, 1).map(({ run, unit, unknown }) => ({
+      what: `run ${run} stopped ${unit} on ${list(alike.map(({ host }) => host))}, and ${unknown === undefined ? 'it is still down' : `it could not be checked since (${unknown})`}`,
+      todo: `on the host: systemctl start ${quoteIfNeeded(unit)}; if it is no longer needed, mask or remove its unit`,
+      page: `/runs/${run}`,
+    })),
+  );
+
 function failedRuns({ failed = { count: 0, first: [] }, now }: Condition): readonly Finding[] {
   const unmended = failed.first.filter(({ mended }) => !mended);
   const findings = unmended.map(({ run, kind, site, outcome, finished }) => ({
     what: `the ${kind} of ${site} ${outcome === 'unreachable' ? 'missed some hosts' : 'failed'} ${since(finished ?? now, now)} ago`,
     todo: `controller runs show ${run}`,
+    page: `/runs/${run}`,
   }));
   // Fixed failures come last, so nothing is missing once the list reaches one.
   if (unmended.length < failed.first.length || unmended.length === failed.count) return findings;
@@ -83,7 +85,13 @@ function failedHosts({ hosts }: Condition): readonly Finding[] {
   const names = hosts.filter(({ health }) => health === 'failed').map(({ name }) => name);
   return names.length === 0
     ? []
-    : [{ what: `failed: ${list(names)}`, todo: 'fix the cause, then repeat the failed run' }];
+    : [
+        {
+          what: `failed: ${list(names)}`,
+          todo: 'fix the cause, then repeat the failed run',
+          page: '/hosts?state=failed',
+        },
+      ];
 }
 
 const UNATTENDED = {
@@ -100,6 +108,7 @@ const blockedWork = ({ held, now }: Condition): readonly Finding[] =>
     .map(({ site, cause, why, since: at }) => ({
       what: `${UNATTENDED[cause].subject} of ${site} has been blocked for ${since(at, now)}: ${why}`,
       todo: UNATTENDED[cause].todo,
+      page: `/sites/${site}`,
     }));
 
 /** Reports locks that no active run holds. The operation that took them may be only partly done. */
@@ -108,30 +117,64 @@ const staleLocks = ({ locks, now }: Condition): readonly Finding[] =>
     .filter(({ open }) => !open)
     .map(({ name, holder, run, since: at }) => ({
       what: `${holder} ended ${since(at, now)} ago with an unknown result, and still holds the lock ${name}`,
-      todo: `check controller runs show ${run}; once resolved, run: controller locks release ${name}`,
+      todo: `check controller runs show ${run}; once resolved, run: controller locks release ${quoteIfNeeded(name)}`,
+      page: `/runs/${run}`,
     }));
+
+const isLongOffline = ({ lastSeen }: HostRow, now: number): boolean => now - (lastSeen ?? 0) > OFFLINE_THRESHOLD_MS;
+
+function offlineHosts(hosts: readonly HostRow[], now: number): readonly Finding[] {
+  const offline = hosts.filter(({ revoked, linked, clones }) => !revoked && !linked && !clones);
+  if (offline.length === 0) return [];
+  const names = offline.map(
+    ({ name, lastSeen }) => `${name} (${lastSeen === null ? 'never seen' : since(lastSeen, now)})`,
+  );
+  const revoke =
+    offline.length === 1
+      ? `: controller hosts revoke ${offline[0]?.name}`
+      : ', pass its name to `controller hosts revoke`';
+  const todo = `on the host: journalctl -u rolecall-agent; if the host no longer exists${revoke}`;
+  return [{ what: `offline: ${list(names)}`, todo, page: '/hosts?state=offline' }];
+}
+
+/** Returns what may become a problem: hosts that have only just gone offline, and credentials that expire soon. */
+export function examineOutlook(hosts: readonly HostRow[], ending: readonly Expiry[], now: number): readonly Finding[] {
+  const expiring = ending.flatMap((expiry) => {
+    // Service certificates are findings.
+    if (expiry.is === 'service') return [];
+    const when = expiry.at > now ? `expires in ${since(now, expiry.at)}` : 'has expired';
+    return expiry.is === 'token'
+      ? { what: `the token of ${expiry.name} ${when}`, todo: 'create a new token before then', page: '/admin' }
+      : {
+          what: `the certificate of ${expiry.host} ${when}, and has not been renewed`,
+          todo: 'on the host: journalctl -u rolecall-agent',
+          page: `/hosts/${expiry.host}`,
+        };
+  });
+  return [
+    ...offlineHosts(
+      hosts.filter((host) => !isLongOffline(host, now)),
+      now,
+    ),
+    ...expiring,
+  ];
+}
 
 function hostProblems({ hosts, now }: Condition): readonly Finding[] {
   const known = hosts.filter(({ revoked }) => !revoked);
-  const offline = known.filter(
-    ({ linked, lastSeen, clones }) => !linked && !clones && now - (lastSeen ?? 0) > OFFLINE_THRESHOLD_MS,
-  );
   const behind = known.filter(({ behind: isBehind }) => isBehind === true);
   const notes = known.flatMap(({ name, certificates = [] }) =>
     certificates.map(({ path, sentence }) => ({
       what: `certificate ${path} on ${name}: ${sentence}`,
       todo: 'apply its site',
+      page: `/hosts/${name}`,
     })),
   );
   return [
-    ...(offline.length === 0
-      ? []
-      : [
-          {
-            what: `offline: ${list(offline.map(({ name, lastSeen }) => `${name} (${lastSeen === null ? 'never seen' : since(lastSeen, now)})`))}`,
-            todo: `on the host: journalctl -u rolecall-agent; if the host no longer exists${offline.length === 1 ? `: controller hosts revoke ${offline[0]?.name}` : ', pass its name to `controller hosts revoke`'}`,
-          },
-        ]),
+    ...offlineHosts(
+      hosts.filter((host) => isLongOffline(host, now)),
+      now,
+    ),
     ...notes,
     ...(behind.length === 0
       ? []
@@ -152,6 +195,7 @@ const driftedSites = ({ drift }: Condition): readonly Finding[] =>
           {
             what: `${site} has drifted on ${list([...new Set(drifted.map(({ host }) => host))])}`,
             todo: 'controller drift',
+            page: `/sites/${site}`,
           },
         ],
   );
@@ -160,7 +204,13 @@ const unknownDrift = ({ drift }: Condition): readonly Finding[] =>
   drift.flatMap(({ site, unknown = [] }) => {
     const hosts = [...new Set(unknown.map(({ host }) => host))];
     if (hosts.length === 0) return [];
-    return [{ what: `the drift status of ${site} is unknown on ${list(hosts)}`, todo: 'controller drift --now' }];
+    return [
+      {
+        what: `the drift status of ${site} is unknown on ${list(hosts)}`,
+        todo: 'controller drift --now',
+        page: `/sites/${site}`,
+      },
+    ];
   });
 
 function backup({ backedUp, now, hosts }: Condition): readonly Finding[] {

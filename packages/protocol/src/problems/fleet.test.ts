@@ -1,4 +1,4 @@
-import { type Condition, examine } from './doctor.ts';
+import { type Condition, examine, examineOutlook } from './fleet.ts';
 
 const NOW = Date.UTC(2026, 11, 24);
 const HOUR = 3_600_000;
@@ -15,7 +15,7 @@ const failure = (mended: boolean) => ({
 });
 const findings = (overrides: object): readonly string[] =>
   examine({
-    ...{ now: NOW, hosts: [host('a')], held: [], locks: [], drift: [], backedUp: NOW - HOUR, guards: [] },
+    ...{ now: NOW, hosts: [host('a')], held: [], locks: [], drift: [], backedUp: NOW - HOUR, guards: [], stopped: [] },
     ...overrides,
   } as unknown as Condition).map(({ what, todo }) => `${what} → ${todo}`);
 
@@ -34,6 +34,14 @@ test.each<[object, RegExp]>([
   [
     { locks: [{ name: 'redis/topology', holder: 'redis.move', run: '1', since: NOW - HOUR, open: false }] },
     /^redis.move ended 60 min ago with an unknown result, and still holds the lock redis\/topology/,
+  ],
+  [
+    { stopped: ['a', 'b'].map((name) => ({ host: name, unit: 'cron.service', run: '1' })) },
+    /^run 1 stopped cron.service on a, b, and it is still down → on the host: systemctl start cron.service;/,
+  ],
+  [
+    { stopped: [{ host: 'a', unit: 'cron.service', run: '1', unknown: 'timed out' }] },
+    /not be checked since \(timed out\)/,
   ],
   [{ drift: [{ site: 'shop', drifted: [{ host: 'a' }, { host: 'a' }] }] }, /^shop has drifted on a → /],
 ])('reports %j with advice', (condition, expected) => {
@@ -67,4 +75,17 @@ test('a connected host that does not reply is reported as unchecked', () => {
   const guards = [{ is: 'unreachable', host: 'a', reason: 'timed out' }];
   expect(findings({ guards })).toEqual([expect.stringMatching(/^could not check the start guards on a \(timed out\)/)]);
   expect(findings({ guards, hosts: [host('a', { linked: false })] })).toEqual([]);
+});
+
+test('warns about a host that has only just gone offline, and about credentials that expire soon', () => {
+  const hosts = [60_000, HOUR].map((ago) => host(`off-${ago}`, { linked: false, lastSeen: NOW - ago }));
+  const ending = [
+    { is: 'token', name: 'ci', at: NOW + 5 * HOUR },
+    { is: 'host', host: 'a', at: NOW - HOUR },
+  ];
+  expect(examineOutlook(hosts as never, ending as never, NOW).map(({ what }) => what)).toEqual([
+    'offline: off-60000 (60 s)',
+    'the token of ci expires in 5 h',
+    'the certificate of a has expired, and has not been renewed',
+  ]);
 });

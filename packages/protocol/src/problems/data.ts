@@ -1,7 +1,7 @@
-import { restoreHint } from '@rolecall/controller/store';
-import type { Output } from '@rolecall/protocol';
-import { sizeText } from '@rolecall/protocol/byte-size';
-import type { Finding } from './doctor.ts';
+import { sizeText } from '../byte-size.ts';
+import type { Output } from '../index.ts';
+import { restoreHint } from '../restore-hint.ts';
+import type { Finding } from './finding.ts';
 
 type DataStatus = Output<'data.status'>;
 

@@ -1,7 +1,7 @@
-import type { BackupProblem, BackupStatus } from '@rolecall/protocol/api/backups';
-import { CONTROLLER_USE, SET_RECOVERY_KEY } from '@rolecall/protocol/backups/settings';
-import { PROGRAMS_DIRECTORY } from '@rolecall/protocol/host-programs';
-import type { Finding } from './doctor.ts';
+import type { BackupProblem, BackupStatus } from '../api/backups.ts';
+import { CONTROLLER_USE, SET_RECOVERY_KEY } from '../backups/settings.ts';
+import { PROGRAMS_DIRECTORY } from '../host-programs.ts';
+import type { Finding } from './finding.ts';
 
 const ACCESS = 'give the controller access to the repository, or reconnect the hosts';
 
@@ -48,6 +48,7 @@ export function examineBackups(uses: readonly BackupStatus[]): Record<'findings'
       (isMinor ? warnings : findings).push({
         what: `${status.site}/${status.use}: ${message}`,
         todo: (status.use === CONTROLLER_USE && controllerAdvice(status)[kind]) || adviceFor(status)[kind],
+        page: '/backups',
       });
     }
   }
